@@ -212,7 +212,7 @@ impl App {
             Msg::Comparison(msg) => self.comparison.update(msg, page),
             Msg::OpenScenario(name) => _ = page.open_library(&name),
             Msg::Editor(msg) => self.editor.update(msg, page),
-            Msg::HandIn(msg) => self.hand_in.update(msg, page),
+            Msg::HandIn(msg) => self.hand_in.update(msg),
             Msg::Lessons(msg) => self.lessons.update(msg, page),
             Msg::Log(msg) => self.reader.update(msg, page, &self.stage),
             Msg::Present(presenting) => self.present(presenting),

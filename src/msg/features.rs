@@ -126,10 +126,6 @@ pub enum HandInMsg {
     Afresh,
     /// Whether the code contains the work of all lessons and tasks.
     Everything(bool),
-    /// Copy the text of the field with this id.
-    Copy(&'static str),
-    /// Whether the text was copied.
-    Copied(&'static str, bool),
     Save,
 }
 
@@ -161,8 +157,6 @@ pub enum LogMsg {
     UsePhrases,
     /// The link to this log. `None` if the log is too long for a link.
     Linked(Option<AttrValue>),
-    Copy,
-    Copied(bool),
     /// Save the stage as SVG.
     Save,
     /// Go back to the run.
@@ -177,10 +171,6 @@ pub enum SharingMsg {
     FromTheBeginning(bool),
     /// The text of the link with this number.
     Packed(u32, String),
-    /// Copy the text of the field with this id.
-    Copy(&'static str),
-    /// Whether the text was copied.
-    Copied(&'static str, bool),
     /// Whether pictures are dark.
     Dark(bool),
     /// The scale of a PNG, relative to the stage.

@@ -2,6 +2,7 @@
 
 pub mod checkbox;
 pub mod colour;
+pub mod copy_field;
 pub mod dialog;
 pub mod draw;
 pub mod element;

@@ -14,7 +14,7 @@ use recraft_words::t;
 use recraft_worker::{Answer, LogFile, Request, read_log};
 use yew::AttrValue;
 
-use crate::browser::{Given, Way, address, copy_from, pack, save, show_within};
+use crate::browser::{Given, Way, address, pack, save, show_within};
 use crate::features::stage::Stage;
 use crate::msg::{LogMsg, Msg};
 use crate::page::Page;
@@ -31,8 +31,6 @@ pub const FILE_MAX: u32 = 60_000_000;
 pub const LINK: &str = "log=";
 /// The longest log that a link can contain, in bytes.
 pub const LINKED_MAX: usize = 2_000_000;
-/// The id of the field that contains the link.
-const LINK_FIELD: &str = "trace-link";
 /// The id of the line that contains the current event.
 const CURRENT: &str = "trace-current";
 
@@ -52,7 +50,6 @@ pub struct LogReader {
     pub outcome: Option<Result<(), String>>,
     /// The link to the lab with this log.
     pub link: Option<AttrValue>,
-    copied: Option<bool>,
     /// The event to whose line the list was last scrolled.
     scrolled_to: Option<usize>,
 }
@@ -81,11 +78,6 @@ impl LogReader {
             LogMsg::TryPhrases(text) => self.try_phrases(text, page),
             LogMsg::UsePhrases => self.use_phrases(page),
             LogMsg::Linked(link) => self.link = link,
-            LogMsg::Copy => {
-                let on = page.on.clone();
-                copy_from(LINK_FIELD, move |done| on.emit(Msg::Log(LogMsg::Copied(done))));
-            }
-            LogMsg::Copied(done) => self.copied = Some(done),
             LogMsg::Save => _ = save("log.svg", "image/svg+xml", &svg(&stage.scene)),
             LogMsg::Close => page.close_log(),
             LogMsg::Reopen => {
@@ -161,7 +153,7 @@ impl LogReader {
 
     /// Creates a link that contains the whole log, if the log is short enough.
     fn make_link(&mut self, log: &Log, page: &Page) {
-        (self.link, self.copied) = (None, None);
+        self.link = None;
         let Some(text) = log.text().filter(|text| text.len() <= LINKED_MAX) else { return };
         let on = page.on.clone();
         pack(Way::Pack, text.into(), recraft_share::TEXT_MAX / 2, move |packed| {

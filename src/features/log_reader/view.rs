@@ -28,7 +28,6 @@ pub fn log(
         verdict::Props {
             log: shown.log.clone(),
             link: reader.link.clone(),
-            copied: reader.copied,
             embedded: is_embedded,
             on: on.clone(),
         },

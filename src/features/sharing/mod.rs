@@ -111,14 +111,6 @@ impl Sharing {
             }
             SharingMsg::Packed(number, _) if number != self.links => {}
             SharingMsg::Packed(_, link) => self.show_link(&link, page),
-            SharingMsg::Copy(id) => {
-                let on = page.on.clone();
-                browser::copy_from(id, move |done| on.emit(Msg::Sharing(SharingMsg::Copied(id, done))));
-            }
-            SharingMsg::Copied(id, true) => self.form_mut().say_copied(id),
-            SharingMsg::Copied(_, false) => self.form_mut().say(t!(
-                "The browser does not allow this page to copy. The text is selected: press Ctrl+C or ⌘C."
-            )),
             SharingMsg::Dark(dark) => self.form_mut().dark = dark,
             SharingMsg::Scale(scale) => self.form_mut().scale = scale.clamp(1, 4),
             SharingMsg::Span(us) => self.form_mut().span.span_us = us,

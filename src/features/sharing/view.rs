@@ -6,7 +6,8 @@ use yew::prelude::*;
 
 use crate::browser::{take_files, value_of};
 use crate::msg::{Msg, SharingMsg};
-use crate::ui::element::{button, div, el, fragment, p, section};
+use crate::ui::copy_field::{self, CopyField};
+use crate::ui::element::{button, component, div, el, fragment, p, section};
 use crate::ui::press::press;
 use crate::ui::words::milliseconds;
 
@@ -29,8 +30,6 @@ pub struct Form {
     pub progress: Option<u64>,
     /// The result of the last action, which screen readers announce.
     pub said: AttrValue,
-    /// The id of the field whose text was just copied.
-    pub copied: Option<&'static str>,
 }
 
 /// The link to the run, which takes a moment to create.
@@ -55,7 +54,6 @@ impl Default for Form {
             scale: 3,
             progress: None,
             said: AttrValue::Static(""),
-            copied: None,
         }
     }
 }
@@ -63,12 +61,7 @@ impl Default for Form {
 impl Form {
     /// Shows the result of an action.
     pub fn say(&mut self, text: &'static str) {
-        (self.said, self.copied) = (AttrValue::Static(text), None);
-    }
-
-    /// Shows at its button that the text of this field was copied, and tells screen readers.
-    pub fn say_copied(&mut self, id: &'static str) {
-        (self.said, self.copied) = (AttrValue::Static(t!("Copied.")), Some(id));
+        self.said = AttrValue::Static(text);
     }
 }
 
@@ -83,7 +76,7 @@ pub fn share(sharing: &Form, on: &Callback<Msg>) -> Html {
             .label(t!("Where the shared run starts"))
             .child(origin(sharing, on, false, t!("From this moment ({now} ms)", now = milliseconds(sharing.span.from_us))))
             .child(origin(sharing, on, true, t!("From the beginning").into())))
-        .child(link(sharing, on)))
+        .child(link(sharing)))
     .child(el("section")
         .child(el("h3").child(t!("Picture of this moment")))
         .child(p("dim").child(t!("Light colours are best for printing. SVG stays sharp at any size.")))
@@ -94,7 +87,7 @@ pub fn share(sharing: &Form, on: &Callback<Msg>) -> Html {
         .child(p("dim")
             .child(t!("A scenario is the whole run as text. You can read it, edit it, and run it on the command line. To open a scenario, choose it here or drop it anywhere on the page.")))
         .child(files(on)))
-    .child(p("said wide").class_if("hidden-visually", sharing.copied.is_some()).id("share-said").role("status").child(&sharing.said)).into()
+    .child(p("said wide").id("share-said").role("status").child(&sharing.said)).into()
 }
 
 fn action(id: &'static str, words: &'static str, msg: SharingMsg, on: &Callback<Msg>) -> Html {
@@ -233,10 +226,13 @@ fn origin(sharing: &Form, on: &Callback<Msg>, is: bool, words: String) -> Html {
         .into()
 }
 
-fn link(sharing: &Form, on: &Callback<Msg>) -> Html {
+fn link(sharing: &Form) -> Html {
+    let copied = |id, label, text, verb, is_primary| {
+        component::<CopyField>(copy_field::Props { id, label, text, verb, is_primary, next: None })
+    };
     let html = || {
         let label = t!("HTML code to embed this run in another page");
-        copied("frame", label, sharing.html.clone(), t!("Copy HTML"), false, sharing.copied, on)
+        copied("frame", label, sharing.html.clone(), t!("Copy HTML"), false)
     };
     let address = match &sharing.link {
         Link::Made(address) => address,
@@ -254,7 +250,7 @@ fn link(sharing: &Form, on: &Callback<Msg>) -> Html {
         }
     };
     fragment()
-        .child(copied("run-link", t!("The link"), address.clone(), t!("Copy link"), true, sharing.copied, on))
+        .child(copied("run-link", t!("The link"), address.clone(), t!("Copy link"), true))
         .child((address.len() > recraft_share::GOOD_TEXT_MAX).then(|| {
             p("note warn").child(t!(
                 "This link has {count} characters. Some programs cut off long links, so a file is safer.",
@@ -262,27 +258,5 @@ fn link(sharing: &Form, on: &Callback<Msg>) -> Html {
             ))
         }))
         .child(html())
-        .into()
-}
-
-/// A text with a button that copies it.
-fn copied(
-    id: &'static str,
-    label: &'static str,
-    text: AttrValue,
-    verb: &'static str,
-    primary: bool,
-    just_copied: Option<&str>,
-    on: &Callback<Msg>,
-) -> Html {
-    div("copied")
-        .child(el("input").class("input mono").id(id).attr("readonly", true).label(label).value(text))
-        .child(
-            button("button")
-                .class_if("primary", primary)
-                .id(format!("copy-{id}"))
-                .on_click(press(on, Msg::Sharing(SharingMsg::Copy(id))))
-                .child(if just_copied == Some(id) { t!("Copied ✓") } else { verb }),
-        )
         .into()
 }

@@ -16,7 +16,8 @@ use crate::page::Page;
 use crate::session::Solution;
 use crate::session::link::Asks;
 use crate::ui::checkbox::checkbox;
-use crate::ui::element::{Element, button, div, el, p};
+use crate::ui::copy_field::{self, CopyField};
+use crate::ui::element::{Element, button, component, div, el, p};
 use crate::ui::press::press;
 use crate::ui::words::file_part;
 
@@ -32,7 +33,6 @@ const OWN_KEYS: [&str; 3] = [WORK_KEY, "recraft-lessons", "recraft-rule-"];
 const ACTIONS_MAX: usize = 6;
 
 const CODE: &str = "hand-in-code";
-const LINK: &str = "hand-in-link";
 
 #[derive(Default)]
 pub struct HandIn {
@@ -124,7 +124,7 @@ impl HandIn {
         self.write();
     }
 
-    pub fn update(&mut self, msg: HandInMsg, page: &Page) {
+    pub fn update(&mut self, msg: HandInMsg) {
         match msg {
             HandInMsg::Name(name) => {
                 self.works.0.name = name.chars().take(NAME_MAX).collect();
@@ -145,21 +145,6 @@ impl HandIn {
             HandInMsg::Everything(everything) => {
                 self.everything = everything;
                 self.write();
-            }
-            HandInMsg::Copy(id) => {
-                let on = page.on.clone();
-                browser::copy_from(id, move |done| on.emit(Msg::HandIn(HandInMsg::Copied(id, done))));
-            }
-            HandInMsg::Copied(CODE, true) => {
-                self.said = Some(t!("The code is copied. Now send it to your teacher."));
-            }
-            HandInMsg::Copied(_, true) => {
-                self.said = Some(t!("The link is copied. Now send it to your teacher."));
-            }
-            HandInMsg::Copied(_, false) => {
-                self.said = Some(t!(
-                    "The browser does not allow this page to copy. The text is selected: press Ctrl+C or ⌘C."
-                ));
             }
             HandInMsg::Save => {
                 let saved = browser::save(&self.file_name(), "text/plain", &format!("{}\n", self.code));
@@ -307,30 +292,30 @@ fn id_field(state: &HandIn, asks: Asks, on: &Callback<Msg>) -> Element {
 }
 
 fn codes(code: &str, on: &Callback<Msg>) -> Element {
-    let field = |id: &'static str, name: &'static str, value: String| {
-        el("label").class("field").child(el("span").child(name)).child(
-            el("input")
-                .class("input mono")
-                .id(id)
-                .attr("readonly", true)
-                .attr("spellcheck", "false")
-                .value(value),
-        )
-    };
-    let way = |id: &'static str, name: &'static str, msg: HandInMsg| {
-        button("button").id(id).on_click(press(on, Msg::HandIn(msg))).child(name)
+    let field = |id, label, text: String, verb, next| {
+        let next = Some(next);
+        let copied = copy_field::Props { id, label, text: text.into(), verb, is_primary: id == CODE, next };
+        div("field").child(el("span").child(label)).child(component::<CopyField>(copied))
     };
     div("stack")
-        .child(field(CODE, t!("Your code"), code.to_owned()))
+        .child(field(
+            CODE,
+            t!("Your code"),
+            code.to_owned(),
+            t!("Copy code"),
+            t!("The code is copied. Now send it to your teacher."),
+        ))
         .child(
-            div("row")
-                .child(way("hand-in-copy", t!("Copy code"), HandInMsg::Copy(CODE)).class("primary"))
-                .child(way("hand-in-save", t!("Save as file"), HandInMsg::Save)),
+            button("button")
+                .id("hand-in-save")
+                .on_click(press(on, Msg::HandIn(HandInMsg::Save)))
+                .child(t!("Save as file")),
         )
         .child(field(
-            LINK,
+            "hand-in-link",
             t!("A link that shows your work"),
             format!("{}#{WORK_LINK}{code}", browser::address()),
+            t!("Copy link"),
+            t!("The link is copied. Now send it to your teacher."),
         ))
-        .child(div("row").child(way("hand-in-copy-link", t!("Copy link"), HandInMsg::Copy(LINK))))
 }

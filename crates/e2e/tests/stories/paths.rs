@@ -269,7 +269,7 @@ fn notices_can_be_closed_and_embedded_runs_opened_in_full() {
         }
         click(page, "#copy-frame")?;
         page.wait_for("that it is said", || {
-            Ok((!page.find("#share-said")?.text()?.is_empty()).then_some(()))
+            Ok((!page.find("#copy-frame + [role='status']")?.text()?.is_empty()).then_some(()))
         })?;
         click(page, "#sheet-close")?;
         page.go_to(&format!("{}embed.html?preset=three&seed=3", page.url()))?;

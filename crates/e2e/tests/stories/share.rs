@@ -91,8 +91,7 @@ fn a_link_is_copied_with_one_click_and_a_message() {
         let link = link(page)?;
         page.find("#copy-run-link")?.click()?;
         page.wait_for("that it is said", || {
-            let said = page.find("#share-said")?.text()?;
-            Ok((!said.is_empty()).then_some(()))
+            Ok((!page.find("#copy-run-link + [role='status']")?.text()?.is_empty()).then_some(()))
         })?;
         let selected: String = page.script("return document.getSelection().toString() || document.activeElement.value || document.querySelector('#run-link').value;")?;
         assert_eq!(selected, link);
