@@ -29,7 +29,7 @@ use std::cell::Cell;
 use recraft_sim::command::Command;
 use yew::prelude::*;
 
-use crate::browser::{self, Listener};
+use crate::browser::{self, FocusKeeper, Listener};
 use crate::features::comparison::Comparison;
 use crate::features::editor::Editor;
 use crate::features::explorer::Explorer;
@@ -82,6 +82,7 @@ pub struct App {
     followed: Followed,
     /// Whether the page shows the latest changes, but [`App::after_rendering`] has not run for them.
     is_new: Cell<bool>,
+    focus: Option<FocusKeeper>,
     _keys: Option<[Listener; 2]>,
 }
 
@@ -144,8 +145,10 @@ impl App {
         self.diagram.connect(has_diagram, &self.page);
         self.stage.pin(&self.page);
         self.scroll_to_selected();
+        self.scroll_to_result();
         self.reader.scroll(&self.page);
         self.page.places.move_focus();
+        self.focus.iter().for_each(FocusKeeper::keep);
     }
 
     /// Handles a message. Returns whether the page must be rendered.
@@ -175,7 +178,7 @@ impl App {
             },
             Msg::CutHere => self.stage.cut_here(page),
             Msg::Stage(look) => return self.stage.look_at(look, page),
-            Msg::Narrate => return page.narrator.speak(),
+            Msg::Narrate => return page.narrator.speak(&page.on),
             Msg::Act(Action::OpenOwnRun) => page.open_own_run(),
             Msg::Act(action) if self.lessons.is_hasty(&action) => {}
             Msg::Act(action) => page.act(action),

@@ -21,6 +21,7 @@ pub struct Followed {
     dialog: Option<Dialog>,
     /// What the inspector showed when the page was last rendered.
     inspected: (Option<Selection>, Option<Editor>),
+    has_result: bool,
 }
 
 impl App {
@@ -123,6 +124,16 @@ impl App {
         let moves = is_covered(left) && !is_covered(!left);
         self.page.places.left ^= moves;
         moves
+    }
+
+    /// Scrolls to the result of a task when it appears. The keyboard focus may have moved it out of view.
+    pub fn scroll_to_result(&mut self) {
+        let has_result = self.panels.task.as_ref().is_some_and(|task| task.is_solved || task.has_failed());
+        let had_result = std::mem::replace(&mut self.followed.has_result, has_result);
+        // An embedded lab must not scroll the page around it.
+        if has_result && !had_result && self.page.embedded.is_none() {
+            browser::show("task-news");
+        }
     }
 
     /// When the inspector shows another item, it scrolls back to its beginning. During a lesson, the lesson

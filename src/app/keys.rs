@@ -77,7 +77,10 @@ impl App {
                 }
             }
             "p" => self.present(!self.page.places.presenting),
-            "l" => self.page.places.show(Tab::Logs),
+            "l" => {
+                self.page.places.show(Tab::Logs);
+                self.page.places.focus("panel");
+            }
             "w" => self.go_to_key_field(),
             "k" if self.page.embedded.is_none() => self.legend.toggle(&mut self.page),
             "f" => {

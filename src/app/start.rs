@@ -77,6 +77,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         put_off: None,
         followed: Default::default(),
         is_new: Default::default(),
+        focus: browser::FocusKeeper::new(),
         _keys: listen_to_keys(on),
         page,
     };

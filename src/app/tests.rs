@@ -3,6 +3,7 @@
 mod actions;
 mod endings;
 mod lessons;
+mod outline;
 mod own_run;
 mod tasks;
 mod time_travel;

@@ -14,14 +14,16 @@ pub struct KeyPress {
     /// The browser's name of the key (`" "`, `"c"`, `"ArrowRight"`, `"Escape"`), or `"Undo"`, `"Redo"` or
     /// `"Search"`.
     pub key: String,
-    /// Whether the focused control itself uses Space, Enter and the arrow keys (a button, a tab, a list).
+    /// Whether the focused control itself uses this key (a button, a tab, a list).
     pub on_control: bool,
 }
 
 /// Text fields, which use all keys themselves.
 const FIELDS: &str = "input:not([type=checkbox]):not([type=radio]):not([type=range]), textarea, select, [contenteditable=true]";
-/// Controls that use Space, Enter or the arrow keys themselves.
-const CONTROLS: &str = "button, input, a, summary, [role=tab], [role=separator], [data-roving]";
+/// Controls that use Space and Enter themselves.
+const CONTROLS: &str = "button, input, a, summary, [role=separator]";
+/// Controls that use the arrow keys themselves.
+const WITH_ARROWS: &str = "input[type=radio], input[type=range], [role=tab], [role=separator], [data-roving]";
 
 /// Passes key presses to `on_press`, which returns whether it has used them. Ignores keys in text fields. Also
 /// ignores combinations with Control, Alt or Meta, except those for Undo, Redo and Search.
@@ -86,7 +88,8 @@ fn handle(event: &KeyboardEvent, by_pointer: bool, on_press: &impl Fn(&KeyPress)
     }
     // Enter always presses the focused button.
     let clicked = by_pointer && key != "Enter" && within("button");
-    let press = KeyPress { key, on_control: within(CONTROLS) && !clicked };
+    let controls = if key.starts_with("Arrow") { WITH_ARROWS } else { CONTROLS };
+    let press = KeyPress { on_control: within(controls) && !clicked, key };
     if on_press(&press) {
         event.prevent_default();
         if clicked && let Some(button) = focus {

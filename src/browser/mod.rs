@@ -10,6 +10,7 @@ mod compression;
 mod dom;
 mod fetch;
 mod files;
+mod focus;
 mod frame;
 mod host;
 mod keys;
@@ -39,6 +40,7 @@ pub use dom::{
 };
 pub use fetch::fetch;
 pub use files::{Given, on_drop, take_files};
+pub use focus::FocusKeeper;
 pub use frame::{FrameLoop, Stopwatch, timed};
 pub use host::{Host, Peer, is_embedded, is_origin};
 pub use keys::{KeyPress, on_key};

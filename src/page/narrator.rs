@@ -2,6 +2,11 @@
 
 use std::rc::Rc;
 
+use recraft_protocol::observation::{Leadership, Observation};
+use recraft_protocol::types::NodeSet;
+use recraft_sim::event::What;
+use recraft_telling::words::lists::all_of;
+use recraft_words::t;
 use yew::{AttrValue, Callback};
 
 use crate::browser::Timeout;
@@ -10,14 +15,30 @@ use crate::session::feed::Line;
 
 /// How long to wait for more events before an announcement.
 const PAUSE_MS: u32 = 600;
+/// How long a word takes, at 170 words a minute.
+const WORD_MS: u32 = 350;
 /// How many sentences an announcement has at most. All other events are in the event list.
 const SENTENCES_MAX: usize = 3;
+
+/// When the next announcement comes.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+enum Next {
+    /// After the next important event.
+    #[default]
+    Open,
+    AfterPause,
+    /// When the last one has been read.
+    AfterReading,
+}
 
 #[derive(Default)]
 pub struct Narrator {
     heard: u64,
     waiting: Vec<Rc<Line>>,
-    pause: Option<Timeout>,
+    /// What the tour suggests. It comes after the events that led to it.
+    hint: Option<String>,
+    next: Next,
+    timer: Option<Timeout>,
     /// The content of the live region.
     pub text: AttrValue,
 }
@@ -31,15 +52,18 @@ impl Narrator {
     /// Announces the latest events after a pause.
     pub fn follow(&mut self, lines: &[Rc<Line>], on: &Callback<Msg>) {
         if self.take(lines) {
-            let on = on.clone();
-            self.pause = Some(Timeout::new(PAUSE_MS, move || on.emit(Msg::Narrate)));
+            self.wait(Next::AfterPause, PAUSE_MS, on);
         }
+    }
+
+    pub fn suggest(&mut self, hint: String) {
+        self.hint = Some(hint);
     }
 
     /// Announces the last event at the moment to which the user has gone, however small it is.
     pub fn arrive(&mut self, lines: &[Rc<Line>]) {
         self.skip(lines);
-        self.text = lines.last().map(|line| line.sentence.text.clone()).unwrap_or_default().into();
+        self.say(lines.last().map_or(t!("This is the beginning of the run."), |line| &line.sentence.text));
     }
 
     /// Announces nothing of what has happened until now.
@@ -50,34 +74,91 @@ impl Narrator {
 
     /// Adds the latest events. Returns whether to start the pause before an announcement.
     fn take(&mut self, lines: &[Rc<Line>]) -> bool {
-        let before = self.waiting.len();
-        let fresh = lines.iter().rev().take_while(|line| line.event.seq > self.heard);
-        let mut fresh: Vec<Rc<Line>> =
-            fresh.filter(|line| line.is_major() || line.answers_user()).cloned().collect();
-        fresh.reverse();
+        let fresh = &lines[lines.partition_point(|line| line.event.seq <= self.heard)..];
         self.heard = lines.last().map_or(self.heard, |line| line.event.seq);
-        // New events do not restart a running pause. Otherwise, a busy run would never be announced.
-        let first = before == 0 && !fresh.is_empty();
-        self.waiting.extend(fresh);
-        first
+        self.waiting.extend(fresh.iter().filter(|line| line.is_major() || is_urgent(line)).cloned());
+        match self.next {
+            Next::Open => !self.waiting.is_empty() || self.hint.is_some(),
+            // New events do not restart the pause. Otherwise, a busy run would never be announced.
+            Next::AfterPause => false,
+            Next::AfterReading => fresh.iter().any(|line| is_urgent(line)),
+        }
     }
 
     /// Announces the waiting events. Returns whether there were any.
-    pub fn speak(&mut self) -> bool {
-        if self.waiting.is_empty() {
-            return false;
-        }
-        let texts: Vec<&str> = told(&self.waiting).map(|line| line.sentence.text.as_str()).collect();
-        self.text = format!("{}.", texts.join(". ")).into();
-        self.waiting.clear();
+    pub fn speak(&mut self, on: &Callback<Msg>) -> bool {
+        let Some(reading_ms) = self.announce() else { return false };
+        self.wait(Next::AfterReading, reading_ms, on);
         true
+    }
+
+    /// Returns how long it takes to read the announcement, if there is one.
+    fn announce(&mut self) -> Option<u32> {
+        self.next = Next::Open;
+        let events = sentences(&std::mem::take(&mut self.waiting)).into_iter().map(|text| text + ".");
+        let text = events.chain(self.hint.take()).reduce(|text, more| text + " " + &more)?;
+        self.say(&text);
+        Some(WORD_MS * text.split(' ').count() as u32)
+    }
+
+    fn say(&mut self, text: &str) {
+        // Screen readers read only what has changed.
+        self.text = if self.text == text { format!("{text}\u{a0}") } else { text.to_owned() }.into();
+    }
+
+    fn wait(&mut self, next: Next, ms: u32, on: &Callback<Msg>) {
+        let on = on.clone();
+        (self.next, self.timer) = (next, Some(Timeout::new(ms, move || on.emit(Msg::Narrate))));
     }
 }
 
-/// Which waiting events to announce: the first, because it caused the others, and the last ones.
-fn told(waiting: &[Rc<Line>]) -> impl Iterator<Item = &Rc<Line>> {
-    let surplus = waiting.len().saturating_sub(SENTENCES_MAX);
-    waiting.iter().take(1).chain(waiting.iter().skip(1 + surplus))
+/// What the user has done, the answers to it, and violations do not wait for other announcements.
+fn is_urgent(line: &Line) -> bool {
+    let what = &line.event.what;
+    line.answers_user()
+        || matches!(what, What::Commanded { .. } | What::CommandFailed { .. } | What::Violated { .. })
+}
+
+/// A single event is told with its reason. Of several, only the facts are told: the first, because it caused the
+/// others, and then the urgent ones and the last ones. All elections share one sentence.
+fn sentences(lines: &[Rc<Line>]) -> Vec<String> {
+    let (mut candidates, mut leaders) = (NodeSet::new(), NodeSet::new());
+    let mut told: Vec<&Line> = Vec::new();
+    let (mut stood, mut won) = (None, None);
+    for line in lines {
+        match &line.event.what {
+            What::Observed { node, observation: Observation::StoodForElection { .. } } => {
+                candidates.insert(*node);
+                stood = Some(line);
+            }
+            What::Observed {
+                node,
+                observation: Observation::BecameLeader { how: Leadership::Elected { .. }, .. },
+            } => {
+                candidates = candidates.without(&line.sentence.nodes.iter().copied().collect());
+                leaders.insert(*node);
+                won = Some(line);
+            }
+            _ => told.push(line),
+        }
+    }
+    let text = |line: &Line| {
+        let whole = &line.sentence.text;
+        let is_short = lines.len() > 1 && !is_urgent(line);
+        whole.split(": ").next().filter(|_| is_short).unwrap_or(whole).to_owned()
+    };
+    let elections = match (leaders.len(), candidates.len()) {
+        (0, 0) => None,
+        (0, 1) => stood.map(|line| text(line)),
+        (0, _) => Some(t!("{nodes} start elections", nodes = all_of(candidates.iter()))),
+        (1, _) => won.map(|line| text(line)),
+        _ => Some(t!("{nodes} become leaders", nodes = all_of(leaders.iter()))),
+    };
+    while told.len() + usize::from(elections.is_some()) > SENTENCES_MAX {
+        let least = told.iter().skip(1).position(|line| !is_urgent(line));
+        told.remove(least.map_or(0, |place| place + 1));
+    }
+    told.into_iter().map(text).chain(elections).collect()
 }
 
 #[cfg(test)]
@@ -88,29 +169,48 @@ mod tests {
     use recraft_sim::command::Command;
     use recraft_sim::presets::figure_3_parts;
 
+    /// What the narrator says about the time up to this moment.
+    fn heard(narrator: &mut Narrator, session: &mut Session, us: u64) -> String {
+        session.history_mut().play_to(us);
+        session.refresh();
+        assert!(narrator.take(&session.feed().lines), "there is something to say");
+        narrator.announce();
+        narrator.text.to_string()
+    }
+
     #[test]
-    fn a_long_announcement_keeps_its_first_and_last_events() {
-        let mut session = Session::new(Preset::Figure3, 7);
-        let lines = |session: &mut Session| {
-            session.refresh();
-            session.feed().lines.clone()
-        };
-        session.act(Action::TogglePlay);
-        for _ in 0..2_000 {
-            session.advance(40.0);
-        }
-        let mut narrator = Narrator::default();
-        narrator.take(&lines(&mut session));
-        narrator.speak();
+    fn the_elections_of_several_clusters_are_one_sentence_after_their_cause() {
+        let (mut narrator, mut session) = (Narrator::default(), Session::new(Preset::Figure3, 7));
+        heard(&mut narrator, &mut session, 2_000_000);
         session.act(Action::Do(Command::Split { cluster: ClusterId(1), into: figure_3_parts() }));
-        for _ in 0..2_000 {
-            session.advance(40.0);
-        }
-        narrator.take(&lines(&mut session));
-        let asked = narrator.waiting.first().map(|line| line.sentence.text.clone()).unwrap_or_default();
-        assert!(narrator.waiting.len() > SENTENCES_MAX && asked.contains("plit"), "{asked}");
-        let last = narrator.waiting.last().map(|line| line.sentence.text.clone()).unwrap_or_default();
-        assert!(narrator.speak());
-        assert!(narrator.text.starts_with(&asked) && narrator.text.contains(&last), "{}", narrator.text);
+        let text = heard(&mut narrator, &mut session, 4_000_000);
+        let sentences: Vec<&str> = text.split(". ").collect();
+        assert_eq!(sentences.len(), SENTENCES_MAX, "{text}");
+        assert!(sentences[0].contains("plit") && text.ends_with("become leaders."), "{text}");
+        assert!(!text.contains("starts an election"), "{text}");
+    }
+
+    #[test]
+    fn only_the_acts_of_the_user_and_their_answers_interrupt_the_reading() {
+        let (mut narrator, mut session) = (Narrator::default(), Session::new(Preset::Five, 7));
+        narrator.next = Next::AfterReading;
+        session.history_mut().play_to(1_000_000);
+        session.refresh();
+        assert!(!narrator.take(&session.feed().lines), "an election waits");
+        session.act(Action::Write { key: "apple".into(), value: "red".into(), at: None });
+        let asked = heard(&mut narrator, &mut session, 1_000_000);
+        assert!(asked.contains("apple"), "a write is answered while time stands still: {asked}");
+        narrator.next = Next::AfterReading;
+        assert!(heard(&mut narrator, &mut session, 2_000_000).contains("k1"));
+    }
+
+    #[test]
+    fn a_hint_comes_after_the_events_and_a_repeated_text_is_read_again() {
+        let (mut narrator, mut session) = (Narrator::default(), Session::new(Preset::Five, 7));
+        narrator.suggest("Now crash it.".into());
+        let text = heard(&mut narrator, &mut session, 1_000_000);
+        assert!(text.contains("becomes leader") && text.ends_with(". Now crash it."), "{text}");
+        narrator.say(&text);
+        assert_ne!(narrator.text, text);
     }
 }

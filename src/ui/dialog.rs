@@ -26,7 +26,7 @@ pub fn dialog(title: &'static str, on: &Callback<Msg>, body: Html) -> Html {
                 .child(el("header").child(el("h2").id("sheet-title").child(title)).child(
                     icon_button(Icon::Close, t!("Close"), t!("Close (Esc)")).id(CLOSE).on_click(close),
                 ))
-                .child(div("body").attr("tabindex", "0").child(body)),
+                .child(div("body").role("group").label(title).attr("tabindex", "0").child(body)),
         )
         .into()
 }

@@ -27,7 +27,8 @@ pub(crate) fn has_data(node: &NodeFacts) -> bool {
 
 impl Facts<'_> {
     /// Whether messages from one node reach another.
-    fn reaches(&self, from: NodeId, to: NodeId) -> bool {
+    #[must_use]
+    pub fn reaches(&self, from: NodeId, to: NodeId) -> bool {
         self.sides(&NodeSet::from_iter([from, to])).len() < 2 && !self.cut_links.contains(&(from, to))
     }
 

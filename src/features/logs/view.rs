@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use recraft_protocol::types::{Index, NodeId};
 use recraft_scene::palette::{Theme, Tone, step_of_term};
+use recraft_telling::words::lists::time;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -226,10 +227,16 @@ fn entry_of(entry: &EntryCell, stop: bool, props: &RowProps) -> Html {
                 } else {
                     format!("{}: {state}", entry.text.long)
                 })
+                .label(t!(
+                    "entry {index}, {time}, {what}, {state}",
+                    index = id.index,
+                    time = time(id.at),
+                    what = &entry.text.long,
+                    state = if state.is_empty() { t!("committed") } else { state }
+                ))
                 .on_click(onclick)
                 .child(span("what").child(&entry.text.short))
-                .child(span("when").child(time_signs(id.at)))
-                .child((!state.is_empty()).then(|| span("hidden-visually").child(state))),
+                .child(span("when").child(time_signs(id.at))),
         )
         .into()
 }

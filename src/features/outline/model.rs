@@ -1,19 +1,21 @@
 //! The outline: the content of the stage in words, for screen readers. Browser tests read it, too.
 
-use recraft_protocol::log::Log;
+use recraft_protocol::log::Entry;
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, Index, NodeId};
-use recraft_sim::flight::FlightId;
+use recraft_sim::flight::{Cargo, Flight, FlightId};
 use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
 use recraft_telling::data::Says;
-use recraft_telling::facts::Facts;
-use recraft_telling::words::reconfiguration::stage;
+use recraft_telling::facts::{Facts, NodeFacts, Standing};
+use recraft_telling::words::lists::{all_of, duration, missing};
+use recraft_telling::words::reconfiguration::{config_short, stage};
 use recraft_telling::words::{messages, roles};
 use recraft_words::t;
 
 use crate::session::Session;
 use crate::session::node_log::NodeLog;
+use crate::ui::words::keys;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Outline {
@@ -42,12 +44,10 @@ pub struct NodeItem {
     pub cluster: Option<ClusterId>,
     /// Its epoch and term.
     pub at: EpochTerm,
-    /// What it has of the keys that clients asked for.
-    pub data: Vec<String>,
+    /// What else the stage shows about it: its data, its connections, its timer and its log.
+    pub details: Vec<String>,
     /// The highest index that it knows to be committed.
     pub commit: Index,
-    /// The terms of the entries that the stage shows, oldest first.
-    pub terms: Vec<String>,
     /// A fingerprint of its log: equal for equal logs.
     pub log: String,
 }
@@ -57,12 +57,16 @@ impl Outline {
         let world = session.world();
         let facts = Facts::of(world);
         let asked = facts.asked_keys();
-        let item = |id: NodeId| {
-            let held = facts.node(id).map(|node| facts.held(node, &asked)).unwrap_or_default();
-            let data = held.iter().map(|(key, held)| held.words(key)).collect();
-            Some(node_item(world.server(id)?, world, data))
-        };
         let is_moving = session.playback().is_moving();
+        let item = |id: NodeId| {
+            let node = facts.node(id)?;
+            let mut details: Vec<String> =
+                facts.held(node, &asked).iter().map(|(key, held)| held.words(key)).collect();
+            details.extend(connections(&facts, node));
+            details.extend(waits(&facts, node, is_moving));
+            details.extend(log(&facts, node));
+            Some(node_item(world.server(id)?, world, details))
+        };
         // A counter would change too fast to read.
         let client = |says: Says| {
             let waited_us = says.waited_us.filter(|_| !is_moving);
@@ -72,10 +76,7 @@ impl Outline {
             let nodes = view.nodes.iter().filter_map(item).collect();
             ClusterItem { view, nodes }
         };
-        let messages = world.flights().map(|flight| {
-            let text = messages::content(&flight.cargo, flight.from, flight.to);
-            (flight.id, format!("{}: {text}", flight.id))
-        });
+        let messages = world.flights().map(|flight| (flight.id, message(flight)));
         Self {
             clusters: world.clusters().into_iter().map(cluster).collect(),
             spares: session.spares().iter().filter_map(item).collect(),
@@ -86,16 +87,73 @@ impl Outline {
     }
 }
 
-/// Longer logs would take too long to read out.
-const TERMS_MAX: usize = 8;
+/// More entries would take too long to read out. The stage shows fewer.
+const ENTRIES_MAX: Index = 12;
 
-fn terms(log: &Log) -> Vec<String> {
-    let entries = log.iter();
-    let skipped = entries.len().saturating_sub(TERMS_MAX);
-    entries.skip(skipped).map(|entry| entry.id.at.term.to_string()).collect()
+fn message(flight: &Flight) -> String {
+    let Flight { id, from, to, cargo, .. } = flight;
+    let content = messages::content(cargo, *from, *to);
+    let text = match cargo {
+        Cargo::Message(_) => {
+            t!("{from} to {to}: {content}", from = messages::end(*from), to = messages::end(*to), content)
+        }
+        _ => content,
+    };
+    if flight.is_held() { t!("{id}, held: {text}", id, text) } else { format!("{id}: {text}") }
 }
 
-fn node_item(server: &Server, world: &World, data: Vec<String>) -> NodeItem {
+/// The leader that a node follows or the votes that it has, and the nodes that its messages do not reach.
+fn connections(facts: &Facts, node: &NodeFacts) -> impl Iterator<Item = String> {
+    let role = match &node.standing {
+        Standing::Follower { leader: Some(leader) } => Some(t!("follows {leader}", leader)),
+        Standing::Candidate { votes, quorum } => Some(t!(
+            "has votes from {votes}, and needs {more} more",
+            votes = all_of(votes.iter()),
+            more = missing(quorum, votes)
+        )),
+        _ => None,
+    };
+    let others = facts.nodes.iter().map(|other| other.id);
+    let (both, one): (Vec<NodeId>, Vec<NodeId>) = others
+        .filter(|&other| !facts.reaches(node.id, other))
+        .partition(|&other| !facts.reaches(other, node.id));
+    let both = (!both.is_empty()).then(|| t!("cut off from {nodes}", nodes = all_of(both)));
+    let one = (!one.is_empty()).then(|| t!("its messages do not reach {nodes}", nodes = all_of(one)));
+    [role, both, one].into_iter().flatten()
+}
+
+fn waits(facts: &Facts, node: &NodeFacts, is_moving: bool) -> impl Iterator<Item = String> {
+    let alarm = facts.alarmed.contains(node.id).then(|| t!("involved in a violation").to_owned());
+    let pull = node.pulling.then(|| t!("pulls the entries that it missed").to_owned());
+    let parts = node.parts.map(|(held, of)| t!("has {held} of {of} merge snapshots", held, of));
+    let left = || duration(node.due_us.saturating_sub(facts.now_us));
+    let timer = (node.timer.is_some() && !is_moving)
+        .then(|| t!("its election timer runs out in {time}", time = left()));
+    [alarm, pull, parts, timer].into_iter().flatten()
+}
+
+/// The end of a log: the term of each entry, and the name of each configuration.
+fn log(facts: &Facts, node: &NodeFacts) -> impl Iterator<Item = String> {
+    let last = node.log.last().index;
+    let indexes = last.saturating_sub(ENTRIES_MAX) + 1..=last;
+    let entries: Vec<&Entry> = indexes.filter_map(|index| facts.entry(node, index)).collect();
+    let first = entries.first().map_or(last + 1, |entry| entry.id.index);
+    let is_compacted = first > 1 && facts.entry(node, first - 1).is_none();
+    let snapshot = is_compacted.then(|| t!("snapshot up to entry {index}", index = first - 1));
+    let term = |entry: &&Entry| match entry.config() {
+        Some(config) => format!("{} ({})", entry.id.at.term, config_short(config)),
+        None => entry.id.at.term.to_string(),
+    };
+    let terms = entries.iter().map(term).collect::<Vec<_>>().join(" ");
+    let terms = match entries.len() {
+        0 => (!is_compacted).then(|| t!("empty log").to_owned()),
+        1 => Some(t!("term of entry {index}: {terms}", index = last, terms)),
+        _ => Some(t!("terms of entries {first} to {last}: {terms}", first, last, terms)),
+    };
+    [snapshot, terms].into_iter().flatten()
+}
+
+fn node_item(server: &Server, world: &World, details: Vec<String>) -> NodeItem {
     let node = server.node_or_disk();
     NodeItem {
         id: server.id(),
@@ -103,9 +161,8 @@ fn node_item(server: &Server, world: &World, data: Vec<String>) -> NodeItem {
         role: roles::title_of(server, world),
         cluster: node.cluster(),
         at: node.at(),
-        data,
+        details,
         commit: node.commit(),
-        terms: terms(node.log()),
         log: NodeLog::of(node).fingerprint(),
     }
 }
@@ -126,7 +183,8 @@ impl ClusterItem {
             leader
         );
         let ended = view.ended.then(|| t!("ended").to_owned());
-        for more in ended.into_iter().chain(stage(view.stage())) {
+        let keys = (view.epoch > 0).then(|| keys(view.ranges()));
+        for more in ended.into_iter().chain(keys).chain(stage(view.stage())) {
             line.push_str(", ");
             line.push_str(&more);
         }
@@ -135,26 +193,17 @@ impl ClusterItem {
 }
 
 impl NodeItem {
-    /// The node in one line, for example "n1, leader, epoch 0, term 2, terms of its last entries: 1 2 2; committed up to 3".
+    /// The node in one line, for example "n1, leader, epoch 0, term 2, terms of entries 1 to 3: 1 2 2; committed up to 3".
     pub fn line(&self) -> String {
-        let EpochTerm { epoch, term } = self.at;
-        match self.cluster {
-            None => format!("{}, {}", self.id, self.role),
-            Some(_) => {
-                let (id, role) = (self.id, self.role);
-                let known = match self.up {
-                    true if !self.terms.is_empty() => t!(
-                        "terms of its last entries: {terms}; committed up to {commit}",
-                        terms = self.terms.join(" "),
-                        commit = self.commit
-                    ),
-                    true => t!("committed up to {commit}", commit = self.commit),
-                    false => t!("commit index unknown while it is down").into(),
-                };
-                let known: Vec<&str> = self.data.iter().map(String::as_str).chain([&*known]).collect();
-                let known = known.join(", ");
-                t!("{node}, {role}, epoch {epoch}, term {term}, {known}", node = id, role, epoch, term, known)
-            }
+        let (EpochTerm { epoch, term }, node, role) = (self.at, self.id, self.role);
+        if self.cluster.is_none() {
+            return format!("{node}, {role}");
         }
+        let commit = match self.up {
+            true => t!("committed up to {commit}", commit = self.commit),
+            false => t!("commit index unknown while it is down").into(),
+        };
+        let known = format!("{}; {commit}", self.details.join("; "));
+        t!("{node}, {role}, epoch {epoch}, term {term}, {known}", node, role, epoch, term, known)
     }
 }

@@ -251,7 +251,7 @@ impl Stage {
             Some(Draft::Merge(_)) => Some(t!("The clusters become one, with all their keys.")),
             None if self.only_cuts().is_some() => self.only_cuts(),
             None => self.hand.cutting.then(|| {
-                t!("Draw a line through a cluster to split it, or to cut the network there. Draw from node to node to cut a link.")
+                t!("Draw a line through a cluster to split it, or to cut the network there. Draw from node to node to cut a link. With the keyboard, use More → Partition….")
             }),
         }
     }

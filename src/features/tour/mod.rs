@@ -61,7 +61,7 @@ impl Tour {
         }
         let hint = self.step.and_then(|step| step.hint(offers));
         if let Some(hint) = hint.as_ref().filter(|_| hint != self.hint) {
-            page.narrator.text = hint.text.clone().into();
+            page.narrator.suggest(hint.text.clone());
         }
         self.hint = hint;
     }

@@ -80,9 +80,10 @@ impl Step {
                 offer.is_possible().then_some(())?;
                 titled("offer-cut", t!("Now cut the network: {title}.", title = &offer.title))
             }
-            Self::Past if works => {
-                titled("scrubber", t!("Now go back in time: drag the marker on the timeline.").to_owned())
-            }
+            Self::Past if works => titled(
+                "scrubber",
+                t!("Now go back in time: drag the marker on the timeline, or press ←.").to_owned(),
+            ),
             // The run is in the past, perhaps before its first election.
             Self::Split => match offers.and_then(|offers| offers.split.as_ref()) {
                 Some(Act { title, does: Ok(_), .. }) => {

@@ -110,19 +110,19 @@ fn life(record: &ClusterRecord, lineage: &Lineage, bands: &[Band], head_us: u64)
     };
     let says = match record.ended_us {
         Some(us) => t!(
-            "{cluster}, epoch {epoch}, {keys}: from {born} to {ended} ms, {leader}",
+            "{cluster} · {keys}, epoch {epoch}: from {born} to {ended} ms, {leader}",
             cluster,
-            epoch,
             keys,
+            epoch,
             born,
             ended = milliseconds(us),
             leader = led_since
         ),
         None => t!(
-            "{cluster}, epoch {epoch}, {keys}: since {born} ms, {leader}",
+            "{cluster} · {keys}, epoch {epoch}: since {born} ms, {leader}",
             cluster,
-            epoch,
             keys,
+            epoch,
             born,
             leader = led_since
         ),

@@ -1,0 +1,104 @@
+//! The outline says what the stage shows, so that a student who cannot see can answer the same questions.
+
+use recraft_protocol::types::NodeId;
+use recraft_scene::compose::still;
+use recraft_scene::scene::{Face, LinkKind, Look, Mark, Scene};
+use recraft_scene::view::View;
+use recraft_sim::command::Command;
+use recraft_sim::flight::Endpoint;
+
+use crate::features::lessons::course::english;
+use crate::features::outline::model::Outline;
+use crate::session::{Action, Preset, Session};
+
+fn line_of(outline: &Outline, id: NodeId) -> String {
+    let mut nodes = outline.clusters.iter().flat_map(|cluster| &cluster.nodes).chain(&outline.spares);
+    nodes.find(|node| node.id == id).map(|node| node.line()).expect("each node is in the outline")
+}
+
+/// The term of an entry, as a listener gets it from the line of its node.
+fn term_in(line: &str, index: u64) -> Option<u32> {
+    let (_, rest) = line.split_once("terms of entries ").or_else(|| line.split_once("term of entry "))?;
+    let (range, terms) = rest.split(';').next()?.split_once(": ")?;
+    let first: u64 = range.split(' ').next()?.parse().ok()?;
+    terms.split(' ').filter_map(|term| term.parse().ok()).nth(index.checked_sub(first)? as usize)
+}
+
+/// Returns how many marks were compared.
+fn compare(scene: &Scene, session: &Session, place: &str) -> usize {
+    let outline = Outline::of(session);
+    let says = |node, words: &str| {
+        let line = line_of(&outline, node);
+        assert!(line.contains(words), "{place}: “{words}” is not in “{line}”");
+    };
+    let is_compared = |mark: &&Mark| {
+        match mark {
+            Mark::Strip(strip) => {
+                let line = line_of(&outline, strip.node);
+                for cell in &strip.cells {
+                    assert_eq!(
+                        term_in(&line, cell.index),
+                        cell.term,
+                        "{place}, entry {}: {line}",
+                        cell.index
+                    );
+                    let commit =
+                        line.rsplit_once("committed up to ").and_then(|(_, index)| index.parse().ok());
+                    if let (Some(commit), Some(_)) = (commit, cell.term) {
+                        assert_eq!(cell.index <= commit, cell.look == Look::Committed, "{place}: {line}");
+                    }
+                }
+            }
+            Mark::Node(node) => {
+                match node.face {
+                    Face::Down => says(node.id, "down"),
+                    Face::Candidate { .. } => says(node.id, "has votes from"),
+                    _ => {}
+                }
+                let signs =
+                    [(node.ring.is_some(), "timer"), (node.pulling, "pulls"), (node.alarmed, "violation")];
+                signs.iter().filter(|(is_shown, _)| *is_shown).for_each(|(_, words)| says(node.id, words));
+            }
+            Mark::Link(link) if link.kind == LinkKind::Severed => {
+                let both = line_of(&outline, link.ends.0) + &line_of(&outline, link.ends.1);
+                assert!(both.contains("cut off from") || both.contains("do not reach"), "{place}: {both}");
+            }
+            Mark::Flight(mark) => {
+                let Some(flight) = session.world().flight(mark.id) else { return false };
+                let (_, text) = outline.messages.iter().find(|(id, _)| *id == mark.id).expect("it is listed");
+                for end in [flight.from, flight.to] {
+                    let Endpoint::Node(node) = end else { continue };
+                    assert!(text.contains(&node.to_string()), "{place}: {node} is not in “{text}”");
+                }
+            }
+            _ => return false,
+        }
+        true
+    };
+    scene.marks.iter().filter(is_compared).count()
+}
+
+#[test]
+fn at_each_step_of_the_course_the_outline_says_what_the_stage_shows() {
+    let mut compared = 0;
+    for lesson in english() {
+        let mut session = Session::new(Preset::Five, 1);
+        for beat in 0..lesson.script.beats.len() {
+            session.play_lesson(lesson.clone(), beat);
+            let scene = still(session.world(), &View::sized(1200.0, 700.0));
+            compared += compare(&scene, &session, &format!("{}, step {beat}", lesson.name));
+        }
+    }
+    assert!(compared > 3_000, "{compared}");
+}
+
+#[test]
+fn the_outline_says_which_nodes_are_cut_off() {
+    let mut session = Session::new(Preset::Three, 1);
+    session.act(Action::Do(Command::Partition { groups: vec![[NodeId(3)].into_iter().collect()] }));
+    session.act(Action::Do(Command::CutLink { from: NodeId(1), to: NodeId(2) }));
+    let line = |node| line_of(&Outline::of(&session), NodeId(node));
+    assert!(line(1).contains("cut off from n3; its messages do not reach n2;"), "{}", line(1));
+    assert!(line(2).contains("cut off from n3;") && !line(2).contains("reach"), "{}", line(2));
+    assert!(line(3).contains("cut off from n1 and n2;"), "{}", line(3));
+}
