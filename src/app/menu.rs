@@ -7,9 +7,9 @@ use crate::app::header::{self, presets, seed, theme_button, verdict};
 use crate::features::introductions;
 use crate::features::timeline::model::Timeline;
 use crate::features::timeline::transport::speed_menu;
-use crate::features::timeline::travel::menu as go_to;
+use crate::features::timeline::travel::{menu as go_to, redoing, undoing};
 use crate::msg::{Dialog, Msg, TourMsg};
-use crate::session::{Action, Playback, Travel};
+use crate::session::{Action, Playback};
 use crate::ui::element::{Element, button, div, el, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::memo::memo;
@@ -64,16 +64,8 @@ fn this_run(header: &header::Props, playback: &Playback, timeline: &Timeline) ->
         .child(div("row").child(presets(header)).child(verdict(header)))
         // While the run plays, the menu is rendered often. The field must keep what the user types.
         .child(memo(seed, header.clone()))
-        .child(
-            entry("menu-undo", Icon::Undo, t!("Undo"), "Ctrl Z")
-                .attr("disabled", timeline.undo.is_none())
-                .on_click(act(on, Action::Travel(Travel::Undo))),
-        )
-        .child(
-            entry("menu-redo", Icon::Redo, t!("Redo"), "Ctrl ⇧ Z")
-                .attr("disabled", timeline.redo.is_none())
-                .on_click(act(on, Action::Travel(Travel::Redo))),
-        )
+        .child(undoing(entry("menu-undo", Icon::Undo, t!("Undo"), "Ctrl Z"), timeline, on))
+        .child(redoing(entry("menu-redo", Icon::Redo, t!("Redo"), "Ctrl ⇧ Z"), timeline, on))
         .child(entry("menu-skip", Icon::Skip, t!("Skip ahead"), "N").on_click(act(on, Action::SkipAhead)))
         .child(
             div("row")

@@ -127,16 +127,10 @@ pub enum Action {
         /// See `Write`.
         at: Option<NodeId>,
     },
-    /// Crash a node, or restart it if it is down.
-    ToggleCrash(NodeId),
-    /// Isolate a node from all others, or connect it again.
-    ToggleIsolation(NodeId),
     /// Control the lesson.
     Lesson(LessonStep),
     /// Control the task.
     Task(TaskStep),
     /// Go back to the user's own run, which was kept aside.
     OpenOwnRun,
-    /// Add a new spare node.
-    AddSpare,
 }

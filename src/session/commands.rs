@@ -7,7 +7,6 @@ use recraft_protocol::types::{ClientId, NodeId, NodeSet};
 use recraft_script::task::ActionKind;
 use recraft_sim::command::{Command, CommandError};
 use recraft_sim::event::What;
-use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_telling::words::lists::sentence;
 use recraft_telling::words::outside::command_error;
@@ -74,30 +73,16 @@ impl Session {
         });
     }
 
-    /// The command that an action gives to the run now. `None` if it gives none, or if a client has to be found first.
-    pub(super) fn command_of(&self, action: &Action) -> Option<Command> {
-        Some(match action {
-            Action::Do(command) => command.clone(),
-            Action::ToggleCrash(node) => match self.world().server(*node).is_some_and(Server::is_up) {
-                true => Command::Crash { node: *node },
-                false => Command::Restart { node: *node },
-            },
-            Action::ToggleIsolation(node) => self.isolation(*node),
-            Action::AddSpare => Command::AddSpare { node: self.next_node() },
-            _ => return None,
-        })
-    }
-
     /// Why an action is not possible now: the task on the stage does not allow it, or the run cannot carry it out.
     pub fn refusal(&self, action: &Action) -> Option<String> {
-        if let Some(command) = self.command_of(action) {
+        if let Action::Do(command) = action {
             let fails = || {
                 let (mut world, seq) = (self.world().clone(), self.world().last_seq());
                 world
                     .command(command.clone())
                     .map_or_else(|error| Some(complaint(&error)), |()| refused(&world, seq))
             };
-            return self.task_refuses(ActionKind::of(&command)).or_else(fails);
+            return self.task_refuses(ActionKind::of(command)).or_else(fails);
         }
         self.task_refuses(match action {
             Action::Write { .. } => ActionKind::Write,
@@ -110,7 +95,7 @@ impl Session {
     }
 
     /// Isolates a node from all others, or connects it again.
-    fn isolation(&self, node: NodeId) -> Command {
+    pub fn isolation(&self, node: NodeId) -> Command {
         let mut groups: Vec<NodeSet> = self.world().partition().unwrap_or_default().to_vec();
         for group in &mut groups {
             group.remove(node);

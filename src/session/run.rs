@@ -152,10 +152,7 @@ impl Session {
                 self.draft = Some(draft);
             }
             Action::Redraft(change) => self.change_draft(change),
-            Action::Do(_) | Action::ToggleCrash(_) | Action::ToggleIsolation(_) | Action::AddSpare => {
-                let command = self.command_of(&action);
-                command.into_iter().for_each(|command| self.give(command));
-            }
+            Action::Do(command) => self.give(command),
             Action::Write { key, value, at } => {
                 self.ask(Operation::Put { key: key.into(), value: value.into() }, at);
             }

@@ -212,6 +212,7 @@ impl Element {
     }
 
     fn set(&mut self, name: &'static str, value: Option<AttributeOrProperty>) {
+        self.0.attributes.retain(|(other, _)| *other != name);
         self.0.attributes.push((name, value));
     }
 

@@ -43,21 +43,27 @@ pub fn acting(made: Element, act: &Act, on: &Callback<Msg>) -> Element {
     explained(made, act).on_click(press(on, sent_by(act)))
 }
 
-/// While an act is impossible, its button is grey, but it still reacts: it says why.
+/// Lets a button carry out an action, unless there is a reason against it.
+pub fn unless(made: Element, why_not: Option<&str>, action: Action, on: &Callback<Msg>) -> Element {
+    let msg = why_not.map_or(Msg::Act(action), |why_not| Msg::Complain(why_not.into()));
+    grey(made, why_not).on_click(press(on, msg))
+}
+
+/// While a button cannot work, it is grey. But it keeps the focus, and still reacts: it says why.
+pub fn grey(made: Element, why_not: Option<&str>) -> Element {
+    match why_not {
+        Some(why_not) => made.title(why_not.to_owned()).truth("aria-disabled", true),
+        None => made,
+    }
+}
+
 fn explained(made: Element, act: &Act) -> Element {
-    let hint = match (&act.does, act.key) {
-        (Err(why_not), _) => why_not.clone(),
-        (Ok(_), Some(key)) => format!("{} ({})", act.about, key.to_ascii_uppercase()),
-        (Ok(_), None) => act.about.clone(),
-    };
-    made.title(hint).attr("aria-disabled", (!act.is_possible()).then_some("true"))
+    let key = act.key.map(|key| format!(" ({})", key.to_ascii_uppercase())).unwrap_or_default();
+    grey(made.title(act.about.clone() + &key), act.does.as_ref().err().map(String::as_str))
 }
 
 fn sent_by(act: &Act) -> Msg {
-    match &act.does {
-        Ok(action) => Msg::Act(action.clone()),
-        Err(why_not) => Msg::Complain(why_not.clone()),
-    }
+    act.does.clone().map_or_else(Msg::Complain, Msg::Act)
 }
 
 /// A button that carries out a planned change and ends the plan. Without a command, the change is not possible.

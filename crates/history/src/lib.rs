@@ -37,8 +37,8 @@
 //! number of checkpoints is limited. But the state itself grows all the time. Logs grow unless nodes compact
 //! them, and the checks store data about each committed entry. Under steady load (five nodes, eight clients),
 //! the page uses 50 MB after two million steps. After twelve million steps, which are nearly four hours of
-//! the run, it uses 250 MB. (`cargo run --profile native -p recraft-history --example history` measures this, and
-//! `cargo xtask bench` measures it in the page.) So there is a limit. After [`KEPT_MAX`] steps, you cannot
+//! the run, it uses 250 MB. (`cargo xtask bench` measures a history
+//! in the page.) So there is a limit. After [`KEPT_MAX`] steps, you cannot
 //! play any further until you delete a branch. The page stops earlier if its memory is full.
 //!
 //! A checkpoint does not keep events, unless there are only a few. A seek replays at least the last

@@ -37,11 +37,11 @@ fn user_actions_can_be_replayed_exactly() {
     let first = leader(&session).unwrap_or(NodeId(1));
     session.act(Action::Write { key: "k".into(), value: "1".into(), at: None });
     play_for_ms(&mut session, 130);
-    session.act(Action::ToggleCrash(first));
+    session.act(Action::Do(Command::Crash { node: first }));
     session.act(Action::Write { key: "m".into(), value: "2".into(), at: None });
     play_for_ms(&mut session, 1700);
-    session.act(Action::ToggleCrash(first));
-    session.act(Action::ToggleIsolation(NodeId(4)));
+    session.act(Action::Do(Command::Restart { node: first }));
+    session.act(Action::Do(session.isolation(NodeId(4))));
     play_for_ms(&mut session, 900);
     let replayed = session.run().play(session.world().now_us());
     assert_eq!(replayed.state_hash(), session.world().state_hash());
@@ -73,15 +73,15 @@ fn a_second_step_finishes_the_current_glide_first() {
 #[test]
 fn reconnecting_a_node_keeps_other_nodes_isolated() {
     let mut session = session(Preset::Five);
-    session.act(Action::ToggleIsolation(NodeId(1)));
-    session.act(Action::ToggleIsolation(NodeId(2)));
+    session.act(Action::Do(session.isolation(NodeId(1))));
+    session.act(Action::Do(session.isolation(NodeId(2))));
     assert!(
         session.is_isolated(NodeId(1)) && session.is_isolated(NodeId(2)) && !session.is_isolated(NodeId(3))
     );
-    session.act(Action::ToggleIsolation(NodeId(1)));
+    session.act(Action::Do(session.isolation(NodeId(1))));
     assert!(!session.is_isolated(NodeId(1)) && session.is_isolated(NodeId(2)));
     assert!(session.world().can_reach(NodeId(1), NodeId(3)));
-    session.act(Action::ToggleIsolation(NodeId(2)));
+    session.act(Action::Do(session.isolation(NodeId(2))));
     assert!(!session.is_cut());
 }
 
@@ -286,7 +286,7 @@ fn a_crashed_node_shows_only_its_persistent_state() {
     session.act(Action::Select(Some(Selection::Node(node))));
     let Inspected::Node(before) = Inspected::of(&session) else { panic!("the node is selected") };
     assert!(before.commit.is_some() && before.data.is_some() && before.last > 0);
-    session.act(Action::ToggleCrash(node));
+    session.act(Action::Do(Command::Crash { node }));
     let Inspected::Node(after) = Inspected::of(&session) else { panic!("the node is selected") };
     assert_eq!((after.commit, after.data.as_ref(), after.last), (None, None, before.last));
     assert_eq!((after.at, after.voted_for), (before.at, before.voted_for));
@@ -305,7 +305,7 @@ fn lost_messages_do_not_hide_other_events_of_a_node() {
     let mut session = session(Preset::Three);
     play_for_ms(&mut session, 1000);
     let node = leader(&session).unwrap_or(NodeId(1));
-    session.act(Action::ToggleIsolation(node));
+    session.act(Action::Do(session.isolation(node)));
     play_for_ms(&mut session, 1000);
     session.act(Action::Select(Some(Selection::Node(node))));
     let Inspected::Node(card) = Inspected::of(&session) else { panic!("the node is selected") };

@@ -140,11 +140,11 @@ fn isolation_is_suggested_only_if_the_others_have_a_quorum() {
     play_until(&mut session, 2_000_000);
     let leader = session.world().clusters()[0].leader.expect("a leader");
     let isolates = |session: &Session| {
-        suggestions(session).iter().any(|offer| offer.does == Ok(Action::ToggleIsolation(leader)))
+        suggestions(session).iter().any(|offer| offer.does == Ok(Action::Do(session.isolation(leader))))
     };
     assert!(isolates(&session));
     let others = (1..=5).map(NodeId).filter(|&node| node != leader);
-    others.take(3).for_each(|node| session.act(Action::ToggleCrash(node)));
+    others.take(3).for_each(|node| session.act(Action::Do(Command::Crash { node })));
     assert!(!isolates(&session));
     let writes = |session: &Session| {
         suggestions(session).iter().any(|offer| matches!(offer.does, Ok(Action::Write { .. })))

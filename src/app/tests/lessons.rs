@@ -168,7 +168,7 @@ fn next_returns_to_the_lesson_after_a_user_command() {
     }
     let (before, hash) = (card(&session), session.world().state_hash());
     assert!(!before.left);
-    session.act(Action::ToggleCrash(NodeId(1)));
+    session.act(Action::Do(recraft_sim::command::Command::Crash { node: NodeId(1) }));
     session.act(Action::TogglePlay);
     for _ in 0..50 {
         session.advance(50.0);
@@ -187,7 +187,7 @@ fn next_returns_to_the_lesson_after_its_branch_was_deleted() {
     next(&mut session);
     let (before, hash) = (card(&session), session.world().state_hash());
     let script = session.history().branch().id();
-    session.act(Action::ToggleCrash(NodeId(2)));
+    session.act(Action::Do(recraft_sim::command::Command::Crash { node: NodeId(2) }));
     session.act(Action::Travel(Travel::Remove(script)));
     assert!(card(&session).left);
     session.act(Action::Lesson(LessonStep::Next));
@@ -301,7 +301,7 @@ fn a_library_scenario_has_captions_and_links_to_its_lesson() {
     assert!(end.links().contains(&&Link::Lesson("06-the-commit-rule".into())), "{:?}", end.links());
 
     session.load(figure_8.run().clone(), 0);
-    session.act(Action::ToggleCrash(NodeId(1)));
+    session.act(Action::Do(recraft_sim::command::Command::Crash { node: NodeId(1) }));
     session.add_captions(captions.clone());
     assert!(session.lesson().is_none(), "the reader has changed the run");
     session.start(Preset::Three, 1);

@@ -12,10 +12,10 @@ fn run_with_two_branches() -> Session {
     let mut session = Session::new(Preset::Five, 7);
     session.act(Action::Travel(Travel::Head));
     session.reach(900_000);
-    session.act(Action::ToggleCrash(NodeId(2)));
+    session.act(Action::Do(recraft_sim::command::Command::Crash { node: NodeId(2) }));
     session.reach(1_500_000);
     session.act(Action::Travel(Travel::To(1_200_000)));
-    session.act(Action::ToggleCrash(NodeId(4)));
+    session.act(Action::Do(recraft_sim::command::Command::Crash { node: NodeId(4) }));
     session.act(Action::Select(Some(Selection::Node(NodeId(3)))));
     session
 }
@@ -48,7 +48,7 @@ fn a_user_run_returns_with_its_branches_and_its_moment() {
     // A scenario after the lesson is another guest, so the kept run stays the same.
     assert_eq!(session.set_aside(), Aside::Gone);
     open_scenario(&mut session);
-    session.act(Action::ToggleCrash(NodeId(1)));
+    session.act(Action::Do(recraft_sim::command::Command::Crash { node: NodeId(1) }));
     assert_eq!(session.set_aside(), Aside::Gone);
     open_lesson(&mut session);
     assert!(session.open_own_run());
@@ -60,7 +60,7 @@ fn a_user_run_returns_with_its_branches_and_its_moment() {
 fn an_unused_run_is_not_kept() {
     let mut session = Session::new(Preset::Five, 7);
     assert_eq!(session.set_aside(), Aside::Gone);
-    session.act(Action::ToggleCrash(NodeId(1)));
+    session.act(Action::Do(recraft_sim::command::Command::Crash { node: NodeId(1) }));
     assert_eq!(session.set_aside(), Aside::Kept);
     let mut played = Session::new(Preset::Five, 7);
     played.reach(10_000);
@@ -73,7 +73,7 @@ fn a_scenario_is_kept_only_after_a_user_command() {
     open_scenario(&mut session);
     session.reach(3_000_000);
     assert_eq!(session.set_aside(), Aside::Gone);
-    session.act(Action::ToggleCrash(NodeId(1)));
+    session.act(Action::Do(recraft_sim::command::Command::Crash { node: NodeId(1) }));
     assert_eq!(session.set_aside(), Aside::Kept);
 }
 

@@ -49,7 +49,7 @@ fn play(session: &mut Session, us: u64) {
 }
 
 fn crash(session: &mut Session, node: u32) {
-    session.act(Action::ToggleCrash(NodeId(node)));
+    session.act(Action::Do(Command::Crash { node: NodeId(node) }));
 }
 
 fn solve(session: &mut Session) {
@@ -73,9 +73,9 @@ fn a_forbidden_command_never_becomes_a_part_of_the_run() {
     let mut session = begin();
     let before = session.run();
     for action in [
-        Action::ToggleIsolation(NodeId(2)),
+        Action::Do(session.isolation(NodeId(2))),
         Action::Do(Command::Timeout { node: NodeId(2) }),
-        Action::AddSpare,
+        Action::Do(Command::AddSpare { node: session.next_node() }),
     ] {
         session.act(action.clone());
         let why = session.complaint().expect("a reason");
@@ -120,7 +120,7 @@ fn the_run_stops_at_the_goal_and_can_be_watched_again() {
         (session.history().moment(), session.world().state_hash(), card(&session).actions);
     assert_eq!(used.len(), 3);
     // Now everything is allowed, and nothing of it belongs to the solution.
-    session.act(Action::ToggleIsolation(NodeId(4)));
+    session.act(Action::Do(session.isolation(NodeId(4))));
     assert_eq!(session.complaint(), None);
     play(&mut session, 500_000);
     assert_eq!(card(&session).actions, used);

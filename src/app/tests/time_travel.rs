@@ -121,7 +121,7 @@ fn a_command_in_the_past_starts_a_second_branch() {
     let first = session.history().branch().id();
     let future = session.world().state_hash();
     travel(&mut session, Travel::To(1_300_000));
-    session.act(Action::ToggleCrash(NodeId(2)));
+    session.act(Action::Do(Command::Crash { node: NodeId(2) }));
     assert_eq!((session.complaint(), session.history().branches().count()), (None, 2));
     assert!(session.history().is_at_head());
     session.act(Action::TogglePlay);
@@ -148,7 +148,7 @@ fn undo_and_redo_go_to_before_and_after_a_command() {
     assert!(session.complaint().is_some());
     session.act(Action::SkipAhead);
     play_until_stopped(&mut session);
-    session.act(Action::ToggleCrash(NodeId(1)));
+    session.act(Action::Do(Command::Crash { node: NodeId(1) }));
     let up =
         |session: &Session| session.world().server(NodeId(1)).is_some_and(recraft_sim::server::Server::is_up);
     assert!(!up(&session));
@@ -178,7 +178,7 @@ fn a_cluster_that_was_split_by_hand_does_not_split_again_after_undo() {
 #[test]
 fn time_travel_keeps_the_selection_if_the_item_exists() {
     let mut session = figure_3_session(3_000_000);
-    session.act(Action::AddSpare);
+    session.act(Action::Do(Command::AddSpare { node: session.next_node() }));
     let spare = Selection::Node(NodeId(10));
     for (select, stays) in [(Selection::Node(NodeId(2)), true), (spare, false)] {
         travel(&mut session, Travel::Head);

@@ -232,7 +232,9 @@ mod tests {
         while session.world().now_us() < 700_000 {
             session.advance(50.0);
         }
-        session.act(Action::ToggleCrash(recraft_protocol::types::NodeId(2)));
+        session.act(Action::Do(recraft_sim::command::Command::Crash {
+            node: recraft_protocol::types::NodeId(2),
+        }));
         while session.world().now_us() < 900_000 {
             session.advance(50.0);
         }

@@ -170,7 +170,7 @@ mod tests {
     fn membership_changes_stay_in_the_lineage_after_going_back() {
         let mut session = Session::new(Preset::Five, 5);
         session.history_mut().play_to(2_000_000);
-        session.act(Action::AddSpare);
+        session.act(Action::Do(Command::AddSpare { node: session.next_node() }));
         let change =
             Command::ChangeMembers { cluster: ClusterId(1), add: [6].into(), remove: NodeSet::default() };
         session.act(Action::Do(change));

@@ -159,7 +159,9 @@ mod tests {
     fn crashes_and_cuts_can_be_undone_with_the_same_button() {
         let mut session = Session::new(Preset::Five, 7);
         let offers = play_until_leader(&mut session);
-        let Ok(Action::ToggleCrash(leader)) = offers.fault.does.clone() else { panic!("{offers:?}") };
+        let Ok(Action::Do(Command::Crash { node: leader })) = offers.fault.does.clone() else {
+            panic!("{offers:?}")
+        };
         session.act(offers.fault.does.unwrap());
         assert_eq!(session.complaint(), None);
         let offers = play_until_leader(&mut session);
@@ -192,7 +194,7 @@ mod tests {
         let mut session = Session::new(Preset::Five, 7);
         play_until_leader(&mut session);
         for node in 1..=3 {
-            session.act(Action::ToggleCrash(NodeId(node)));
+            session.act(Action::Do(Command::Crash { node: NodeId(node) }));
         }
         let offers = Offers::of(&session).unwrap();
         assert_eq!(offers.fault.title, "Restart n1");

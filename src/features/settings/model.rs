@@ -216,7 +216,7 @@ mod tests {
         assert_eq!(card(&mut session), Some(NodeSet::new()));
         // A leader must commit an entry of its term before it changes the members (P3).
         play_until(&mut session, |session| session.world().clusters()[0].commit > 0);
-        session.act(Action::AddSpare);
+        session.act(Action::Do(Command::AddSpare { node: session.next_node() }));
         let (cluster, add, remove) = (ClusterId(1), NodeSet::from([4]), NodeSet::new());
         session.act(Action::Do(Command::ChangeLearners { cluster, add, remove }));
         play_until(&mut session, |session| session.world().clusters()[0].configuration.learners.len() == 1);

@@ -11,12 +11,11 @@ use yew::prelude::*;
 use crate::browser::{capture, pressed, pressed_beside, wheel};
 use crate::msg::{Msg, StageMsg};
 use crate::page::Page;
-use crate::session::acts::Act;
 use crate::session::draft::Draft;
 use crate::session::{Action, Hold, Selection, Session};
 use crate::ui::element::{Element, button, div, el, span};
 use crate::ui::icon::Icon;
-use crate::ui::press::{act, acting, carry_out, icon_button, press, send, word_button};
+use crate::ui::press::{act, acting, carry_out, icon_button, press, send, unless, word_button};
 use crate::ui::words::keys;
 
 use super::message_tools::message_tools;
@@ -189,8 +188,7 @@ fn planned(draft: Option<&Draft>, only_cuts: Option<&str>, session: &Session, on
     };
     let split = match only_cuts.filter(|_| draft.is_none()) {
         Some(why) => {
-            let impossible = Act::new(name.clone(), "", Action::Edit(None)).unless(Some(why));
-            acting(button("button").id("plan").child(name.clone()), &impossible, on)
+            unless(button("button").id("plan").child(name.clone()), Some(why), Action::Edit(None), on)
         }
         None => carry_out("plan", name.clone(), draft.and_then(|draft| draft.command(world)), on),
     };
@@ -215,17 +213,12 @@ fn planned(draft: Option<&Draft>, only_cuts: Option<&str>, session: &Session, on
 fn tools(hand: &Hand, page: &Page) -> Html {
     let (on, whole, is_run) = (&page.on, hand.camera.is_whole(), page.log.is_none());
     let look = |look: StageMsg| press(on, Msg::Stage(look));
+    let heal = (is_run && page.session.is_cut()).then(|| page.session.act_on(None, "heal")).flatten();
     div("tools view-tools")
         .role("group")
         .label(if is_run { t!("Zoom and network tools") } else { t!("Zoom") })
         .on_key_down(zoom_keys(hand, on))
-        .child((is_run && page.session.is_cut()).then(|| {
-            button("button quiet")
-                .id("stage-heal")
-                .title(t!("Remove partitions and restore links"))
-                .on_click(act(on, Action::Do(Command::Heal)))
-                .child(t!("Heal"))
-        }))
+        .child(heal.map(|heal| acting(button("button quiet").id("stage-heal").child(&heal.name), &heal, on)))
         .child(is_run.then(|| {
             word_button(
                 "button quiet icon",

@@ -6,7 +6,7 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::features::inspector::cards::{Inspected, StartCard};
-use crate::features::inspector::view::key_form::{self, KeyForm};
+use crate::features::inspector::view::key_form::key_form;
 use crate::features::inspector::view::network::{Partition, PartitionProps};
 use crate::features::inspector::view::parts::{actions, titled};
 use crate::msg::Msg;
@@ -18,14 +18,7 @@ pub fn tools(task: &TaskCard, card: &StartCard, on: &Callback<Msg>) -> Html {
     let asks = task.allows(ActionKind::Write) || task.allows(ActionKind::Read);
     div("card task-tools")
         .child(p("dim small").child(t!("Select a node or a message on the stage to act on it.")))
-        .child(asks.then(|| {
-            titled(t!("Read or write a key")).child(component::<KeyForm>(key_form::Props {
-                key_hint: "apple".into(),
-                answer: card.answer.clone(),
-                at: None,
-                on: on.clone(),
-            }))
-        }))
+        .child(asks.then(|| titled(t!("Read or write a key")).child(key_form(0, &card.asking, on))))
         .child(actions(card.acts.iter().filter(|act| act.id == "heal"), on))
         .child(
             (!card.cut && task.allows(ActionKind::Partition)).then(|| {

@@ -14,7 +14,7 @@ use crate::session::{Action, Playback, Speed, Travel};
 use crate::ui::element::{Element, button, component, div, el, fragment, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::memo::memo;
-use crate::ui::press::{act, icon_button, press, send, word_button};
+use crate::ui::press::{act, icon_button, press, send, unless, word_button};
 use crate::ui::whole_lab::open_in_lab;
 use crate::ui::words::milliseconds;
 
@@ -135,20 +135,13 @@ fn log_controls(log: &Log, props: &Props) -> Html {
 }
 
 fn back(props: &Props) -> Element {
-    let (on, line) = (&props.on, &props.timeline);
+    let why_not = (props.timeline.now_us == 0).then(|| t!("This is the beginning of the run."));
+    let to = |made, travel| unless(made, why_not, Action::Travel(travel), &props.on);
+    let start = icon_button(Icon::ToStart, t!("Go to the beginning"), t!("Go to the beginning (Home)"));
+    let back = icon_button(Icon::Back, t!("Step back"), t!("Step back to the previous event (←)"));
     fragment()
-        .child(
-            icon_button(Icon::ToStart, t!("Go to the beginning"), t!("Go to the beginning (Home)"))
-                .id("start")
-                .attr("disabled", line.now_us == 0)
-                .on_click(act(on, Action::Travel(Travel::Start))),
-        )
-        .child(
-            icon_button(Icon::Back, t!("Step back"), t!("Step back to the previous event (←)"))
-                .id("back")
-                .attr("disabled", line.now_us == 0)
-                .on_click(act(on, Action::Travel(Travel::Back(Stop::Anything)))),
-        )
+        .child(to(start.id("start"), Travel::Start))
+        .child(to(back.id("back"), Travel::Back(Stop::Anything)))
 }
 
 fn clock(props: &Props) -> Html {

@@ -7,35 +7,30 @@ use yew::prelude::*;
 use crate::browser::take_choice;
 use crate::msg::Msg;
 use crate::session::{Action, Travel};
-use crate::ui::element::{button, el, span};
+use crate::ui::element::{Element, button, el, span};
 use crate::ui::icon::Icon;
-use crate::ui::press::{act, icon_button, send};
+use crate::ui::press::{act, icon_button, send, unless};
 
 use super::model::Timeline;
 
 pub fn undo_and_redo(line: &Timeline, on: &Callback<Msg>) -> Html {
-    let undo = match &line.undo {
-        Some(what) => t!("Undo: {command} (Ctrl+Z)", command = what),
-        None => t!("Undo (Ctrl+Z): there is nothing to undo").to_owned(),
-    };
-    let redo = match &line.redo {
-        Some(what) => t!("Redo: {command} (Ctrl+Shift+Z)", command = what),
-        None => t!("Redo (Ctrl+Shift+Z): there is nothing to redo").to_owned(),
-    };
+    let what = |command: &Option<String>| command.clone().unwrap_or_default();
+    let undo = t!("Undo: {command} (Ctrl+Z)", command = what(&line.undo));
+    let redo = t!("Redo: {command} (Ctrl+Shift+Z)", command = what(&line.redo));
     span("undoing")
-        .child(
-            icon_button(Icon::Undo, t!("Undo"), undo)
-                .id("undo")
-                .attr("disabled", line.undo.is_none())
-                .on_click(act(on, Action::Travel(Travel::Undo))),
-        )
-        .child(
-            icon_button(Icon::Redo, t!("Redo"), redo)
-                .id("redo")
-                .attr("disabled", line.redo.is_none())
-                .on_click(act(on, Action::Travel(Travel::Redo))),
-        )
+        .child(undoing(icon_button(Icon::Undo, t!("Undo"), undo).id("undo"), line, on))
+        .child(redoing(icon_button(Icon::Redo, t!("Redo"), redo).id("redo"), line, on))
         .into()
+}
+
+pub fn undoing(made: Element, line: &Timeline, on: &Callback<Msg>) -> Element {
+    let why_not = line.undo.is_none().then(|| t!("There is nothing to undo."));
+    unless(made, why_not, Action::Travel(Travel::Undo), on)
+}
+
+pub fn redoing(made: Element, line: &Timeline, on: &Callback<Msg>) -> Element {
+    let why_not = line.redo.is_none().then(|| t!("There is nothing to redo."));
+    unless(made, why_not, Action::Travel(Travel::Redo), on)
 }
 
 /// The entries of the menu in groups. Each group has a title, and each entry has a name and an action.

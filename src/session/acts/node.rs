@@ -82,11 +82,11 @@ pub(super) const ACTS: [Entry<NodeId>; 9] = [
 
 /// Crashes a node, or restarts it if it is down.
 pub fn crash(session: &Session, node: NodeId) -> Act {
-    let toggle = Action::ToggleCrash(node);
-    let world = session.world();
+    let (crash, world) = (Action::Do(Command::Crash { node }), session.world());
     if !world.server(node).is_some_and(Server::is_up) {
         let about = t!("It restarts with what is on its disk, and catches up with the others.");
-        return Act::new(t!("Restart {node}", node), about, toggle).named(t!("Restart"));
+        return Act::new(t!("Restart {node}", node), about, Action::Do(Command::Restart { node }))
+            .named(t!("Restart"));
     }
     let clusters = world.clusters();
     let mut running = clusters.iter().filter(|view| !view.ended);
@@ -94,7 +94,7 @@ pub fn crash(session: &Session, node: NodeId) -> Act {
     let title = match running.find(|view| view.leader == Some(node)) {
         None => {
             let about = t!("It stops. Its memory is lost, but its disk is kept.");
-            return Act::new(t!("Crash {node}", node), about, toggle).named(t!("Crash"));
+            return Act::new(t!("Crash {node}", node), about, crash).named(t!("Crash"));
         }
         Some(view) if has_several => {
             t!("Crash {leader}, the leader of {cluster}", leader = node, cluster = view.cluster)
@@ -104,12 +104,12 @@ pub fn crash(session: &Session, node: NodeId) -> Act {
     let about = t!(
         "The others stop hearing from it, and one of them wins the next election. The event list shows why."
     );
-    Act::new(title, about, toggle).named(t!("Crash"))
+    Act::new(title, about, crash).named(t!("Crash"))
 }
 
 /// Cuts a node off, or connects it again.
 pub fn cut_off(session: &Session, node: NodeId) -> Act {
-    let toggle = Action::ToggleIsolation(node);
+    let toggle = Action::Do(session.isolation(node));
     if session.is_isolated(node) {
         let about = t!("Messages reach this node again.");
         return Act::new(t!("Reconnect {node}", node), about, toggle).named(t!("Reconnect"));

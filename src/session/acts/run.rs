@@ -25,9 +25,13 @@ pub(super) const ACTS: [Entry<()>; 5] = [
             Act::new(t!("Hold everything"), about, Action::Do(Command::Hold))
         })
     }),
-    entry("new-node", None, |_, ()| {
+    entry("new-node", None, |session, ()| {
         let about = t!("A spare node belongs to no cluster until you add it to one.");
-        Some(Act::new(t!("Add a spare node"), about, Action::AddSpare))
+        Some(Act::new(
+            t!("Add a spare node"),
+            about,
+            Action::Do(Command::AddSpare { node: session.next_node() }),
+        ))
     }),
     entry("load", None, |session, ()| {
         let load = |clients| Action::Do(Command::Load { clients, pause_us: LOAD_PAUSE_US });

@@ -281,7 +281,7 @@ mod tests {
         assert!(session.complaint().is_some() && !session.playback().is_moving());
         session.act(&Action::Travel(Travel::To(u64::MAX)));
         assert_eq!(session.event(), 4);
-        session.act(&Action::ToggleCrash(NodeId(0)));
+        session.act(&Action::Do(recraft_sim::command::Command::Crash { node: NodeId(0) }));
         assert!(session.complaint().unwrap().contains("cannot be changed"));
     }
 

@@ -168,7 +168,7 @@ impl Session {
     }
 
     /// Why the task on the stage does not allow a command of this kind now.
-    pub(super) fn task_refuses(&self, kind: ActionKind) -> Option<String> {
+    pub fn task_refuses(&self, kind: ActionKind) -> Option<String> {
         let task = self.task.as_ref()?;
         let now = self.history.moment();
         if now < task.judge.begins() {

@@ -10,7 +10,7 @@ use crate::features::data::model::{Stored, furthest};
 use crate::session::acts::Act;
 use crate::session::{Selection, Session};
 
-use super::DATA_MAX;
+use super::{Asking, DATA_MAX};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClusterCard {
@@ -38,8 +38,7 @@ pub struct ClusterCard {
     pub spares: NodeSet,
     /// The name of the next new node.
     pub next_node: NodeId,
-    /// What happened to the latest request from this page.
-    pub answer: Option<String>,
+    pub asking: Asking,
     /// The clusters that could merge: this one, and then the others.
     pub candidates: Vec<ClusterView>,
 }
@@ -77,7 +76,7 @@ impl ClusterCard {
             scheme: world.settings().extensions.membership,
             spares: world.can_join(record.cluster).without(&config.members),
             next_node: session.next_node(),
-            answer: session.answer(),
+            asking: Asking::of(session, &config.ranges, None),
             candidates: view.into_iter().chain(others).cloned().collect(),
             config,
         }

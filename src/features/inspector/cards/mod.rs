@@ -10,10 +10,13 @@ mod node;
 
 use std::rc::Rc;
 
-use recraft_protocol::types::NodeSet;
+use recraft_protocol::keys::KeyRanges;
+use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_script::task::ActionKind;
 use recraft_sim::setup::NetworkSetup;
 
 use crate::session::acts::Act;
+use crate::session::acts::client::key_in;
 use crate::session::past::event as event_of;
 use crate::session::{Selection, Session};
 
@@ -69,8 +72,7 @@ pub struct StartCard {
     /// Whether there is a partition or a cut link.
     pub cut: bool,
     pub nodes: NodeSet,
-    /// What happened to the latest request from this page.
-    pub answer: Option<String>,
+    pub asking: Asking,
     /// What the user can do to the whole run.
     pub acts: Vec<Act>,
 }
@@ -82,9 +84,31 @@ impl StartCard {
             load: session.world().load().clients,
             cut: session.is_cut(),
             nodes: session.world().everyone(),
-            answer: session.answer(),
+            asking: Asking::of(session, &KeyRanges::everything(), None),
             acts: session.acts(None),
         }
+    }
+}
+
+/// What the form for requests shows.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Asking {
+    /// An example key, which the selected cluster owns.
+    pub key_hint: String,
+    /// The node to ask first. `None` if the client chooses it.
+    pub at: Option<NodeId>,
+    /// What happened to the latest request from this page.
+    pub answer: Option<String>,
+    /// Why the task on the stage does not allow a write, or a read.
+    pub no_write: Option<String>,
+    pub no_read: Option<String>,
+}
+
+impl Asking {
+    fn of(session: &Session, ranges: &KeyRanges, at: Option<NodeId>) -> Self {
+        let [no_write, no_read] =
+            [ActionKind::Write, ActionKind::Read].map(|kind| session.task_refuses(kind));
+        Self { key_hint: key_in(ranges), at, answer: session.answer(), no_write, no_read }
     }
 }
 

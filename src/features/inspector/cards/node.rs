@@ -5,6 +5,8 @@ use std::rc::Rc;
 use recraft_protocol::io::Timer;
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{ClusterId, EpochTerm, Index, NodeId};
+use recraft_script::task::ActionKind;
+use recraft_sim::command::Command;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_telling::facts::plain_raft;
@@ -13,11 +15,10 @@ use recraft_words::t;
 
 use crate::features::data::model::Stored;
 use crate::session::acts::Act;
-use crate::session::acts::client::key_in;
 use crate::session::feed::Line;
 use crate::session::{NodeChanges, Selection, Session};
 
-use super::{DATA_MAX, RECENT_MAX};
+use super::{Asking, DATA_MAX, RECENT_MAX};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeCard {
@@ -55,10 +56,9 @@ pub struct NodeCard {
     pub state: NodeChanges,
     /// Its last events, latest first.
     pub recent: Vec<Rc<Line>>,
-    /// A key of its cluster, as an example for a write at this node.
-    pub key_hint: String,
-    /// What happened to the last request that was made here.
-    pub answer: Option<String>,
+    pub asking: Asking,
+    /// Why the task on the stage does not allow cutting a link.
+    pub no_cut: Option<String>,
 }
 
 /// How much of the log another node has.
@@ -75,8 +75,9 @@ impl NodeCard {
     pub fn new(server: &Server, session: &Session) -> Self {
         let (world, node) = (session.world(), server.node_or_disk());
         Self {
-            key_hint: key_in(&node.configuration().ranges),
-            answer: session.answer(),
+            asking: Asking::of(session, &node.configuration().ranges, Some(server.id())),
+            no_cut: session
+                .task_refuses(ActionKind::of(&Command::CutLink { from: node.id(), to: node.id() })),
             id: server.id(),
             up: server.is_up(),
             role: role(server, world),

@@ -12,7 +12,6 @@ use yew::prelude::*;
 
 use crate::features::inspector::cards::ClusterCard;
 use crate::msg::Msg;
-use crate::session::acts::client::key_in;
 use crate::session::draft::{Draft, Planned};
 use crate::session::{Action, Editor};
 use crate::ui::colour::css;
@@ -21,7 +20,7 @@ use crate::ui::fact::fact;
 use crate::ui::press::{act, cluster_link, node_link};
 use crate::ui::words::keys_alone;
 
-use super::key_form::{self, KeyForm};
+use super::key_form::key_form;
 use super::members::{self, MembersEditor};
 use super::merge::merge_editor;
 use super::parts::{actions, data, heading, titled, waiting};
@@ -47,15 +46,7 @@ pub fn cluster_card(
                 .child(p("dim").child(meaning(card)))
                 .child(stage(card))
                 .child(facts(card, on))
-                .child(titled(t!("Read or write its keys")).child(keyed::<KeyForm>(
-                    card.id.0,
-                    key_form::Props {
-                        key_hint: key_in(&card.config.ranges),
-                        answer: card.answer.clone(),
-                        at: None,
-                        on: on.clone(),
-                    },
-                )))
+                .child(titled(t!("Read or write its keys")).child(key_form(card.id.0, &card.asking, on)))
                 .child(learners(card, on))
                 .child(holds(card, on))
         })
@@ -191,7 +182,7 @@ fn learners(card: &ClusterCard, on: &Callback<Msg>) -> Html {
                 .child(
                     button("button")
                         .id("new-learner")
-                        .on_click(act(on, Action::AddSpare))
+                        .on_click(act(on, Action::Do(Command::AddSpare { node: card.next_node })))
                         .child(t!("New node")),
                 ),
         )

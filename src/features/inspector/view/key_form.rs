@@ -1,28 +1,29 @@
 //! A form that writes or reads one key, as a client does.
 
-use recraft_protocol::types::NodeId;
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::value_of;
+use crate::features::inspector::cards::Asking;
 use crate::msg::Msg;
 use crate::session::Action;
-use crate::ui::element::{button, el, p};
+use crate::ui::element::{button, el, keyed, p};
+use crate::ui::press::{grey, unless};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// An example key, which the selected cluster owns.
-    pub key_hint: String,
-    /// What happened to the last request.
-    pub answer: Option<String>,
-    /// The node to ask first. `None` if the client chooses it.
-    pub at: Option<NodeId>,
+    pub asking: Asking,
     pub on: Callback<Msg>,
 }
 
+/// The form starts again for each `item`: the number of the node or the cluster that it asks.
+pub fn key_form(item: u32, asking: &Asking, on: &Callback<Msg>) -> Html {
+    keyed::<KeyForm>(item, Props { asking: asking.clone(), on: on.clone() })
+}
+
 #[component]
-pub fn KeyForm(props: &Props) -> Html {
-    let key = use_state(|| props.key_hint.clone());
+fn KeyForm(Props { asking, on }: &Props) -> Html {
+    let key = use_state(|| asking.key_hint.clone());
     let value = use_state(|| String::from("1"));
     let field = |id: &'static str, name: &'static str, state: &UseStateHandle<String>| {
         let (text, state) = ((**state).clone(), state.clone());
@@ -38,34 +39,22 @@ pub fn KeyForm(props: &Props) -> Html {
                 .on_input(move |event: InputEvent| state.set(value_of(&event))),
         )
     };
-    let missing = key.trim().is_empty();
-    let write = {
-        let (on, key, value, at) = (props.on.clone(), key.clone(), value.clone(), props.at);
-        move |event: SubmitEvent| {
-            event.prevent_default();
-            on.emit(Msg::Act(Action::Write { key: key.trim().into(), value: (*value).clone(), at }));
-        }
-    };
-    let read = {
-        let (on, key, at) = (props.on.clone(), key.clone(), props.at);
-        move |_| on.emit(Msg::Act(Action::Read { key: key.trim().into(), at }))
-    };
+    let (asked, at) = (key.trim().to_owned(), asking.at);
+    let missing = asked.is_empty().then(|| t!("Enter a key first, for example k."));
+    let read = Action::Read { key: asked.clone(), at };
+    let write = Action::Write { key: asked, value: (*value).clone(), at };
+    let submit = on.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        Msg::Act(write.clone())
+    });
+    let way = |id, kind, name: &'static str| button("button").id(id).attr("type", kind).child(name);
     el("form")
         .class("key-form")
-        .on_submit(write)
+        .on_submit(submit)
         .child(field("key", t!("Key"), &key))
         .child(field("value", t!("Value"), &value))
-        .child(
-            button("button").id("write").attr("type", "submit").attr("disabled", missing).child(t!("Write")),
-        )
-        .child(
-            button("button")
-                .id("read")
-                .attr("type", "button")
-                .attr("disabled", missing)
-                .on_click(read)
-                .child(t!("Read")),
-        )
-        .child(props.answer.as_ref().map(|answer| p("answer").id("answer").child(answer)))
+        .child(grey(way("write", "submit", t!("Write")), asking.no_write.as_deref().or(missing)))
+        .child(unless(way("read", "button", t!("Read")), asking.no_read.as_deref().or(missing), read, on))
+        .child(asking.answer.as_ref().map(|answer| p("answer").id("answer").child(answer)))
         .into()
 }

@@ -9,7 +9,7 @@ use crate::browser::value_of;
 use crate::msg::Msg;
 use crate::session::Action;
 use crate::ui::element::{button, div, el};
-use crate::ui::press::act;
+use crate::ui::press::unless;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -17,6 +17,7 @@ pub struct Props {
     /// The other nodes. The first flag says whether the link to that node is cut, the second whether the link
     /// back is cut.
     pub links: Vec<(NodeId, bool, bool)>,
+    pub no_cut: Option<String>,
     pub on: Callback<Msg>,
 }
 
@@ -38,7 +39,8 @@ pub fn Links(props: &Props) -> Html {
         } else {
             (t!("Cut the link from {from} to {to}", from, to), t!("Cut {from} → {to}", from, to))
         };
-        button("button").id(id).title(title).on_click(act(on, Action::Do(command))).child(word)
+        let why_not = props.no_cut.as_deref().filter(|_| !cut);
+        unless(button("button").id(id).title(title).child(word), why_not, Action::Do(command), on)
     };
     div("links")
         .child(el("select").class("select").id("link").label(t!("Link to")).on_change(onchange).children(

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use recraft_protocol::types::NodeSet;
+use recraft_sim::command::Command;
 use recraft_telling::words::refusals::refusal;
 use recraft_words::t;
 use yew::prelude::*;
@@ -34,7 +35,7 @@ pub fn MembersEditor(props: &Props) -> Html {
         let (on, draft, mut next, node) = (props.on.clone(), draft.clone(), current.clone(), card.next_node);
         toggle(&mut next.add, node);
         move |_| {
-            on.emit(Msg::Act(Action::AddSpare));
+            on.emit(Msg::Act(Action::Do(Command::AddSpare { node })));
             draft.set(next.clone());
         }
     };

@@ -13,7 +13,7 @@ use crate::session::Action;
 use crate::session::draft::toggle;
 use crate::ui::checkbox::checkbox;
 use crate::ui::element::{button, div, el};
-use crate::ui::press::send;
+use crate::ui::press::{send, unless};
 use crate::ui::slider::slider;
 
 use super::parts::edit;
@@ -70,11 +70,9 @@ pub struct PartitionProps {
 pub fn Partition(props: &PartitionProps) -> Html {
     let side = use_state(NodeSet::new);
     let chosen = side.intersection(&props.nodes);
-    let cut = {
-        let (on, group) = (props.on.clone(), chosen.clone());
-        move |_| on.emit(Msg::Act(Action::Do(Command::Partition { groups: vec![group.clone()] })))
-    };
-    let possible = !chosen.is_empty() && chosen.len() < props.nodes.len();
+    let cut = Action::Do(Command::Partition { groups: vec![chosen.clone()] });
+    let is_whole = chosen.is_empty() || chosen.len() == props.nodes.len();
+    let why_not = is_whole.then(|| t!("Choose some nodes first, but not all."));
     el("details")
         .class("partition")
         .child(el("summary").child(t!("Partition…")))
@@ -92,12 +90,11 @@ pub fn Partition(props: &PartitionProps) -> Html {
                         .child(node.to_string())
                 }))),
         )
-        .child(
-            button("button wide")
-                .id("partition")
-                .attr("disabled", !possible)
-                .on_click(cut)
-                .child(t!("Partition the network")),
-        )
+        .child(unless(
+            button("button wide").id("partition").child(t!("Partition the network")),
+            why_not,
+            cut,
+            &props.on,
+        ))
         .into()
 }

@@ -8,11 +8,11 @@ use crate::features::inspector::cards::{NodeCard, Peer};
 use crate::msg::Msg;
 use crate::session::{Part, time_fact};
 use crate::ui::colour::css;
-use crate::ui::element::{component, div, el, fragment, keyed, p, span, text};
+use crate::ui::element::{component, div, el, fragment, p, span, text};
 use crate::ui::fact::fact;
 use crate::ui::press::{cluster_link, node_link};
 
-use super::key_form::{self, KeyForm};
+use super::key_form::key_form;
 use super::links::{self, Links};
 use super::parts::{actions, data, heading, recent, titled, waiting};
 
@@ -24,16 +24,17 @@ pub fn node_card(card: &NodeCard, theme: Theme, on: &Callback<Msg>) -> Html {
         .attr("data-inspecting", card.id.to_string())
         .child(heading(&card.id.to_string(), &card.role, swatch, on))
         .child(actions(card.acts.iter(), on))
-        .child((card.up && card.cluster.is_some()).then(|| {
-            let props = key_form::Props {
-                key_hint: card.key_hint.clone(),
-                answer: card.answer.clone(),
-                at: Some(node),
-                on: on.clone(),
-            };
-            titled(t!("Ask this node to write or read")).child(keyed::<KeyForm>(node.0, props))
+        .child(
+            (card.up && card.cluster.is_some()).then(|| {
+                titled(t!("Ask this node to write or read")).child(key_form(node.0, &card.asking, on))
+            }),
+        )
+        .child(component::<Links>(links::Props {
+            node,
+            links: card.links.clone(),
+            no_cut: card.no_cut.clone(),
+            on: on.clone(),
         }))
-        .child(component::<Links>(links::Props { node, links: card.links.clone(), on: on.clone() }))
         .child(p("dim").child(card.meaning))
         .child(waiting(None, &card.waits))
         .child(facts(card, on))

@@ -11,7 +11,7 @@ use crate::ui::element::{button, component, div, el};
 use crate::ui::icon::Icon;
 use crate::ui::press::{acting, icon_button, press, send};
 
-use super::key_form::{self, KeyForm};
+use super::key_form::key_form;
 use super::network::{Partition, PartitionProps, network};
 use super::parts::{actions, titled};
 
@@ -57,16 +57,7 @@ pub fn start_card(card: &StartCard, suggestions: &[Act], closes: bool, on: &Call
                     ),
             ),
         )
-        .child(
-            titled(t!("Read or write a key"))
-                .child(component::<KeyForm>(key_form::Props {
-                    key_hint: "apple".into(),
-                    answer: card.answer.clone(),
-                    at: None,
-                    on: on.clone(),
-                }))
-                .child(load(card, on)),
-        )
+        .child(titled(t!("Read or write a key")).child(key_form(0, &card.asking, on)).child(load(card, on)))
         .child(
             titled(t!("Network"))
                 .child(network(card.network, on))
