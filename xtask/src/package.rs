@@ -196,6 +196,8 @@ fn recraft() -> Outcome<PathBuf> {
     eprintln!("Compiling recraft (about 5 minutes the first time)");
     let mut build = cargo();
     build.args(["build", "--profile", "native", "--package", "recraft-cli", "--target", &system]);
+    // Optimising across all crates takes minutes, and makes searches faster.
+    build.env("CARGO_PROFILE_NATIVE_LTO", "true").env("CARGO_PROFILE_NATIVE_CODEGEN_UNITS", "1");
     if cfg!(target_os = "linux") {
         // With the C library inside, the program also starts on systems with an older one. It stays glibc, because the
         // allocator of musl makes searches slower.

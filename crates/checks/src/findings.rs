@@ -62,6 +62,8 @@ pub(super) struct Findings {
     checked: [u64; Property::ALL.len()],
     violations: [Vec<Violation>; Property::ALL.len()],
     fresh: Vec<Violation>,
+    /// Whether there is a violation. A search asks this after each step.
+    has_any: bool,
 }
 
 impl Findings {
@@ -98,12 +100,17 @@ impl Findings {
         if !is_known && known.len() < VIOLATIONS_KEPT {
             known.push(violation.clone());
             self.fresh.push(violation);
+            self.has_any = true;
         }
     }
 
     pub(super) fn status(&self, property: Property) -> Status<'_> {
         let place = property as usize;
         Status { checked: self.checked[place], violations: &self.violations[place] }
+    }
+
+    pub(super) const fn has_any(&self) -> bool {
+        self.has_any
     }
 
     pub(super) fn all(&self) -> impl Iterator<Item = &Violation> {

@@ -46,6 +46,7 @@ mod votes;
 
 use recraft_protocol::log::Log;
 use recraft_protocol::machine::{Operation, Response};
+use recraft_protocol::node::Node;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, Index, LogId, NodeId};
@@ -88,6 +89,17 @@ struct Seen {
 }
 
 impl Seen {
+    /// Whether the node still has this state.
+    #[inline]
+    fn is(&self, sight: &NodeView<'_>) -> bool {
+        let Self { cluster, log_of, at, voted_for, leads, base, last, commit, applied, outcomes, by: _ } =
+            *self;
+        (commit, applied, at, leads) == (sight.commit, sight.applied, sight.at, sight.leads)
+            && (last, base) == (sight.log.last(), sight.log.base())
+            && (cluster, log_of, voted_for) == (sight.cluster, sight.log_of, sight.voted_for)
+            && outcomes == sight.outcomes.len()
+    }
+
     fn of(sight: &NodeView<'_>) -> Self {
         Self {
             cluster: sight.cluster,
@@ -134,6 +146,7 @@ impl Checker {
     /// The violation that was found first.
     #[must_use]
     pub fn first_violation(&self) -> Option<&Violation> {
+        self.findings.has_any().then_some(())?;
         self.violations().min_by_key(|violation| (violation.at_us, violation.events.last().copied()))
     }
 
@@ -181,14 +194,18 @@ impl Checker {
         self.seen.remove(&node);
     }
 
+    /// Whether the last check of a node has seen its present state.
+    #[must_use]
+    pub fn has_seen(&self, node: &Node) -> bool {
+        self.seen.of_node(node.id()).is_some_and(|seen| seen.is(&NodeView::of(node, &[], 0)))
+    }
+
     /// Checks a node after a step, and returns new violations.
     ///
     /// `lineage` must already contain every boundary that the node crossed in this step.
     pub fn look(&mut self, sight: &NodeView<'_>, lineage: &Lineage, now_us: u64) -> Vec<Violation> {
-        let now = Seen::of(sight);
-        let mut before = self.seen.get(&sight.node).cloned().unwrap_or_default();
-        let unchanged = Seen { by: before.by, ..now.clone() } == before;
-        if unchanged && !sight.observations.iter().any(matters) {
+        let mut before = self.seen.of_node(sight.node).cloned().unwrap_or_default();
+        if before.is(sight) && !sight.observations.iter().any(matters) {
             return Vec::new();
         }
         self.findings.now_us = now_us;
@@ -205,7 +222,7 @@ impl Checker {
             self.ownership.check_state(sight, cluster, &before, lineage, &mut self.findings);
         }
         self.merges.check_state(sight, &before, &mut self.findings);
-        self.seen.insert(sight.node, now);
+        self.seen.insert(sight.node, Seen::of(sight));
         self.findings.take_fresh()
     }
 

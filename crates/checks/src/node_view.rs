@@ -50,6 +50,7 @@ pub struct NodeView<'a> {
 impl<'a> NodeView<'a> {
     /// The view of a node. `first_seq` is the event number of the first observation.
     #[must_use]
+    #[inline(always)]
     pub fn of(node: &'a Node, observations: &'a [Observation], first_seq: u64) -> Self {
         Self {
             node: node.id(),

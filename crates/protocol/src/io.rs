@@ -228,7 +228,7 @@ pub struct Output {
     pub replies: Vec<ClientReply>,
     /// What the node did, and why, in this order.
     pub observations: Vec<Observation>,
-    /// Whether to leave out the most frequent observations: those of proposed, appended and committed entries
+    /// Whether to leave out the most frequent observations: those of appended and committed entries
     /// and of responses to clients. Rare observations are always reported.
     pub terse: bool,
     /// How often the leader advanced its commit index by counting acknowledgements.

@@ -13,6 +13,8 @@ use core::ops::Index;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+use crate::types::NodeId;
+
 /// A map whose pairs are sorted by their keys.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Table<K, V> {
@@ -151,6 +153,30 @@ impl<K: Ord, V> Table<K, V> {
         K: Borrow<Q>,
     {
         self.place(key).ok().map(|place| self.pairs.remove(place).1)
+    }
+}
+
+impl<V> Table<NodeId, V> {
+    /// Nodes are usually numbered from 1 without gaps. Then the number of a node is its place.
+    #[inline]
+    fn place_of(&self, node: NodeId) -> Option<usize> {
+        let guess = (node.0 as usize).wrapping_sub(1);
+        let is_right = self.pairs.get(guess).is_some_and(|(other, _)| *other == node);
+        if is_right { Some(guess) } else { self.place(&node).ok() }
+    }
+
+    /// Like [`Self::get`], but faster in a table of all nodes.
+    #[must_use]
+    #[inline]
+    pub fn of_node(&self, node: NodeId) -> Option<&V> {
+        self.place_of(node).map(|place| &self.pairs[place].1)
+    }
+
+    /// Like [`Self::get_mut`], but faster in a table of all nodes.
+    #[must_use]
+    #[inline]
+    pub fn of_node_mut(&mut self, node: NodeId) -> Option<&mut V> {
+        self.place_of(node).map(|place| &mut self.pairs[place].1)
     }
 }
 

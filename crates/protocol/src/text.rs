@@ -40,12 +40,14 @@ impl Text {
     pub fn as_str(&self) -> &str {
         match &self.0 {
             // The bytes come from a `&str`, so they are always valid.
-            Form::Short(..) => core::str::from_utf8(self.bytes()).unwrap_or_default(),
+            Form::Short(..) => core::str::from_utf8(self.as_bytes()).unwrap_or_default(),
             Form::Long(all) => all,
         }
     }
 
-    fn bytes(&self) -> &[u8] {
+    /// Faster than [`Self::as_str`], which checks the bytes.
+    #[must_use]
+    pub fn as_bytes(&self) -> &[u8] {
         match &self.0 {
             Form::Short(len, bytes) => &bytes[..usize::from(*len)],
             Form::Long(all) => all.as_bytes(),
@@ -79,8 +81,9 @@ impl PartialOrd for Text {
 
 impl Ord for Text {
     /// Compares byte by byte, like `str`.
+    #[inline]
     fn cmp(&self, other: &Self) -> Ordering {
-        self.first().cmp(&other.first()).then_with(|| self.bytes().cmp(other.bytes()))
+        self.first().cmp(&other.first()).then_with(|| self.as_bytes().cmp(other.as_bytes()))
     }
 }
 

@@ -190,7 +190,8 @@ impl NodeSet {
 
 impl FromIterator<NodeId> for NodeSet {
     fn from_iter<I: IntoIterator<Item = NodeId>>(nodes: I) -> Self {
-        let mut set = Self::new();
+        let nodes = nodes.into_iter();
+        let mut set = Self(Vec::with_capacity(nodes.size_hint().1.unwrap_or(0).min(16)));
         for node in nodes {
             // Most lists are already in order, so appending is usually enough.
             match set.0.last() {

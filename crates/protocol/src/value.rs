@@ -60,8 +60,8 @@ const END_MAX: usize = 128;
 const DIGEST_OF_NOTHING: u64 = 0xcbf2_9ce4_8422_2325;
 const DIGEST_FACTOR: u64 = 0x0000_0100_0000_01b3;
 
-fn digest(begun: u64, text: &str) -> u64 {
-    text.bytes().fold(begun, |digest, byte| (digest ^ u64::from(byte)).wrapping_mul(DIGEST_FACTOR))
+fn digest(begun: u64, text: &[u8]) -> u64 {
+    text.iter().fold(begun, |digest, &byte| (digest ^ u64::from(byte)).wrapping_mul(DIGEST_FACTOR))
 }
 
 impl Value {
@@ -85,7 +85,7 @@ impl Value {
     #[must_use]
     pub fn digest(&self) -> u64 {
         match &self.0 {
-            Form::Whole(text) => digest(DIGEST_OF_NOTHING, text),
+            Form::Whole(text) => digest(DIGEST_OF_NOTHING, text.as_bytes()),
             Form::Grown(grown) => grown.digest,
         }
     }
@@ -147,7 +147,7 @@ impl Value {
 impl Grown {
     fn append(&mut self, text: &str) {
         self.len += text.len();
-        self.digest = digest(self.digest, text);
+        self.digest = digest(self.digest, text.as_bytes());
         self.end.push_str(text);
         if self.end.len() >= END_MAX {
             let link = Link { before: self.before.take(), piece: self.end.as_str().into() };

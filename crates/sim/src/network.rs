@@ -139,6 +139,7 @@ impl Flights {
     }
 
     /// Adds the latest message at the end of the row. It is held if it has no ticket.
+    #[inline(always)]
     pub(crate) fn insert(&mut self, flight: Flight, ticket: Option<Ticket>) {
         if self.row.is_empty() {
             self.first = flight.id.0;
@@ -186,6 +187,7 @@ impl Flights {
         unsettled.map(|aloft| aloft.flight.id).collect()
     }
 
+    #[inline(always)]
     pub(crate) fn remove(&mut self, id: FlightId) -> Option<Flight> {
         let nth = self.nth(id);
         let place = std::mem::take(self.row.get_mut(nth)?);

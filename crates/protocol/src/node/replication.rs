@@ -40,7 +40,8 @@ impl Node {
         let id = LogId { at: self.durable.at, index: self.durable.log.last().index + 1 };
         let reconfigures = matches!(payload, Payload::Config(_));
         let entry = Arc::new(Entry { id, payload });
-        out.observe(|| Observation::Proposed { entry: entry.clone() });
+        // A single node can commit and compact the entry in this step. Then only this shows that it existed.
+        out.observations.push(Observation::Proposed { entry: entry.clone() });
         self.append(entry, out);
         let window = self.settings.extensions.window;
         self.send_to_peers(|progress| progress.has_room(window), out);

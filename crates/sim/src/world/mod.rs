@@ -194,8 +194,8 @@ impl World {
         self
     }
 
-    /// Keeps no events and no messages, but still numbers them. Use this to measure, or if you need only the
-    /// states. If the checks are off too, nodes do not even report frequent events, and these get no numbers.
+    /// Keeps no events and no messages. Use this to measure, or if you need only the states and the verdict of the
+    /// checks. Nodes do not even report frequent events, so the others get other numbers than with a record.
     #[must_use]
     pub fn without_record(mut self) -> Self {
         self.recording = false;
@@ -243,7 +243,7 @@ impl World {
         let Some(Happening::Flight(id)) = self.queue.peek() else { return None };
         let flight = self.flights.get(id).filter(|flight| flight.fate == Fate::Arrives)?;
         match flight.to {
-            Endpoint::Node(node) => self.servers.get(&node).filter(|server| server.is_up()).map(|_| node),
+            Endpoint::Node(node) => self.servers.of_node(node).filter(|server| server.is_up()).map(|_| node),
             Endpoint::Client(_) | Endpoint::Manager => None,
         }
     }
@@ -271,7 +271,7 @@ impl World {
         match happening {
             Happening::Flight(id) => self.settle(id),
             Happening::Timer(node, timer) => {
-                if let Some(server) = self.servers.get_mut(&node) {
+                if let Some(server) = self.servers.of_node_mut(node) {
                     server.set_timer(timer, None);
                 }
                 self.feed(node, Input::Timer(timer));
@@ -334,7 +334,7 @@ impl World {
 
     #[must_use]
     pub fn server(&self, node: NodeId) -> Option<&Server> {
-        self.servers.get(&node)
+        self.servers.of_node(node)
     }
 
     /// All nodes, up or down.

@@ -24,6 +24,7 @@ impl World {
     }
 
     /// Gives a node an input, if it is up. If its process is paused, the input waits.
+    #[inline]
     pub(super) fn feed(&mut self, node: NodeId, input: Input) {
         if let Some(waiting) = self.paused.get_mut(&node) {
             return waiting.push(input);
@@ -32,26 +33,29 @@ impl World {
     }
 
     fn run_node(&mut self, id: NodeId, run: impl FnOnce(&mut Node, &mut Output)) {
-        let Some(server) = self.servers.get_mut(&id).filter(|server| server.is_up()) else { return };
-        let mut cluster = server.node.cluster();
+        let Some(server) = self.servers.of_node_mut(id).filter(|server| server.is_up()) else { return };
+        let cluster = server.node.cluster();
         let mut out = self.out.take().unwrap_or_default();
-        out.terse = !self.checking && !self.recording;
+        out.terse = !self.recording;
         let applied = server.node.applied();
         run(&mut server.node, &mut out);
         self.applied += server.node.applied().saturating_sub(applied);
         self.statistics.commits += std::mem::take(&mut out.commits_counted);
-        if self.checking || !out.observations.is_empty() {
-            self.look_at(id, &mut cluster, &mut out.observations, &out.overruled);
+        // Most steps are heartbeats and their answers, which leave nothing to check or to record.
+        if !out.observations.is_empty() || (self.checking && !self.checker.has_seen(&server.node)) {
+            self.look_at(id, cluster, &mut out.observations, &out.overruled);
         }
         out.overruled.clear();
-        for (timer, delay) in out.timers.drain(..) {
+        for &(timer, delay) in &out.timers {
             self.set_timer(id, timer, delay);
         }
+        out.timers.clear();
         for message in out.messages.drain(..) {
             let (from, to) = (Endpoint::Node(message.from), Endpoint::Node(message.to));
             self.send(from, to, Cargo::Message(message));
         }
-        for reply in out.replies.drain(..) {
+        while !out.replies.is_empty() {
+            let reply = out.replies.remove(0);
             let (from, to) = (Endpoint::Node(id), Endpoint::Client(reply.client));
             self.send(from, to, Cargo::Reply(reply));
         }
@@ -62,12 +66,12 @@ impl World {
     fn look_at(
         &mut self,
         id: NodeId,
-        cluster: &mut Option<ClusterId>,
+        mut cluster: Option<ClusterId>,
         observations: &mut Vec<Observation>,
         overruled: &[Rule],
     ) {
         for observation in &*observations {
-            self.note(id, cluster, observation);
+            self.note(id, &mut cluster, observation);
         }
         let violations = self.check(id, observations);
         let mut split = None;
@@ -88,7 +92,7 @@ impl World {
         if !self.checking {
             return Vec::new();
         }
-        let Some(server) = self.servers.get(&id) else { return Vec::new() };
+        let Some(server) = self.servers.of_node(id) else { return Vec::new() };
         let sight = NodeView::of(&server.node, observations, self.last_seq + 1);
         self.checker.look(&sight, &self.lineage, self.now_us)
     }
@@ -98,7 +102,7 @@ impl World {
             let after_us = self.draw(delay);
             return self.run_timer(node, timer, self.by_clock(node, after_us));
         }
-        let earlier = self.servers.get_mut(&node).and_then(|server| server.set_timer(timer, None));
+        let earlier = self.servers.of_node_mut(node).and_then(|server| server.set_timer(timer, None));
         self.queue.cancel(earlier);
         if let Some(held) = &mut self.held {
             held.timers.remove(&(node, timer));
@@ -112,7 +116,7 @@ impl World {
             held.timers.insert((node, timer), after_us);
             return;
         }
-        let Some(server) = self.servers.get_mut(&node) else { return };
+        let Some(server) = self.servers.of_node_mut(node) else { return };
         let due_us = self.now_us.saturating_add(after_us);
         let ticket = server
             .ticket(timer)
@@ -124,7 +128,7 @@ impl World {
     /// Whether a timer runs, or will run when the world is released.
     pub(super) fn is_timer_set(&self, node: NodeId, timer: Timer) -> bool {
         let held = self.held.as_ref().is_some_and(|held| held.timers.contains_key(&(node, timer)));
-        held || self.servers.get(&node).is_some_and(|server| server.ticket(timer).is_some())
+        held || self.servers.of_node(node).is_some_and(|server| server.ticket(timer).is_some())
     }
 
     pub(super) fn stop_timers(&mut self, node: NodeId) {
@@ -139,6 +143,7 @@ impl World {
     }
 
     /// Sends a message. The network may duplicate it at random.
+    #[inline]
     pub(super) fn send(&mut self, from: Endpoint, to: Endpoint, cargo: Cargo) {
         if self.held.is_none() && self.rng.chance_ppm(self.network.behaviour.duplication_ppm) {
             self.statistics.messages_duplicated += 1;
@@ -168,7 +173,9 @@ impl World {
                 let at_us = self.now_us + self.rng.between(way_us / 4, way_us - way_us / 4);
                 flight.fate = Fate::Lost { at_us, why: Loss::Chance };
             }
-            flight.judge(self.network.is_open(from, to), self.now_us);
+            if !self.network.is_open(from, to) {
+                flight.judge(false, self.now_us);
+            }
         }
         if self.recording {
             self.traffic.send(&flight, self.last_seq);
@@ -244,7 +251,7 @@ impl World {
         match flight.to {
             Endpoint::Node(node) => {
                 let machine = matches!(flight.cargo, Cargo::Order(..) | Cargo::Request(_));
-                (self.servers.get(&node).is_some_and(Server::is_up) && !self.is_clogged(node))
+                (self.servers.of_node(node).is_some_and(Server::is_up) && !self.is_clogged(node))
                     || (machine && self.manager.has_stopped(node))
             }
             Endpoint::Manager => self.manager.is_up(),
