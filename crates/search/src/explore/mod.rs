@@ -28,7 +28,7 @@ pub mod summary;
 
 use recraft_checks::Violation;
 use recraft_protocol::table::Table;
-use recraft_protocol::types::NodeId;
+use recraft_protocol::types::{ClientId, NodeId};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::rng::{Rng, split_mix};
 use recraft_sim::run::Run;
@@ -94,6 +94,8 @@ struct Explorer {
     watch: Option<Watch>,
     /// Whether the phase of [`progress`] follows when the run has settled.
     keeps_going: bool,
+    /// In that phase, the last request of each client that went to a node which was away.
+    searching: Table<ClientId, u64>,
 }
 
 impl Explorer {
@@ -107,7 +109,17 @@ impl Explorer {
             Goal::AnythingWrong | Goal::Violation(_) => (world.without_record(), None),
         };
         let (run, rng, actions) = (Run::new(setup), Rng::new(0), Table::new());
-        Self { world, run, rng, actions, moving: None, goal, watch, keeps_going: false }
+        Self {
+            world,
+            run,
+            rng,
+            actions,
+            moving: None,
+            goal,
+            watch,
+            keeps_going: false,
+            searching: Table::new(),
+        }
     }
 
     /// The world after the same run, with a record of its events and messages.

@@ -39,22 +39,28 @@ struct Patience {
     wait_us: u64,
     /// Time before this moment does not count.
     since_us: u64,
+    /// A client that asks this node gets no response, and has to search for the leader. This is not the cluster's fault.
+    away: Option<NodeId>,
 }
 
 /// While a cluster needs an election.
-const ELECTION: Patience = Patience { wait_us: ELECTED_WITHIN_US, since_us: 0 };
+const ELECTION: Patience = Patience { wait_us: ELECTED_WITHIN_US, since_us: 0, away: None };
 
 impl Explorer {
     /// Plays this phase. The run must have settled before.
     pub(super) fn keep_going(&mut self) -> Progress {
         self.rng = Rng::new(self.run.setup.seed ^ SALT);
         let pause_us = self.rng.between(1_000, 20_000);
-        self.command(Command::Load { clients: 2, pause_us });
-        // The clients first have to find the leaders.
-        self.go_on_for(1_000_000, ELECTION)?;
         for _ in 0..ABSENCES {
+            self.command(Command::Load { clients: 2, pause_us });
+            // The clients first have to find the leaders.
+            self.go_on_for(1_000_000, ELECTION)?;
             self.miss_a_node()?;
+            // The next majority may need the node that has returned. Under load, it can stay some entries behind.
+            self.command(Command::Load { clients: 0, pause_us });
+            self.go_on_for(1_000_000, ELECTION)?;
         }
+        self.command(Command::Load { clients: 2, pause_us });
         // Afterwards, clients still know the old nodes, and ask them first.
         self.outlive_a_generation()?;
         self.command(Command::Load { clients: 0, pause_us });
@@ -62,9 +68,9 @@ impl Explorer {
     }
 
     /// While no election is necessary, a client waits for some round trips.
-    const fn usual(&self) -> Patience {
+    const fn usual(&self, away: NodeId) -> Patience {
         let wait_us = 100_000 + 12 * self.world.network().latency.max_us;
-        Patience { wait_us, since_us: self.world.now_us() }
+        Patience { wait_us, since_us: self.world.now_us(), away: Some(away) }
     }
 
     /// Plays on, as long as no client waits too long.
@@ -74,9 +80,14 @@ impl Explorer {
             self.go_on_to(until_us.min(self.world.now_us() + LOOK_EVERY_US / 5));
             let now_us = self.world.now_us();
             let late = self.world.clients().find_map(|client| {
-                let since_us = client.outstanding.as_ref()?.since_us.max(patience.since_us);
-                let waited_us = now_us.saturating_sub(since_us);
-                (waited_us > patience.wait_us).then_some((client.client, waited_us))
+                let request = client.outstanding.as_ref()?;
+                if Some(request.node) == patience.away {
+                    self.searching.insert(client.client, request.seq);
+                }
+                let searches = self.searching.get(&client.client) == Some(&request.seq);
+                let waited_us = now_us.saturating_sub(request.since_us.max(patience.since_us));
+                let wait_us = if searches { ELECTION.wait_us } else { patience.wait_us };
+                (waited_us > wait_us).then_some((client.client, waited_us))
             });
             if let Some((client, waited_us)) = late {
                 return Err(Failure::Late(t!(
@@ -120,7 +131,7 @@ impl Explorer {
     fn miss_a_node(&mut self) -> Progress {
         let Some((view, away)) = self.some_follower(3) else { return Ok(()) };
         let (cluster, this) = (view.cluster, NodeSet::from_iter([away]));
-        let (patience, none) = (self.usual(), NodeSet::new());
+        let (patience, none) = (self.usual(away), NodeSet::new());
         let cut_off = self.rng.percent(50);
         self.command(if cut_off {
             Command::Partition { groups: vec![this.clone()] }
