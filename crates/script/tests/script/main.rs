@@ -12,6 +12,7 @@ mod manager;
 mod mistakes;
 mod orders;
 mod practice;
+mod raft;
 mod round_trip;
 mod short_ways;
 mod stories;
