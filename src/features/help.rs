@@ -136,6 +136,35 @@ mod tests {
     use super::*;
 
     #[test]
+    fn each_key_in_the_manual_is_in_the_help() {
+        let own = keys().into_iter().flat_map(|(keys, _)| keys.iter().map(|key| key.replace(' ', "+")));
+        let all: Vec<String> =
+            own.chain(acts::keys().map(|(key, _)| key.to_ascii_uppercase().into())).collect();
+        let described: String = keys().map(|(_, does)| does).join(" ") + " ";
+        let mut checked = 0;
+        for page in ["guide", "watching", "controlling", "breaking", "lessons", "sharing"] {
+            let text =
+                std::fs::read_to_string(format!("{}/docs/{page}.md", env!("CARGO_MANIFEST_DIR"))).unwrap();
+            let prose = text.split("```").step_by(2).flat_map(|part| part.split('`').skip(1).step_by(2));
+            let is_key = |code: &&str| {
+                code.starts_with("Ctrl+") || code.len() == 1 && code.starts_with(char::is_uppercase)
+            };
+            // The editor has its own key for suggestions.
+            for key in
+                prose.filter(is_key).filter(|key| *key != "Ctrl+Space").map(|key| key.replace("Shift", "⇧"))
+            {
+                let is_answer = ("A"..="C").contains(&key.as_str());
+                assert!(
+                    all.contains(&key) || is_answer || described.contains(&format!(" {key} ")),
+                    "{page}: {key}"
+                );
+                checked += 1;
+            }
+        }
+        assert!(checked > 15, "{checked}");
+    }
+
+    #[test]
     fn no_act_has_a_key_of_the_page() {
         for (key, does) in acts::keys() {
             let key = key.to_ascii_uppercase().to_string();

@@ -9,6 +9,7 @@ mod exam;
 mod grade;
 mod json;
 mod lessons;
+mod names;
 mod regressions;
 mod run_file;
 mod scenarios;
