@@ -27,7 +27,7 @@ pub fn installed(generator: &str) -> PathBuf {
 
 /// What each run of the browser tests uses. The tests for a release [install](ensure) the others.
 pub(super) fn needs() -> Vec<Need> {
-    vec![need("bundlers")]
+    vec![need("bundlers"), need("docusaurus")]
 }
 
 /// Installs a generator if it is missing.

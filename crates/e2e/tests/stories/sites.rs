@@ -1,20 +1,23 @@
 //! The lab in real sites, which are built with their own tools. Each site in `sites/` follows `docs/recipes.md`.
 //!
-//! Vite and webpack are tested with each change. The tests of the others are for a release, because their tools
+//! Vite, webpack and Docusaurus are tested with each change. The tests of the others are for a release, because their tools
 //! are large: `cargo test -p recraft-e2e --test stories -- --ignored sites::` installs them and runs these tests.
 
 use std::env;
 use std::fs;
+use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
 
 use recraft_e2e::{OrFail, Outcome, Page, Running, Site, generators, in_each_browser, tested_page};
 use serde_json::{Value, json};
 use xtask::options::Packages;
 use xtask::package::{Package, folder as packages, package};
-use xtask::process::{command, run_aside};
-use xtask::{page::Form, project};
+use xtask::process::{cargo_natively, command, run_aside};
+use xtask::{page::Form, project, setup};
 
-use super::host::{ask, frame};
+use super::host::{ask, frame, lab, open};
+use super::manual::{LAB, blocks, expect_runs, recipe};
 
 /// Copies the sources of a site into an empty folder beside the installed generator, where Node looks for it. The
 /// tests run in several browsers at the same time, and each needs its own copy.
@@ -26,20 +29,39 @@ fn sources(generator: &str, name: &str) -> Outcome<PathBuf> {
     Ok(folder)
 }
 
-fn mkdocs() -> Outcome<Running> {
-    generators::ensure("mkdocs")?;
-    let folder = sources("mkdocs", "mkdocs")?;
+/// The sources of a site, with the lab in one of their folders.
+fn with_copied_lab(generator: &'static str, name: &str, place: &str) -> Outcome<PathBuf> {
+    generators::ensure(generator)?;
+    let folder = sources(generator, name)?;
     install(&folder)?;
     let program = folder.join("node_modules/recraft-lab/bin/recraft-lab.js");
-    run_aside(command("node").arg(program).args(["copy", "docs/lab"]).current_dir(&folder))?;
-    let programs = if cfg!(windows) { "Scripts" } else { "bin" };
+    run_aside(command("node").arg(program).args(["copy", place]).current_dir(&folder))?;
+    Ok(folder)
+}
+
+/// A program that pip has installed.
+fn from_pip(generator: &str, program: &str) -> Command {
+    command(
+        generators::installed(generator).join(if cfg!(windows) { "Scripts" } else { "bin" }).join(program),
+    )
+}
+
+fn write(folder: &Path, files: &[(&str, &str)]) -> Outcome {
+    files.iter().try_for_each(|(name, text)| {
+        let file = folder.join(name);
+        fs::create_dir_all(file.parent().unwrap_or(folder))
+            .and_then(|()| fs::write(&file, text))
+            .or_fail("the site cannot be written")
+    })
+}
+
+fn mkdocs() -> Outcome<Running> {
+    let folder = with_copied_lab("mkdocs", "mkdocs", "docs/lab")?;
     // The site contains its own address, so the server is there before the site.
     let site = folder.join("site");
-    fs::create_dir_all(&site)
-        .and_then(|()| fs::write(site.join("index.html"), ""))
-        .or_fail("the site cannot be written")?;
+    write(&site, &[("index.html", "")])?;
     let running = Site::new(site).start(0)?;
-    let mut mkdocs = command(generators::installed("mkdocs").join(programs).join("mkdocs"));
+    let mut mkdocs = from_pip("mkdocs", "mkdocs");
     mkdocs.env("SITE_URL", running.url()).args(["build", "--quiet", "--config-file"]);
     run_aside(mkdocs.arg(folder.join("mkdocs.yml")))?;
     Ok(running)
@@ -136,11 +158,70 @@ fn the_npm_package_works_with_webpack() {
     });
 }
 
+/// The size of the page and of all files that it has loaded, after gzip.
+const LOADED: &str = "
+    const files = [location.href, ...performance.getEntriesByType('resource').map((entry) => entry.name)];
+    const weigh = async (file) => (await new Response((await fetch(file)).body.pipeThrough(new CompressionStream('gzip'))).blob()).size;
+    return Promise.all(files.filter((file) => file.startsWith('http')).map(weigh)).then((sizes) => sizes.reduce((sum, size) => sum + size));";
+
 #[test]
-#[ignore = "for a release"]
+fn three_figures_of_the_npm_package_are_light_and_do_not_jump() {
+    const HEIGHT: &str = "return document.querySelector('recraft-lab').offsetHeight;";
+    in_each_browser(|page| {
+        let options = ["--mode=production", "--entry=./three.js", "--output-path=.", "--no-stats"];
+        let site = built(("bundlers", "three"), ("webpack-cli/bin/cli.js", &options), ".")?;
+        page.go_to(&format!("{}three.html", site.url()))?;
+        // Only the release page has pictures.
+        if tested_page() != Form::Quick.folder() {
+            page.wait_for("the first pictures", || {
+                let script = "return [...document.querySelectorAll('recraft-lab')].every((lab) => lab.shadowRoot?.querySelector('img')?.complete);";
+                Ok(page.script::<bool>(script)?.then_some(()))
+            })?;
+        }
+        let (bytes, height): (u32, u32) = (page.script(LOADED)?, page.script(HEIGHT)?);
+        assert!(bytes <= 80_000 && page.all("iframe")?.is_empty(), "{bytes}");
+        page.within(&frame(page, "recraft-lab")?, |page| page.wait_for_text("There is no leader yet."))?;
+        assert_eq!(page.script::<u32>(HEIGHT)?, height);
+        Ok(())
+    });
+}
+
+/// The server of `npx serve` and `docusaurus serve`. It ends with its input.
+const CLEAN_URLS: &str = "
+    const server = require('node:http').createServer((request, response) => require('serve-handler')(request, response, { public: process.argv[1] }));
+    server.listen(0, '127.0.0.1', () => console.log(server.address().port));
+    process.stdin.on('end', () => process.exit()).resume();";
+
+#[test]
+fn options_survive_a_host_that_shortens_addresses() {
+    in_each_browser(|page| {
+        let mut node = command("node");
+        node.args(["-e", CLEAN_URLS]).arg(tested_page()).current_dir(generators::installed("bundlers"));
+        let mut server =
+            node.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().or_fail("Node does not start")?;
+        let port =
+            server.stdout.take().and_then(|out| BufReader::new(out).lines().next()?.ok()).unwrap_or_default();
+        let lab = format!("http://127.0.0.1:{port}/");
+        let html = format!(
+            "<!doctype html><html lang=en><meta charset=utf-8><title>Host</title><link rel=icon href='data:,'>
+             <script src={lab}recraft-lab.js></script><recraft-lab preset=seven></recraft-lab>"
+        );
+        let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("clean-urls");
+        write(&folder, &[("index.html", &html)])?;
+        page.go_to(&Site::new(folder).start(0)?.url())?;
+        let path = page.within(&frame(page, "recraft-lab")?, |page| {
+            page.script::<String>("return location.pathname;")
+        })?;
+        assert_eq!(path, "/embed", "the host has changed the address");
+        assert_eq!(ask(page, "recraft-lab", "state()")?["nodes"].as_array().map(Vec::len), Some(7));
+        server.wait().map(drop).or_fail("the server does not end")
+    });
+}
+
+#[test]
 fn a_code_block_is_a_figure_in_docusaurus() {
     in_each_browser(|page| {
-        let docusaurus = ("@docusaurus/core/bin/docusaurus.mjs", &["build"][..]);
+        let docusaurus = ("@docusaurus/core/bin/docusaurus.mjs", &["build", "--no-minify"][..]);
         expect_figures(page, &built(("docusaurus", "docusaurus"), docusaurus, "build")?)
     });
 }
@@ -199,5 +280,71 @@ fn the_npm_package_works_in_vitepress_and_follows_a_framework() {
         assert_eq!(ask(page, "#own", "state()")?["ms"], json!(500), "the same value starts the run again");
         page.find("#other")?.click()?;
         wait_for_crash(page, "#own", 1)
+    });
+}
+
+#[test]
+#[ignore = "for a release"]
+fn the_recipe_for_sphinx_works() {
+    in_each_browser(|page| {
+        let folder = with_copied_lab("sphinx", "sphinx", "_static/lab")?;
+        let (settings, figure) = (blocks(recipe("Sphinx"), "python")[0], blocks(recipe("Sphinx"), "rst")[0]);
+        let settings =
+            format!("{settings}\nexclude_patterns = ['node_modules']\nhtml_favicon = '_static/lab/icon.svg'");
+        write(&folder, &[("conf.py", &settings), ("index.rst", &format!("A page\n======\n\n{figure}\n"))])?;
+        run_aside(from_pip("sphinx", "sphinx-build").args(["--quiet", ".", "site"]).current_dir(&folder))?;
+        page.go_to(&Site::new(folder.join("site")).start(0)?.url())?;
+        page.find("recraft-lab")?;
+        expect_runs(page)
+    });
+}
+
+#[test]
+#[ignore = "for a release"]
+fn the_cells_for_jupyter_work() {
+    in_each_browser(|page| {
+        generators::ensure("sphinx")?;
+        // A notebook shows the value of the last line of a cell.
+        let shown = |cell: &str, form: &str| {
+            let (imports, last) = cell.rsplit_once('\n').unwrap_or_default();
+            let script = format!("{imports}\nprint({last}._repr_{form}_())");
+            let output = from_pip("sphinx", "python")
+                .args(["-c", &script])
+                .output()
+                .or_fail("Python does not start")?;
+            Outcome::Ok(String::from_utf8_lossy(&output.stdout).into_owned())
+        };
+        let cells = blocks(recipe("Jupyter"), "python");
+        let figures =
+            shown(cells[0], "html")?.replace(LAB, "LAB/") + "<recraft-lab preset=three></recraft-lab>";
+        open(page, "jupyter", &figures)?;
+        page.within(&page.find("body > iframe")?, |page| page.wait_for_text("Two clusters merge"))?;
+        page.script::<()>(&shown(cells[cells.len() - 1], "javascript")?)?;
+        page.wait_for("the lab to play", || {
+            Ok((ask(page, "recraft-lab", "state()")?["playing"] == json!(true)).then_some(()))
+        })
+    });
+}
+
+#[test]
+#[ignore = "for a release"]
+fn a_code_block_is_a_figure_in_mdbook() {
+    in_each_browser(|page| {
+        setup::for_book()?;
+        run_aside(cargo_natively("build").args(["--bin", "mdbook-recraft"]))?;
+        let program = project::build_folder().join("debug/mdbook-recraft");
+        let settings = blocks(recipe("mdBook"), "toml")[0]
+            .replace(LAB, &lab()?.url())
+            .replace("\"mdbook-recraft\"", &format!("'{}'", program.display()));
+        let text =
+            fs::read_to_string(generators::site("mkdocs").join("docs/own.md")).or_fail("there is no page")?;
+        let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("mdbook");
+        write(
+            &folder,
+            &[("book.toml", &settings), ("src/SUMMARY.md", "- [Own](own.md)"), ("src/own.md", &text)],
+        )?;
+        run_aside(command("mdbook").arg("build").arg(&folder))?;
+        page.go_to(&Site::new(folder.join("book")).start(0)?.url())?;
+        page.within(&frame(page, "recraft-lab")?, |page| page.wait_for_text("n2 has crashed."))
     });
 }
