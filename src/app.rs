@@ -182,6 +182,10 @@ impl App {
             Msg::Act(Action::OpenOwnRun) => page.open_own_run(),
             Msg::Act(action) if self.lessons.is_hasty(&action) => {}
             Msg::Act(action) => page.act(action),
+            Msg::Begin => {
+                page.act(Action::TogglePlay);
+                page.places.focus("play");
+            }
             Msg::Key(press) => self.press(&press),
             Msg::Resized => {
                 self.stage.measure();

@@ -83,6 +83,8 @@ pub enum Msg {
     Dismiss,
     /// Announce recent events to screen readers.
     Narrate,
+    /// The large button on the stage. It plays, and leaves the focus to the button that pauses.
+    Begin,
     /// The reader is about to open the whole page from an embedded lab.
     LeaveFrame,
     /// Open the whole lab with this run at this moment.

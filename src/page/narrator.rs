@@ -125,8 +125,11 @@ fn sentences(lines: &[Rc<Line>]) -> Vec<String> {
     let (mut candidates, mut leaders) = (NodeSet::new(), NodeSet::new());
     let mut told: Vec<&Line> = Vec::new();
     let (mut stood, mut won) = (None, None);
-    for line in lines {
+    for (place, line) in lines.iter().enumerate() {
+        let has_effect = || lines.get(place + 1).is_some_and(|next| next.event.at_us == line.event.at_us);
         match &line.event.what {
+            // Its effect says the same.
+            What::Commanded { .. } if has_effect() => {}
             What::Observed { node, observation: Observation::StoodForElection { .. } } => {
                 candidates.insert(*node);
                 stood = Some(line);
@@ -164,15 +167,20 @@ fn sentences(lines: &[Rc<Line>]) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::{Action, Preset, Session};
+    use crate::session::{Action, Preset, Session, Travel};
     use recraft_protocol::types::ClusterId;
     use recraft_sim::command::Command;
     use recraft_sim::presets::figure_3_parts;
 
+    fn play_to(session: &mut Session, us: u64) {
+        session.history_mut().play_to(us);
+        session.act(Action::Travel(Travel::Head));
+        session.refresh();
+    }
+
     /// What the narrator says about the time up to this moment.
     fn heard(narrator: &mut Narrator, session: &mut Session, us: u64) -> String {
-        session.history_mut().play_to(us);
-        session.refresh();
+        play_to(session, us);
         assert!(narrator.take(&session.feed().lines), "there is something to say");
         narrator.announce();
         narrator.text.to_string()
@@ -194,8 +202,7 @@ mod tests {
     fn only_the_acts_of_the_user_and_their_answers_interrupt_the_reading() {
         let (mut narrator, mut session) = (Narrator::default(), Session::new(Preset::Five, 7));
         narrator.next = Next::AfterReading;
-        session.history_mut().play_to(1_000_000);
-        session.refresh();
+        play_to(&mut session, 1_000_000);
         assert!(!narrator.take(&session.feed().lines), "an election waits");
         session.act(Action::Write { key: "apple".into(), value: "red".into(), at: None });
         let asked = heard(&mut narrator, &mut session, 1_000_000);

@@ -301,7 +301,7 @@ fn a_library_scenario_has_captions_and_links_to_its_lesson() {
     assert!(end.links().contains(&&Link::Lesson("06-the-commit-rule".into())), "{:?}", end.links());
 
     session.load(figure_8.run().clone(), 0);
-    session.act(Action::Do(recraft_sim::command::Command::Crash { node: NodeId(1) }));
+    session.act(Action::Do(recraft_sim::command::Command::Crash { node: NodeId(2) }));
     session.add_captions(captions.clone());
     assert!(session.lesson().is_none(), "the reader has changed the run");
     session.start(Preset::Three, 1);

@@ -96,7 +96,7 @@ fn undone_actions_do_not_count() {
     session.act(Action::Do(Command::Crash { node: NodeId(4) }));
     assert!(session.complaint().is_some());
     assert_eq!(card(&session).actions.len(), 1);
-    crash(&mut session, 4);
+    session.act(Action::Do(Command::Restart { node: NodeId(4) }));
     crash(&mut session, 5);
     assert_eq!((card(&session).left(), card(&session).has_failed()), (Some(0), false));
     crash(&mut session, 1);

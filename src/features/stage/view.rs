@@ -48,7 +48,7 @@ pub fn stage(stage: &Stage, page: &Page, above: Html) -> Html {
         .child(is_new.then(|| {
             button("button primary poster")
                 .id("begin")
-                .on_click(act(on, Action::TogglePlay))
+                .on_click(press(on, Msg::Begin))
                 .child(Icon::Play.draw())
                 .child(t!("Play"))
         }))

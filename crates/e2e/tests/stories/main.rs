@@ -1,6 +1,7 @@
 //! The tests of the page in browsers. They are one program, so that the browsers never wait for the last test of
 //! a file.
 
+mod access;
 mod begin;
 mod by_hand;
 mod contrast;
