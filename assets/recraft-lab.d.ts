@@ -1,4 +1,4 @@
-// The types of <recraft-lab> and of the messages that it exchanges with its frame. docs/embedding.md says what they mean.
+// The types of <recraft-lab> and of the messages that it exchanges with its frame. docs/embedding-api.md says what they mean.
 
 /** The message API, version 1. Times are in simulated milliseconds. */
 export type Request =

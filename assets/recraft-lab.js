@@ -3,8 +3,8 @@
 //   <script defer src="https://lab.example/recraft-lab.js"></script>
 //   <recraft-lab scenario="merge"></recraft-lab>
 //
-// docs/embedding.md describes attributes, methods and events, and recraft-lab.d.ts has their types. This script needs no other file. It defines
-// only the element, and changes nothing outside it.
+// docs/embedding.md describes the attributes, docs/embedding-api.md the methods and events, and recraft-lab.d.ts has their types. This script needs
+// no other file. It defines only the element, and changes nothing outside it.
 //
 // The frame is a child of the element, in a slot of its shadow root. Inside the shadow root, the labs of a page could not find each other to share
 // one compiled program. The frame has styles of its own, so that the style sheets of the page do not change it.

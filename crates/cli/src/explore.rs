@@ -41,13 +41,13 @@ pub(crate) struct Options {
     /// violation
     #[arg(long, value_name = "NAME", value_parser = mistake)]
     mistake: Option<Mistake>,
-    /// Let every node decide by the rules in this file: see docs/rules.md
+    /// Let every node decide by the rules in this file. The manual explains how to write them
     #[arg(long, value_name = "FILE.js", conflicts_with_all = ["mistake", "baseline", "no_pauses"])]
     rules: Option<PathBuf>,
     /// Use plain Raft clusters that a stop-and-coordinate manager reconfigures, instead of ReCraft
     #[arg(long, conflicts_with = "mistake")]
     baseline: bool,
-    /// Do not pause the processes of nodes. Then each seed gives the same runs as before pauses were added
+    /// Leave out paused processes, slow links, and the check for progress
     #[arg(long, conflicts_with = "mistake")]
     no_pauses: bool,
     /// Make failing runs as short as possible: remove all commands and settings that the failure does not

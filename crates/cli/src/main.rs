@@ -48,9 +48,9 @@ struct Arguments {
 enum Command {
     /// Run scenarios, and report whether everything went as they expect
     Run(run::Options),
-    /// List the scenarios and lessons that this program contains
+    /// List the scenarios, lessons and tasks that this program contains
     List(library::Options),
-    /// Check scenarios for errors without running them
+    /// Check scenarios for errors, and play the solutions of tasks
     Check(check::Options),
     /// Grade the tasks and answers that students handed in
     Grade(grade::Options),

@@ -18,19 +18,19 @@ use crate::{interrupt, link, report};
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// The scenarios, links to the lab, or run files in JSON (docs/formats.md); - is the standard input
+    /// The scenarios, links to the lab, or run files in JSON; - is the standard input
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
-    /// Print one JSON document for each file: final state, observations and results (docs/run-json.md)
+    /// Print one JSON document for each file: final state, observations and results
     #[arg(long)]
     json: bool,
     /// Leave the observations out of the JSON document
     #[arg(long, requires = "json")]
     no_observations: bool,
-    /// Write everything that happens to this file, in the common trace format (docs/trace-format.md)
+    /// Write everything that happens to this file, in the common trace format
     #[arg(long, value_name = "FILE")]
     trace: Option<PathBuf>,
-    /// Write the run to this file as JSON, for other programs (docs/formats.md)
+    /// Write the run to this file as JSON, for other programs
     #[arg(long, value_name = "FILE")]
     run_file: Option<PathBuf>,
     /// Print only failures, and one line for each file

@@ -299,9 +299,13 @@ fn decision(value: Value, own: Decision) -> Result<Decision, String> {
         {
             Ok(Decision::Number(number as u64))
         }
-        (_, Decision::Is(_)) => Err(t!("This rule must return true or false, also at its end.").to_owned()),
+        (_, Decision::Is(_)) => {
+            Err(t!("This rule must always return true or false. Check that it cannot end without `return`.")
+                .to_owned())
+        }
         (_, Decision::Number(_)) => {
-            Err(t!("This rule must return a whole number, also at its end.").to_owned())
+            Err(t!("This rule must always return a whole number. Check that it cannot end without `return`.")
+                .to_owned())
         }
     }
 }

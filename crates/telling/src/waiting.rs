@@ -108,7 +108,7 @@ fn superseded(facts: &Facts, cluster: &ClusterFacts, members: &[&NodeFacts]) -> 
         )
     } else {
         t!(
-            "{node} still believes that it is the leader, but its term {term} is over: nothing that it appends can commit",
+            "{node} still believes that it is the leader, but its term {term} has ended: it cannot commit anything",
             node,
             term
         )

@@ -84,14 +84,14 @@ pub fn words(change: Change, [recraft, manager]: [&Outcome; 2]) -> String {
     let (gap, other_gap) = (gap(recraft), gap(manager));
     match change {
         Change::Split => t!(
-            "ReCraft: both new clusters were serving after {took}, and neither half of the keys went without a response for longer than {gap}. Stop-and-coordinate: serving after {other_took}, and without a response for up to {other_gap}.",
+            "With ReCraft, both clusters answered after {took}. The longest gap was {gap}. With the manager, they answered after {other_took}. The longest gap was {other_gap}.",
             took,
             gap,
             other_took,
             other_gap
         ),
         Change::Merge => t!(
-            "ReCraft: the merged cluster was serving after {took}, and neither half of the keys went without a response for longer than {gap}. Stop-and-coordinate: serving after {other_took}, and without a response for up to {other_gap}.",
+            "With ReCraft, the merged cluster answered after {took}. The longest gap was {gap}. With the manager, it answered after {other_took}. The longest gap was {other_gap}.",
             took,
             gap,
             other_took,
@@ -136,7 +136,7 @@ mod tests {
         let both = trials.both().unwrap();
         assert_eq!(both[0].before, both[1].before, "the same seed and load");
         assert_eq!(rows(both)[0].1[0], duration(both[0].took_us.unwrap()));
-        assert!(words(Change::Split, both).starts_with("ReCraft: both new clusters were serving after "));
+        assert!(words(Change::Split, both).starts_with("With ReCraft, both clusters answered after "));
         for played in &trials.played {
             assert_eq!(shown(played).len(), 80);
         }

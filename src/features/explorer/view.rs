@@ -79,7 +79,7 @@ fn what(form: Form, on: &Callback<Msg>) -> Element {
     let failures = [Goal::AnythingWrong].into_iter().chain(Property::ALL.map(Goal::Violation));
     let groups = vec![
         (t!("Failures"), failures.map(choice).collect()),
-        (t!("Interesting, but not wrong"), Wish::ALL.map(Goal::Wish).map(choice).into()),
+        (t!("Interesting, but no failure"), Wish::ALL.map(Goal::Wish).map(choice).into()),
     ];
     field(t!("Find a run in which"), menu("goal", on, groups))
 }

@@ -170,7 +170,7 @@ fn compare_with_baseline(page: &Page) -> Outcome {
     page.find("#trial-change")?.choose("Merge two clusters")?;
     page.wait_for("a merge to be compared", || {
         let says = page.find("#trial-state")?.text()?;
-        Ok((says != said && says.contains("the merged cluster was serving")).then_some(()))
+        Ok((says != said && says.contains("the merged cluster answered")).then_some(()))
     })?;
     assert_eq!(row("Violations")?, [0, 0]);
     page.find("[data-means='ReCraft'] h3 button")?.click()?;

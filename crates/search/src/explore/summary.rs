@@ -133,7 +133,7 @@ impl Summary {
     pub fn table(&self, elapsed_seconds: f64) -> String {
         let mut table = String::new();
         for (name, count) in self.counts() {
-            let _ = writeln!(table, "{:<32}{count:>16}", name.replace('_', " "));
+            let _ = writeln!(table, "{:<32}{count:>16}", title(&name));
         }
         let rate = self.runs as f64 / elapsed_seconds.max(1e-9);
         let _ = writeln!(table, "{:<32}{elapsed_seconds:>16.1}", "elapsed seconds");
@@ -143,4 +143,10 @@ impl Summary {
         }
         table
     }
+}
+
+/// The name of a count for readers.
+fn title(name: &str) -> String {
+    let words = [("deeds_", "action: "), ("laggards", "lagging nodes"), ("virtual", "simulated"), ("_", " ")];
+    words.into_iter().fold(name.to_owned(), |name, (old, new)| name.replace(old, new))
 }

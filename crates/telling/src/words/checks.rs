@@ -61,7 +61,7 @@ pub fn meaning(property: Property) -> &'static str {
             t!("A client's command takes effect exactly once, no matter how often it is sent or committed.")
         }
         Property::NothingLost => {
-            t!("Everything that was committed, or acknowledged to a client, is in every later state.")
+            t!("Nothing that was committed, or confirmed to a client, is ever lost.")
         }
         Property::CommittedOnQuorum => {
             t!("When a leader commits an entry, a quorum of the current members has it in their logs.")

@@ -118,10 +118,10 @@ pub fn refusal(reason: &Refusal) -> String {
                 .to_owned()
         }
         Refusal::TooManyRemoved { removed, quorum } => t!(
-            "P2': if you remove {removed} nodes at once, an old quorum of {quorum} and a new quorum might not overlap; remove at most {saturating_sub} at a time",
+            "P2': if you remove {removed} nodes at once, an old quorum of {quorum} and a new quorum might not overlap; remove at most {limit} at a time",
             removed,
             quorum,
-            saturating_sub = quorum.saturating_sub(1)
+            limit = quorum.saturating_sub(1)
         ),
         Refusal::NobodyHeardFrom(cluster) => t!(
             "the leader has not heard from any member of {cluster} in this term, so {cluster} might start with no node that has the data; restart or reconnect one",

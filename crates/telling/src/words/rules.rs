@@ -181,7 +181,7 @@ pub fn rule_hints(rule: Rule) -> Vec<&'static str> {
         ],
         Rule::Reached => vec![
             t!("Sort the numbers, and look at one place in the list."),
-            t!("Sort from large to small. With 5 nodes, the third number is right, and its place is 2."),
+            t!("Sort from large to small. With 5 nodes, take the third number: sorted[2]."),
         ],
         Rule::Commits => vec![
             t!(
