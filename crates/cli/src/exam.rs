@@ -9,7 +9,8 @@ use recraft_scene::palette::Theme;
 use recraft_scene::svg::escape;
 use recraft_script::library::Entry;
 use recraft_script::player::Telling;
-use recraft_script::practice::{Question, question};
+use recraft_script::practice::quiz::{QUESTIONS_MAX, spread};
+use recraft_script::practice::{Question, new_question};
 use recraft_sim::rng::split_mix;
 
 use crate::embed::Lab;
@@ -17,13 +18,11 @@ use crate::files::{print, save};
 use crate::verdict::Verdict;
 
 const STYLE: &str = include_str!("exam/exam.css");
-/// If a question is already in another variant, so many other seeds are tried.
-const TRIES: u64 = 20;
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
     /// How many questions each variant has
-    #[arg(long, value_name = "N", default_value_t = 10, value_parser = clap::value_parser!(u32).range(1..=60))]
+    #[arg(long, value_name = "N", default_value_t = 10, value_parser = clap::value_parser!(u32).range(1..=i64::from(QUESTIONS_MAX)))]
     questions: u32,
     /// How many variants there are. They ask the same kinds of questions about other runs
     #[arg(long, value_name = "N", default_value_t = 4, value_parser = clap::value_parser!(u32).range(1..=26))]
@@ -64,19 +63,20 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
             options.questions
         ));
     }
-    let mut variants: Vec<Vec<Item>> = Vec::new();
+    let kinds = spread(&kinds.iter().collect::<Vec<_>>(), options.questions as usize);
+    let (mut variants, mut seen) = (Vec::new(), Vec::new());
     for variant in 0..options.variants {
         let mut items = Vec::new();
-        for number in 1..=options.questions {
-            let kind = &kinds[place_of_kind(number as usize - 1, options.questions as usize, kinds.len())];
-            let others = variants.iter().filter_map(|items: &Vec<Item>| items.get(number as usize - 1));
-            let others: Vec<&Question> = others.map(|item| &item.question).collect();
-            let replaced =
-                options.replace.iter().filter(|name| place(name, options) == Some((variant, number))).count();
-            let question = find(kind, options.seed, (variant, number, replaced), &others)?;
-            items.push(Item { question, number });
+        for (kind, number) in kinds.iter().zip(1..) {
+            items.push(Item { question: find(kind, options.seed, (variant, number), &mut seen)?, number });
         }
         variants.push(items);
+    }
+    // Only now, so that all other questions stay as they are.
+    for (variant, number) in options.replace.iter().filter_map(|name| place(name, options)) {
+        let nth = number as usize - 1;
+        variants[variant as usize][nth].question =
+            find(kinds[nth], options.seed, (variant, number), &mut seen)?;
     }
     let page = page(options, &variants)?;
     match &options.output {
@@ -84,11 +84,6 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         None => print(&page),
     }
     Ok(Verdict::Held)
-}
-
-/// The kind of a question. The questions are spread over the course, and with more questions than kinds, the kinds repeat.
-const fn place_of_kind(question: usize, questions: usize, kinds: usize) -> usize {
-    if questions > kinds { question % kinds } else { question * kinds / questions }
 }
 
 fn kinds(wanted: &[String]) -> Result<Vec<Entry>, String> {
@@ -112,29 +107,18 @@ fn place(name: &str, options: &Options) -> Option<(u32, u32)> {
     exists.then_some((u32::from(letter), number))
 }
 
-/// A question that no other variant has.
+/// A question that the exam has not had yet.
 fn find(
     kind: &Entry,
     seed: u64,
-    (variant, number, replaced): (u32, u32, usize),
-    others: &[&Question],
+    (variant, number): (u32, u32),
+    seen: &mut Vec<u64>,
 ) -> Result<Question, String> {
     let mut sequence = seed ^ (u64::from(variant) << 40) ^ (u64::from(number) << 32);
-    let is_new = |question: &Question| {
-        others.iter().all(|other| {
-            other.report.run.setup.stage != question.report.run.setup.stage || other.asks != question.asks
-        })
-    };
-    let mut found = None;
-    for nth in 0..=replaced as u64 + TRIES {
-        let other = question(&kind.text(), split_mix(&mut sequence) >> 32);
-        let is_fine = nth >= replaced as u64 && other.as_ref().is_some_and(is_new);
-        found = other.or(found);
-        if is_fine {
-            break;
-        }
-    }
-    found.ok_or_else(|| format!("no question of the kind {} was found. Choose another --seed", kind.name()))
+    let (_, question) = new_question(&kind.text(), split_mix(&mut sequence) >> 32, seen)
+        .ok_or_else(|| format!("no question of the kind {} was found. Choose another --seed", kind.name()))?;
+    seen.push(question.looks());
+    Ok(question)
 }
 
 fn letter(place: usize) -> char {

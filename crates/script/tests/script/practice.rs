@@ -1,16 +1,18 @@
 //! Practice questions: each template makes questions that have one right answer, and that cannot be guessed without the picture.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use recraft_script::library::{Entry, PRACTICE};
 use recraft_script::model::Instruction;
 use recraft_script::parse;
-use recraft_script::practice::question;
+use recraft_script::practice::{Question, new_question, question, with_seed};
 
 use crate::stories::{must_fail, must_pass};
 
 /// How many questions of each kind are played.
-const SEEDS: u64 = 60;
+const SEEDS: u64 = 1_000;
+/// How far the share of right guesses may be from chance.
+const TOLERANCE: f64 = 0.10;
 
 #[test]
 fn each_kind_makes_questions_that_cannot_be_guessed() {
@@ -22,29 +24,89 @@ fn each_kind_makes_questions_that_cannot_be_guessed() {
     });
 }
 
-/// Plays strategies that do not look at the picture: always the same place, or always the same words.
+/// The strategies that do not look at the picture. Each one has its name, and the places among which it guesses.
+fn strategies(question: &Question, kinds: usize) -> Vec<(String, Vec<usize>)> {
+    let Question { asks, choices, .. } = question;
+    let places = |is_it: &dyn Fn(usize) -> bool| (0..choices.len()).filter(|&place| is_it(place)).collect();
+    let lengths = || choices.iter().map(String::len);
+    let is_named =
+        |place: usize| choices[place].split(' ').any(|word| word.starts_with('n') && asks.contains(word));
+    let mut strategies: Vec<(String, Vec<usize>)> = vec![
+        ("the last one".into(), vec![choices.len() - 1]),
+        ("the longest".into(), places(&|place| Some(choices[place].len()) == lengths().max())),
+        ("the shortest".into(), places(&|place| Some(choices[place].len()) == lengths().min())),
+        ("a node of the question".into(), places(&is_named)),
+        ("no node of the question".into(), places(&|place| !is_named(place))),
+    ];
+    strategies.extend((0..5).map(|wanted| (format!("place {wanted}"), places(&|place| place == wanted))));
+    // Words such as “Neither”, or the first of two names in the question.
+    strategies.extend(
+        (0..kinds).map(|kind| (format!("choice {kind}"), places(&|place| question.kinds[place] == kind))),
+    );
+    strategies
+}
+
 fn cannot_be_guessed(name: &str, template: &str) {
-    let (mut chance, mut strategies) = (0.0, BTreeMap::<String, f64>::new());
+    let (mut chance, mut won, mut looks) = (0.0, BTreeMap::<String, f64>::new(), BTreeSet::new());
     for seed in 0..SEEDS {
         let Some(question) = question(template, seed) else { panic!("{name} has no question {seed}") };
-        chance += 1.0 / question.choices.len() as f64;
-        let last = question.choices.len() - 1;
-        for (place, kind) in question.kinds.iter().enumerate() {
-            let is_right = f64::from(u8::from(place == question.right));
-            *strategies.entry(format!("place {place}")).or_default() += is_right;
-            if place == last {
-                *strategies.entry("the last one".into()).or_default() += is_right;
-            }
-            // Words such as “Neither”, or the first of two names in the question.
-            let same = question.kinds.iter().filter(|other| *other == kind).count();
-            *strategies.entry(format!("choice {kind}")).or_default() += is_right / same as f64;
+        let blind = 1.0 / question.choices.len() as f64;
+        chance += blind;
+        looks.insert(question.looks());
+        for (strategy, places) in strategies(&question, 5) {
+            let hits = f64::from(u8::from(places.contains(&question.right)));
+            *won.entry(strategy).or_default() +=
+                if places.is_empty() { blind } else { hits / places.len() as f64 };
         }
     }
-    let (best, won) = strategies.iter().max_by(|a, b| a.1.total_cmp(b.1)).unwrap();
-    // With so few questions, chance alone explains some more points.
-    let tolerance = 0.10 + 1.5 / (SEEDS as f64).sqrt();
-    let share = |won: f64| won / SEEDS as f64;
-    assert!(share(*won) <= share(chance) + tolerance, "{name}: {best} is right in {won} of {SEEDS}");
+    for (strategy, won) in won {
+        let above = (won - chance) / SEEDS as f64;
+        assert!(
+            above <= TOLERANCE,
+            "{name}: {strategy} is right in {won:.0} of {SEEDS}, and chance in {chance:.0}"
+        );
+        assert!(
+            above >= -TOLERANCE || !strategy.starts_with("place"),
+            "{name}: {strategy} is right in only {won:.0}"
+        );
+    }
+    // In half an hour, a fast reader gets ten questions of one kind.
+    assert!(looks.len() >= 20, "{name} has only {} different questions", looks.len());
+}
+
+#[test]
+fn a_key_stays_the_same_if_the_next_events_come_later() {
+    for (name, template) in PRACTICE {
+        let later: String =
+            template
+                .lines()
+                .map(|line| {
+                    if line.starts_with("ask ") {
+                        format!("after 12ms\n{line}\n")
+                    } else {
+                        format!("{line}\n")
+                    }
+                })
+                .collect();
+        for seed in 0..20 {
+            let Some(first) = question(template, seed) else { panic!("{name} {seed}") };
+            let key = |question: &Question| (question.choices.clone(), question.right);
+            assert_eq!(with_seed(&later, first.seed()).as_ref().map(key), Some(key(&first)), "{name} {seed}");
+        }
+    }
+}
+
+#[test]
+fn a_reader_does_not_get_the_same_question_twice() {
+    for (name, template) in PRACTICE {
+        let mut seen = Vec::new();
+        for nth in 0..10 {
+            let Some((seed, new)) = new_question(template, nth * 1_000, &seen) else { panic!("{name}") };
+            assert!(!seen.contains(&new.looks()), "{name}: question {nth}");
+            assert_eq!(question(template, seed).map(|linked| linked.text), Some(new.text.clone()), "{name}");
+            seen.push(new.looks());
+        }
+    }
 }
 
 /// While everything is held, nothing depends on the random numbers of the run, or on a few more milliseconds.

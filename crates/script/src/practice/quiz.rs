@@ -1,0 +1,94 @@
+//! A quiz: a number of practice questions that a teacher asks for. Each student gets the same kinds, about other runs.
+
+use recraft_words::t;
+
+use crate::library::Entry;
+
+/// The name of a quiz begins like this, in hand-ins and on the command line. In a link, `practice=` stands for it.
+pub const NAME: &str = "practice-";
+/// A quiz or an exam can have so many questions.
+pub const QUESTIONS_MAX: u32 = 60;
+
+/// `10` are ten questions of all kinds, and `10:1-8,12` are ten questions of the kinds with these numbers.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Quiz {
+    pub questions: u32,
+    /// The numbers of the kinds, as ranges. Empty for all kinds.
+    kinds: Vec<(u32, u32)>,
+}
+
+impl Quiz {
+    /// Reads what follows [`NAME`].
+    #[must_use]
+    pub fn read(text: &str) -> Option<Self> {
+        let range = |range: &str| {
+            let (first, last) = range.split_once('-').unwrap_or((range, range));
+            Some((first.parse().ok()?, last.parse().ok()?))
+        };
+        let (questions, kinds) = match text.split_once(':') {
+            Some((questions, kinds)) => (questions, kinds.split(',').map(range).collect::<Option<_>>()?),
+            None => (text, Vec::new()),
+        };
+        Some(Self { questions: questions.parse().ok()?, kinds })
+    }
+
+    #[must_use]
+    pub fn named(name: &str) -> Option<Self> {
+        Self::read(name.strip_prefix(NAME)?)
+    }
+
+    #[must_use]
+    pub fn title(&self) -> String {
+        recraft_words::tn!(self.questions, "{count} practice question", "{count} practice questions")
+    }
+
+    /// The template of each question. `all` are the templates in the order of the course.
+    ///
+    /// # Errors
+    /// If there are too many questions, or no such kinds.
+    pub fn templates<'a>(&self, all: &'a [Entry]) -> Result<Vec<&'a Entry>, String> {
+        let exists = |&(first, last): &(u32, u32)| 1 <= first && first <= last && last as usize <= all.len();
+        if !(1..=QUESTIONS_MAX).contains(&self.questions) || all.is_empty() || !self.kinds.iter().all(exists)
+        {
+            return Err(t!(
+                "A quiz can have 1 to {limit} questions, and the kinds have the numbers 1 to {kinds}.",
+                limit = QUESTIONS_MAX,
+                kinds = all.len()
+            ));
+        }
+        let is_wanted = |number| self.kinds.iter().any(|&(first, last)| (first..=last).contains(&number));
+        let wanted = all.iter().zip(1..).filter(|&(_, number)| self.kinds.is_empty() || is_wanted(number));
+        Ok(spread(&wanted.map(|(entry, _)| entry).collect::<Vec<_>>(), self.questions as usize))
+    }
+}
+
+/// The kind of each question. The questions are spread over all kinds. With more questions than kinds, the kinds repeat.
+#[must_use]
+pub fn spread<'a>(kinds: &[&'a Entry], questions: usize) -> Vec<&'a Entry> {
+    let many = kinds.len();
+    let place = |question| if questions > many { question % many } else { question * many / questions };
+    (0..questions).map(|question| kinds[place(question)]).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_name_says_how_many_questions_there_are_and_of_which_kinds() {
+        let all = Entry::all_practice();
+        let numbers = |name: &str| {
+            let templates = Quiz::named(name)?.templates(&all).ok()?;
+            Some(templates.iter().map(|entry| &entry.name()[..2]).collect::<Vec<_>>().join(" "))
+        };
+        assert_eq!(numbers("practice-5:3-4,12").as_deref(), Some("03 04 12 03 04"));
+        assert_eq!(numbers("practice-2:1-8").as_deref(), Some("01 05"));
+        assert_eq!(numbers("practice-1").as_deref(), Some("01"));
+        for wrong in ["0", "61", "3:", "3:0", "3:4-2", "3:99", "03-winner", "03-winner-7", ""] {
+            assert_eq!(numbers(&format!("practice-{wrong}")), None, "{wrong}");
+        }
+        for (entry, number) in all.iter().zip(1..) {
+            assert!(entry.name().starts_with(&format!("{number:02}-")), "a link names it as {number}");
+        }
+    }
+}
