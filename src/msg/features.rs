@@ -193,6 +193,10 @@ pub enum SharingMsg {
     Given(Given),
     /// The worker has written or read a file.
     Filed(Box<Sent>),
+    /// The worker has played the scenario of a file or link for a second.
+    Slow,
+    /// The link for students, and the number of the link to the run beside it.
+    ForStudents(u32, String),
     /// The address has changed, and may contain a link.
     Address,
     /// The unpacked content of the link with this number, or why it cannot be unpacked.

@@ -2,6 +2,8 @@
 
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
+use std::sync::mpsc::{self, RecvTimeoutError};
+use std::time::Duration;
 
 use clap::Args;
 use recraft_checks::Property;
@@ -15,6 +17,9 @@ use recraft_telling::words::violations;
 use crate::files::{complain, load, print, save};
 use crate::verdict::Verdict;
 use crate::{interrupt, link, report};
+
+/// How long a scenario can play without a sign.
+const PATIENCE: Duration = Duration::from_secs(5);
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
@@ -74,7 +79,7 @@ fn tell(path: &Path, options: &Options) -> Result<Verdict, String> {
         }
     };
     let mut player = Player::new(&scenario).stopped_by(interrupt::asked);
-    while !interrupt::asked() && player.step() {}
+    telling_if_slow(&name, || while !interrupt::asked() && player.step() {});
     let report = player.finish();
     if options.json {
         print(&report::json(&name, &scenario, &report, !options.no_observations));
@@ -96,6 +101,20 @@ fn tell(path: &Path, options: &Options) -> Result<Verdict, String> {
     })
 }
 
+/// Plays a scenario. If this takes long, a line says so.
+fn telling_if_slow(name: &str, play: impl FnOnce()) {
+    let (playing, ended) = mpsc::channel::<()>();
+    std::thread::scope(|scope| {
+        scope.spawn(move || {
+            if ended.recv_timeout(PATIENCE) == Err(RecvTimeoutError::Timeout) {
+                eprintln!("{name}: still playing. Ctrl-C stops it, and prints the results so far.");
+            }
+        });
+        play();
+        drop(playing);
+    });
+}
+
 /// The steps and their results, as text for users.
 fn words(name: &str, scenario: &Scenario, report: &Report, quiet: bool) -> String {
     let mut out = String::new();
@@ -106,9 +125,10 @@ fn words(name: &str, scenario: &Scenario, report: &Report, quiet: bool) -> Strin
             scenario.title.as_ref().map_or_else(String::new, |title| format!(": {title}"))
         );
     }
+    let lines: Vec<&str> = scenario.text.lines().collect();
     for told in &report.told {
         if told.failure().is_some() || !quiet {
-            line(&mut out, scenario, told);
+            line(&mut out, &lines, told);
         }
     }
     for violation in report.unforeseen() {
@@ -129,9 +149,9 @@ fn words(name: &str, scenario: &Scenario, report: &Report, quiet: bool) -> Strin
     out
 }
 
-fn line(out: &mut String, scenario: &Scenario, told: &Told) {
+fn line(out: &mut String, lines: &[&str], told: &Told) {
     let when = time_text(told.at.at_us);
-    let said = scenario.text.lines().nth(told.line.saturating_sub(1)).unwrap_or_default().trim();
+    let said = lines.get(told.line.saturating_sub(1)).map_or("", |line| line.trim());
     let _ = match &told.what {
         Telling::Said { text, see, .. } => {
             let links: Vec<_> = see.iter().map(ToString::to_string).collect();

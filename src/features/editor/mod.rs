@@ -24,6 +24,8 @@ const TEXT_KEY: &str = "recraft-writing";
 const REPLACED_KEY: &str = "recraft-writing-before";
 /// How long after the last key press the text is checked.
 const PAUSE_MS: u32 = 250;
+/// After this long, the editor says that it is playing the text.
+const PATIENCE_MS: u32 = 1_000;
 
 #[derive(Default)]
 pub struct Editor {
@@ -32,6 +34,8 @@ pub struct Editor {
     job: Option<Job>,
     /// Whether the text has changed since the last job started.
     stale: bool,
+    /// Whether the job plays the text. That can take minutes.
+    plays: bool,
     pause: Option<Timeout>,
     /// Whether the stored text has been loaded.
     opened: bool,
@@ -97,6 +101,7 @@ impl Editor {
             EditorMsg::Play => {
                 let text = self.writing.text.clone();
                 self.ask(&Request::Play { text }, page);
+                self.look_after(PATIENCE_MS, page);
             }
         }
     }
@@ -145,8 +150,13 @@ impl Editor {
         browser::remember(TEXT_KEY, Some(&self.writing.text));
         self.writing.is_copied = false;
         self.stale = true;
+        self.job.take_if(|_| self.plays);
+        self.look_after(PAUSE_MS, page);
+    }
+
+    fn look_after(&mut self, ms: u32, page: &Page) {
         let on = page.on.clone();
-        self.pause = Some(Timeout::new(PAUSE_MS, move || on.emit(Msg::Editor(EditorMsg::Look))));
+        self.pause = Some(Timeout::new(ms, move || on.emit(Msg::Editor(EditorMsg::Look))));
     }
 
     /// Asks the worker to check the text. If the worker is busy, the text is checked afterwards.
@@ -155,10 +165,14 @@ impl Editor {
             self.stale = false;
             let text = self.writing.text.clone();
             self.ask(&Request::Check { text }, page);
+        } else if self.plays {
+            self.writing.verdict =
+                Verdict::Unseen(t!("Playing the scenario… Change the text to stop.").into());
         }
     }
 
     fn ask(&mut self, request: &Request, page: &Page) {
+        self.plays = matches!(request, Request::Play { .. });
         page.start_job(&mut self.job, request, |sent| Msg::Editor(EditorMsg::Answered(sent)));
     }
 
@@ -178,9 +192,12 @@ impl Editor {
             }
             // Also if the run did not go as the lesson expects.
             Ok(Answer::Played(played)) => {
-                if !played.failings.is_empty() {
-                    self.writing.verdict = Verdict::Flawed(played.failings.clone());
-                }
+                self.pause = None;
+                self.writing.verdict = if played.failings.is_empty() {
+                    Verdict::Fine
+                } else {
+                    Verdict::Flawed(played.failings.clone())
+                };
                 page.open_scenario(played, Asker::Author, StartAt::Beginning);
                 page.places.focus(FORWARD);
             }

@@ -3,7 +3,7 @@
 use recraft_words::t;
 use recraft_worker::{Answer, Flaw, Request};
 
-use crate::browser::{self, Given};
+use crate::browser::{self, Given, Timeout};
 use crate::msg::{LogMsg, Msg, SharingMsg, StartAt};
 use crate::page::Page;
 use crate::page::opening::Asker;
@@ -11,6 +11,9 @@ use crate::ui::words::file_part;
 use crate::work::News;
 
 use super::{FILE_MAX, Outcome, Sharing};
+
+/// After this long, the page says that it is playing a scenario.
+const PATIENCE_MS: u32 = 1_000;
 
 impl Sharing {
     pub(super) fn say_saved(&mut self, saved: bool) {
@@ -34,6 +37,12 @@ impl Sharing {
 
     /// Asks the worker to read a scenario. Other files are opened as logs of a cluster.
     pub(super) fn open_files(&mut self, page: &mut Page, mut given: Given) {
+        if matches!(&given[..], [(_, Some(text))] if is_run_file(text)) {
+            page.places.open(None);
+            return page.complain(t!(
+                "This is a run file for other programs. `recraft link FILE` makes a link from it, which opens here. The run on this page has not changed."
+            ));
+        }
         let is_one = given.len() == 1 && is_scenario(&given[0].0, given[0].1.as_deref());
         let Some((name, text)) = given.pop_if(|_| is_one) else {
             return page.on.emit(Msg::Log(LogMsg::Open(given)));
@@ -53,6 +62,15 @@ impl Sharing {
         (self.start, self.coming) = (start, None);
         self.links += 1;
         self.file(page, &Request::Play { text });
+        let on = page.on.clone();
+        self.patience = Some(Timeout::new(PATIENCE_MS, move || on.emit(Msg::Sharing(SharingMsg::Slow))));
+    }
+
+    pub(super) fn say_slow(&self, page: &mut Page) {
+        if self.filing.is_some() {
+            page.places.open(None);
+            page.complain(playing());
+        }
     }
 
     fn file(&mut self, page: &mut Page, request: &Request) {
@@ -60,6 +78,8 @@ impl Sharing {
     }
 
     pub(super) fn filed(&mut self, page: &mut Page, news: News) {
+        self.patience = None;
+        page.notice.take_if(|notice| *notice == playing());
         match news {
             Ok(Answer::Written(text)) => {
                 self.say_saved(save(page, &text));
@@ -104,6 +124,15 @@ impl Sharing {
         self.form_mut().say(why);
         self.outcome = Some(Outcome::Refused(why.into()));
     }
+}
+
+fn playing() -> &'static str {
+    t!("Playing the scenario… Close this message to stop.")
+}
+
+/// Whether `recraft run --run-file` has written this text.
+fn is_run_file(text: &str) -> bool {
+    text.trim_start().starts_with('{') && text.contains("\"recraft-run-file\"")
 }
 
 /// Saves a scenario to the downloads. Returns whether the browser allows it.

@@ -5,6 +5,7 @@ pub mod html;
 pub mod model;
 mod recording;
 pub mod span;
+mod students;
 pub mod view;
 
 use std::rc::Rc;
@@ -14,7 +15,7 @@ use recraft_share::{BODY_MAX, Bad, Packing, Shared, TEXT_MAX, WORTH_PACKING, lib
 use recraft_words::t;
 use yew::Callback;
 
-use crate::browser::{self, Home, Listener, Way, on_drop, on_fragment, pack};
+use crate::browser::{self, Home, Listener, Timeout, Way, on_drop, on_fragment, pack};
 use crate::features::log_reader::{FILE_MAX as LOG_MAX, LINK as LOG_LINK, LINKED_MAX};
 use crate::msg::{LessonsMsg, Linked, LogMsg, Msg, SharingMsg, StartAt};
 use crate::page::Page;
@@ -73,6 +74,8 @@ pub struct Sharing {
     plays_on: bool,
     /// The worker's job of writing or reading a file.
     pub filing: Option<Job>,
+    /// Runs out when that job has taken so long that the page must say so.
+    patience: Option<Timeout>,
     /// The name of the file that is being opened.
     pub opening: String,
     /// The moment at which the scenario in the file or link will be shown.
@@ -109,7 +112,8 @@ impl Sharing {
                 self.form_mut().from_the_beginning = is;
                 self.make_link(page);
             }
-            SharingMsg::Packed(number, _) if number != self.links => {}
+            SharingMsg::Packed(number, _) | SharingMsg::ForStudents(number, _) if number != self.links => {}
+            SharingMsg::ForStudents(_, link) => self.form_mut().for_students = Some(link.into()),
             SharingMsg::Packed(_, link) => self.show_link(&link, page),
             SharingMsg::Dark(dark) => self.form_mut().dark = dark,
             SharingMsg::Scale(scale) => self.form_mut().scale = scale.clamp(1, 4),
@@ -127,6 +131,7 @@ impl Sharing {
                     self.filed(page, news);
                 }
             }
+            SharingMsg::Slow => self.say_slow(page),
             SharingMsg::Address if browser::fragment().starts_with(WORK_LINK) => {
                 page.on.emit(Msg::Lessons(LessonsMsg::ShowWork(browser::fragment())));
             }
@@ -199,6 +204,7 @@ impl Sharing {
         self.links += 1;
         let (number, from_the_beginning) = (self.links, self.form.from_the_beginning);
         self.form_mut().say("");
+        students::make_link(page, number);
         let Ok(sent) = NewLink::of(&page.session, from_the_beginning, page.places.tab) else {
             self.form_mut().link = Link::TooLong;
             return;

@@ -11,8 +11,8 @@ use crate::ui::element::{button, component, div, el, fragment, p, section};
 use crate::ui::press::press;
 use crate::ui::words::milliseconds;
 
-use super::FILE_MAX;
 use super::span::{SPANS_US, Span};
+use super::{FILE_MAX, students};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Form {
@@ -23,6 +23,8 @@ pub struct Form {
     pub link: Link,
     /// The HTML that shows the run in another page.
     pub html: AttrValue,
+    /// The link that opens the task, the lesson or the quiz on the stage at its beginning.
+    pub for_students: Option<AttrValue>,
     pub dark: bool,
     /// The scale of a PNG, relative to the stage.
     pub scale: u8,
@@ -50,6 +52,7 @@ impl Default for Form {
             from_the_beginning: false,
             link: Link::Coming,
             html: AttrValue::Static(""),
+            for_students: None,
             dark: false,
             scale: 3,
             progress: None,
@@ -67,6 +70,7 @@ impl Form {
 
 pub fn share(sharing: &Form, on: &Callback<Msg>) -> Html {
     div("share")
+    .child(sharing.for_students.as_ref().map(students::section))
     .child(section("wide")
         .child(el("h3").child(t!("Link")))
         .child(p("dim")

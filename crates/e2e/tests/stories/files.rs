@@ -216,3 +216,36 @@ fn a_dropped_file_is_opened_or_its_error_is_shown() {
         Ok(())
     });
 }
+
+#[test]
+fn a_long_scenario_says_that_it_is_playing_and_a_run_file_says_what_opens_it() {
+    in_each_browser(|page| {
+        page.open("preset=three&seed=4")?;
+        let drop_file = |text: &str| {
+            page.script::<()>(&format!(
+                "const dataTransfer = new DataTransfer();
+                 dataTransfer.items.add(new File([{text:?}], 'file'));
+                 dispatchEvent(new DragEvent('drop', {{ dataTransfer }}));"
+            ))
+        };
+        drop_file("recraft scenario 1\nnodes 3\nload 30 clients, pausing 1ms\nafter 1400min\n")?;
+        page.wait_for_text("Playing the scenario…")?;
+        page.find("#notice button")?.click()?;
+        drop_file("{ \"format\": \"recraft-run-file\", \"version\": 1 }")?;
+        page.wait_for_text("`recraft link FILE` makes a link")?;
+        // The worker is free again.
+        drop_file("recraft scenario 1\ntitle \"A short one\"\nnodes 3\nsay \"It has opened.\"\n")?;
+        page.wait_for_text("It has opened.")
+    });
+}
+
+#[test]
+fn a_task_has_a_link_for_students_but_no_qr_code_on_the_own_computer() {
+    in_each_browser(|page| {
+        page.open("lesson=stop-a-cluster&ask=mail&seed=3")?;
+        page.find("#task")?;
+        page.find("#share-button")?.click()?;
+        assert!(page.find("#students-link")?.value()?.ends_with("?lesson=stop-a-cluster&ask=mail"));
+        page.wait_for_text("There is no QR code, because others cannot open")
+    });
+}
