@@ -47,7 +47,7 @@ use crate::msg::{Dialog, Msg, SharingMsg, Tab};
 use crate::page::Page;
 use crate::page::device::Width;
 use crate::page::opening::FORWARD;
-use crate::session::Action;
+use crate::session::{Action, LessonStep};
 use crate::ui::whole_lab;
 
 use embedding::Embedding;
@@ -178,6 +178,7 @@ impl App {
             Msg::Narrate => return page.narrator.speak(),
             Msg::Act(Action::OpenOwnRun) => page.open_own_run(),
             Msg::Act(action) if self.lessons.is_hasty(&action) => {}
+            Msg::Act(Action::Lesson(LessonStep::Next)) if self.lessons.practice.insists(page) => {}
             Msg::Act(action) => page.act(action),
             Msg::Key(press) => self.press(&press),
             Msg::Resized => {

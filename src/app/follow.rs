@@ -43,6 +43,7 @@ impl App {
         self.panels = next;
         self.embedding.report(&mut self.page);
         self.lessons.follow(self.panels.lesson.as_ref(), self.panels.task.as_deref(), &mut self.page);
+        self.hand_in.follow_quiz(self.lessons.practice.work());
         // The comparison takes a moment, so it starts before the reader needs it.
         if self.panels.lesson.as_ref().is_some_and(|card| introductions::is(card, introductions::SPLIT)) {
             self.comparison.prepare(&self.page);
@@ -83,7 +84,7 @@ impl App {
         match dialog {
             Some(Dialog::Share) => self.sharing.begin(&mut self.page),
             Some(Dialog::Course | Dialog::Search) => self.lessons.fetch(&self.page),
-            Some(Dialog::HandIn) => self.hand_in.open(&self.page),
+            Some(Dialog::HandIn) => self.hand_in.open(&self.page, self.lessons.practice.work()),
             Some(Dialog::Writing) => {
                 self.lessons.fetch(&self.page);
                 self.editor.open(&self.page);

@@ -142,6 +142,9 @@ impl App {
 
     /// Handles a key during a lesson. Returns whether the key does anything.
     fn press_in_lesson(&mut self, key: &str) -> bool {
+        if matches!(key, "enter" | "pagedown" | "r" | "n") && self.lessons.practice.insists(&mut self.page) {
+            return true;
+        }
         let card = self.panels.lesson.as_ref();
         card.is_some_and(|card| self.lessons.press(key, card, &mut self.page))
     }

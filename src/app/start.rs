@@ -80,6 +80,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         _keys: listen_to_keys(on),
         page,
     };
+    app.lessons.practice.resume(app.hand_in.works());
     app.open_scenario_of(&start);
     if app.page.embedded.is_none() && is_first_visit(&start) {
         app.tour.begin();

@@ -74,10 +74,10 @@ impl Page {
         self.places.focus(if has_captions { FORWARD } else { "play" });
     }
 
-    /// Opens a practice question. `text` is its scenario.
-    pub fn open_question(&mut self, question: Lesson, text: String) {
+    /// Opens a practice question at this beat. `text` is its scenario.
+    pub fn open_question(&mut self, question: Lesson, text: String, place: usize) {
         self.open_run(Some(question.title.as_str().into()), |session| {
-            session.play_lesson(Rc::new(question), 0);
+            session.play_lesson(Rc::new(question), place);
             session.origin.text = Some(text.into());
         });
         self.places.open(None);

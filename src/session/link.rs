@@ -1,6 +1,6 @@
 //! Reads the page's address, which says what to start with.
 //!
-//! `?preset=three|five|seven|figure-3|five-by-five|ten-by-ten|hundred &scenario=NAME &lesson=NAME &practice=KIND-SEED &present=1
+//! `?preset=three|five|seven|figure-3|five-by-five|ten-by-ten|hundred &scenario=NAME &lesson=NAME &practice=KIND-SEED|QUESTIONS &present=1
 //! &ask=number|mail &panels=0|1 &seed=N &play=0|1 &speed=1/20 &load=CLIENTS &theme=light|dark|contrast &measure=1|sim|history`
 //!
 //! An invalid value is reported, and its default is used. So a link with a typing mistake still opens.
@@ -31,7 +31,7 @@ pub struct Start {
     pub theme: Option<Theme>,
     /// The name of the lesson to start with.
     pub lesson: Option<String>,
-    /// The practice question to start with, or its kind.
+    /// The practice question to start with, or its kind, or a quiz.
     pub practice: Option<String>,
     /// What a hand-in must contain, besides the name.
     pub asks: Option<Asks>,

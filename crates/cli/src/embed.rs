@@ -8,6 +8,7 @@ use recraft_script::model::Scenario;
 use recraft_script::{Report, play};
 
 use crate::files::{complain, load, print, save};
+use crate::library;
 use crate::verdict::Verdict;
 
 /// Where the lab is.
@@ -16,6 +17,14 @@ pub(crate) struct Lab {
     /// The address of your lab (default: the environment variable RECRAFT_LAB)
     #[arg(long, value_name = "URL", env = "RECRAFT_LAB", hide_env = true, value_parser = address)]
     pub(crate) lab: Option<String>,
+}
+
+impl Lab {
+    fn needed(&self) -> Result<&str, &'static str> {
+        let missing =
+            "the address of your lab is missing: write --lab https://lab.example/, or set RECRAFT_LAB";
+        self.lab.as_deref().ok_or(missing)
+    }
 }
 
 fn address(text: &str) -> Result<String, String> {
@@ -28,7 +37,7 @@ fn address(text: &str) -> Result<String, String> {
 
 #[derive(Debug, Args)]
 pub(crate) struct LinkOptions {
-    /// The scenario; - is the standard input
+    /// The scenario; - is the standard input; `practice-10` is a quiz with ten questions
     #[arg(value_name = "FILE")]
     file: PathBuf,
     /// Open the run at this moment, such as 300ms or 1.5s (default: the beginning)
@@ -69,13 +78,22 @@ pub(crate) struct EmbedOptions {
 }
 
 pub(crate) fn print_link(options: &LinkOptions) -> Result<Verdict, String> {
+    let ask = options.ask.map(|ask| match ask {
+        Ask::Number => "ask=number",
+        Ask::Mail => "ask=mail",
+    });
+    if let Some(quiz) = library::quiz(&options.file)? {
+        let ask = ask.map_or_else(String::new, |ask| format!("&{ask}"));
+        print(&format!(
+            "{}?{}{ask}\n",
+            options.lab.needed()?.split(['#', '?']).next().unwrap_or_default(),
+            library::query_of(&quiz)
+        ));
+        return Ok(Verdict::Held);
+    }
     let Some((scenario, report)) = run(&options.file) else { return Ok(Verdict::BadInput) };
     let link = linked(&options.lab, &scenario.text, &report, options.at.unwrap_or(0))?;
-    let link = match options.ask {
-        None => link,
-        Some(Ask::Number) => link.replacen('#', "?ask=number#", 1),
-        Some(Ask::Mail) => link.replacen('#', "?ask=mail#", 1),
-    };
+    let link = ask.map_or_else(|| link.clone(), |ask| link.replacen('#', &format!("?{ask}#"), 1));
     print(&format!("{link}\n"));
     Ok(verdict(&report))
 }
@@ -115,9 +133,7 @@ fn run(file: &Path) -> Option<(Scenario, Report)> {
 }
 
 fn linked(lab: &Lab, text: &str, report: &Report, at_us: u64) -> Result<String, String> {
-    let missing = "the address of your lab is missing: write --lab https://lab.example/, or set RECRAFT_LAB";
-    let lab = lab.lab.as_ref().ok_or(missing)?;
-    link(lab, text, report, at_us)
+    link(lab.needed()?, text, report, at_us)
 }
 
 fn verdict(report: &Report) -> Verdict {

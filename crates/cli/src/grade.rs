@@ -21,9 +21,10 @@ A hand-in is a text with a code, in any file: text, mail, web page, table, Word 
 Examples:
   recraft grade stop-a-cluster handed-in/
   recraft grade stop-a-cluster handed-in/ --class students.csv --gradebook > marks.csv
+  recraft grade practice-10 handed-in/
   recraft grade stop-a-cluster -     (then paste the codes)")]
 pub(crate) struct Options {
-    /// The tasks and lessons, then the files and folders with the hand-ins; - is the standard input
+    /// The tasks, lessons and quizzes, then the files and folders with the hand-ins; - is the standard input
     #[arg(required = true, value_name = "TASK… HAND-INS")]
     paths: Vec<PathBuf>,
     /// The students of the class: a table from a learning platform or a spreadsheet, saved as CSV
@@ -101,6 +102,10 @@ fn class_list(path: &Path) -> Result<ClassList, String> {
 fn course(paths: &[PathBuf]) -> Result<(Course, Vec<PathBuf>), String> {
     let (mut course, mut places) = (Vec::new(), Vec::new());
     for path in paths {
+        if let Some(quiz) = library::quiz(path)? {
+            course.push(quiz);
+            continue;
+        }
         let is_scenario = path.extension().is_some_and(|extension| extension == "scenario");
         if path.as_os_str() == "-"
             || path.is_dir()

@@ -3,8 +3,10 @@
 use std::path::Path;
 
 use clap::Args;
-use recraft_script::library::SCENARIOS;
+use recraft_marks::Assignment;
+use recraft_script::library::{Entry, PRACTICE, SCENARIOS};
 use recraft_script::parse;
+use recraft_script::practice::quiz;
 
 use crate::files::print;
 use crate::verdict::Verdict;
@@ -33,6 +35,17 @@ pub(crate) fn full_name(path: &Path) -> Option<&'static str> {
     SCENARIOS.iter().find(|(_, own)| *own == text).map(|(path, _)| name(path))
 }
 
+/// The quiz that this names, such as `practice-10`.
+pub(crate) fn quiz(path: &Path) -> Result<Option<Assignment>, String> {
+    let name = path.to_str().filter(|_| !path.exists()).unwrap_or_default();
+    Assignment::quiz(name, &Entry::all_practice()).transpose().map_err(|why| format!("{name}: {why}"))
+}
+
+/// The query of the address that opens a quiz.
+pub(crate) fn query_of(quiz: &Assignment) -> String {
+    quiz.name.replacen(quiz::NAME, "practice=", 1)
+}
+
 /// The name of the file without its ending.
 fn name(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or(path).trim_end_matches(".scenario")
@@ -46,7 +59,7 @@ fn title(path: &str) -> &str {
 /// Prints the names and titles of all scenarios and lessons.
 pub(crate) fn list(_: &Options) -> Verdict {
     let mut folder = "";
-    for (path, text) in SCENARIOS {
+    for (path, text) in SCENARIOS.iter().chain(PRACTICE) {
         let own = path.rsplit_once('/').map_or("", |(folder, _)| folder);
         if own != folder {
             print(&format!("{}{own}:\n", if folder.is_empty() { "" } else { "\n" }));
@@ -54,9 +67,13 @@ pub(crate) fn list(_: &Options) -> Verdict {
         }
         let title = parse(text).ok().and_then(|scenario| scenario.title).unwrap_or_default();
         // A name that an earlier folder has, too, needs its path.
-        let name = if self::text(Path::new(name(path))) == Some(text) { name(path) } else { path };
+        let name =
+            if self::text(Path::new(name(path))).is_none_or(|own| own == *text) { name(path) } else { path };
         print(&format!("  {name:<44} {title}\n"));
     }
+    print(
+        "  These are the kinds of questions. `practice-10` is a quiz with ten questions, and `practice-10:1-8` has only the kinds 1 to 8.\n",
+    );
     Verdict::Held
 }
 

@@ -23,7 +23,7 @@ const LAB: &str = "lab";
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// The lessons and tasks: files, or names that `recraft list` shows
+    /// The lessons and tasks: files, or names that `recraft list` shows; `practice-10` is a quiz with ten questions
     #[arg(required = true, value_name = "LESSON")]
     lessons: Vec<PathBuf>,
     /// The package to write
@@ -56,6 +56,11 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     }
     let mut items = Vec::new();
     for path in &options.lessons {
+        if let Some(quiz) = library::quiz(path)? {
+            let address = format!("{LAB}/index.html?{}", library::query_of(&quiz));
+            items.push(Item { name: quiz.name, title: quiz.title, address });
+            continue;
+        }
         match load(path) {
             Ok(scenario) => items.push(item(path, &scenario)?),
             Err(bad) => return Ok(complain(path, &bad)),

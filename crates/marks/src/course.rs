@@ -2,14 +2,16 @@
 
 use recraft_history::lesson::Says;
 use recraft_script::lesson::script;
+use recraft_script::library::Entry;
 use recraft_script::model::{Instruction, Scenario};
 use recraft_script::play;
+use recraft_script::practice::quiz::Quiz;
 use recraft_script::task::Judge;
 use recraft_share::hand_in::Played;
 
 pub type Course = Vec<Assignment>;
 
-/// A task, a lesson, or both.
+/// A task, a lesson, or both. Or a quiz.
 #[derive(Debug)]
 pub struct Assignment {
     /// The name under which the lab knows it, or the name of its file.
@@ -18,6 +20,8 @@ pub struct Assignment {
     pub judge: Option<Judge>,
     /// For each question with choices: the number of the right choice, counted from 0. `None` for other questions.
     pub right: Vec<Option<u32>>,
+    /// For each question of a quiz: the name and the text of its template.
+    pub templates: Vec<(String, String)>,
 }
 
 impl Assignment {
@@ -38,13 +42,27 @@ impl Assignment {
             name: name.to_owned(),
             judge,
             right,
+            templates: Vec::new(),
+        }))
+    }
+
+    /// The quiz with this name. `None` if it is not the name of a quiz. `kinds` are all templates.
+    #[must_use]
+    pub fn quiz(name: &str, kinds: &[Entry]) -> Option<Result<Self, String>> {
+        let quiz = Quiz::named(name)?;
+        Some(quiz.templates(kinds).map(|templates| Self {
+            name: name.to_owned(),
+            title: quiz.title(),
+            judge: None,
+            right: Vec::new(),
+            templates: templates.iter().map(|entry| (entry.name().to_owned(), entry.text())).collect(),
         }))
     }
 
     /// The number of questions whose answers can be checked.
     #[must_use]
     pub fn questions(&self) -> usize {
-        self.right.iter().flatten().count()
+        self.right.iter().flatten().count() + self.templates.len()
     }
 }
 

@@ -1,10 +1,11 @@
-//! Plays the runs of all students again.
+//! Plays the runs of all students again, and makes their practice questions again.
 
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
+use recraft_script::practice::with_seed;
 use recraft_script::task::{Judge, Verdict};
-use recraft_share::hand_in::Played;
+use recraft_share::hand_in::{Played, Practised};
 use recraft_sim::command::TimedCommand;
 use recraft_sim::run::Run;
 
@@ -20,26 +21,47 @@ pub const EVENTS_MAX: u32 = 5_000_000;
 /// The judge looks at a run in such steps of simulated time. So it can stop early.
 const STEP_US: u64 = 1_000_000;
 
-/// A run that must be judged.
+/// Something that must be judged.
 pub(crate) struct Job {
     pub(crate) student: usize,
     pub(crate) assignment: usize,
-    pub(crate) played: Played,
+    pub(crate) done: Done,
 }
 
-/// The result for a run: `Err` if it is too long, and `None` if the assignment has no task or the host stopped the work.
-pub(crate) type Judged = Option<Result<Verdict, ()>>;
+/// What a student has done.
+pub(crate) enum Done {
+    Run(Box<Played>),
+    Quiz(Vec<Practised>),
+}
+
+#[derive(Clone)]
+pub(crate) enum Judged {
+    /// The assignment has no task, or the host stopped the work.
+    Nothing,
+    /// The run has too many events.
+    Endless,
+    Run(Verdict),
+    /// How many answers are right, and how many belong to questions that the quiz does not have.
+    Quiz {
+        right: usize,
+        foreign: usize,
+    },
+}
 
 pub(crate) fn judged(course: &Course, jobs: &[Job], host: Host) -> Vec<Judged> {
     let (next, done) = (AtomicUsize::new(0), AtomicUsize::new(0));
-    let verdicts = Mutex::new(vec![None; jobs.len()]);
+    let verdicts = Mutex::new(vec![Judged::Nothing; jobs.len()]);
     let work = || {
         while let Some((number, job)) =
             Some(next.fetch_add(1, Ordering::Relaxed)).and_then(|n| Some((n, jobs.get(n)?)))
             && !(host.stops)()
         {
-            let judge = course[job.assignment].judge.as_ref();
-            let verdict = judge.and_then(|judge| one(judge, &job.played, host));
+            let assignment = &course[job.assignment];
+            let verdict = match (&job.done, &assignment.judge) {
+                (Done::Run(played), Some(judge)) => one(judge, played, host),
+                (Done::Run(_), None) => Judged::Nothing,
+                (Done::Quiz(answers), _) => quiz(&assignment.templates, answers),
+            };
             if let Ok(mut verdicts) = verdicts.lock() {
                 verdicts[number] = verdict;
             }
@@ -51,6 +73,20 @@ pub(crate) fn judged(course: &Course, jobs: &[Job], host: Host) -> Vec<Judged> {
         threads => std::thread::scope(|scope| (0..threads).for_each(|_| _ = scope.spawn(work))),
     }
     verdicts.into_inner().unwrap_or_default()
+}
+
+/// Judges the answers to a quiz. An answer counts only for a question of the kind that the quiz has at this place, and only once.
+fn quiz(templates: &[(String, String)], answers: &[Practised]) -> Judged {
+    let (mut right, mut foreign) = (0, 0);
+    for (place, ((name, template), own)) in templates.iter().zip(answers).enumerate() {
+        let is_new = answers[..place].iter().all(|other| (&other.template, other.seed) != (name, own.seed));
+        let question = (is_new && own.template == *name).then(|| with_seed(template, own.seed)).flatten();
+        match question.filter(|question| question.fingerprint() == own.fingerprint) {
+            Some(question) => right += usize::from(own.answer == Some(question.right as u32)),
+            None => foreign += 1,
+        }
+    }
+    Judged::Quiz { right, foreign }
 }
 
 /// Judges one run. It ends when the task is solved, or when nothing can solve it any more.
@@ -66,13 +102,13 @@ fn one(judge: &Judge, Played { run, at }: &Played, host: Host) -> Judged {
         history.play_to(now_us);
         let verdict = judge.verdict(&history);
         if verdict.is_solved() || !verdict.faults.is_empty() || now_us >= end_us {
-            return Some(Ok(verdict));
+            return Judged::Run(verdict);
         }
         if history.world().statistics().events - begun > u64::from(EVENTS_MAX) {
-            return Some(Err(()));
+            return Judged::Endless;
         }
         if (host.stops)() {
-            return None;
+            return Judged::Nothing;
         }
         now_us = (now_us + STEP_US).min(end_us);
     }

@@ -5,9 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use recraft_script::task::Verdict;
 use recraft_share::hand_in::{Answer, HandIn};
+use recraft_sim::code;
 
 use crate::course::{Assignment, Course, meant};
-use crate::judged::{Job, Judged};
+use crate::judged::{Done, Job, Judged};
 use crate::{ClassList, Found};
 
 /// The marks of a class.
@@ -42,6 +43,8 @@ pub struct Mark {
     pub endless: usize,
     /// The number of right answers, if the student answered any question.
     pub right: Option<usize>,
+    /// The answers to a quiz whose questions cannot be made again.
+    pub foreign: usize,
     /// The answers in the student's own words.
     pub words: Vec<String>,
 }
@@ -122,7 +125,9 @@ pub(crate) fn sort_out(
                 continue;
             };
             own.marks[assignment].answer(&course[assignment], &work.answers);
-            jobs.extend(work.played.map(|played| Job { student, assignment, played }));
+            let run = work.played.map(|played| Done::Run(Box::new(played)));
+            let quiz = (!work.practised.is_empty()).then_some(Done::Quiz(work.practised));
+            jobs.extend(run.or(quiz).map(|done| Job { student, assignment, done }));
         }
     }
     for student in &mut students {
@@ -207,9 +212,12 @@ pub(crate) fn note(
         let mark = &mut students[job.student].marks[job.assignment];
         mark.runs += 1;
         match judged {
-            None => {}
-            Some(Err(())) => mark.endless += 1,
-            Some(Ok(verdict)) => {
+            Judged::Nothing => {}
+            Judged::Endless => mark.endless += 1,
+            Judged::Quiz { right, foreign } => {
+                (mark.right, mark.foreign) = (mark.right.max(Some(right)), mark.foreign.max(foreign));
+            }
+            Judged::Run(verdict) => {
                 let is_best = mark.verdict.as_ref().is_none_or(|best| worth(&verdict) > worth(best));
                 mark.verdict = if is_best { Some(verdict) } else { mark.verdict.take() };
             }
@@ -231,9 +239,14 @@ fn equal_runs(course: &Course, jobs: &[Job], students: &[Student]) -> Vec<(usize
     let mut owners: BTreeMap<(usize, Vec<u8>), Vec<usize>> = BTreeMap::new();
     for job in jobs {
         let judge = course[job.assignment].judge.as_ref();
-        let is_own = judge.is_some_and(|judge| job.played.run.commands.len() > judge.start().commands.len());
-        if is_own {
-            let run = recraft_sim::code::write_run(&job.played.run);
+        let own = match &job.done {
+            Done::Run(played) => judge
+                .filter(|judge| played.run.commands.len() > judge.start().commands.len())
+                .map(|_| code::write_run(&played.run)),
+            // Each student begins with another seed.
+            Done::Quiz(answers) => answers.first().map(|first| code::write(&first.seed)),
+        };
+        if let Some(run) = own {
             let owners = owners.entry((job.assignment, run)).or_default();
             if !owners.contains(&job.student) {
                 owners.push(job.student);

@@ -40,6 +40,12 @@ fn remarks(assignment: &Assignment, mark: &Mark) -> Vec<String> {
     if mark.endless > 0 {
         remarks.push("A run has too many events, so it was not played to its end.".into());
     }
+    if mark.foreign > 0 {
+        remarks.push(format!(
+            "{} of the questions cannot be made again, and give no points. Mark with the version of the lab that the student used.",
+            mark.foreign
+        ));
+    }
     if mark.runs > 1 {
         remarks.push(format!("{} runs, and the best one counts.", mark.runs));
     }

@@ -70,9 +70,12 @@ pub struct Work {
 pub struct Practised {
     /// The name of the template.
     pub template: String,
+    /// The seed of the question's run.
     pub seed: u64,
-    /// The number of the choice, counted from 0.
-    pub answer: u32,
+    /// Shows whether the reader makes the same question from template and seed as the student's page did.
+    pub fingerprint: u32,
+    /// The number of the choice, counted from 0. `None` if the student looked at the answer without choosing one.
+    pub answer: Option<u32>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -94,7 +97,7 @@ pub struct Played {
 
 code_of_record!(HandIn { name, id, works });
 code_of_record!(Work { of, answers, played, practised });
-code_of_record!(Practised { template, seed, answer });
+code_of_record!(Practised { template, seed, fingerprint, answer });
 code_of_choice!(Answer { 0 => Nothing, 1 => Choice(choice), 2 => Words(words) });
 code_of_record!(Played { run, at });
 

@@ -18,7 +18,7 @@ fn hand_in() -> HandIn {
     run.commands.extend((1..=3).map(crash));
     let at = Moment { at_us: 9_000_000, given: 3 };
     let answers = vec![Answer::Choice(2), Answer::Nothing, Answer::Words("Müller’s majority".into())];
-    let practised = vec![Practised { template: "fate".into(), seed: 4711, answer: 2 }];
+    let practised = vec![Practised { template: "fate".into(), seed: 4711, fingerprint: 7, answer: Some(2) }];
     HandIn {
         name: "Zoë Müller".into(),
         id: "48001".into(),

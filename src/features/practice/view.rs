@@ -1,12 +1,11 @@
 //! The button that starts to practise, and what the card of a question has in addition to that of a lesson.
 
-use recraft_history::lesson::Says;
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
-use crate::msg::{LessonsMsg, Msg};
+use crate::msg::{Dialog, LessonsMsg, Msg};
 use crate::session::{Action, LessonCard, LessonStep};
-use crate::ui::element::{button, div, p};
+use crate::ui::element::{Element, button, div, fragment, p};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, press};
 
@@ -38,17 +37,19 @@ pub fn start(practice: &Practice, on: &Callback<Msg>) -> Html {
 /// Below the text of the card: the assumptions of a question, a way to see the run again, and questions after a lesson.
 pub fn below(practice: &Practice, card: &LessonCard, on: &Callback<Msg>) -> Option<Html> {
     if card.is_practice() {
-        return Some(match card.says()? {
-            Says::Answer { .. } if card.has_shown_why() => button("button")
+        let again = card.has_shown_why().then(|| {
+            button("button")
                 .id("watch-again")
                 .on_click(act(on, Action::Lesson(LessonStep::Replay)))
                 .child(t!("Watch it again"))
-                .into(),
-            Says::Question { .. } => p("dim small")
-                .child(t!("Crashed nodes stay down. This is plain Raft, without Pre-Vote and CheckQuorum."))
-                .into(),
-            _ => return None,
         });
+        let assumes = card.asks().then(|| {
+            p("dim small")
+                .child(t!("Crashed nodes stay down. This is plain Raft, without Pre-Vote and CheckQuorum."))
+        });
+        return card
+            .says()
+            .map(|_| fragment().child(assumes).child(again).child(quiz(practice, card, on)).into());
     }
     let kind = practice.kind_after(card.name_in_course().filter(|_| card.is_over())?)?;
     Some(
@@ -58,4 +59,26 @@ pub fn below(practice: &Practice, card: &LessonCard, on: &Callback<Msg>) -> Opti
             .child(t!("Practise this"))
             .into(),
     )
+}
+
+/// How far the quiz has come. After its last question, it can be handed in.
+fn quiz(practice: &Practice, card: &LessonCard, on: &Callback<Msg>) -> Option<Element> {
+    let (quiz, asked) = (practice.quiz.as_ref()?, practice.open.as_ref()?);
+    let (answered, all) = (quiz.work.practised.len(), quiz.questions());
+    // The result of the last answer is a secret until the run has shown it.
+    let is_told = quiz.is_over() && !(asked.is_in_quiz && card.asks());
+    let says = if is_told {
+        t!("You have finished the quiz. Right answers: {right} of {all}.", right = quiz.right, all)
+    } else if asked.is_in_quiz {
+        t!("Question {number} of {all} in your quiz.", number = answered + usize::from(!asked.is_closed), all)
+    } else {
+        return None;
+    };
+    let hand_in = is_told.then(|| {
+        button("button primary")
+            .id("quiz-hand-in")
+            .on_click(press(on, Msg::Open(Some(Dialog::HandIn))))
+            .child(t!("Hand in…"))
+    });
+    Some(div("stack").child(p("came").id("quiz").child(says)).child(hand_in))
 }

@@ -3,6 +3,7 @@
 //! The page sends nothing: the student gives the code to the teacher, for example in a mail or on the platform of
 //! the course. `recraft grade` reads it.
 
+use recraft_script::practice::quiz::Quiz;
 use recraft_share::hand_in::{HandIn as Code, NAME_MAX, Work};
 use recraft_telling::words::lists::sentence;
 use recraft_telling::words::outside::command_words;
@@ -28,7 +29,7 @@ const WORK_KEY: &str = "recraft-work";
 /// Under this key, a learning platform says who the student is: the number, a new line, and the name.
 const STUDENT_KEY: &str = "recraft-student";
 /// What the browser stores for one student: the work, the progress, and texts of rules.
-const OWN_KEYS: [&str; 3] = [WORK_KEY, "recraft-lessons", "recraft-rule-"];
+const OWN_KEYS: [&str; 4] = [WORK_KEY, "recraft-lessons", "recraft-practice", "recraft-rule-"];
 /// With more actions than this, the dialog shows only their number.
 const ACTIONS_MAX: usize = 6;
 
@@ -104,22 +105,38 @@ impl HandIn {
         }
     }
 
+    /// The work of earlier visits.
+    pub fn works(&self) -> &[Work] {
+        &self.works.0.works
+    }
+
+    /// Keeps the answers to a quiz.
+    pub fn follow_quiz(&mut self, quiz: Option<&Work>) {
+        if let Some(work) = quiz
+            && self.works.note(work.clone())
+        {
+            self.store();
+        }
+    }
+
     fn store(&self) {
         if let Some(text) = self.works.write() {
             browser::remember(WORK_KEY, Some(&text));
         }
     }
 
-    /// Prepares the dialog for the lesson or task on the stage.
-    pub fn open(&mut self, page: &Page) {
-        self.work = on_stage(&page.session).map(|work| self.works.with_earlier(work));
+    /// Prepares the dialog for the lesson or task on the stage, or else for the quiz.
+    pub fn open(&mut self, page: &Page, quiz: Option<&Work>) {
+        self.work =
+            on_stage(&page.session).map(|work| self.works.with_earlier(work)).or_else(|| quiz.cloned());
         let begins = page.session.task_begins().map_or(0, |begins| begins.given);
         let played = self.work.as_ref().and_then(|work| work.played.as_ref());
         let commands = played.map_or(&[][..], |played| &played.run.commands).iter().skip(begins);
         self.done = commands.map(|timed| sentence(&command_words(&timed.command))).collect();
         self.not_you = false;
         self.is_solved = page.session.task().map(|card| card.has_solution);
-        self.title = page.session.title().to_string();
+        let quiz = self.work.as_ref().and_then(|work| Quiz::named(&work.of));
+        self.title = quiz.map_or_else(|| page.session.title().to_string(), |quiz| quiz.title());
         self.everything = false;
         self.write();
     }

@@ -16,7 +16,7 @@ pub fn on_stage(session: &Session) -> Option<Work> {
         let Solution { run, end } = session.attempt()?;
         return Some(Work { of, played: Some(Played { run, at: end }), ..Work::default() });
     }
-    let card = session.lesson()?;
+    let card = session.lesson().filter(|card| !card.is_practice())?;
     let of = card.name_in_course().unwrap_or(&card.lesson.title).to_owned();
     let answer = |chosen: Option<usize>| chosen.map_or(Answer::Nothing, |place| Answer::Choice(place as u32));
     Some(Work { of, answers: session.answers().into_iter().map(answer).collect(), ..Work::default() })
@@ -64,7 +64,9 @@ impl Works {
     /// Stores the work. Returns whether anything has changed.
     pub fn note(&mut self, work: Work) -> bool {
         let work = self.with_earlier(work);
-        let is_empty = work.played.is_none() && work.answers.iter().all(|answer| *answer == Answer::Nothing);
+        let is_empty = work.played.is_none()
+            && work.practised.is_empty()
+            && work.answers.iter().all(|answer| *answer == Answer::Nothing);
         if is_empty || self.of(&work.of) == Some(&work) {
             return false;
         }

@@ -55,6 +55,8 @@ const show = () => {
 const began = Date.now();
 // The platform's score never falls, for example after another device has reported more.
 let best = 0;
+// The key of the browser's copy, for platforms that give nothing back. Each module and each student has one.
+let copy = "";
 const report = () => {
   const done = show();
   if (!api) return;
@@ -68,6 +70,7 @@ const report = () => {
   // With `suspend`, the platform keeps the data for the next visit.
   set("cmi.core.exit", done ? "" : "suspend");
   set("cmi.core.session_time", `${two(seconds / 3600).padStart(4, "0")}:${two((seconds / 60) % 60)}:${two(seconds % 60)}`);
+  localStorage.setItem(copy, write(reached));
   const kept = set("cmi.suspend_data", write(reached));
   const saved = String(api.LMSCommit("")) !== "false";
   tell(kept && saved ? "" : "The learning platform did not save your progress. Keep this page open, and tell your teacher.");
@@ -120,9 +123,10 @@ addEventListener("storage", () => {
 if (api) {
   api.LMSInitialize("");
   best = Math.min(100, Number.parseInt(get("cmi.core.score.raw"), 10) || 0);
-  const kept = read(get("cmi.suspend_data"));
-  reached = reached.map((none, place) => kept[place] ?? none);
   const student = get("cmi.core.student_id");
+  copy = `recraft-module ${location.pathname} ${student}`;
+  const kept = read(get("cmi.suspend_data") || (localStorage.getItem(copy) ?? ""));
+  reached = reached.map((none, place) => kept[place] ?? none);
   // The lab asks nobody for a name that the platform knows.
   if (student) localStorage.setItem("recraft-student", `${student}\n${get("cmi.core.student_name")}`);
   // The platform's copy counts, because several students can use one browser. Without one, the browser's copy stays.

@@ -4,8 +4,10 @@ use std::fs;
 use std::path::PathBuf;
 
 use recraft_history::Moment;
+use recraft_script::library::Entry;
+use recraft_script::practice::question;
 use recraft_script::{parse, play};
-use recraft_share::hand_in::{Answer, HandIn, Played, Work};
+use recraft_share::hand_in::{Answer, HandIn, Played, Practised, Work};
 use serde_json::Value;
 
 use super::{err, out, recraft, root, scenarios_in};
@@ -352,4 +354,51 @@ fn autograders_get_points_for_tasks_and_answers() {
     let sum: u64 = tests.iter().filter_map(|test| test["score"].as_u64()).sum();
     assert_eq!(result["score"], sum);
     assert!(tests.len() == 2 && tests[1]["max_score"].as_u64() > Some(1), "{result:#}");
+}
+
+#[test]
+fn the_questions_of_a_quiz_are_made_again_and_judged() {
+    let kinds = Entry::all_practice();
+    let answer = |kind: usize, seed, is_right: bool| {
+        let question = question(&kinds[kind - 1].text(), seed).expect("a question");
+        let answer = Some(((question.right + usize::from(!is_right)) % question.choices.len()) as u32);
+        Practised {
+            template: kinds[kind - 1].name().into(),
+            seed: question.seed(),
+            fingerprint: question.fingerprint(),
+            answer,
+        }
+    };
+    let (skipped, other_version) = (
+        Practised { answer: None, ..answer(4, 5, true) },
+        Practised { fingerprint: 1, ..answer(4, 8, true) },
+    );
+    let students = [
+        (
+            "All",
+            vec![answer(3, 1, true), answer(4, 2, true), answer(3, 3, true), answer(4, 4, true)],
+            "3 of 3",
+        ),
+        ("Copy", vec![answer(3, 1, true), answer(4, 2, true), answer(3, 3, true)], "3 of 3"),
+        ("Mixed", vec![answer(3, 4, false), skipped, answer(3, 6, true)], "1 of 3"),
+        ("Old", vec![answer(3, 7, true), other_version], "1 of 3   1 of the questions cannot be made again"),
+        (
+            "Twice",
+            vec![answer(3, 9, true), answer(1, 9, true), answer(3, 9, true)],
+            "1 of 3   2 of the questions",
+        ),
+    ];
+    let work = |practised| vec![Work { of: "practice-3:3-4".into(), practised, ..Work::default() }];
+    let codes: Vec<String> =
+        students.iter().map(|(name, answers, _)| code(name, work(answers.clone()))).collect();
+    let file = folder("grade-quiz").join("codes.txt");
+    fs::write(&file, codes.join("\n")).expect("it can be written");
+    let table = out(&recraft(&["grade", "practice-3:3-4", file.to_str().expect("a path")]));
+    for (name, _, wanted) in students {
+        assert!(table.lines().any(|line| line.starts_with(name) && line.contains(wanted)), "{name}: {table}");
+    }
+    assert!(table.contains("The same run of “3 practice questions”: All, Copy."), "{table}");
+    let link = out(&recraft(&["link", "practice-3:3-4", "--ask", "number", "--lab", "https://lab.example/"]));
+    assert_eq!(link, "https://lab.example/?practice=3:3-4&ask=number\n");
+    assert!(err(&recraft(&["link", "practice-61"])).contains("1 to 60 questions"));
 }

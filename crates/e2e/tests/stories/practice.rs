@@ -1,6 +1,7 @@
 //! Practice: a question from a link, its answer, and the next one.
 
 use recraft_e2e::{Look, Outcome, Page, Scheme, Size, in_each_browser, in_each_browser_as};
+use recraft_share::hand_in::read;
 
 fn place(page: &Page) -> Outcome<usize> {
     let text = page.find("#lesson")?.attribute("data-place")?.unwrap_or_default();
@@ -12,7 +13,8 @@ fn wait_for_place(page: &Page, expected: usize) -> Outcome {
 }
 
 /// Chooses an answer with its key, and lets the run answer.
-fn answer(page: &Page) -> Outcome {
+pub(crate) fn answer(page: &Page) -> Outcome {
+    page.find("#lesson-next")?.focus()?;
     page.wait_for("the answer to be chosen", || {
         page.press(&page.find("[data-choice='0'] kbd")?.text()?.to_lowercase())?;
         Ok((page.find("[data-choice='0']")?.attribute("aria-pressed")?.as_deref() == Some("true"))
@@ -57,5 +59,34 @@ fn a_phone_shows_a_question_and_its_answers() {
         page.open("practice=14-split-cut-3")?;
         wait_for_place(page, 0)?;
         page.expect_accessible("a question on a phone")
+    });
+}
+
+#[test]
+fn a_teachers_link_asks_a_number_of_questions_and_they_are_handed_in() {
+    in_each_browser(|page| {
+        page.open("practice=2:1,3&ask=number")?;
+        page.wait_for_text("Question 1 of 2 in your quiz.")?;
+        page.find("#lesson-next")?.click()?;
+        page.wait_for_text("Choose an answer first.")?;
+        answer(page)?;
+        // Another choice after the answer does not count.
+        page.find("#lesson-back")?.click()?;
+        page.wait_for("the other choice", || {
+            page.find("[data-choice='1']")?.click()?;
+            Ok(page.all("[data-choice='1'].chosen")?.pop().map(drop))
+        })?;
+        page.open("practice=2:1,3&ask=number")?;
+        page.wait_for_text("Question 2 of 2 in your quiz.")?;
+        answer(page)?;
+        page.find("#quiz-hand-in")?.click()?;
+        page.find("#hand-in-name")?.type_text("Ada")?;
+        page.find("#hand-in-id")?.type_text("48001")?;
+        let hand_in = read(&page.find("#hand-in-code")?.value()?).remove(0).expect("a hand-in");
+        let [work] = &hand_in.works[..] else { panic!("{hand_in:?}") };
+        let answers: Vec<_> = work.practised.iter().map(|one| (one.template.as_str(), one.answer)).collect();
+        assert_eq!(work.of, "practice-2:1,3");
+        assert_eq!(answers, [("01-majority", Some(0)), ("03-winner", Some(0))]);
+        Ok(())
     });
 }

@@ -9,10 +9,13 @@ use serde_json::json;
 use xtask::process::{cargo_natively, run_aside};
 use xtask::{project, setup};
 
-/// A learning platform with the module in a frame.
+use crate::practice::answer;
+
+/// A learning platform with the module in a frame. It gives nothing back after a reload. The query of its address is the student.
 const PLATFORM: &str =
     "<!doctype html><meta charset=\"utf-8\"><title>Platform</title><link rel=\"icon\" href=\"data:,\">
-<script src=\"scorm.js\"></script><script>window.API = new Scorm12API({ autocommit: false });</script>
+<script src=\"scorm.js\"></script><script>window.API = new Scorm12API({ autocommit: false });
+API.cmi.core.student_id = location.search.slice(1); API.cmi.core.student_name = location.search.slice(1);</script>
 <iframe src=\"module/index.html\" title=\"module\" style=\"width:100%;height:90vh\"></iframe>";
 
 /// Packs these lessons, and unpacks them under a platform, as a teacher and the platform do.
@@ -74,6 +77,48 @@ fn a_learning_platform_gets_the_score_and_the_completion() {
             assert_eq!(value(page, "cmi.core.lesson_status")?, status);
         }
         assert_eq!(value(page, "cmi.suspend_data")?, "100e,50e");
+        Ok(())
+    });
+}
+
+/// Does something in the lab inside the module.
+fn in_lab<T>(page: &Page, what: impl FnOnce(&Page) -> Outcome<T>) -> Outcome<T> {
+    page.within(&page.find("iframe")?, |page| {
+        page.wait_for("the lab", || {
+            let ready =
+                "return !!document.querySelector('iframe').contentDocument?.querySelector('#lesson');";
+            Ok(page.script::<bool>(ready)?.then_some(()))
+        })?;
+        page.within(&page.find("iframe")?, what)
+    })
+}
+
+#[test]
+fn a_quiz_counts_also_on_a_platform_that_gives_nothing_back() {
+    in_each_browser(|page| {
+        let folder = project::root().join(format!("target/e2e/scorm-quiz-{}", page.browser()));
+        platform(&folder, &["practice-2:1", "02-leader-election"])?;
+        let site = Site::new(&folder).start(0)?;
+        let visit = |student: &str| page.go_to(&format!("{}?{student}", site.url()));
+        let says = || in_lab(page, |page| page.find("#quiz")?.text());
+        visit("ada")?;
+        let mut right = 0;
+        for number in 1..=2 {
+            assert_eq!(says()?, format!("Question {number} of 2 in your quiz."));
+            right += in_lab(page, |page| {
+                answer(page)?;
+                Ok(page.all(".came.good")?.len())
+            })?;
+            visit("ada")?;
+        }
+        // The module goes on with the lesson, and tells the platform again what the browser has kept.
+        in_lab(page, |page| page.find("#lesson").map(drop))?;
+        assert_eq!(value(page, "cmi.suspend_data")?.split(',').next(), Some(&*format!("{}e", right * 50)));
+        assert_eq!(value(page, "cmi.core.score.raw")?, (right * 25).to_string());
+        assert_eq!(page.script::<String>("return API.cmi.core.toJSON().exit;")?, "suspend");
+        visit("ben")?;
+        assert_eq!(says()?, "Question 1 of 2 in your quiz.");
+        assert_eq!(value(page, "cmi.suspend_data")?, "0,0");
         Ok(())
     });
 }
