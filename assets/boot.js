@@ -53,6 +53,11 @@ const start = async (compiled, ready) => {
     worker.postMessage([import.meta.resolve(address(js)), module]);
     return worker;
   };
+  // The program calls this for the files of a class. A browser shows what was dropped only during the event.
+  globalThis.recraftHandIns = async ({ dataTransfer, target }) => {
+    const things = dataTransfer ? [...dataTransfer.items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile()) : [...target.files];
+    return (await import(address("./hand-ins.js"))).unpack(things.filter(Boolean), t);
+  };
   await program.default({ module_or_path: module });
   // The program creates the page in the next task. Then it can receive messages.
   await new Promise((done) => setTimeout(done));

@@ -36,6 +36,7 @@ use crate::features::explorer::Explorer;
 use crate::features::legend::Legend;
 use crate::features::lessons::Lessons;
 use crate::features::log_reader::LogReader;
+use crate::features::marks::Marks;
 use crate::features::rules::RuleBook;
 use crate::features::sharing::Sharing;
 use crate::features::space_time::Canvas;
@@ -69,6 +70,7 @@ pub struct App {
     lessons: Lessons,
     editor: Editor,
     hand_in: HandIn,
+    marks: Marks,
     explorer: Explorer,
     rules: RuleBook,
     comparison: Comparison,
@@ -214,6 +216,7 @@ impl App {
             Msg::OpenScenario(name) => _ = page.open_library(&name),
             Msg::Editor(msg) => self.editor.update(msg, page),
             Msg::HandIn(msg) => self.hand_in.update(msg),
+            Msg::Marks(msg) => self.marks.update(msg, page, &self.lessons),
             Msg::Lessons(msg) => self.lessons.update(msg, page),
             Msg::Log(msg) => self.reader.update(msg, page, &self.stage),
             Msg::Present(presenting) => self.present(presenting),

@@ -13,8 +13,8 @@ use crate::session::{Action, Preset};
 use crate::work::Sent;
 
 pub use features::{
-    ComparisonMsg, DiagramMsg, EditorMsg, ExplorerMsg, HandInMsg, LessonsMsg, Linked, LogMsg, RulesMsg,
-    SharingMsg, StageMsg, StartAt, TourMsg, Waits,
+    ComparisonMsg, DiagramMsg, EditorMsg, ExplorerMsg, HandInMsg, LessonsMsg, Linked, LogMsg, MarksMsg,
+    RulesMsg, SharingMsg, Sheet, StageMsg, StartAt, TourMsg, Waits,
 };
 pub use places::{Dialog, Tab};
 
@@ -65,6 +65,7 @@ pub enum Msg {
     HandIn(HandInMsg),
     Lessons(LessonsMsg),
     Log(LogMsg),
+    Marks(MarksMsg),
     Tour(TourMsg),
     /// Open or close the legend.
     Legend,

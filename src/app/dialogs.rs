@@ -6,6 +6,7 @@ use crate::features::editor::view::writing;
 use crate::features::help;
 use crate::features::lessons::list::course;
 use crate::features::log_reader::asking;
+use crate::features::marks::view::marks;
 use crate::features::scenarios;
 use crate::features::search::{self, Search};
 use crate::features::settings::view as settings;
@@ -36,6 +37,7 @@ impl App {
             Dialog::Writing => writing(&self.editor.writing, &self.lessons, on),
             Dialog::Course => course(&self.lessons, on),
             Dialog::HandIn => hand_in(&self.hand_in, on),
+            Dialog::Marks => marks(&self.marks, on),
             Dialog::GiveUp => give_up(on),
             Dialog::Share => share(&self.sharing.form, on),
             Dialog::Library => memo(scenarios::list, on.clone()),

@@ -85,6 +85,7 @@ impl App {
             Some(Dialog::Share) => self.sharing.begin(&mut self.page),
             Some(Dialog::Course | Dialog::Search) => self.lessons.fetch(&self.page),
             Some(Dialog::HandIn) => self.hand_in.open(&self.page, self.lessons.practice.work()),
+            Some(Dialog::Marks) => self.marks.mark(&self.page, &self.lessons),
             Some(Dialog::Writing) => {
                 self.lessons.fetch(&self.page);
                 self.editor.open(&self.page);

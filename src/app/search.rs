@@ -21,7 +21,7 @@ use crate::session::preset::title;
 use crate::session::{Action, Preset, Selection, Travel};
 
 /// The dialogs that the search offers, in this order.
-const DIALOGS: [Dialog; 8] = [
+const DIALOGS: [Dialog; 9] = [
     Dialog::Trace,
     Dialog::Course,
     Dialog::Writing,
@@ -29,6 +29,7 @@ const DIALOGS: [Dialog; 8] = [
     Dialog::Mistakes,
     Dialog::Library,
     Dialog::Share,
+    Dialog::Marks,
     Dialog::Help,
 ];
 

@@ -66,6 +66,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         lessons: Lessons::new(start.lesson.clone(), start.practice.clone()),
         editor: Default::default(),
         hand_in: HandIn::stored(start.asks),
+        marks: Default::default(),
         explorer: Default::default(),
         rules: Default::default(),
         comparison: Default::default(),

@@ -10,6 +10,7 @@ use web_sys::{DragEvent, Event, File, FileList, HtmlInputElement};
 
 use super::compression::unzip;
 use super::dom::target;
+use super::hand_ins::are_hand_ins;
 use super::listen::Listener;
 
 /// The names and texts of the files. The text is `None` if the file is too large.
@@ -56,8 +57,13 @@ async fn text(bytes: Vec<u8>, bytes_max: u32) -> Option<String> {
     (!text.is_empty()).then(|| plain(text))
 }
 
-/// Passes files that are dropped on the page to `on_files`. Each file can have at most `bytes_max` bytes.
-pub fn on_drop(bytes_max: u32, on_files: impl Fn(Given) + 'static) -> Option<[Listener; 2]> {
+/// Passes files that are dropped on the page to `on_files`. Each file can have at most `bytes_max` bytes. For the
+/// hand-ins of a class, `on_hand_ins` gets the event instead.
+pub fn on_drop(
+    bytes_max: u32,
+    on_files: impl Fn(Given) + 'static,
+    on_hand_ins: impl Fn(&Event) + 'static,
+) -> Option<[Listener; 2]> {
     let window = web_sys::window()?;
     let on_files = Rc::new(on_files);
     let over = Listener::new(&window, "dragover", |event| {
@@ -71,9 +77,12 @@ pub fn on_drop(bytes_max: u32, on_files: impl Fn(Given) + 'static) -> Option<[Li
             return;
         }
         event.prevent_default();
-        let files = event.dyn_into::<DragEvent>().ok().and_then(|event| event.data_transfer()?.files());
+        let Some(dropped) = event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer) else { return };
+        if are_hand_ins(&dropped) {
+            return on_hand_ins(&event);
+        }
         let on_files = on_files.clone();
-        read(files, bytes_max, move |given| on_files(given));
+        read(dropped.files(), bytes_max, move |given| on_files(given));
     });
     Some([over, dropped])
 }

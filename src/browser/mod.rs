@@ -11,6 +11,7 @@ mod dom;
 mod fetch;
 mod files;
 mod frame;
+mod hand_ins;
 mod host;
 mod keys;
 mod listen;
@@ -40,6 +41,7 @@ pub use dom::{
 pub use fetch::fetch;
 pub use files::{Given, on_drop, take_files};
 pub use frame::{FrameLoop, Stopwatch, timed};
+pub use hand_ins::unpack_hand_ins;
 pub use host::{Host, Peer, is_embedded, is_origin};
 pub use keys::{KeyPress, on_key};
 pub use listen::Listener;

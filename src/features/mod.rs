@@ -16,6 +16,7 @@ pub mod lessons;
 pub mod lineage;
 pub mod log_reader;
 pub mod logs;
+pub mod marks;
 pub mod now;
 pub mod offers;
 pub mod outline;

@@ -129,6 +129,32 @@ pub enum HandInMsg {
     Save,
 }
 
+#[derive(Clone, Debug)]
+pub enum MarksMsg {
+    /// The teacher has dropped or chosen files with hand-ins.
+    Unpacking,
+    /// What is in them, or why they cannot be read.
+    Unpacked(Result<Vec<recraft_worker::Piece>, String>),
+    /// What is in the file of the class list.
+    Class(Result<Vec<recraft_worker::Piece>, String>),
+    /// What a solved task and a right answer are worth.
+    Points(u32),
+    /// The worker has finished.
+    Marked(Box<Sent>),
+    Stop,
+    Save(Sheet),
+}
+
+/// The forms in which marks are saved.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Sheet {
+    Csv,
+    /// With semicolons, for countries with a decimal comma.
+    Excel,
+    /// The class list with the points, for Moodle and Canvas.
+    Gradebook,
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TourMsg {
     /// The user has asked for the tour.

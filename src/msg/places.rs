@@ -92,6 +92,8 @@ pub enum Dialog {
     Writing,
     /// The student's name, and the code for the teacher.
     HandIn,
+    /// The marks for what students have handed in.
+    Marks,
     /// The question whether to discard a run that is too long to be kept.
     GiveUp,
 }
@@ -110,6 +112,7 @@ impl Dialog {
             Self::Course => t!("Lessons"),
             Self::Writing => t!("Write a lesson"),
             Self::HandIn => t!("Hand in your work"),
+            Self::Marks => t!("Mark hand-ins"),
             Self::GiveUp => t!("Discard this run?"),
         }
     }

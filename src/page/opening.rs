@@ -74,6 +74,14 @@ impl Page {
         self.places.focus(if has_captions { FORWARD } else { "play" });
     }
 
+    /// Whether students can hand in their work on what is on the stage.
+    pub fn sets_work(&self) -> bool {
+        let session = &self.session;
+        session.has_task()
+            || session.origin.task.is_some()
+            || session.lesson().is_some_and(|card| card.can_be_handed_in())
+    }
+
     /// Opens a practice question at this beat. `text` is its scenario.
     pub fn open_question(&mut self, question: Lesson, text: String, place: usize) {
         self.open_run(Some(question.title.as_str().into()), |session| {

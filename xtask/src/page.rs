@@ -15,6 +15,7 @@ pub const SOURCES: &[&str] = &[
     "assets",
     "crates/checks",
     "crates/history",
+    "crates/marks",
     "crates/protocol",
     "crates/rules",
     "crates/scene",

@@ -8,7 +8,7 @@ use std::time::Instant;
 
 use clap::Args;
 use recraft_marks::table::{self, Points};
-use recraft_marks::{Assignment, ClassList, Course, Finder, Host, found};
+use recraft_marks::{Assignment, ClassList, Course, Finder, Host, containers};
 
 use crate::files::{Bad, load, print, read};
 use crate::verdict::Verdict;
@@ -72,7 +72,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     let marks = recraft_marks::grade(&course, finder.finish(), class.as_ref(), host);
     let points = Points { task: options.task_points, answer: options.answer_points };
     print(&if options.json {
-        table::json(&course, &marks, points)
+        recraft_marks::json(&course, &marks, points)
     } else if options.csv || options.excel {
         table::csv(&course, &marks, points, if options.excel { ';' } else { ',' })
     } else if let Some(class) = class.as_ref().filter(|_| options.gradebook) {
@@ -93,7 +93,7 @@ fn tell(done: usize, all: usize) {
 }
 
 fn class_list(path: &Path) -> Result<ClassList, String> {
-    let bytes = read(path, found::BYTES_MAX).map_err(|error| format!("{}: {error}", path.display()))?;
+    let bytes = read(path, containers::BYTES_MAX).map_err(|error| format!("{}: {error}", path.display()))?;
     ClassList::read(&bytes).map_err(|why| format!("{}: {why}", path.display()))
 }
 
@@ -163,7 +163,7 @@ fn look(path: &Path, root: &Path, folders: &mut BTreeSet<PathBuf>, finder: &mut 
     let place = place.map_or_else(|| path.file_name().unwrap_or_default().into(), Path::to_path_buf);
     let place = place.to_string_lossy().into_owned();
     let looked = if path.as_os_str() == "-" {
-        read(path, found::BYTES_MAX).map(|bytes| finder.add_file("standard input", bytes))
+        read(path, containers::BYTES_MAX).map(|bytes| finder.add_file("standard input", bytes))
     } else {
         of_path(path, root, &place, folders, finder)
     };
@@ -198,12 +198,12 @@ fn of_path(
     }
     let mut begin = [0; 4];
     let mut file = File::open(path)?;
-    if about.is_file() && file.read(&mut begin)? == 4 && found::is_zip(&begin) {
+    if about.is_file() && file.read(&mut begin)? == 4 && containers::is_zip(&begin) {
         finder.add_zip(place, File::open(path)?);
-    } else if about.len() > found::BYTES_MAX {
-        finder.fail(place, found::too_large());
+    } else if about.len() > containers::BYTES_MAX {
+        finder.fail(place, containers::too_large());
     } else {
-        finder.add_file(place, read(path, found::BYTES_MAX)?);
+        finder.add_file(place, read(path, containers::BYTES_MAX)?);
     }
     Ok(())
 }

@@ -6,7 +6,7 @@ use clap::Args;
 use recraft_marks::Assignment;
 use recraft_script::library::{Entry, PRACTICE, SCENARIOS};
 use recraft_script::parse;
-use recraft_script::practice::quiz;
+use recraft_script::practice::quiz::{self, Quiz};
 
 use crate::files::print;
 use crate::verdict::Verdict;
@@ -38,7 +38,9 @@ pub(crate) fn full_name(path: &Path) -> Option<&'static str> {
 /// The quiz that this names, such as `practice-10`.
 pub(crate) fn quiz(path: &Path) -> Result<Option<Assignment>, String> {
     let name = path.to_str().filter(|_| !path.exists()).unwrap_or_default();
-    Assignment::quiz(name, &Entry::all_practice()).transpose().map_err(|why| format!("{name}: {why}"))
+    let Some(quiz) = Quiz::named(name) else { return Ok(None) };
+    let templates = quiz.texts(&Entry::all_practice()).map_err(|why| format!("{name}: {why}"))?;
+    Ok(Some(Assignment::quiz(name.to_owned(), quiz.title(), templates)))
 }
 
 /// The query of the address that opens a quiz.

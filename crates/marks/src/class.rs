@@ -1,6 +1,9 @@
 //! The students of a class, from a table in any of its usual forms, and the same table with their points.
 
+use csv_core::{ReadFieldResult, ReaderBuilder};
+use recraft_protocol::order::sort_by;
 use recraft_script::decode;
+use recraft_words::t;
 
 use crate::table::clean;
 
@@ -48,19 +51,7 @@ impl ClassList {
         let separator = [b',', b';', b'\t'];
         let separator =
             separator.into_iter().max_by_key(|&one| first.bytes().filter(|&byte| byte == one).count());
-        let mut reader = csv::ReaderBuilder::new()
-            .delimiter(separator.unwrap_or(b','))
-            .has_headers(false)
-            .flexible(true)
-            .from_reader(text.as_bytes());
-        let mut rows = Vec::new();
-        for record in reader.records() {
-            let record = record.map_err(|error| format!("this is no table: {error}"))?;
-            let row: Vec<String> = record.iter().map(|cell| cell.trim().to_owned()).collect();
-            if row.iter().any(|cell| !cell.is_empty()) {
-                rows.push(row);
-            }
-        }
+        let mut rows = rows(text, separator.unwrap_or(b','));
         let is_head = |row: &Vec<String>| {
             let is_of_head = |cell: &String| HEADS.iter().any(|head| cell.to_lowercase().contains(head));
             !row.iter().any(|cell| cell.contains('@')) && row.iter().any(is_of_head)
@@ -69,7 +60,7 @@ impl ClassList {
         let possible = rows.iter().position(|row| row[0].contains("Points Possible"));
         let possible = possible.map(|place| rows.remove(place));
         if rows.is_empty() {
-            return Err("there is no student in this table".into());
+            return Err(t!("there is no student in this table").into());
         }
         Ok(Self { head, rows, possible })
     }
@@ -160,12 +151,41 @@ impl ClassList {
         let rows = self.rows.iter().zip(points);
         lines.extend(rows.map(|(row, points)| line(row, points.map(|points| points.to_string()))));
         // Without a byte order mark: Canvas would take it for a part of the first head.
-        let mut writer = csv::WriterBuilder::new().terminator(csv::Terminator::CRLF).from_writer(Vec::new());
-        for cells in lines {
-            let _ = writer.write_record(cells.iter().map(|cell| clean(cell, usize::MAX)));
-        }
-        String::from_utf8(writer.into_inner().unwrap_or_default()).unwrap_or_default()
+        lines
+            .iter()
+            .map(|cells| cells.iter().map(|cell| quoted(cell)).collect::<Vec<_>>().join(",") + "\r\n")
+            .collect()
     }
+}
+
+/// The rows of a table that are not empty.
+fn rows(text: &str, separator: u8) -> Vec<Vec<String>> {
+    let mut reader = ReaderBuilder::new().delimiter(separator).build();
+    let (mut rest, mut rows, mut row) = (text.as_bytes(), Vec::new(), Vec::new());
+    // No cell is longer than the text.
+    let (mut cell, mut length) = (vec![0; text.len() + 1], 0);
+    loop {
+        let (result, read, written) = reader.read_field(rest, &mut cell[length..]);
+        (rest, length) = (&rest[read..], length + written);
+        match result {
+            ReadFieldResult::InputEmpty => {}
+            ReadFieldResult::End | ReadFieldResult::OutputFull => return rows,
+            ReadFieldResult::Field { record_end } => {
+                row.push(String::from_utf8_lossy(&cell[..std::mem::take(&mut length)]).trim().to_owned());
+                if record_end {
+                    rows.extend(
+                        Some(std::mem::take(&mut row)).filter(|row| row.iter().any(|cell| !cell.is_empty())),
+                    );
+                }
+            }
+        }
+    }
+}
+
+/// A cell of CSV, with quotation marks only where they are needed.
+fn quoted(cell: &str) -> String {
+    let cell = clean(cell, usize::MAX);
+    if cell.contains([',', '"']) { format!("\"{}\"", cell.replace('"', "\"\"")) } else { cell }
 }
 
 /// A number or a mail address without what spreadsheets and people change: capitals, spaces, and zeros at the beginning.
@@ -179,6 +199,6 @@ fn words(name: &str) -> Vec<String> {
     let is_between = |c: char| c.is_whitespace() || c == ',' || c == '.';
     let mut words: Vec<_> =
         name.to_lowercase().split(is_between).filter(|word| !word.is_empty()).map(str::to_owned).collect();
-    words.sort();
+    sort_by(&mut words, Ord::cmp);
     words
 }

@@ -2,10 +2,8 @@
 
 use recraft_history::lesson::Says;
 use recraft_script::lesson::script;
-use recraft_script::library::Entry;
 use recraft_script::model::{Instruction, Scenario};
 use recraft_script::play;
-use recraft_script::practice::quiz::Quiz;
 use recraft_script::task::Judge;
 use recraft_share::hand_in::Played;
 
@@ -46,17 +44,9 @@ impl Assignment {
         }))
     }
 
-    /// The quiz with this name. `None` if it is not the name of a quiz. `kinds` are all templates.
     #[must_use]
-    pub fn quiz(name: &str, kinds: &[Entry]) -> Option<Result<Self, String>> {
-        let quiz = Quiz::named(name)?;
-        Some(quiz.templates(kinds).map(|templates| Self {
-            name: name.to_owned(),
-            title: quiz.title(),
-            judge: None,
-            right: Vec::new(),
-            templates: templates.iter().map(|entry| (entry.name().to_owned(), entry.text())).collect(),
-        }))
+    pub const fn quiz(name: String, title: String, templates: Vec<(String, String)>) -> Self {
+        Self { name, title, judge: None, right: Vec::new(), templates }
     }
 
     /// The number of questions whose answers can be checked.

@@ -69,8 +69,9 @@ pub(crate) fn judged(course: &Course, jobs: &[Job], host: Host) -> Vec<Judged> {
         }
     };
     match host.threads.min(jobs.len()) {
-        0 | 1 => work(),
-        threads => std::thread::scope(|scope| (0..threads).for_each(|_| _ = scope.spawn(work))),
+        #[cfg(not(target_family = "wasm"))]
+        threads @ 2.. => std::thread::scope(|scope| (0..threads).for_each(|_| _ = scope.spawn(work))),
+        _ => work(),
     }
     verdicts.into_inner().unwrap_or_default()
 }

@@ -3,14 +3,18 @@
 //! 1. [`Finder`] finds the codes in files: texts, mails, documents, tables and zips.
 //! 2. [`Course`] has the tasks and lessons of the teacher, and [`ClassList`] the students.
 //! 3. [`grade`] decides who is who, plays each run again, and collects the [`Marks`].
-//! 4. [`table`] writes them as text, as CSV, for learning platforms, and as JSON for autograders.
+//! 4. [`table`] writes them as text, as CSV and for learning platforms.
 //!
 //! One bad file never costs another student the mark: whatever cannot be read is a remark. Each run has a limit, which is
 //! a number of events and not a time, so all machines give the same marks.
 
 mod class;
+#[cfg(feature = "files")]
+pub mod containers;
 mod course;
-pub mod found;
+mod found;
+#[cfg(feature = "files")]
+mod json;
 mod judged;
 mod students;
 pub mod table;
@@ -18,6 +22,8 @@ pub mod table;
 pub use class::ClassList;
 pub use course::{Assignment, Course};
 pub use found::{Finder, Found};
+#[cfg(feature = "files")]
+pub use json::json;
 pub use judged::EVENTS_MAX;
 pub use students::{Mark, Marks, Student};
 

@@ -1,11 +1,12 @@
 //! Who handed in what, and what each student has reached.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
 
+use recraft_protocol::table::{SmallSet, Table};
 use recraft_script::task::Verdict;
 use recraft_share::hand_in::{Answer, HandIn};
 use recraft_sim::code;
+use recraft_words::{t, tn};
 
 use crate::course::{Assignment, Course, meant};
 use crate::judged::{Done, Job, Judged};
@@ -87,14 +88,14 @@ pub(crate) fn sort_out(
     class: Option<&ClassList>,
 ) -> (Vec<Student>, Vec<Job>) {
     let (mut students, mut jobs) = (Vec::<Student>::new(), Vec::new());
-    let mut known = BTreeMap::new();
+    let mut known = Table::new();
     // The students whose own number or mail address stands in a hand-in. Another number does not belong to them.
     let ids = found.iter().filter_map(|one| class.zip(one.what.as_ref().ok()));
-    let claimed: BTreeSet<usize> = ids.flat_map(|(class, hand_in)| class.with_id(&hand_in.id)).collect();
+    let claimed: SmallSet<usize> = ids.flat_map(|(class, hand_in)| class.with_id(&hand_in.id)).collect();
     for found in found {
         let person = Person::of(&found, class, &claimed);
         let marks = || vec![Mark::default(); course.len()];
-        let student = *known.entry(person.key).or_insert_with(|| {
+        let student = *known.or_insert_with(person.key, || {
             students.push(Student {
                 name: person.name,
                 marks: marks(),
@@ -117,11 +118,15 @@ pub(crate) fn sort_out(
         if own.id.is_empty() {
             id.clone_into(&mut own.id);
         } else if !id.is_empty() && !id.eq_ignore_ascii_case(&own.id) {
-            own.remarks.push(format!("Hand-ins with this name have two numbers: {} and {id}.", own.id));
+            own.remarks.push(t!(
+                "Hand-ins with this name have two numbers: {first} and {id}.",
+                first = own.id,
+                id
+            ));
         }
         for work in hand_in.works {
             let Some(assignment) = meant(course, &work.of, work.played.as_ref()) else {
-                own.remarks.push(format!("“{}” is not one of these tasks.", work.of));
+                own.remarks.push(t!("“{name}” is not one of these tasks.", name = work.of));
                 continue;
             };
             own.marks[assignment].answer(&course[assignment], &work.answers);
@@ -131,20 +136,20 @@ pub(crate) fn sort_out(
         }
     }
     for student in &mut students {
-        let mut said = BTreeSet::new();
+        let mut said = SmallSet::new();
         student.remarks.retain(|remark| said.insert(remark.clone()));
         // Nothing shows that these are not two people.
         if student.id.is_empty() && student.row.is_none() && student.files.len() > 1 {
             let files = student.files.join(", ");
             student
                 .remarks
-                .push(format!("Several files have this name: {files}. Are they from one student?"));
+                .push(t!("Several files have this name: {files}. Are they from one student?", files));
         }
     }
     let missing = class.into_iter().flat_map(|class| (0..class.rows.len()).map(move |row| (class, row)));
     for (class, row) in missing.filter(|(_, row)| !known.contains_key(&Key::Row(*row))) {
         let marks = vec![Mark::default(); course.len()];
-        let remarks = vec!["No hand-in.".to_owned()];
+        let remarks = vec![t!("No hand-in.").to_owned()];
         students.push(Student {
             name: class.name(row),
             marks,
@@ -172,7 +177,7 @@ struct Person {
 }
 
 impl Person {
-    fn of(found: &Found, class: Option<&ClassList>, claimed: &BTreeSet<usize>) -> Self {
+    fn of(found: &Found, class: Option<&ClassList>, claimed: &SmallSet<usize>) -> Self {
         let typed = found.what.as_ref().map_or("", |hand_in| hand_in.name.trim());
         let id = found.what.as_ref().map_or("", |hand_in| hand_in.id.trim());
         let typed = typed.split_whitespace().collect::<Vec<_>>().join(" ");
@@ -188,15 +193,16 @@ impl Person {
         let is_of_other = |row: &usize| !id.is_empty() && claimed.contains(row) && !ways[0].contains(row);
         let Some(row) = row.filter(|row| !is_of_other(row)) else {
             let why = if named.len() > 1 {
-                "Several students in the class list have this name."
+                t!("Several students in the class list have this name.")
             } else {
-                "Not in the class list."
+                t!("Not in the class list.")
             };
             return unknown(Some(why.into()));
         };
         let listed = class.name(row);
         let is_other = !typed.is_empty() && !named.is_empty() && !named.contains(&row);
-        let remark = is_other.then(|| format!("The number belongs to {listed}, but the name is “{typed}”."));
+        let remark =
+            is_other.then(|| t!("The number belongs to {listed}, but the name is “{typed}”.", listed, typed));
         Self { key: Key::Row(row), name: listed, row: Some(row), remark }
     }
 }
@@ -224,9 +230,11 @@ pub(crate) fn note(
         }
     }
     let equal = equal_runs(course, jobs, students);
-    let mut students = std::mem::take(students);
-    students.sort_by_cached_key(|student| (student.row.is_none(), student.row, student.name.to_lowercase()));
-    Marks { students, equal }
+    let mut sorted = Table::new();
+    for (place, student) in students.drain(..).enumerate() {
+        sorted.insert((student.row.unwrap_or(usize::MAX), student.name.to_lowercase(), place), student);
+    }
+    Marks { students: sorted.values_mut().map(std::mem::take).collect(), equal }
 }
 
 /// The better of two verdicts has the greater value.
@@ -236,7 +244,7 @@ fn worth(verdict: &Verdict) -> impl Ord + use<> {
 
 /// The students who handed in the same run of the same task.
 fn equal_runs(course: &Course, jobs: &[Job], students: &[Student]) -> Vec<(usize, Vec<String>)> {
-    let mut owners: BTreeMap<(usize, Vec<u8>), Vec<usize>> = BTreeMap::new();
+    let mut owners: Table<(usize, Vec<u8>), Vec<usize>> = Table::new();
     for job in jobs {
         let judge = course[job.assignment].judge.as_ref();
         let own = match &job.done {
@@ -247,36 +255,32 @@ fn equal_runs(course: &Course, jobs: &[Job], students: &[Student]) -> Vec<(usize
             Done::Quiz(answers) => answers.first().map(|first| code::write(&first.seed)),
         };
         if let Some(run) = own {
-            let owners = owners.entry((job.assignment, run)).or_default();
+            let owners = owners.or_default((job.assignment, run));
             if !owners.contains(&job.student) {
                 owners.push(job.student);
             }
         }
     }
-    let several = owners.into_iter().filter(|(_, owners)| owners.len() > 1);
-    let names = |owners: Vec<usize>| owners.into_iter().map(|one| students[one].name.clone()).collect();
-    several.map(|((assignment, _), owners)| (assignment, names(owners))).collect()
+    let several = owners.iter().filter(|(_, owners)| owners.len() > 1);
+    let names = |owners: &[usize]| owners.iter().map(|&one| students[one].name.clone()).collect();
+    several.map(|(&(assignment, _), owners)| (assignment, names(owners))).collect()
 }
 
 impl Marks {
     /// How many students have solved each assignment, or answered all its questions.
     #[must_use]
     pub fn summary(&self, course: &Course) -> String {
-        let many = if self.students.len() == 1 {
-            "1 student".into()
-        } else {
-            format!("{} students", self.students.len())
-        };
+        let many = tn!(self.students.len(), "{count} student", "{count} students");
         let solved = |(place, one): (usize, &Assignment)| {
             let count = |is_it: &dyn Fn(&Mark) -> bool| {
                 self.students.iter().filter(|student| is_it(&student.marks[place])).count()
             };
-            let count = if one.judge.is_some() {
-                format!("solved by {}", count(&Mark::is_solved))
+            let title = &one.title;
+            if one.judge.is_some() {
+                t!("“{title}” solved by {count}", title, count = count(&Mark::is_solved))
             } else {
-                format!("answered by {}", count(&|mark| mark.right.is_some()))
-            };
-            format!("“{}” {count}", one.title)
+                t!("“{title}” answered by {count}", title, count = count(&|mark| mark.right.is_some()))
+            }
         };
         let solved: Vec<String> = course.iter().enumerate().map(solved).collect();
         format!("{many}: {}", solved.join(", "))

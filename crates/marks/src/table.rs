@@ -1,6 +1,6 @@
-//! The marks as text for the terminal, as CSV, for learning platforms, and as JSON for autograders.
+//! The marks as text for the terminal, as CSV, and for learning platforms.
 
-use serde_json::{Value, json};
+use recraft_words::t;
 
 use crate::{Assignment, ClassList, Course, Mark, Marks, Student};
 
@@ -30,24 +30,24 @@ pub(crate) fn clean(text: &str, most: usize) -> String {
 }
 
 /// What went wrong, and what the teacher should look at.
-fn remarks(assignment: &Assignment, mark: &Mark) -> Vec<String> {
+pub(crate) fn remarks(assignment: &Assignment, mark: &Mark) -> Vec<String> {
     let mut remarks = Vec::new();
     match &mark.verdict {
         Some(verdict) if !verdict.is_solved() => remarks.push(verdict.to_string()),
-        None if assignment.judge.is_some() && mark.runs == 0 => remarks.push("No run.".into()),
+        None if assignment.judge.is_some() && mark.runs == 0 => remarks.push(t!("No run.").into()),
         _ => {}
     }
     if mark.endless > 0 {
-        remarks.push("A run has too many events, so it was not played to its end.".into());
+        remarks.push(t!("A run has too many events, so it was not played to its end.").into());
     }
     if mark.foreign > 0 {
-        remarks.push(format!(
-            "{} of the questions cannot be made again, and give no points. Mark with the version of the lab that the student used.",
-            mark.foreign
+        remarks.push(t!(
+            "{count} of the questions cannot be made again, and give no points. Mark with the version of the lab that the student used.",
+            count = mark.foreign
         ));
     }
     if mark.runs > 1 {
-        remarks.push(format!("{} runs, and the best one counts.", mark.runs));
+        remarks.push(t!("{count} runs, and the best one counts.", count = mark.runs));
     }
     remarks
 }
@@ -58,8 +58,12 @@ pub fn equal_runs(course: &Course, marks: &Marks) -> Vec<String> {
     let sentence = |(assignment, names): &(usize, Vec<String>)| {
         let more = names.len().saturating_sub(NAMES_MAX);
         let shown: Vec<String> = names.iter().take(NAMES_MAX).map(|name| clean(name, WIDTH_MAX)).collect();
-        let more = if more > 0 { format!(", and {more} more") } else { String::new() };
-        format!("The same run of “{}”: {}{more}.", course[*assignment].title, shown.join(", "))
+        let (title, names) = (&course[*assignment].title, shown.join(", "));
+        if more > 0 {
+            t!("The same run of “{title}”: {names}, and {more} more.", title, names, more)
+        } else {
+            t!("The same run of “{title}”: {names}.", title, names)
+        }
     };
     marks.equal.iter().map(sentence).collect()
 }
@@ -67,8 +71,8 @@ pub fn equal_runs(course: &Course, marks: &Marks) -> Vec<String> {
 fn solved(assignment: &Assignment, mark: &Mark) -> &'static str {
     match &assignment.judge {
         None => "",
-        Some(_) if mark.is_solved() => "yes",
-        Some(_) => "no",
+        Some(_) if mark.is_solved() => t!("yes"),
+        Some(_) => t!("no"),
     }
 }
 
@@ -79,7 +83,7 @@ fn actions(mark: &Mark) -> String {
 fn answers(assignment: &Assignment, mark: &Mark) -> String {
     match assignment.questions() {
         0 => String::new(),
-        all => format!("{} of {all}", mark.right.unwrap_or(0)),
+        all => t!("{right} of {all}", right = mark.right.unwrap_or(0), all),
     }
 }
 
@@ -87,15 +91,18 @@ fn answers(assignment: &Assignment, mark: &Mark) -> String {
 /// empty are left out.
 #[must_use]
 pub fn cells(course: &Course, marks: &Marks) -> Vec<Vec<String>> {
-    let mut rows =
-        vec![["Name", "Task", "Solved", "Actions", "Answers", "What went wrong"].map(str::to_owned).to_vec()];
+    let mut rows = vec![
+        [t!("Name"), t!("Task"), t!("Solved"), t!("Actions"), t!("Answers"), t!("What went wrong")]
+            .map(str::to_owned)
+            .to_vec(),
+    ];
     for student in &marks.students {
         if !student.has_work() && !student.remarks.is_empty() {
             let empty = String::new;
             rows.push(vec![
                 student.name.clone(),
                 empty(),
-                "no".into(),
+                t!("no").into(),
                 empty(),
                 empty(),
                 student.remarks.join(" "),
@@ -189,21 +196,24 @@ fn points_max(assignment: &Assignment, points: Points) -> u32 {
 #[must_use]
 pub fn csv(course: &Course, marks: &Marks, points: Points, separator: char) -> String {
     let has_ids = marks.students.iter().any(|student| !student.id.is_empty());
-    let mut head = vec!["Name".to_owned()];
-    head.extend(has_ids.then(|| "Number or mail".to_owned()));
-    head.extend(["Points".into(), "Out of".into()]);
+    let mut head = vec![t!("Name").to_owned()];
+    head.extend(has_ids.then(|| t!("Number or mail").to_owned()));
+    head.extend([t!("Points").into(), t!("Out of").into()]);
     for one in course {
         if one.judge.is_some() {
-            head.extend([format!("{}: solved", one.title), format!("{}: actions", one.title)]);
+            head.extend([
+                t!("{title}: solved", title = one.title),
+                t!("{title}: actions", title = one.title),
+            ]);
         }
         if one.questions() > 0 {
-            head.push(format!("{}: right answers", one.title));
+            head.push(t!("{title}: right answers", title = one.title));
         }
         if one.right.len() > one.questions() {
-            head.push(format!("{}: own words", one.title));
+            head.push(t!("{title}: own words", title = one.title));
         }
     }
-    head.extend(["What went wrong".into(), "Files".into()]);
+    head.extend([t!("What went wrong").into(), t!("Files").into()]);
     let all = points_possible(course, points);
     let line = |cells: &[String]| line(cells, separator);
     // Excel takes a file for UTF-8 only if it begins with this mark.
@@ -229,10 +239,10 @@ pub fn csv(course: &Course, marks: &Marks, points: Points, separator: char) -> S
             notes.extend(remarks(one, mark).into_iter().map(named));
         }
         for (assignment, names) in marks.equal.iter().filter(|(_, names)| names.contains(&student.name)) {
-            notes.push(format!(
-                "The same run of “{}” as {} others.",
-                course[*assignment].title,
-                names.len() - 1
+            notes.push(t!(
+                "The same run of “{title}” as {count} others.",
+                title = course[*assignment].title,
+                count = names.len() - 1
             ));
         }
         cells.extend([notes.join(" "), student.files.join(", ")]);
@@ -250,51 +260,4 @@ fn line(cells: &[String], separator: char) -> String {
         format!("\"{}{}\"", if is_formula { "'" } else { "" }, cell.replace('"', "\"\""))
     };
     cells.iter().map(quoted).collect::<Vec<_>>().join(&separator.to_string()) + "\r\n"
-}
-
-/// What autograders such as Gradescope read from `results.json`. For several students, it is a list.
-#[must_use]
-pub fn json(course: &Course, marks: &Marks, points: Points) -> String {
-    // A submission is one student, also with files beside the code.
-    let with_work: Vec<&Student> = marks.students.iter().filter(|student| student.has_work()).collect();
-    let mut results: Vec<Value> = if let [only] = with_work[..] {
-        let mut only = only.clone();
-        let others = marks.students.iter().filter(|student| !student.has_work());
-        only.remarks.extend(
-            others.flat_map(|other| other.remarks.iter().map(|why| format!("{}: {why}", other.name))),
-        );
-        vec![result(course, &only, points)]
-    } else {
-        marks.students.iter().map(|student| result(course, student, points)).collect()
-    };
-    let value = match results.len() {
-        0 => json!({ "score": 0, "output": "There is no hand-in.", "tests": [] }),
-        1 => results.remove(0),
-        _ => Value::Array(results),
-    };
-    format!("{value:#}\n")
-}
-
-fn result(course: &Course, student: &Student, points: Points) -> Value {
-    let mut tests = Vec::new();
-    for (one, mark) in course.iter().zip(&student.marks) {
-        let mut test = |name: String, score: u32, max: u32, output: String| {
-            let status = if score == max { "passed" } else { "failed" };
-            tests.push(
-                json!({ "name": name, "score": score, "max_score": max, "status": status, "output": output }),
-            );
-        };
-        if one.judge.is_some() {
-            let said = mark.verdict.as_ref().filter(|verdict| verdict.is_solved()).map(ToString::to_string);
-            let output: Vec<String> = said.into_iter().chain(remarks(one, mark)).collect();
-            test(one.title.clone(), u32::from(mark.is_solved()) * points.task, points.task, output.join(" "));
-        }
-        if one.questions() > 0 {
-            let (right, all) = (mark.right.unwrap_or(0) as u32, one.questions() as u32);
-            let output = format!("{right} of {all} answers are right.");
-            test(format!("{}: questions", one.title), right * points.answer, all * points.answer, output);
-        }
-    }
-    let score = self::points(student, points);
-    json!({ "name": student.name, "score": score, "output": student.remarks.join(" "), "tests": tests })
 }

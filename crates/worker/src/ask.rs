@@ -9,6 +9,7 @@ use recraft_sim::run::Run;
 use recraft_sim::{code_of_choice, code_of_record};
 
 use crate::log::{LogFile, ReadLog};
+use crate::marking::{Marked, Marking};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Request {
@@ -42,6 +43,8 @@ pub enum Request {
     /// Read the log of another cluster: [`Answer::LogRead`], or [`Answer::Failed`] with the reason. See
     /// [`read_log`](crate::read_log).
     ReadLog { files: Vec<LogFile>, phrases: String },
+    /// Mark the hand-ins of a class: [`Answer::Marked`], or [`Answer::Failed`] with the reason.
+    Mark(Marking),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -61,6 +64,7 @@ pub enum Answer {
     Misunderstood,
     Completed(Completion),
     LogRead(ReadLog),
+    Marked(Marked),
 }
 
 /// An error in the text of a scenario, with its place.
@@ -110,6 +114,7 @@ code_of_choice!(Request {
     4 => Complete { before },
     10 => Line { run, at, text },
     11 => ReadLog { files, phrases },
+    12 => Mark(marking),
 });
 code_of_choice!(Answer {
     0 => Report(report),
@@ -122,6 +127,7 @@ code_of_choice!(Answer {
     11 => Failed(why),
     12 => Reached(at_us),
     13 => LogRead(read),
+    14 => Marked(marked),
 });
 code_of_record!(Flaw { line, column, width, what });
 code_of_record!(PlayedScenario { text, title, about, learned, script, failings });

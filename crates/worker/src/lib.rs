@@ -1,7 +1,7 @@
 //! What the workers of the page do: what takes too long for the page's own thread.
 //!
 //! A worker runs [searches](recraft_search::search_job). It checks, plays and writes
-//! [scenarios](recraft_script), and reads the [logs](recraft_trace) of other clusters. The browser runs it as a Web Worker.
+//! [scenarios](recraft_script), and reads the [logs](recraft_trace) of other clusters, and gives [marks](recraft_marks). The browser runs it as a Web Worker.
 //!
 //! Page and worker send each other bytes, in the [compact code](recraft_sim::code) of runs. The page sends
 //! one [`Request`]. The worker sends [`Answer`]s, of which the last [says so](Answer::is_last). Then the next
@@ -14,12 +14,14 @@
 mod ask;
 mod line;
 mod log;
+mod marking;
 mod report;
 mod serve;
 mod team;
 
 pub use ask::{Answer, Flaw, PlayedScenario, Request};
 pub use log::{LogFile, ReadLog, read_log};
+pub use marking::{Marked, Marking, Piece, Subject};
 pub use recraft_script::Completion;
 pub use serve::serve;
 pub use team::Team;

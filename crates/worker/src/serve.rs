@@ -12,6 +12,7 @@ use recraft_words::t;
 use crate::ask::{Answer, Flaw, PlayedScenario, Request};
 use crate::line::line;
 use crate::log::read_log;
+use crate::marking::mark;
 
 /// The shortest time between two messages about the progress of a search.
 const EVERY_MS: f64 = 150.0;
@@ -30,6 +31,7 @@ pub fn serve(request: &[u8], now_ms: &dyn Fn() -> f64, answer: &mut dyn FnMut(&[
         Ok(Request::Line { run, at, text }) => answer(line(&run, at, &text)),
         Ok(Request::Complete { before }) => answer(Answer::Completed(complete(&before))),
         Ok(Request::ReadLog { files, phrases }) => answer(read_log(&files, &phrases)),
+        Ok(Request::Mark(marking)) => answer(mark(marking).map_or_else(Answer::Failed, Answer::Marked)),
         Err(_) => answer(Answer::Misunderstood),
     }
 }

@@ -11,6 +11,7 @@ use recraft_script::practice::quiz::{NAME, Quiz};
 use recraft_script::practice::{Question, new_question, question};
 use recraft_share::hand_in::{Practised, Work};
 use recraft_words::t;
+use recraft_worker::Subject;
 
 use crate::browser;
 use crate::page::Page;
@@ -158,6 +159,16 @@ impl Practice {
     /// The answers to the quiz.
     pub fn work(&self) -> Option<&Work> {
         self.quiz.as_ref().map(|quiz| &quiz.work)
+    }
+
+    /// The quiz with its name, if one of its questions is on the stage.
+    pub fn quiz_on_stage(&self) -> Option<(String, Subject)> {
+        let Taking { quiz, work, .. } =
+            self.quiz.as_ref().filter(|_| self.open.as_ref().is_some_and(|asked| asked.is_in_quiz))?;
+        Some((
+            work.of.clone(),
+            Subject::Quiz { title: quiz.title(), templates: quiz.texts(&self.kinds).ok()? },
+        ))
     }
 
     /// The question on the stage, as links name it.

@@ -8,7 +8,7 @@ use recraft_share::hand_in::{Practised, Work};
 use crate::browser::{self, Value};
 
 pub struct Taking {
-    quiz: Quiz,
+    pub quiz: Quiz,
     pub work: Work,
     /// How many answers are right.
     pub right: usize,

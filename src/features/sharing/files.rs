@@ -1,10 +1,11 @@
 //! Saves the run as a scenario, and opens scenarios. The worker reads and writes the language.
 
+use recraft_share::hand_in::MARK;
 use recraft_words::t;
-use recraft_worker::{Answer, Flaw, Request};
+use recraft_worker::{Answer, Flaw, Piece, Request};
 
 use crate::browser::{self, Given, Timeout};
-use crate::msg::{LogMsg, Msg, SharingMsg, StartAt};
+use crate::msg::{LogMsg, MarksMsg, Msg, SharingMsg, StartAt};
 use crate::page::Page;
 use crate::page::opening::Asker;
 use crate::ui::words::file_part;
@@ -42,6 +43,16 @@ impl Sharing {
             return page.complain(t!(
                 "This is a run file for other programs. `recraft link FILE` makes a link from it, which opens here. The run on this page has not changed."
             ));
+        }
+        if given.iter().any(|(_, text)| text.as_ref().is_some_and(|text| text.contains(MARK))) {
+            let piece = |(place, text): (String, Option<String>)| Piece {
+                kind: "text".into(),
+                place,
+                sender: String::new(),
+                text: text.unwrap_or_default(),
+            };
+            page.on.emit(Msg::Marks(MarksMsg::Unpacking));
+            return page.on.emit(Msg::Marks(MarksMsg::Unpacked(Ok(given.into_iter().map(piece).collect()))));
         }
         let is_one = given.len() == 1 && is_scenario(&given[0].0, given[0].1.as_deref());
         let Some((name, text)) = given.pop_if(|_| is_one) else {

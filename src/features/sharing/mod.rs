@@ -17,6 +17,7 @@ use yew::Callback;
 
 use crate::browser::{self, Home, Listener, Timeout, Way, on_drop, on_fragment, pack};
 use crate::features::log_reader::{FILE_MAX as LOG_MAX, LINK as LOG_LINK, LINKED_MAX};
+use crate::features::marks;
 use crate::msg::{LessonsMsg, Linked, LogMsg, Msg, SharingMsg, StartAt};
 use crate::page::Page;
 use crate::session::Action;
@@ -89,11 +90,15 @@ impl Sharing {
     /// The state at the start of the page. From now on, links in the address and dropped files are opened.
     /// `plays_on` says whether the first shared run plays at once.
     pub fn new(on: &Callback<Msg>, plays_on: bool) -> Self {
-        let (address, drops) = (on.clone(), on.clone());
+        let (address, drops, hand_ins) = (on.clone(), on.clone(), on.clone());
         Self {
             plays_on,
             _fragment: on_fragment(move || address.emit(Msg::Sharing(SharingMsg::Address))),
-            _drops: on_drop(LOG_MAX, move |given| drops.emit(Msg::Sharing(SharingMsg::Given(given)))),
+            _drops: on_drop(
+                LOG_MAX,
+                move |given| drops.emit(Msg::Sharing(SharingMsg::Given(given))),
+                move |event| marks::view::take(event, &hand_ins),
+            ),
             ..Self::default()
         }
     }

@@ -5,10 +5,11 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::{self, Home};
-use crate::msg::{Msg, SharingMsg};
+use crate::msg::{Dialog, Msg, SharingMsg};
 use crate::page::Page;
 use crate::ui::copy_field::{self, CopyField};
-use crate::ui::element::{self, Element, component, el, p};
+use crate::ui::element::{self, Element, button, component, div, el, p};
+use crate::ui::press::press;
 
 use super::model::NewLink;
 
@@ -23,17 +24,14 @@ pub(super) fn make_link(page: &Page, number: u32) {
     let query = [named, pair("ask=")].into_iter().flatten().collect::<Vec<_>>().join("&");
     let address = format!("{}{}{query}", browser::address(), if query.is_empty() { "" } else { "?" });
     let made = move |link| on.emit(Msg::Sharing(SharingMsg::ForStudents(number, link)));
-    let is_set = session.has_task()
-        || session.origin.task.is_some()
-        || session.lesson().is_some_and(|card| card.can_be_handed_in());
     if named.is_some() {
         made(address);
-    } else if let Some(text) = session.origin.text.as_deref().filter(|_| is_set) {
+    } else if let Some(text) = session.origin.text.as_deref().filter(|_| page.sets_work()) {
         NewLink::scenario(text).pack(move |link| made(format!("{address}#{link}")));
     }
 }
 
-pub(super) fn section(link: &AttrValue) -> Element {
+pub(super) fn section(link: &AttrValue, on: &Callback<Msg>) -> Element {
     let copied = copy_field::Props {
         id: "students-link",
         label: t!("The link for your students"),
@@ -57,6 +55,14 @@ pub(super) fn section(link: &AttrValue) -> Element {
         .child(p("dim").child(t!("With this link, each student begins at the start.")))
         .child((browser::home() != Home::Package).then(|| component::<CopyField>(copied)))
         .child(code)
+        .child(
+            div("row").child(
+                button("button")
+                    .id("share-marks")
+                    .on_click(press(on, Msg::Open(Some(Dialog::Marks))))
+                    .child(t!("Mark hand-ins…")),
+            ),
+        )
 }
 
 /// Whether the address leads to the same page on the phone of a student.

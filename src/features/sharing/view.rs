@@ -70,7 +70,7 @@ impl Form {
 
 pub fn share(sharing: &Form, on: &Callback<Msg>) -> Html {
     div("share")
-    .child(sharing.for_students.as_ref().map(students::section))
+    .child(sharing.for_students.as_ref().map(|link| students::section(link, on)))
     .child(section("wide")
         .child(el("h3").child(t!("Link")))
         .child(p("dim")

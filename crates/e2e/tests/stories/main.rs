@@ -20,6 +20,7 @@ mod keyboard;
 mod lessons;
 mod loading;
 mod manual;
+mod marks;
 mod offline;
 mod paths;
 mod practice;

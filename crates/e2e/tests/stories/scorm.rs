@@ -18,14 +18,19 @@ const PLATFORM: &str =
 API.cmi.core.student_id = location.search.slice(1); API.cmi.core.student_name = location.search.slice(1);</script>
 <iframe src=\"module/index.html\" title=\"module\" style=\"width:100%;height:90vh\"></iframe>";
 
+/// The command line of the lab.
+pub(crate) fn recraft() -> Outcome<Command> {
+    // The native tests have compiled the same packages.
+    run_aside(cargo_natively("build").args(["--bin", "recraft"]))?;
+    Ok(Command::new(project::build_folder().join("debug/recraft")))
+}
+
 /// Packs these lessons, and unpacks them under a platform, as a teacher and the platform do.
 fn platform(folder: &Path, lessons: &[&str]) -> Outcome {
     let _ = fs::remove_dir_all(folder);
     fs::create_dir_all(folder).or_fail("the folder for the platform cannot be made")?;
     let package = folder.join("module.zip");
-    // The native tests have compiled the same packages.
-    run_aside(cargo_natively("build").args(["--bin", "recraft"]))?;
-    let mut recraft = Command::new(project::build_folder().join("debug/recraft"));
+    let mut recraft = recraft()?;
     recraft.arg("scorm").args(lessons);
     recraft.arg("--page").arg(tested_page()).arg("--output").arg(&package).current_dir(project::root());
     let made = recraft.output().or_fail("recraft did not start")?;

@@ -60,6 +60,14 @@ impl Quiz {
         let wanted = all.iter().zip(1..).filter(|&(_, number)| self.kinds.is_empty() || is_wanted(number));
         Ok(spread(&wanted.map(|(entry, _)| entry).collect::<Vec<_>>(), self.questions as usize))
     }
+
+    /// The name and the text of each question's template.
+    ///
+    /// # Errors
+    /// As [`templates`](Self::templates).
+    pub fn texts(&self, all: &[Entry]) -> Result<Vec<(String, String)>, String> {
+        Ok(self.templates(all)?.iter().map(|entry| (entry.name().to_owned(), entry.text())).collect())
+    }
 }
 
 /// The kind of each question. The questions are spread over all kinds. With more questions than kinds, the kinds repeat.

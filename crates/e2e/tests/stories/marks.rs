@@ -1,0 +1,123 @@
+//! Marks on the page: a teacher gets the same table as from `recraft grade`.
+
+use std::fs;
+use std::io::{Cursor, Write};
+use std::path::PathBuf;
+
+use recraft_e2e::{OrFail, Outcome, Page, in_each_browser};
+use recraft_history::Moment;
+use recraft_script::library::Entry;
+use recraft_script::{parse, play};
+use recraft_share::hand_in::{HandIn, Played, Work};
+use zip::write::SimpleFileOptions;
+
+use crate::scorm::recraft;
+
+const TASK: &str = "stop-a-cluster";
+const CLASS: &str = "Identifier;Full name;Email address;Grade\r\n1;Ada L;ada@lab.example;\r\n2;\"Müller; Ben\";ben@lab.example;\r\n\
+                     3;Cy;cy@lab.example;\r\n4;Di;di@lab.example;\r\n5;Missing;m@lab.example;\r\n";
+/// A mail from Ben. Its attachment has the code in place of `CODE`.
+const MAIL: &str = "From: Ben <ben@lab.example>\r\nMIME-Version: 1.0\r\nContent-Type: multipart/mixed;\r\n boundary=\"b=1\"\r\n\r\n\
+                    --b=1\r\nContent-Transfer-Encoding: quoted-printable\r\n\r\nGr=C3=BC=C3=9Fe\r\n\
+                    --b=1\r\nContent-Type: application/octet-stream\r\nContent-Transfer-Encoding: base64\r\n\r\nCODE\r\n--b=1--\r\n";
+
+/// The code of a student who crashes these nodes.
+fn code(name: &str, crashed: &str) -> String {
+    let task = Entry::all().into_iter().find(|entry| entry.name() == TASK).expect("the task").text();
+    let (start, _) = task.split_once("\ntask ").expect("a task");
+    let report = play(&parse(&format!("{start}\ncrash {crashed}\nafter 2s\n")).expect("a scenario"));
+    let at = Moment { at_us: report.world.now_us(), given: report.run.commands.len() };
+    let work = Work { of: TASK.into(), played: Some(Played { run: report.run, at }), ..Work::default() };
+    HandIn { name: name.into(), works: vec![work], ..HandIn::default() }.write().expect("it is short")
+}
+
+fn zip(files: &[(&str, &[u8])], options: SimpleFileOptions) -> Vec<u8> {
+    let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
+    for (name, bytes) in files {
+        zip.start_file(*name, options).expect("it can be started");
+        zip.write_all(bytes).expect("it can be written");
+    }
+    zip.finish().expect("it can be finished").into_inner()
+}
+
+/// What a learning platform exports.
+fn export(page: &Page) -> Outcome<Vec<u8>> {
+    let usual = SimpleFileOptions::default();
+    let document = |code: String| {
+        let text = format!("<?xml?><t>{}</t><t>{}</t>", &code[..40], &code[40..]);
+        zip(
+            &[
+                ("[Content_Types].xml", b"<?xml?>"),
+                ("word/document.xml", text.as_bytes()),
+                ("word/a.png", b""),
+            ],
+            usual,
+        )
+    };
+    let attached = page.script::<String>(&format!(
+        "return btoa(String.fromCharCode(...{:?}));",
+        document(code("Benny", "n1 n2"))
+    ))?;
+    let wide: Vec<u8> =
+        format!("\u{feff}{}", code("Cy", "n1 n2 n3")).encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let inner = zip(
+        &[("di.txt", code("Di", "n3 n4 n5").as_bytes())],
+        usual.compression_method(zip::CompressionMethod::Stored),
+    );
+    let files: [(&str, &[u8]); 8] = [
+        ("Ada L_1/work.docx", &document(code("Ada L", "n1 n2 n3"))),
+        ("Ada L_1/photo.jpg", b"a photo"),
+        ("ben.eml", &MAIL.replace("CODE", &attached).into_bytes()),
+        ("cy.txt", &wide),
+        ("di.zip", &inner),
+        ("essay.txt", b"I could not do it."),
+        ("cut.txt", &code("Cut", "n1").into_bytes()[..50]),
+        ("__MACOSX/._cy.txt", b""),
+    ];
+    Ok(zip(&files, usual.large_file(true)))
+}
+
+/// Presses a button, and returns the text of the file that it saves.
+fn saved(page: &Page, button: &str) -> Outcome<String> {
+    page.script::<()>(
+        "const address = URL.createObjectURL; URL.createObjectURL = (blob) => address(window.saved = blob);
+         HTMLAnchorElement.prototype.click = () => {}; return null;",
+    )?;
+    page.find(button)?.click()?;
+    page.script("return window.saved.text();")
+}
+
+#[test]
+fn the_page_gives_the_same_marks_as_the_command_line() {
+    in_each_browser(|page| {
+        let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("marks-{}", page.browser()));
+        let (work, class) = (folder.join("work.zip"), folder.join("class.csv"));
+        page.open(&format!("lesson={TASK}"))?;
+        fs::create_dir_all(&folder).or_fail("there is no folder")?;
+        fs::write(&work, export(page)?)
+            .and_then(|()| fs::write(&class, CLASS))
+            .or_fail("a file cannot be written")?;
+        page.find("#task")?;
+        page.find("#share-button")?.click()?;
+        page.find("#share-marks")?.click()?;
+        page.find("#marks-files")?.choose_file(&work)?;
+        page.wait_for_text("6 students: “Stop a cluster” solved by 3")?;
+        page.find("#marks-class")?.choose_file(&class)?;
+        page.wait_for_text("7 students: “Stop a cluster” solved by 3")?;
+        page.expect_accessible("the table of marks")?;
+        for (button, option) in
+            [("#marks-csv", "--csv"), ("#marks-excel", "--excel"), ("#marks-gradebook", "--gradebook")]
+        {
+            let graded = recraft()?.args(["grade", TASK, option, "--class"]).args([&class, &work]).output();
+            let wanted =
+                String::from_utf8(graded.or_fail("recraft did not start")?.stdout).or_fail("no text")?;
+            assert_eq!(saved(page, button)?, wanted.trim_start_matches('\u{feff}'), "{option}");
+        }
+        let gradebook = saved(page, "#marks-gradebook")?;
+        assert!(
+            gradebook.contains("ada@lab.example,1\r\n2,Müller; Ben,ben@lab.example,0\r\n"),
+            "{gradebook}"
+        );
+        Ok(())
+    });
+}

@@ -1,0 +1,187 @@
+//! Looks into the containers that students send and learning platforms export: mails, documents and zips.
+//!
+//! The page has `assets/hand-ins.js` for this. A browser test makes sure that both find the same.
+
+use std::io::{Cursor, Read, Seek};
+
+use mail_parser::mailbox::mbox::{Message, MessageIterator};
+use mail_parser::{Address, MessageParser, PartType};
+use recraft_script::decode;
+use recraft_words::t;
+
+use crate::Finder;
+
+/// Larger files are not read. A file with all hand-ins of a class is far smaller.
+pub const BYTES_MAX: u64 = 32_000_000;
+/// All files of all zips can have so many bytes together. Pictures and films do not count.
+const UNPACKED_MAX: u64 = 300_000_000;
+/// How many zips and mails can be inside each other. A Word document is a zip, too.
+const DEPTH_MAX: u32 = 4;
+/// Files that contain no text. They are not read.
+const MEDIA: [&str; 16] = [
+    "png", "jpg", "jpeg", "gif", "heic", "webp", "bmp", "tif", "tiff", "mp4", "mov", "webm", "avi", "mkv",
+    "mp3", "m4a",
+];
+
+impl Finder {
+    /// Looks into a file.
+    pub fn add_file(&mut self, place: &str, bytes: Vec<u8>) {
+        self.of_file(place, "", bytes, 0);
+    }
+
+    /// Looks into a zip, which can be larger than [`BYTES_MAX`].
+    pub fn add_zip(&mut self, place: &str, zip: impl Read + Seek) {
+        self.of_zip(place, "", zip, 0);
+    }
+
+    fn of_file(&mut self, place: &str, sender: &str, bytes: Vec<u8>, depth: u32) {
+        if is_of_system(place) || (self.stops)() {
+            return;
+        }
+        if is_zip(&bytes) {
+            return self.of_zip(place, sender, Cursor::new(bytes), depth);
+        }
+        if is_mail(&bytes) && depth < DEPTH_MAX {
+            return self.of_mails(place, &bytes, depth);
+        }
+        let text = decode(bytes.clone()).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned());
+        self.add_text(place, sender, &text);
+    }
+
+    /// The mails in a file. Their texts and attachments are decoded.
+    fn of_mails(&mut self, place: &str, bytes: &[u8], depth: u32) {
+        let is_box = bytes.starts_with(b"From ");
+        let mails: Vec<Vec<u8>> = if is_box {
+            MessageIterator::new(bytes).filter_map(Result::ok).map(Message::unwrap_contents).collect()
+        } else {
+            vec![bytes.to_vec()]
+        };
+        for (number, mail) in mails.iter().enumerate() {
+            let place = if mails.len() == 1 {
+                place.to_owned()
+            } else {
+                t!("{place}, mail {number}", place, number = number + 1)
+            };
+            let Some(mail) = MessageParser::default().parse(mail) else {
+                self.fail(&place, "This mail cannot be read. Save the code as a text file.");
+                continue;
+            };
+            let from =
+                mail.from().and_then(Address::first).and_then(|from| from.address()).unwrap_or_default();
+            let parts: Vec<Vec<u8>> = mail
+                .parts
+                .iter()
+                .filter_map(|part| match &part.body {
+                    PartType::Text(text) | PartType::Html(text) => Some(text.as_bytes().to_vec()),
+                    PartType::Binary(bytes) | PartType::InlineBinary(bytes) => Some(bytes.to_vec()),
+                    PartType::Message(mail) => Some(mail.raw_message.to_vec()),
+                    PartType::Multipart(_) => None,
+                })
+                .collect();
+            self.of_parts(&place, from, parts, depth);
+        }
+    }
+
+    fn of_parts(&mut self, place: &str, sender: &str, parts: Vec<Vec<u8>>, depth: u32) {
+        self.begin_parts();
+        for bytes in parts {
+            self.of_file(place, sender, bytes, depth + 1);
+        }
+        self.end_parts(place, sender);
+    }
+
+    /// The files in a zip. The parts of a document are one file.
+    fn of_zip(&mut self, place: &str, sender: &str, zip: impl Read + Seek, depth: u32) {
+        if depth >= DEPTH_MAX {
+            return self.fail(place, t!("This zip is inside too many others. Unpack the outer ones."));
+        }
+        let mut zip = match zip::ZipArchive::new(zip) {
+            Ok(zip) => zip,
+            Err(error) => return self.fail(place, format!("This zip cannot be read: {error}.")),
+        };
+        let is_document =
+            ["[Content_Types].xml", "mimetype"].iter().any(|name| zip.index_for_name(name).is_some());
+        let mut parts = Vec::new();
+        for number in 0..zip.len() {
+            if (self.stops)() {
+                return;
+            }
+            let name = zip.name_for_index(number).and_then(Result::ok).map(std::borrow::Cow::into_owned);
+            let name = name.unwrap_or_else(|| number.to_string());
+            let inner = if is_document { place.to_owned() } else { format!("{place}/{name}") };
+            if name.ends_with('/') || is_of_system(&name) {
+                continue;
+            }
+            if is_media(&name) {
+                if !is_document {
+                    self.add_text(&inner, sender, "");
+                }
+                continue;
+            }
+            if self.unpacked > UNPACKED_MAX {
+                let limit = UNPACKED_MAX / 1_000_000;
+                return self.fail(
+                    place,
+                    t!(
+                        "All zips together have more than {limit} MB. Unpack this one, and use its folder.",
+                        limit
+                    ),
+                );
+            }
+            let mut bytes = Vec::new();
+            let read = match zip.by_index(number) {
+                Err(error) => Err(error.to_string()),
+                Ok(file) => {
+                    file.take(BYTES_MAX + 1).read_to_end(&mut bytes).map_err(|error| error.to_string())
+                }
+            };
+            self.unpacked += bytes.len() as u64;
+            match read {
+                Err(why) => {
+                    self.fail(
+                        &inner,
+                        t!("This file in a zip cannot be unpacked: {why}. Unpack the zip yourself.", why),
+                    );
+                }
+                Ok(_) if bytes.len() as u64 > BYTES_MAX => self.fail(&inner, too_large()),
+                Ok(_) if is_document => parts.push(bytes),
+                Ok(_) => self.of_file(&inner, sender, bytes, depth + 1),
+            }
+        }
+        if is_document {
+            self.of_parts(place, sender, parts, depth);
+        }
+    }
+}
+
+/// Why a file was not read.
+#[must_use]
+pub fn too_large() -> String {
+    t!("This file has more than {limit} MB, so it was not read.", limit = BYTES_MAX / 1_000_000)
+}
+
+#[must_use]
+pub fn is_zip(bytes: &[u8]) -> bool {
+    bytes.starts_with(b"PK\x03\x04")
+}
+
+/// Whether the name is that of a picture, a film or a recording.
+fn is_media(name: &str) -> bool {
+    let ending = name.rsplit('.').next().unwrap_or_default();
+    MEDIA.iter().any(|media| ending.eq_ignore_ascii_case(media))
+}
+
+/// Whether a system puts such files into folders and zips by itself.
+fn is_of_system(place: &str) -> bool {
+    let name = place.rsplit(['/', '\\']).next().unwrap_or(place);
+    name.starts_with('.') || name == "Thumbs.db" || name == "desktop.ini" || place.contains("__MACOSX")
+}
+
+/// Whether it is a mail that contains something in another coding. Other mails are read as text.
+fn is_mail(bytes: &[u8]) -> bool {
+    let head = String::from_utf8_lossy(&bytes[..bytes.len().min(4_096)]);
+    let has = |name: &str| {
+        head.lines().any(|line| line.get(..name.len()).is_some_and(|begin| begin.eq_ignore_ascii_case(name)))
+    };
+    has("From") && (has("MIME-Version:") || has("Content-Type:"))
+}
