@@ -36,6 +36,7 @@ use crate::features::explorer::Explorer;
 use crate::features::legend::Legend;
 use crate::features::lessons::Lessons;
 use crate::features::log_reader::LogReader;
+use crate::features::marks::Marks;
 use crate::features::rules::RuleBook;
 use crate::features::sharing::Sharing;
 use crate::features::space_time::Canvas;
@@ -47,7 +48,7 @@ use crate::msg::{Dialog, Msg, SharingMsg, Tab};
 use crate::page::Page;
 use crate::page::device::Width;
 use crate::page::opening::FORWARD;
-use crate::session::Action;
+use crate::session::{Action, LessonStep};
 use crate::ui::whole_lab;
 
 use embedding::Embedding;
@@ -69,6 +70,7 @@ pub struct App {
     lessons: Lessons,
     editor: Editor,
     hand_in: HandIn,
+    marks: Marks,
     explorer: Explorer,
     rules: RuleBook,
     comparison: Comparison,
@@ -181,6 +183,7 @@ impl App {
             Msg::Narrate => return page.narrator.speak(&page.on),
             Msg::Act(Action::OpenOwnRun) => page.open_own_run(),
             Msg::Act(action) if self.lessons.is_hasty(&action) => {}
+            Msg::Act(Action::Lesson(LessonStep::Next)) if self.lessons.practice.insists(page) => {}
             Msg::Act(action) => page.act(action),
             Msg::Begin => {
                 page.act(Action::TogglePlay);
@@ -220,6 +223,7 @@ impl App {
             Msg::OpenScenario(name) => _ = page.open_library(&name),
             Msg::Editor(msg) => self.editor.update(msg, page),
             Msg::HandIn(msg) => self.hand_in.update(msg),
+            Msg::Marks(msg) => self.marks.update(msg, page, &self.lessons),
             Msg::Lessons(msg) => self.lessons.update(msg, page),
             Msg::Log(msg) => self.reader.update(msg, page, &self.stage),
             Msg::Present(presenting) => self.present(presenting),

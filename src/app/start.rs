@@ -66,6 +66,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         lessons: Lessons::new(start.lesson.clone(), start.practice.clone()),
         editor: Default::default(),
         hand_in: HandIn::stored(start.asks),
+        marks: Default::default(),
         explorer: Default::default(),
         rules: Default::default(),
         comparison: Default::default(),
@@ -81,6 +82,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         _keys: listen_to_keys(on),
         page,
     };
+    app.lessons.practice.resume(app.hand_in.works());
     app.open_scenario_of(&start);
     if app.page.embedded.is_none() && is_first_visit(&start) {
         app.tour.begin();

@@ -8,7 +8,7 @@ use std::time::Instant;
 
 use clap::Args;
 use recraft_marks::table::{self, Points};
-use recraft_marks::{Assignment, ClassList, Course, Finder, Host, found};
+use recraft_marks::{Assignment, ClassList, Course, Finder, Host, containers};
 
 use crate::files::{Bad, load, print, read};
 use crate::verdict::Verdict;
@@ -21,9 +21,10 @@ A hand-in is a text with a code, in any file: text, mail, web page, table, Word 
 Examples:
   recraft grade stop-a-cluster handed-in/
   recraft grade stop-a-cluster handed-in/ --class students.csv --gradebook > marks.csv
+  recraft grade practice-10 handed-in/
   recraft grade stop-a-cluster -     (then paste the codes)")]
 pub(crate) struct Options {
-    /// The tasks and lessons, then the files and folders with the hand-ins; - is the standard input
+    /// The tasks, lessons and quizzes, then the files and folders with the hand-ins; - is the standard input
     #[arg(required = true, value_name = "TASK… HAND-INS")]
     paths: Vec<PathBuf>,
     /// The students of the class: a table from a learning platform or a spreadsheet, saved as CSV
@@ -71,7 +72,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     let marks = recraft_marks::grade(&course, finder.finish(), class.as_ref(), host);
     let points = Points { task: options.task_points, answer: options.answer_points };
     print(&if options.json {
-        table::json(&course, &marks, points)
+        recraft_marks::json(&course, &marks, points)
     } else if options.csv || options.excel {
         table::csv(&course, &marks, points, if options.excel { ';' } else { ',' })
     } else if let Some(class) = class.as_ref().filter(|_| options.gradebook) {
@@ -92,7 +93,7 @@ fn tell(done: usize, all: usize) {
 }
 
 fn class_list(path: &Path) -> Result<ClassList, String> {
-    let bytes = read(path, found::BYTES_MAX).map_err(|error| format!("{}: {error}", path.display()))?;
+    let bytes = read(path, containers::BYTES_MAX).map_err(|error| format!("{}: {error}", path.display()))?;
     ClassList::read(&bytes).map_err(|why| format!("{}: {why}", path.display()))
 }
 
@@ -101,6 +102,10 @@ fn class_list(path: &Path) -> Result<ClassList, String> {
 fn course(paths: &[PathBuf]) -> Result<(Course, Vec<PathBuf>), String> {
     let (mut course, mut places) = (Vec::new(), Vec::new());
     for path in paths {
+        if let Some(quiz) = library::quiz(path)? {
+            course.push(quiz);
+            continue;
+        }
         let is_scenario = path.extension().is_some_and(|extension| extension == "scenario");
         if path.as_os_str() == "-"
             || path.is_dir()
@@ -158,7 +163,7 @@ fn look(path: &Path, root: &Path, folders: &mut BTreeSet<PathBuf>, finder: &mut 
     let place = place.map_or_else(|| path.file_name().unwrap_or_default().into(), Path::to_path_buf);
     let place = place.to_string_lossy().into_owned();
     let looked = if path.as_os_str() == "-" {
-        read(path, found::BYTES_MAX).map(|bytes| finder.add_file("standard input", bytes))
+        read(path, containers::BYTES_MAX).map(|bytes| finder.add_file("standard input", bytes))
     } else {
         of_path(path, root, &place, folders, finder)
     };
@@ -193,12 +198,12 @@ fn of_path(
     }
     let mut begin = [0; 4];
     let mut file = File::open(path)?;
-    if about.is_file() && file.read(&mut begin)? == 4 && found::is_zip(&begin) {
+    if about.is_file() && file.read(&mut begin)? == 4 && containers::is_zip(&begin) {
         finder.add_zip(place, File::open(path)?);
-    } else if about.len() > found::BYTES_MAX {
-        finder.fail(place, found::too_large());
+    } else if about.len() > containers::BYTES_MAX {
+        finder.fail(place, containers::too_large());
     } else {
-        finder.add_file(place, read(path, found::BYTES_MAX)?);
+        finder.add_file(place, read(path, containers::BYTES_MAX)?);
     }
     Ok(())
 }

@@ -9,7 +9,7 @@ use recraft_share::hand_in::Played;
 
 pub type Course = Vec<Assignment>;
 
-/// A task, a lesson, or both.
+/// A task, a lesson, or both. Or a quiz.
 #[derive(Debug)]
 pub struct Assignment {
     /// The name under which the lab knows it, or the name of its file.
@@ -18,6 +18,8 @@ pub struct Assignment {
     pub judge: Option<Judge>,
     /// For each question with choices: the number of the right choice, counted from 0. `None` for other questions.
     pub right: Vec<Option<u32>>,
+    /// For each question of a quiz: the name and the text of its template.
+    pub templates: Vec<(String, String)>,
 }
 
 impl Assignment {
@@ -38,13 +40,19 @@ impl Assignment {
             name: name.to_owned(),
             judge,
             right,
+            templates: Vec::new(),
         }))
+    }
+
+    #[must_use]
+    pub const fn quiz(name: String, title: String, templates: Vec<(String, String)>) -> Self {
+        Self { name, title, judge: None, right: Vec::new(), templates }
     }
 
     /// The number of questions whose answers can be checked.
     #[must_use]
     pub fn questions(&self) -> usize {
-        self.right.iter().flatten().count()
+        self.right.iter().flatten().count() + self.templates.len()
     }
 }
 

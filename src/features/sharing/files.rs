@@ -1,16 +1,20 @@
 //! Saves the run as a scenario, and opens scenarios. The worker reads and writes the language.
 
+use recraft_share::hand_in::MARK;
 use recraft_words::t;
-use recraft_worker::{Answer, Flaw, Request};
+use recraft_worker::{Answer, Flaw, Piece, Request};
 
-use crate::browser::{self, Given};
-use crate::msg::{LogMsg, Msg, SharingMsg, StartAt};
+use crate::browser::{self, Given, Timeout};
+use crate::msg::{LogMsg, MarksMsg, Msg, SharingMsg, StartAt};
 use crate::page::Page;
 use crate::page::opening::Asker;
 use crate::ui::words::file_part;
 use crate::work::News;
 
 use super::{FILE_MAX, Outcome, Sharing};
+
+/// After this long, the page says that it is playing a scenario.
+const PATIENCE_MS: u32 = 1_000;
 
 impl Sharing {
     pub(super) fn say_saved(&mut self, saved: bool) {
@@ -34,6 +38,22 @@ impl Sharing {
 
     /// Asks the worker to read a scenario. Other files are opened as logs of a cluster.
     pub(super) fn open_files(&mut self, page: &mut Page, mut given: Given) {
+        if matches!(&given[..], [(_, Some(text))] if is_run_file(text)) {
+            page.places.open(None);
+            return page.complain(t!(
+                "This is a run file for other programs. `recraft link FILE` makes a link from it, which opens here. The run on this page has not changed."
+            ));
+        }
+        if given.iter().any(|(_, text)| text.as_ref().is_some_and(|text| text.contains(MARK))) {
+            let piece = |(place, text): (String, Option<String>)| Piece {
+                kind: "text".into(),
+                place,
+                sender: String::new(),
+                text: text.unwrap_or_default(),
+            };
+            page.on.emit(Msg::Marks(MarksMsg::Unpacking));
+            return page.on.emit(Msg::Marks(MarksMsg::Unpacked(Ok(given.into_iter().map(piece).collect()))));
+        }
         let is_one = given.len() == 1 && is_scenario(&given[0].0, given[0].1.as_deref());
         let Some((name, text)) = given.pop_if(|_| is_one) else {
             return page.on.emit(Msg::Log(LogMsg::Open(given)));
@@ -53,6 +73,15 @@ impl Sharing {
         (self.start, self.coming) = (start, None);
         self.links += 1;
         self.file(page, &Request::Play { text });
+        let on = page.on.clone();
+        self.patience = Some(Timeout::new(PATIENCE_MS, move || on.emit(Msg::Sharing(SharingMsg::Slow))));
+    }
+
+    pub(super) fn say_slow(&self, page: &mut Page) {
+        if self.filing.is_some() {
+            page.places.open(None);
+            page.complain(playing());
+        }
     }
 
     fn file(&mut self, page: &mut Page, request: &Request) {
@@ -60,6 +89,8 @@ impl Sharing {
     }
 
     pub(super) fn filed(&mut self, page: &mut Page, news: News) {
+        self.patience = None;
+        page.notice.take_if(|notice| *notice == playing());
         match news {
             Ok(Answer::Written(text)) => {
                 self.say_saved(save(page, &text));
@@ -104,6 +135,15 @@ impl Sharing {
         self.form_mut().say(why);
         self.outcome = Some(Outcome::Refused(why.into()));
     }
+}
+
+fn playing() -> &'static str {
+    t!("Playing the scenario… Close this message to stop.")
+}
+
+/// Whether `recraft run --run-file` has written this text.
+fn is_run_file(text: &str) -> bool {
+    text.trim_start().starts_with('{') && text.contains("\"recraft-run-file\"")
 }
 
 /// Saves a scenario to the downloads. Returns whether the browser allows it.
