@@ -94,7 +94,13 @@ impl Page {
         let selects = matches!(action, Action::Select(Some(_)) | Action::Edit(Some(_)));
         let closes = matches!(action, Action::Lesson(LessonStep::Close) | Action::Task(TaskStep::Close));
         self.has_travelled |= matches!(action, Action::NextEvent | Action::Travel(_));
-        self.session.act(action);
+        let side = self.session.side_road_of(&action).and_then(|name| library::scenario(&name));
+        if !side.is_some_and(|side| self.session.take_side_road(&side.lesson().script)) {
+            self.session.act(action);
+        }
+        if self.device.is_still() {
+            self.session.skip_rewinding();
+        }
         self.pass_on_complaint();
         if closes {
             self.offer_own_run();

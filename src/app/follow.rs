@@ -2,7 +2,6 @@
 //! link has arrived.
 
 use crate::browser;
-use crate::features::introductions;
 use crate::features::sharing::Outcome;
 use crate::msg::{Dialog, Tab};
 use crate::page::device::Width;
@@ -43,10 +42,7 @@ impl App {
         self.panels = next;
         self.embedding.report(&mut self.page);
         self.lessons.follow(self.panels.lesson.as_ref(), self.panels.task.as_deref(), &mut self.page);
-        // The comparison takes a moment, so it starts before the reader needs it.
-        if self.panels.lesson.as_ref().is_some_and(|card| introductions::is(card, introductions::SPLIT)) {
-            self.comparison.prepare(&self.page);
-        }
+        self.stage.follow_story(self.panels.lesson.as_ref());
         self.tour.follow(&mut self.page, self.panels.offers.as_ref());
         self.narrate();
         self.legend.follow(&self.stage.scene) | changed | moved

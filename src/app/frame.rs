@@ -52,7 +52,11 @@ impl App {
         }
         self.clock.panels_at_ms = time_ms;
         // While a run is being loaded or recorded, the page shows the progress.
-        self.refresh() | arrived | recorded | self.sharing.is_busy()
+        let changed = self.refresh();
+        if !self.stage.is_settled() {
+            self.page.frames.request();
+        }
+        changed | arrived | recorded | self.sharing.is_busy()
     }
 
     /// Lets time pass in the log or in the run, as long as there is memory. Returns whether it has moved.

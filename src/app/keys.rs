@@ -23,7 +23,7 @@ pub fn is_ours(press: &KeyPress) -> bool {
         key => {
             let mut letters = key.chars().map(|letter| letter.to_ascii_lowercase());
             let (Some(letter), None) = (letters.next(), letters.next()) else { return false };
-            "123456789abcfklnoprvwx".contains(letter) || acts::keys().any(|(own, _)| own == letter)
+            "123456789abcefklnoprvwx".contains(letter) || acts::keys().any(|(own, _)| own == letter)
         }
     }
 }
@@ -83,6 +83,7 @@ impl App {
             "f" => {
                 self.stage.look_at(StageMsg::Fit, &self.page);
             }
+            "e" => _ = self.stage.look_at(StageMsg::Terms, &self.page),
             "x" => {
                 self.stage.look_at(StageMsg::Scissors, &self.page);
             }

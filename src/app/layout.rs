@@ -4,7 +4,6 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::app::embedding::bar::embed_bar;
-use crate::features::comparison::waits::waits;
 use crate::features::events::{self, Events};
 use crate::features::explorer::view as explorer;
 use crate::features::inspector::cards::Inspected;
@@ -51,12 +50,7 @@ impl App {
         let work = self
             .work("div")
             .child((!teaches).then(|| self.now()))
-            .child(
-                div("stage-area")
-                    .child(self.stage())
-                    .child(self.waits())
-                    .child(floats.then(|| self.side(width, below))),
-            )
+            .child(div("stage-area").child(self.stage()).child(floats.then(|| self.side(width, below))))
             .child(below.then(|| self.lesson()))
             .child((floats || tasks).then(|| {
                 // Beside a task, there is always a panel.
@@ -182,12 +176,6 @@ impl App {
         stage(&self.stage, &self.page, above.into())
     }
 
-    /// After the introduction to splits, the stage shows how long clients waited.
-    fn waits(&self) -> Option<Html> {
-        let ends = self.panels.lesson.as_ref().is_some_and(introductions::shows_waits);
-        ends.then(|| waits(&self.comparison.trials, self.page.device.palette(), &self.page.on))
-    }
-
     /// The captions and buttons of a lesson, or the task. They are beside the stage, or below it on narrow pages and
     /// in the presentation view.
     pub fn lesson(&self) -> Html {
@@ -202,7 +190,8 @@ impl App {
         let stairs = |card| {
             let stairs =
                 Stairs::of(card, &self.page.session).map(|stairs| stairs.draw(self.page.device.palette()));
-            stairs.or_else(|| below(&self.lessons.practice, card, &self.page.on))
+            let waits = || self.stage.waits.as_ref().map(|bars| bars.words(&self.page.on));
+            stairs.or_else(waits).or_else(|| below(&self.lessons.practice, card, &self.page.on))
         };
         let show = |card| {
             let (links, task) = (self.lessons.links(card), self.lessons.task_after(card));

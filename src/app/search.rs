@@ -37,6 +37,8 @@ impl App {
     pub fn entries(&self) -> Rc<Vec<Entry>> {
         let named = |title: &str, kind, does| Entry { title: title.into(), about: String::new(), kind, does };
         let mut entries = self.actions();
+        let terms = t!("Show or hide all terms on the stage");
+        entries.push(named(terms, t!("View"), Msg::Stage(crate::msg::StageMsg::Terms)));
         entries.extend(Tab::ALL.iter().skip(1).map(|&tab| named(tab.name(), t!("View"), Msg::Show(tab))));
         entries.extend(DIALOGS.map(|dialog| named(dialog.title(), t!("Page"), Msg::Open(Some(dialog)))));
         entries.extend(self.lessons.all().iter().map(|lesson| Entry {

@@ -42,6 +42,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         measure::history(start.preset, measure::HISTORY_EVENTS, browser::timed);
     }
     let mut session = session(&start);
+    session.origin.awaits_client = embedded.is_none() && is_first_screen(&start, &query);
     let embedding = embedded.as_ref().map(|options| Embedding::new(options, on)).unwrap_or_default();
     let places = Places::new(start.panels, start.present, tour::was_shown());
     let panels = Panels::of(&mut session, Tab::Inspector);
@@ -114,6 +115,12 @@ fn play(start: &Start, session: &mut Session) {
     if start.play {
         session.act(Action::TogglePlay);
     }
+}
+
+/// Whether the address asks for no run. A link that names the default preset does.
+fn is_first_screen(start: &Start, query: &str) -> bool {
+    let is_plain = *start == Start { theme: start.theme, ..Start::default() };
+    is_plain && !query.contains("preset") && !sharing::is_expected()
 }
 
 /// Whether this is a first visit without a link. A reader who follows a link wants to see its content, not

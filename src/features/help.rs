@@ -27,7 +27,7 @@ const HUE: u16 = 250;
 const SIZE: f32 = 44.0;
 
 /// The keys of the page, with the most important ones first. The table of acts has the others.
-fn keys() -> [(&'static [&'static str], &'static str); 24] {
+fn keys() -> [(&'static [&'static str], &'static str); 25] {
     [
         (&["Space"], t!("Play or pause")),
         (&["→", "."], t!("Step to the next event")),
@@ -58,6 +58,7 @@ fn keys() -> [(&'static [&'static str], &'static str); 24] {
         (&["W"], t!("Write a key")),
         (&["O"], t!("Go to the outline: clusters, nodes and messages as a list")),
         (&["[", "]"], t!("Go to the previous or next event of the selected item")),
+        (&["E"], t!("Show or hide all terms on the stage")),
         (&["L"], t!("Show the logs")),
         (&["K"], t!("Open the legend: what the symbols on the stage mean")),
         (&["V"], t!("Show or hide all panels")),

@@ -23,9 +23,10 @@ pub fn has(card: &LessonCard) -> bool {
     is(card, RAFT) || is(card, SPLIT)
 }
 
-/// Whether the scenario with a split has ended, so that the page compares how long clients waited.
+/// Whether the scenario with a split is at its last caption, so that the stage compares how long clients waited.
 pub fn shows_waits(card: &LessonCard) -> bool {
-    is(card, SPLIT) && card.is_over()
+    let stands = !card.left && !card.moving && card.fork.is_none();
+    is(card, SPLIT) && stands && card.place + 1 == card.lesson.script.beats.len()
 }
 
 /// The links to both, for the first screen.
@@ -38,7 +39,7 @@ pub fn links(on: &Callback<Msg>) -> [Element; 2] {
             .child(span("short").child(short))
     };
     let raft = link("start-raft", RAFT, t!("All of Raft in five minutes"), t!("Raft in 5 minutes"));
-    let split = link("start-split", SPLIT, t!("Watch a cluster split, 1 minute"), t!("Watch a split"));
+    let split = link("start-split", SPLIT, t!("Watch a cluster split, 2 minutes"), t!("Watch a split"));
     [
         span("start").child(span("dim").child(t!("New to Raft?"))).child(raft),
         span("start").child(span("dim").child(t!("Know Raft?"))).child(split),

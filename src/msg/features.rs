@@ -251,6 +251,10 @@ pub enum StageMsg {
     Scissors,
     /// Neither split nor cut along the line that the user has drawn.
     ForgetLine,
+    /// Show the terms of all nodes and entries, or only those that are needed.
+    Terms,
+    /// Save the waiting times as a picture.
+    SaveBars,
 }
 
 /// A request of the embedding page that waits for the worker or for a link.

@@ -2,6 +2,7 @@
 
 use recraft_history::{BRANCHES_MAX, NotDone};
 use recraft_protocol::machine::Operation;
+use recraft_protocol::node::Node;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{ClientId, NodeId, NodeSet};
 use recraft_script::task::ActionKind;
@@ -36,6 +37,21 @@ impl Session {
         self.explain(done);
         self.complaint = self.complaint.take().or_else(|| refused(self.world(), seq));
         self.follow_run();
+    }
+
+    /// On the first screen, a client writes by itself as soon as the leader can answer. So visitors see what the cluster is
+    /// for. If the user has acted before, it stays away.
+    pub(super) fn let_first_client_come(&mut self) {
+        self.origin.awaits_client = self.origin.awaits_client && !self.is_changed();
+        if !self.origin.awaits_client || !self.playback.is_playing() || !self.history.is_at_head() {
+            return;
+        }
+        let is_ready = |node: &&Node| node.is_leader() && node.has_committed_in_term();
+        let leader = self.world().servers().filter_map(Server::node).find(is_ready);
+        let Some(node) = leader.map(Node::id) else { return };
+        let operation = Operation::Put { key: "apple".into(), value: "red".into() };
+        self.give(Command::RequestAt { client: ClientId(1), node, operation });
+        (self.origin.awaits_client, self.origin.commands) = (false, self.origin.commands + 1);
     }
 
     /// Says why the history has not done something.
@@ -143,4 +159,49 @@ fn refused(world: &World, since: u64) -> Option<String> {
         }
         _ => None,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::session::Preset;
+
+    use super::*;
+
+    /// Plays the first screen for this many seconds.
+    fn watch(session: &mut Session, seconds: u32) {
+        session.act(Action::SetAutoSpeed);
+        session.act(Action::TogglePlay);
+        for _ in 0..seconds * 50 {
+            session.advance(20.0);
+        }
+    }
+
+    fn apples(session: &Session) -> usize {
+        let nodes = session.world().servers().filter_map(Server::node);
+        nodes.filter(|node| node.machine().data.get("apple").is_some_and(|value| *value == *"red")).count()
+    }
+
+    #[test]
+    fn on_the_first_screen_one_client_writes_by_itself() {
+        for seed in 1..=5 {
+            let mut session = Session::new(Preset::Five, seed);
+            session.origin.awaits_client = true;
+            watch(&mut session, 15);
+            assert_eq!((apples(&session), session.run().commands.len()), (5, 1), "seed {seed}");
+            assert!(!session.is_changed(), "the user has done nothing");
+        }
+    }
+
+    #[test]
+    fn no_client_comes_to_a_preset_or_after_the_user_has_acted() {
+        for has_acted in [false, true] {
+            let mut session = Session::new(Preset::Five, 4);
+            if has_acted {
+                session.origin.awaits_client = true;
+                session.act(Action::ToggleCrash(NodeId(1)));
+            }
+            watch(&mut session, 15);
+            assert_eq!(apples(&session), 0);
+        }
+    }
 }

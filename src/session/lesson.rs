@@ -17,6 +17,7 @@ use recraft_sim::flight::Fate;
 
 use super::Session;
 use super::action::{LessonStep, Selection};
+use super::side_road::{Fork, Home};
 use super::speed::Speed;
 
 /// The slowest speed of a lesson, relative to real time. The reader can follow a message of 15 ms.
@@ -35,11 +36,11 @@ const FILM_REST: f64 = 0.5;
 /// A lesson, and the reader's position in it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LessonPlayer {
-    lesson: Rc<Lesson>,
+    pub(super) lesson: Rc<Lesson>,
     /// The branch with the run of the lesson.
-    branch: BranchId,
+    pub(super) branch: BranchId,
     /// The number of the shown beat. The number of beats means the end.
-    place: usize,
+    pub(super) place: usize,
     /// The last beat that the reader has seen.
     reached: usize,
     /// The chosen answers, by the number of the question's beat.
@@ -52,10 +53,12 @@ pub struct LessonPlayer {
     film_rests_ms: Option<f64>,
     /// Whether the captions change while the run plays, instead of stopping it.
     passes: bool,
+    /// The way back, if this is a side road.
+    pub(super) home: Option<Box<Home>>,
 }
 
 impl LessonPlayer {
-    const fn new(lesson: Rc<Lesson>, branch: BranchId, place: usize) -> Self {
+    pub(super) const fn new(lesson: Rc<Lesson>, branch: BranchId, place: usize) -> Self {
         Self {
             lesson,
             branch,
@@ -66,6 +69,7 @@ impl LessonPlayer {
             stretch: None,
             film_rests_ms: None,
             passes: false,
+            home: None,
         }
     }
 
@@ -78,7 +82,7 @@ impl LessonPlayer {
         self.film_rests_ms.is_some()
     }
 
-    fn moment_of(&self, place: usize) -> Moment {
+    pub(super) fn moment_of(&self, place: usize) -> Moment {
         let script = &self.lesson.script;
         script.beats.get(place).map_or(script.end, |beat| beat.at)
     }
@@ -148,6 +152,8 @@ pub struct LessonCard {
     pub right: usize,
     /// What to do in the task that follows, if there is one.
     pub task: Option<Rc<str>>,
+    /// Where the reader has left the lesson, if this is a side road. `lesson` then has the script of the side road.
+    pub fork: Option<Fork>,
 }
 
 impl LessonCard {
@@ -194,9 +200,19 @@ impl LessonCard {
     /// The items that the caption is about.
     pub fn shows(&self) -> Vec<Selection> {
         match self.says() {
-            Some(Says::Caption { shows, .. }) => shows.iter().copied().map(target).collect(),
+            Some(Says::Caption { shows, .. }) => shows.iter().copied().filter_map(target).collect(),
             _ => Vec::new(),
         }
+    }
+
+    /// Whether the latest caption asks for the terms of all nodes and entries.
+    pub fn shows_terms(&self) -> bool {
+        let mut beats = self.lesson.script.beats.iter().take(self.place + 1).rev();
+        let latest = beats.find_map(|beat| match &beat.says {
+            Says::Caption { shows, .. } => Some(shows),
+            _ => None,
+        });
+        latest.is_some_and(|shows| shows.contains(&Shown::Terms))
     }
 
     /// The possible answers, while the card shows a question or its answer.
@@ -217,7 +233,7 @@ impl LessonCard {
     pub fn links(&self) -> Vec<&Link> {
         let beats = &self.lesson.script.beats;
         let shown = match beats.get(self.place) {
-            _ if self.left => &[],
+            _ if self.left || self.fork.is_some() => &[],
             Some(beat) => std::slice::from_ref(beat),
             None if self.is_scenario() => beats.as_slice(),
             None => &[],
@@ -226,7 +242,7 @@ impl LessonCard {
         for beat in shown {
             if let Says::Caption { see, .. } = &beat.says {
                 for link in see {
-                    if !links.contains(&link) {
+                    if !links.contains(&link) && !matches!(link, Link::SideRoad { .. }) {
                         links.push(link);
                     }
                 }
@@ -362,6 +378,7 @@ impl Session {
             }
             if !moving {
                 player.stretch = None;
+                player.home.iter_mut().for_each(|home| home.rewinds = None);
             }
             player.reached = player.reached.max(player.place);
         }
@@ -429,6 +446,8 @@ impl Session {
                 }
             }
             _ if !on_script => self.come_back(),
+            LessonStep::Next if player.is_rewinding() => self.skip_rewinding(),
+            LessonStep::Back if player.begins_side_road(moving) => self.go_home(),
             LessonStep::Next if moving => {
                 let Some(to) = player.later() else { return self.playback.pause() };
                 if player.stretch.take().is_some() {
@@ -461,6 +480,9 @@ impl Session {
     pub(super) fn play_to_next_beat(&mut self) {
         let now = self.history.moment();
         let Some(player) = &mut self.player else { return };
+        if player.ends_side_road() {
+            return self.begin_rewinding();
+        }
         let next = (player.place + 1).min(player.last());
         let to = player.moment_of(next);
         if to.at_us > now.at_us {
@@ -493,18 +515,22 @@ impl Session {
         if self.history.switch(branch) {
             self.go_to_place(place);
         } else {
-            let lesson = player.lesson.clone();
-            let (answers, first) = (player.answers.clone(), player.first.clone());
-            self.reopen(|session| session.play_lesson(lesson, place));
-            if let Some(player) = &mut self.player {
-                (player.answers, player.first) = (answers, first);
-            }
+            self.resume(player.clone());
         }
+    }
+
+    /// Opens the run of a lesson again, with everything that the reader has done in it.
+    pub(super) fn resume(&mut self, player: LessonPlayer) {
+        let speed = self.playback.speed;
+        self.reopen(|session| session.play_lesson(player.lesson.clone(), player.place));
+        self.playback.speed = speed;
+        self.player = Some(LessonPlayer { branch: self.history.branch().id(), stretch: None, ..player });
     }
 
     /// The chosen answer to each question of the lesson, in order.
     pub fn answers(&self) -> Vec<Option<usize>> {
         let Some(player) = &self.player else { return Vec::new() };
+        let player = player.home.as_ref().map_or(player, |home| &home.player);
         let beats = player.lesson.script.beats.iter().enumerate();
         let questions = beats.filter(|(_, beat)| matches!(beat.says, Says::Question { .. }));
         questions.map(|(place, _)| player.first.get(&place).copied()).collect()
@@ -531,14 +557,16 @@ impl Session {
             chosen: player.question().and_then(|question| player.answers.get(&question)).copied(),
             right: player.right(),
             task: self.origin.task.as_ref().map(|task| task.text().into()),
+            fork: player.home.as_ref().map(|home| home.fork()),
         })
     }
 }
 
-const fn target(shown: Shown) -> Selection {
+const fn target(shown: Shown) -> Option<Selection> {
     match shown {
-        Shown::Node(node) => Selection::Node(node),
-        Shown::Cluster(cluster) => Selection::Cluster(cluster),
-        Shown::Client(client) => Selection::Client(client),
+        Shown::Node(node) => Some(Selection::Node(node)),
+        Shown::Cluster(cluster) => Some(Selection::Cluster(cluster)),
+        Shown::Client(client) => Some(Selection::Client(client)),
+        Shown::Terms => None,
     }
 }

@@ -30,6 +30,7 @@ mod queries;
 mod record;
 mod run;
 mod selected;
+mod side_road;
 mod speed;
 mod task;
 mod time;

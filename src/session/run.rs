@@ -57,6 +57,8 @@ pub struct Origin {
     pub(super) is_guest: bool,
     /// How many commands the run had when it was opened.
     pub(super) commands: usize,
+    /// Whether this is the first screen, to which a client will come by itself.
+    pub awaits_client: bool,
 }
 
 /// The requests that the user has made on this page.
@@ -118,7 +120,15 @@ impl Session {
             task: None,
             record,
             past: Past::default(),
-            origin: Origin { preset, title: None, text: None, task: None, is_guest: false, commands },
+            origin: Origin {
+                preset,
+                title: None,
+                text: None,
+                task: None,
+                is_guest: false,
+                commands,
+                awaits_client: false,
+            },
             requests: Requests::default(),
             complaint: None,
             aside: None,
@@ -249,7 +259,7 @@ impl Session {
     pub fn text(&self) -> Option<&str> {
         let is_whole = self.history.branch().commands().count() == self.origin.commands;
         let is_same = is_whole && if self.has_lesson() { self.on_script() } else { !self.is_changed() };
-        self.origin.text.as_deref().filter(|_| is_same)
+        self.origin.text.as_deref().filter(|_| is_same && !self.is_on_side_road())
     }
 
     /// The number that decides everything random in the run.

@@ -20,6 +20,9 @@ const HAPPENINGS_A_FRAME: u64 = 3_000;
 impl Session {
     /// Lets real time pass. Returns whether the world has moved.
     pub fn advance(&mut self, real_ms: f64) -> bool {
+        if self.rewind(real_ms) {
+            return true;
+        }
         if let Some(pace) = self.lesson_pace(real_ms) {
             self.playback.pace(pace);
         }
@@ -47,6 +50,7 @@ impl Session {
             Played::Through | Played::Interrupted => {}
         }
         self.follow_run();
+        self.let_first_client_come();
         true
     }
 

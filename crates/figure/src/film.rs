@@ -90,7 +90,7 @@ impl<'a> Film<'a> {
     }
 
     fn read(&mut self, caption: &'a Caption) {
-        self.said = Some(caption);
+        (self.said, self.view.terms) = (Some(caption), caption.terms);
         let words = caption.text.split_whitespace().count() as u32;
         self.rest(LOOKS_MS + READS_MS * words);
     }

@@ -13,6 +13,7 @@ pub(crate) struct Caption {
     pub(crate) at: Moment,
     pub(crate) text: String,
     pub(crate) showing: Vec<Target>,
+    pub(crate) terms: bool,
 }
 
 /// Events with a smaller distance than this are shown as one moment, in microseconds.
@@ -25,8 +26,8 @@ pub(crate) fn captions(report: &Report, from_us: u64, to_us: u64) -> Vec<Caption
         .iter()
         .filter(|told| (from_us..=to_us).contains(&told.at.at_us))
         .filter_map(|told| match &told.what {
-            Telling::Said { text, showing, .. } => {
-                Some(Caption { at: told.at, text: text.clone(), showing: showing.clone() })
+            Telling::Said { text, showing, terms, .. } => {
+                Some(Caption { at: told.at, text: text.clone(), showing: showing.clone(), terms: *terms })
             }
             _ => None,
         })
@@ -49,7 +50,12 @@ fn events(report: &Report, from_us: u64, to_us: u64) -> Vec<Caption> {
                 && captions.last().is_none_or(|last| last.at.at_us + SAME_US < event.at_us)
             {
                 let showing = said.nodes.first().map(|&node| Target::Node(node)).into_iter().collect();
-                captions.push(Caption { at: Moment::after(event.at_us), text: said.text, showing });
+                captions.push(Caption {
+                    at: Moment::after(event.at_us),
+                    text: said.text,
+                    showing,
+                    terms: false,
+                });
             }
         }
     }

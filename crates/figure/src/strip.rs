@@ -8,6 +8,7 @@ use recraft_scene::compose::still;
 use recraft_scene::palette::Ink;
 use recraft_scene::scene::{Mark, Scene, Words};
 use recraft_scene::text::wrap;
+use recraft_scene::view::View;
 use recraft_script::Report;
 use recraft_sim::world::World;
 
@@ -56,7 +57,7 @@ pub fn strip(report: &Report, moments: &[u64], columns: usize, title: &str, styl
         let caption = said.iter().find(|caption| caption.at.at_us == at_us);
         let moment = caption.map_or(Moment::after(at_us), |caption| caption.at);
         done = report.run.play_to(&mut world, done, moment);
-        let mut scene = still(&world, &style.view());
+        let mut scene = still(&world, &View { terms: caption.is_some_and(|it| it.terms), ..style.view() });
         scene.marks.extend(time_and_text(at_us, text, (MARGIN, h + 0.7 * LETTERS), LETTERS));
         put(&scene, w * (place % columns) as f32, head + row * (place / columns) as f32);
     }

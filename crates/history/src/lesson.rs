@@ -57,6 +57,29 @@ pub struct Script {
     pub end: Moment,
 }
 
+impl Script {
+    /// How many beats of a side road the reader has behind them at this moment of this script. If both runs are the same
+    /// up to there, the side road goes on from that moment. Otherwise, it begins at its first beat.
+    #[must_use]
+    pub fn shared_beats(&self, side: &Self, at: Moment) -> usize {
+        let (own, other) = (&self.run, &side.run);
+        let same = own.setup == other.setup && own.commands.get(..at.given) == other.commands.get(..at.given);
+        side.beats.iter().take_while(|beat| same && beat.at <= at).count()
+    }
+}
+
+impl Beat {
+    /// The name of the scenario that follows this beat as a side road, and the text of its button.
+    #[must_use]
+    pub fn side_road(&self) -> Option<(&str, &str)> {
+        let Says::Caption { see, .. } = &self.says else { return None };
+        see.iter().find_map(|link| match link {
+            Link::SideRoad { name, button } => Some((name.as_str(), button.as_str())),
+            _ => None,
+        })
+    }
+}
+
 /// A moment at which the run stops and the lesson shows a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Beat {
@@ -95,6 +118,8 @@ pub enum Shown {
     Node(NodeId),
     Cluster(ClusterId),
     Client(ClientId),
+    /// The terms of all nodes and entries. They stay until the next caption.
+    Terms,
 }
 
 /// The views of the page that a caption can open.
@@ -110,13 +135,16 @@ pub enum Link {
     Scenario(String),
     /// A view of the page: one of [`VIEWS`].
     View(String),
+    /// A scenario of the library that the reader goes through before the next beat, and the text of the button that leads
+    /// there. See [`Script::shared_beats`].
+    SideRoad { name: String, button: String },
 }
 
 impl fmt::Display for Link {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Lesson(name) => write!(f, "lesson {name}"),
-            Self::Scenario(name) => write!(f, "scenario {name}"),
+            Self::Scenario(name) | Self::SideRoad { name, .. } => write!(f, "scenario {name}"),
             Self::View(name) => write!(f, "view {name}"),
         }
     }
@@ -129,5 +157,5 @@ code_of_choice!(Says {
     1 => Question { text, choices },
     2 => Answer { text, because, whys },
 });
-code_of_choice!(Link { 0 => Lesson(name), 1 => Scenario(name), 2 => View(name) });
-code_of_choice!(Shown { 0 => Node(node), 1 => Cluster(cluster), 2 => Client(client) });
+code_of_choice!(Link { 0 => Lesson(name), 1 => Scenario(name), 2 => View(name), 3 => SideRoad { name, button } });
+code_of_choice!(Shown { 0 => Node(node), 1 => Cluster(cluster), 2 => Client(client), 3 => Terms });

@@ -19,7 +19,7 @@ use recraft_sim::run::Run;
 /// About the size of an embedded lab's stage.
 const SIZE: (f32, f32) = (760.0, 360.0);
 /// The stage of the first screen, on a computer and on a phone. `assets/boot.js` shows it while the program loads.
-const FIRST: [(&str, (f32, f32)); 2] = [("first-wide", (1440.0, 593.0)), ("first-tall", (390.0, 511.0))];
+const FIRST: [(&str, (f32, f32)); 2] = [("first-wide", (1440.0, 579.0)), ("first-tall", (390.0, 511.0))];
 
 fn main() -> Result<(), Box<dyn Error>> {
     let folder = std::env::args().nth(1).ok_or("say into which folder")?;

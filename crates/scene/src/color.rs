@@ -63,7 +63,6 @@ fn in_gamut(linear: [f64; 3]) -> Option<Rgb> {
     Some(Rgb(channel(linear[0]), channel(linear[1]), channel(linear[2])))
 }
 
-#[cfg(test)]
 impl Rgb {
     /// The relative luminance of WCAG.
     fn luminance(self) -> f64 {
@@ -75,7 +74,8 @@ impl Rgb {
     }
 
     /// The contrast ratio of WCAG between two colours: 1 to 21.
-    pub(crate) fn contrast(self, other: Self) -> f64 {
+    #[must_use]
+    pub fn contrast(self, other: Self) -> f64 {
         let (a, b) = (self.luminance() + 0.05, other.luminance() + 0.05);
         if a > b { a / b } else { b / a }
     }

@@ -53,6 +53,16 @@ impl<'a> Facts<'a> {
         Self { asked: truth.asked_keys(), truth, kin: kinship(&ancestries), proposal, asks: false }
     }
 
+    /// Shows this key before those that clients asked for, if a node has it.
+    pub(crate) fn show_key(&mut self, name: &str) {
+        let mut nodes = self.truth.nodes.iter().filter_map(|node| node.node);
+        if let Some(key) = nodes.find_map(|node| node.machine().data.keys().find(|key| key.as_str() == name))
+        {
+            self.asked.retain(|other| *other != key);
+            self.asked.insert(0, key);
+        }
+    }
+
     /// The sides of a cluster that have no quorum, as far as the picture may show them.
     pub(crate) fn without_quorum(&self, cluster: ClusterId) -> Vec<NodeSet> {
         if self.asks { Vec::new() } else { self.truth.without_quorum(cluster) }

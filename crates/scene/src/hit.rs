@@ -55,6 +55,15 @@ fn find(scene: &Scene, p: Point, catch: f32) -> Option<Target> {
         .or_else(|| cluster(scene, p))
 }
 
+/// The key on the key line at this point.
+#[must_use]
+pub fn key_at(scene: &Scene, p: Point) -> Option<&str> {
+    let mut keys = scene.keys().flat_map(|keys| keys.things.iter().enumerate().map(move |one| (keys, one)));
+    let (_, (_, own)) =
+        keys.find(|(keys, (place, _))| keys.room_of(*place).contains(&Rect::square(p, 0.0), 0.0))?;
+    Some(&own.key)
+}
+
 /// A part of the stage that the user can drag.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Handle {

@@ -26,6 +26,7 @@
 //!   page's canvas. [`hit`] finds the item under a pointer, and [`camera`] zooms. [`hand`] turns gestures
 //!   into commands, and [`cutting`] turns lines into partitions.
 //! - A [`thing`] is the look of a key with its value.
+//! - [`waits`] compares how long clients waited during a split.
 //! - A [`proposal`] is a split or a merge that the user is still planning. It is drawn like one in progress.
 //! - [`spacetime`] draws the past: all messages, and which events could have influenced which others.
 //! - [`palette`] gives each meaning a colour, in OKLCH ([`color`]), for light and dark mode. Tests check the
@@ -42,6 +43,7 @@
 
 pub mod animate;
 pub mod camera;
+mod changes;
 pub mod color;
 pub mod compose;
 pub mod contour;
@@ -66,3 +68,4 @@ pub mod text;
 pub mod thing;
 pub mod travel;
 pub mod view;
+pub mod waits;

@@ -16,10 +16,12 @@ use recraft_sim::flight::{Fate, Flight, FlightId, Loss};
 use recraft_sim::world::World;
 
 use crate::camera::Camera;
+use crate::changes::Changes;
 use crate::contour::Contour;
 use crate::facts::{Facts, Standing};
 use crate::geometry::{Point, Rect, pt};
 use crate::layout::{Guest, Home, NodeGroup, Places, Plan, Reach, place, plan};
+use crate::scene::Scene;
 use crate::spring::Spring;
 use crate::travel::Travel;
 use crate::view::{Covered, Grip, View};
@@ -111,6 +113,9 @@ pub struct Motion {
     fade: Spring,
     /// Whether something has jumped to another place or state since the last frame.
     leapt: bool,
+    changes: Changes,
+    /// The key that the user has chosen on the key line.
+    chosen: Option<String>,
     /// The lines of the user's own cuts, as shares of the stage.
     drawn: Vec<(Point, Point)>,
 }
@@ -175,6 +180,22 @@ impl Motion {
         self.let_losses_fade(facts, if self.begun { real } else { 0.0 });
         self.begun = true;
         self.let_fade(fades && before == self.eye.camera(), real);
+    }
+
+    /// Lets the nodes show this key, too. If they do so already, they stop.
+    pub fn choose_key(&mut self, key: &str) {
+        self.chosen = (self.chosen.as_deref() != Some(key)).then(|| key.to_owned());
+        // No data has changed.
+        self.changes = Changes::default();
+    }
+
+    pub(crate) fn chosen_key(&self) -> Option<&str> {
+        self.chosen.as_deref()
+    }
+
+    /// Adds the movements of the data to a scene that shows the present state.
+    pub(crate) fn show_changes(&mut self, now_us: u64, view: &View, dt_s: f32, scene: &mut Scene) {
+        self.unsettled |= self.changes.show(now_us, view, dt_s.clamp(0.0, LONGEST_STEP), scene);
     }
 
     /// What is on the stage now. A cluster that has split keeps its outline for a moment, so that you see which

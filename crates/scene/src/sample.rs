@@ -91,6 +91,8 @@ impl Sampler {
             id: NodeId(1),
             name: NodeId(1).to_string(),
             below: t!("term {term}", term = 2),
+            brief: String::new(),
+            needs_term: false,
             things: Vec::new(),
             at: pt(self.size / 2.0, self.size * down),
             radius: self.size * 0.4,

@@ -54,6 +54,10 @@ pub enum Mark {
     Pips(Pips),
     Words(Words),
     Broken(Broken),
+    Loose(Loose),
+    /// With reduced motion: a ring around data that has just changed, with its middle and its radius.
+    Changed(Point, f32),
+    Wait(Wait),
     /// The switch of a rule that is off, with its middle and the size of the text beside it.
     Switch(Point, f32),
 }
@@ -222,6 +226,10 @@ pub struct NodeMark {
     pub name: String,
     /// The text at the bottom, such as its term. Empty if its data says enough.
     pub below: String,
+    /// The same, for a node that is too small for that text. It can be empty.
+    pub brief: String,
+    /// Whether it shows this text even as a candidate. Otherwise, a candidate shows its votes there.
+    pub needs_term: bool,
     /// What it has of the keys that clients asked for.
     pub things: Vec<Thing>,
     pub at: Point,
@@ -383,6 +391,29 @@ pub struct Broken {
     pub size: f32,
     /// The values of the two leaders, from left to right.
     pub values: [Thing; 2],
+    /// How far its halves have parted, from 0 to 1.
+    pub parted: f32,
+}
+
+/// A thing that is neither in a node nor in a log: it falls out of one, or it is lost.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Loose {
+    pub thing: Thing,
+    pub at: Point,
+    pub size: f32,
+    /// The opacity, from 0 to 1.
+    pub alpha: f32,
+}
+
+/// A bar for the time of a client: first it waits, then it has its answer.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Wait {
+    pub frame: Rect,
+    /// The share of the bar in which the client waits.
+    pub share: f32,
+    pub text: String,
+    /// The colour of the cluster that answers.
+    pub hue: u16,
 }
 
 /// What a group of nodes means for its clients.
@@ -455,13 +486,15 @@ pub struct Pips {
     pub radius: f32,
 }
 
-/// The gesture that the user is making.
+/// A line that is neither a message nor a link. Most of them show the gesture that the user is making.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Trace {
     /// The cut that the user is drawing: the whole line of the cut, and the part that is drawn.
     Line { whole: (Point, Point), drawn: (Point, Point) },
     /// An arrow for the link that will be cut or restored.
     Link { from: Point, to: Point },
+    /// The way of an answer, if the client has chosen the node that it asks.
+    Answer { from: Point, to: Point },
     /// The old place of a node that the user is moving.
     Gap {
         at: Point,

@@ -15,6 +15,9 @@ fn char_ems(c: char) -> f32 {
         'm' | 'M' | 'W' | 'w' | '…' | '@' | '%' => 0.88,
         'A'..='Z' => 0.70,
         'c' | 'k' | 's' | 'v' | 'x' | 'y' | 'z' => 0.53,
+        // Cyrillic, and the square characters of East Asia with the emoji after them.
+        '\u{400}'..='\u{52f}' => 0.66,
+        '\u{2e80}'.. => 1.0,
         _ => 0.58,
     }
 }

@@ -62,6 +62,8 @@ pub struct Thing {
     /// The look of a label, from 0 to 2. Values that follow each other have different ones.
     pub look: usize,
     pub presence: Presence,
+    /// How far it has grown into its place, from 0 to 1.
+    pub grown: f32,
 }
 
 impl Thing {
@@ -72,7 +74,7 @@ impl Thing {
         let short: String = value.chars().take(LETTERS).collect();
         let short = if short.len() < value.len() { format!("{}…", short.trim_end()) } else { short };
         let fruit = Fruit::of(key).filter(|_| colour.is_some() || value.chars().count() <= ON_FRUIT);
-        Self { fruit, colour, value: short, look: requests.look(key, value), presence }
+        Self { fruit, colour, value: short, look: requests.look(key, value), presence, grown: 1.0 }
     }
 
     /// The value that a node has, or that a client was told.
@@ -90,7 +92,7 @@ impl Thing {
     /// A key without a value.
     #[must_use]
     pub fn without_value(key: &str, presence: Presence) -> Self {
-        Self { fruit: Fruit::of(key), colour: None, value: String::new(), look: 0, presence }
+        Self { fruit: Fruit::of(key), colour: None, value: String::new(), look: 0, presence, grown: 1.0 }
     }
 
     /// What a node has of a key.

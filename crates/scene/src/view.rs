@@ -63,6 +63,14 @@ pub struct View {
     pub captions: bool,
     /// Whether the reader must answer a question about the picture. Then it does not show which nodes can elect a leader.
     pub asks: bool,
+    /// Whether all nodes and log cells show their terms, even in the place of their data.
+    pub terms: bool,
+    /// Whether the reader must find out which rule is switched off. Then the picture does not name it.
+    pub is_puzzle: bool,
+    /// Whether simulated time passes.
+    pub runs: bool,
+    /// Whether the last row of a room must be able to read the key line and the clients.
+    pub large: bool,
 }
 
 /// The parts of the stage that the controls of the page cover, in CSS pixels.

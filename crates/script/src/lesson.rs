@@ -25,8 +25,9 @@ pub fn script(report: Report) -> Script {
 /// students have time to think.
 fn beats_of(told: Told) -> Vec<Beat> {
     let says = match told.what {
-        Telling::Said { text, showing, see } => {
-            vec![Says::Caption { text, shows: showing.into_iter().filter_map(shown).collect(), see }]
+        Telling::Said { text, showing, terms, see } => {
+            let shows = showing.into_iter().filter_map(shown).chain(terms.then_some(Shown::Terms));
+            vec![Says::Caption { text, shows: shows.collect(), see }]
         }
         Telling::Asked(question) => {
             let choices = question.choices.into_iter().map(|choice| choice.text).collect();

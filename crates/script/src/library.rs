@@ -46,10 +46,11 @@ impl Shelf {
 }
 
 /// The shelf for each scenario. The first entry that matches the beginning of its name decides.
-const SHELVES: [(&str, Shelf); 15] = [
+const SHELVES: [(&str, Shelf); 16] = [
     ("raft-in-five-minutes", Shelf::Start),
     ("watch-a-split", Shelf::Start),
     ("why-a-split-is-hard", Shelf::Splits),
+    ("an-old-value", Shelf::Mistakes),
     ("figure-8-mistake", Shelf::Mistakes),
     ("single-server-change-bug", Shelf::Mistakes),
     ("election", Shelf::Raft),

@@ -144,6 +144,8 @@ pub enum Shown {
     Node(Who),
     Cluster(ClusterId),
     Client(ClientId),
+    /// The terms of all nodes and entries.
+    Terms,
 }
 
 #[derive(Clone, Debug, PartialEq)]

@@ -37,6 +37,8 @@ pub enum Telling {
     Said {
         text: String,
         showing: Vec<Target>,
+        /// Whether the stage shows the terms of all nodes and entries.
+        terms: bool,
         /// The lessons and scenarios that the reader can open from here.
         see: Vec<Link>,
     },
@@ -244,10 +246,11 @@ impl<'a> Player<'a> {
                 self.names.insert(name.clone(), nodes.into_iter().collect());
             }
             Instruction::Say(caption) => {
-                let showing =
-                    caption.showing.iter().map(|shown| self.target(shown)).collect::<Result<_, _>>()?;
+                let showing = caption.showing.iter().filter_map(|shown| self.target(shown));
+                let showing = showing.collect::<Result<_, _>>()?;
+                let terms = caption.showing.contains(&Shown::Terms);
                 let (text, see) = (self.with_names(&caption.text), caption.see.clone());
-                self.tell(line, Telling::Said { text, showing, see });
+                self.tell(line, Telling::Said { text, showing, terms, see });
             }
             Instruction::Ask(question) => {
                 let asked = self.offer(question)?;
@@ -377,11 +380,12 @@ impl<'a> Player<'a> {
         Ok(true)
     }
 
-    fn target(&self, shown: &Shown) -> Result<Target, String> {
-        Ok(match shown {
-            Shown::Node(who) => Target::Node(self.node(who)?),
-            Shown::Cluster(cluster) => Target::Cluster(*cluster),
-            Shown::Client(client) => Target::Client(*client),
+    fn target(&self, shown: &Shown) -> Option<Result<Target, String>> {
+        Some(match shown {
+            Shown::Node(who) => self.node(who).map(Target::Node),
+            Shown::Cluster(cluster) => Ok(Target::Cluster(*cluster)),
+            Shown::Client(client) => Ok(Target::Client(*client)),
+            Shown::Terms => return None,
         })
     }
 

@@ -10,7 +10,7 @@ use recraft_protocol::machine::{Operation, Response};
 use recraft_protocol::order::sort_by_key;
 use recraft_protocol::snapshot::Snapshot;
 use recraft_protocol::text::Text;
-use recraft_protocol::types::{ClientId, NodeId};
+use recraft_protocol::types::{ClientId, LogId, NodeId};
 use recraft_protocol::value::Value;
 use recraft_sim::requests::Request;
 use recraft_words::t;
@@ -116,7 +116,11 @@ impl<'a> Facts<'a> {
             return Some(Held::Coming);
         }
         let had = !self.requests.written(key).is_empty() || self.nodes.iter().any(has);
-        had.then_some(Held::Gone)
+        // After a restart, a value is only in the logs, but it is not gone.
+        let is_logged = self.nodes.iter().filter(knows).any(|other| logged(other, key).is_some());
+        // A node that has missed the end of its cluster knows nothing about later keys.
+        let is_behind = node.cluster.is_some_and(|cluster| self.lineage.has_ended(cluster));
+        (had && !is_behind).then_some(if is_logged { Held::Coming } else { Held::Gone })
     }
 
     /// What the user's clients say, by id.
@@ -142,7 +146,12 @@ impl<'a> Facts<'a> {
     /// What the checks have found wrong about the answer to this request.
     fn fault(&self, client: ClientId, request: &Request) -> Option<Fault> {
         let answer = request.answer.as_ref()?;
-        self.checks.violations().find_map(|violation| match &*violation.what {
+        if self.lost_entry(client, request).is_some() {
+            return Some(Fault::Lost);
+        }
+        // An earlier violation is about an earlier request, even if the client has asked the same again.
+        let mut violations = self.checks.violations().filter(|violation| violation.at_us >= answer.at_us);
+        violations.find_map(|violation| match &*violation.what {
             Contradiction::NotCommitted { client: of, operation }
                 if (*of, operation) == (client, &request.operation) =>
             {
@@ -158,6 +167,24 @@ impl<'a> Facts<'a> {
                 Some(if is_old { Fault::Old } else { Fault::Wrong })
             }
             _ => None,
+        })
+    }
+
+    /// The entry of a write that the client was told is saved, if a leader lacks it, and no running node of its cluster has
+    /// it any more.
+    #[must_use]
+    pub fn lost_entry(&self, client: ClientId, request: &Request) -> Option<LogId> {
+        request.answer.as_ref().filter(|answer| answer.response == Response::Done)?;
+        let sent = self.clients.iter().find(|view| view.client == client)?.asked;
+        self.checks.violations().find_map(|violation| {
+            let Contradiction::LeaderLacksCommitted { cluster, entry, content, .. } = &*violation.what else {
+                return None;
+            };
+            let is_own =
+                matches!(content, Some(Payload::Command(it)) if (it.client, it.seq) == (client, sent));
+            let mut running =
+                self.nodes.iter().filter(|node| node.node.is_some() && node.cluster == Some(*cluster));
+            (is_own && !running.any(|node| node.log.holds(*entry))).then_some(*entry)
         })
     }
 

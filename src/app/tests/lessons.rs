@@ -7,7 +7,7 @@ use recraft_history::lesson::{Lesson, Link, Says};
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::frame;
 use recraft_scene::motion::Motion;
-use recraft_scene::scene::Mark;
+use recraft_scene::scene::{Hull, Mark};
 use recraft_scene::view::View;
 
 use crate::features::inspector::suggest::suggestions;
@@ -340,10 +340,93 @@ fn everything_that_a_caption_shows_is_marked_on_the_stage() {
             let mut scene = frame(session.world(), &view, &mut Motion::new(), 0.0);
             scene.shed_light(&shows);
             let marked = scene.marks.iter().filter(|mark| matches!(mark, Mark::Spot(_))).count();
-            if marked != shows.len() {
+            // If a caption shows all nodes or all clusters, there is nothing to point at.
+            let nodes = shows.iter().filter(|shown| matches!(shown, Selection::Node(_))).count();
+            let clusters = shows.iter().filter(|shown| matches!(shown, Selection::Cluster(_))).count();
+            let is_shown = |hull: &Hull| shows.contains(&Selection::Cluster(hull.cluster));
+            let everything = if nodes == scene.nodes().count() { nodes } else { 0 }
+                + if scene.hulls().all(is_shown) { clusters } else { 0 };
+            if marked + everything != shows.len() {
                 missing.push(format!("{} {}: {marked} of {shows:?}", lesson.name, place + 1));
             }
         }
     }
     assert_eq!(missing, Vec::<String>::new());
+}
+
+/// Plays a lesson up to its side road, and then to the first page of the side road.
+fn on_side_road(session: &mut Session) -> usize {
+    let next_step = Action::Lesson(LessonStep::Next);
+    while session.side_road_of(&next_step).is_none() {
+        next(session);
+    }
+    let (place, name) = (card(session).place, session.side_road_of(&next_step).unwrap());
+    let now_us = session.world().now_us();
+    assert!(session.take_side_road(&scenario(&name).unwrap().lesson().script));
+    assert_eq!(session.world().now_us(), now_us, "the side road goes on from here");
+    while session.playback().is_moving() {
+        session.advance(16.0);
+    }
+    assert!(card(session).ends_side_road() && session.world().checks().first_violation().is_some());
+    place
+}
+
+#[test]
+fn after_a_side_road_time_runs_back_and_the_lesson_goes_on() {
+    let reading = english().into_iter().find(|lesson| lesson.name == "09-reading").unwrap();
+    for lesson in [scenario("watch-a-split").unwrap().lesson().clone(), reading] {
+        let mut session = begin(&lesson);
+        let place = on_side_road(&mut session);
+        assert_eq!(card(&session).lesson.title, lesson.title);
+        let mut times = vec![session.world().now_us()];
+        session.act(Action::Lesson(LessonStep::Next));
+        while card(&session).fork.is_some() {
+            session.advance(20.0);
+            times.push(session.world().now_us());
+        }
+        assert!(times.len() == 31 && times.windows(2).all(|pair| pair[0] > pair[1]), "{times:?}");
+        while session.playback().is_moving() {
+            session.advance(16.0);
+        }
+        assert_eq!((card(&session).lesson, card(&session).place), (lesson.clone(), place + 1));
+        assert_eq!(session.history().run(), lesson.script.run);
+        assert!(session.world().checks().first_violation().is_none());
+    }
+}
+
+#[test]
+fn a_reader_can_try_something_on_a_side_road_and_go_back_to_the_lesson() {
+    let story = scenario("watch-a-split").unwrap().lesson().clone();
+    let mut session = begin(&story);
+    let place = on_side_road(&mut session);
+    session.act(Action::Travel(Travel::To(session.world().now_us() - 1_000)));
+    session.act(Action::ToggleCrash(NodeId(2)));
+    assert!(card(&session).left);
+    next(&mut session);
+    next(&mut session);
+    assert!(card(&session).ends_side_road() && !card(&session).left);
+    session.act(Action::Lesson(LessonStep::Back));
+    assert_eq!((card(&session).lesson, card(&session).place), (story, place));
+    assert_eq!(on_side_road(&mut session), place);
+}
+
+#[test]
+fn the_story_of_a_split_has_at_most_twelve_words_on_a_page() {
+    for name in ["watch-a-split", "why-a-split-is-hard"] {
+        for beat in &scenario(name).unwrap().lesson().script.beats {
+            let Says::Caption { text, .. } = &beat.says else { panic!("{beat:?}") };
+            assert!(text.split(' ').count() <= 12, "{text}");
+        }
+    }
+}
+
+#[test]
+fn terms_stay_on_the_stage_until_the_next_caption() {
+    let mut session = begin(scenario("raft-in-five-minutes").unwrap().lesson());
+    let mut needs = Vec::new();
+    while !card(&session).is_over() {
+        needs.extend(session.needs_terms().then(|| card(&session).place));
+        next(&mut session);
+    }
+    assert_eq!(needs, [6, 7, 8], "a caption, a question and its answer");
 }

@@ -2,11 +2,10 @@
 
 pub mod model;
 pub mod view;
-pub mod waits;
 
 use std::rc::Rc;
 
-use recraft_search::compare::{CHANGE_US, Means, Trial};
+use recraft_search::compare::{CHANGE_US, Means};
 use recraft_words::t;
 use recraft_worker::{Answer, Request};
 
@@ -50,16 +49,6 @@ impl Comparison {
                 let (run, title) = (trials.trial.run(means), title(means));
                 page.open_run(Some(title.into()), |session| session.load(run, CHANGE_US - BEFORE_US));
             }
-        }
-    }
-
-    /// Plays the standard split in the background, unless it has been played with any seed.
-    pub fn prepare(&mut self, page: &Page) {
-        let Trials { trial, played, failure, .. } = &*self.trials;
-        let is_standard = *trial == Trial { seed: trial.seed, ..Trial::default() };
-        if !is_standard || (self.job.is_none() && played.is_empty() && failure.is_none()) {
-            Rc::make_mut(&mut self.trials).trial = Trial::default();
-            self.start(page);
         }
     }
 

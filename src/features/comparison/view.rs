@@ -18,7 +18,7 @@ use crate::ui::press::press;
 use super::model::{CLIENTS, DATA, SHOWN_US, Trials, data_title, rows, shown, words};
 
 /// The hues of the two halves of the keys. They are as different as those of two clusters after a split.
-pub const HUES: [f32; 2] = [96.0, 180.0];
+const HUES: [f32; 2] = [96.0, 180.0];
 /// How much time a curve shows.
 const SPAN_US: u64 = SHOWN_US.0 + SHOWN_US.1;
 

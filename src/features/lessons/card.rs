@@ -12,7 +12,7 @@
 //! The button for the next beat is `#lesson-next`, and the button for the previous one is `#lesson-back`. The
 //! choices are `[data-choice="0"]` and so on.
 
-use recraft_history::lesson::{Link, Says};
+use recraft_history::lesson::{Beat, Link, Says};
 use recraft_script::library::Entry;
 use recraft_sim::command::Command;
 use recraft_words::t;
@@ -20,6 +20,7 @@ use yew::prelude::*;
 
 use crate::features::introductions;
 use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
+use crate::page::library::scenario;
 use crate::page::opening::FORWARD;
 use crate::session::{Action, LessonCard, LessonStep};
 use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
@@ -72,6 +73,7 @@ pub fn lesson(
     on: &Callback<Msg>,
 ) -> Html {
     let (beats, has_task) = (card.lesson.script.beats.len(), task.is_some());
+    let (page, pages) = pages(card);
     let (name, close, close_title) = if card.is_practice() {
         (t!("Practice"), t!("Stop practising"), t!("Stop practising; the run stays open"))
     } else if card.is_scenario() {
@@ -80,6 +82,7 @@ pub fn lesson(
         (t!("Lesson"), t!("Close the lesson"), t!("Close the lesson; its run stays open"))
     };
     section("lesson")
+        .class_if("brief", is_brief(card))
         .id("lesson")
         .label(name)
         .attr("data-place", card.place.to_string())
@@ -91,10 +94,10 @@ pub fn lesson(
                 .child(el("h2").child(&card.lesson.title))
                 .child(
                     span("count")
-                        .child((card.place + 1).min(beats))
+                        .child((page + 1).min(pages))
                         .child(span("hidden-visually").child(t!(" of ")))
                         .child(el("span").attr("aria-hidden", "true").child("/"))
-                        .child(beats),
+                        .child(pages),
                 )
                 .child(card.lesson.name.is_empty().then(|| {
                     icon_button(Icon::Pen, t!("Edit this lesson"), t!("Edit this lesson"))
@@ -121,7 +124,7 @@ pub fn lesson(
         .child(
             div("bar")
                 .attr("aria-hidden", "true")
-                .child(el("span").style(format!("width:{}%", card.place * 100 / beats.max(1)))),
+                .child(el("span").style(format!("width:{}%", page * 100 / pages.max(1)))),
         )
         .child(
             div("says")
@@ -154,12 +157,35 @@ pub fn lesson(
         .into()
 }
 
+/// Whether all texts are captions of two lines on a phone. Then the stage gets the rest of their room.
+fn is_brief(card: &LessonCard) -> bool {
+    const LETTERS_MAX: usize = 90;
+    let lesson = card.fork.as_ref().map_or(&card.lesson, |fork| &fork.lesson);
+    let is_brief =
+        |beat: &Beat| matches!(&beat.says, Says::Caption { text, .. } if text.len() <= LETTERS_MAX);
+    !card.is_over() && lesson.script.beats.iter().all(is_brief)
+}
+
+/// How many pages come before the shown one, and how many there are. Those of side roads count, too.
+fn pages(card: &LessonCard) -> (usize, usize) {
+    let (script, place, aside) = match &card.fork {
+        Some(fork) => (&fork.lesson.script, fork.place, (card.place + 1).saturating_sub(fork.shared)),
+        None => (&card.lesson.script, card.place, 0),
+    };
+    let with_side_road = |beat: &Beat| {
+        let side = beat.side_road().and_then(|(name, _)| scenario(name));
+        1 + side.map_or(0, |side| side.beats() - script.shared_beats(&side.lesson().script, beat.at))
+    };
+    let before = |place: usize| script.beats.iter().take(place).map(with_side_road).sum::<usize>();
+    (before(place) + aside, before(usize::MAX))
+}
+
 /// The lessons, scenarios and views to which a caption links, as buttons.
 fn see(links: &[(Link, String)], on: &Callback<Msg>) -> Html {
     let one = |(place, (link, title)): (usize, &(Link, String))| {
         let opens = match link {
             Link::Lesson(name) => Msg::Lessons(LessonsMsg::Begin(name.clone())),
-            Link::Scenario(name) => Msg::OpenScenario(name.clone()),
+            Link::Scenario(name) | Link::SideRoad { name, .. } => Msg::OpenScenario(name.clone()),
             Link::View(name) => Msg::Show(Tab::named(name).unwrap_or(Tab::Events)),
         };
         el("li").child(
@@ -318,8 +344,12 @@ fn choices(card: &LessonCard, on: &Callback<Msg>) -> Html {
 }
 
 /// The name of the button that goes on. If the clusters change next, it says so.
-fn next_word(card: &LessonCard) -> &'static str {
+fn next_word(card: &LessonCard) -> &str {
+    if let Some((_, button)) = card.side_road() {
+        return button;
+    }
     match card.next_command() {
+        _ if card.ends_side_road() => t!("Go back, and do it right"),
         Some(Command::Split { .. }) => t!("Split it"),
         Some(Command::Merge { .. }) => t!("Merge them"),
         _ => t!("Next"),
@@ -360,7 +390,7 @@ fn ways(card: &LessonCard, after: After<'_>, has_task: bool, on: &Callback<Msg>)
         _ if !over => way()
             .title(title)
             .on_click(act(on, Action::Lesson(LessonStep::Next)))
-            .child(word)
+            .child(word.to_owned())
             .child((!card.left).then(|| Icon::Forward.draw())),
         After::Next(next) => way()
             .title(t!("Go to the next lesson (Enter)"))
@@ -385,7 +415,7 @@ fn ways(card: &LessonCard, after: After<'_>, has_task: bool, on: &Callback<Msg>)
             button("button")
                 .id("lesson-back")
                 .title(t!("Go back (B)"))
-                .attr("disabled", card.place == 0 && !card.left)
+                .attr("disabled", card.place == 0 && !card.left && card.fork.is_none())
                 .on_click(act(on, Action::Lesson(LessonStep::Back)))
                 .child(Icon::Backward.draw())
                 .child(span("word").child(t!("Back"))),

@@ -171,6 +171,10 @@ impl Lessons {
     /// Updates everything that depends on the shown beat or on the task: the reader's progress, the address, and the
     /// view to which the caption refers.
     pub fn follow(&mut self, card: Option<&LessonCard>, task: Option<&TaskCard>, page: &mut Page) {
+        // The beats of a side road are not those of the lesson.
+        if card.is_some_and(|card| card.fork.is_some()) {
+            return;
+        }
         self.practice.follow(card);
         self.note_progress(card, page);
         self.follow_road(card);
@@ -285,7 +289,7 @@ impl Lessons {
                     },
                 )
             }
-            Link::Scenario(name) => {
+            Link::Scenario(name) | Link::SideRoad { name, .. } => {
                 let entry = scenario(name);
                 t!("Scenario: {title}", title = entry.as_ref().map_or(name.as_str(), |entry| entry.title()))
             }

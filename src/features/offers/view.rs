@@ -22,7 +22,7 @@ pub fn offers(offers: Option<&Offers>, more: Option<bool>, has_task: bool, on: &
         let (long, short) = (span("long").child(&act.title), span("short").child(&act.name));
         acting_once(button("button").id(id).child(long).child(short), act, on)
     };
-    row.child(offers.split.as_ref().map(|split| one("offer-split", split)))
+    row.child(offers.split.as_ref().map(|split| one("offer-split", split).class("adventure")))
         .child(offers.merge.as_ref().map(|merge| one("offer-merge", merge)))
         .child(one("offer-fault", &offers.fault))
         .child(one("offer-write", &offers.write))

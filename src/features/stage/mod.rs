@@ -1,15 +1,18 @@
 //! The stage: draws the clusters in each frame, and converts what pointers do on them to actions of the
 //! session.
 
+mod bars;
 pub mod message_tools;
 pub mod view;
 
+use recraft_history::lesson::Part;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_scene::camera::Camera;
 use recraft_scene::compose::{frame_with, logged};
 use recraft_scene::cutting::{Landing, parted};
 use recraft_scene::geometry::{Point, pt};
 use recraft_scene::hand::{Gesture, Hand, Phase, Pointer, Pull};
+use recraft_scene::hit::key_at;
 use recraft_scene::layout::is_wide;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;
@@ -22,10 +25,13 @@ use recraft_words::t;
 use yew::NodeRef;
 
 use crate::browser;
+use crate::features::introductions::shows_waits;
 use crate::msg::{Msg, StageMsg};
 use crate::page::Page;
 use crate::session::draft::{Draft, Redraft};
-use crate::session::{Action, LogSession};
+use crate::session::{Action, LessonCard, LogSession};
+
+use bars::Bars;
 
 /// How much a key or button zooms in.
 const STEP: f32 = 1.5;
@@ -77,6 +83,10 @@ pub struct Stage {
     surface: Option<browser::Stage>,
     /// The number of the run to which the motion belongs.
     run: u32,
+    /// Whether the reader wants all terms. `None` leaves this to the lesson or task.
+    terms: Option<bool>,
+    /// The waiting times, while they are in the place of the clusters.
+    pub waits: Option<Bars>,
 }
 
 /// A line between nodes. It can split a cluster, or cut the network.
@@ -110,8 +120,18 @@ impl Stage {
     pub fn follow_run(&mut self, page: &Page) {
         if self.run != page.runs {
             (self.run, self.motion, self.hand) = (page.runs, Motion::new(), Hand::default());
-            self.drawn = None;
+            (self.drawn, self.terms, self.waits) = (None, None, None);
         }
+    }
+
+    /// Measures the waiting times when the story needs them.
+    pub fn follow_story(&mut self, card: Option<&LessonCard>) {
+        let card = card.filter(|card| shows_waits(card));
+        self.waits = card.and_then(|card| self.waits.take().or_else(|| Bars::of(card)));
+    }
+
+    fn shows_terms(&self, page: &Page) -> bool {
+        self.terms.unwrap_or_else(|| page.session.needs_terms())
     }
 
     pub fn show_whole(&mut self) {
@@ -119,7 +139,7 @@ impl Stage {
     }
 
     pub fn is_settled(&self) -> bool {
-        self.motion.is_settled()
+        self.motion.is_settled() && self.waits.as_ref().is_none_or(Bars::is_settled)
     }
 
     /// Draws the stage after this much real time.
@@ -142,6 +162,9 @@ impl Stage {
             if card.is_open() {
                 self.scene.hush();
             }
+        }
+        if let Some(bars) = &mut self.waits {
+            self.scene = bars.draw(real_ms, &view);
         }
         if let Some(stage) = &mut self.surface {
             let fade = self.motion.fade();
@@ -179,6 +202,10 @@ impl Stage {
             },
             captions: false,
             asks: page.session.asks_in_practice(),
+            terms: self.shows_terms(page),
+            is_puzzle: page.session.lesson().is_some_and(|card| card.lesson.part == Some(Part::Puzzles)),
+            runs: playback.is_moving(),
+            large: page.places.presenting,
         }
     }
 
@@ -211,6 +238,8 @@ impl Stage {
                 return true;
             }
             StageMsg::ForgetLine => {}
+            StageMsg::Terms => self.terms = Some(!self.shows_terms(page)),
+            StageMsg::SaveBars => self.waits.iter().for_each(|bars| bars.save(page)),
         }
         // The line belongs to the part of the stage that was visible.
         let forgets = self.forget_line();
@@ -280,7 +309,10 @@ impl Stage {
                 return Change::of_view(self.forget_line() || whole != camera.is_whole());
             }
             Gesture::Seen => return Change::of_view(phase != Phase::Move),
-            Gesture::Select(target) => select(target, page),
+            Gesture::Select(target) => match key_at(&self.scene, pointer.at) {
+                Some(key) if page.session.draft().is_none() => self.motion.choose_key(key),
+                _ => select(target, page),
+            },
             Gesture::Border(border, by) => self.move_border(border, by, page),
             Gesture::Merge(one, other) => {
                 page.act(Action::Plan(Draft::merge(one, Some(other), page.session.world())));

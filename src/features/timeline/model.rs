@@ -6,7 +6,6 @@ use recraft_checks::lineage::ClusterRecord;
 use recraft_history::{Branch, Mark, MarkKind, Marks, Reign};
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_scene::kin::{Kin, hue_of_first};
-use recraft_scene::palette::step_of_term;
 use recraft_telling::words::outside::command_words;
 
 use crate::session::branches::{BranchItem, branches};
@@ -272,7 +271,8 @@ fn leaders(bands: &mut Vec<Band>, whole: Band, cluster: ClusterId, marks: &Marks
     let led = |reign: &&Reign| reign.cluster == cluster && reign.from_us < whole.until_us;
     let mut reigns = marks.reigns().iter().filter(led).peekable();
     while let Some(reign) = reigns.next() {
-        change(reign.from_us, Some(step_of_term(reign.at.term)));
+        // A cluster has the colour of its leader, in every term.
+        change(reign.from_us, Some(0));
         let next_us = reigns.peek().map_or(whole.until_us, |next| next.from_us);
         if let Some(until_us) = reign.until_us.filter(|&until_us| until_us < next_us) {
             change(until_us, None);

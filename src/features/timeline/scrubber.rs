@@ -60,6 +60,7 @@ pub fn Scrubber(props: &Props) -> Html {
     div("scrubber")
         .class_if("past", line.past)
         .class_if("has-river", line.river.is_some())
+        .class_if("broad", line.river.iter().flat_map(|river| &river.lives).any(|life| life.place.of > 2))
         .child(
             div("line time-line")
                 .id("scrubber")

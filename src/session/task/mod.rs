@@ -14,6 +14,7 @@ use std::rc::Rc;
 
 use recraft_history::{BranchId, Moment};
 use recraft_script::library::Entry;
+use recraft_script::model::{ClusterFact, Condition};
 use recraft_script::task::{ActionKind, Judge, Task, Verdict};
 use recraft_sim::run::Run;
 use recraft_words::t;
@@ -80,6 +81,14 @@ impl TaskPlayer {
         Self { origin, ..self }
     }
 
+    /// Whether its goals are about rules or logs. Then the terms say more than the data.
+    fn needs_terms(&self) -> bool {
+        let mut parts = self.task().goals.iter().flat_map(|goal| goal.condition.parts());
+        parts.any(|part| {
+            matches!(part, Condition::Rule(_) | Condition::Cluster { fact: ClusterFact::LogsAgree, .. })
+        })
+    }
+
     /// What to do.
     pub fn text(&self) -> &str {
         &self.task().text
@@ -93,6 +102,12 @@ impl Session {
         self.load_history(history, task.judge.begins().at_us);
         self.task = Some(task);
         self.follow_run();
+    }
+
+    /// Whether the lesson or the task needs the terms of all nodes and entries on the stage.
+    pub fn needs_terms(&self) -> bool {
+        self.lesson().is_some_and(|card| card.shows_terms() || card.is_practice())
+            || self.task.as_ref().is_some_and(TaskPlayer::needs_terms)
     }
 
     pub const fn has_task(&self) -> bool {

@@ -23,14 +23,29 @@ fn read_to_the_end(page: &Page) -> Outcome<String> {
     Ok(read + &page.find("#lesson-says")?.text()?)
 }
 
-/// The numbers beside the four bars, and how much of the page with them is not visible.
-fn waits(page: &Page) -> Outcome<(Vec<String>, f64)> {
-    page.wait_for("the four bars", || Ok((page.all("#waits .answers")?.len() == 4).then_some(())))?;
-    let numbers: Vec<String> =
-        page.script("return [...document.querySelectorAll('#waits .ms')].map((it) => it.innerText);")?;
-    let hidden = page
-        .script("const it = document.getElementById('waits'); return it.scrollHeight - it.clientHeight;")?;
-    Ok((numbers, hidden))
+/// The pages of the story about a split: some words of each, and its button.
+const STORY: [(&str, &str); 8] = [
+    ("Six nodes keep them", "Next"),
+    ("decide alone?", "Cut it in two"),
+    ("One key now has two values", "Go back, and do it right"),
+    ("No half can elect a leader alone", "Next"),
+    ("The old cluster ends", "Next"),
+    ("k1 gets its apple", "Next"),
+    ("k2 gets its plum", "Next"),
+    ("k1 waited briefly", "Merge them"),
+];
+
+/// Presses the key for the next page until it has these words.
+fn hurry_to(page: &Page, words: &str) -> Outcome {
+    page.press("n")?;
+    page.wait_for(words, || {
+        let is_there = page.find("#lesson-says")?.text()?.contains(words);
+        // A click could come too late, and would then leave the next page.
+        page.script::<bool>(
+            "const next = document.querySelector('#lesson[data-moving=true] #lesson-next'); next?.click(); return !next;",
+        )
+        .map(|stands| (is_there && stands).then_some(()))
+    })
 }
 
 #[test]
@@ -47,17 +62,30 @@ fn the_first_screen_leads_to_raft_and_then_to_a_split() {
             page.expect_accessible(&format!("the end of the first introduction on a {}", size.name))?;
             page.find("#lesson-next")?.click()?;
             page.wait_for_text("Six nodes keep them")?;
-            let read = read_to_the_end(page)?;
-            assert!(read.contains("No half can elect a leader alone"), "{read}");
-            let (numbers, hidden) = waits(page)?;
-            assert_eq!(numbers, ["99 ms", "235 ms", "588 ms", "667 ms"], "as `recraft compare` prints them");
-            assert!(hidden < 1.0, "{hidden} px of the bars are hidden on a {}", size.name);
+            let stage = || page.script::<f64>("return document.getElementById('stage').clientHeight;");
+            let height = stage()?;
+            for (before, (words, button)) in STORY.into_iter().enumerate() {
+                if before > 0 {
+                    hurry_to(page, words)?;
+                }
+                let count: String =
+                    page.script("return document.querySelector('#lesson .count').textContent;")?;
+                assert_eq!(count, format!("{} of /8", before + 1));
+                assert_eq!(page.find("#lesson-next")?.text()?.trim(), button);
+                assert!((stage()? - height).abs() < 1.0, "the stage jumps at “{words}” on a {}", size.name);
+            }
+            let waits: String = page.script("return document.getElementById('waits').textContent;")?;
+            assert!(
+                ["105 ms", "326 ms", "591 ms", "432 ms"].iter().all(|time| waits.contains(time)),
+                "{waits}"
+            );
             page.expect_accessible(&format!("the four bars on a {}", size.name))?;
         }
-        page.find("#waits-next")?.click()?;
-        page.wait_for("another seed", || Ok(page.find("#waits")?.text()?.contains("Seed 2").then_some(())))?;
+        page.find("#share-waits")?.click()?;
+        page.wait_for_text("Saved to your downloads")?;
+        hurry_to(page, "What you know now")?;
         page.find("#try-it")?.click()?;
-        page.find("#offer-merge:not([aria-disabled])")?;
+        page.find("#offer-split")?;
         assert!(page.all("#waits")?.is_empty());
         Ok(())
     });
@@ -71,6 +99,6 @@ fn the_menu_opens_the_split() {
         page.by_role("button", "Split and merge clusters")?.click()?;
         page.wait_for_text("Six nodes keep them")?;
         page.press("n")?;
-        page.by_role("button", "Split it").map(drop)
+        page.by_role("button", "Cut it in two").map(drop)
     });
 }

@@ -228,6 +228,8 @@ fn identity(mark: &Mark) -> (String, Point) {
         Mark::Bridge(bridge) => (format!("bridge {} {}", bridge.ends.0, bridge.ends.1), Point::default()),
         Mark::Pips(pips) => (format!("votes {}", pips.cluster), Point::default()),
         Mark::Broken(broken) => ("broken".to_owned(), broken.at),
+        Mark::Loose(loose) => (format!("loose {}", loose.thing.value), loose.at),
+        Mark::Changed(..) | Mark::Wait(_) => (format!("{:?}", discriminant(mark)), Point::default()),
         Mark::Words(words) => (format!("words {}", words.text), words.at),
         Mark::Seam(_) | Mark::Cut(_) | Mark::Trace(_) | Mark::Spot(_) | Mark::Switch(..) => {
             (format!("{:?}", discriminant(mark)), Point::default())

@@ -25,6 +25,7 @@ pub(super) fn broken(facts: &Facts, motion: &Motion, scene: &mut Scene) {
         at: middle(scene, size, values.map(|(id, _)| place(id))),
         size,
         values: values_of,
+        parted: 1.0,
     }));
 }
 

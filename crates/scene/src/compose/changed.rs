@@ -7,9 +7,11 @@ use recraft_telling::words::settings::missing_rule;
 use recraft_words::t;
 
 use crate::geometry::pt;
+use crate::layout::{SMALL, is_wide};
 use crate::palette::Ink;
 use crate::scene::{Align, Mark, Scene, Words};
 use crate::text::wrap;
+use crate::view::View;
 
 const SIZE: f32 = 13.0;
 /// The text size on a wide stage.
@@ -17,15 +19,19 @@ const SIZE_WIDE: f32 = 15.0;
 /// At most this many rules are named.
 const RULES_MAX: usize = 3;
 
-pub(super) fn changed_rules(world: &World, scene: &mut Scene) {
+pub(super) fn changed_rules(world: &World, view: &View, scene: &mut Scene) {
     let size = if scene.width > 700.0 { SIZE_WIDE } else { SIZE };
     let mut lines: Vec<String> = Vec::new();
     if let Some(rules) = world.changed_rules() {
         let names: Vec<_> = rules.rules().map(Rule::name).collect();
         lines.push(t!("Changed rules: {names}", names = names.join(", ")));
     }
-    let off: Vec<&str> = world.settings().mistakes.iter().map(missing_rule).collect();
-    let named = off.iter().take(RULES_MAX).flat_map(|rule| wrap(rule, size, 11.0 * size, 2));
+    let name = |mistake| if view.is_puzzle { t!("Which one?") } else { missing_rule(mistake) };
+    let off: Vec<&str> = world.settings().mistakes.iter().map(name).collect();
+    // A small, low stage has no free corner, so one long line below the nodes covers least.
+    let is_tight = scene.width < SMALL && is_wide((scene.width, scene.height));
+    let room = if is_tight { scene.width - 6.0 * size } else { 11.0 * size };
+    let named = off.iter().take(RULES_MAX).flat_map(|rule| wrap(rule, size, room, 2));
     lines.splice(0..0, named);
     // The last line is at the bottom.
     let bottom = scene.height - size;

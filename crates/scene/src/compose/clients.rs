@@ -3,13 +3,16 @@
 use recraft_protocol::machine::{Operation, Response};
 use recraft_protocol::types::ClientId;
 use recraft_sim::client::ClientView;
+use recraft_sim::requests::Request;
 use recraft_telling::data::{LONG_US, Says, written};
 use recraft_words::t;
 
 use crate::facts::Facts;
-use crate::layout::{Guest, Seat, ranges};
+use crate::geometry::Bow;
+use crate::layout::{Guest, LEAST_LETTERS, Seat, ranges};
 use crate::motion::Motion;
-use crate::scene::{ClientMark, Mark, Part, Scene, Voice};
+use crate::scene::{ClientMark, Mark, Part, Scene, Trace, Voice};
+use crate::text::{clip, width};
 use crate::thing::{Presence, Thing};
 use crate::view::{Target, View};
 
@@ -36,7 +39,7 @@ pub(super) fn clients(facts: &Facts, view: &View, motion: &Motion, scene: &mut S
             }
         };
         let why = if voice == Voice::Waits { reason(facts, motion, seat) } else { String::new() };
-        scene.marks.push(Mark::Client(ClientMark {
+        let mark = ClientMark {
             id,
             at,
             size: 0.95 * places.voice(),
@@ -47,8 +50,34 @@ pub(super) fn clients(facts: &Facts, view: &View, motion: &Motion, scene: &mut S
             room: seat.room,
             selected: view.selection == Some(Target::Client(id)),
             hovered: view.hover == Some(Target::Client(id)),
-        }));
+        };
+        scene.marks.push(Mark::Client(fitted(mark, said.iter().any(|says| says.waited_us.is_some()))));
     }
+}
+
+/// Shortens what a client says until it fits. The time of an answer goes first, then the end of the request. The answer
+/// and the red word stay.
+fn fitted(mut client: ClientMark, has_time: bool) -> ClientMark {
+    if client.excess() > 0.0 && has_time && client.voice == Voice::Calm && client.says.len() > 1 {
+        client.says.pop();
+    }
+    let excess = client.excess();
+    if let (Some(Part::Word(asks)), true) = (client.says.first_mut(), excess > 0.0) {
+        *asks = clip(asks, LEAST_LETTERS, width(asks, LEAST_LETTERS) - excess);
+    }
+    client
+}
+
+/// The ways of the answers to reads that were sent to a certain node.
+pub(super) fn answers(facts: &Facts, motion: &Motion, scene: &mut Scene) {
+    let way = |(client, request): (ClientId, &Request)| {
+        let answer =
+            request.answer.as_ref().filter(|_| request.to.is_some() && !request.operation.is_write())?;
+        let ((node, radius), client) = (motion.at(answer.from)?, motion.guest_at(Guest::One(client))?);
+        let way = Bow::between(node, client, 1.1 * radius, 1.4 * motion.seen().voice(), 0.0);
+        Some(Mark::Trace(Trace::Answer { from: way.from, to: way.to }))
+    };
+    scene.marks.extend(facts.requests.iter().filter_map(way));
 }
 
 /// What a client says: its request, the answer, and how long it waited.

@@ -35,7 +35,8 @@ const CROWD: f32 = 2.0;
 pub(super) fn flights(facts: &Facts, view: &View, motion: &Motion, scene: &mut Scene) {
     let (mut lanes, mut news) = (Table::new(), SmallSet::new());
     let size = (scene.unit * 0.2).max(5.5);
-    let shown = || facts.flights.iter().filter(|flight| !is_dropped(flight));
+    let shown =
+        || facts.flights.iter().filter(|flight| !is_dropped(flight) && !flickers(facts, view, flight));
     let crowded = shown().count() as f32 > (CROWD * scene.unit).clamp(24.0, 110.0);
     let mut crowd = Crowd::default();
     for flight in shown() {
@@ -110,11 +111,12 @@ fn mark(
     let most = if crowded { 1 } else { CELLS_MOST };
     let (cells, more) = cells(facts, &flight.cargo, most);
     let change = carried_change(&flight.cargo);
+    let glyph = Glyph::of(&flight.cargo);
     let clear = fare == Fare::Flying && (0.1..0.92).contains(&share);
     let talk = selected
         || hovered
         || match view.labels {
-            Labels::Auto => view.slow && !crowded && clear,
+            Labels::Auto => view.slow && !crowded && clear && (facts.asked.is_empty() || !is_routine(glyph)),
             Labels::Few => false,
             Labels::All => clear,
         };
@@ -122,7 +124,7 @@ fn mark(
     let label = if talk { Some(label(&flight.cargo)) } else { news.map(str::to_owned) };
     FlightMark {
         id: flight.id,
-        glyph: Glyph::of(&flight.cargo),
+        glyph,
         at: carried.unwrap_or_else(|| path.at(share)),
         heading: path.heading(share),
         path,
@@ -144,6 +146,11 @@ fn mark(
     }
 }
 
+/// Whether a message is a part of every read and write. If clients speak, they and their data say what it is about.
+const fn is_routine(glyph: Glyph) -> bool {
+    matches!(glyph, Glyph::Heartbeat | Glyph::Append | Glyph::Ack | Glyph::Request | Glyph::Reply)
+}
+
 /// The opacity of an arrow that stands for a whole message. It appears and disappears slowly, because it does
 /// not move.
 fn strength(share: f32) -> f32 {
@@ -154,6 +161,21 @@ fn strength(share: f32) -> f32 {
 /// messages are not shown.
 const fn is_dropped(flight: &Flight) -> bool {
     matches!(flight.fate, Fate::Lost { why: Loss::Dropped, .. })
+}
+
+/// With reduced motion, messages are arrows that stand still. Those of heartbeats and their responses would come and go
+/// several times in a second, so they are shown only while the run is paused.
+fn flickers(facts: &Facts, view: &View, flight: &Flight) -> bool {
+    let is_looked_at = flight.is_held() || view.selection == Some(Target::Flight(flight.id));
+    if !view.reduced_motion || !view.runs || is_looked_at {
+        return false;
+    }
+    let (Cargo::Message(message), Endpoint::Node(to)) = (&flight.cargo, flight.to) else { return false };
+    match message.body {
+        // A response that can commit an entry is news.
+        Body::AppendAccepted { matched, .. } => facts.node(to).is_none_or(|leader| matched <= leader.commit),
+        ref body => body.is_heartbeat(),
+    }
 }
 
 /// The progress of a message, and whether it has been lost.

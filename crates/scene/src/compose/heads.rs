@@ -4,7 +4,7 @@
 use std::mem::discriminant;
 
 use recraft_protocol::keys::{Key, KeyRange, KeyRanges};
-use recraft_protocol::types::ClusterId;
+use recraft_protocol::types::{ClusterId, NodeSet};
 use recraft_telling::doing::Doing;
 use recraft_words::{t, tn};
 
@@ -22,6 +22,8 @@ use crate::view::{Grip, View};
 const STATE_TEXT: f32 = 0.45;
 /// At most this many keys are on one piece of the key line.
 const KEYS_MAX: usize = 8;
+/// A longer key is shortened, so that it leaves room for others. Relative to the text size.
+const KEY_EMS: f32 = 8.0;
 
 pub(super) fn heads(facts: &Facts, view: &View, motion: &Motion, scene: &mut Scene) {
     let places = motion.seen();
@@ -34,6 +36,11 @@ pub(super) fn heads(facts: &Facts, view: &View, motion: &Motion, scene: &mut Sce
     let mut doings = Doing::of_all(facts, &groups.iter().map(members).collect::<Vec<_>>());
     if facts.asks {
         doings.iter_mut().for_each(|doing| *doing = Doing::Works);
+    }
+    for (doing, group) in doings.iter_mut().zip(groups) {
+        if let (Doing::Needs { given, .. }, Some(votes)) = (doing, best_votes(facts, group)) {
+            *given = group.nodes().filter(|node| votes.contains(*node)).count();
+        }
     }
     // A single cluster has the whole width of its part of the stage.
     let frame = |home: &Home| if home.contour.bend.x > 0.0 { home.cell } else { home.contour.frame };
@@ -74,6 +81,16 @@ pub(super) fn heads(facts: &Facts, view: &View, motion: &Motion, scene: &mut Sce
         }
         over(facts, view, group, (home, frames[place], places.head), (doing, common_room(place)), scene);
     }
+}
+
+/// The votes of the latest candidate in the cluster that will split. They count even while an old leader is still there.
+fn best_votes<'a>(facts: &'a Facts, group: &NodeGroup) -> Option<&'a NodeSet> {
+    let members = facts.nodes.iter().filter(|node| node.cluster == Some(group.shell));
+    let candidates = members.filter_map(|node| match &node.standing {
+        Standing::Candidate { votes, .. } => Some((node.at, votes)),
+        _ => None,
+    });
+    candidates.max_by_key(|(at, votes)| (*at, votes.len())).map(|(_, votes)| votes)
 }
 
 /// Whether a group is still in the cluster that will split.
@@ -177,7 +194,7 @@ fn things(facts: &Facts, group: &NodeGroup, ranges: &KeyRanges, piece: &Keys) ->
     let is_loaded = facts.clients.iter().any(|client| client.under_load);
     let asked = facts.asked.iter().copied().filter(|key| ranges.contains(key));
     let others = data.keys().filter(|key| !is_loaded && ranges.contains(key) && !facts.asked.contains(key));
-    let breadth = |key: &str| width(key, piece.size) + 2.4 * piece.size;
+    let breadth = |key: &str| width(key, piece.size).min(KEY_EMS * piece.size) + 2.4 * piece.size;
     let mut room = piece.frame.w - width(&piece.name, piece.size) - 5.0 * piece.size;
     let fits = |key: &&Key| {
         room -= breadth(key);

@@ -33,8 +33,19 @@ pub(super) fn labels(view: &View, scene: &mut Scene) {
     recraft_protocol::order::sort_by_key(&mut flights, |(place, flight)| (rank(flight), *place));
     let mut taken: Vec<Rect> = Vec::new();
     let mut shown = Vec::new();
+    let all: Vec<String> = flights.iter().filter_map(|(_, flight)| flight.label.clone()).collect();
     for (own, flight) in flights {
-        let Some(text) = flight.label.clone() else { continue };
+        let Some(mut text) = flight.label.clone() else { continue };
+        let wanted = looked_at(flight) || view.labels == Labels::All;
+        // Messages that say the same have one label.
+        let count = all.iter().filter(|other| **other == text).count();
+        if count > 1 && !wanted {
+            text = format!("{count} \u{d7} {text}");
+            flight.label = (!shown.contains(&text)).then(|| text.clone());
+            if flight.label.is_none() {
+                continue;
+            }
+        }
         let frames = places(flight).map(|at| (at, flight.label_box(&text, at)));
         let others = || signs.iter().enumerate().filter(|&(place, _)| place != own).map(|(_, sign)| sign);
         let open = |frame: &Rect| {
@@ -47,7 +58,6 @@ pub(super) fn labels(view: &View, scene: &mut Scene) {
         let named = |frame: &Rect| names.iter().any(|name| name.overlaps(frame));
         let needed = flight.is_news() && !shown.contains(&text);
         let free = free.or_else(|| frames.iter().find(|(_, frame)| needed && open(frame) && !named(frame)));
-        let wanted = looked_at(flight) || view.labels == Labels::All;
         match free.or(frames.first().filter(|_| wanted)) {
             Some(&(at, frame)) => {
                 taken.push(frame);

@@ -195,6 +195,8 @@ impl<'a> Stage<'a> {
                 id: id(node),
                 name: self.short.get(node.place()).cloned().unwrap_or_default(),
                 below,
+                brief: state.term.map_or_else(String::new, |term| t!("T{term}", term)),
+                needs_term: false,
                 things: Vec::new(),
                 at: spot.at,
                 radius: spot.radius,

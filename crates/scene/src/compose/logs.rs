@@ -42,6 +42,9 @@ pub(super) fn logs(facts: &Facts, view: &View, motion: &Motion, scene: &mut Scen
         if view.selection != Some(Target::Node(strip.node)) {
             strip.cells.iter_mut().for_each(|cell| cell.config = false);
         }
+        if view.terms {
+            strip.things.clear();
+        }
         Mark::Strip(strip)
     };
     scene.marks.extend(strips.into_iter().map(calm));
@@ -122,7 +125,7 @@ pub(super) fn row(
 ) -> Strip {
     // Some room stays free between two logs.
     let alone = (0.95 * room / STRIP_CELLS as f32).min(WIDEST_PITCH_ALONE * radius);
-    let legible = if LEGIBLE_PITCH <= alone.max(WIDEST_PITCH * radius) { LEGIBLE_PITCH } else { 0.0 };
+    let legible = LEGIBLE_PITCH.min(alone.max(WIDEST_PITCH * radius));
     let pitch = (PITCH * radius).max(legible).max(alone.min(PITCH_ALONE * radius));
     let width = pitch * head.min(STRIP_CELLS as f32);
     let (left, right) = (at.x - width / 2.0, at.x + width / 2.0);

@@ -17,6 +17,7 @@ mod labels;
 mod lines;
 mod logged;
 mod logs;
+mod lost;
 mod nodes;
 mod parting;
 mod traces;
@@ -55,6 +56,7 @@ pub fn frame_with(
 ) -> Scene {
     let mut facts = Facts::with(world, proposal);
     facts.asks = view.asks;
+    motion.chosen_key().into_iter().for_each(|key| facts.show_key(key));
     let facts = &facts;
     motion.advance_to(facts, view, dt_s);
     let mut scene = Scene::new(view, motion.seen().radius);
@@ -62,6 +64,7 @@ pub fn frame_with(
     hulls::hulls(facts, view, motion, division.as_ref(), &mut scene);
     cut::cut(facts, motion, division.as_ref(), &mut scene);
     lines::lines(facts, motion, &mut scene);
+    clients::answers(facts, motion, &mut scene);
     nodes::nodes(facts, view, motion, &mut scene);
     // Draw logs after the nodes, so that no ring covers their cells.
     logs::logs(facts, view, motion, &mut scene);
@@ -74,9 +77,11 @@ pub fn frame_with(
     bridge::bridges(facts, motion, &mut scene);
     heads::spare_name(facts, view, motion, &mut scene);
     broken::broken(facts, motion, &mut scene);
+    lost::lost(facts, &mut scene);
+    motion.show_changes(facts.now_us, view, dt_s, &mut scene);
     captions::captions(facts, view, motion, &mut scene);
     cut::spare_words(&mut scene);
     traces::traces(facts, view, motion, &mut scene);
-    changed::changed_rules(world, &mut scene);
+    changed::changed_rules(world, view, &mut scene);
     scene
 }

@@ -1,5 +1,6 @@
 //! Draws nodes, with the data that they have.
 
+use recraft_protocol::keys::Key;
 use recraft_protocol::types::{ClusterId, NodeSet};
 
 use crate::facts::{Facts, NodeFacts, Standing};
@@ -9,6 +10,7 @@ use crate::motion::Motion;
 use crate::scene::{Face, Mark, NodeMark, Scene};
 use crate::thing::Thing;
 use crate::view::{Target, View};
+use recraft_telling::data::Held;
 use recraft_telling::words::lists::missing;
 use recraft_words::t;
 
@@ -23,16 +25,21 @@ pub(super) fn nodes(facts: &Facts, view: &View, motion: &Motion, scene: &mut Sce
             continue;
         }
         let can_time_out = matches!(node.standing, Standing::Follower { .. } | Standing::Candidate { .. });
-        let things = facts.held(node, &facts.asked);
+        let asked = if view.terms && radius < NodeMark::ROOMY { &[] } else { &facts.asked[..] };
+        let held = facts.held(node, asked);
         let things: Vec<Thing> =
-            things.iter().map(|(key, held)| Thing::held(facts.requests, key, held)).collect();
+            held.iter().map(|(key, held)| Thing::held(facts.requests, key, held)).collect();
         // Most nodes of its group are in this cluster.
         let home = residents.iter().find(|(nodes, _)| nodes.contains(node.id)).map(|(_, cluster)| *cluster);
         let epoch = home.and_then(|home| facts.lineage.get(home)).map(|record| record.epoch);
+        let has_term = view.terms || things.is_empty() || stands_out(facts, node);
+        let (below, brief) = if has_term { term(facts, view, node) } else { Default::default() };
         scene.marks.push(Mark::Node(NodeMark {
             id: node.id,
             name: node.id.to_string(),
-            below: if things.is_empty() || stands_out(facts, node) { below(node) } else { String::new() },
+            below,
+            brief,
+            needs_term: view.terms,
             things,
             at,
             radius,
@@ -41,7 +48,7 @@ pub(super) fn nodes(facts: &Facts, view: &View, motion: &Motion, scene: &mut Sce
             hue: facts.hue(node.cluster.unwrap_or(ClusterId(0))),
             idle: without_quorum.iter().any(|side| side.contains(node.id)),
             ring: node.timer.filter(|_| can_time_out),
-            parts: parts(facts, node),
+            parts: parts(facts, node, &held),
             pulling: node.pulling,
             paused: node.paused,
             selected: view.selection == Some(Target::Node(node.id)),
@@ -51,11 +58,13 @@ pub(super) fn nodes(facts: &Facts, view: &View, motion: &Motion, scene: &mut Sce
     }
 }
 
-/// The term of a node, if it is a running member.
-fn below(node: &NodeFacts) -> String {
+/// The term of a node, if it is a running member, in full and in brief. Plain Raft has no epochs.
+fn term(facts: &Facts, view: &View, node: &NodeFacts) -> (String, String) {
+    let term = node.at.term;
     match node.standing {
-        Standing::Down | Standing::Spare => String::new(),
-        _ => t!("term {term}", term = node.at.term),
+        Standing::Down | Standing::Spare => Default::default(),
+        _ if view.terms && facts.is_titled() => (node.at.to_string(), String::new()),
+        _ => (t!("term {term}", term), t!("T{term}", term)),
     }
 }
 
@@ -71,9 +80,15 @@ fn stands_out(facts: &Facts, node: &NodeFacts) -> bool {
 }
 
 /// The clusters whose data a node collects after a merge, each with its hue, and whether the node has its data.
-fn parts(facts: &Facts, node: &NodeFacts) -> Vec<(u16, bool)> {
+/// They are not needed if the node shows a key of each.
+fn parts(facts: &Facts, node: &NodeFacts, held: &[(&Key, Held)]) -> Vec<(u16, bool)> {
     let collects = node.parts.is_some_and(|(held, of)| held < of);
     let Some(decision) = node.disk.exchange.as_ref().filter(|_| collects) else { return Vec::new() };
+    let is_shown =
+        |id| facts.lineage.get(id).is_some_and(|old| held.iter().any(|(key, _)| old.ranges.contains(key)));
+    if decision.participants.iter().all(|part| is_shown(part.cluster)) {
+        return Vec::new();
+    }
     let has = |id| {
         let own = node.disk.passed.get(&id).is_some_and(|passed| !passed.released);
         own || node.disk.parts.contains_key(&id)

@@ -12,6 +12,9 @@ use super::{Home, Joins, Places, Reach, Spot};
 /// The room for columns, and the sizes that they need.
 pub(super) struct Columns {
     pub(super) area: Rect,
+    /// Whether two blocks are always above each other. Otherwise they could turn whenever the stage changes its height a
+    /// little: for the preview of a split, and again after it.
+    pub(super) stacks: bool,
     /// The distance between hulls.
     pub(super) gap: f32,
     /// The height of the key line and of the row of states, above each hull.
@@ -48,7 +51,9 @@ impl Columns {
     pub(super) fn places(&self, groups: &[NodeGroup]) -> Places {
         let mut best: (f32, Vec<Vec<Cell>>) = (0.0, Vec::new());
         // The number of rows depends only on the blocks. So it is the same before, during and after a merge.
-        for rows in 1..=groups.iter().map(|group| group.blocks.len()).sum() {
+        let blocks: usize = groups.iter().map(|group| group.blocks.len()).sum();
+        let fewest = if self.stacks && blocks == 2 { 2 } else { 1 };
+        for rows in fewest..=blocks {
             let cells = self.cells(groups, rows);
             if !are_apart(&cells) {
                 continue;

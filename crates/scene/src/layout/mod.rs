@@ -70,10 +70,11 @@ pub struct Head {
 }
 
 impl Head {
-    fn of((width, height): (f32, f32)) -> Self {
-        match (width < SMALL, height < LOW) {
+    fn of(view: &View) -> Self {
+        match (view.width < SMALL, view.height < LOW) {
             (true, _) => Self { key: 18.0, state: 32.0 },
             (_, true) => Self { key: 20.0, state: 34.0 },
+            _ if view.large => Self { key: 36.0, state: 55.0 },
             _ => Self { key: 28.0, state: 40.0 },
         }
     }
@@ -155,6 +156,9 @@ const CROWD: usize = 40;
 pub(crate) const SMALL: f32 = 500.0;
 /// A stage that is lower than this has a lower key line.
 const LOW: f32 = 450.0;
+
+/// From this height on, a narrow stage has two groups above each other.
+const STACKS: f32 = 300.0;
 
 /// The sizes on a stage that do not depend on the number of nodes.
 #[derive(Clone, Copy, Debug)]
@@ -269,7 +273,7 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
     let crowded = count > CROWD;
     let most = if count > 6 { 0.8 * scale.ring } else { scale.ring };
     let reach = if crowded { Reach::COMPACT } else { Reach::FULL };
-    let head = if plan.headed { Head::of(size) } else { Head::default() };
+    let head = if plan.headed { Head::of(view) } else { Head::default() };
     let below = if plan.captions { 3.8 * scale.word } else { 0.0 };
     let whole = |places| Places { crowded, head, title_size: scale.title, word_size: scale.word, ..places };
     let mut places = if plan.is_ring() {
@@ -286,7 +290,8 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
         if (is_free && !plan.titled) || !plan.headed { low } else { packed(head.total()) }
     } else {
         let (gap, margin) = if size.0 < SMALL { (8.0, 3.0) } else { (18.0, 10.0) };
-        let columns = Columns { area, gap, head: head.total(), foot: below, margin, most, reach };
+        let stacks = size.0 < SMALL && size.1 >= STACKS;
+        let columns = Columns { stacks, area, gap, head: head.total(), foot: below, margin, most, reach };
         whole(columns.places(&plan.groups))
     };
     let spare_radius = (0.62 * places.radius).max(11.0).min(beside.w.min(beside.h) * 0.4);

@@ -12,6 +12,8 @@ use super::{Brush, Face, Stroke};
 /// The size of a fruit and of a label, relative to the text size.
 const FRUIT: f32 = 1.45;
 const LABEL: f32 = 2.2;
+/// The greatest width of a label, relative to the text size.
+const LABEL_MAX: f32 = 6.5;
 
 pub(super) fn client(client: &ClientMark, brush: &mut dyn Brush) {
     let (at, full) = (client.at, client.size / 0.95);
@@ -61,6 +63,14 @@ pub(super) fn client(client: &ClientMark, brush: &mut dyn Brush) {
 }
 
 impl ClientMark {
+    /// By how much its bubble is too wide, even with the smallest letters and without its name.
+    pub(crate) fn excess(&self) -> f32 {
+        let full = self.size / 0.95;
+        let says: f32 =
+            self.says.iter().map(|part| breadth_of(part, LEAST_LETTERS.min(full), self.voice)).sum();
+        says + 3.5 * full - self.room
+    }
+
     /// The approximate width of its symbol and of everything that it says.
     pub(crate) fn breadth(&self) -> f32 {
         let full = self.size / 0.95;
@@ -73,7 +83,7 @@ fn breadth_of(part: &Part, size: f32, voice: Voice) -> f32 {
     match part {
         Part::Word(word) => width(word, size) * if voice == Voice::Calm { 1.0 } else { BOLD } + 0.45 * size,
         Part::Thing(thing) if thing.fruit.is_some() => 1.7 * size,
-        Part::Thing(thing) => breadth(thing, LABEL * size) + 0.3 * size,
+        Part::Thing(thing) => breadth(thing, LABEL * size).min(LABEL_MAX * size) + 0.3 * size,
     }
 }
 

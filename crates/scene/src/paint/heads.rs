@@ -1,6 +1,6 @@
 //! Draws the key line, the titles of groups, and the bridges between clusters that merge.
 
-use crate::geometry::{Point, Rect, pt};
+use crate::geometry::{Point, pt};
 use crate::palette::{Ink, Tone};
 use crate::scene::{Align, BOLD, Bridge, Keys, Mood, State, Title};
 use crate::text::{clip, width};
@@ -30,11 +30,9 @@ pub(super) fn keys(keys: &Keys, brush: &mut dyn Brush) {
     if keys.things.is_empty() {
         brush.text(&name, frame.centre(), Face::middle(ink, size).bold());
     } else {
-        let from = keys.plate().map_or(0.4 * size, |(_, plate)| plate.right() - frame.x + 0.4 * size);
         let face = Face { size, bold: true, align: Align::Start, ink };
-        brush.text(&name, pt(frame.x + from, frame.centre().y), face);
-        let taken = from + BOLD * width(&name, size) + 0.5 * size;
-        data(keys, Rect::new(frame.x + taken, frame.y, frame.w - taken, frame.h), ink, brush);
+        brush.text(&name, pt(keys.name_from(), frame.centre().y), face);
+        data(keys, ink, brush);
     }
     if let Some((from, plate)) = keys.plate() {
         let is_handle = keys.grip.is_some();
@@ -51,19 +49,20 @@ pub(super) fn keys(keys: &Keys, brush: &mut dyn Brush) {
 }
 
 /// The keys with their values, at equal distances.
-fn data(keys: &Keys, room: Rect, ink: Ink, brush: &mut dyn Brush) {
+fn data(keys: &Keys, ink: Ink, brush: &mut dyn Brush) {
     let (size, more) = (keys.size, (keys.more > 0).then(|| format!("+ {}", keys.more)));
-    let pitch = room.w / (keys.things.len() + usize::from(more.is_some())) as f32;
     let texts = keys.things.iter().map(|own| (own.key.as_str(), own.thing.as_ref()));
     for (place, (text, own)) in texts.chain(more.iter().map(|more| (more.as_str(), None))).enumerate() {
-        let middle = pt(room.x + pitch * (place as f32 + 0.5), room.centre().y);
+        let room = keys.room_of(place);
+        let middle = room.centre();
         let side = if own.is_some() { 0.9 * room.h } else { 0.0 };
-        let left = middle.x - (width(text, size) + side) / 2.0;
+        let text = clip(text, size, room.w - side - 0.5 * size);
+        let left = middle.x - (width(&text, size) + side) / 2.0;
         if let Some(own) = own {
             thing(own, Place::new(pt(left + side / 2.0, middle.y), 0.82 * room.h, side), brush);
         }
         let face = Face { size, bold: false, align: Align::Start, ink };
-        brush.text(&clip(text, size, pitch - side), pt(left + side + 0.1 * size, middle.y), face);
+        brush.text(&text, pt(left + side + 0.1 * size, middle.y), face);
     }
 }
 

@@ -56,12 +56,12 @@ pub(super) fn seam(seam: &Seam, unit: f32, brush: &mut dyn Brush) {
     brush.stroke(if seam.agreed { stroke } else { stroke.dashed(2.5 * width_of_line, 2.5 * width_of_line) });
 }
 
-/// A ring around an item that a caption is about.
+/// A ring around an item that a caption is about. It is dotted, and the ring of the selection is solid.
 pub(super) fn spot(spot: &Spot, brush: &mut dyn Brush) {
     brush.begin();
     match &spot.shape {
         SpotShape::Circle(middle, radius) => brush.circle(*middle, *radius),
         SpotShape::Outline(outline) => brush.smooth(outline),
     }
-    brush.stroke(Stroke::new(Ink::Accent, spot.width));
+    brush.stroke(Stroke::new(Ink::Accent, spot.width).dashed(0.5 * spot.width, 1.7 * spot.width));
 }

@@ -27,7 +27,7 @@ pub(super) fn link(link: &Link, unit: f32, brush: &mut dyn Brush) {
     match link.kind {
         // If there are very many nodes, these lines must be thin and pale.
         LinkKind::Follows if unit < 18.0 => brush.stroke(Stroke::new(line, 1.0).alpha(0.16)),
-        LinkKind::Follows => brush.stroke(Stroke::new(line, 0.03 * unit).alpha(0.7)),
+        LinkKind::Follows => brush.stroke(Stroke::new(line, (0.024 * unit).max(1.0))),
         LinkKind::Severed => {
             brush.stroke(Stroke::new(Ink::Muted, 1.5).alpha(0.8).dashed(2.0, 6.0));
             severed(link, unit, brush);
@@ -51,6 +51,10 @@ pub(super) fn trace(trace: &Trace, brush: &mut dyn Brush) {
             brush.line(to.minus(back).plus(back.left().times(0.55)), to);
             brush.line(to.minus(back).minus(back.left().times(0.55)), to);
             brush.stroke(Stroke::new(Ink::Accent, 3.0));
+        }
+        Trace::Answer { from, to } => {
+            brush.line(from, to);
+            brush.stroke(Stroke::new(Ink::Text, 2.0).dashed(2.0, 6.0));
         }
         Trace::Gap { at, radius } => {
             brush.circle(at, radius);

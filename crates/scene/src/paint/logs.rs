@@ -10,6 +10,10 @@ use crate::text::width;
 use super::things::{Place, thing};
 use super::{Brush, Face, Stroke};
 
+/// From this height on, a cell has its term. One bold digit can be read in a smaller size than words, and without it, only
+/// the shade of a cell would tell the term.
+const LEAST_CELL: f32 = 9.0;
+
 pub(super) fn strip(strip: &Strip, brush: &mut dyn Brush) {
     let cells = &strip.cells;
     let body = |cell: &Cell| Rect::new(cell.x, strip.y, cell.w, strip.h);
@@ -37,7 +41,7 @@ pub(super) fn strip(strip: &Strip, brush: &mut dyn Brush) {
                 brush.fill(Ink::OnSolid, 1.0);
                 brush.stroke(Stroke::new(first.ink, line));
             }
-            Look::Missing => brush.stroke(Stroke::new(first.ink, 1.0).alpha(0.5).dashed(1.5, 3.0)),
+            Look::Missing => brush.stroke(Stroke::new(first.ink, 1.0).alpha(0.85).dashed(1.5, 3.0)),
         }
         rest = after;
     }
@@ -58,7 +62,7 @@ fn more_before(strip: &Strip, brush: &mut dyn Brush) {
 
 /// The terms, in cells that are large enough for readable text.
 fn terms(strip: &Strip, brush: &mut dyn Brush) {
-    if strip.h < 1.25 * LEAST_LETTERS {
+    if strip.h < LEAST_CELL {
         return;
     }
     for cell in &strip.cells {
@@ -71,7 +75,7 @@ fn terms(strip: &Strip, brush: &mut dyn Brush) {
             continue;
         }
         let text = term.to_string();
-        let size = (0.68 * strip.h).max(LEAST_LETTERS).min((cell.w - 2.0) / width(&text, 1.0));
+        let size = (0.68 * strip.h).max(LEAST_LETTERS.min(strip.h)).min((cell.w - 2.0) / width(&text, 1.0));
         let ink = if cell.look == Look::Committed { Ink::OnSolid } else { Ink::Text };
         brush.text(&text, middle, Face::middle(ink, size).bold());
     }

@@ -257,6 +257,9 @@ fn draw(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {
             Mark::Pips(pips) => words::pips(pips, brush),
             Mark::Words(said) => words::words(said, brush),
             Mark::Broken(broken) => things::broken(broken, brush),
+            Mark::Loose(loose) => things::loose(loose, brush),
+            Mark::Changed(at, radius) => brush.ring(*at, *radius, Stroke::new(Ink::Text, 2.5)),
+            Mark::Wait(wait) => words::wait(wait, brush),
             Mark::Switch(at, size) => words::switch(*at, *size, brush),
         }
     }

@@ -20,7 +20,7 @@ const VOTES: f32 = 0.14;
 /// The radius of the ring for the timer, relative to the node.
 const TIMER_AT: f32 = 1.0 - TIMER / 2.0;
 /// The radius of the line around a follower, relative to its ring.
-const DISC: f32 = 0.8;
+const DISC: f32 = 0.84;
 /// Half the width of a crown on which there is room for a number.
 const LEAST_CROWN: f32 = 19.0;
 /// Up to this many nodes are drawn separately.
@@ -76,7 +76,7 @@ fn node(node: &NodeMark, brush: &mut dyn Brush) {
         }
         Face::Leader { crowned, term } => {
             brush.disc(at, r, line(node), 1.0);
-            crown(pt(at.x, at.y - r * (0.84 + 0.5 * (1.0 - crowned))), r * 0.46, term, brush);
+            crown(pt(at.x, at.y - r * (0.84 + 0.5 * (1.0 - crowned))), r * 0.46, term, node.idle, brush);
             letters(node, Ink::OnSolid, brush);
         }
         Face::Candidate { given, needed } => {
@@ -173,75 +173,95 @@ fn name(node: &NodeMark, wished: f32) -> (String, f32) {
     (short.unwrap_or_default(), LEAST_LETTERS)
 }
 
-/// The text at the bottom of a node. A candidate shows its votes.
-fn last_line(node: &NodeMark) -> String {
-    if node.paused && node.face != Face::Down {
-        return t!("paused").into();
-    }
+/// The text at the bottom of a node, in full and in brief. A candidate shows its votes.
+fn last_line(node: &NodeMark) -> [String; 2] {
+    let only = |text: &str| [text.to_owned(), String::new()];
     match (node.face, &node.things[..]) {
-        (Face::Candidate { given, needed }, _) if needed > 0 => t!("{given} of {needed}", given, needed),
-        (_, [only]) if node.below.is_empty() => match only.presence {
-            Presence::Gone => t!("none").to_owned(),
-            Presence::Kept | Presence::Open if !only.is_written() => only.value.clone(),
-            _ => String::new(),
+        _ if node.paused && node.face != Face::Down => only(t!("paused")),
+        (Face::Candidate { given, needed }, _) if needed > 0 && !node.needs_term => {
+            [t!("{given} of {needed}", given, needed), format!("{given}/{needed}")]
+        }
+        (_, [thing]) if node.below.is_empty() => match thing.presence {
+            Presence::Gone => only(t!("none")),
+            Presence::Kept | Presence::Open if !thing.is_written() => only(&thing.value),
+            _ => only(""),
         },
-        _ => node.below.clone(),
+        _ => [node.below.clone(), node.brief.clone()],
     }
 }
 
-/// From this radius on, a node has room for a text below its data.
-const ROOMY: f32 = 58.0;
+/// The last line that fits into a node, with its text size. `down` is its distance from the middle.
+fn fitting_line(node: &NodeMark, down: f32, wished: f32) -> Option<(String, f32)> {
+    let inside = node.radius * if node.face == Face::Follower { DISC } else { 1.0 - VOTES };
+    // The lower corners of the letters are nearest to the ring.
+    let room = |size: f32| 2.0 * (inside.powi(2) - (down + 0.3 * size).powi(2)).max(0.0).sqrt();
+    let sizes = [wished.max(LEAST_LETTERS), LEAST_LETTERS];
+    let mut lines = last_line(node).into_iter().flat_map(|text| sizes.map(|size| (text.clone(), size)));
+    lines.find(|(text, size)| !text.is_empty() && width(text, *size) <= room(*size))
+}
+
 /// Below this radius, a node shows only its name.
 const TINY: f32 = 22.0;
 
 /// Writes the name, with the data and a text below it.
 fn letters(node: &NodeMark, ink: Ink, brush: &mut dyn Brush) {
     let (r, at) = (node.radius, node.at);
-    let (last, is_roomy) = (last_line(node), r >= ROOMY);
-    let face = Lettering::middle(if ink == Ink::OnSolid { ink } else { Ink::Text }, 0.0);
-    let counts = matches!(node.face, Face::Candidate { needed: 1.., .. });
-    let face = if counts { face.bold() } else { face };
-    let fitting = |size: f32| size.max(LEAST_LETTERS).min(1.36 * r / width(&last, 1.0).max(0.1));
-    if node.things.is_empty() || r < TINY {
-        let (text, size) = name(node, 0.56 * r);
-        let has_more = !last.is_empty() && r * 0.42 >= LEAST_LETTERS;
-        if width(&text, size) <= 2.0 * r {
-            let up = if has_more { 0.13 * r } else { 0.0 };
-            brush.text(&text, pt(at.x, at.y - up), Lettering::middle(ink, size).bold());
-        }
-        if has_more {
-            brush.text(&last, pt(at.x, at.y + 0.37 * r), Lettering { size: fitting(0.3 * r), ..face });
-        }
-        return;
-    }
-    let (text, size) = name(node, if is_roomy { 0.36 } else { 0.38 } * r);
-    let up = if is_roomy { 0.5 } else { 0.44 } * r;
-    brush.text(&text, pt(at.x, at.y - up), Lettering::middle(ink, size).bold());
-    data(node, ink, is_roomy, brush);
-    if is_roomy && !last.is_empty() {
-        brush.text(&last, pt(at.x, at.y + 0.62 * r), Lettering { size: fitting(0.215 * r), ..face });
-    }
-}
-
-/// Draws what a node has of each key, in a row.
-fn data(node: &NodeMark, ink: Ink, is_roomy: bool, brush: &mut dyn Brush) {
-    let (r, count) = (node.radius, node.things.len());
-    let (size, pitch) = match (&node.things[..], count) {
-        ([Thing { fruit: None, .. }], _) => (0.72 * r, 1.5 * r),
-        (_, 1) => (if is_roomy { 0.74 } else { 0.8 } * r, 1.5 * r),
-        (_, 2) => (0.6 * r, 0.66 * r),
-        _ => (0.47 * r, 0.5 * r),
+    let has_data = !node.things.is_empty() && r >= TINY;
+    let (name_size, up, last) = match (has_data, r >= NodeMark::ROOMY) {
+        (true, true) => (0.34, 0.52, Some((0.54, 0.215))),
+        (true, false) => (0.38, 0.44, None),
+        (false, _) => (0.56, 0.2, (r >= 2.0 * LEAST_LETTERS).then_some((0.33, 0.3))),
     };
-    let y = node.at.y + if is_roomy { 0.12 } else { 0.26 } * r;
-    for (place, thing) in node.things.iter().enumerate() {
-        let x = node.at.x + (place as f32 - (count as f32 - 1.0) / 2.0) * pitch;
-        let ghost = if ink == Ink::OnSolid { ink } else { Ink::Muted };
-        things::thing(thing, Place { ghost, ..Place::new(pt(x, y), size, 0.98 * pitch) }, brush);
+    let last = last.and_then(|(down, size)| Some((down * r, fitting_line(node, down * r, size * r)?)));
+    let (text, size) = name(node, name_size * r);
+    if width(&text, size) <= 2.0 * r {
+        let up = if has_data || last.is_some() { up * r } else { 0.0 };
+        brush.text(&text, pt(at.x, at.y - up), Lettering::middle(ink, size).bold());
+    }
+    if has_data {
+        data(node, ink, brush);
+    }
+    if let Some((down, (text, size))) = last {
+        let face = Lettering::middle(if ink == Ink::OnSolid { ink } else { Ink::Text }, size);
+        let bold = matches!(node.face, Face::Candidate { needed: 1.., .. });
+        brush.text(&text, pt(at.x, at.y + down), Lettering { bold, ..face });
     }
 }
 
-/// A crown with the number of its term. `foot` is the middle of its lower edge.
-fn crown(foot: Point, half: f32, term: Option<u64>, brush: &mut dyn Brush) {
+impl NodeMark {
+    /// From this radius on, a node has room for a text below its data.
+    pub(crate) const ROOMY: f32 = 58.0;
+
+    /// The middle, the size and the room of one of these things in the node.
+    pub(crate) fn place_of(&self, things: &[Thing], nth: usize) -> (Point, f32, f32) {
+        let (r, is_roomy) = (self.radius, self.radius >= Self::ROOMY);
+        let (size, pitch) = match things {
+            [Thing { fruit: None, .. }] => (0.72 * r, 1.5 * r),
+            [_] => (if is_roomy { 0.72 } else { 0.8 } * r, 1.5 * r),
+            [_, _] => (0.6 * r, 0.66 * r),
+            _ => (0.47 * r, 0.5 * r),
+        };
+        let x = (nth as f32 - (things.len() as f32 - 1.0) / 2.0) * pitch;
+        (self.at.plus(pt(x, if is_roomy { 0.05 } else { 0.26 } * r)), size, 0.98 * pitch)
+    }
+}
+
+/// Draws what a node has of each key, in a row. A new value grows upwards from the log.
+fn data(node: &NodeMark, ink: Ink, brush: &mut dyn Brush) {
+    for (nth, thing) in node.things.iter().enumerate().filter(|(_, thing)| thing.grown > 0.0) {
+        let (at, size, room) = node.place_of(&node.things, nth);
+        let at = at.plus(pt(0.0, (1.0 - thing.grown) * node.radius));
+        let ghost = if ink == Ink::OnSolid { ink } else { Ink::Muted };
+        things::thing(
+            thing,
+            Place { ghost, ..Place::new(at, size * thing.grown, room * thing.grown) },
+            brush,
+        );
+    }
+}
+
+/// A crown with the number of its term. `foot` is the middle of its lower edge. Without a quorum, it is hollow.
+fn crown(foot: Point, half: f32, term: Option<u64>, is_hollow: bool, brush: &mut dyn Brush) {
     let p = |x: f32, y: f32| pt(foot.x + x * half, foot.y + y * half);
     brush.begin();
     brush.polygon(&[
@@ -253,12 +273,13 @@ fn crown(foot: Point, half: f32, term: Option<u64>, brush: &mut dyn Brush) {
         p(1.1, -0.72),
         p(1.0, 0.0),
     ]);
-    brush.stroke(Stroke::new(Ink::OnSolid, half * 0.16));
-    brush.fill(Ink::Text, 1.0);
+    let (inside, around) = if is_hollow { (Ink::OnSolid, Ink::Text) } else { (Ink::Text, Ink::OnSolid) };
+    brush.stroke(Stroke::new(around, half * 0.16));
+    brush.fill(inside, 1.0);
     if let Some(term) = term.filter(|_| half >= LEAST_CROWN) {
         let text = term.to_string();
         let size = (0.58 * half).max(LEAST_LETTERS).min(1.7 * half / width(&text, 1.0));
-        brush.text(&text, p(0.0, -0.3), Lettering::middle(Ink::OnSolid, size).bold());
+        brush.text(&text, p(0.0, -0.3), Lettering::middle(around, size).bold());
     }
 }
 
@@ -284,9 +305,16 @@ fn votes(node: &NodeMark, (given, needed): (usize, usize), brush: &mut dyn Brush
     }
 }
 
-/// Temporary marks at a node: its merge snapshots, a pause, and a pull.
+/// Temporary marks at a node: a violation, its merge snapshots, a pause, and a pull.
 fn extras(node: &NodeMark, brush: &mut dyn Brush) {
     let (r, line) = (node.radius, line(node));
+    if node.alarmed {
+        // Without colours, the red ring looks like any other ring.
+        let (at, size) = (node.at.plus(pt(0.95, 0.4).times(r)), (0.36 * r).max(LEAST_LETTERS));
+        brush.disc(at, 0.68 * size, Ink::Alarm, 1.0);
+        brush.stroke(Stroke::new(Ink::OnSolid, 1.5));
+        brush.text("!", at, Lettering::middle(Ink::OnSolid, size).bold());
+    }
     // One box for each cluster that merges. It is filled when the node has the data of that cluster.
     let side = (r * 0.4).max(9.0);
     let left = node.at.x + r * 0.75 - side * node.parts.len() as f32 / 2.0;

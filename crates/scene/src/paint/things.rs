@@ -4,7 +4,7 @@
 use crate::geometry::{Point, Rect, pt};
 use crate::layout::LEAST_LETTERS;
 use crate::palette::{Colour, Ink};
-use crate::scene::{BOLD, Broken};
+use crate::scene::{BOLD, Broken, Loose};
 use crate::text::{clip, width};
 use crate::thing::{Fruit, Presence, Thing};
 
@@ -124,6 +124,8 @@ impl Place {
     }
 }
 
+/// A thing with less opacity has no letters.
+const FADED: f32 = 0.5;
 /// The height of a label, relative to a fruit.
 const LABEL: f32 = 0.62;
 
@@ -132,6 +134,14 @@ pub(crate) fn thing(thing: &Thing, place: Place, brush: &mut dyn Brush) {
         Some(fruit) => draw_fruit(fruit, thing, place, brush),
         None => label(thing, place, brush),
     }
+}
+
+pub(super) fn loose(loose: &Loose, brush: &mut dyn Brush) {
+    thing(
+        &loose.thing,
+        Place { alpha: loose.alpha, ..Place::new(loose.at, loose.size, 2.1 * loose.size) },
+        brush,
+    );
 }
 
 /// The width that a thing needs.
@@ -196,7 +206,8 @@ fn draw_fruit(fruit: Fruit, thing: &Thing, place: Place, brush: &mut dyn Brush) 
         lines.iter().for_each(|&line| trace(line, place, brush));
     }
     brush.stroke(Stroke::new(Ink::Text, if open { pen } else { 1.15 * pen }).alpha(alpha));
-    if thing.is_written() {
+    // Letters cannot fade.
+    if thing.is_written() && alpha > FADED {
         let middle = place.at.plus(pt(0.0, 0.08 * place.size));
         brush.text(&thing.value, middle, Face::middle(Ink::Text, 0.42 * place.size).bold());
     }
@@ -256,17 +267,19 @@ fn label(thing: &Thing, place: Place, brush: &mut dyn Brush) {
     }
     let up = if thing.look == 2 { 0.05 * high } else { 0.0 };
     let middle = at.plus(pt(if hole { 0.17 } else { 0.05 } * high, -up));
-    brush.text(&text, middle, Face::middle(ink, size).bold());
+    if alpha > FADED {
+        brush.text(&text, middle, Face::middle(ink, size).bold());
+    }
 }
 
 /// A fruit that breaks, or two labels that do not fit together.
 pub(super) fn broken(broken: &Broken, brush: &mut dyn Brush) {
-    let Broken { at, size, ref values } = *broken;
+    let Broken { at, size, ref values, parted } = *broken;
     let (pen, place) = (pen(size), Place::new(at, size, 1.3 * size));
     if values[0].fruit != Some(Fruit::Apple) {
         for (side, value) in [(-1.0, &values[0]), (1.0, &values[1])] {
-            let at = at.plus(pt(side * 0.55 * size, side * 0.24 * size));
-            thing(value, Place { at, size: 0.8 * size, ..place }, brush);
+            let at = at.plus(pt(side * 0.22 * size, side * 0.17 * size));
+            thing(value, Place { at, size: 0.55 * size, ..place }, brush);
         }
         return;
     }
@@ -276,7 +289,7 @@ pub(super) fn broken(broken: &Broken, brush: &mut dyn Brush) {
     brush.fill(Ink::OnSolid, 1.0);
     brush.stroke(Stroke::new(Ink::OnSolid, 0.2 * size));
     for (side, value) in [(-1.0, &values[0]), (1.0, &values[1])] {
-        let at = |x: f32, y: f32| at.plus(pt(x + 1.3 * side, y).times(size / 24.0));
+        let at = |x: f32, y: f32| at.plus(pt(x + 1.3 * side * parted, y).times(size / 24.0));
         let (from, to) = HALF;
         brush.begin();
         brush.move_to(at(side * from[0], from[1]));

@@ -2,7 +2,8 @@
 
 use crate::geometry::{Point, Rect, pt};
 use crate::palette::{Ink, Tone};
-use crate::scene::{Pips, Words};
+use crate::scene::{Align, BOLD, Pips, Wait, Words};
+use crate::text::width;
 
 use super::{Brush, Face, Stroke};
 
@@ -49,4 +50,20 @@ pub(super) fn switch(at: Point, size: f32, brush: &mut dyn Brush) {
     brush.plate(body, half.y, Ink::Stage, 1.0);
     brush.stroke(stroke);
     brush.disc(pt(body.x + half.y, at.y), 0.32 * size, Ink::Alarm, 1.0);
+}
+
+/// A bar that is yellow while the client waits. The text is in the yellow part, if there is room.
+pub(super) fn wait(wait: &Wait, brush: &mut dyn Brush) {
+    let (waits, size) =
+        (Rect { w: wait.share * wait.frame.w, ..wait.frame }, (0.48 * wait.frame.h).max(13.0));
+    brush.plate(wait.frame, 0.0, Ink::cluster(wait.hue, 0, Tone::Solid), 1.0);
+    brush.plate(waits, 0.0, Ink::Patience, 1.0);
+    brush.stroke(Stroke::new(Ink::PatienceLine, 2.0));
+    let face = Face::middle(Ink::Text, size).bold();
+    if BOLD * width(&wait.text, size) + 4.0 < waits.w {
+        brush.text(&wait.text, waits.centre(), face);
+    } else {
+        let beside = pt(waits.right() + 0.5 * size, waits.centre().y);
+        brush.text(&wait.text, beside, Face { align: Align::Start, ink: Ink::OnSolid, ..face });
+    }
 }

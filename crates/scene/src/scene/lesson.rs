@@ -24,8 +24,16 @@ impl Scene {
     /// Adds rings around these items, below everything except hulls and lines. Items that are not on the
     /// stage get no ring.
     pub fn shed_light(&mut self, targets: &[Target]) {
-        let spots: Vec<Mark> =
-            targets.iter().filter_map(|&target| self.spot(target)).map(Mark::Spot).collect();
+        // A ring around everything points at nothing.
+        let all_nodes = self.nodes().all(|node| targets.contains(&Target::Node(node.id)));
+        let all_clusters = self.hulls().all(|hull| targets.contains(&Target::Cluster(hull.cluster)));
+        let stands_out = |target: &&Target| match target {
+            Target::Node(_) => !all_nodes,
+            Target::Cluster(_) => !all_clusters,
+            _ => true,
+        };
+        let spots = targets.iter().filter(stands_out).filter_map(|&target| self.spot(target));
+        let spots: Vec<Mark> = spots.map(Mark::Spot).collect();
         let below =
             |mark: &Mark| matches!(mark, Mark::Hull(_) | Mark::Seam(_) | Mark::Cut(_) | Mark::Link(_));
         let place = self.marks.iter().position(|mark| !below(mark)).unwrap_or(self.marks.len());
@@ -36,7 +44,7 @@ impl Scene {
         let (shape, unit) = match target {
             Target::Node(id) => {
                 let node = self.node(id)?;
-                (SpotShape::Circle(node.at, node.radius * 1.1), node.radius)
+                (SpotShape::Circle(node.at, node.radius * 1.12), node.radius)
             }
             Target::Client(id) => {
                 let client = self.clients().find(|client| client.id == id)?;
@@ -48,7 +56,7 @@ impl Scene {
             }
             Target::Flight(_) | Target::Entry(..) | Target::Event(_) => return None,
         };
-        Some(Spot { shape, width: (unit * 0.056).max(3.0) })
+        Some(Spot { shape, width: (unit * 0.085).max(4.0) })
     }
 
     /// Removes votes, quorums, and the texts about what clusters wait for. Places and past events stay

@@ -112,6 +112,18 @@ impl Keys {
         }
     }
 
+    /// Where the name begins, if keys follow it.
+    pub(crate) fn name_from(&self) -> f32 {
+        self.plate().map_or(self.frame.x, |(_, plate)| plate.right()) + 0.4 * self.size
+    }
+
+    /// The area of one of its keys. The number of the other keys has the last one.
+    pub(crate) fn room_of(&self, place: usize) -> Rect {
+        let left = self.name_from() + BOLD * width(&self.name, self.size) + 0.5 * self.size;
+        let w = (self.frame.right() - left) / (self.things.len() + usize::from(self.more > 0)) as f32;
+        Rect { x: left + w * place as f32, w, ..self.frame }
+    }
+
     /// The area of the letter on the border before this piece.
     pub(crate) fn plate(&self) -> Option<(String, Rect)> {
         let from = clip(self.from.as_ref()?, self.size, 6.0 * self.size);

@@ -52,6 +52,9 @@ fn add(signs: &mut SmallSet<Sign>, mark: &Mark) {
         | Mark::Title(_)
         | Mark::Words(_)
         | Mark::Switch(..)
+        | Mark::Loose(_)
+        | Mark::Changed(..)
+        | Mark::Wait(_)
         | Mark::Broken(_) => {}
     }
 }

@@ -2,13 +2,17 @@
 
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, NodeId};
+use recraft_scene::compose::still;
+use recraft_scene::geometry::pt;
+use recraft_scene::hit::key_at;
 use recraft_scene::scene::{NodeMark, Scene};
 use recraft_scene::thing::{Presence, Thing};
+use recraft_scene::view::View;
 use recraft_sim::command::Command;
 
-use crate::stage::{Stage, leader, split_into_thirds};
+use crate::stage::{Stage, at_beat, leader, played, script, split_into_thirds};
 
-fn write(client: u32, key: &str, value: &str) -> Command {
+pub(crate) fn write(client: u32, key: &str, value: &str) -> Command {
     let operation = Operation::Put { key: key.into(), value: value.into() };
     Command::Request { client: ClientId(client), operation }
 }
@@ -93,4 +97,68 @@ fn a_deleted_value_is_shown_as_none_and_a_missing_key_not_at_all() {
     stage.command(ask(Operation::Delete { key: "plum".into() }));
     stage.run_ms(300);
     assert!(stage.picture().nodes().all(|node| thing(node) == Some(("", Presence::Gone))));
+}
+
+#[test]
+fn a_key_on_the_key_line_can_be_chosen_for_the_nodes() {
+    let mut stage = Stage::with_leader(3);
+    for (key, value) in [("door", "open"), ("plum", "blue")] {
+        stage.command(write(1, key, value));
+        stage.run_ms(300);
+    }
+    let picture = stage.picture();
+    let line = picture.keys().next().expect("the key line").frame;
+    let at = |share: f32| key_at(&picture, pt(line.x + share * line.w, line.centre().y));
+    assert_eq!([at(0.01), at(0.3), at(0.8)], [None, Some("door"), Some("plum")]);
+    for shown in [2, 1] {
+        stage.motion.choose_key("door");
+        assert!(stage.frame().nodes().all(|node| node.things.len() == shown));
+    }
+}
+
+#[test]
+fn messages_that_say_the_same_have_one_label_and_routine_has_none_beside_data() {
+    let labels = |stage: &mut Stage| -> Vec<String> {
+        stage.view.slow = true;
+        stage.picture().flights().filter_map(|flight| flight.label.clone()).collect()
+    };
+    let mut stage = Stage::nodes(5);
+    stage.command(Command::Timeout { node: NodeId(1) });
+    stage.run_ms(5);
+    assert_eq!(labels(&mut stage), ["4 × vote in term 1? log empty"]);
+    stage.run_ms(200);
+    stage.command(write(1, "apple", "red"));
+    for _ in 0..20 {
+        stage.run_ms(5);
+        assert!(labels(&mut stage).iter().all(|label| label.starts_with("ask ")));
+    }
+}
+
+#[test]
+fn the_circles_of_a_split_count_the_votes_of_a_candidate() {
+    let scene = still(&at_beat(&script("split-votes-from-every-group"), 3), &View::sized(1100.0, 700.0));
+    let votes: Vec<_> = scene.titles().filter_map(|title| title.state.as_ref()?.votes).collect();
+    assert_eq!(votes, [(0, 3), (3, 3), (0, 3)]);
+}
+
+#[test]
+fn in_a_merge_boxes_stand_only_for_data_that_is_not_shown() {
+    let two = "cluster c1 of n1 n2 n3 with keys up to m\ncluster c2 of n4 n5 n6 with keys from m\nk1 puts apple = red\n";
+    for (more, boxes) in [("", 2), ("k2 puts plum = blue\n", 0)] {
+        let text = format!("{two}{more}until everything is settled\nmerge c1 with c2\nuntil n1 is in c3");
+        let scene = still(&played(&text), &View::sized(1100.0, 700.0));
+        assert_eq!(scene.node(NodeId(1)).expect("n1").parts.len(), boxes);
+    }
+}
+
+#[test]
+fn a_value_that_is_safe_in_other_logs_is_never_crossed_out() {
+    for name in ["07-crashes-and-disks", "14-epochs"] {
+        let lesson = script(name);
+        for place in 0..lesson.beats.len() {
+            let scene = still(&at_beat(&lesson, place), &View::sized(1100.0, 700.0));
+            let mut things = scene.nodes().flat_map(|node| &node.things);
+            assert!(things.all(|thing| thing.presence != Presence::Gone), "{name} {place}");
+        }
+    }
 }

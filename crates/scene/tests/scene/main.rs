@@ -1,8 +1,11 @@
 //! Tests of the picture. They check the marks of a scene, without a browser.
 
+mod access;
+mod changes;
 mod columns;
 mod crossing;
 mod data;
+mod failures;
 mod gestures;
 mod places;
 mod signs;

@@ -2,6 +2,7 @@
 
 use std::ops::{Deref, DerefMut};
 
+use recraft_history::lesson::Script;
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::frame;
 use recraft_scene::geometry::Rect;
@@ -9,7 +10,10 @@ use recraft_scene::layout::Reach;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::{Face, NodeMark, Scene};
 use recraft_scene::view::View;
+use recraft_script::library::Entry;
+use recraft_script::{parse, play};
 use recraft_sim::setup::Setup;
+use recraft_sim::world::World;
 
 #[path = "../../../telling/tests/telling/run.rs"]
 mod run;
@@ -90,4 +94,23 @@ pub(crate) fn nothing_overlaps(scene: &Scene, what: &str) {
     for (id, footprint) in boxes {
         assert!(stage.contains(&footprint, 1.0), "{what}: {id} sticks out: {footprint:?}");
     }
+}
+
+/// The world at the end of a scenario. The text begins after the first line of the language.
+pub(crate) fn played(text: &str) -> World {
+    let report = play(&parse(&format!("recraft scenario 1\n{text}")).expect("a scenario"));
+    assert!(report.told.iter().all(|told| told.failure().is_none()), "{:?}", report.told);
+    report.world
+}
+
+/// The run and the captions of a lesson, or of a scenario of the library.
+pub(crate) fn script(name: &str) -> Script {
+    Entry::all().iter().find(|entry| entry.name() == name).expect("a known name").lesson().script.clone()
+}
+
+/// The world at a beat.
+pub(crate) fn at_beat(script: &Script, place: usize) -> World {
+    let mut world = World::new(script.run.setup.clone());
+    script.run.play_to(&mut world, 0, script.beats[place].at);
+    world
 }

@@ -10,12 +10,16 @@ use crate::model::{Caption, Choice, Condition, IT, Instruction, Question, RIGHT,
 
 use super::{conditions, nodes};
 
-/// `say "…" showing n1, c1 and k1 see lesson 02-leader-election, scenario figure-8`
+/// `say "…" showing n1, c1 and k1 see lesson 02-leader-election, scenario figure-8 then scenario figure-7 "Try it"`
 pub(super) fn say(line: &mut Line<'_>) -> Read<Instruction> {
     words(line, "say")?;
     let text = quoted(line)?;
     let showing = if has(line, "showing") { nodes::list(line, shown)? } else { Vec::new() };
-    let see = if has(line, "see") { nodes::list(line, link)? } else { Vec::new() };
+    let mut see = if has(line, "see") { nodes::list(line, link)? } else { Vec::new() };
+    if has(line, "then scenario") {
+        let name = word_as(line, Kind::Scenario, |word| Some(word.to_owned()))?;
+        see.push(Link::SideRoad { name, button: quoted(line)? });
+    }
     Ok(Instruction::Say(Caption { text, showing, see }))
 }
 
@@ -39,6 +43,7 @@ fn shown(line: &mut Line<'_>) -> Read<Shown> {
             |line| nodes::cluster(line).map(Shown::Cluster),
             |line| nodes::client(line).map(Shown::Client),
             |line| nodes::who(line).map(Shown::Node),
+            |line| words(line, "terms").map(|()| Shown::Terms),
         ],
     )
 }

@@ -64,6 +64,7 @@ fn is_there(world: &World, shown: Shown) -> bool {
             world.lineage().get(cluster).is_some() && !world.lineage().has_ended(cluster)
         }
         Shown::Client(client) => world.client(client).is_some(),
+        Shown::Terms => true,
     }
 }
 
@@ -188,7 +189,9 @@ fn links_in_captions_lead_to_existing_targets() {
             for link in see {
                 let is_there = match link {
                     Link::Lesson(name) => lessons.iter().any(|lesson| lesson.name() == name),
-                    Link::Scenario(name) => library.iter().any(|entry| entry.name() == name),
+                    Link::Scenario(name) | Link::SideRoad { name, .. } => {
+                        library.iter().any(|entry| entry.name() == name)
+                    }
                     Link::View(name) => VIEWS.contains(&name.as_str()),
                 };
                 assert!(is_there, "{}: there is no {link}", lesson.name);
@@ -199,4 +202,21 @@ fn links_in_captions_lead_to_existing_targets() {
         assert!(lesson.part.is_some() || own > 0, "the scenario {} does not name its lesson", lesson.name);
     }
     assert!(links > 40, "{links}");
+}
+
+/// The reader sees one run, so a side road must begin where its lesson stands.
+#[test]
+fn side_roads_go_on_from_the_moment_of_their_caption() {
+    let (library, mut roads) = (library(Entry::all()), 0);
+    for lesson in all_lessons() {
+        for beat in &lesson.script.beats {
+            let Some((name, _)) = beat.side_road() else { continue };
+            let side = &library.iter().find(|entry| entry.name() == name).unwrap().lesson().script;
+            let shared = lesson.script.shared_beats(side, beat.at);
+            assert!((1..side.beats.len()).contains(&shared), "{name}: {shared}");
+            assert_eq!(side.beats[shared - 1].at, beat.at, "{name}");
+            roads += 1;
+        }
+    }
+    assert_eq!(roads, 2);
 }

@@ -93,7 +93,7 @@ fn nodes_and_logs() -> [Item; 14] {
             Mark::Leader,
             t!("Leader"),
             t!(
-                "Solid, with a crown. The crown has the number of its term. It is grey while it cannot reach a majority."
+                "Solid, with a crown. The crown has the number of its term. While it cannot reach a majority, it is grey, and its crown is hollow."
             ),
         ),
         item(
@@ -110,7 +110,7 @@ fn nodes_and_logs() -> [Item; 14] {
             Mark::Badge,
             t!("Term"),
             t!(
-                "Each election starts a new term. Beside its data, a node shows its term only if it is not that of the only leader."
+                "Each election starts a new term. Beside its data, a node shows its term only if it is not that of the only leader. Press E to see all terms."
             ),
         ),
         item(
@@ -189,7 +189,7 @@ fn clusters_and_faults() -> [Item; 15] {
             Mark::Keys,
             t!("Key line"),
             t!(
-                "All keys in order. Each cluster owns the part in its colour. A letter is the first key of the part to its right. A part is pale while nobody answers for its keys."
+                "All keys in order. Each cluster owns the part in its colour. A letter is the first key of the part to its right. A part is pale while nobody answers for its keys. Click a key to see it in the nodes."
             ),
         ),
         item(
@@ -207,8 +207,16 @@ fn clusters_and_faults() -> [Item; 15] {
         item(Mark::Cut, t!("Partition"), t!("A red zigzag line. No message can cross it.")),
         item(Mark::Severed, t!("Cut link"), t!("Messages in the direction of the arrow are lost.")),
         item(Mark::Lost, t!("Lost message"), t!("It breaks apart and fades at the point where it was lost.")),
-        item(Mark::Selected, t!("Selected"), t!("An orange ring.")),
-        item(Mark::Violated, t!("Violated"), t!("A red ring. This node is part of a safety violation.")),
+        item(
+            Mark::Selected,
+            t!("Selected"),
+            t!("A solid orange ring. A dotted one marks what a caption is about."),
+        ),
+        item(
+            Mark::Violated,
+            t!("Violated"),
+            t!("A red ring with “!”. This node is part of a safety violation."),
+        ),
         item(
             Mark::Client,
             t!("Client"),

@@ -1,0 +1,145 @@
+//! Lets the data move when it changes: a new value grows in its node, and what a node or a log loses falls out of it.
+//!
+//! This compares each scene with the one before, and uses real time. So it needs to know nothing about the protocol. With
+//! reduced motion, nothing moves, and a ring marks a new value.
+
+use recraft_protocol::table::Table;
+use recraft_protocol::types::NodeId;
+
+use crate::geometry::pt;
+use crate::scene::{Broken, Face, Loose, Mark, NodeMark, Scene, Strip};
+use crate::thing::{Presence, Thing};
+use crate::view::View;
+
+/// The durations of the movements, in seconds.
+const SHRINK_S: f32 = 0.12;
+const GROW_S: f32 = 0.2;
+const FALL_S: f32 = 0.35;
+const APPEAR_S: f32 = 0.3;
+const BREAK_S: f32 = 0.2;
+const RING_S: f32 = 1.0;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Changes {
+    /// The simulated time of the last scene, and whether it showed all terms. `None` before the first scene.
+    last: Option<(u64, bool)>,
+    nodes: Table<NodeId, Change>,
+    /// The logs of the last scene that showed data.
+    strips: Vec<Strip>,
+    /// What falls out of logs, and for how many seconds.
+    falling: Vec<(Loose, f32)>,
+    /// For how many seconds a key has had two values.
+    broken_s: f32,
+}
+
+/// The last change of the data in a node.
+#[derive(Clone, Debug)]
+struct Change {
+    before: Vec<Thing>,
+    now: Vec<Thing>,
+    passed_s: f32,
+}
+
+/// How far a movement has come, from 0 to 1.
+fn share(passed_s: f32, whole_s: f32) -> f32 {
+    (passed_s / whole_s).clamp(0.0, 1.0)
+}
+
+impl Changes {
+    /// Changes the scene after `dt` seconds. Returns whether something still moves.
+    pub(crate) fn show(&mut self, now_us: u64, view: &View, dt: f32, scene: &mut Scene) -> bool {
+        // Nothing has happened to the data if the reader goes back in time, or only looks at it in another way.
+        let last = self.last.replace((now_us, view.terms));
+        if last.is_none_or(|(last_us, terms)| now_us < last_us || terms != view.terms) {
+            *self = Self { last: self.last, broken_s: f32::INFINITY, ..Self::default() };
+        }
+        let (mut more, mut moves, mut is_broken) = (Vec::new(), false, false);
+        let strips = std::mem::take(&mut self.strips);
+        for mark in &mut scene.marks {
+            match mark {
+                Mark::Node(node) => moves |= self.node(node, view, dt, &mut more),
+                Mark::Strip(strip) if !view.reduced_motion => self.strip(strip, &strips),
+                Mark::Broken(broken) => {
+                    is_broken = true;
+                    moves |= !view.reduced_motion && self.broken(broken, dt);
+                }
+                _ => {}
+            }
+        }
+        if !is_broken {
+            self.broken_s = 0.0;
+        }
+        self.falling.retain_mut(|(loose, passed_s)| {
+            *passed_s += dt;
+            more.push(fallen(loose.clone(), 1.5 * loose.size, *passed_s));
+            *passed_s < FALL_S
+        });
+        scene.marks.extend(more);
+        moves || !self.falling.is_empty()
+    }
+
+    fn node(&mut self, node: &mut NodeMark, view: &View, dt: f32, more: &mut Vec<Mark>) -> bool {
+        let at_rest = || Change { before: Vec::new(), now: node.things.clone(), passed_s: f32::INFINITY };
+        let change = self.nodes.or_insert_with(node.id, at_rest);
+        change.passed_s += dt;
+        if change.now != node.things {
+            change.before = std::mem::replace(&mut change.now, node.things.clone());
+            change.passed_s = 0.0;
+        }
+        let Change { before, now, passed_s } = &*change;
+        if *passed_s >= if view.reduced_motion { RING_S } else { FALL_S } || node.face == Face::Down {
+            return false;
+        }
+        let is_new = |thing: &Thing| thing.presence == Presence::Kept && !before.contains(thing);
+        let new = now.iter().enumerate().filter(|(_, thing)| is_new(thing));
+        if view.reduced_motion {
+            let places = new.map(|(nth, _)| node.place_of(now, nth));
+            more.extend(places.map(|(at, size, _)| Mark::Changed(at, 0.62 * size)));
+            return true;
+        }
+        new.for_each(|(nth, _)| node.things[nth].grown = share(passed_s - SHRINK_S, GROW_S));
+        let old = before.iter().enumerate().filter(|(_, thing)| thing.presence == Presence::Kept);
+        for (nth, thing) in old.filter(|(_, thing)| !now.contains(thing)) {
+            let (at, size, _) = node.place_of(before, nth);
+            let loose = Loose { thing: thing.clone(), at, size, alpha: 1.0 };
+            if now.len() < before.len() {
+                more.push(fallen(loose, 0.5 * node.radius, *passed_s));
+            } else if *passed_s < SHRINK_S {
+                more.push(Mark::Loose(Loose { size: size * (1.0 - passed_s / SHRINK_S), ..loose }));
+            }
+        }
+        true
+    }
+
+    /// Lets the data of an entry fall out of its cell, if another entry has taken the cell.
+    fn strip(&mut self, strip: &Strip, before: &[Strip]) {
+        let term = |strip: &Strip, index| strip.cells.iter().find(|cell| cell.index == index)?.term;
+        for old in before.iter().filter(|old| old.node == strip.node) {
+            for (index, own) in &old.things {
+                let Some(cell) = strip.cells.iter().find(|cell| cell.index == *index) else { continue };
+                if cell.term.is_some() && cell.term != term(old, *index) {
+                    // This is normal Raft, so it has no colour.
+                    let thing = Thing { colour: None, presence: Presence::Open, ..own.thing.clone() };
+                    let thing =
+                        if own.thing.is_written() { thing } else { Thing { value: String::new(), ..thing } };
+                    let at = pt(cell.x + cell.w / 2.0, strip.y + strip.h / 2.0);
+                    self.falling.push((Loose { thing, at, size: strip.h, alpha: 1.0 }, 0.0));
+                }
+            }
+        }
+        self.strips.extend((!strip.things.is_empty()).then(|| strip.clone()));
+    }
+
+    fn broken(&mut self, broken: &mut Broken, dt: f32) -> bool {
+        self.broken_s += dt;
+        broken.size *= share(self.broken_s, APPEAR_S).max(0.05);
+        broken.parted = share(self.broken_s - APPEAR_S, BREAK_S);
+        broken.parted < 1.0
+    }
+}
+
+/// A thing that falls this far and fades, after so many seconds.
+fn fallen(loose: Loose, way: f32, passed_s: f32) -> Mark {
+    let share = share(passed_s, FALL_S);
+    Mark::Loose(Loose { at: loose.at.plus(pt(0.0, way * share * share)), alpha: 1.0 - share, ..loose })
+}

@@ -1,0 +1,136 @@
+//! Side roads: a caption can lead through another scenario, which shows what would go wrong. At its end, time runs
+//! back, and the lesson goes on from its caption. If both runs begin alike, the reader sees one run.
+
+use std::rc::Rc;
+
+use recraft_history::Moment;
+use recraft_history::lesson::{Lesson, Script};
+
+use super::action::{Action, LessonStep};
+use super::lesson::LessonPlayer;
+use super::{LessonCard, Session};
+
+/// How long time runs back, in real milliseconds.
+const REWIND_MS: f64 = 600.0;
+
+/// The lesson from which a side road has led away.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Home {
+    pub(super) player: LessonPlayer,
+    /// How many beats of the side road the reader has not needed.
+    shared: usize,
+    /// While time runs back: from which simulated time, and for how many real milliseconds so far.
+    pub(super) rewinds: Option<(u64, f64)>,
+}
+
+/// The place at which a side road leaves its lesson.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Fork {
+    pub lesson: Rc<Lesson>,
+    pub place: usize,
+    /// How many beats of the side road the reader has not needed.
+    pub shared: usize,
+}
+
+impl Home {
+    pub(super) fn fork(&self) -> Fork {
+        Fork { lesson: self.player.lesson.clone(), place: self.player.place, shared: self.shared }
+    }
+}
+
+impl LessonPlayer {
+    pub(super) fn is_rewinding(&self) -> bool {
+        self.home.as_ref().is_some_and(|home| home.rewinds.is_some())
+    }
+
+    /// Whether the previous beat is one of the lesson.
+    pub(super) fn begins_side_road(&self, moving: bool) -> bool {
+        self.home.as_ref().is_some_and(|home| self.place + usize::from(moving) <= home.shared)
+    }
+
+    pub(super) fn ends_side_road(&self) -> bool {
+        self.home.is_some() && self.place + 1 >= self.lesson.script.beats.len()
+    }
+}
+
+impl LessonCard {
+    /// The name of the side road that follows the shown beat, and the text of its button. Side roads have none of their
+    /// own.
+    pub fn side_road(&self) -> Option<(&str, &str)> {
+        self.lesson.script.beats.get(self.place).filter(|_| self.fork.is_none() && !self.left)?.side_road()
+    }
+
+    pub fn ends_side_road(&self) -> bool {
+        self.fork.is_some() && self.place + 1 >= self.lesson.script.beats.len()
+    }
+}
+
+impl Session {
+    /// The name of the scenario to which this action leads, if it leads onto a side road.
+    pub fn side_road_of(&self, action: &Action) -> Option<String> {
+        let goes_on = match action {
+            Action::Lesson(LessonStep::Next) => true,
+            Action::TogglePlay => !self.captions_pass(),
+            _ => false,
+        };
+        let card = self.lesson().filter(|card| goes_on && !card.moving)?;
+        let (name, _) = card.side_road()?;
+        (card.lesson.script.beats[card.place].at == self.history.moment()).then(|| name.to_owned())
+    }
+
+    /// Goes on with this script. Returns `false` if it has no beat that is new.
+    pub fn take_side_road(&mut self, side: &Script) -> bool {
+        let Some(player) = self.player.clone() else { return false };
+        let shared = player.lesson.script.shared_beats(side, self.history.moment());
+        let Some(last) = side.beats.get(shared..).and_then(<[_]>::last) else { return false };
+        // For the reader, it is a part of the lesson.
+        let lesson = Lesson { script: Script { end: last.at, ..side.clone() }, ..(*player.lesson).clone() };
+        let mut aside = LessonPlayer::new(Rc::new(lesson), player.branch, shared.saturating_sub(1));
+        aside.home = Some(Box::new(Home { player, shared, rewinds: None }));
+        self.resume(aside);
+        if shared > 0 {
+            self.play_to_next_beat();
+        }
+        true
+    }
+
+    pub(super) fn is_on_side_road(&self) -> bool {
+        self.player.as_ref().is_some_and(|player| player.home.is_some())
+    }
+
+    /// Goes to the caption from which the side road has led away.
+    pub(super) fn go_home(&mut self) {
+        if let Some(home) = self.player.as_mut().and_then(|player| player.home.take()) {
+            self.resume(home.player);
+        }
+    }
+
+    pub(super) fn begin_rewinding(&mut self) {
+        let now_us = self.world().now_us();
+        let Some(home) = self.player.as_mut().and_then(|player| player.home.as_mut()) else { return };
+        home.rewinds = Some((now_us, 0.0));
+        // This only keeps the frames coming. `rewind` moves the time.
+        self.playback.glide(now_us, now_us);
+    }
+
+    /// Goes on with the lesson at once, if time is running back.
+    pub fn skip_rewinding(&mut self) {
+        self.rewind(REWIND_MS);
+    }
+
+    /// Lets time run back, and then goes on with the lesson. Returns whether time was running back.
+    pub(super) fn rewind(&mut self, real_ms: f64) -> bool {
+        let Some(home) = self.player.as_mut().and_then(|player| player.home.as_mut()) else { return false };
+        let Some((from_us, passed_ms)) = &mut home.rewinds else { return false };
+        *passed_ms += real_ms;
+        if *passed_ms >= REWIND_MS || home.shared == 0 {
+            self.go_home();
+            self.play_to_next_beat();
+        } else {
+            let way_us = from_us.saturating_sub(home.player.moment_of(home.player.place).at_us);
+            let at_us = *from_us - (way_us as f64 * *passed_ms / REWIND_MS) as u64;
+            self.go_back(Moment::after(at_us));
+        }
+        true
+    }
+}
