@@ -59,7 +59,11 @@ impl Tour {
         if !goes_on {
             self.step = None;
         }
-        let hint = self.step.and_then(|step| step.hint(offers));
+        // First the visitor watches the client that comes by itself.
+        let world = page.session.world();
+        let watches = page.session.origin.awaits_client || world.clients().any(|it| it.outstanding.is_some());
+        let hint =
+            self.step.filter(|step| !(watches && *step == Step::Crash)).and_then(|step| step.hint(offers));
         if let Some(hint) = hint.as_ref().filter(|_| hint != self.hint) {
             page.narrator.text = hint.text.clone().into();
         }

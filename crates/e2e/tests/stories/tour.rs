@@ -165,3 +165,34 @@ fn the_legend_explains_only_symbols_on_the_stage() {
         page.wait_for("the legend on a phone", || Ok(page.find("#legend")?.is_shown()?.then_some(())))
     });
 }
+
+#[test]
+fn on_the_first_screen_a_client_writes_and_a_split_does_not_move_the_stage() {
+    in_each_browser(|page| {
+        first_visit(page)?;
+        let before: [f64; 4] = page.script(STAGE)?;
+        page.find("#begin")?.click()?;
+        hint(page, "try a failure")?;
+        assert!(page.find("#offer-write")?.text()?.contains("apple = green"), "the apple is red already");
+        page.find("#offer-split:not([aria-disabled])")?.click()?;
+        page.find(".has-river")?;
+        assert_eq!(page.script::<[f64; 4]>(STAGE)?, before);
+        Ok(())
+    });
+}
+
+#[test]
+fn the_key_e_shows_all_terms_and_hides_them_again() {
+    in_each_browser(|page| {
+        page.open_as_is("scenario=watch-a-split")?;
+        page.wait_for_text("Six nodes keep them")?;
+        let picture = || page.script::<String>("return document.querySelector('#stage canvas').toDataURL();");
+        page.press("e")?;
+        page.script::<()>("return new Promise((done) => setTimeout(() => done(), 800));")?;
+        let with_terms = picture()?;
+        page.press("e")?;
+        page.wait_for("the data", || Ok((picture()? != with_terms).then_some(())))?;
+        page.press("e")?;
+        page.wait_for("the terms", || Ok((picture()? == with_terms).then_some(())))
+    });
+}

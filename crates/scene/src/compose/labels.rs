@@ -10,7 +10,6 @@ use recraft_telling::glyph::Glyph;
 /// Places each label, or removes it if there is no room.
 pub(super) fn labels(view: &View, scene: &mut Scene) {
     let discs = scene.nodes().map(|node| Rect::square(node.at, 0.9 * node.radius));
-    let names: Vec<Rect> = scene.nodes().map(|node| Rect::square(node.at, 0.45 * node.radius)).collect();
     let logs = scene.strips().filter_map(cells);
     let crowns = scene.nodes().filter(|node| matches!(node.face, Face::Leader { .. }));
     let crowns =
@@ -53,11 +52,6 @@ pub(super) fn labels(view: &View, scene: &mut Scene) {
         };
         let clear = |frame: &Rect| open(frame) && !nodes.iter().any(|node| node.overlaps(frame));
         let free = frames.iter().find(|(_, frame)| clear(frame));
-        // The label of a configuration change may cover a corner of a node, but not its name. This is only
-        // necessary if no other message shows the same label.
-        let named = |frame: &Rect| names.iter().any(|name| name.overlaps(frame));
-        let needed = flight.is_news() && !shown.contains(&text);
-        let free = free.or_else(|| frames.iter().find(|(_, frame)| needed && open(frame) && !named(frame)));
         match free.or(frames.first().filter(|_| wanted)) {
             Some(&(at, frame)) => {
                 taken.push(frame);

@@ -125,7 +125,8 @@ pub(super) fn row(
 ) -> Strip {
     // Some room stays free between two logs.
     let alone = (0.95 * room / STRIP_CELLS as f32).min(WIDEST_PITCH_ALONE * radius);
-    let legible = LEGIBLE_PITCH.min(alone.max(WIDEST_PITCH * radius));
+    let legible =
+        if LEGIBLE_PITCH <= WIDEST_PITCH * radius { LEGIBLE_PITCH } else { LEGIBLE_PITCH.min(alone) };
     let pitch = (PITCH * radius).max(legible).max(alone.min(PITCH_ALONE * radius));
     let width = pitch * head.min(STRIP_CELLS as f32);
     let (left, right) = (at.x - width / 2.0, at.x + width / 2.0);

@@ -44,13 +44,14 @@ pub(super) fn seats(plan: &Plan, places: &Places) -> Vec<Seat> {
             plan.clients.iter().filter(|(_, door)| *door == group).map(|(client, _)| *client).collect();
         let is_oval = home.contour.bend.x > 0.0;
         let most = ((row.w / (SPEECH * voice)) as usize).clamp(1, if is_oval { 2 } else { SPEAKERS_MAX });
-        let is_crowded = plan.loaded || here.len() > most;
+        // Clients that have their answer just leave if there is no room for them.
+        let is_crowded = plan.loaded || here.iter().skip(most).any(|client| plan.waiting.contains(client));
         // A crowd needs a place in the row, too, except below the corner of an oval.
         let below = is_oval && has_free_corners(home, places);
         here.truncate(if is_crowded && !below { (most - 1).max(1) } else { most });
         sort_by_key(&mut here, |client| *client);
         let count = here.len() + usize::from(is_crowded && !below);
-        let slot = row.w / count.max(if is_oval { 2 } else { 1 }) as f32;
+        let slot = row.w / count.max(if is_oval { most } else { 1 }) as f32;
         let room = slot.min(LONG_SPEECH * voice);
         let y = row.y + head.key + 0.5 * head.state;
         let left = |place: usize| {

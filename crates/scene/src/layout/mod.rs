@@ -225,6 +225,8 @@ pub struct Plan {
     spares: Vec<NodeId>,
     /// The user's clients, each with the number of the group that it asks. The latest request comes first.
     clients: Vec<(ClientId, usize)>,
+    /// Those of them that have no answer yet.
+    waiting: Vec<ClientId>,
     /// Whether there are clients that send requests all the time.
     loaded: bool,
     /// Whether there is room for the key line and for clients.
@@ -258,10 +260,12 @@ pub(crate) fn plan(facts: &Facts, captions: bool, parted: bool) -> Plan {
     let mut requests: Vec<_> = facts.requests.iter().collect();
     recraft_protocol::order::sort_by_key(&mut requests, |(_, request)| Reverse(request.since_us));
     let door = |key: &str| owned.iter().position(|ranges| ranges.contains(key)).unwrap_or(0);
+    let waiting =
+        requests.iter().filter(|(_, request)| request.answer.is_none()).map(|(id, _)| *id).collect();
     let clients = requests.into_iter().map(|(client, request)| (client, door(request.operation.key())));
     let (clients, loaded) = (clients.collect(), facts.clients.iter().any(|client| client.under_load));
     let titled = facts.is_titled() || groups.len() > 1;
-    Plan { groups, spares, clients, loaded, headed: true, titled, captions }
+    Plan { groups, spares, clients, waiting, loaded, headed: true, titled, captions }
 }
 
 /// The places of everything on a stage.

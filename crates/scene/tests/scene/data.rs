@@ -162,3 +162,14 @@ fn a_value_that_is_safe_in_other_logs_is_never_crossed_out() {
         }
     }
 }
+
+#[test]
+fn clients_without_room_are_a_crowd_only_while_they_wait() {
+    let mut stage = Stage::with_leader(3);
+    stage.run_ms(100);
+    (1..=3).for_each(|client| stage.command(write(client, "apple", "red")));
+    let unnamed = |stage: &mut Stage| stage.picture().clients().filter(|it| it.name.is_empty()).count();
+    assert_eq!(unnamed(&mut stage), 1);
+    stage.run_ms(500);
+    assert_eq!((unnamed(&mut stage), stage.picture().clients().count()), (0, 2));
+}
