@@ -10,7 +10,6 @@ use recraft_telling::glyph::Glyph;
 /// Places each label, or removes it if there is no room.
 pub(super) fn labels(view: &View, scene: &mut Scene) {
     let discs = scene.nodes().map(|node| Rect::square(node.at, 0.9 * node.radius));
-    let names: Vec<Rect> = scene.nodes().map(|node| Rect::square(node.at, 0.45 * node.radius)).collect();
     let logs = scene.strips().filter_map(cells);
     let crowns = scene.nodes().filter(|node| matches!(node.face, Face::Leader { .. }));
     let crowns =
@@ -33,8 +32,19 @@ pub(super) fn labels(view: &View, scene: &mut Scene) {
     recraft_protocol::order::sort_by_key(&mut flights, |(place, flight)| (rank(flight), *place));
     let mut taken: Vec<Rect> = Vec::new();
     let mut shown = Vec::new();
+    let all: Vec<String> = flights.iter().filter_map(|(_, flight)| flight.label.clone()).collect();
     for (own, flight) in flights {
-        let Some(text) = flight.label.clone() else { continue };
+        let Some(mut text) = flight.label.clone() else { continue };
+        let wanted = looked_at(flight) || view.labels == Labels::All;
+        // Messages that say the same have one label.
+        let count = all.iter().filter(|other| **other == text).count();
+        if count > 1 && !wanted {
+            text = format!("{count} \u{d7} {text}");
+            flight.label = (!shown.contains(&text)).then(|| text.clone());
+            if flight.label.is_none() {
+                continue;
+            }
+        }
         let frames = places(flight).map(|at| (at, flight.label_box(&text, at)));
         let others = || signs.iter().enumerate().filter(|&(place, _)| place != own).map(|(_, sign)| sign);
         let open = |frame: &Rect| {
@@ -42,12 +52,6 @@ pub(super) fn labels(view: &View, scene: &mut Scene) {
         };
         let clear = |frame: &Rect| open(frame) && !nodes.iter().any(|node| node.overlaps(frame));
         let free = frames.iter().find(|(_, frame)| clear(frame));
-        // The label of a configuration change may cover a corner of a node, but not its name. This is only
-        // necessary if no other message shows the same label.
-        let named = |frame: &Rect| names.iter().any(|name| name.overlaps(frame));
-        let needed = flight.is_news() && !shown.contains(&text);
-        let free = free.or_else(|| frames.iter().find(|(_, frame)| needed && open(frame) && !named(frame)));
-        let wanted = looked_at(flight) || view.labels == Labels::All;
         match free.or(frames.first().filter(|_| wanted)) {
             Some(&(at, frame)) => {
                 taken.push(frame);
