@@ -183,7 +183,7 @@ mod tests {
             let mut session = Session::new(Preset::Five, 4);
             if has_acted {
                 session.origin.awaits_client = true;
-                session.act(Action::ToggleCrash(NodeId(1)));
+                session.act(Action::Do(Command::Crash { node: NodeId(1) }));
             }
             watch(&mut session, 15);
             assert_eq!(apples(&session), 0);

@@ -45,7 +45,8 @@ pub struct LessonPlayer {
     reached: usize,
     /// The chosen answers, by the number of the question's beat.
     answers: Table<usize, usize>,
-    /// The first answer to each question. Only this one counts, because the reader can go back after the reason.
+    /// The answer with which the reader first went past each question. Only this one counts, because the reader can go
+    /// back after the reason.
     first: Table<usize, usize>,
     /// The times between which the run is playing to the next beat.
     stretch: Option<(u64, u64)>,
@@ -442,7 +443,9 @@ impl Session {
             LessonStep::Choose(choice) => {
                 if let Some(question) = player.question().filter(|&question| question == player.place) {
                     player.answers.insert(question, choice);
-                    player.first.or_insert_with(question, || choice);
+                    if player.reached <= question {
+                        player.first.insert(question, choice);
+                    }
                 }
             }
             _ if !on_script => self.come_back(),

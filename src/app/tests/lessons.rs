@@ -400,7 +400,7 @@ fn a_reader_can_try_something_on_a_side_road_and_go_back_to_the_lesson() {
     let mut session = begin(&story);
     let place = on_side_road(&mut session);
     session.act(Action::Travel(Travel::To(session.world().now_us() - 1_000)));
-    session.act(Action::ToggleCrash(NodeId(2)));
+    session.act(Action::Do(recraft_sim::command::Command::Crash { node: NodeId(2) }));
     assert!(card(&session).left);
     next(&mut session);
     next(&mut session);
@@ -429,4 +429,32 @@ fn terms_stay_on_the_stage_until_the_next_caption() {
         next(&mut session);
     }
     assert_eq!(needs, [6, 7, 8], "a caption, a question and its answer");
+}
+
+#[test]
+fn the_answer_counts_with_which_the_reader_first_goes_on() {
+    let lesson = english().into_iter().find(|lesson| lesson.name == "05-repairing-logs").expect("it exists");
+    let at_question = || {
+        let mut session = begin(&lesson);
+        while !card(&session).asks() {
+            next(&mut session);
+        }
+        session
+    };
+    let choose = |session: &mut Session, choice| session.act(Action::Lesson(LessonStep::Choose(choice)));
+    let go_on_and_back = |session: &mut Session| {
+        next(session);
+        session.act(Action::Lesson(LessonStep::Back));
+    };
+    let mut session = at_question();
+    choose(&mut session, 0);
+    choose(&mut session, 1);
+    go_on_and_back(&mut session);
+    choose(&mut session, 0);
+    assert_eq!(session.answers()[0], Some(1), "a change counts only before the reason");
+
+    let mut session = at_question();
+    go_on_and_back(&mut session);
+    choose(&mut session, 1);
+    assert_eq!(session.answers()[0], None, "the reader has skipped the question, and seen the answer");
 }

@@ -213,7 +213,7 @@ fn says(card: &LessonCard, after: After<'_>, has_task: bool) -> Html {
         return fragment()
             .child(p("caption-text").child(t!("You are exploring on your own.")))
             .child(el("p").child(t!(
-                "Try whatever you like: this is your own branch of the run. You can go back to where you left."
+                "Try whatever you like: this is your own branch of the run. You can go back to where you stopped."
             )))
             .into();
     }
@@ -370,7 +370,7 @@ fn ways(card: &LessonCard, after: After<'_>, has_task: bool, on: &Callback<Msg>)
     let undecided = card.asks() && !card.choices().is_empty() && card.chosen.is_none();
     let (word, title) = if card.left {
         let back = if card.is_scenario() { t!("Back to the scenario") } else { t!("Back to the lesson") };
-        (back, t!("Go back to where you left (Enter)"))
+        (back, t!("Go back to where you stopped (Enter)"))
     } else if card.moving && !over {
         (t!("Skip"), t!("Skip to the end of this step (N)"))
     } else if card.answers_at_once() {
