@@ -8,6 +8,7 @@ use recraft_protocol::types::{ClientId, NodeId, NodeSet};
 use recraft_script::task::ActionKind;
 use recraft_sim::command::{Command, CommandError};
 use recraft_sim::event::What;
+use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_telling::words::lists::sentence;
 use recraft_telling::words::outside::command_error;
