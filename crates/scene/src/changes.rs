@@ -6,9 +6,11 @@
 use recraft_protocol::table::Table;
 use recraft_protocol::types::NodeId;
 
+use crate::camera::Camera;
 use crate::geometry::pt;
-use crate::scene::{Broken, Face, Loose, Mark, NodeMark, Scene, Strip};
+use crate::scene::{Broken, Face, Keys, Loose, Mark, NodeMark, Scene, Strip};
 use crate::thing::{Presence, Thing};
+use crate::travel::Travel;
 use crate::view::View;
 
 /// The durations of the movements, in seconds.
@@ -28,6 +30,8 @@ pub(crate) struct Changes {
     strips: Vec<Strip>,
     /// What falls out of logs, and for how many seconds.
     falling: Vec<(Loose, f32)>,
+    /// The places of the keys on the key line, and the view to which they belong.
+    keys: (Table<String, Travel<2>>, (f32, f32, Camera)),
     /// For how many seconds a key has had two values.
     broken_s: f32,
 }
@@ -37,6 +41,11 @@ pub(crate) struct Changes {
 struct Change {
     before: Vec<Thing>,
     now: Vec<Thing>,
+    /// The colour of its cluster in the last scene.
+    hue: u16,
+    /// Whether the node has entered another cluster with this change. Otherwise it has not given up any key: clients only
+    /// ask for other ones.
+    has_moved: bool,
     passed_s: f32,
 }
 
@@ -55,8 +64,13 @@ impl Changes {
         }
         let (mut more, mut moves, mut is_broken) = (Vec::new(), false, false);
         let strips = std::mem::take(&mut self.strips);
+        let seen = (view.width, view.height, view.camera);
+        let (keys, seen_before) = std::mem::replace(&mut self.keys, (Table::new(), seen));
         for mark in &mut scene.marks {
             match mark {
+                Mark::Keys(piece) if !view.reduced_motion => {
+                    moves |= self.keys(piece, (seen == seen_before).then_some(&keys), dt);
+                }
                 Mark::Node(node) => moves |= self.node(node, view, dt, &mut more),
                 Mark::Strip(strip) if !view.reduced_motion => self.strip(strip, &strips),
                 Mark::Broken(broken) => {
@@ -79,14 +93,16 @@ impl Changes {
     }
 
     fn node(&mut self, node: &mut NodeMark, view: &View, dt: f32, more: &mut Vec<Mark>) -> bool {
-        let at_rest = || Change { before: Vec::new(), now: node.things.clone(), passed_s: f32::INFINITY };
+        let (before, hue, passed_s) = (Vec::new(), node.hue, f32::INFINITY);
+        let at_rest = || Change { before, now: node.things.clone(), hue, has_moved: false, passed_s };
         let change = self.nodes.or_insert_with(node.id, at_rest);
         change.passed_s += dt;
         if change.now != node.things {
             change.before = std::mem::replace(&mut change.now, node.things.clone());
-            change.passed_s = 0.0;
+            (change.has_moved, change.passed_s) = (change.hue != hue, 0.0);
         }
-        let Change { before, now, passed_s } = &*change;
+        change.hue = hue;
+        let Change { before, now, has_moved, passed_s, .. } = &*change;
         if *passed_s >= if view.reduced_motion { RING_S } else { FALL_S } || node.face == Face::Down {
             return false;
         }
@@ -102,7 +118,7 @@ impl Changes {
         for (nth, thing) in old.filter(|(_, thing)| !now.contains(thing)) {
             let (at, size, _) = node.place_of(before, nth);
             let loose = Loose { thing: thing.clone(), at, size, alpha: 1.0 };
-            if now.len() < before.len() {
+            if *has_moved && now.len() < before.len() {
                 more.push(fallen(loose, 0.5 * node.radius, *passed_s));
             } else if *passed_s < SHRINK_S {
                 more.push(Mark::Loose(Loose { size: size * (1.0 - passed_s / SHRINK_S), ..loose }));
@@ -128,6 +144,24 @@ impl Changes {
             }
         }
         self.strips.extend((!strip.things.is_empty()).then(|| strip.clone()));
+    }
+
+    /// Lets the keys of a piece of the key line slide from their earlier places.
+    fn keys(&mut self, piece: &mut Keys, before: Option<&Table<String, Travel<2>>>, dt: f32) -> bool {
+        let mut moves = false;
+        for place in 0..piece.things.len() {
+            let (aim, own) = (piece.room_of(place).centre().x, &mut piece.things[place]);
+            let aim = [aim, piece.frame.y];
+            // Between two rows, there is no line on which a key could slide.
+            let known = before
+                .and_then(|before| before.get(&own.key))
+                .filter(|way| (way.now()[1] - aim[1]).abs() < piece.frame.h);
+            let mut way = known.copied().unwrap_or(Travel::at(aim));
+            moves |= !way.advance(aim, dt);
+            own.aside = way.now()[0] - aim[0];
+            self.keys.0.insert(own.key.clone(), way);
+        }
+        moves
     }
 
     fn broken(&mut self, broken: &mut Broken, dt: f32) -> bool {

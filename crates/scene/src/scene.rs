@@ -373,6 +373,8 @@ pub struct KeyThing {
     pub key: String,
     /// Its committed value, if it is a fruit.
     pub thing: Option<Thing>,
+    /// How far it is to the right of its place, while it slides there.
+    pub aside: f32,
 }
 
 /// A handle on the key line, with which the user moves a border of a planned split.

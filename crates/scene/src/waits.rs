@@ -91,7 +91,7 @@ impl Waits {
     #[must_use]
     pub fn picture(&self, view: &View, grown: f32) -> Scene {
         let notes = [t!("Yellow: the client waits.").to_owned(), self.usual()];
-        self.draw(view, t!("How long did clients wait?"), notes, grown)
+        self.draw(view, t!("How long did clients wait?"), &notes, grown)
     }
 
     /// A picture to send to others, with the address at which they can play the run.
@@ -101,10 +101,10 @@ impl Waits {
         let source = address
             .map_or_else(|| "ReCraft Lab".to_owned(), |address| format!("ReCraft Lab \u{b7} {address}"));
         let view = View { theme, ..View::sized(CARD.0, CARD.1) };
-        self.draw(&view, t!("One database became two. How long did clients wait?"), [note, source], 1.0)
+        self.draw(&view, t!("One database became two. How long did clients wait?"), &[note, source], 1.0)
     }
 
-    fn draw(&self, view: &View, title: &str, notes: [String; 2], grown: f32) -> Scene {
+    fn draw(&self, view: &View, title: &str, notes: &[String; 2], grown: f32) -> Scene {
         // The title and the notes take a row and a half each.
         let rows = (5 + self.recraft.len() + self.stopped.len()) as f32;
         let is_narrow = view.width < SMALL;

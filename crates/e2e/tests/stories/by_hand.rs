@@ -55,7 +55,7 @@ fn a_line_through_a_cluster_splits_it_and_a_dragged_title_merges_the_parts() {
             // The title is below the key line.
             let place = stage(page)?;
             let title = at(place, 0.3, 0.0);
-            drag(page, (title.0, title.1 + 12.0), at(place, 0.75, 0.5))?;
+            drag(page, (title.0, title.1 + 12.0), at(place, 0.75, 0.7))?;
             let merge = page.find("#plan")?;
             assert_eq!(merge.text()?, "Merge c2 and c3");
             merge.click()?;

@@ -213,7 +213,12 @@ fn things(facts: &Facts, group: &NodeGroup, ranges: &KeyRanges, piece: &Keys) ->
         (is_sure && thing.fruit.is_some()).then_some(thing)
     };
     let more = (owned + absent).saturating_sub(keys.len());
-    (keys.into_iter().map(|key| KeyThing { key: key.to_string(), thing: thing(key) }).collect(), more)
+    (
+        keys.into_iter()
+            .map(|key| KeyThing { key: key.to_string(), thing: thing(key), aside: 0.0 })
+            .collect(),
+        more,
+    )
 }
 
 /// The title of a group.

@@ -54,7 +54,7 @@ fn data(keys: &Keys, ink: Ink, brush: &mut dyn Brush) {
     let texts = keys.things.iter().map(|own| (own.key.as_str(), own.thing.as_ref()));
     for (place, (text, own)) in texts.chain(more.iter().map(|more| (more.as_str(), None))).enumerate() {
         let room = keys.room_of(place);
-        let middle = room.centre();
+        let middle = room.centre().plus(pt(keys.things.get(place).map_or(0.0, |own| own.aside), 0.0));
         let side = if own.is_some() { 0.9 * room.h } else { 0.0 };
         let text = clip(text, size, room.w - side - 0.5 * size);
         let left = middle.x - (width(&text, size) + side) / 2.0;

@@ -84,3 +84,19 @@ fn the_apple_appears_and_then_breaks() {
     let (first, last) = (steps[0], steps[steps.len() - 1]);
     assert!(first.0 < 0.2 * last.0 && (first.1, steps[10].1, last.1) == (0.0, 0.0, 1.0), "{steps:?}");
 }
+
+#[test]
+fn keys_slide_into_their_piece_of_the_key_line() {
+    let story = script("watch-a-split");
+    let scenes = pictures(&at_beat(&story, 1), &at_beat(&story, 2), false);
+    let aside = |scene: &Scene| scene.keys().flat_map(|piece| &piece.things).map(|key| key.aside.abs()).sum();
+    let ways: Vec<f32> = scenes.iter().map(aside).collect();
+    assert!(ways[0] > 10.0 && ways.iter().rev().is_sorted() && ways.last() == Some(&0.0), "{ways:?}");
+}
+
+#[test]
+fn a_key_that_is_no_longer_asked_for_does_not_fall_out() {
+    let two = "nodes 3\nk1 puts apple = red\nk2 puts plum = blue\nuntil everything is settled\n";
+    let scenes = pictures(&played(two), &played(&format!("{two}k2 gets apple\nafter 1ms")), false);
+    assert!(loose(&scenes[1]).count() == 3 && loose(&scenes[10]).count() == 0);
+}
