@@ -177,7 +177,7 @@ class Unpacker {
       if (thing.isFile) return this.file(origin, await new Promise((done, fail) => thing.file(done, fail)));
       const [reader, entries] = [thing.createReader(), []];
       // A browser gives at most 100 entries at once.
-      for (let more; (more = await new Promise((done, fail) => reader.readEntries(done, fail))).length > 0; ) entries.push(...more);
+      for (let more; (more = await new Promise((done, fail) => reader.readEntries(done, fail))).length > 0;) entries.push(...more);
       for (const entry of entries.sort(byName)) await this.thing(entry, place ? `${place}/${entry.name}` : entry.name);
     });
   }

@@ -50,10 +50,15 @@ impl Finder {
     pub fn finish(mut self) -> Vec<Found> {
         let folder =
             |found: &Found| found.place.rsplit_once(['/', '\\']).map(|(folder, _)| folder.to_owned());
-        let with_work: SmallSet<_> =
-            self.found.iter().filter(|one| one.what.is_ok()).filter_map(folder).collect();
-        self.found
-            .retain(|one| !(one.has_no_code() && folder(one).is_some_and(|own| with_work.contains(&own))));
+        // In the folder of a whole class, a file without a code is the only sign of its student.
+        let mut names = Table::<String, SmallSet<String>>::new();
+        for one in &self.found {
+            if let (Some(folder), Ok(hand_in)) = (folder(one), &one.what) {
+                names.or_default(folder).insert(hand_in.name.clone());
+            }
+        }
+        let is_of_one = |folder: String| names.get(&folder).is_some_and(|names| names.len() == 1);
+        self.found.retain(|one| !(one.has_no_code() && folder(one).is_some_and(is_of_one)));
         self.found
     }
 

@@ -64,7 +64,7 @@ impl Marks {
                 Some(Ok(Answer::Marked(marked))) => self.marked = Some(marked),
                 Some(Ok(Answer::Failed(why))) => self.problem = Some(why),
                 Some(news) => {
-                    self.problem = Some(news.err().unwrap_or(WorkFailure::BrokeDown).words().into())
+                    self.problem = Some(news.err().unwrap_or(WorkFailure::BrokeDown).words().into());
                 }
             },
             MarksMsg::Save(sheet) => self.save(sheet),

@@ -265,20 +265,24 @@ fn contents(state: &HandIn, on: &Callback<Msg>) -> Element {
         _ => Some(tn!(many, "Your run has {count} action.", "Your run has {count} actions.")),
     };
     let name = state.works.0.name.trim();
-    let not_you = (!state.is_known && !name.is_empty() && !state.not_you).then(|| {
+    let not_you = (!state.is_known && !state.not_you).then(|| {
         button("link")
             .id("hand-in-not-you")
             .on_click(press(on, Msg::HandIn(HandInMsg::NotYou(true))))
-            .child(t!("Not {name}?", name))
+            .child(if name.is_empty() { t!("Not you?").into() } else { t!("Not {name}?", name) })
     });
     let sure = state.not_you.then(|| {
         let way = |id, msg| button("button").id(id).on_click(press(on, Msg::HandIn(msg)));
         div("note warn")
             .role("alert")
-            .child(p("").child(t!(
-                "This deletes all work of {name} from this browser, and you begin again. Has {name} handed it in?",
-                name
-            )))
+            .child(p("").child(if name.is_empty() {
+                t!("This deletes all work from this browser, and you begin again.").into()
+            } else {
+                t!(
+                    "This deletes all work of {name} from this browser, and you begin again. Has {name} handed it in?",
+                    name
+                )
+            }))
             .child(
                 div("row")
                     .child(way("hand-in-afresh", HandInMsg::Afresh).child(t!("Delete and begin again")))

@@ -402,3 +402,19 @@ fn the_questions_of_a_quiz_are_made_again_and_judged() {
     assert_eq!(link, "https://lab.example/?practice=3:3-4&ask=number\n");
     assert!(err(&recraft(&["link", "practice-61"])).contains("1 to 60 questions"));
 }
+
+#[test]
+fn a_file_without_a_code_is_named_unless_it_lies_in_the_folder_of_one_student() {
+    let solved = |name| code(name, vec![work("stop-a-cluster", SOLVED)]).into_bytes();
+    let files: [(&str, &[u8]); 5] = [
+        ("ada.txt", &solved("Ada")),
+        ("ben.txt", &solved("Ben")),
+        ("cy.pdf", b"%PDF"),
+        ("di/code.txt", &solved("Di")),
+        ("di/notes.txt", b"It was easy."),
+    ];
+    let file = folder("grade-beside").join("class.zip");
+    fs::write(&file, zip(&files, "nothing")).expect("it can be written");
+    let table = out(&recraft(&["grade", "stop-a-cluster", file.to_str().expect("a path")]));
+    assert!(table.contains("class.zip/cy.pdf") && !table.contains("notes.txt"), "{table}");
+}
