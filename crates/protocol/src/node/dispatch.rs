@@ -224,7 +224,9 @@ impl Node {
         }
         let back = self.durable.base.as_ref().is_some_and(|base| Some(base.cluster) == message.cluster);
         match message.body {
-            Body::Append { .. } if back && message.at.epoch == self.durable.at.epoch => {
+            Body::Append { .. }
+                if back && message.at.epoch == self.durable.at.epoch && !self.lacks_merged_data() =>
+            {
                 self.come_back(message, out);
             }
             Body::Append { .. } => self.refuse_append(message.from, AppendRefusal::NeedsSnapshot, out),

@@ -8,8 +8,9 @@
 
 use alloc::sync::Arc;
 
-use crate::config::{MergeDecision, Outcome};
+use crate::config::{ConfigEntry, MergeDecision, Outcome};
 use crate::io::{Output, Timer};
+use crate::log::Payload;
 use crate::machine::Machine;
 use crate::message::Body;
 use crate::mistakes::Mistake;
@@ -21,6 +22,14 @@ use crate::types::{ClusterId, NodeId, TxId};
 impl Node {
     pub(super) fn holds_part(&self, cluster: ClusterId) -> bool {
         self.kept_part(cluster).is_some()
+    }
+
+    /// Whether the node entered a merged cluster and never got its data. A node that is removed gives up the
+    /// exchange, so if it is added again, only its empty snapshot shows this.
+    pub(super) fn lacks_merged_data(&self) -> bool {
+        let first = self.durable.log.get(1).map(|entry| &entry.payload);
+        matches!(first, Some(Payload::Config(ConfigEntry::Genesis(_))))
+            && self.durable.base.as_ref().is_some_and(|base| base.machine.past.ancestors.is_empty())
     }
 
     /// The last snapshot of `cluster`, unless it was deleted. It can be the node's own cluster or another

@@ -27,7 +27,7 @@ impl Node {
         let last = snapshot.last;
         let back = self.durable.base.as_ref().is_some_and(|base| base.cluster == snapshot.cluster);
         let has_it = self.durable.log.holds(last) || last.index < self.durable.log.base().index;
-        let keeps = back && has_it && self.durable.exchange.is_none();
+        let keeps = back && has_it && !self.lacks_merged_data();
         if let (Some(base), false) = (&self.durable.base, back) {
             self.durable.ballots.insert(base.cluster, (self.durable.at, self.durable.voted_for));
         }
