@@ -7,6 +7,7 @@ use recraft_checks::{Contradiction, Property};
 use recraft_protocol::keys::Key;
 use recraft_protocol::log::Payload;
 use recraft_protocol::machine::{Operation, Response};
+use recraft_protocol::order::sort_by;
 use recraft_protocol::order::sort_by_key;
 use recraft_protocol::snapshot::Snapshot;
 use recraft_protocol::text::Text;
@@ -94,7 +95,7 @@ impl<'a> Facts<'a> {
                 keys.push(key);
             }
         }
-        keys.sort_unstable();
+        sort_by(&mut keys, Ord::cmp);
         keys.into_iter().filter_map(|key| Some((key, self.of_key(node, key)?))).collect()
     }
 
@@ -168,6 +169,16 @@ impl<'a> Facts<'a> {
             }
             _ => None,
         })
+    }
+
+    /// The lost writes that this node has carried out, each with its entry.
+    #[must_use]
+    pub fn lost_writes(&self, node: &NodeFacts<'a>) -> Vec<(&'a Operation, LogId)> {
+        let lost = |(client, request): (ClientId, &'a Request)| {
+            let (entry, operation) = (self.lost_entry(client, request)?, &request.operation);
+            (*value(node, operation.key())? == *written(operation)?.as_str()).then_some((operation, entry))
+        };
+        self.requests.iter().filter_map(lost).collect()
     }
 
     /// The entry of a write that the client was told is saved, if a leader lacks it, and no running node of its cluster has

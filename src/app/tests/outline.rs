@@ -8,12 +8,12 @@ use recraft_sim::command::Command;
 use recraft_sim::flight::Endpoint;
 
 use crate::features::lessons::course::english;
-use crate::features::outline::model::Outline;
+use crate::features::outline::model::{NodeItem, Outline};
 use crate::session::{Action, Preset, Session};
 
 fn line_of(outline: &Outline, id: NodeId) -> String {
     let mut nodes = outline.clusters.iter().flat_map(|cluster| &cluster.nodes).chain(&outline.spares);
-    nodes.find(|node| node.id == id).map(|node| node.line()).expect("each node is in the outline")
+    nodes.find(|node| node.id == id).map(NodeItem::line).expect("each node is in the outline")
 }
 
 /// The term of an entry, as a listener gets it from the line of its node.
@@ -101,4 +101,20 @@ fn the_outline_says_which_nodes_are_cut_off() {
     assert!(line(1).contains("cut off from n3; its messages do not reach n2;"), "{}", line(1));
     assert!(line(2).contains("cut off from n3;") && !line(2).contains("reach"), "{}", line(2));
     assert!(line(3).contains("cut off from n1 and n2;"), "{}", line(3));
+}
+
+#[test]
+fn the_outline_names_a_lost_write_where_the_stage_shows_it() {
+    let text = "seed 7\nnodes 5\nset mistake vote-for-stale-log\nuntil everything is settled\n\
+        partition n4 n5\nk1 puts apple = red\nuntil k1 is answered\nafter 200ms\ncrash n1 n2\nheal\n\
+        n4 times out\nuntil n4 leads\nuntil n3 has deleted entries";
+    let report = recraft_script::play(&recraft_script::parse(text).expect("it can be read"));
+    let mut session = Session::new(Preset::Five, 1);
+    session.load(report.run, report.world.now_us());
+    let scene = still(session.world(), &View::sized(1200.0, 700.0));
+    let drawn = scene.marks.iter().filter(|mark| matches!(mark, Mark::Loose(_))).count();
+    let outline = Outline::of(&session);
+    let nodes = outline.clusters.iter().flat_map(|cluster| &cluster.nodes);
+    let named = nodes.filter(|node| node.line().contains("its log no longer has")).count();
+    assert!(drawn > 0 && named == drawn, "{drawn} drawn, {named} named");
 }

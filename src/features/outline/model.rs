@@ -62,6 +62,8 @@ impl Outline {
             let node = facts.node(id)?;
             let mut details: Vec<String> =
                 facts.held(node, &asked).iter().map(|(key, held)| held.words(key)).collect();
+            let lost = facts.lost_writes(node).into_iter().map(|(operation, _)| operation);
+            details.extend(lost.map(|operation| t!("its log no longer has “{operation}”", operation)));
             details.extend(connections(&facts, node));
             details.extend(waits(&facts, node, is_moving));
             details.extend(log(&facts, node));
