@@ -1,5 +1,6 @@
 //! What a scenario leaves to its seed, and the choices of its questions.
 
+use recraft_protocol::order::sort_by;
 use recraft_protocol::types::NodeId;
 use recraft_sim::server::Server;
 use recraft_telling::words::lists::all_of;
@@ -45,7 +46,7 @@ impl Player<'_> {
             chance.shuffle(&mut nodes);
         }
         nodes.truncate(count);
-        nodes.sort_unstable();
+        sort_by(&mut nodes, Ord::cmp);
         Ok(nodes)
     }
 
@@ -129,7 +130,7 @@ impl Player<'_> {
         if right.len() < least as usize {
             return Err(t!("there are too few nodes for these choices").into());
         }
-        right.sort_unstable();
+        sort_by(&mut right, Ord::cmp);
         Ok(right)
     }
 
