@@ -2,6 +2,7 @@
 
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::command::Command;
+use recraft_words::t;
 use yew::prelude::*;
 
 use crate::msg::Msg;
@@ -97,6 +98,14 @@ pub fn send<E: 'static>(on: &Callback<Msg>, message: impl Fn(E) -> Option<Msg> +
 /// A button that shows only an icon.
 pub fn icon_button(icon: Icon, label: impl Value, title: impl Value) -> Element {
     button("button quiet icon").label(label).title(title).child(icon.draw())
+}
+
+pub fn presenter_button(presenting: bool, on: &Callback<Msg>) -> Element {
+    let icon = if presenting { Icon::Shrink } else { Icon::Whole };
+    icon_button(icon, t!("Presenter view"), t!("Presenter view: only the stage and large text (P)"))
+        .id("present")
+        .truth("aria-pressed", presenting)
+        .on_click(press(on, Msg::Present(!presenting)))
 }
 
 /// A button with an icon and a word. Where there is little room, the style sheet hides the word.

@@ -26,7 +26,7 @@ use crate::session::{Action, LessonCard, LessonStep};
 use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::notice::way_home;
-use crate::ui::press::{act, icon_button, press};
+use crate::ui::press::{act, icon_button, presenter_button, press};
 
 /// What the button at the end of a lesson does.
 #[derive(Clone, Copy)]
@@ -104,16 +104,7 @@ pub fn lesson(
                         .id("lesson-edit")
                         .on_click(press(on, Msg::Open(Some(Dialog::Writing))))
                 }))
-                .child(
-                    icon_button(
-                        if presenting { Icon::Shrink } else { Icon::Whole },
-                        t!("Presenter view"),
-                        t!("Presenter view: only the stage and large text (P)"),
-                    )
-                    .id("present")
-                    .truth("aria-pressed", presenting)
-                    .on_click(press(on, Msg::Present(!presenting))),
-                )
+                .child(presenter_button(presenting, on))
                 .child(
                     icon_button(Icon::Close, close, close_title)
                         .class("close")

@@ -18,7 +18,7 @@ use crate::msg::{Dialog, Msg, RulesMsg};
 use crate::session::{Action, TaskCard, TaskGoal, TaskOrigin, TaskStep, Travel};
 use crate::ui::element::{button, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;
-use crate::ui::press::{act, icon_button, press};
+use crate::ui::press::{act, icon_button, presenter_button, press, unless};
 
 /// With more actions than this, the panel shows only their number.
 const PIPS_MAX: u32 = 12;
@@ -73,16 +73,7 @@ fn header(card: &TaskCard, title: &str, presenting: bool, on: &Callback<Msg>) ->
                 .id("lesson-edit")
                 .on_click(press(on, Msg::Open(Some(Dialog::Writing))))
         }))
-        .child(
-            icon_button(
-                if presenting { Icon::Shrink } else { Icon::Whole },
-                t!("Presenter view"),
-                t!("Presenter view: only the stage and large text (P)"),
-            )
-            .id("present")
-            .truth("aria-pressed", presenting)
-            .on_click(press(on, Msg::Present(!presenting))),
-        )
+        .child(presenter_button(presenting, on))
         .child(
             icon_button(Icon::Close, t!("Close the task"), t!("Close the task; its run stays open"))
                 .class("close")
@@ -229,10 +220,8 @@ fn ways(card: &TaskCard, after: Html, on: &Callback<Msg>) -> Html {
             .into();
     }
     let has_hints = card.more_hints > 0 || !card.hints.is_empty();
-    let undo = button("button")
-        .id("task-undo")
-        .attr("disabled", card.actions.is_empty())
-        .on_click(act(on, Action::Travel(Travel::Undo)))
+    let why_not = card.actions.is_empty().then(|| t!("There is nothing to undo."));
+    let undo = unless(button("button").id("task-undo"), why_not, Action::Travel(Travel::Undo), on)
         .child(Icon::Undo.draw())
         .child(t!("Undo"));
     div("task-ways")
