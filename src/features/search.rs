@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use recraft_protocol::order::sort_by_key;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -39,14 +40,16 @@ impl PartialEq for Props {
 #[component]
 pub fn Search(props: &Props) -> Html {
     let wanted = use_state(String::new);
-    let place = use_state(|| 0_usize);
+    // The result to which the arrow keys have led. Until then, screen readers must stay in the field: in the list,
+    // they would take the typed letters as their own commands.
+    let place = use_state(|| None::<usize>);
     let found: Vec<Entry> = found(&props.entries, &wanted).into_iter().cloned().collect();
-    let chosen = (*place).min(found.len().saturating_sub(1));
+    let chosen = place.unwrap_or(0).min(found.len().saturating_sub(1));
     let type_in = {
         let (wanted, place) = (wanted.clone(), place.clone());
         move |event: InputEvent| {
             wanted.set(value_of(&event));
-            place.set(0);
+            place.set(None);
         }
     };
     let keys = {
@@ -65,7 +68,7 @@ pub fn Search(props: &Props) -> Html {
                 _ => return,
             };
             event.prevent_default();
-            place.set(next);
+            place.set(Some(next));
         }
     };
     use_effect_with((), |()| {
@@ -99,7 +102,10 @@ pub fn Search(props: &Props) -> Html {
                 .attr("maxlength", "60")
                 .attr("aria-expanded", "true")
                 .attr("aria-controls", "found")
-                .attr("aria-activedescendant", (!found.is_empty()).then(|| format!("found-{chosen}")))
+                .attr(
+                    "aria-activedescendant",
+                    place.filter(|_| !found.is_empty()).map(|_| format!("found-{chosen}")),
+                )
                 .label(t!("Search actions, views, lessons, settings and scenarios"))
                 .attr("placeholder", t!("For example: crash n3, timeout, add servers"))
                 .value((*wanted).clone())
@@ -114,6 +120,7 @@ pub fn Search(props: &Props) -> Html {
                 .label(t!("Results"))
                 .children(found.iter().enumerate().map(one)),
         )
+        .child(p("hidden-visually").role("status").child(found.first().map(|first| &first.title)))
         .child(found.is_empty().then(|| {
             p("empty")
                 .role("status")
@@ -164,7 +171,7 @@ fn found<'a>(entries: &'a [Entry], wanted: &str) -> Vec<&'a Entry> {
     let mut found: Vec<_> = entries.iter().map(|entry| (place(entry), entry)).collect();
     let least = found.iter().map(|((missing, _), _)| *missing).min().unwrap_or(0);
     found.retain(|((missing, _), _)| *missing == least && (least == 0 || least < words.len()));
-    found.sort_by_key(|(place, _)| *place);
+    sort_by_key(&mut found, |(place, _)| *place);
     found.into_iter().map(|(_, entry)| entry).take(SHOWN_MAX).collect()
 }
 

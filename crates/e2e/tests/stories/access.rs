@@ -62,6 +62,22 @@ fn each_act_is_answered_aloud_and_a_grey_button_says_why() {
 }
 
 #[test]
+fn a_screen_reader_stays_in_the_search_field_until_an_arrow_key_is_pressed() {
+    in_each_browser(|page| {
+        page.open("preset=three&seed=7")?;
+        page.press_holding(key::CONTROL, "k")?;
+        page.find("[role=combobox]:focus:not([aria-activedescendant])")?.type_text("crash n2")?;
+        page.wait_for("the first result", || {
+            let said: String =
+                page.script("return document.querySelector('.search [role=status]').textContent;")?;
+            Ok((said == "Crash n2").then_some(()))
+        })?;
+        page.press(key::UP)?;
+        page.find("[role=combobox][aria-activedescendant=found-0]").map(drop)
+    });
+}
+
+#[test]
 fn at_400_percent_everything_is_in_one_column() {
     /// The controls and texts that are missing, or that a part of the page cuts off.
     const CUT_OFF: &str = "
