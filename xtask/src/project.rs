@@ -71,30 +71,3 @@ pub fn copy(from: &Path, to: &Path) -> Outcome {
 pub fn find_program(name: impl AsRef<Path>) -> Option<PathBuf> {
     which::which_in(name.as_ref(), Some(path_with_tools()), root()).ok()
 }
-
-/// The version of a package in `Cargo.lock`.
-pub fn locked_version(package: &str) -> Option<String> {
-    let lock = fs::read_to_string(root().join("Cargo.lock")).ok()?;
-    version_in_lock(&lock, package)
-}
-
-fn version_in_lock(lock: &str, package: &str) -> Option<String> {
-    let name_line = format!("name = \"{package}\"");
-    let mut lines = lock.lines().skip_while(|line| *line != name_line);
-    lines.next()?;
-    let version = lines.next()?.strip_prefix("version = \"")?;
-    Some(version.trim_end_matches('"').to_owned())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::version_in_lock;
-
-    #[test]
-    fn the_locked_version_needs_the_exact_package_name() {
-        let lock = "[[package]]\nname = \"wasm-bindgen-macro\"\nversion = \"1.0.0\"\n\n\
-                    [[package]]\nname = \"wasm-bindgen\"\nversion = \"0.2.9\"\n";
-        assert_eq!(version_in_lock(lock, "wasm-bindgen").as_deref(), Some("0.2.9"));
-        assert_eq!(version_in_lock(lock, "wasm"), None);
-    }
-}

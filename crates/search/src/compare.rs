@@ -132,13 +132,6 @@ pub struct Played {
 }
 
 impl Outcome {
-    /// The time without a response for each half of the keys, in whole milliseconds. The page and the command line
-    /// show these numbers.
-    #[must_use]
-    pub fn gaps_ms(&self) -> [u64; 2] {
-        [0, 1].map(|half| self.gaps.get(half).map_or(0, |gap| rounded_ms(gap.us)))
-    }
-
     /// The longer of the two times without a response, in microseconds.
     #[must_use]
     pub fn longest_gap_us(&self) -> u64 {
