@@ -122,13 +122,13 @@ impl Explorer {
         }
     }
 
-    /// The world after the same run, with a record of its events and messages.
-    fn recorded(&self) -> World {
-        let mut again = Self::replaying(self.run.setup.clone(), self.goal);
-        again.world = World::new(self.run.setup.clone());
-        again.replay(&self.run.commands);
-        again.go_on_to(self.world.now_us());
-        again.world
+    /// Plays a run to `until_us`, with a record of its events and messages.
+    fn recording(run: &Run, goal: Goal, until_us: u64) -> Self {
+        let mut again = Self::replaying(run.setup.clone(), goal);
+        again.world = World::new(run.setup.clone());
+        again.replay(&run.commands);
+        again.go_on_to(until_us);
+        again
     }
 
     /// Plays the stormy phase of a random run.
@@ -220,7 +220,7 @@ fn explore_with(knobs: &Knobs, seed: u64, goal: Goal) -> Outcome {
     let storm_ended_us = explorer.world.now_us();
     let mut failure = explorer.quiet();
     if failure.is_some() {
-        explorer.world = explorer.recorded();
+        explorer.world = Explorer::recording(&explorer.run, goal, explorer.world.now_us()).world;
         // Failed commands are events too, but not in the run. So the events now have other numbers.
         failure = explorer.violation().cloned().map(Failure::Unsafe).or(failure);
     }

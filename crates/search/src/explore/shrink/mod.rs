@@ -115,6 +115,12 @@ pub(super) fn shrink_to<'a>(
     let best = judge(run, aim, until_us)?;
     let mut shrinker = Shrinker { aim, limits, best, replays: 1, tell };
     shrinker.shrink();
+    if let Some(Failure::Unsafe(_)) = shrinker.best.failure {
+        // A replay without a record leaves out events, so the violation names them by other numbers.
+        let (run, end_us) = (&shrinker.best.run, shrinker.best.ended_us);
+        let again = Explorer::recording(run, aim.goal, end_us);
+        shrinker.best.failure = again.violation().cloned().map(Failure::Unsafe);
+    }
     Some(shrinker)
 }
 
