@@ -92,8 +92,8 @@ fn a_replaced_leader_cannot_commit() {
     run.until(|world| leader(world, 1).is_some_and(|leader| leader != old));
     run.run_ms(200);
     let text = waiting_text(&run).expect("a leader that does not know it");
-    assert!(text.starts_with(&format!("{old} still believes")) && text.ends_with("can commit"), "{text}");
-    assert!(text.contains("nothing that it appends"), "{text}");
+    assert!(text.starts_with(&format!("{old} still believes")) && text.contains("has ended"), "{text}");
+    assert!(text.ends_with("it cannot commit anything"), "{text}");
 }
 
 #[test]
