@@ -11,8 +11,9 @@ use super::listen::Listener;
 
 const CONTROLS: &str =
     ":is(button, input, select, textarea, summary, a[href]):not(:disabled, [tabindex='-1'])";
-/// After a click, a field must not get the focus: it would take the shortcuts, and open the keyboard of a phone.
-const BUTTONS: &str = "button:not(:disabled, [tabindex='-1'])";
+/// After a click, a field must not get the focus: it would take the shortcuts, and open the keyboard of a phone. The
+/// outline would cover the stage.
+const BUTTONS: &str = "button:not(:disabled, [tabindex='-1'], .outline *)";
 
 /// Where the focus was last.
 struct Place {
