@@ -107,7 +107,8 @@ impl ReadLine for Maelstrom {
             out.notice(Notice::Torn(torn));
             if self.twice {
                 let single = names.list.iter().zip(&copies).filter(|(_, copies)| **copies == 1);
-                self.single = single.map(|(name, _)| name.clone()).collect();
+                self.single.clear();
+                self.single.extend(single.map(|(name, _)| name.clone()));
             }
         }
         self.waiting.resize(self.answered.list.len(), None);

@@ -47,7 +47,7 @@ pub fn answer(
 fn now(trace: &Trace, elections: &[Election], gaps: &[Gap], when: &dyn Fn(usize) -> String) -> String {
     let rivals = elections.iter().filter(|election| !election.rivals.is_empty());
     let tests = trace.events().iter().filter_map(|event| event.facts.rivals_in);
-    let contested: BTreeSet<_> = rivals.map(|election| election.term).chain(tests.map(Some)).collect();
+    let contested = set_of(rivals.map(|election| election.term).chain(tests.map(Some)));
     if !contested.is_empty() {
         let terms: Vec<String> = contested.iter().take(TERMS).flatten().map(ToString::to_string).collect();
         return t!("The log shows several leaders at once in term {terms}.", terms = terms.join(", "));
@@ -63,11 +63,10 @@ fn now(trace: &Trace, elections: &[Election], gaps: &[Gap], when: &dyn Fn(usize)
     };
     let clusters = trace.clusters().len();
     if clusters > 1 {
-        let without: BTreeSet<_> =
-            gaps.iter().filter(|gap| is_leaderless(gap)).map(|gap| gap.cluster).collect();
+        let without = set_of(gaps.iter().filter(|gap| is_leaderless(gap)).map(|gap| gap.cluster));
         let led =
             elections.iter().filter(|election| election.leader.is_some()).map(|election| election.cluster);
-        let led = led.filter(|cluster| !without.contains(cluster)).collect::<BTreeSet<_>>().len();
+        let led = set_of(led.filter(|cluster| !without.contains(cluster))).len();
         return t!("{led} of {clusters} clusters have a known leader at the end of the log.", led, clusters);
     }
     let node = trace.full_name(last);
@@ -131,10 +130,9 @@ fn silent(trace: &Trace, from: usize, said: &mut Vec<String>) -> Vec<String> {
         }
     }
     let end = trace.state(trace.events().len());
-    let voters =
-        end.nodes.iter().find_map(|node| Some(node.config.as_ref()?.voters.iter().copied().collect()));
+    let voters = end.nodes.iter().find_map(|node| Some(set_of(node.config.as_ref()?.voters.iter().copied())));
     let has_config = voters.is_some();
-    let all: BTreeSet<Node> = voters.unwrap_or_else(|| heard.union(&asked).copied().collect());
+    let all: BTreeSet<Node> = voters.unwrap_or_else(|| set_of(heard.union(&asked).copied()));
     let silent: Vec<String> = all
         .iter()
         .filter(|node| asked.contains(node) && !heard.contains(node))
@@ -162,7 +160,14 @@ fn complaints(trace: &Trace, last: Option<usize>) -> BTreeSet<Cause> {
         last.and_then(|last| Some(time(last)?.abs_diff(time(event)?))).is_none_or(|us| us <= NEAR_US)
     };
     let causes = trace.events().iter().enumerate().filter_map(|(at, event)| Some((at, event.facts.cause?.0)));
-    causes.filter(|(at, _)| is_near(*at)).map(|(_, cause)| cause).collect()
+    set_of(causes.filter(|(at, _)| is_near(*at)).map(|(_, cause)| cause))
+}
+
+/// `collect` would first keep and sort all items, although most of them are equal.
+fn set_of<T: Ord>(items: impl Iterator<Item = T>) -> BTreeSet<T> {
+    let mut set = BTreeSet::new();
+    set.extend(items);
+    set
 }
 
 /// What the log complains about, and what to check.
