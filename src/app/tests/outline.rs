@@ -105,7 +105,7 @@ fn the_outline_says_which_nodes_are_cut_off() {
 
 #[test]
 fn the_outline_names_a_lost_write_where_the_stage_shows_it() {
-    let text = "seed 7\nnodes 5\nset mistake vote-for-stale-log\nuntil everything is settled\n\
+    let text = "recraft scenario 1\nseed 7\nnodes 5\nset mistake vote-for-stale-log\nuntil everything is settled\n\
         partition n4 n5\nk1 puts apple = red\nuntil k1 is answered\nafter 200ms\ncrash n1 n2\nheal\n\
         n4 times out\nuntil n4 leads\nuntil n3 has deleted entries";
     let report = recraft_script::play(&recraft_script::parse(text).expect("it can be read"));

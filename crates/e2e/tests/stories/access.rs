@@ -53,7 +53,7 @@ fn each_act_is_answered_aloud_and_a_grey_button_says_why() {
         page.press(key::RIGHT)?;
         wait_for_speech(page, "starts an election")?;
         page.press(key::LEFT)?;
-        wait_for_speech(page, "This is the beginning of the run.")?;
+        page.wait_for_text("There is no earlier event in this run.")?;
         page.find("#write")?.click()?;
         wait_for_speech(page, "apple")?;
         page.press("l")?;
