@@ -180,7 +180,8 @@ fn three_figures_of_the_npm_package_are_light_and_do_not_jump() {
         }
         let (bytes, height): (u32, u32) = (page.script(LOADED)?, page.script(HEIGHT)?);
         assert!(bytes <= 80_000 && page.all("iframe")?.is_empty(), "{bytes}");
-        page.within(&frame(page, "recraft-lab")?, |page| page.wait_for_text("There is no leader yet."))?;
+        let first = frame(page, "recraft-lab[scenario=election]")?;
+        page.within(&first, |page| page.wait_for_text("There is no leader yet."))?;
         assert_eq!(page.script::<u32>(HEIGHT)?, height);
         Ok(())
     });
