@@ -6,7 +6,6 @@ use recraft_script::parse;
 use recraft_sim::{code_of_choice, code_of_record};
 use recraft_words::t;
 
-/// What to mark.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Marking {
     /// The name of the task, the lesson or the quiz in hand-ins.

@@ -206,7 +206,7 @@ fn draw_fruit(fruit: Fruit, thing: &Thing, place: Place, brush: &mut dyn Brush) 
         lines.iter().for_each(|&line| trace(line, place, brush));
     }
     brush.stroke(Stroke::new(Ink::Text, if open { pen } else { 1.15 * pen }).alpha(alpha));
-    // Letters cannot fade.
+    // A text has no alpha, so it is left out when its box has nearly faded.
     if thing.is_written() && alpha > FADED {
         let middle = place.at.plus(pt(0.0, 0.08 * place.size));
         brush.text(&thing.value, middle, Face::middle(Ink::Text, 0.42 * place.size).bold());
