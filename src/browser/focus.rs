@@ -14,6 +14,7 @@ const CONTROLS: &str =
 /// After a click, a field must not get the focus: it would take the shortcuts, and open the keyboard of a phone. The
 /// outline would cover the stage.
 const BUTTONS: &str = "button:not(:disabled, [tabindex='-1'], .outline *)";
+const STAGE: &str = ".stage .view";
 
 /// Where the focus was last.
 struct Place {
@@ -65,7 +66,7 @@ impl Place {
     }
 
     /// Gives the focus to the first control at this place or after it, or else to the last one before it. If there is
-    /// none in the same element, it looks in the next larger one.
+    /// none in the same element, it looks in the next larger one. The presenter view can be without buttons.
     fn pass_on(&self) {
         for ((_, position), (parent, _)) in self.path.iter().zip(&self.path[1..]) {
             let from = format!(":scope > :nth-child(n + {})", position + 1);
@@ -74,6 +75,9 @@ impl Place {
             if parent.is_connected() && after.into_iter().chain(before).any(|control| takes_focus(&control)) {
                 return;
             }
+        }
+        if let Some((page, _)) = self.path.last() {
+            all(page, STAGE).first().map(takes_focus);
         }
     }
 }
