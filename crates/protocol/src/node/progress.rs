@@ -101,6 +101,17 @@ impl Progress {
         news
     }
 
+    /// Whether the node has refused the entries after `at`, although it has acknowledged `at`. Usually, the acknowledgement
+    /// has overtaken the refusal. So the leader asks again, and believes a second refusal.
+    pub(super) const fn doubts(&mut self, at: Index, try_after: Index) -> bool {
+        let doubts = try_after < at && at <= self.matched && self.next == at.saturating_add(1);
+        if doubts {
+            self.answered();
+            (self.matched, self.streaming, self.outstanding) = (try_after, false, 0);
+        }
+        doubts
+    }
+
     /// The node refused the entries after `at`, and suggests to continue after `try_after`. Returns whether
     /// the leader can send something different now. The same message would be refused again.
     pub(super) fn mismatched(&mut self, at: Index, try_after: Index, last: Index) -> bool {
@@ -168,6 +179,15 @@ mod tests {
             assert_eq!((peer.next, peer.streaming), (1, false), "window {window}");
             assert!(!peer.mismatched(0, 0, 20), "it would be the same message");
         }
+    }
+
+    #[test]
+    fn only_the_first_refusal_of_acknowledged_entries_is_doubted() {
+        let mut peer = Progress::new(8);
+        peer.accepted(8, 4);
+        assert!(peer.doubts(8, 6) && peer.next == 9);
+        assert!(!peer.doubts(8, 6));
+        assert!(peer.mismatched(8, 6, 20) && peer.next == 7);
     }
 
     #[test]

@@ -179,11 +179,22 @@ impl Node {
         let (log, at) = (&self.durable.log, message.previous.index);
         let within = |back: Index| back.min(log.last().index).max(self.volatile.commit);
         match log.id(at) {
-            Some(id) if self.settings.extensions.fast_backup => {
+            Some(id) if self.settings.extensions.fast_backup || self.has_added_in_vain(id) => {
                 within(log.start_of_time(at, id.at).saturating_sub(1))
             }
             _ => out.number(Rule::RetryAfter, within(at.saturating_sub(1)), || self.facts(message)),
         }
+    }
+
+    /// Whether the term of this conflicting entry has added members, in a configuration that is not known to be committed.
+    ///
+    /// The leader may not know these nodes. Then they get no heartbeats, and their elections end each term before a slow
+    /// repair of this log has finished.
+    fn has_added_in_vain(&self, conflict: LogId) -> bool {
+        let [.., (_, before), (index, latest)] = &self.volatile.configs[..] else { return false };
+        *index > self.volatile.commit
+            && self.durable.log.id(*index).is_some_and(|id| id.at == conflict.at)
+            && !latest.members.without(&before.everyone()).is_empty()
     }
 
     /// Appends the leader's entries that are new, and deletes entries that conflict with them.
@@ -288,10 +299,16 @@ impl Node {
     }
 
     pub(super) fn on_append_refused(&mut self, from: NodeId, reason: AppendRefusal, out: &mut Output) {
-        let last = self.durable.log.last().index;
+        let (base, last) = (self.durable.log.base().index, self.durable.log.last().index);
         let Some(leading) = self.leading() else { return };
         let Some(progress) = leading.progress.get_mut(&from) else { return };
         let again = match reason {
+            // A snapshot can take long. An empty log is no reason for doubt: the node has lost its disk.
+            AppendRefusal::Mismatch { at, try_after }
+                if (1..base).contains(&try_after) && progress.doubts(at, try_after) =>
+            {
+                true
+            }
             AppendRefusal::Mismatch { at, try_after } => progress.mismatched(at, try_after, last),
             _ => {
                 progress.answered();
