@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 /// The folders in the project. A name that is in several folders means the first one.
-const FOLDERS: [&str; 5] = ["scenarios", "scenarios/mistakes", "scenarios/baseline", "lessons", "tasks"];
+const FOLDERS: [&str; 6] =
+    ["scenarios", "scenarios/mistakes", "scenarios/baseline", "scenarios/earlier", "lessons", "tasks"];
 
 fn main() -> Result<(), Box<dyn Error>> {
     write("scenarios.rs", &FOLDERS)?;

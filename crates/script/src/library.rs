@@ -152,6 +152,19 @@ impl Entry {
         }
     }
 
+    /// Whether it is an earlier version of a scenario, which is kept for old links.
+    #[must_use]
+    pub fn is_earlier(&self) -> bool {
+        self.file().0 == "scenarios/earlier"
+    }
+
+    /// Whether this is its run.
+    #[must_use]
+    pub fn plays(&self, run: &Run) -> bool {
+        // Only a scenario with the same setup needs to be played for this.
+        self.scenario().setup == run.setup && self.run() == run
+    }
+
     /// The part of the course to which it belongs, if any. The number at the beginning of a lesson's name decides.
     #[must_use]
     pub fn part(&self) -> Option<Part> {

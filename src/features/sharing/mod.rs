@@ -20,6 +20,7 @@ use crate::features::log_reader::{FILE_MAX as LOG_MAX, LINK as LOG_LINK, LINKED_
 use crate::features::marks;
 use crate::msg::{LessonsMsg, Linked, LogMsg, Msg, SharingMsg, StartAt};
 use crate::page::Page;
+use crate::page::library::scenario_with;
 use crate::session::Action;
 use crate::work::Job;
 
@@ -274,7 +275,7 @@ impl Sharing {
         }
         if page.embedded.is_none() {
             page.on.emit(Msg::Lessons(LessonsMsg::Recognise));
-        } else if let Some(entry) = model::scenario_with(&page.session.history().run()) {
+        } else if let Some(entry) = scenario_with(&page.session.history().run()) {
             page.captions_of(&entry).into_iter().for_each(|captions| page.session.add_captions(captions));
         }
         self.recording = None;

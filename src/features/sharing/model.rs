@@ -1,11 +1,9 @@
 //! Shares the run, and opens shared runs. `recraft_share` stores the run, and this module adds the speed, the
 //! tab and the selection.
 
-use std::rc::Rc;
 
 use recraft_history::{History, Kinds, Moment, Played};
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, LogId, NodeId};
-use recraft_script::library::Entry;
 use recraft_share::library::LibraryRun;
 use recraft_share::origin::{Origin, in_common};
 use recraft_share::{BODY_MAX, Bad, Packing, Shared, text};
@@ -127,12 +125,6 @@ impl Coming {
     pub fn goes_as_it_did(&self) -> bool {
         self.mark == Shared::mark_of(self.history.world())
     }
-}
-
-/// The scenario of the library with this run.
-pub fn scenario_with(run: &Run) -> Option<Rc<Entry>> {
-    // Only a scenario with the same setup needs to be played for this.
-    scenarios().into_iter().find(|entry| entry.scenario().setup == run.setup && entry.run() == run)
 }
 
 /// The title of the scenario in the library from which this run comes.

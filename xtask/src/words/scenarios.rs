@@ -10,7 +10,7 @@ use crate::failure::{OrFail, Outcome};
 use crate::project;
 
 /// The folders of each text.
-pub const LIBRARY: [&str; 2] = ["scenarios", "scenarios/mistakes"];
+pub const LIBRARY: [&str; 3] = ["scenarios", "scenarios/earlier", "scenarios/mistakes"];
 pub const COURSE: [&str; 3] = ["lessons", "tasks", "practice"];
 
 /// Ends each scenario. `crates/script/src/library.rs` looks for the same character.
@@ -26,7 +26,7 @@ pub type Translations = BTreeMap<String, String>;
 /// All texts for readers in English. Scenarios of deliberate mistakes have none: the page describes them itself.
 pub fn texts() -> Outcome<BTreeSet<String>> {
     let mut texts = BTreeSet::new();
-    for (_, source) in sources(&[&LIBRARY[..1], &COURSE].concat())? {
+    for (_, source) in sources(&[&LIBRARY[..2], &COURSE].concat())? {
         let _ = with_texts(&source, |text| {
             texts.insert(text.to_owned());
             None
