@@ -7,7 +7,7 @@ mod writes;
 
 use recraft_protocol::config::{Configuration, Stage};
 use recraft_protocol::node::{Node, Role};
-use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet};
 use recraft_sim::world::World;
 use recraft_words::{t, tn};
 
@@ -82,11 +82,13 @@ fn broken_rule(world: &World) -> Option<Now> {
 fn beginning(facts: &Facts) -> Now {
     let count = facts.nodes.iter().filter(|node| node.cluster.is_some()).count();
     let what = match count {
-        3 => t!("Raft: three computers agree on one log").to_owned(),
-        5 => t!("Raft: five computers agree on one log").to_owned(),
-        7 => t!("Raft: seven computers agree on one log").to_owned(),
-        9 => t!("Raft: nine computers agree on one log").to_owned(),
-        _ => tn!(count, "Raft: {count} computer keeps a log", "Raft: {count} computers agree on one log"),
+        3 => t!("Raft: three computers keep the same data").to_owned(),
+        5 => t!("Raft: five computers keep the same data").to_owned(),
+        7 => t!("Raft: seven computers keep the same data").to_owned(),
+        9 => t!("Raft: nine computers keep the same data").to_owned(),
+        _ => {
+            tn!(count, "Raft: {count} computer keeps the data", "Raft: {count} computers keep the same data")
+        }
     };
     Now::new(what, t!("Each ring is a timer. The first to run out asks the others for their votes."))
 }
@@ -324,6 +326,11 @@ fn works(world: &World, leader: &Node, members: &[&NodeFacts]) -> Now {
                 written,
                 attempt = attempt(number)
             ),
+            None if members.len() > 1 && members.iter().all(|node| has_applied(node, id.index)) => t!(
+                "{written} is committed, and all {count} nodes have carried it out.",
+                written,
+                count = members.len()
+            ),
             None => t!("{written} is committed: a majority has it in its log.", written),
         },
         (None, true) => voters(leader, members),
@@ -342,6 +349,10 @@ fn works(world: &World, leader: &Node, members: &[&NodeFacts]) -> Now {
         }
     };
     Now::new(what, why)
+}
+
+fn has_applied(node: &NodeFacts, index: Index) -> bool {
+    node.node.is_some_and(|node| node.applied() >= index)
 }
 
 fn voters(leader: &Node, members: &[&NodeFacts]) -> String {

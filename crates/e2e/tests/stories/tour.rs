@@ -33,7 +33,7 @@ fn the_first_screen_has_a_title_and_few_buttons() {
         for size in Size::ALL {
             page.resize(size)?;
             first_visit(page)?;
-            assert_eq!(page.find("#now-what")?.text()?, "Raft: five computers agree on one log");
+            assert_eq!(page.find("#now-what")?.text()?, "Raft: five computers keep the same data");
             let buttons: Vec<String> = page.script(BUTTONS)?;
             // Only the two tools on the stage are icons without a text.
             let words = buttons.iter().filter(|word| !word.is_empty()).count();

@@ -28,7 +28,7 @@ fn headline(run: &Run) -> String {
 #[test]
 fn the_text_explains_raft_and_then_the_first_election() {
     let mut run = Run::of(Setup::one_cluster(5, 7));
-    assert_eq!(headline(&run), "Raft: five computers agree on one log");
+    assert_eq!(headline(&run), "Raft: five computers keep the same data");
     let mut headlines = vec![headline(&run)];
     while leader(&run.world, 1).is_none() {
         run.run_ms(1);
