@@ -25,6 +25,8 @@ pub enum LessonsMsg {
     Return,
     /// Ask a practice question: the next one, the next one of a kind, or the one that a link names.
     Practise(Option<String>),
+    /// Search for the next practice question, before the reader asks for it.
+    LookAhead,
     /// Show what a student has handed in. The text contains the code.
     ShowWork(String),
 }
@@ -266,7 +268,7 @@ pub enum DiagramMsg {
 }
 
 /// A change of the visible part of the stage. It does not change the run.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum StageMsg {
     /// The wheel has turned by this amount, at this point.
     Wheel(f64, f64, f64),
@@ -283,6 +285,8 @@ pub enum StageMsg {
     ForgetLine,
     /// Show the terms of all nodes and entries, or only those that are needed.
     Terms,
+    /// Let the nodes show this key, or stop showing it.
+    Key(String),
     /// Save the waiting times as a picture.
     SaveBars,
 }

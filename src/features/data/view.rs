@@ -9,9 +9,10 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::features::ViewProps;
+use crate::msg::{Msg, StageMsg};
 use crate::ui::colour::css;
-use crate::ui::element::{SLOT, div, el, p, section, span};
-use crate::ui::press::{cluster_link, node_link};
+use crate::ui::element::{SLOT, button, div, el, p, section, span};
+use crate::ui::press::{cluster_link, node_link, press};
 
 use super::model::{Applied, Data, Holding, Stored};
 
@@ -82,8 +83,9 @@ fn held(holding: &Holding, props: &ViewProps<Data>) -> Html {
         .child(match &holding.copy {
             Some((node, Stored { pairs, more })) if !pairs.is_empty() => div("pairs")
                 .children(pairs.iter().map(|(key, value)| {
-                    span("kv")
+                    button("kv")
                         .key(key.clone())
+                        .on_click(press(&props.on, Msg::Stage(StageMsg::Key(key.clone()))))
                         .title(format!("{key} = {value}"))
                         .child(el("b").child(key))
                         .child(" = ")

@@ -14,9 +14,9 @@ use recraft_share::hand_in::{Played, Work, read};
 use recraft_words::t;
 
 use crate::browser;
-use crate::msg::{LessonsMsg, Msg, Tab};
+use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
 use crate::page::Page;
-use crate::page::library::{scenario, scenarios};
+use crate::page::library::{scenario, scenario_with};
 use crate::session::{Action, LessonCard, LessonStep, Solution, TaskCard, TaskOrigin, TaskPlayer, TaskStep};
 
 use card::NowYou;
@@ -121,6 +121,7 @@ impl Lessons {
             LessonsMsg::Begin(name) => self.begin(&name, page),
             LessonsMsg::Return => self.go_back(page),
             LessonsMsg::Practise(question) => self.practise(question, page),
+            LessonsMsg::LookAhead => self.practice.look_ahead(),
             LessonsMsg::ShowWork(text) => self.show_work(text, page),
         }
     }
@@ -149,11 +150,8 @@ impl Lessons {
             return;
         }
         let run = page.session.history().run();
-        // Only a scenario with the same setup needs to be played for this.
-        let is_it = |entry: &&Rc<Entry>| {
-            entry.beats() > 0 && entry.scenario().setup == run.setup && *entry.run() == run
-        };
-        if let Some(entry) = self.all().iter().chain(&scenarios()).find(is_it) {
+        let lesson = self.all().iter().find(|entry| entry.beats() > 0 && entry.plays(&run)).cloned();
+        if let Some(entry) = lesson.or_else(|| scenario_with(&run).filter(|entry| entry.beats() > 0)) {
             page.session.origin.title = Some(entry.title().into());
             page.session.add_captions(entry.lesson().clone());
         }
@@ -176,6 +174,10 @@ impl Lessons {
             return;
         }
         self.practice.follow(card);
+        let explains = card.is_some_and(|card| card.is_practice() && !card.asks() && !card.moving);
+        if explains || page.places.dialog == Some(Dialog::Course) {
+            self.practice.look_ahead_soon(page);
+        }
         self.note_progress(card, page);
         self.follow_road(card);
         // Its captions lead to lessons, whose titles are shown.

@@ -13,7 +13,8 @@ use recraft_share::hand_in::{Practised, Work};
 use recraft_words::t;
 use recraft_worker::Subject;
 
-use crate::browser;
+use crate::browser::{self, Timeout};
+use crate::msg::{LessonsMsg, Msg};
 use crate::page::Page;
 use crate::session::{LessonCard, PRACTICE};
 
@@ -22,6 +23,8 @@ use quiz::Taking;
 
 /// The storage key of the boxes.
 const KEY: &str = "recraft-practice";
+/// How long after a new text the search for the next question begins.
+const LOOK_AHEAD_MS: u32 = 100;
 
 #[derive(Default)]
 pub struct Practice {
@@ -36,6 +39,22 @@ pub struct Practice {
     quiz: Option<Taking>,
     /// The answers to quizzes from earlier visits.
     earlier: Vec<Work>,
+    /// The next question. On a phone, the search for it can take longer than a reader wants to wait.
+    ahead: Ahead,
+}
+
+/// A question with the name of its template, and its name in links.
+type Found = (String, String, Question);
+
+#[derive(Default)]
+enum Ahead {
+    #[default]
+    Unknown,
+    /// The page is drawn first.
+    Soon {
+        _timer: Timeout,
+    },
+    Known(Option<Box<Found>>),
 }
 
 struct Asked {
@@ -72,7 +91,7 @@ impl Practice {
     /// Opens a question: the next one, the next one of a kind, or what a link names.
     pub fn ask(&mut self, wanted: Option<&str>, page: &mut Page) {
         let quiz = wanted.and_then(|wanted| Some((format!("{NAME}{wanted}"), Quiz::read(wanted)?)));
-        let begins = quiz.is_some();
+        let (begins, ahead) = (quiz.is_some(), std::mem::take(&mut self.ahead));
         if let Some((of, quiz)) = quiz {
             let earlier = self.earlier.iter().find(|work| work.of == of).cloned();
             match Taking::new(quiz, earlier.unwrap_or(Work { of, ..Work::default() }), &self.kinds) {
@@ -81,11 +100,13 @@ impl Practice {
             }
         }
         let quiz = self.quiz.as_ref().filter(|quiz| begins || wanted.is_none() && !quiz.is_over());
-        let found = match quiz {
-            Some(quiz) => quiz.question(&self.kinds, &self.seen, browser::fresh_seed()),
-            None => self.question(wanted),
+        let found = match ahead {
+            Ahead::Known(found) if wanted.is_none() => found.map(|found| *found),
+            _ => self.find(quiz, wanted),
         };
-        let Some((entry, link, question)) = found else {
+        let Some((entry, link, question)) =
+            found.and_then(|(kind, link, question)| Some((self.kind(&kind)?, link, question)))
+        else {
             return page.refuse(t!("There is no such question. Choose “Practice” again."));
         };
         let practised = Practised {
@@ -110,9 +131,37 @@ impl Practice {
         quiz.into_iter().for_each(Taking::tell);
     }
 
+    fn kind(&self, name: &str) -> Option<&Entry> {
+        self.kinds.iter().find(|entry| entry.name() == name)
+    }
+
+    fn find(&self, quiz: Option<&Taking>, wanted: Option<&str>) -> Option<Found> {
+        let (entry, link, question) = match quiz {
+            Some(quiz) => quiz.question(&self.kinds, &self.seen, browser::fresh_seed()),
+            None => self.question(wanted),
+        }?;
+        Some((entry.name().into(), link, question))
+    }
+
+    /// The reader has something to read, and may want the next question afterwards.
+    pub fn look_ahead_soon(&mut self, page: &Page) {
+        if matches!(self.ahead, Ahead::Unknown) && !self.kinds.is_empty() {
+            let on = page.on.clone();
+            let timer = Timeout::new(LOOK_AHEAD_MS, move || on.emit(Msg::Lessons(LessonsMsg::LookAhead)));
+            self.ahead = Ahead::Soon { _timer: timer };
+        }
+    }
+
+    pub fn look_ahead(&mut self) {
+        if matches!(self.ahead, Ahead::Soon { .. }) {
+            let quiz = self.quiz.as_ref().filter(|quiz| !quiz.is_over());
+            self.ahead = Ahead::Known(self.find(quiz, None).map(Box::new));
+        }
+    }
+
     /// A question outside a quiz, with its template and its name in links.
     fn question(&self, wanted: Option<&str>) -> Option<(&Entry, String, Question)> {
-        let kind = |name: &str| self.kinds.iter().find(|entry| entry.name() == name);
+        let kind = |name: &str| self.kind(name);
         let named = wanted.and_then(|wanted| wanted.rsplit_once('-'));
         let (entry, (seed, question)) =
             match named.and_then(|(name, seed)| Some((kind(name)?, seed.parse().ok()?))) {
@@ -133,6 +182,8 @@ impl Practice {
         let closes = !card.left && (card.place > 0 || card.moving && card.chosen.is_some());
         let Some(asked) = self.open.as_mut().filter(|asked| closes && !asked.is_closed) else { return };
         asked.is_closed = true;
+        // The answer decides which question comes next.
+        self.ahead = Ahead::Unknown;
         asked.practised.answer = card.chosen.map(|place| place as u32);
         let is_right = card.chosen == Some(asked.right);
         if card.chosen.is_some() {
@@ -179,7 +230,7 @@ impl Practice {
     /// The lesson that explains the question on the stage.
     pub fn lesson(&self) -> Option<&str> {
         let asked = self.open.as_ref()?;
-        self.kinds.iter().find(|entry| entry.name() == asked.practised.template)?.scenario().after.as_deref()
+        self.kind(&asked.practised.template)?.scenario().after.as_deref()
     }
 
     /// A kind of question for this lesson: the one that was asked longest ago.

@@ -179,6 +179,13 @@ impl Stage {
     }
 
     /// What the picture shows, and how.
+    /// Paints the stage without a canvas.
+    pub fn rehearse(&mut self, page: &Page) {
+        let view = View { width: 400.0, height: 500.0, ..self.view(page) };
+        let scene = frame_with(page.session.world(), None, &view, &mut self.motion, 0.0);
+        std::hint::black_box(recraft_scene::svg::svg(&scene));
+    }
+
     pub fn view(&self, page: &Page) -> View {
         let (width, height) = self.surface.as_ref().map_or((0.0, 0.0), browser::Stage::size);
         let playback = page.playback();
@@ -239,6 +246,7 @@ impl Stage {
             }
             StageMsg::ForgetLine => {}
             StageMsg::Terms => self.terms = Some(!self.shows_terms(page)),
+            StageMsg::Key(key) => self.motion.choose_key(&key),
             StageMsg::SaveBars => self.waits.iter().for_each(|bars| bars.save(page)),
         }
         // The line belongs to the part of the stage that was visible.
