@@ -1,22 +1,22 @@
 //! Makes the page from `index.html`, as Trunk does.
 //!
 //! `index.html` and `Trunk.toml` describe the page. Trunk can follow them, and so can this module, which needs no
-//! installed program: wasm-bindgen is a library here, and Cargo keeps it at the version of wasm-bindgen itself.
+//! installed program: `crates/bindgen` has wasm-bindgen as a library.
 
 use std::fs;
 use std::path::Path;
 
 use lol_html::html_content::{ContentType, Element};
 use lol_html::{RewriteStrSettings, comments, element, rewrite_str};
-use wasm_bindgen_cli_support::Bindgen;
 
 use crate::failure::{Failure, OrFail, Outcome};
 use crate::page::Form;
-use crate::process::{cargo, command, run_aside};
+use crate::process::{Aside, cargo, command, run_aside};
 use crate::{digest, project, setup};
 
 const TARGET: &str = "wasm32-unknown-unknown";
 const PROGRAM: &str = "recraft-lab";
+const BINDGEN: &str = "recraft-bindgen";
 
 /// The names of the program's files in the page.
 struct Program {
@@ -48,7 +48,11 @@ pub fn assemble(form: Form, folder: &Path) -> Outcome {
 
 /// Compiles the program, and puts it into the folder.
 fn program(form: Form, page: &str, folder: &Path) -> Outcome<Program> {
-    run_aside(cargo().args([
+    // The end of the program's compilation uses only one processor.
+    let mut tool = cargo();
+    tool.args(["build", "--quiet", "--package", BINDGEN]);
+    let tool = Aside::start(tool);
+    let compiled = run_aside(cargo().args([
         "build",
         "--profile",
         form.profile(),
@@ -56,17 +60,11 @@ fn program(form: Form, page: &str, folder: &Path) -> Outcome<Program> {
         TARGET,
         "--package",
         PROGRAM,
-    ]))?;
+    ]));
+    tool.wait().and(compiled)?;
     let compiled =
         project::build_folder().join(TARGET).join(form.profile()).join(PROGRAM).with_extension("wasm");
-    Bindgen::new()
-        .input_path(compiled)
-        .out_name(PROGRAM)
-        .typescript(false)
-        .omit_default_module_path(false)
-        .web(true)
-        .and_then(|bindgen| bindgen.generate(folder))
-        .or_fail("the program cannot be prepared for the browser")?;
+    run_aside(cargo().args(["run", "--quiet", "--package", BINDGEN, "--"]).arg(compiled).arg(folder))?;
     let (script, wasm) = (folder.join(format!("{PROGRAM}.js")), folder.join(format!("{PROGRAM}_bg.wasm")));
     if form == Form::Release {
         optimise(&wasm, page)?;

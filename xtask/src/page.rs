@@ -13,6 +13,7 @@ pub const SOURCES: &[&str] = &[
     "Cargo.toml",
     "Trunk.toml",
     "assets",
+    "crates/bindgen",
     "crates/checks",
     "crates/history",
     "crates/marks",

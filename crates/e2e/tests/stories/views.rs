@@ -71,3 +71,17 @@ fn the_quorum_view_calculates_quorums_and_membership_changes() {
         page.find("[data-inspecting=c1]").map(drop)
     });
 }
+
+#[test]
+fn the_keyboard_can_choose_the_key_that_the_nodes_show() {
+    in_each_browser(|page| {
+        page.open("scenario=watch-a-split&panels=1")?;
+        show(page, "data")?;
+        let picture = || page.script::<String>("return document.querySelector('#stage canvas').toDataURL();");
+        page.script::<()>("return new Promise((done) => setTimeout(() => done(), 800));")?;
+        let before = picture()?;
+        page.find("button.kv")?.focus()?;
+        page.press(key::ENTER)?;
+        page.wait_for("another picture", || Ok((picture()? != before).then_some(())))
+    });
+}

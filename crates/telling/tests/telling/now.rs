@@ -312,3 +312,13 @@ fn a_cluster_recovers_by_itself_exactly_when_the_situation_says_so() {
     }
     assert!(stuck >= 5 && recovered >= 5, "{stuck} and {recovered}");
 }
+
+#[test]
+fn all_nodes_have_a_write_only_when_the_last_one_has_carried_it_out() {
+    let mut run = run_with_leader();
+    run.command(write_apple(leader(&run.world, 1).unwrap()));
+    run.until(|world| Now::of(world).why.starts_with("apple = 1 is committed"));
+    assert_eq!(Now::of(&run.world).why, "apple = 1 is committed: a majority has it in its log.");
+    run.run_ms(200);
+    assert_eq!(Now::of(&run.world).why, "apple = 1 is committed, and all 5 nodes have carried it out.");
+}
