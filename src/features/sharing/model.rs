@@ -1,7 +1,6 @@
 //! Shares the run, and opens shared runs. `recraft_share` stores the run, and this module adds the speed, the
 //! tab and the selection.
 
-
 use recraft_history::{History, Kinds, Moment, Played};
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, LogId, NodeId};
 use recraft_share::library::LibraryRun;

@@ -1,6 +1,6 @@
 //! The views below the stage. Each one shows the run, and all of them share the selection.
 
-use recraft_e2e::{Outcome, Page, in_each_browser};
+use recraft_e2e::{Outcome, Page, in_each_browser, key};
 
 fn show(page: &Page, view: &str) -> Outcome {
     page.find(&format!("#tab-{view}"))?.click()?;
@@ -80,7 +80,7 @@ fn the_keyboard_can_choose_the_key_that_the_nodes_show() {
         let picture = || page.script::<String>("return document.querySelector('#stage canvas').toDataURL();");
         page.script::<()>("return new Promise((done) => setTimeout(() => done(), 800));")?;
         let before = picture()?;
-        page.find("button.kv")?.focus()?;
+        page.find("button.kv[title^=plum]")?.focus()?;
         page.press(key::ENTER)?;
         page.wait_for("another picture", || Ok((picture()? != before).then_some(())))
     });
