@@ -1,0 +1,168 @@
+//! What can still happen to a node or an entry, and why.
+
+use recraft_protocol::types::{LogId, NodeId};
+use recraft_sim::server::Server;
+use recraft_sim::world::World;
+use recraft_telling::chances::{self, Chance, Reserve};
+use recraft_telling::facts::Facts;
+use recraft_telling::words::lists::sentence;
+use recraft_words::{t, tn};
+
+use crate::model::{ClusterFact, Condition, EntryOf, Names, NodeFact, Pool};
+
+use super::node::describe_role;
+use super::{Met, Scope, includes, the_node, the_nodes};
+
+fn conflict(entries: u64, node: NodeId, with: NodeId) -> String {
+    if entries == 0 {
+        return t!("no entry of {node} conflicts with the log of {with}", node, with);
+    }
+    tn!(
+        entries,
+        "{node} has {count} entry that conflicts with the log of {with}",
+        "{node} has {count} entries that conflict with the log of {with}",
+        node,
+        with
+    )
+}
+
+pub(super) fn reserve(reserve: Reserve) -> String {
+    let Reserve { running, of, need } = reserve;
+    t!("{running} of {all} members are running and connected, and {need} are needed", running, all = of, need)
+}
+
+/// The votes that a node would get, as a sentence.
+fn account_of(node: NodeId, chance: Option<Chance>) -> String {
+    chance.map_or_else(|| t!("{node} cannot start an election", node), |chance| chance.account())
+}
+
+/// The node whose log a scenario names, and the id of the entry.
+fn the_entry(world: &World, names: Scope<'_>, entry: &EntryOf) -> Result<(NodeId, LogId), String> {
+    let id = the_node(world, names, &entry.node)?;
+    let log = world.server(id).ok_or_else(|| t!("there is no {id}", id))?.node_or_disk().log();
+    let index = entry.index.unwrap_or(log.last().index);
+    let found = log.id(index).filter(|_| index > 0);
+    found.map(|found| (id, found)).ok_or_else(|| t!("{id} has no entry {index}", id, index))
+}
+
+pub(super) fn fate(world: &World, names: Scope<'_>, entry: &EntryOf) -> Result<chances::Fate, String> {
+    let (id, entry) = the_entry(world, names, entry)?;
+    Facts::of(world).fate(id, entry.index).ok_or_else(|| t!("{id} does not belong to any cluster", id))
+}
+
+/// Explains whether a condition is met by what the nodes can do now. `it` is the node that a choice is about. `None`
+/// if the condition is about something that is easy to see.
+pub(crate) fn account(
+    world: &World,
+    names: &Names,
+    it: Option<NodeId>,
+    condition: &Condition,
+) -> Option<String> {
+    account_for(world, Scope { it, ..Scope::of(names) }, condition)
+}
+
+fn account_for(world: &World, names: Scope<'_>, condition: &Condition) -> Option<String> {
+    match condition {
+        Condition::Not(condition) => account_for(world, names, condition),
+        Condition::All(parts) | Condition::Any(parts) => {
+            parts.iter().find_map(|part| account_for(world, names, part))
+        }
+        // Of several nodes, the one that gets the most votes.
+        Condition::Among { nodes: Pool::These(group), of_it, .. }
+            if matches!(&**of_it, Condition::Node { fact: NodeFact::CanWin, .. }) =>
+        {
+            let facts = Facts::of(world);
+            let chances =
+                the_nodes(world, names, group).ok()?.into_iter().filter_map(|node| facts.chance(node));
+            chances.max_by_key(|chance| (chance.wins(), chance.counted())).map(|chance| chance.account())
+        }
+        Condition::Node { node, fact } => {
+            let id = the_node(world, names, node).ok()?;
+            let log = |node: NodeId| Some(world.server(node)?.node_or_disk().log());
+            match fact {
+                NodeFact::CanWin | NodeFact::CanGet(_) => {
+                    Some(sentence(&account_of(id, Facts::of(world).chance(id))))
+                }
+                NodeFact::CanCommit => {
+                    let facts = Facts::of(world);
+                    let Some(found) = facts.reach_of(id) else {
+                        return Some(sentence(&describe_role(world.server(id)?)));
+                    };
+                    Some(t!(
+                        "{node} is a leader. It reaches {running} of {all} members, and needs {need}.",
+                        node = id,
+                        running = found.running,
+                        all = found.of,
+                        need = found.need
+                    ))
+                }
+                NodeFact::Conflicts(with, _) => {
+                    let with = the_node(world, names, with).ok()?;
+                    Some(sentence(&conflict(chances::conflicts(log(id)?, log(with)?), id, with)))
+                }
+                _ => None,
+            }
+        }
+        Condition::Cluster { cluster, fact: ClusterFact::Survives(_) } => {
+            Facts::of(world).reserve(*cluster).map(|found| sentence(&reserve(found)))
+        }
+        Condition::Entry { entry, .. } => fate(world, names, entry).ok().map(|fate| fate.account()),
+        _ => None,
+    }
+}
+
+/// Checks what could happen next to a node.
+pub(super) fn check_chance(world: &World, names: Scope<'_>, server: &Server, fact: &NodeFact) -> Met {
+    let (id, node) = (server.id(), server.node_or_disk());
+    match fact {
+        NodeFact::CanWin => match Facts::of(world).chance(id) {
+            Some(chance) if chance.wins() => Ok(()),
+            chance => Err(account_of(id, chance)),
+        },
+        NodeFact::CanGet(votes) => {
+            let chance = Facts::of(world).chance(id);
+            let counted = chance.as_ref().map_or(0, Chance::counted);
+            includes(&counted, votes, |_| account_of(id, chance.clone()))
+        }
+        NodeFact::CanCommit if server.is_up() && node.is_leader() && Facts::of(world).can_commit(id) => {
+            Ok(())
+        }
+        NodeFact::CanCommit if server.is_up() && node.is_leader() => {
+            Err(t!("{id} is a leader, but does not reach enough nodes", id))
+        }
+        NodeFact::Has(entry) => {
+            let (of, entry) = the_entry(world, names, entry)?;
+            if chances::has(node.log(), entry) {
+                Ok(())
+            } else {
+                Err(t!("{id} does not have this entry of {of}", id, of))
+            }
+        }
+        NodeFact::Conflicts(with, entries) => {
+            let with = the_node(world, names, with)?;
+            let leader = world.server(with).ok_or_else(|| t!("there is no {with}", with))?;
+            let found = chances::conflicts(node.log(), leader.node_or_disk().log());
+            includes(&found, entries, |found| conflict(*found, id, with))
+        }
+        NodeFact::NeedsSnapshot(from) => {
+            let from = the_node(world, names, from)?;
+            let base =
+                world.server(from).map(|server| server.node_or_disk().log().base()).unwrap_or_default();
+            if chances::has(node.log(), base) {
+                Err(t!("{id} has every entry that {from} has replaced by a snapshot", id, from))
+            } else {
+                Ok(())
+            }
+        }
+        NodeFact::Reaches(other) => {
+            let other = the_node(world, names, other)?;
+            let runs = |node: NodeId| world.server(node).is_some_and(Server::is_up);
+            if runs(id) && runs(other) && Facts::of(world).are_connected(id, other) {
+                Ok(())
+            } else {
+                Err(t!("{id} does not reach {other}", id, other))
+            }
+        }
+        _ => Err(describe_role(server)),
+    }
+}
