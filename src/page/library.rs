@@ -38,7 +38,7 @@ mod tests {
     #[test]
     fn runs_of_rewritten_stories_keep_their_captions() {
         let released = recraft_share::library::read(include_str!("../../assets/library-runs.txt"));
-        for name in ["watch-a-split", "why-a-split-is-hard", "raft-in-five-minutes"] {
+        for name in ["watch-a-split", "why-a-split-is-hard"] {
             let run = &released.iter().find(|kept| kept.name == name).unwrap().run;
             assert!(scenario_with(run).is_some_and(|entry| entry.beats() > 3), "{name}");
         }

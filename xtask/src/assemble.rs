@@ -64,7 +64,8 @@ fn program(form: Form, page: &str, folder: &Path) -> Outcome<Program> {
     tool.wait().and(compiled)?;
     let compiled =
         project::build_folder().join(TARGET).join(form.profile()).join(PROGRAM).with_extension("wasm");
-    run_aside(cargo().args(["run", "--quiet", "--package", BINDGEN, "--"]).arg(compiled).arg(folder))?;
+    // `cargo run` would wait while tests are compiled.
+    run_aside(command(project::build_folder().join("debug").join(BINDGEN)).arg(compiled).arg(folder))?;
     let (script, wasm) = (folder.join(format!("{PROGRAM}.js")), folder.join(format!("{PROGRAM}_bg.wasm")));
     if form == Form::Release {
         optimise(&wasm, page)?;
