@@ -7,7 +7,7 @@ use std::cell::RefCell;
 
 use recraft_protocol::table::Table;
 use recraft_scene::geometry::Point;
-use recraft_scene::paint::{Brush, Dash, Face, Stroke, backdrop, foreground};
+use recraft_scene::paint::{Brush, Dash, Face, Stroke, backdrop, foreground, paint};
 use recraft_scene::palette::{Ink, Theme, rgb};
 use recraft_scene::scene::{Align, Scene};
 use recraft_scene::spacetime::{self, Diagram};
@@ -30,8 +30,10 @@ pub(super) fn hidden() -> Option<(HtmlCanvasElement, CanvasRenderingContext2d)> 
 
 /// Draws the scene over the old picture. The context must be scaled to CSS pixels.
 pub(super) fn draw(context: &CanvasRenderingContext2d, scene: &Scene) {
-    draw_backdrop(context, scene);
-    draw_foreground(context, scene);
+    draw_with(context, scene.theme, |brush| {
+        brush.clear((scene.width, scene.height));
+        paint(scene, brush);
+    });
 }
 
 /// Draws only the backdrop of the scene, over the old picture.
