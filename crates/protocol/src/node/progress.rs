@@ -96,6 +96,10 @@ impl Progress {
         self.matched = self.matched.max(matched);
         self.next = self.next.max(self.matched + 1);
         self.outstanding = self.outstanding.saturating_sub(1);
+        if self.streaming && self.outstanding >= window && self.next == self.matched + 1 {
+            // No entry is on its way. So the window is full of messages that were lost.
+            self.outstanding = 0;
+        }
         self.streaming = window > 1 && self.matched > 0;
         self.answered();
         news
@@ -160,6 +164,16 @@ mod tests {
         assert_eq!((peer.next, peer.streaming), (10, true), "it answered a moment ago");
         peer.beat();
         assert_eq!((peer.next, peer.streaming, peer.outstanding), (7, false, 0));
+    }
+
+    #[test]
+    fn lost_heartbeats_do_not_close_the_window_for_ever() {
+        let mut peer = Progress::new(4);
+        peer.accepted(4, 3);
+        (0..3).for_each(|_| peer.sent(0));
+        peer.sent(1);
+        peer.accepted(5, 3);
+        assert!(peer.has_room(3));
     }
 
     #[test]
