@@ -7,7 +7,7 @@ use std::cell::RefCell;
 
 use recraft_protocol::table::Table;
 use recraft_scene::geometry::Point;
-use recraft_scene::paint::{Brush, Dash, Face, Stroke, backdrop, foreground, paint};
+use recraft_scene::paint::{Brush, Dash, Face, Layer, Stroke, paint_layer};
 use recraft_scene::palette::{Ink, Theme, rgb};
 use recraft_scene::scene::{Align, Scene};
 use recraft_scene::spacetime::{self, Diagram};
@@ -30,23 +30,19 @@ pub(super) fn hidden() -> Option<(HtmlCanvasElement, CanvasRenderingContext2d)> 
 
 /// Draws the scene over the old picture. The context must be scaled to CSS pixels.
 pub(super) fn draw(context: &CanvasRenderingContext2d, scene: &Scene) {
-    draw_with(context, scene.theme, |brush| {
-        brush.clear((scene.width, scene.height));
-        paint(scene, brush);
-    });
+    for layer in Layer::ALL {
+        draw_layer(context, scene, layer);
+    }
 }
 
-/// Draws only the backdrop of the scene, over the old picture.
-pub(super) fn draw_backdrop(context: &CanvasRenderingContext2d, scene: &Scene) {
+/// Draws one layer of the scene. The ground covers the old picture.
+pub(super) fn draw_layer(context: &CanvasRenderingContext2d, scene: &Scene, layer: Layer) {
     draw_with(context, scene.theme, |brush| {
-        brush.clear((scene.width, scene.height));
-        backdrop(scene, brush);
+        if layer == Layer::Ground {
+            brush.clear((scene.width, scene.height));
+        }
+        paint_layer(scene, layer, brush);
     });
-}
-
-/// Draws the rest of the scene over its backdrop.
-pub(super) fn draw_foreground(context: &CanvasRenderingContext2d, scene: &Scene) {
-    draw_with(context, scene.theme, |brush| foreground(scene, brush));
 }
 
 /// Draws a space-time diagram over the old picture.

@@ -1,5 +1,6 @@
 //! The canvas of the stage, with its size in device pixels.
 
+use recraft_scene::paint::Layer;
 use recraft_scene::scene::Scene;
 use recraft_scene::spacetime::Diagram;
 use wasm_bindgen::JsCast;
@@ -23,13 +24,14 @@ pub struct Stage {
 /// A canvas that is not on the page.
 type Hidden = (HtmlCanvasElement, CanvasRenderingContext2d);
 
-/// The picture of the backdrop, which is copied into each frame. To draw it takes longer than all the rest.
+/// The pictures of the backdrop, which are copied into each frame. To draw them takes longer than all the rest.
 #[derive(Default)]
 struct Backdrop {
     /// The last scene with another backdrop than the one before.
     last: Scene,
-    picture: Option<Hidden>,
-    /// Whether the picture shows the backdrop of this scene.
+    /// Its ground and its nodes.
+    pictures: Option<(Hidden, Hidden)>,
+    /// Whether the pictures show the backdrop of this scene.
     is_drawn: bool,
 }
 
@@ -75,27 +77,31 @@ impl Stage {
     /// Draws a picture at the resolution of the device.
     pub fn draw(&mut self, scene: &Scene) {
         let is_resized = self.prepare();
-        let Backdrop { last, picture, is_drawn } = &mut self.backdrop;
+        let Backdrop { last, pictures, is_drawn } = &mut self.backdrop;
         let is_still = !is_resized && scene.has_backdrop_of(last);
         if !is_still {
             last.clone_from(scene);
             *is_drawn = false;
             return canvas::draw(&self.context, scene);
         }
-        if picture.is_none() {
-            *picture = canvas::hidden();
+        if pictures.is_none() {
+            *pictures = canvas::hidden().zip(canvas::hidden());
         }
-        let Some((backdrop, context)) = picture else { return canvas::draw(&self.context, scene) };
-        if !*is_drawn {
-            backdrop.set_width(self.canvas.width());
-            backdrop.set_height(self.canvas.height());
-            scale(context);
-            canvas::draw_backdrop(context, scene);
-            *is_drawn = true;
+        let Some((ground, nodes)) = pictures else { return canvas::draw(&self.context, scene) };
+        for ((picture, context), kept, over) in
+            [(ground, Layer::Ground, Layer::Messages), (nodes, Layer::Nodes, Layer::Front)]
+        {
+            if !*is_drawn {
+                picture.set_width(self.canvas.width());
+                picture.set_height(self.canvas.height());
+                scale(context);
+                canvas::draw_layer(context, scene, kept);
+            }
+            copy(picture, &self.context);
+            scale(&self.context);
+            canvas::draw_layer(&self.context, scene, over);
         }
-        copy(backdrop, &self.context);
-        scale(&self.context);
-        canvas::draw_foreground(&self.context, scene);
+        *is_drawn = true;
     }
 
     /// Keeps a copy of the current picture.

@@ -57,7 +57,8 @@ fn more_before(strip: &Strip, brush: &mut dyn Brush) {
     }
     let Some(first) = strip.cells.first().filter(|cell| cell.index > 1) else { return };
     let size = (0.68 * strip.h).max(LEAST_LETTERS);
-    brush.text("…", pt(first.x - 0.7 * size, strip.y + strip.h / 2.0), Face::middle(Ink::Muted, size));
+    // In the font of the terms: a change of font takes longer than the text.
+    brush.text("…", pt(first.x - 0.7 * size, strip.y + strip.h / 2.0), Face::middle(Ink::Muted, size).bold());
 }
 
 /// The terms, in cells that are large enough for readable text.

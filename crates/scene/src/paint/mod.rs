@@ -199,38 +199,40 @@ impl dyn Brush + '_ {
     }
 }
 
+/// A part of a picture. `Ground` and `Nodes` need not be drawn again if the next scene has the same ones: see
+/// [`Scene::has_backdrop_of`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Layer {
+    Ground,
+    Messages,
+    Nodes,
+    Front,
+}
+
+impl Layer {
+    /// From the back to the front.
+    pub const ALL: [Self; 4] = [Self::Ground, Self::Messages, Self::Nodes, Self::Front];
+}
+
 /// Draws a scene with a brush. The stage must be empty.
 pub fn paint(scene: &Scene, brush: &mut dyn Brush) {
-    let layers = scene.layers();
-    for marks in [layers.ground, layers.messages, layers.nodes] {
-        draw(scene, marks, brush);
+    for layer in Layer::ALL {
+        paint_layer(scene, layer, brush);
     }
-    nodes::moving(layers.nodes, brush);
-    draw(scene, layers.front, brush);
 }
 
-/// Draws only clusters, lines, nodes and logs. They need no new picture if the next scene has the same ones: see
-/// [`Scene::has_backdrop_of`].
-pub fn backdrop(scene: &Scene, brush: &mut dyn Brush) {
+pub fn paint_layer(scene: &Scene, layer: Layer, brush: &mut dyn Brush) {
     let layers = scene.layers();
-    draw(scene, layers.ground, brush);
-    draw(scene, layers.nodes, brush);
-}
-
-/// Draws everything else over the backdrop. Messages fly behind nodes and logs, so those that they cover are drawn
-/// again.
-pub fn foreground(scene: &Scene, brush: &mut dyn Brush) {
-    let layers = scene.layers();
-    draw(scene, layers.messages, brush);
-    let areas: Vec<Rect> = layers.messages.iter().flat_map(Mark::message_areas).collect();
-    let is_covered = |area: &Rect| areas.iter().any(|message| message.overlaps(area));
-    for mark in layers.nodes {
-        if mark.node_area().is_some_and(|area| is_covered(&area)) {
-            draw(scene, std::slice::from_ref(mark), brush);
+    let marks = match layer {
+        Layer::Ground => layers.ground,
+        Layer::Messages => layers.messages,
+        Layer::Nodes => layers.nodes,
+        Layer::Front => {
+            nodes::moving(layers.nodes, brush);
+            layers.front
         }
-    }
-    nodes::moving(layers.nodes, brush);
-    draw(scene, layers.front, brush);
+    };
+    draw(scene, marks, brush);
 }
 
 fn draw(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {

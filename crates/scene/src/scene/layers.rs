@@ -1,5 +1,5 @@
-//! The layers of a picture. Clusters, nodes and logs stay the same from frame to frame, so a renderer can keep them.
-//! Messages fly between them.
+//! The layers of a picture. Clusters and nodes stay the same from frame to frame, so a renderer can keep them.
+//! Messages fly between them. Logs change all the time under load, so they are in front.
 
 use super::{Fare, Mark, NodeMark, Scene};
 
@@ -8,7 +8,6 @@ pub(crate) struct Layers<'a> {
     /// Clusters, and lines between nodes.
     pub(crate) ground: &'a [Mark],
     pub(crate) messages: &'a [Mark],
-    /// Nodes with their logs.
     pub(crate) nodes: &'a [Mark],
     pub(crate) front: &'a [Mark],
 }
@@ -18,7 +17,7 @@ const fn is_message(mark: &Mark) -> bool {
 }
 
 const fn is_node(mark: &Mark) -> bool {
-    matches!(mark, Mark::Node(_) | Mark::Strip(_))
+    matches!(mark, Mark::Node(_))
 }
 
 impl Scene {
@@ -46,7 +45,7 @@ impl Scene {
         self.marks.splice(nodes..nodes, sunk);
     }
 
-    /// Whether both scenes have the same backdrop.
+    /// Whether both scenes have the same backdrop: the layers that a renderer can keep.
     #[must_use]
     pub fn has_backdrop_of(&self, other: &Self) -> bool {
         let (own, others) = (self.layers(), other.layers());
@@ -65,5 +64,31 @@ fn looks_same(a: &Mark, b: &Mark) -> bool {
     match (a, b) {
         (Mark::Node(a), Mark::Node(b)) if a.ring != b.ring => NodeMark { ring: b.ring, ..a.clone() } == *b,
         _ => a == b,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use recraft_sim::command::Command;
+    use recraft_sim::presets::Preset;
+    use recraft_sim::world::World;
+
+    use crate::compose::frame;
+    use crate::motion::Motion;
+    use crate::view::View;
+
+    #[test]
+    fn the_backdrop_stays_while_clients_write() {
+        let mut world = World::new(Preset::FiveByFive.run(1).setup);
+        world.command(Command::Load { clients: 20, pause_us: 30_000 }).unwrap();
+        let (view, mut motion) = (View::sized(1440.0, 560.0), Motion::new());
+        let mut next = || {
+            world.run_until(world.now_us() + 16_000);
+            frame(&world, &view, &mut motion, 0.016)
+        };
+        let scenes: Vec<_> = std::iter::repeat_with(&mut next).skip(200).take(60).collect();
+        for pair in scenes.windows(2) {
+            assert!(pair[0].marks != pair[1].marks && pair[0].has_backdrop_of(&pair[1]));
+        }
     }
 }

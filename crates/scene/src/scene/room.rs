@@ -6,28 +6,9 @@ use crate::geometry::{Point, Rect, pt};
 use crate::layout::LEAST_LETTERS;
 use crate::text::{clip, width};
 
-use super::{Align, FlightMark, Keys, Mark, Pips, Speck, State, Title, Words};
+use super::{Align, FlightMark, Keys, Mark, Pips, State, Title, Words};
 
 impl Mark {
-    /// The areas that messages cover.
-    pub(crate) fn message_areas(&self) -> Vec<Rect> {
-        match self {
-            Self::Flight(flight) => {
-                let side = (2.0 * flight.size).max(flight.breadth() / 2.0);
-                let sign = Rect::square(flight.at, side);
-                let way = || Rect::around(&[flight.path.from, flight.path.control, flight.path.to]);
-                let trail = flight.path.at((flight.share - 0.13).max(0.0));
-                let sign = sign.joined(&Rect::around(&[flight.at, trail]));
-                vec![if flight.whole { sign.joined(&way()) } else { sign }]
-            }
-            Self::Swarm(swarm) => {
-                let area = |speck: &Speck| Rect::around(&[speck.tail, speck.at]).grown(swarm.size);
-                swarm.specks.iter().map(area).collect()
-            }
-            _ => Vec::new(),
-        }
-    }
-
     /// The area of a node with its crown, or of a log.
     pub(crate) fn node_area(&self) -> Option<Rect> {
         match self {
