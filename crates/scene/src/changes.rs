@@ -106,6 +106,9 @@ impl Changes {
         if *passed_s >= if view.reduced_motion { RING_S } else { FALL_S } || node.face == Face::Down {
             return false;
         }
+        if node.radius < NodeMark::TINY {
+            return false;
+        }
         let is_new = |thing: &Thing| thing.presence == Presence::Kept && !before.contains(thing);
         let new = now.iter().enumerate().filter(|(_, thing)| is_new(thing));
         if view.reduced_motion {

@@ -11,7 +11,7 @@ use crate::geometry::{Point, Rect, pt};
 use crate::layout::{Home, LEAST_LETTERS, Reach};
 use crate::motion::Motion;
 use crate::proposal::Proposal;
-use crate::scene::{Bridge, Mark, Scene, Title};
+use crate::scene::{Bridge, ClientMark, KeyThing, Mark, Scene};
 use crate::text::width;
 use recraft_telling::waiting::yes_votes;
 
@@ -49,10 +49,11 @@ pub(super) fn bridges(facts: &Facts, motion: &Motion, scene: &mut Scene) {
         let full = pt(1.25 * width(&text, size).max(0.8 * width(&detail, size)) + size, 3.4 * size);
         let short = pt(1.25 * width(&text, size) + size, 2.0 * size);
         let nodes = places.spots.iter().map(|spot| Reach::FULL.footprint(spot.at, spot.radius));
-        let spots: Vec<Rect> = nodes.chain(scene.titles().map(Title::room)).collect();
-        let (frame, is_full) = match place(one, beside, full, &spots) {
+        let spots: Vec<Rect> = nodes.chain(scene.marks.iter().flat_map(words_of)).collect();
+        let place = |size| place((one, beside), size, &spots, scene);
+        let (frame, is_full) = match place(full) {
             (frame, covered) if covered <= 0.0 => (frame, true),
-            _ => (place(one, beside, short, &spots).0, false),
+            _ => (place(short).0, false),
         };
         // A label that is half hidden looks like another word.
         for mark in &mut scene.marks {
@@ -71,6 +72,24 @@ pub(super) fn bridges(facts: &Facts, motion: &Motion, scene: &mut Scene) {
             decided: phase == Phase::Decided,
             size,
         }));
+    }
+}
+
+/// Where a mark above the clusters has something to read.
+fn words_of(mark: &Mark) -> Vec<Rect> {
+    match mark {
+        Mark::Title(title) => vec![title.room()],
+        Mark::Client(ClientMark { at, size, room, .. }) => {
+            vec![Rect::new(at.x - size, at.y - size, *room, 2.0 * size)]
+        }
+        Mark::Keys(keys) => {
+            let area = |(place, key): (usize, &KeyThing)| {
+                let (room, w) = (keys.room_of(place), width(&key.key, keys.size) + 2.0 * keys.frame.h);
+                Rect { x: room.centre().x - w / 2.0, w, ..room }
+            };
+            keys.things.iter().enumerate().map(area).collect()
+        }
+        _ => Vec::new(),
     }
 }
 
@@ -123,7 +142,7 @@ fn merges(facts: &Facts) -> Vec<((ClusterId, ClusterId), Phase)> {
 }
 
 /// The place for a box between two hulls that covers the nodes least, and the area that it covers.
-fn place(one: &Home, two: &Home, size: Point, nodes: &[Rect]) -> (Rect, f32) {
+fn place((one, two): (&Home, &Home), size: Point, nodes: &[Rect], scene: &Scene) -> (Rect, f32) {
     let (a, b) = (one.contour.frame, two.contour.frame);
     let beside = a.y < b.bottom() && b.y < a.bottom();
     // The ends of the border between the hulls.
@@ -131,8 +150,11 @@ fn place(one: &Home, two: &Home, size: Point, nodes: &[Rect]) -> (Rect, f32) {
         let x = if a.x < b.x { f32::midpoint(a.right(), b.x) } else { f32::midpoint(b.right(), a.x) };
         (pt(x, a.y.max(b.y) + size.y), pt(x, a.bottom().min(b.bottom()) - size.y))
     } else {
-        let y = if a.y < b.y { f32::midpoint(a.bottom(), b.y) } else { f32::midpoint(b.bottom(), a.y) };
-        (pt(a.x.max(b.x) + size.x, y), pt(a.right().min(b.right()) - size.x, y))
+        let (top, bottom) = if a.y < b.y { (a.bottom(), b.y) } else { (b.bottom(), a.y) };
+        let line = |mark: &Mark| if let Mark::Keys(keys) = mark { Some(keys.frame.centre().y) } else { None };
+        let y = scene.marks.iter().filter_map(line).find(|y| (top..bottom).contains(y));
+        let y = y.unwrap_or(f32::midpoint(top, bottom));
+        (pt(a.x.max(b.x) + size.x, y), pt(a.right().min(b.right()) - size.x / 2.0, y))
     };
     let at = |step: u32| {
         let middle = from.towards(

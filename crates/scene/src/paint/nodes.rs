@@ -200,13 +200,10 @@ fn fitting_line(node: &NodeMark, down: f32, wished: f32) -> Option<(String, f32)
     lines.find(|(text, size)| !text.is_empty() && width(text, *size) <= room(*size))
 }
 
-/// Below this radius, a node shows only its name.
-const TINY: f32 = 22.0;
-
 /// Writes the name, with the data and a text below it.
 fn letters(node: &NodeMark, ink: Ink, brush: &mut dyn Brush) {
     let (r, at) = (node.radius, node.at);
-    let has_data = !node.things.is_empty() && r >= TINY;
+    let has_data = !node.things.is_empty() && r >= NodeMark::TINY;
     let (name_size, up, last) = match (has_data, r >= NodeMark::ROOMY) {
         (true, true) => (0.34, 0.52, Some((0.54, 0.215))),
         (true, false) => (0.38, 0.44, None),
@@ -229,6 +226,8 @@ fn letters(node: &NodeMark, ink: Ink, brush: &mut dyn Brush) {
 }
 
 impl NodeMark {
+    /// Below this radius, a node shows only its name.
+    pub(crate) const TINY: f32 = 22.0;
     /// From this radius on, a node has room for a text below its data.
     pub(crate) const ROOMY: f32 = 58.0;
 

@@ -100,3 +100,27 @@ fn a_key_that_is_no_longer_asked_for_does_not_fall_out() {
     let scenes = pictures(&played(two), &played(&format!("{two}k2 gets apple\nafter 1ms")), false);
     assert!(loose(&scenes[1]).count() == 3 && loose(&scenes[10]).count() == 0);
 }
+
+#[test]
+fn nothing_moves_in_a_node_that_is_too_small_for_its_data() {
+    let [red, green] = red_then_green();
+    let (view, mut motion) = (View::sized(300.0, 130.0), Motion::new());
+    let _ = frame(&red, &view, &mut motion, 0.0);
+    assert_eq!(loose(&frame(&green, &view, &mut motion, 0.02)).count(), 0);
+}
+
+#[test]
+fn on_a_phone_the_bridge_of_a_merge_leaves_the_data_visible() {
+    let world = played(
+        "cluster c1 of n1 n2 n3 with keys up to m\ncluster c2 of n4 n5 n6 with keys from m\nk1 puts apple = red\nk2 puts plum = blue\n\
+         until everything is settled\nmerge c1 with c2\nuntil c2 stage merge-prepared\nafter 40ms",
+    );
+    for height in [330.0, 510.0] {
+        let scene = still(&world, &View::sized(350.0, height));
+        let bridge = scene.bridges().next().expect("a bridge").frame;
+        assert!(scene.clients().all(|client| (client.at.y - bridge.centre().y).abs() > bridge.h / 2.0));
+        // The only key of a line stands a little to the right of its middle.
+        let key = scene.keys().last().expect("a key line").frame.centre().x + 25.0;
+        assert!((bridge.centre().x - key).abs() > bridge.w / 2.0 + 25.0, "{bridge:?}");
+    }
+}
