@@ -29,10 +29,8 @@ type Hidden = (HtmlCanvasElement, CanvasRenderingContext2d);
 struct Backdrop {
     /// The last scene with another backdrop than the one before.
     last: Scene,
-    /// Its ground and its nodes.
+    /// Its ground and its nodes. Every frame copies them, because a copy differs in some pixels from a direct drawing.
     pictures: Option<(Hidden, Hidden)>,
-    /// Whether the pictures show the backdrop of this scene.
-    is_drawn: bool,
 }
 
 impl Stage {
@@ -77,12 +75,10 @@ impl Stage {
     /// Draws a picture at the resolution of the device.
     pub fn draw(&mut self, scene: &Scene) {
         let is_resized = self.prepare();
-        let Backdrop { last, pictures, is_drawn } = &mut self.backdrop;
-        let is_still = !is_resized && scene.has_backdrop_of(last);
-        if !is_still {
+        let Backdrop { last, pictures } = &mut self.backdrop;
+        let is_new = is_resized || !scene.has_backdrop_of(last);
+        if is_new {
             last.clone_from(scene);
-            *is_drawn = false;
-            return canvas::draw(&self.context, scene);
         }
         if pictures.is_none() {
             *pictures = canvas::hidden().zip(canvas::hidden());
@@ -91,7 +87,7 @@ impl Stage {
         for ((picture, context), kept, over) in
             [(ground, Layer::Ground, Layer::Messages), (nodes, Layer::Nodes, Layer::Front)]
         {
-            if !*is_drawn {
+            if is_new {
                 picture.set_width(self.canvas.width());
                 picture.set_height(self.canvas.height());
                 scale(context);
@@ -101,7 +97,6 @@ impl Stage {
             scale(&self.context);
             canvas::draw_layer(&self.context, scene, over);
         }
-        *is_drawn = true;
     }
 
     /// Keeps a copy of the current picture.
