@@ -153,7 +153,7 @@ const SAME_PICTURE: &str = "
     window.keptPicture = now;
     return same;";
 
-fn wait_for_still_picture(page: &Page) -> Outcome {
+pub(crate) fn wait_for_still_picture(page: &Page) -> Outcome {
     page.wait_for("a still picture", || {
         std::thread::sleep(std::time::Duration::from_millis(300));
         Ok(page.script::<bool>(SAME_PICTURE)?.then_some(()))

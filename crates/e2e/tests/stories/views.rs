@@ -2,6 +2,8 @@
 
 use recraft_e2e::{Outcome, Page, in_each_browser, key};
 
+use crate::lessons::wait_for_still_picture;
+
 fn show(page: &Page, view: &str) -> Outcome {
     page.find(&format!("#tab-{view}"))?.click()?;
     page.find(&format!("#tab-{view}[aria-selected=true]")).map(drop)
@@ -75,12 +77,15 @@ fn the_quorum_view_calculates_quorums_and_membership_changes() {
 #[test]
 fn the_keyboard_can_choose_the_key_that_the_nodes_show() {
     in_each_browser(|page| {
-        page.open("scenario=watch-a-split&panels=1")?;
+        // The nodes do not show the keys of a load by themselves.
+        page.open("preset=three&seed=7&speed=1&load=4&play=1")?;
         show(page, "data")?;
+        page.find("button.kv")?;
+        page.find("#play")?.click()?;
         let picture = || page.script::<String>("return document.querySelector('#stage canvas').toDataURL();");
-        page.script::<()>("return new Promise((done) => setTimeout(() => done(), 800));")?;
+        wait_for_still_picture(page)?;
         let before = picture()?;
-        page.find("button.kv[title^=plum]")?.focus()?;
+        page.find("button.kv")?.focus()?;
         page.press(key::ENTER)?;
         page.wait_for("another picture", || Ok((picture()? != before).then_some(())))
     });
