@@ -103,10 +103,8 @@ impl Changes {
         }
         change.hue = hue;
         let Change { before, now, has_moved, passed_s, .. } = &*change;
-        if *passed_s >= if view.reduced_motion { RING_S } else { FALL_S } || node.face == Face::Down {
-            return false;
-        }
-        if node.radius < NodeMark::TINY {
+        let shows_data = node.face != Face::Down && node.radius >= NodeMark::TINY;
+        if !shows_data || *passed_s >= if view.reduced_motion { RING_S } else { FALL_S } {
             return false;
         }
         let is_new = |thing: &Thing| thing.presence == Presence::Kept && !before.contains(thing);

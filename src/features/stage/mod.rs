@@ -178,7 +178,6 @@ impl Stage {
         }
     }
 
-    /// What the picture shows, and how.
     /// Paints the stage without a canvas.
     pub fn rehearse(&mut self, page: &Page) {
         let view = View { width: 400.0, height: 500.0, ..self.view(page) };
@@ -186,6 +185,7 @@ impl Stage {
         std::hint::black_box(recraft_scene::svg::svg(&scene));
     }
 
+    /// What the picture shows, and how.
     pub fn view(&self, page: &Page) -> View {
         let (width, height) = self.surface.as_ref().map_or((0.0, 0.0), browser::Stage::size);
         let playback = page.playback();

@@ -50,7 +50,7 @@ pub(super) fn bridges(facts: &Facts, motion: &Motion, scene: &mut Scene) {
         let short = pt(1.25 * width(&text, size) + size, 2.0 * size);
         let nodes = places.spots.iter().map(|spot| Reach::FULL.footprint(spot.at, spot.radius));
         let spots: Vec<Rect> = nodes.chain(scene.marks.iter().flat_map(words_of)).collect();
-        let place = |size| place((one, beside), size, &spots, scene);
+        let place = |size| place(one, beside, size, &spots, scene);
         let (frame, is_full) = match place(full) {
             (frame, covered) if covered <= 0.0 => (frame, true),
             _ => (place(short).0, false),
@@ -142,7 +142,7 @@ fn merges(facts: &Facts) -> Vec<((ClusterId, ClusterId), Phase)> {
 }
 
 /// The place for a box between two hulls that covers the nodes least, and the area that it covers.
-fn place((one, two): (&Home, &Home), size: Point, nodes: &[Rect], scene: &Scene) -> (Rect, f32) {
+fn place(one: &Home, two: &Home, size: Point, nodes: &[Rect], scene: &Scene) -> (Rect, f32) {
     let (a, b) = (one.contour.frame, two.contour.frame);
     let beside = a.y < b.bottom() && b.y < a.bottom();
     // The ends of the border between the hulls.
@@ -151,8 +151,7 @@ fn place((one, two): (&Home, &Home), size: Point, nodes: &[Rect], scene: &Scene)
         (pt(x, a.y.max(b.y) + size.y), pt(x, a.bottom().min(b.bottom()) - size.y))
     } else {
         let (top, bottom) = if a.y < b.y { (a.bottom(), b.y) } else { (b.bottom(), a.y) };
-        let line = |mark: &Mark| if let Mark::Keys(keys) = mark { Some(keys.frame.centre().y) } else { None };
-        let y = scene.marks.iter().filter_map(line).find(|y| (top..bottom).contains(y));
+        let y = scene.keys().map(|keys| keys.frame.centre().y).find(|y| (top..bottom).contains(y));
         let y = y.unwrap_or(f32::midpoint(top, bottom));
         (pt(a.x.max(b.x) + size.x, y), pt(a.right().min(b.right()) - size.x / 2.0, y))
     };

@@ -199,8 +199,7 @@ impl dyn Brush + '_ {
     }
 }
 
-/// A part of a picture. `Ground` and `Nodes` need not be drawn again if the next scene has the same ones: see
-/// [`Scene::has_backdrop_of`].
+/// A part of a picture. A renderer can keep `Ground` and `Nodes` as long as [`Scene::has_backdrop_of`] is true.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Layer {
     Ground,

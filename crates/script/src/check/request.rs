@@ -51,8 +51,7 @@ pub(crate) fn last_refusal(world: &World) -> Option<(String, String)> {
     Some((kebab(reason), refusals::refusal(reason)))
 }
 
-/// The leader's response to the last request of an administrator: `Err` is the reason of a refusal. Fails if
-/// no leader has responded.
+/// The leader's response to the last request of an administrator, if there is one. The inner `Err` is a refusal.
 pub(super) fn last_response(world: &World) -> Result<Result<(), &Refusal>, String> {
     for event in world.events().rev() {
         match &event.what {
