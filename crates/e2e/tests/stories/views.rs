@@ -80,12 +80,12 @@ fn the_keyboard_can_choose_the_key_that_the_nodes_show() {
         // The nodes do not show the keys of a load by themselves.
         page.open("preset=three&seed=7&speed=1&load=4&play=1")?;
         show(page, "data")?;
-        page.find("button.kv")?;
+        page.find("button.kv:first-child")?;
         page.find("#play")?.click()?;
         let picture = || page.script::<String>("return document.querySelector('#stage canvas').toDataURL();");
         wait_for_still_picture(page)?;
         let before = picture()?;
-        page.find("button.kv")?.focus()?;
+        page.find("button.kv:first-child")?.focus()?;
         page.press(key::ENTER)?;
         page.wait_for("another picture", || Ok((picture()? != before).then_some(())))
     });
