@@ -171,9 +171,9 @@ impl Books {
         }
     }
 
-    /// The committed entries of `cluster` after `from` and up to `to`, as in `log`. Entries that the node has
-    /// compacted are looked up in the book, where each entry has only one previous entry.
-    pub(super) fn entries(&self, cluster: ClusterId, log: &Log, from: Index, to: Index) -> Vec<Arc<Entry>> {
+    /// The committed entries of `cluster` after `from` and up to `to` that `log` no longer contains. They are
+    /// looked up in the book, where each entry has only one previous entry.
+    pub(super) fn compacted(&self, cluster: ClusterId, log: &Log, from: Index, to: Index) -> Vec<Arc<Entry>> {
         let mut compacted = Vec::new();
         let mut last = log.base();
         while last.index > from
@@ -184,7 +184,6 @@ impl Books {
             last = record.previous();
         }
         compacted.reverse();
-        compacted.extend(log.slice(from + 1, to).cloned());
         compacted
     }
 

@@ -222,7 +222,10 @@ impl Checker {
             self.ownership.check_state(sight, cluster, &before, lineage, &mut self.findings);
         }
         self.merges.check_state(sight, &before, &mut self.findings);
-        self.seen.insert(sight.node, Seen::of(sight));
+        match self.seen.of_node_mut(sight.node) {
+            Some(seen) => *seen = Seen::of(sight),
+            None => _ = self.seen.insert(sight.node, Seen::of(sight)),
+        }
         self.findings.take_fresh()
     }
 
@@ -326,10 +329,10 @@ impl Checker {
         }
         let by = sight.witness_of_commit();
         let mut newest = None;
-        for entry in self.books.entries(cluster, log, from, to) {
-            if self.books.check_commit(by, cluster, &entry, at, &mut self.findings) {
-                self.boundaries.check_commit(by, cluster, &entry, &mut self.findings);
-                self.ownership.check_commit(by, cluster, &entry, lineage, &mut self.findings);
+        for entry in self.books.compacted(cluster, log, from, to).iter().chain(log.slice(from + 1, to)) {
+            if self.books.check_commit(by, cluster, entry, at, &mut self.findings) {
+                self.boundaries.check_commit(by, cluster, entry, &mut self.findings);
+                self.ownership.check_commit(by, cluster, entry, lineage, &mut self.findings);
                 let effect = self.store.carry_out(&entry.payload, cluster, lineage, by);
                 self.books.note_effect(cluster, entry.id.index, effect);
                 newest = Some(entry.id);

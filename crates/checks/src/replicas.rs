@@ -5,7 +5,7 @@
 
 use recraft_protocol::config::Configuration;
 use recraft_protocol::table::Table;
-use recraft_protocol::types::{ClusterId, LogId, NodeId, NodeSet};
+use recraft_protocol::types::{ClusterId, Index, LogId, NodeId, NodeSet};
 
 use super::books::Books;
 use super::findings::{Findings, Witness};
@@ -38,19 +38,18 @@ pub(super) fn check_quorum(
         |config: &Configuration| config.members.iter().filter(|&node| has(node)).collect::<NodeSet>();
     let enough = |config: &Configuration| config.commit_quorum(sight.node).is_met_by(&holders(config));
     let crossed = sight.passed.get(&cluster).filter(|_| sight.cluster != Some(cluster));
-    let configs = match crossed {
-        Some(passed) => vec![&passed.snapshot.config],
-        None => in_effect(sight, before.last),
-    };
-    let Some(config) = configs.first() else { return };
-    findings.expect(Property::CommittedOnQuorum, configs.iter().any(|config| enough(config)), &[by], || {
+    let own = if crossed.is_none() { in_effect(sight, before.last) } else { &[] };
+    let of_boundary = crossed.map(|passed| &passed.snapshot.config);
+    let mut configs = of_boundary.into_iter().chain(own.iter().map(|(_, config)| config));
+    let Some(config) = configs.next() else { return };
+    findings.expect(Property::CommittedOnQuorum, enough(config) || configs.any(enough), &[by], || {
         let (holders, members) = (holders(config), config.members.clone());
         Contradiction::NoQuorum { leader: sight.node, cluster, entry, holders, members }
     });
 }
 
 /// The configurations that were valid during a step. Before the step, the node's log ended with `last`.
-fn in_effect<'a>(sight: &NodeView<'a>, last: LogId) -> Vec<&'a Configuration> {
+fn in_effect<'a>(sight: &NodeView<'a>, last: LogId) -> &'a [(Index, Configuration)] {
     let first = sight.configs.iter().rposition(|(index, _)| *index <= last.index).unwrap_or(0);
-    sight.configs[first..].iter().map(|(_, config)| config).collect()
+    &sight.configs[first..]
 }

@@ -247,6 +247,12 @@ impl Output {
         }
     }
 
+    /// Whether another rule may replace this one.
+    #[inline]
+    pub(crate) fn asks(&self, rule: Rule) -> bool {
+        self.rules.as_ref().is_some_and(|rules| rules.replaces(rule))
+    }
+
     /// Whether the answer of a rule is yes. `own` is the answer of the papers.
     #[inline]
     pub fn decide<'a, const N: usize>(
@@ -255,7 +261,7 @@ impl Output {
         own: bool,
         facts: impl FnOnce() -> [Fact<'a>; N],
     ) -> bool {
-        if self.rules.is_none() {
+        if !self.asks(rule) {
             return own;
         }
         if let Decision::Is(answer) = self.ask(rule, Decision::Is(own), &facts()) { answer } else { own }
@@ -269,7 +275,7 @@ impl Output {
         own: u64,
         facts: impl FnOnce() -> [Fact<'a>; N],
     ) -> u64 {
-        if self.rules.is_none() {
+        if !self.asks(rule) {
             return own;
         }
         if let Decision::Number(answer) = self.ask(rule, Decision::Number(own), &facts()) {

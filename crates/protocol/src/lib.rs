@@ -155,6 +155,7 @@ pub mod membership;
 pub mod message;
 pub mod mistakes;
 pub mod node;
+mod node_set;
 pub mod observation;
 pub mod order;
 pub mod past;

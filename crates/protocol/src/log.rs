@@ -66,6 +66,7 @@ const CHUNK: Index = 512;
 #[derive(Clone, Debug)]
 pub struct Log {
     base: LogId,
+    last: LogId,
     /// The index of the first entry in the first chunk. It can be before the base, because a full chunk is
     /// only deleted as a whole.
     front: Index,
@@ -79,7 +80,7 @@ impl Log {
     /// Creates an empty log. Its first entry will follow `base`.
     #[must_use]
     pub const fn after(base: LogId) -> Self {
-        Self { base, front: base.index + 1, full: VecDeque::new(), tail: Vec::new() }
+        Self { base, last: base, front: base.index + 1, full: VecDeque::new(), tail: Vec::new() }
     }
 
     /// The last entry that is no longer in the log. The first entry of the log follows it.
@@ -90,9 +91,8 @@ impl Log {
 
     /// The id of the last entry. If the log is empty, the base.
     #[must_use]
-    pub fn last(&self) -> LogId {
-        let last = self.tail.last().or_else(|| self.full.back()?.last());
-        last.map(|entry| entry.id).filter(|id| id.index > self.base.index).unwrap_or(self.base)
+    pub const fn last(&self) -> LogId {
+        self.last
     }
 
     /// The index of the first entry in `tail`.
@@ -119,7 +119,11 @@ impl Log {
     /// The id of the entry at `index`. It also works for the base.
     #[must_use]
     pub fn id(&self, index: Index) -> Option<LogId> {
-        if index == self.base.index { Some(self.base) } else { self.get(index).map(|entry| entry.id) }
+        match index {
+            _ if index == self.last.index => Some(self.last),
+            _ if index == self.base.index => Some(self.base),
+            _ => self.get(index).map(|entry| entry.id),
+        }
     }
 
     /// Whether the log contains this entry, or has it as its base.
@@ -155,6 +159,7 @@ impl Log {
         assert_eq!(entry.id.index, last.index + 1, "entries are contiguous");
         assert!(entry.id.at >= last.at, "the time of entries never decreases");
         let fills = (entry.id.index + 1).is_multiple_of(CHUNK);
+        self.last = entry.id;
         self.tail.push(entry);
         if fills {
             self.full.push_back(self.tail.drain(..).collect());
@@ -181,6 +186,7 @@ impl Log {
     /// Deletes the entry at `from` and all entries after it. The base always remains.
     pub fn truncate(&mut self, from: Index) {
         let from = from.max(self.base.index + 1);
+        self.last = self.id(from - 1).unwrap_or(self.last);
         while from < self.tail_from() {
             let Some(chunk) = self.full.pop_back() else { break };
             self.tail = chunk.to_vec();

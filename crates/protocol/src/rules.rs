@@ -234,6 +234,11 @@ pub struct NoAnswer {
 
 /// Rules that can replace those of the papers.
 pub trait Rules: Debug + Send + Sync {
+    /// Whether this rule may be replaced. If not, a node does not collect the facts for it.
+    fn replaces(&self, _rule: Rule) -> bool {
+        true
+    }
+
     /// The answer of a rule. `own` is the answer of the papers, which counts if this rule is not replaced.
     ///
     /// # Errors

@@ -47,6 +47,7 @@ impl Text {
 
     /// Faster than [`Self::as_str`], which checks the bytes.
     #[must_use]
+    #[inline(always)]
     pub fn as_bytes(&self) -> &[u8] {
         match &self.0 {
             Form::Short(len, bytes) => &bytes[..usize::from(*len)],
@@ -54,16 +55,16 @@ impl Text {
         }
     }
 
-    /// The first eight bytes as a number, filled up with zeros. Sorting by this number also sorts the
-    /// strings.
+    /// The first three bytes as a number, filled up with zeros. Sorting by this number also sorts the strings.
     ///
     /// This makes searches fast: most keys already differ here, and each applied entry needs a search.
-    fn first(&self) -> u64 {
+    #[inline(always)]
+    fn first(&self) -> u32 {
         let bytes = match &self.0 {
             Form::Short(_, bytes) => bytes,
             Form::Long(all) => all.as_bytes(),
         };
-        bytes.first_chunk().copied().map_or(0, u64::from_be_bytes)
+        bytes.first_chunk().map_or(0, |&[a, b, c]| u32::from(a) << 16 | u32::from(b) << 8 | u32::from(c))
     }
 }
 
@@ -81,9 +82,12 @@ impl PartialOrd for Text {
 
 impl Ord for Text {
     /// Compares byte by byte, like `str`.
-    #[inline]
+    #[inline(always)]
     fn cmp(&self, other: &Self) -> Ordering {
-        self.first().cmp(&other.first()).then_with(|| self.as_bytes().cmp(other.as_bytes()))
+        match self.first().cmp(&other.first()) {
+            Ordering::Equal => self.as_bytes().iter().cmp(other.as_bytes()),
+            order => order,
+        }
     }
 }
 

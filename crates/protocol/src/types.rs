@@ -6,10 +6,11 @@
 //! A [`LogId`] is the index of an entry and the logical time when it was created. Compare the last [`LogId`]s
 //! of two logs to see which log is more up to date (Raft §5.4.1).
 
-use alloc::vec::Vec;
 use core::fmt;
 
 use serde::{Deserialize, Serialize};
+
+pub use crate::node_set::NodeSet;
 
 /// One server. Shown as `n3`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -98,133 +99,6 @@ pub struct LogId {
 impl fmt::Display for LogId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}@{}", self.index, self.at)
-    }
-}
-
-/// A set of nodes. It is sorted, so that equal sets are equal values and iteration always has the same order.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub struct NodeSet(Vec<NodeId>);
-
-impl NodeSet {
-    /// Creates an empty set.
-    #[must_use]
-    pub const fn new() -> Self {
-        Self(Vec::new())
-    }
-
-    /// Adds a node. Returns whether the node is new.
-    pub fn insert(&mut self, node: NodeId) -> bool {
-        match self.0.binary_search(&node) {
-            Ok(_) => false,
-            Err(place) => {
-                self.0.insert(place, node);
-                true
-            }
-        }
-    }
-
-    /// Removes a node. Returns whether the node was in the set.
-    pub fn remove(&mut self, node: NodeId) -> bool {
-        self.0.binary_search(&node).map(|place| self.0.remove(place)).is_ok()
-    }
-
-    /// Whether `node` is in the set.
-    #[must_use]
-    pub fn contains(&self, node: NodeId) -> bool {
-        self.0.binary_search(&node).is_ok()
-    }
-
-    /// The number of nodes in the set.
-    #[must_use]
-    pub fn len(&self) -> usize {
-        self.0.len()
-    }
-
-    /// Whether the set is empty.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-
-    /// The nodes in ascending order.
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = NodeId> + ExactSizeIterator + Clone + '_ {
-        self.0.iter().copied()
-    }
-
-    /// The node with the lowest id, or `None` if the set is empty.
-    #[must_use]
-    pub fn first(&self) -> Option<NodeId> {
-        self.0.first().copied()
-    }
-
-    /// The next node after `node`. After the last node, it starts again with the first one.
-    #[must_use]
-    pub fn after(&self, node: NodeId) -> Option<NodeId> {
-        self.iter().find(|&other| other > node).or_else(|| self.first())
-    }
-
-    /// The nodes that are in at least one of the two sets.
-    #[must_use]
-    pub fn union(&self, other: &Self) -> Self {
-        self.iter().chain(other.iter()).collect()
-    }
-
-    /// The nodes that are in this set but not in `other`.
-    #[must_use]
-    pub fn without(&self, other: &Self) -> Self {
-        self.iter().filter(|&node| !other.contains(node)).collect()
-    }
-
-    /// The nodes in both sets.
-    #[must_use]
-    pub fn intersection(&self, other: &Self) -> Self {
-        self.iter().filter(|&node| other.contains(node)).collect()
-    }
-
-    /// Whether every node of this set is also in `other`.
-    #[must_use]
-    pub fn is_subset(&self, other: &Self) -> bool {
-        self.iter().all(|node| other.contains(node))
-    }
-}
-
-impl FromIterator<NodeId> for NodeSet {
-    fn from_iter<I: IntoIterator<Item = NodeId>>(nodes: I) -> Self {
-        let nodes = nodes.into_iter();
-        let mut set = Self(Vec::with_capacity(nodes.size_hint().1.unwrap_or(0).min(16)));
-        for node in nodes {
-            // Most lists are already in order, so appending is usually enough.
-            match set.0.last() {
-                Some(&last) if last >= node => drop(set.insert(node)),
-                _ => set.0.push(node),
-            }
-        }
-        set
-    }
-}
-
-impl<const N: usize> From<[u32; N]> for NodeSet {
-    fn from(nodes: [u32; N]) -> Self {
-        nodes.into_iter().map(NodeId).collect()
-    }
-}
-
-impl<'de> Deserialize<'de> for NodeSet {
-    /// Sorts the nodes, because a file written by hand can name them in any order.
-    fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        Vec::<NodeId>::deserialize(deserializer).map(|nodes| nodes.into_iter().collect())
-    }
-}
-
-impl fmt::Display for NodeSet {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (place, node) in self.iter().enumerate() {
-            if place > 0 {
-                f.write_str(", ")?;
-            }
-            write!(f, "{node}")?;
-        }
-        Ok(())
     }
 }
 

@@ -119,6 +119,10 @@ impl<'a> Heap<'a> {
 
     pub(crate) fn add_object(&mut self, fields: impl IntoIterator<Item = (Symbol, Value)>) -> Value {
         let begin = number(self.fields.len());
+        if begin == 0 {
+            // Enough for the usual arguments, so that the list does not grow in several steps.
+            self.fields.reserve(24);
+        }
         self.fields.extend(fields);
         self.objects.push((begin, number(self.fields.len())));
         Value::Object(ObjectId(number(self.objects.len() - 1)))

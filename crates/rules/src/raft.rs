@@ -84,8 +84,8 @@ struct Fields {
 pub struct ChangedRules {
     text: Arc<str>,
     program: Program,
-    /// The function of each rule in the text.
-    functions: Vec<(Rule, usize)>,
+    /// For each rule, its function in the text.
+    functions: [Option<usize>; Rule::ALL.len()],
     fields: Fields,
     /// What each rule is like. It is computed only when it is needed, because the comparison takes milliseconds.
     pub(crate) compared: OnceLock<Vec<(Rule, Likeness)>>,
@@ -98,9 +98,8 @@ impl ChangedRules {
     /// Says where the text is wrong, and why.
     pub fn read(text: &str) -> Result<Self, Flaw> {
         let mut program = Program::read_with(text, Words { texts: &WORDS, fields: &FIELDS })?;
-        let functions: Vec<_> =
-            Rule::ALL.into_iter().filter_map(|rule| Some((rule, program.function(rule.name())?))).collect();
-        if functions.is_empty() {
+        let functions = Rule::ALL.map(|rule| program.function(rule.name()));
+        if functions.iter().all(Option::is_none) {
             let names = Rule::ALL.map(Rule::name).join(", ");
             let at = program.place(0);
             return Err(Flaw::new(
@@ -108,8 +107,9 @@ impl ChangedRules {
                 t!("None of these functions is a rule. The rules are: {names}.", names),
             ));
         }
-        let replaced =
-            functions.iter().find_map(|(rule, function)| program.replaces_by_mistake(*rule, *function));
+        let replaced = Rule::ALL
+            .into_iter()
+            .find_map(|rule| program.replaces_by_mistake(rule, functions[rule as usize]?));
         program.refusal = program.refusal.or(replaced);
         let name = |name| program.symbol(name);
         let fields = Fields {
@@ -136,7 +136,7 @@ impl ChangedRules {
 
     /// The rules that the text replaces.
     pub fn rules(&self) -> impl Iterator<Item = Rule> {
-        self.functions.iter().map(|(rule, _)| *rule)
+        Rule::ALL.into_iter().filter(|rule| self.replaces(*rule))
     }
 
     /// Asks a rule, if the program has it. With `traced`, also returns what the rule has looked at.
@@ -163,7 +163,7 @@ impl ChangedRules {
         facts: &[Fact<'_>],
         traced: bool,
     ) -> Option<(Result<Decision, Flaw>, Trace)> {
-        let function = self.functions.iter().find(|(known, _)| *known == rule)?.1;
+        let function = self.functions[rule as usize]?;
         let mut call = Call::new(&self.program, STEPS);
         if traced {
             call = call.traced();
@@ -206,8 +206,8 @@ impl ChangedRules {
     }
 
     fn me<'a>(&'a self, call: &mut Call<'a>, me: &Me<'a>) -> Value {
-        let last = self.entry(call, me.last);
         let (fields, log) = (&self.fields, me.log);
+        let last = if_named(fields.last, || self.entry(call, me.last));
         let (base, end) = (log.base().index, log.last().index);
         let entry = move |place: usize, name: Symbol| {
             let id = log.id(base + place as Index).unwrap_or_default();
@@ -217,7 +217,7 @@ impl ChangedRules {
                 _ => None,
             }
         };
-        let log = call.log(length(base), length(end - base + 1), entry);
+        let log = if_named(fields.log, || call.log(length(base), length(end - base + 1), entry));
         call.object([
             (fields.id, node(me.id)),
             (fields.term, term(me.at)),
@@ -230,9 +230,11 @@ impl ChangedRules {
     }
 
     fn message(&self, call: &mut Call<'_>, message: &Append<'_>) -> Value {
-        let previous = self.entry(call, message.previous);
-        let entries: Vec<_> = message.entries.iter().map(|entry| self.entry(call, entry.id)).collect();
-        let entries = call.list(entries);
+        let previous = if_named(self.fields.previous, || self.entry(call, message.previous));
+        let entries = if_named(self.fields.entries, || {
+            let entries: Vec<_> = message.entries.iter().map(|entry| self.entry(call, entry.id)).collect();
+            call.list(entries)
+        });
         call.object([
             (self.fields.previous, previous),
             (self.fields.entries, entries),
@@ -262,9 +264,18 @@ impl Program {
 type Asking = Option<(Result<Decision, NoAnswer>, Trace)>;
 
 impl Rules for ChangedRules {
+    fn replaces(&self, rule: Rule) -> bool {
+        self.functions[rule as usize].is_some()
+    }
+
     fn decide(&self, rule: Rule, own: Decision, facts: &[Fact<'_>]) -> Result<Decision, NoAnswer> {
         self.ask(rule, own, facts, false).map_or(Ok(own), |(answer, _)| answer)
     }
+}
+
+/// Makes the value of a field only if the program can look at it.
+fn if_named(field: Option<Symbol>, value: impl FnOnce() -> Value) -> Value {
+    field.map_or(Value::Undefined, |_| value())
 }
 
 fn length(index: Index) -> usize {

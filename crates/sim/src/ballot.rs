@@ -81,12 +81,15 @@ impl Ballot {
     /// Returns the split vote, if it is new. During the election, nodes that have not voted can still decide
     /// it.
     fn split(&mut self, cluster: ClusterId, goes_on: bool) -> Option<SplitVote> {
+        if self.is_over || self.candidates.len() < 2 {
+            return None;
+        }
         let voted = self.candidates.iter().fold(NodeSet::new(), |voted, one| voted.union(&one.votes));
         let can_win = |candidate: &Candidate| {
             let open = if goes_on { candidate.quorum.voters().without(&voted) } else { NodeSet::new() };
             candidate.quorum.is_met_by(&candidate.votes.union(&open))
         };
-        if self.is_over || self.candidates.len() < 2 || self.candidates.iter().any(can_win) {
+        if self.candidates.iter().any(can_win) {
             return None;
         }
         self.is_over = true;

@@ -11,7 +11,7 @@ use std::hash::{Hash, Hasher};
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::{NodeId, NodeSet};
 
-use crate::flight::{Endpoint, Flight, FlightId};
+use crate::flight::{Cargo, Endpoint, Fate, Flight, FlightId};
 use crate::queue::Ticket;
 use crate::setup::NetworkSetup;
 
@@ -129,33 +129,31 @@ impl Hash for Flights {
 }
 
 impl Flights {
-    pub(crate) fn name(&mut self) -> FlightId {
-        self.sent += 1;
-        FlightId(self.sent)
-    }
-
     pub(crate) const fn sent(&self) -> u64 {
         self.sent
     }
 
-    /// Adds the latest message at the end of the row. It is held if it has no ticket.
+    /// Adds a message at the end of the row. It is held, and has no way yet.
     #[inline(always)]
-    pub(crate) fn insert(&mut self, flight: Flight, ticket: Option<Ticket>) {
+    pub(crate) fn insert(&mut self, from: Endpoint, to: Endpoint, now_us: u64, cargo: Cargo) -> FlightId {
+        let (id, place) = self.make_room();
+        let (holds, fate) = (Vec::new(), Fate::Arrives);
+        let flight = Flight { id, from, to, sent_us: now_us, due_us: now_us, holds, fate, cargo };
+        *place = Some(Aloft { flight, ticket: None, held: true });
+        id
+    }
+
+    fn make_room(&mut self) -> (FlightId, &mut Option<Aloft>) {
+        self.sent += 1;
         if self.row.is_empty() {
-            self.first = flight.id.0;
+            self.first = self.sent;
         }
-        while self.row.len() < self.nth(flight.id) {
-            self.row.push_back(0);
-        }
-        let aloft = Aloft { flight, ticket, held: ticket.is_none() };
-        let place = if let Some(place) = self.free.pop() {
-            self.aloft[place as usize - 1] = Some(aloft);
-            place
-        } else {
-            self.aloft.push(Some(aloft));
+        let place = self.free.pop().unwrap_or_else(|| {
+            self.aloft.push(None);
             self.aloft.len() as u32
-        };
+        });
         self.row.push_back(place);
+        (FlightId(self.sent), &mut self.aloft[place as usize - 1])
     }
 
     /// The position in the row. It is far beyond the end if the message is older than the first one.
@@ -172,6 +170,7 @@ impl Flights {
         self.row.iter().filter_map(|&place| self.aloft[(place as usize).checked_sub(1)?].as_ref())
     }
 
+    #[inline(always)]
     pub(crate) fn get(&self, id: FlightId) -> Option<&Flight> {
         let place = *self.row.get(self.nth(id))?;
         self.aloft.get((place as usize).checked_sub(1)?)?.as_ref().map(|aloft| &aloft.flight)
@@ -187,17 +186,27 @@ impl Flights {
         unsettled.map(|aloft| aloft.flight.id).collect()
     }
 
-    #[inline(always)]
-    pub(crate) fn remove(&mut self, id: FlightId) -> Option<Flight> {
+    pub(crate) fn remove(&mut self, id: FlightId) {
+        if let Some(place) = self.vacate(id) {
+            *place = None;
+        }
+    }
+
+    pub(crate) fn take(&mut self, id: FlightId) -> Option<Flight> {
+        self.vacate(id)?.take().map(|aloft| aloft.flight)
+    }
+
+    /// Takes a message out of the row, and returns its place, which the caller must empty.
+    fn vacate(&mut self, id: FlightId) -> Option<&mut Option<Aloft>> {
         let nth = self.nth(id);
         let place = std::mem::take(self.row.get_mut(nth)?);
-        let aloft = self.aloft.get_mut((place as usize).checked_sub(1)?)?.take();
+        let aloft = self.aloft.get_mut((place as usize).checked_sub(1)?)?;
         self.free.push(place);
         while self.row.front() == Some(&0) {
             self.row.pop_front();
             self.first += 1;
         }
-        aloft.map(|aloft| aloft.flight)
+        Some(aloft)
     }
 
     pub(crate) fn iter(&self) -> impl DoubleEndedIterator<Item = &Flight> {

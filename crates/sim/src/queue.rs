@@ -1,17 +1,11 @@
 //! The queue of everything that will happen, in order of time. If several things have the same time, they
 //! happen in the order in which they were queued.
 //!
-//! Half of the queue are timers that are set again long before they run out. For example, each message of the
-//! leader sets the election timer again. So everything in the queue has a *slot* with its time, and only
-//! [marks] are kept in order. To delay something, the queue changes its slot and leaves the mark where it is.
-//! When this mark comes to the top, it moves to the time in the slot. To remove something, the queue empties
-//! its slot. Its mark is deleted when it comes to the top. After every change, the mark at the top is
-//! correct, so it always shows what is next.
+//! It is a timing wheel. Time is divided into short spans, and each span has a sorted list. After the last list, the
+//! first one follows again. A list usually has one or two items. So it takes only a few steps to add, move or remove
+//! something. This matters, because each message of a leader moves an election timer.
 //!
-//! The result is the same as with a sorted list, but faster. The hash of the queue is the hash of this sorted
-//! list.
-
-mod marks;
+//! The result is the same as with one sorted list. The hash of the queue is the hash of this list.
 
 use std::hash::{Hash, Hasher};
 
@@ -20,7 +14,12 @@ use recraft_protocol::types::{ClientId, NodeId};
 
 use crate::flight::FlightId;
 
-use marks::Marks;
+/// The length of a span is 2 to this power, in microseconds.
+const SPAN_BITS: u32 = 11;
+/// With so many lists, one turn of the wheel is longer than the usual election timeout.
+const LISTS: usize = 256;
+/// The number of no slot.
+const NONE: u32 = u32::MAX;
 
 /// Something that will happen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -51,41 +50,77 @@ impl Hash for Ticket {
     }
 }
 
-/// The present time of something in the queue.
+/// Something in the queue. The slots of a list form a ring.
 #[derive(Clone, Copy, Debug)]
 struct Slot {
-    /// The time and the number. The number is 0 if the slot is free.
     due_us: u64,
+    /// 0 if the slot is free.
     order: u64,
-    /// The time and the number of the mark for this slot.
-    marked_us: u64,
-    marked: u64,
     happening: Happening,
+    before: u32,
+    after: u32,
 }
 
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub(crate) struct Queue {
-    marks: Marks,
     slots: Vec<Slot>,
-    free: Vec<u32>,
+    /// The first slot of each list.
+    lists: [u32; LISTS],
+    /// The first free slot. Its `after` is the next free one.
+    free: u32,
+    /// The slot of what happens next.
+    next: u32,
     queued: u64,
+}
+
+impl Default for Queue {
+    fn default() -> Self {
+        Self { slots: Vec::new(), lists: [NONE; LISTS], free: NONE, next: NONE, queued: 0 }
+    }
+}
+
+const fn span(due_us: u64) -> u64 {
+    due_us >> SPAN_BITS
+}
+
+const fn list(span: u64) -> usize {
+    span as usize % LISTS
 }
 
 impl Queue {
     pub(crate) fn push(&mut self, due_us: u64, happening: Happening) -> Ticket {
         self.queued += 1;
-        let order = self.queued;
-        let filled = Slot { due_us, order, marked_us: due_us, marked: order, happening };
-        let slot = if let Some(slot) = self.free.pop() {
-            self.slots[slot as usize] = filled;
-            slot
-        } else {
-            self.slots.push(filled);
-            self.slots.len() as u32 - 1
+        let slot = self.free.min(self.slots.len() as u32);
+        let (before, after) = self.link(slot, due_us);
+        let filled = Slot { due_us, order: self.queued, happening, before, after };
+        match self.slots.get_mut(slot as usize) {
+            Some(free) => (self.free, *free) = (free.after, filled),
+            None => self.slots.push(filled),
+        }
+        if self.next_us().is_none_or(|next_us| due_us < next_us) {
+            self.next = slot;
+        }
+        Ticket { due_us, order: self.queued, slot }
+    }
+
+    /// Makes room for a slot in its list, after everything that is not due later. Returns its neighbours.
+    fn link(&mut self, slot: u32, due_us: u64) -> (u32, u32) {
+        let (first, slots) = (&mut self.lists[list(span(due_us))], &mut self.slots[..]);
+        let Some(&Slot { due_us: first_us, mut before, .. }) = slots.get(*first as usize) else {
+            *first = slot;
+            return (slot, slot);
         };
-        let ticket = Ticket { due_us, order, slot };
-        self.marks.push(ticket);
-        ticket
+        if due_us < first_us {
+            *first = slot;
+        } else {
+            // From the end, because many messages can have the same time.
+            while slots[before as usize].due_us > due_us {
+                before = slots[before as usize].before;
+            }
+        }
+        let after = std::mem::replace(&mut slots[before as usize].after, slot);
+        slots[after as usize].before = slot;
+        (before, after)
     }
 
     /// Removes something from the queue, if it is still there.
@@ -93,61 +128,54 @@ impl Queue {
         if let Some(ticket) = ticket
             && self.slots[ticket.slot as usize].order == ticket.order
         {
-            self.let_go(ticket.slot);
-            self.settle();
+            self.remove(ticket.slot);
         }
-    }
-
-    /// Changes the time of something, as if it were removed and queued again. Does nothing if it is no longer
-    /// in the queue.
-    pub(crate) fn put_off(&mut self, ticket: Ticket, due_us: u64) -> Option<Ticket> {
-        let slot = self.slots.get_mut(ticket.slot as usize).filter(|slot| slot.order == ticket.order)?;
-        self.queued += 1;
-        (slot.due_us, slot.order) = (due_us, self.queued);
-        let later = Ticket { due_us, order: self.queued, slot: ticket.slot };
-        if due_us < slot.marked_us {
-            (slot.marked_us, slot.marked) = (due_us, later.order);
-            self.marks.push(later);
-        }
-        self.settle();
-        Some(later)
     }
 
     pub(crate) fn next_us(&self) -> Option<u64> {
-        self.marks.first().map(|mark| mark.due_us)
+        self.slots.get(self.next as usize).map(|slot| slot.due_us)
     }
 
     pub(crate) fn peek(&self) -> Option<Happening> {
-        self.marks.first().map(|mark| self.slots[mark.slot as usize].happening)
+        self.slots.get(self.next as usize).map(|slot| slot.happening)
     }
 
     /// Removes and returns what happens next.
     pub(crate) fn pop(&mut self) -> Option<(u64, Happening)> {
-        let top = self.marks.pop()?;
-        let happening = self.slots[top.slot as usize].happening;
-        self.let_go(top.slot);
-        self.settle();
-        Some((top.due_us, happening))
+        let Slot { due_us, happening, .. } = *self.slots.get(self.next as usize)?;
+        self.remove(self.next);
+        Some((due_us, happening))
     }
 
-    fn let_go(&mut self, slot: u32) {
-        (self.slots[slot as usize].order, self.slots[slot as usize].marked) = (0, 0);
-        self.free.push(slot);
-    }
-
-    /// Makes sure that the mark at the top is correct.
-    fn settle(&mut self) {
-        while let Some(&top) = self.marks.first() {
-            let slot = &mut self.slots[top.slot as usize];
-            if slot.order == top.order {
-                return;
-            }
-            self.marks.pop();
-            if slot.marked == top.order {
-                (slot.marked_us, slot.marked) = (slot.due_us, slot.order);
-                self.marks.push(Ticket { due_us: slot.due_us, order: slot.order, slot: top.slot });
-            }
+    fn remove(&mut self, slot: u32) {
+        let slots = &mut self.slots[..];
+        let Slot { due_us, before, after, .. } = slots[slot as usize];
+        slots[before as usize].after = after;
+        slots[after as usize].before = before;
+        (slots[slot as usize].order, slots[slot as usize].after) = (0, self.free);
+        self.free = slot;
+        let first = &mut self.lists[list(span(due_us))];
+        if *first == slot {
+            *first = if after == slot { NONE } else { after };
         }
+        if self.next == slot {
+            self.next = self.first_from(span(due_us));
+        }
+    }
+
+    /// The slot of the earliest item. Nothing may be due before the span `from`.
+    fn first_from(&self, from: u64) -> u32 {
+        let mut earliest = (u64::MAX, NONE);
+        for now in from..from + LISTS as u64 {
+            let first = self.lists[list(now)];
+            let Some(slot) = self.slots.get(first as usize) else { continue };
+            if span(slot.due_us) == now {
+                return first;
+            }
+            // This one waits for a later turn of the wheel.
+            earliest = earliest.min((slot.due_us, first));
+        }
+        earliest.1
     }
 }
 
@@ -155,9 +183,9 @@ impl Hash for Queue {
     fn hash<H: Hasher>(&self, state: &mut H) {
         let mut rest = self.clone();
         let next = || {
-            let next = (*rest.marks.first()?, rest.peek()?);
+            let Slot { due_us, order, happening, .. } = *rest.slots.get(rest.next as usize)?;
             rest.pop();
-            Some(next)
+            Some((due_us, order, happening))
         };
         std::iter::from_fn(next).collect::<Vec<_>>().hash(state);
         self.queued.hash(state);
@@ -208,22 +236,15 @@ mod tests {
         let mut tickets: Vec<Ticket> = Vec::new();
         for id in 1..20_000 {
             // The times are close, near or far ahead, and sometimes in the past.
-            let ahead_us = [500, 50_000, 500_000][rng.below(3) as usize];
+            let ahead_us = [1, 500, 50_000, 500_000, 50_000_000][rng.below(5) as usize];
             let due_us = id / 4 * 100 + rng.below(ahead_us);
             let some = rng.below(tickets.len().max(1) as u64) as usize;
-            match (rng.below(5), tickets.get(some).copied()) {
-                (0, Some(ticket)) => {
+            match (rng.below(6), tickets.get(some).copied()) {
+                (0 | 1, Some(ticket)) => {
                     queue.cancel(Some(ticket));
                     plain.waiting.remove(&(ticket.due_us, ticket.order));
                 }
-                (1 | 2, Some(ticket)) => {
-                    let waits = plain.waiting.remove(&(ticket.due_us, ticket.order));
-                    let later = queue.put_off(ticket, due_us);
-                    assert_eq!(later.is_some(), waits.is_some());
-                    waits.into_iter().for_each(|happening| plain.push(due_us, happening));
-                    later.into_iter().for_each(|later| tickets[some] = later);
-                }
-                (3, _) => {
+                (2 | 3, _) => {
                     let first = plain.waiting.pop_first();
                     assert_eq!(queue.pop(), first.map(|((due_us, _), happening)| (due_us, happening)));
                 }

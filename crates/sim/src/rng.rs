@@ -32,8 +32,12 @@ impl Rng {
 
     /// A random number below `bound`, or 0 if the bound is 0.
     pub fn below(&mut self, bound: u64) -> u64 {
-        let wide = u128::from(self.next_u64()) * u128::from(bound);
-        (wide >> 64) as u64
+        let drawn = self.next_u64();
+        if bound >> 32 == 0 {
+            // The same number as below. WebAssembly has no fast multiplication of 128 bits.
+            return ((drawn >> 32) * bound + (((drawn & 0xffff_ffff) * bound) >> 32)) >> 32;
+        }
+        ((u128::from(drawn) * u128::from(bound)) >> 64) as u64
     }
 
     /// A random number from `low` to `high`, including both. Returns `low` if `high` is smaller.

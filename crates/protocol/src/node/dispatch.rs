@@ -24,16 +24,18 @@ impl Node {
     /// Handles one input. The durable state must be on disk before the messages in `out` are sent.
     pub fn handle(&mut self, input: Input, out: &mut Output) {
         match input {
-            Input::Message(message)
-                if message.to == self.id && message.from != self.id && message.could_be() =>
-            {
-                self.on_message(&message, out);
-            }
-            Input::Message(_) => {}
+            Input::Message(message) => self.receive(&message, out),
             Input::Timer(timer) => self.on_timer(timer, out),
             Input::Client(command) => self.on_client(command, out),
             Input::Admin(request) => self.on_admin(request, out),
             Input::Compact(up_to) => self.compact(up_to.unwrap_or(Index::MAX), out),
+        }
+    }
+
+    /// Handles a message like [`Node::handle`], but the caller keeps it.
+    pub fn receive(&mut self, message: &Message, out: &mut Output) {
+        if message.to == self.id && message.from != self.id && message.could_be() {
+            self.on_message(message, out);
         }
     }
 

@@ -123,9 +123,7 @@ impl Node {
             leading.reads.lease = Some(beat);
             leading.reads.begun.retain(|(round, _)| *round > reached);
         }
-        let (ready, rest): (Vec<PendingRead>, Vec<PendingRead>) =
-            core::mem::take(&mut leading.reads.pending).into_iter().partition(|read| read.round <= reached);
-        leading.reads.pending = rest;
+        let ready = leading.reads.pending.extract_if(.., |read| read.round <= reached).collect();
         self.answer_confirmed(ready, reached, out);
     }
 

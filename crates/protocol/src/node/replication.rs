@@ -333,7 +333,7 @@ impl Node {
             return;
         }
         let reached = self.reached_by_commit_quorum(|node| self.matched(node));
-        let reached = if out.rules.is_some() { self.reached_by_rule(out) } else { reached };
+        let reached = if out.asks(Rule::Reached) { self.reached_by_rule(out) } else { reached };
         let reached = reached.min(self.durable.log.last().index);
         if reached <= self.volatile.commit {
             return;

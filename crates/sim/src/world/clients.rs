@@ -74,8 +74,8 @@ impl World {
         }
         let Some(client) = self.clients.get_mut(&id) else { return };
         let due_us = self.now_us.saturating_add(after_us);
-        let later = client.ticket.and_then(|earlier| self.queue.put_off(earlier, due_us));
-        client.ticket = Some(later.unwrap_or_else(|| self.queue.push(due_us, Happening::Client(id))));
+        self.queue.cancel(client.ticket);
+        client.ticket = Some(self.queue.push(due_us, Happening::Client(id)));
     }
 
     /// A client has waited long enough for a response, or its pause has ended.

@@ -21,6 +21,14 @@ pub(super) struct Counted {
     snapshots: Table<NodeId, u64>,
 }
 
+impl Counted {
+    pub(super) fn note_arrival(&mut self, node: NodeId, message: &Message) {
+        if let Body::InstallSnapshot { done: true, .. } = message.body {
+            *self.snapshots.or_insert_with(node, || 0) += 1;
+        }
+    }
+}
+
 impl World {
     /// Whether a node has deleted entries that conflicted with the log of a leader.
     #[must_use]
@@ -32,12 +40,6 @@ impl World {
     #[must_use]
     pub fn snapshots_received(&self, node: NodeId) -> u64 {
         self.counted.snapshots.get(&node).copied().unwrap_or(0)
-    }
-
-    pub(super) fn note_arrival(&mut self, node: NodeId, message: &Message) {
-        if let Body::InstallSnapshot { done: true, .. } = message.body {
-            *self.counted.snapshots.or_insert_with(node, || 0) += 1;
-        }
     }
 
     /// Counts what a node did, and updates the lineage. `cluster` is the cluster in which the node was when

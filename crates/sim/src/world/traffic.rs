@@ -10,6 +10,7 @@ use recraft_protocol::types::{ClusterId, NodeId};
 
 use crate::event::What;
 use crate::flight::{Cargo, Endpoint, Fate, Flight, FlightId, Loss};
+use crate::network::{Aloft, Flights};
 use crate::queue::Happening;
 use crate::server::{Server, TIMERS};
 use crate::setup::LONGEST_US;
@@ -20,31 +21,36 @@ use crate::world::hold::is_between_nodes;
 impl World {
     /// Starts a new node, or a node that was down.
     pub(super) fn start(&mut self, node: NodeId, restarted: bool) {
-        self.run_node(node, |server, out| server.start(restarted, out));
+        self.run_node(node, |server, _, out| server.start(restarted, out));
     }
 
     /// Gives a node an input, if it is up. If its process is paused, the input waits.
-    #[inline]
     pub(super) fn feed(&mut self, node: NodeId, input: Input) {
         if let Some(waiting) = self.paused.get_mut(&node) {
             return waiting.push(input);
         }
-        self.run_node(node, |server, out| server.handle(input, out));
+        self.run_node(node, |server, _, out| server.handle(input, out));
     }
 
-    fn run_node(&mut self, id: NodeId, run: impl FnOnce(&mut Node, &mut Output)) {
+    fn run_node(&mut self, id: NodeId, run: impl FnOnce(&mut Node, &Flights, &mut Output)) {
         let Some(server) = self.servers.of_node_mut(id).filter(|server| server.is_up()) else { return };
         let cluster = server.node.cluster();
         let mut out = self.out.take().unwrap_or_default();
         out.terse = !self.recording;
         let applied = server.node.applied();
-        run(&mut server.node, &mut out);
+        run(&mut server.node, &self.flights, &mut out);
         self.applied += server.node.applied().saturating_sub(applied);
-        self.statistics.commits += std::mem::take(&mut out.commits_counted);
         // Most steps are heartbeats and their answers, which leave nothing to check or to record.
         if !out.observations.is_empty() || (self.checking && !self.checker.has_seen(&server.node)) {
             self.look_at(id, cluster, &mut out.observations, &out.overruled);
         }
+        self.pass_on(id, &mut out);
+        self.out = Some(out);
+    }
+
+    /// Sets the timers of a node, and sends its messages and responses.
+    fn pass_on(&mut self, id: NodeId, out: &mut Output) {
+        self.statistics.commits += std::mem::take(&mut out.commits_counted);
         out.overruled.clear();
         for &(timer, delay) in &out.timers {
             self.set_timer(id, timer, delay);
@@ -59,7 +65,6 @@ impl World {
             let (from, to) = (Endpoint::Node(id), Endpoint::Client(reply.client));
             self.send(from, to, Cargo::Reply(reply));
         }
-        self.out = Some(out);
     }
 
     /// Counts, checks and records what a node did in a step that began in `cluster`.
@@ -75,8 +80,14 @@ impl World {
         }
         let violations = self.check(id, observations);
         let mut split = None;
+        for observation in &*observations {
+            split = cluster.and_then(|cluster| self.ballots.see(cluster, id, observation)).or(split);
+        }
+        if !self.recording {
+            self.last_seq += observations.len() as u64;
+            observations.clear();
+        }
         for observation in observations.drain(..) {
-            split = cluster.and_then(|cluster| self.ballots.see(cluster, id, &observation)).or(split);
             let is_overruled = Rule::behind(&observation).is_some_and(|rule| overruled.contains(&rule));
             self.record_decision(is_overruled, || What::Observed { node: id, observation });
         }
@@ -118,10 +129,8 @@ impl World {
         }
         let Some(server) = self.servers.of_node_mut(node) else { return };
         let due_us = self.now_us.saturating_add(after_us);
-        let ticket = server
-            .ticket(timer)
-            .and_then(|earlier| self.queue.put_off(earlier, due_us))
-            .unwrap_or_else(|| self.queue.push(due_us, Happening::Timer(node, timer)));
+        self.queue.cancel(server.ticket(timer));
+        let ticket = self.queue.push(due_us, Happening::Timer(node, timer));
         server.set_timer(timer, Some((self.now_us, ticket)));
     }
 
@@ -143,46 +152,48 @@ impl World {
     }
 
     /// Sends a message. The network may duplicate it at random.
-    #[inline]
+    #[inline(always)]
     pub(super) fn send(&mut self, from: Endpoint, to: Endpoint, cargo: Cargo) {
         if self.held.is_none() && self.rng.chance_ppm(self.network.behaviour.duplication_ppm) {
-            self.statistics.messages_duplicated += 1;
-            self.dispatch(from, to, cargo.clone());
+            self.send_copy(from, to, &cargo);
         }
         self.dispatch(from, to, cargo);
     }
 
-    /// Draws how long a message takes and whether it is lost, and sends it.
+    #[cold]
+    fn send_copy(&mut self, from: Endpoint, to: Endpoint, cargo: &Cargo) {
+        self.statistics.messages_duplicated += 1;
+        self.dispatch(from, to, cargo.clone());
+    }
+
+    /// Sends a message once.
+    #[inline(always)]
     pub(super) fn dispatch(&mut self, from: Endpoint, to: Endpoint, cargo: Cargo) {
-        let way_us = self.draw(self.network.behaviour.latency).saturating_add(self.extra_us(&cargo));
-        let mut flight = Flight {
-            id: self.flights.name(),
-            from,
-            to,
-            sent_us: self.now_us,
-            due_us: self.now_us.saturating_add(way_us),
-            holds: Vec::new(),
-            fate: Fate::Arrives,
-            cargo,
-        };
-        let stands = self.held.is_some() && is_between_nodes(&flight);
-        if stands {
+        let extra_us = self.extra_us(&cargo);
+        let id = self.flights.insert(from, to, self.now_us, cargo);
+        self.launch(id, extra_us);
+    }
+
+    /// Draws how long a new message takes, and whether it is lost.
+    fn launch(&mut self, id: FlightId, extra_us: u64) {
+        let way_us = self.draw(self.network.behaviour.latency).saturating_add(extra_us);
+        let Some(Aloft { flight, ticket, held }) = self.flights.unsettled(id) else { return };
+        flight.due_us = self.now_us.saturating_add(way_us);
+        if self.held.is_some() && is_between_nodes(flight) {
             flight.stand(self.now_us);
         } else {
             if self.held.is_none() && self.rng.chance_ppm(self.network.behaviour.loss_ppm) {
                 let at_us = self.now_us + self.rng.between(way_us / 4, way_us - way_us / 4);
                 flight.fate = Fate::Lost { at_us, why: Loss::Chance };
             }
-            if !self.network.is_open(from, to) {
+            if !self.network.is_open(flight.from, flight.to) {
                 flight.judge(false, self.now_us);
             }
+            (*ticket, *held) = (Some(self.queue.push(flight.settles_us(), Happening::Flight(id))), false);
         }
         if self.recording {
-            self.traffic.send(&flight, self.last_seq);
+            self.traffic.send(flight, self.last_seq);
         }
-        let arrival = Happening::Flight(flight.id);
-        let ticket = (!stands).then(|| self.queue.push(flight.settles_us(), arrival));
-        self.flights.insert(flight, ticket);
     }
 
     /// The present moment. All events from now on come after it.
@@ -220,16 +231,25 @@ impl World {
             self.flights.remove(id);
             return;
         }
-        let Some(flight) = self.flights.remove(id) else { return };
         self.statistics.deliveries += 1;
         if self.recording {
             self.traffic.end(id, End::Arrived(self.moment()));
         }
-        match (flight.from, flight.to, flight.cargo) {
-            (_, Endpoint::Node(node), Cargo::Message(message)) => {
-                self.note_arrival(node, &message);
-                self.feed(node, Input::Message(message));
+        if let (Endpoint::Node(node), Cargo::Message(message)) = (flight.to, &flight.cargo) {
+            self.counted.note_arrival(node, message);
+            if !self.paused.contains_key(&node) {
+                // This is nearly every step. A message is large, so the node reads it where it is.
+                self.run_node(node, |node, flights, out| {
+                    if let Some(Flight { cargo: Cargo::Message(message), .. }) = flights.get(id) {
+                        node.receive(message, out);
+                    }
+                });
+                return self.flights.remove(id);
             }
+        }
+        let Some(flight) = self.flights.take(id) else { return };
+        match (flight.from, flight.to, flight.cargo) {
+            (_, Endpoint::Node(node), Cargo::Message(message)) => self.feed(node, Input::Message(message)),
             (_, Endpoint::Node(node), Cargo::Request(command)) if self.manager.has_stopped(node) => {
                 self.refuse(node, command.client, command.seq);
             }
