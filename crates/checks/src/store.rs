@@ -90,7 +90,7 @@ impl Store {
         by: Witness,
     ) -> Effect {
         let Payload::Command(Command { client, seq, operation }) = payload else { return Effect::default() };
-        let owned = lineage.get(cluster).is_some_and(|record| record.ranges.contains(operation.key()));
+        let owned = lineage.get(cluster).is_some_and(|record| record.ranges.has(operation.key()));
         if !owned {
             return Effect::default();
         }
@@ -178,11 +178,15 @@ impl Store {
             let Some((effect, by)) = books.effect(cluster, entry.id) else { continue };
             let Some(after) = effect.after else { continue };
             let held = sight.data.get(key);
-            let looks = digest(held) != after || index - from <= APPLIED_AT_ONCE;
-            let copied = looks && copied(sight.log, cluster, (from, index), key, books);
+            let is_right = digest(held) == after;
+            let copied = match index - from {
+                1 => effect.copy,
+                2..=APPLIED_AT_ONCE => copied(sight.log, cluster, (from, index), key, books),
+                _ => !is_right && copied(sight.log, cluster, (from, index), key, books),
+            };
             let property = if copied { Property::ExactlyOnce } else { Property::NothingLost };
             let witnesses = [by, sight.witness_of_commit()];
-            findings.expect(property, digest(held) == after, &witnesses, || {
+            findings.expect(property, is_right, &witnesses, || {
                 let (node, entry, key, value) = (sight.node, entry.id, key.clone(), held.cloned());
                 if copied {
                     Contradiction::AppliedTwice { node, cluster, entry, key, value }
@@ -197,7 +201,7 @@ impl Store {
     fn check_everything(&self, sight: &NodeView<'_>, cluster: ClusterId, findings: &mut Findings) {
         // Nearly always, everything is right. Both tables are sorted, so this needs no searches.
         let present = self.held.iter().filter_map(|(key, held)| Some((key, held.value.as_ref()?)));
-        let is_right = present.filter(|(key, _)| sight.ranges.contains(key)).eq(sight.data.iter());
+        let is_right = present.filter(|(key, _)| sight.ranges.has(key)).eq(sight.data.iter());
         let wrong = if is_right { None } else { self.wrong_key(sight) };
         let by = wrong.and_then(|key| self.held.get(key)).map(|held| held.by);
         let witnesses = [by.unwrap_or_default(), sight.witness()];

@@ -37,8 +37,12 @@ impl KeyRange {
     /// Whether `key` is in the range.
     #[must_use]
     pub fn contains(&self, key: &str) -> bool {
-        (self.start.is_empty() || self.start.as_str() <= key)
-            && self.end.as_deref().is_none_or(|end| key < end)
+        self.contains_bytes(key.as_bytes())
+    }
+
+    fn contains_bytes(&self, key: &[u8]) -> bool {
+        key.iter().ge(self.start.as_bytes())
+            && self.end.as_ref().is_none_or(|end| key.iter().lt(end.as_bytes()))
     }
 
     fn is_empty(&self) -> bool {
@@ -101,6 +105,12 @@ impl KeyRanges {
     #[must_use]
     pub fn contains(&self, key: &str) -> bool {
         self.0.iter().any(|range| range.contains(key))
+    }
+
+    /// The same as [`contains`](Self::contains), but faster for a [`Key`].
+    #[must_use]
+    pub fn has(&self, key: &Key) -> bool {
+        self.0.iter().any(|range| range.contains_bytes(key.as_bytes()))
     }
 
     /// Whether the set does not contain any keys.

@@ -11,7 +11,6 @@ use alloc::vec::Vec;
 
 use serde::{Deserialize, Serialize};
 
-use crate::order::sort_by;
 use crate::types::{Index, NodeId, NodeSet};
 
 /// The number of nodes that make a majority of `n` nodes.
@@ -171,7 +170,7 @@ impl Quorum {
     }
 }
 
-/// The longest list that [`reached`] can sort without an allocation.
+/// The longest list that [`reached`] can hold without an allocation.
 const FEW: usize = 16;
 
 /// The highest index that at least `need` nodes of the set `of` have reached. `matched` returns the index of
@@ -188,11 +187,16 @@ pub fn reached(of: &NodeSet, need: usize, matched: impl Fn(NodeId) -> Index) -> 
     for (index, node) in indexes.iter_mut().zip(of.iter()) {
         *index = matched(node);
     }
-    sort_by(indexes, |a, b| b.cmp(a));
-    match need {
-        0 => Index::MAX,
-        need => indexes.get(need - 1).copied().unwrap_or(0),
+    if need == 0 {
+        return Index::MAX;
     }
+    let mut highest = 0;
+    for &index in &*indexes {
+        if index > highest && indexes.iter().filter(|&&other| other >= index).count() >= need {
+            highest = index;
+        }
+    }
+    highest
 }
 
 #[cfg(test)]

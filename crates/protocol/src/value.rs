@@ -69,7 +69,7 @@ impl Value {
     #[must_use]
     pub fn len(&self) -> usize {
         match &self.0 {
-            Form::Whole(text) => text.len(),
+            Form::Whole(text) => text.as_bytes().len(),
             Form::Grown(grown) => grown.len,
         }
     }

@@ -118,13 +118,13 @@ impl Directory {
     }
 
     /// The latest known cluster that owns `key`.
-    fn route(&mut self, key: &str) -> Option<&mut Route> {
-        let owners = self.routes.values_mut().filter(|route| route.ranges.contains(key));
+    fn route(&mut self, key: &Text) -> Option<&mut Route> {
+        let owners = self.routes.values_mut().filter(|route| route.ranges.has(key));
         owners.max_by_key(|route| route.epoch)
     }
 
     /// Remembers the leader of the cluster that owns `key`, after it has carried out a request.
-    pub(crate) fn note_leader(&mut self, key: &str, leader: NodeId) {
+    pub(crate) fn note_leader(&mut self, key: &Text, leader: NodeId) {
         if let Some(route) = self.route(key) {
             route.leader = Some(leader);
         }
@@ -132,7 +132,7 @@ impl Directory {
 
     /// Forgets `node` as the leader of the cluster that owns `key`. It is not the leader, or it did not
     /// respond.
-    pub(crate) fn forget_leader(&mut self, key: &str, node: NodeId) {
+    pub(crate) fn forget_leader(&mut self, key: &Text, node: NodeId) {
         if let Some(route) = self.route(key)
             && route.leader == Some(node)
         {
@@ -144,7 +144,7 @@ impl Directory {
     /// The first is the known leader, then each member follows, and then each node of the run.
     pub(crate) fn whom_to_ask(
         &mut self,
-        key: &str,
+        key: &Text,
         nth: u32,
         everyone: &Table<NodeId, Server>,
     ) -> Option<NodeId> {

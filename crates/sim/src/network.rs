@@ -223,6 +223,7 @@ impl Flights {
     }
 
     /// Forgets lost messages that would have arrived by now.
+    #[inline]
     pub(crate) fn sweep(&mut self, now_us: u64) {
         while let Some(&(due_us, id)) = self.broken.first() {
             if due_us > now_us {
