@@ -39,15 +39,16 @@ impl Panels {
     pub fn of(session: &mut Session, tab: Tab) -> Self {
         session.refresh();
         let session = &*session;
+        let offers = Offers::of(session);
         Self {
             playback: session.playback().clone(),
             now: Now::of(session.world()),
-            offers: Offers::of(session),
             feed: session.feed().clone(),
             view: View::of(tab, session),
             violations: session.world().checks().violations().count(),
             outline: Rc::new(Outline::of(session)),
-            suggestions: Rc::new(suggestions(session)),
+            suggestions: Rc::new(suggestions(session, offers.as_ref())),
+            offers,
             inspected: Inspected::of(session),
             planned: session.planned(),
             lesson: session.lesson(),

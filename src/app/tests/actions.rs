@@ -5,9 +5,9 @@ use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::command::{Command, Part};
 use recraft_sim::presets::Preset;
 
+use super::suggestions;
 use crate::app::panels::Panels;
 use crate::features::inspector::cards::Inspected;
-use crate::features::inspector::suggest::suggestions;
 use crate::msg::Tab;
 use crate::session::{Action, Editor, Selection, Session, Speed};
 

@@ -3,7 +3,7 @@
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::Command;
 
-use crate::features::inspector::suggest::suggestions;
+use super::suggestions;
 use crate::features::lessons::course::english;
 use crate::page::library::{scenario, scenarios};
 use crate::session::{Action, Hold, LessonStep, Preset, Session, Speed, Travel};

@@ -10,7 +10,7 @@ use recraft_scene::motion::Motion;
 use recraft_scene::scene::{Hull, Mark};
 use recraft_scene::view::View;
 
-use crate::features::inspector::suggest::suggestions;
+use super::suggestions;
 use crate::features::lessons::course::english;
 use crate::features::timeline::model::Timeline;
 use crate::page::library::scenario;

@@ -7,7 +7,7 @@ use recraft_script::parse;
 use recraft_script::task::Judge;
 use recraft_sim::command::Command;
 
-use crate::features::inspector::suggest::suggestions;
+use super::suggestions;
 
 use crate::features::offers::model::Offers;
 use crate::session::acts::Act;

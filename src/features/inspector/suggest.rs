@@ -16,7 +16,7 @@ use crate::session::{Action, Editor, Selection, Session};
 const SHOWN_MAX: usize = 5;
 
 /// While a lesson asks a question, there are none: they would lead away from it, or give the answer.
-pub fn suggestions(session: &Session) -> Vec<Act> {
+pub fn suggestions(session: &Session, offers: Option<&Offers>) -> Vec<Act> {
     if session.lesson().is_some_and(|card| card.asks()) {
         return Vec::new();
     }
@@ -29,17 +29,17 @@ pub fn suggestions(session: &Session) -> Vec<Act> {
     all.extend(release(session).or_else(|| play(session, &facts, &clusters)));
     let changes = changes(session, &facts, &clusters);
     let mut faults = Vec::new();
-    if let Some(offers) = Offers::of(session) {
+    if let Some(offers) = offers.cloned() {
         faults = vec![offers.fault, offers.cut];
         if offers.repair.is_some() {
             all.append(&mut faults);
         }
-        all.extend(figure_3(session, &facts, &clusters));
+        all.extend(figure_3(session, &facts, &clusters).map(|act| session.checked(act)));
         all.extend(offers.works.then_some(offers.write));
     }
     let last = if clusters.len() > 1 { [changes, faults] } else { [faults, changes] };
     all.extend(last.into_iter().flatten());
-    all = all.into_iter().map(|act| session.checked(act)).filter(Act::is_possible).collect();
+    all.retain(Act::is_possible);
     all.truncate(SHOWN_MAX);
     if let Some(home) = home(session).filter(|_| !session.is_guest()) {
         all.truncate(SHOWN_MAX - 1);
@@ -115,7 +115,7 @@ fn changes(session: &Session, facts: &Facts, clusters: &[ClusterView]) -> Vec<Ac
     if let [first, second, ..] = at_rest.as_slice() {
         let edit = Action::Edit(Some((first.cluster, Editor::Merge(Some(second.cluster)))));
         let merge = cluster::merge(first.cluster, second.cluster);
-        changes.push(Act::new(format!("{}…", merge.title), merge.about, edit));
+        changes.push(session.checked(Act::new(format!("{}…", merge.title), merge.about, edit)));
     }
     let act = |view: &ClusterView, id: &str| session.act_on(Some(Selection::Cluster(view.cluster)), id);
     let large = at_rest.iter().filter(|view| view.nodes.len() >= 4);

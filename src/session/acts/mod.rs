@@ -86,6 +86,16 @@ impl Act {
 impl Session {
     /// What you can do to an item, or to the whole run.
     pub fn acts(&self, item: Option<Selection>) -> Vec<Act> {
+        self.unchecked(item).into_iter().map(|act| self.checked(act)).collect()
+    }
+
+    /// One of these acts, by its id.
+    pub fn act_on(&self, item: Option<Selection>, id: &str) -> Option<Act> {
+        // Only this one is checked, because a check tries the command on a copy of the world.
+        self.unchecked(item).into_iter().find(|act| act.id == id).map(|act| self.checked(act))
+    }
+
+    fn unchecked(&self, item: Option<Selection>) -> Vec<Act> {
         match item {
             None => self.look_up(&run::ACTS, ()),
             Some(Selection::Node(node)) => self.look_up(&node::ACTS, node),
@@ -95,14 +105,9 @@ impl Session {
         }
     }
 
-    /// One of these acts, by its id.
-    pub fn act_on(&self, item: Option<Selection>, id: &str) -> Option<Act> {
-        self.acts(item).into_iter().find(|act| act.id == id)
-    }
-
     fn look_up<Item: Copy>(&self, table: &[Entry<Item>], item: Item) -> Vec<Act> {
         let now = |entry: &Entry<Item>| {
-            let act = self.checked((entry.act)(self, item)?);
+            let act = (entry.act)(self, item)?;
             Some(Act { id: entry.id, key: entry.key.map(|(key, _)| key), ..act })
         };
         table.iter().filter_map(now).collect()

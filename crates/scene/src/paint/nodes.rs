@@ -46,16 +46,13 @@ pub(super) fn nodes(marks: &[Mark], brush: &mut dyn Brush) {
 pub(super) fn moving(marks: &[Mark], brush: &mut dyn Brush) {
     let nodes =
         || marks.iter().filter_map(|mark| if let Mark::Node(node) = mark { Some(node) } else { None });
-    let followers = || nodes().filter(|node| node.face == Face::Follower);
-    if let Some(first) = followers().next() {
-        // The remaining part of each timer, clockwise from the top.
+    for node in nodes().filter(|node| node.face == Face::Follower) {
+        let Some(left) = node.ring.filter(|&left| left > 0.004) else { continue };
+        // The remaining part of the timer, clockwise from the top. One path for all timers would be as large as the
+        // stage, and take twice as long without a GPU.
         brush.begin();
-        for node in followers() {
-            if let Some(left) = node.ring.filter(|&left| left > 0.004) {
-                brush.arc(node.at, node.radius * TIMER_AT, -FRAC_PI_2 + TAU * (1.0 - left), -FRAC_PI_2 + TAU);
-            }
-        }
-        brush.stroke(timer(first));
+        brush.arc(node.at, node.radius * TIMER_AT, -FRAC_PI_2 + TAU * (1.0 - left), -FRAC_PI_2 + TAU);
+        brush.stroke(timer(node));
     }
     nodes().for_each(|node| extras(node, brush));
 }
