@@ -6,7 +6,7 @@
 use std::cell::RefCell;
 
 use recraft_protocol::table::Table;
-use recraft_scene::geometry::Point;
+use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::paint::{Brush, Dash, Face, Layer, Stroke, paint_layer};
 use recraft_scene::palette::{Ink, Theme, rgb};
 use recraft_scene::scene::{Align, Scene};
@@ -191,6 +191,14 @@ impl Brush for CanvasBrush<'_> {
         self.alpha(stroke.alpha);
         self.dash(stroke.dash);
         self.context.stroke();
+    }
+
+    fn blocks(&mut self, rects: &mut dyn Iterator<Item = Rect>, ink: Ink) {
+        self.fill_ink(ink);
+        self.alpha(1.0);
+        for Rect { x, y, w, h } in rects {
+            self.context.fill_rect(x.into(), y.into(), w.into(), h.into());
+        }
     }
 
     fn text(&mut self, text: &str, at: Point, face: Face) {

@@ -113,6 +113,10 @@ impl Findings {
         self.has_any
     }
 
+    pub(super) fn first(&self) -> Option<&Violation> {
+        self.all().min_by_key(|violation| (violation.at_us, violation.events.last().copied()))
+    }
+
     pub(super) fn all(&self) -> impl Iterator<Item = &Violation> {
         self.violations.iter().flatten()
     }

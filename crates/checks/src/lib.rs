@@ -145,9 +145,9 @@ impl Checker {
 
     /// The violation that was found first.
     #[must_use]
+    #[inline(always)]
     pub fn first_violation(&self) -> Option<&Violation> {
-        self.findings.has_any().then_some(())?;
-        self.violations().min_by_key(|violation| (violation.at_us, violation.events.last().copied()))
+        if self.findings.has_any() { self.findings.first() } else { None }
     }
 
     /// The keys and values, in order, that the committed entries give.

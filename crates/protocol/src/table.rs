@@ -116,11 +116,12 @@ impl<K: Ord, V> Table<K, V> {
 
     /// Whether the map contains `key`.
     #[must_use]
+    #[inline]
     pub fn contains_key<Q: Ord + ?Sized>(&self, key: &Q) -> bool
     where
         K: Borrow<Q>,
     {
-        self.place(key).is_ok()
+        !self.is_empty() && self.place(key).is_ok()
     }
 
     /// Sets the value of `key`. Returns the old value, if there was one.
@@ -162,7 +163,11 @@ impl<V> Table<NodeId, V> {
     fn place_of(&self, node: NodeId) -> Option<usize> {
         let guess = (node.0 as usize).wrapping_sub(1);
         let is_right = self.pairs.get(guess).is_some_and(|(other, _)| *other == node);
-        if is_right { Some(guess) } else { self.place(&node).ok() }
+        if is_right {
+            return Some(guess);
+        }
+        // Many of these tables are nearly always empty.
+        if self.is_empty() { None } else { self.place(&node).ok() }
     }
 
     /// Like [`Self::get`], but faster in a table of all nodes.

@@ -59,6 +59,9 @@ const FIELDS: [&str; 12] = [
 /// The difference between the same term in two epochs.
 pub(crate) const EPOCH: u64 = 1_000_000_000;
 
+/// No rule has more arguments.
+const ARGUMENTS_MAX: usize = 4;
+
 /// The steps of one answer. The longest answers of the right rules need some hundreds.
 const STEPS: usize = 10_000;
 
@@ -168,7 +171,10 @@ impl ChangedRules {
         if traced {
             call = call.traced();
         }
-        let arguments: Vec<Value> = facts.iter().map(|fact| self.argument(&mut call, fact)).collect();
+        let mut arguments = [Value::Undefined; ARGUMENTS_MAX];
+        for (argument, fact) in arguments.iter_mut().zip(facts) {
+            *argument = self.argument(&mut call, fact);
+        }
         let at = self.program.place(function);
         let answer = call.run(function, &arguments);
         let answer = answer.and_then(|value| decision(value, own).map_err(|what| Flaw::new(at, what)));

@@ -159,6 +159,7 @@ impl<'p> Call<'p> {
         self.pay(called.slots, at)?;
         let around = self.frame;
         self.frame = self.variables.len();
+        self.variables.reserve(called.slots);
         self.variables.extend(arguments.iter().copied().take(called.parameters));
         self.variables.resize(self.frame + called.slots, Value::Undefined);
         let next = self.deeper(at, |call| call.block(&called.body));

@@ -30,7 +30,9 @@ impl Network {
 
     /// Whether a message from one node can reach the other.
     pub(crate) fn can_reach(&self, from: NodeId, to: NodeId) -> bool {
-        from == to || (!self.cuts.contains(&(from, to)) && self.group_of(from) == self.group_of(to))
+        let together =
+            |groups: &Vec<NodeSet>| groups.iter().all(|group| group.contains(from) == group.contains(to));
+        from == to || (!self.cuts.contains(&(from, to)) && self.groups.as_ref().is_none_or(together))
     }
 
     /// Whether the link between these two is not cut.
@@ -39,10 +41,6 @@ impl Network {
             (Endpoint::Node(from), Endpoint::Node(to)) => self.can_reach(from, to),
             _ => true,
         }
-    }
-
-    fn group_of(&self, node: NodeId) -> Option<usize> {
-        self.groups.as_ref()?.iter().position(|group| group.contains(node))
     }
 
     pub(crate) fn groups(&self) -> Option<&[NodeSet]> {

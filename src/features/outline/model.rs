@@ -58,6 +58,8 @@ impl Outline {
         let facts = Facts::of(world);
         let asked = facts.asked_keys();
         let is_moving = session.playback().is_moving();
+        // Under load, they change too fast to read.
+        let logs_race = is_moving && world.load().clients > 0;
         let item = |id: NodeId| {
             let node = facts.node(id)?;
             let mut details: Vec<String> =
@@ -66,7 +68,9 @@ impl Outline {
             details.extend(lost.map(|operation| t!("its log no longer has “{operation}”", operation)));
             details.extend(connections(&facts, node));
             details.extend(waits(&facts, node, is_moving));
-            details.extend(log(&facts, node));
+            if !logs_race {
+                details.extend(log(&facts, node));
+            }
             Some(node_item(world.server(id)?, world, details))
         };
         // A counter would change too fast to read.

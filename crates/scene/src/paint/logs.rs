@@ -13,6 +13,8 @@ use super::{Brush, Face, Stroke};
 /// From this height on, a cell has its term. One bold digit can be read in a smaller size than words, and without it, only
 /// the shade of a cell would tell the term.
 const LEAST_CELL: f32 = 9.0;
+/// Lower cells have no round corners if they are filled. You would hardly see them, and a stage with small cells has many.
+const LEAST_ROUND: f32 = 20.0;
 
 pub(super) fn strip(strip: &Strip, brush: &mut dyn Brush) {
     let cells = &strip.cells;
@@ -23,7 +25,12 @@ pub(super) fn strip(strip: &Strip, brush: &mut dyn Brush) {
     let mut rest = cells.as_slice();
     while let Some(first) = rest.first() {
         let run = rest.iter().take_while(|cell| (cell.look, cell.ink) == (first.look, first.ink)).count();
-        let (same, after) = rest.split_at(run);
+        let same;
+        (same, rest) = rest.split_at(run);
+        if first.look == Look::Committed && strip.h < LEAST_ROUND {
+            brush.blocks(&mut same.iter().map(body), first.ink);
+            continue;
+        }
         brush.begin();
         for cell in same {
             match cell.look {
@@ -43,7 +50,6 @@ pub(super) fn strip(strip: &Strip, brush: &mut dyn Brush) {
             }
             Look::Missing => brush.stroke(Stroke::new(first.ink, 1.0).alpha(0.85).dashed(1.5, 3.0)),
         }
-        rest = after;
     }
     terms(strip, brush);
     marks(strip, brush);

@@ -101,6 +101,18 @@ pub trait Brush {
     fn stroke(&mut self, stroke: Stroke);
     /// Writes text. `at` is in the middle of its height.
     fn text(&mut self, text: &str, at: Point, face: Face);
+
+    /// Fills rectangles. Without a GPU, a canvas does this much faster than it fills a path.
+    fn blocks(&mut self, rects: &mut dyn Iterator<Item = Rect>, ink: Ink) {
+        self.begin();
+        for rect in rects {
+            let [first, others @ ..] = rect.corners();
+            self.move_to(first);
+            others.into_iter().for_each(|corner| self.line_to(corner));
+            self.close();
+        }
+        self.fill(ink, 1.0);
+    }
 }
 
 /// Shapes that use only the functions of a brush.

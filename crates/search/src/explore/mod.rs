@@ -144,6 +144,7 @@ impl Explorer {
         explorer
     }
 
+    #[inline(always)]
     fn look(&mut self) {
         if let Some(watch) = &mut self.watch {
             watch.look(&self.world);
@@ -151,6 +152,7 @@ impl Explorer {
     }
 
     /// Whether the situation has happened.
+    #[inline(always)]
     fn has_shown(&self) -> bool {
         self.watch.as_ref().is_some_and(|watch| watch.shown.is_some())
     }
@@ -178,6 +180,7 @@ impl Explorer {
         self.goes_on()
     }
 
+    #[inline(always)]
     fn goes_on(&self) -> bool {
         self.violation().is_none()
             && self.world.failed_rule().is_none()
@@ -198,6 +201,7 @@ impl Explorer {
     }
 
     /// The first violation that counts for the goal.
+    #[inline(always)]
     fn violation(&self) -> Option<&Violation> {
         let checks = self.world.checks();
         match self.goal {

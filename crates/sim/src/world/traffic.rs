@@ -26,7 +26,7 @@ impl World {
 
     /// Gives a node an input, if it is up. If its process is paused, the input waits.
     pub(super) fn feed(&mut self, node: NodeId, input: Input) {
-        if let Some(waiting) = self.paused.get_mut(&node) {
+        if let Some(waiting) = self.paused.of_node_mut(node) {
             return waiting.push(input);
         }
         self.run_node(node, |server, _, out| server.handle(input, out));
