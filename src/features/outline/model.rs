@@ -70,6 +70,10 @@ impl Outline {
             details.extend(waits(&facts, node, is_moving));
             if !logs_race {
                 details.extend(log(&facts, node));
+                details.push(match node.standing {
+                    Standing::Down => t!("commit index unknown while it is down").into(),
+                    _ => t!("committed up to {commit}", commit = node.commit),
+                });
             }
             Some(node_item(world.server(id)?, world, details))
         };
@@ -205,11 +209,8 @@ impl NodeItem {
         if self.cluster.is_none() {
             return format!("{node}, {role}");
         }
-        let commit = match self.up {
-            true => t!("committed up to {commit}", commit = self.commit),
-            false => t!("commit index unknown while it is down").into(),
-        };
-        let known = format!("{}; {commit}", self.details.join("; "));
-        t!("{node}, {role}, epoch {epoch}, term {term}, {known}", node, role, epoch, term, known)
+        let known = self.details.join("; ");
+        let line = t!("{node}, {role}, epoch {epoch}, term {term}, {known}", node, role, epoch, term, known);
+        line.trim_end_matches(", ").into()
     }
 }

@@ -19,6 +19,8 @@ const TIMER: f32 = 0.07;
 const VOTES: f32 = 0.14;
 /// The radius of the ring for the timer, relative to the node.
 const TIMER_AT: f32 = 1.0 - TIMER / 2.0;
+/// A line must be so many pixels wider to cover the soft edges of another one.
+const COVERS: f32 = 0.8;
 /// The radius of the line around a follower, relative to its ring.
 const DISC: f32 = 0.84;
 /// Half the width of a crown on which there is room for a number.
@@ -47,12 +49,14 @@ pub(super) fn moving(marks: &[Mark], brush: &mut dyn Brush) {
     let nodes =
         || marks.iter().filter_map(|mark| if let Mark::Node(node) = mark { Some(node) } else { None });
     for node in nodes().filter(|node| node.face == Face::Follower) {
-        let Some(left) = node.ring.filter(|&left| left > 0.004) else { continue };
-        // The remaining part of the timer, clockwise from the top. One path for all timers would be as large as the
-        // stage, and take twice as long without a GPU.
-        brush.begin();
-        brush.arc(node.at, node.radius * TIMER_AT, -FRAC_PI_2 + TAU * (1.0 - left), -FRAC_PI_2 + TAU);
-        brush.stroke(timer(node));
+        // The time that has passed covers the ring, clockwise from the top. This is nearly always the shorter part, and
+        // long arcs take long without a GPU.
+        let passed = 1.0 - node.ring.unwrap_or(0.0);
+        if passed > 0.004 {
+            brush.begin();
+            brush.arc(node.at, node.radius * TIMER_AT, -FRAC_PI_2, -FRAC_PI_2 + TAU * passed);
+            brush.stroke(Stroke::new(Ink::Faint, timer(node).width + COVERS));
+        }
     }
     nodes().for_each(|node| extras(node, brush));
 }
@@ -110,7 +114,7 @@ fn rings(nodes: &[&NodeMark], brush: &mut dyn Brush) {
     brush.fill(Ink::OnSolid, 1.0);
     brush.begin();
     nodes.iter().for_each(|node| brush.circle(node.at, node.radius * TIMER_AT));
-    brush.stroke(Stroke { ink: Ink::Faint, ..timer(first) });
+    brush.stroke(timer(first));
     for same in nodes.chunk_by(|a, b| style(a) == style(b)) {
         brush.begin();
         same.iter().for_each(|node| brush.circle(node.at, node.radius * DISC));

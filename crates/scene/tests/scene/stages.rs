@@ -5,11 +5,12 @@ use recraft_protocol::types::NodeId;
 use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::hit::hit;
 use recraft_scene::palette::Theme;
-use recraft_scene::scene::{Face, Fare, FlightMark, Look, Mark, Scene};
+use recraft_scene::scene::{Face, Fare, FlightMark, Look, Mark, Scene, Strip};
 use recraft_scene::svg::svg;
 use recraft_scene::view::{Labels, Target};
 use recraft_sim::command::Command;
 use recraft_sim::flight::{Fate, FlightId};
+use recraft_sim::presets::Preset;
 use recraft_sim::setup::Setup;
 use recraft_telling::glyph::Glyph;
 
@@ -327,4 +328,22 @@ fn the_same_world_gives_the_same_scene_and_valid_svg() {
     let dark = svg(&stage.picture());
     assert!(dark.starts_with("<svg") && dark.ends_with("</svg>") && dark != svg(&first));
     assert!(!dark.contains("NaN") && !dark.contains("inf"));
+}
+
+#[test]
+fn long_logs_of_neighbours_leave_room_for_their_dots() {
+    let mut stage = Stage::of(Preset::FiveByFive.run(1).setup);
+    stage.command(Command::Load { clients: 20, pause_us: 10_000 });
+    stage.run_ms(3_000);
+    (stage.view.width, stage.view.height) = (1440.0, 560.0);
+    let picture = stage.picture();
+    let row = |strip: &Strip| Some((strip.y, strip.h, *strip.cells.first()?, *strip.cells.last()?));
+    let rows: Vec<_> = picture.strips().filter_map(row).collect();
+    assert!(rows.len() == 25 && rows.iter().all(|(_, _, first, _)| first.index > 1));
+    for (y, height, first, _) in &rows {
+        let beside =
+            rows.iter().filter(|(other, _, _, last)| (other - y).abs() < *height && last.x < first.x);
+        let gap = beside.map(|(.., last)| first.x - last.x - last.w).fold(f32::MAX, f32::min);
+        assert!(gap >= 0.9 * height, "{gap} beside cells of {height}");
+    }
 }

@@ -152,7 +152,7 @@ fn body_label(message: &Message) -> String {
         Body::InstallSnapshot { snapshot, offset, .. } => {
             t!("snapshot at {index}, from item {offset}", index = snapshot.last.index, offset = offset + 1)
         }
-        Body::NotifyCommit { boundary, .. } => t!("{index} is committed", index = boundary.index),
+        Body::NotifyCommit { boundary, .. } => t!("entry {index} is committed", index = boundary.index),
         Body::PullLog { from, .. } => t!("pull from {from}", from),
         Body::PulledSnapshot { snapshot } | Body::PartSnapshot { snapshot, .. } => {
             t!("snapshot of {cluster}", cluster = snapshot.cluster)
