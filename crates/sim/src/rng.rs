@@ -110,6 +110,15 @@ mod tests {
     }
 
     #[test]
+    fn a_bounded_number_is_the_upper_half_of_a_wide_product() {
+        let mut rng = Rng::new(2);
+        for bound in [1, 7, 1_000_000, (1 << 32) - 1, 1 << 32, u64::MAX].repeat(200) {
+            let product = u128::from(rng.clone().next_u64()) * u128::from(bound);
+            assert_eq!(u128::from(rng.below(bound)), product >> 64);
+        }
+    }
+
+    #[test]
     fn shuffling_keeps_every_item() {
         let mut items: Vec<u32> = (0..20).collect();
         Rng::new(3).shuffle(&mut items);

@@ -118,3 +118,15 @@ fn the_outline_names_a_lost_write_where_the_stage_shows_it() {
     let named = nodes.filter(|node| node.line().contains("its log no longer has")).count();
     assert!(drawn > 0 && named == drawn, "{drawn} drawn, {named} named");
 }
+
+#[test]
+fn under_load_the_outline_has_the_logs_only_during_a_pause() {
+    let mut session = Session::new(Preset::Five, 4);
+    session.act(Action::Do(Command::Load { clients: 3, pause_us: 10_000 }));
+    session.reach(1_000_000);
+    let names_log =
+        |session: &Session| line_of(&Outline::of(session), NodeId(1)).contains("terms of entries");
+    assert!(names_log(&session));
+    session.act(Action::TogglePlay);
+    assert!(!names_log(&session));
+}
