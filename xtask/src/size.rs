@@ -9,9 +9,10 @@ use std::fs;
 use std::path::Path;
 
 use serde_json::{Map, Value};
-use xtask::failure::{Failure, OrFail, Outcome};
-use xtask::page::Form;
-use xtask::{page, project, setup};
+
+use crate::failure::{Failure, OrFail, Outcome};
+use crate::page::Form;
+use crate::{page, project, setup};
 
 /// The limit for the size of the whole page.
 pub const BUDGET_BYTES: usize = 1_100_000;
@@ -43,7 +44,7 @@ pub fn size(as_json: bool) -> Outcome {
 }
 
 /// Prints the size of the last built page. Fails if it is over the limit.
-fn report(as_json: bool) -> Outcome {
+pub fn report(as_json: bool) -> Outcome {
     let weights = weigh(&Form::Release.folder())?;
     let (total, optimised) = (total(&weights), setup::is_optimising());
     if as_json {
