@@ -66,6 +66,7 @@ const CHUNK: Index = 512;
 #[derive(Clone, Debug)]
 pub struct Log {
     base: LogId,
+    /// The entries say this, too. But a node asks for it several times in each step.
     last: LogId,
     /// The index of the first entry in the first chunk. It can be before the base, because a full chunk is
     /// only deleted as a whole.

@@ -35,7 +35,7 @@ pub(crate) enum Happening {
 }
 
 /// A place in the queue: the time, a number that goes up with everything that is queued, and the slot.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Ticket {
     pub(crate) due_us: u64,
     order: u64,

@@ -58,7 +58,7 @@ impl Outline {
         let facts = Facts::of(world);
         let asked = facts.asked_keys();
         let is_moving = session.playback().is_moving();
-        // Under load, they change too fast to read.
+        // Under load, logs change too fast to read.
         let logs_race = is_moving && world.load().clients > 0;
         let item = |id: NodeId| {
             let node = facts.node(id)?;

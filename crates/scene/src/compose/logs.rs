@@ -129,7 +129,7 @@ pub(super) fn row(
         if LEGIBLE_PITCH <= WIDEST_PITCH * radius { LEGIBLE_PITCH } else { LEGIBLE_PITCH.min(alone) };
     let pitch = (PITCH * radius).max(legible).max(alone.min(PITCH_ALONE * radius));
     let width = pitch * head.min(STRIP_CELLS as f32);
-    // In a long log, dots stand for the earlier entries. If there is no room beside the row, they replace its first cell.
+    // A long log has dots before it. Without room beside the row, its first cell gives way, so that neighbours do not touch.
     let is_tight = room < (STRIP_CELLS + 1) as f32 * pitch;
     let dots = if is_tight { (head - STRIP_CELLS as f32).clamp(0.0, 1.0) * pitch } else { 0.0 };
     let (left, right) = (at.x - width / 2.0 + dots, at.x + width / 2.0);

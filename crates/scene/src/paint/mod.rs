@@ -102,15 +102,24 @@ pub trait Brush {
     /// Writes text. `at` is in the middle of its height.
     fn text(&mut self, text: &str, at: Point, face: Face);
 
+    fn polygon(&mut self, points: &[Point]) {
+        if let Some((&first, rest)) = points.split_first() {
+            self.move_to(first);
+            for &p in rest {
+                self.line_to(p);
+            }
+            self.close();
+        }
+    }
+
+    fn rect(&mut self, rect: Rect) {
+        self.polygon(&rect.corners());
+    }
+
     /// Fills rectangles. Without a GPU, a canvas does this much faster than it fills a path.
     fn blocks(&mut self, rects: &mut dyn Iterator<Item = Rect>, ink: Ink) {
         self.begin();
-        for rect in rects {
-            let [first, others @ ..] = rect.corners();
-            self.move_to(first);
-            others.into_iter().for_each(|corner| self.line_to(corner));
-            self.close();
-        }
+        rects.for_each(|rect| self.rect(rect));
         self.fill(ink, 1.0);
     }
 }
@@ -156,20 +165,6 @@ impl dyn Brush + '_ {
             self.line_to(from.towards(to, step as f32 / count).plus(side));
         }
         self.line_to(to);
-    }
-
-    pub(crate) fn polygon(&mut self, points: &[Point]) {
-        if let Some((&first, rest)) = points.split_first() {
-            self.move_to(first);
-            for &p in rest {
-                self.line_to(p);
-            }
-            self.close();
-        }
-    }
-
-    pub(crate) fn rect(&mut self, rect: Rect) {
-        self.polygon(&rect.corners());
     }
 
     /// A smooth closed curve through the middle of each side of a polygon.

@@ -84,6 +84,7 @@ impl World {
             split = cluster.and_then(|cluster| self.ballots.see(cluster, id, observation)).or(split);
         }
         if !self.recording {
+            // The observations only need their numbers then, and to take each one out would copy it.
             self.last_seq += observations.len() as u64;
             observations.clear();
         }
@@ -166,7 +167,7 @@ impl World {
         self.dispatch(from, to, cargo.clone());
     }
 
-    /// Sends a message once.
+    /// Sends a message without a duplicate. It is inlined, so that the large cargo is written straight to its place.
     #[inline(always)]
     pub(super) fn dispatch(&mut self, from: Endpoint, to: Endpoint, cargo: Cargo) {
         let extra_us = self.extra_us(&cargo);
