@@ -335,15 +335,17 @@ fn long_logs_of_neighbours_leave_room_for_their_dots() {
     let mut stage = Stage::of(Preset::FiveByFive.run(1).setup);
     stage.command(Command::Load { clients: 20, pause_us: 10_000 });
     stage.run_ms(3_000);
-    (stage.view.width, stage.view.height) = (1440.0, 560.0);
-    let picture = stage.picture();
-    let row = |strip: &Strip| Some((strip.y, strip.h, *strip.cells.first()?, *strip.cells.last()?));
-    let rows: Vec<_> = picture.strips().filter_map(row).collect();
-    assert!(rows.len() == 25 && rows.iter().all(|(_, _, first, _)| first.index > 1));
-    for (y, height, first, _) in &rows {
-        let beside =
-            rows.iter().filter(|(other, _, _, last)| (other - y).abs() < *height && last.x < first.x);
-        let gap = beside.map(|(.., last)| first.x - last.x - last.w).fold(f32::MAX, f32::min);
-        assert!(gap >= 0.9 * height, "{gap} beside cells of {height}");
+    for width in [1200.0, 1280.0, 1340.0, 1440.0] {
+        (stage.view.width, stage.view.height) = (width, 560.0);
+        let picture = stage.picture();
+        let row = |strip: &Strip| Some((strip.y, strip.h, *strip.cells.first()?, *strip.cells.last()?));
+        let rows: Vec<_> = picture.strips().filter_map(row).collect();
+        assert!(rows.len() == 25 && rows.iter().all(|(_, _, first, _)| first.index > 1));
+        for (y, height, first, _) in &rows {
+            let beside =
+                rows.iter().filter(|(other, _, _, last)| (other - y).abs() < *height && last.x < first.x);
+            let gap = beside.map(|(.., last)| first.x - last.x - last.w).fold(f32::MAX, f32::min);
+            assert!(gap >= 0.9 * height, "{width}: {gap} beside cells of {height}");
+        }
     }
 }
