@@ -2,9 +2,7 @@
 //!
 //! They are separate programs, so that `cargo xtask serve` does not compile what only they need.
 
-use std::process::exit;
-
-use crate::failure::{Failure, OrFail, Outcome};
+use crate::failure::{Failure, Outcome};
 use crate::page::Form;
 use crate::setup::{self, Browser};
 use crate::{page, process};
@@ -20,10 +18,7 @@ pub fn run(program: &str, arguments: &[String]) -> Outcome {
     page::build(form)?;
     let mut cargo = process::cargo();
     cargo.args(["run", "--package", "recraft-e2e", "--bin", program, "--"]).args(arguments);
-    cargo.env(PAGE, form.profile());
-    // The program has already printed its errors.
-    let status = cargo.status().or_fail("Cargo cannot be started")?;
-    if status.success() { Ok(()) } else { exit(status.code().unwrap_or(1)) }
+    process::pass_on(cargo.env(PAGE, form.profile()))
 }
 
 fn chosen_browser(arguments: &[String]) -> Outcome<Browser> {

@@ -13,7 +13,7 @@ use crate::options::Tests;
 use crate::page::Form;
 use crate::process::{self, Aside, cargo, cargo_natively, command};
 use crate::setup::{self, Browser, ForTests, Installation};
-use crate::{bundle, controls, page, scripts, size, trunk, words};
+use crate::{controls, page, scripts, trunk, words};
 
 /// A part of the checks. The fast and most useful ones come first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -155,7 +155,7 @@ fn check(part: Part, options: &Tests) -> Outcome {
         Part::Words => words::test(),
         Part::Native => process::run(cargo_natively("test").arg("--no-fail-fast").args(&options.name)),
         Part::Scripts => scripts::check(),
-        Part::Size => size::report(false),
+        Part::Size => process::run(process::pack().arg("size")),
         Part::EndToEnd => end_to_end(options),
         Part::Trunk => trunk::compare(),
     }
@@ -218,7 +218,6 @@ fn end_to_end(options: &Tests) -> Outcome {
             "On the quickly built page. Tests of embedded pictures and of use without a network need --release."
         );
     }
-    bundle::make(&options.form().folder())?;
     process::run(stories().arg("--no-run"))?;
     let (mut running, mut outcome) = (Vec::new(), Ok(()));
     for browser in options.wanted_browsers() {

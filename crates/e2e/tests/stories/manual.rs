@@ -4,8 +4,9 @@ use std::fs;
 use std::path::PathBuf;
 
 use recraft_e2e::{OrFail, Outcome, Page, Site, generators, in_each_browser};
+use recraft_pack::bundle;
 use serde_json::json;
-use xtask::{bundle, project};
+use xtask::project;
 
 use super::host::{ask, frame, lab, open};
 
@@ -48,7 +49,11 @@ fn one_file_and_one_line_make_a_figure_from_the_disk() {
     in_each_browser(|page| {
         let line = blocks(EMBEDDING, "html")[0];
         assert!(line.contains("\"recraft-lab.html?embed=1"), "{line}");
-        let file = bundle::folder().join("figure.html");
+        let folder = bundle::folder().join(page.browser().to_string());
+        fs::create_dir_all(&folder).or_fail("the folder cannot be made")?;
+        let lab = bundle::document(&recraft_e2e::tested_page())?;
+        fs::write(folder.join("recraft-lab.html"), lab).or_fail("the lab cannot be written")?;
+        let file = folder.join("figure.html");
         let body = format!("<!doctype html><html lang=en><meta charset=utf-8><title>One file</title>{line}");
         fs::write(&file, body).or_fail("the page cannot be written")?;
         page.go_to(&format!("file://{}", file.display()))?;

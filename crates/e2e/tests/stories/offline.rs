@@ -8,7 +8,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use recraft_e2e::{
     OrFail, Outcome, Page, Running, Site, copy_of_the_page, in_each_browser, key, tested_page,
 };
-use xtask::{bundle, offline};
+use recraft_pack::bundle;
+use xtask::offline;
 
 fn serve(folder: &Path, down: &Arc<AtomicBool>) -> Outcome<Running> {
     Site { under: "/lab/".to_owned(), down: down.clone(), ..Site::new(folder) }.start(0)

@@ -1,7 +1,7 @@
 //! Measures the size of the page, and how long it takes to load from a static server on this machine.
 
 use recraft_e2e::{Outcome, Page};
-use xtask::size;
+use recraft_pack::size;
 
 use crate::table::{Goal, Row, Table};
 

@@ -9,10 +9,9 @@ use std::fs;
 use std::path::Path;
 
 use serde_json::{Map, Value};
-
-use crate::failure::{Failure, OrFail, Outcome};
-use crate::page::Form;
-use crate::{page, project, setup};
+use xtask::failure::{Failure, OrFail, Outcome};
+use xtask::page::Form;
+use xtask::{page, project, setup};
 
 /// The limit for the size of the whole page.
 pub const BUDGET_BYTES: usize = 1_100_000;
@@ -44,7 +43,7 @@ pub fn size(as_json: bool) -> Outcome {
 }
 
 /// Prints the size of the last built page. Fails if it is over the limit.
-pub fn report(as_json: bool) -> Outcome {
+fn report(as_json: bool) -> Outcome {
     let weights = weigh(&Form::Release.folder())?;
     let (total, optimised) = (total(&weights), setup::is_optimising());
     if as_json {

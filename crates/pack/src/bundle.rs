@@ -16,12 +16,11 @@ use flate2::write::GzEncoder;
 use lol_html::html_content::ContentType;
 use lol_html::{RewriteStrSettings, element, rewrite_str};
 use serde_json::{Map, json};
+use xtask::failure::{Failure, OrFail, Outcome};
+use xtask::page::Form;
+use xtask::{complete, digest, page, project, setup};
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
-
-use crate::failure::{Failure, OrFail, Outcome};
-use crate::page::Form;
-use crate::{complete, digest, page, project, setup};
 
 const FETCH: &str = include_str!("bundle.js");
 const README: &str = "\

@@ -11,26 +11,15 @@ use clap::ValueEnum;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use serde_json::Value;
+use xtask::failure::{Failure, OrFail, Outcome};
+use xtask::options::{Package, Packages};
+use xtask::page::Form;
+use xtask::process::{cargo, command, output, run_aside};
+use xtask::{page, project, setup};
+
+use crate::bundle;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
-
-use crate::failure::{Failure, OrFail, Outcome};
-use crate::options::Packages;
-use crate::page::Form;
-use crate::process::{cargo, command, output, run_aside};
-use crate::{bundle, page, project, setup};
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub enum Package {
-    /// The page, the element as a module, and a program that serves them (recraft-lab.tgz)
-    Npm,
-    /// The page for any web server or learning platform (recraft-lab-page.zip)
-    Page,
-    /// The page as one file that works from disk (recraft-lab.html)
-    File,
-    /// The command line for this system
-    Recraft,
-}
 
 const LICENCES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
 /// The hook for MkDocs, which is beside the page in every package.
@@ -267,7 +256,7 @@ mod tests {
 
     #[test]
     fn the_npm_package_has_the_version_of_the_project() {
-        let written = manifest(include_bytes!("../../npm/package.json")).unwrap();
+        let written = manifest(include_bytes!("../../../npm/package.json")).unwrap();
         let written: serde_json::Value = serde_json::from_slice(&written).unwrap();
         assert_eq!(
             (written["name"].as_str(), written["version"].as_str()),
