@@ -11,7 +11,7 @@ use lol_html::{RewriteStrSettings, comments, element, rewrite_str};
 
 use crate::failure::{Failure, OrFail, Outcome};
 use crate::page::Form;
-use crate::process::{Aside, cargo, command, run_aside};
+use crate::process::{cargo, command, run_aside};
 use crate::{digest, project, setup};
 
 const TARGET: &str = "wasm32-unknown-unknown";
@@ -48,11 +48,7 @@ pub fn assemble(form: Form, folder: &Path) -> Outcome {
 
 /// Compiles the program, and puts it into the folder.
 fn program(form: Form, page: &str, folder: &Path) -> Outcome<Program> {
-    // The end of the program's compilation uses only one processor.
-    let mut tool = cargo();
-    tool.args(["build", "--quiet", "--package", BINDGEN]);
-    let tool = Aside::start(tool);
-    let compiled = run_aside(cargo().args([
+    run_aside(cargo().args([
         "build",
         "--profile",
         form.profile(),
@@ -60,12 +56,11 @@ fn program(form: Form, page: &str, folder: &Path) -> Outcome<Program> {
         TARGET,
         "--package",
         PROGRAM,
-    ]));
-    tool.wait().and(compiled)?;
+    ]))?;
     let compiled =
         project::build_folder().join(TARGET).join(form.profile()).join(PROGRAM).with_extension("wasm");
-    // `cargo run` would wait while tests are compiled.
-    run_aside(command(project::build_folder().join("debug").join(BINDGEN)).arg(compiled).arg(folder))?;
+    let bindgen = ["run", "--profile", Form::Quick.profile(), "--package", BINDGEN, "--"];
+    run_aside(cargo().args(bindgen).arg(compiled).arg(folder))?;
     let (script, wasm) = (folder.join(format!("{PROGRAM}.js")), folder.join(format!("{PROGRAM}_bg.wasm")));
     if form == Form::Release {
         optimise(&wasm, page)?;

@@ -34,6 +34,7 @@ pub fn complete_for_trunk() -> Outcome {
             .at("TRUNK_STAGING_DIR")
             .advice("run `trunk build --release`, which calls this, or `cargo xtask build`"));
     };
+    words::add(&folder)?;
     if env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release") {
         return complete(Form::Release, &folder);
     }
@@ -43,9 +44,8 @@ pub fn complete_for_trunk() -> Outcome {
     fs::write(&index, with_reloading(&page)?).or_fail("the page cannot be written")
 }
 
-/// Completes the page in this folder.
+/// Completes the page in this folder, which has the program and the tables of texts.
 pub fn complete(form: Form, folder: &Path) -> Outcome {
-    words::add(folder)?;
     let page = fs::read_to_string(folder.join("index.html")).or_fail("the built page cannot be read")?;
     fs::write(folder.join("embed.html"), embedded(&page)?).or_fail("embed.html cannot be written")?;
     if form == Form::Quick {
@@ -116,10 +116,8 @@ fn add_posters(folder: &Path) -> Outcome {
     let posters = folder.join("posters");
     fs::create_dir_all(&posters).or_fail("the folder for the pictures cannot be made")?;
     run_aside(cargo_natively("build").args(["--example", "posters"]))?;
-    // Cargo puts examples into a folder beside this program.
-    let own = env::current_exe().or_fail("the folder of this program is not known")?;
-    let draw = own.with_file_name("examples").join("posters").with_extension(env::consts::EXE_EXTENSION);
-    run_aside(command(draw).arg(posters))
+    let draw = project::build_folder().join("debug/examples/posters");
+    run_aside(command(draw.with_extension(env::consts::EXE_EXTENSION)).arg(posters))
 }
 
 #[cfg(test)]

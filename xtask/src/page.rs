@@ -1,11 +1,13 @@
 //! Builds the page: when it is necessary, and in which form.
 
 use std::fs;
+use std::panic::resume_unwind;
 use std::path::{Path, PathBuf};
+use std::thread;
 use std::time::SystemTime;
 
 use crate::failure::{OrFail, Outcome};
-use crate::{assemble, complete, project, setup};
+use crate::{assemble, complete, project, setup, words};
 
 /// The files from which the page is built. Tests, tools and documents do not belong to it.
 pub const SOURCES: &[&str] = &[
@@ -15,6 +17,7 @@ pub const SOURCES: &[&str] = &[
     "assets",
     "crates/bindgen",
     "crates/checks",
+    "crates/gloo",
     "crates/history",
     "crates/marks",
     "crates/protocol",
@@ -75,7 +78,7 @@ impl Form {
     fn first_build(self) -> String {
         setup::shown_time(match self {
             Self::Release => 480,
-            Self::Quick => 240,
+            Self::Quick => 180,
         })
     }
 
@@ -105,7 +108,11 @@ pub fn build(form: Form) -> Outcome {
     let making = project::root().join("target").join(format!("{}-page-in-progress", form.profile()));
     let _ = fs::remove_dir_all(&making);
     fs::create_dir_all(&making).or_fail("the folder for the page cannot be made")?;
-    assemble::assemble(form, &making)?;
+    // A small change is compiled on one processor, so another one is free for the texts.
+    thread::scope(|threads| {
+        let texts = threads.spawn(|| words::add(&making));
+        assemble::assemble(form, &making).and(texts.join().unwrap_or_else(|panic| resume_unwind(panic)))
+    })?;
     complete::complete(form, &making)?;
     let folder = form.folder();
     let _ = fs::remove_dir_all(&folder);

@@ -33,7 +33,7 @@ pub fn cargo_natively(verb: &str) -> Command {
 /// The program for `size`, `bundle` and `package`.
 pub fn pack() -> Command {
     let mut cargo = cargo();
-    cargo.args(["run", "--quiet", "--package", "recraft-pack", "--"]);
+    cargo.args(["run", "--profile", "quick", "--package", "recraft-pack", "--"]);
     cargo
 }
 

@@ -1,6 +1,6 @@
 //! `recraft-bindgen PROGRAM.wasm FOLDER`: writes the program and its JavaScript into the folder.
 //!
-//! This is not a part of `xtask`, because it takes a minute to compile. So that can happen while the page is compiled.
+//! This is not a part of `xtask`, because it takes a minute to compile, and only a build of the page needs it.
 
 use std::env;
 use std::error::Error;
