@@ -43,8 +43,6 @@ pub fn Search(props: &Props) -> Html {
     // The result to which the arrow keys have led. Until then, screen readers must stay in the field: in the list,
     // they would take the typed letters as their own commands.
     let place = use_state(|| None::<usize>);
-    let found: Vec<Entry> = found(&props.entries, &wanted).into_iter().cloned().collect();
-    let chosen = place.unwrap_or(0).min(found.len().saturating_sub(1));
     let type_in = {
         let (wanted, place) = (wanted.clone(), place.clone());
         move |event: InputEvent| {
@@ -53,27 +51,27 @@ pub fn Search(props: &Props) -> Html {
         }
     };
     let keys = {
-        let (on, place, found) = (props.on.clone(), place.clone(), found.clone());
+        let (on, entries) = (props.on.clone(), props.entries.clone());
+        let (wanted, place) = (wanted.clone(), place.clone());
         move |event: KeyboardEvent| {
-            let next = match event.key().as_str() {
-                "ArrowDown" => (chosen + 1).min(found.len().saturating_sub(1)),
-                "ArrowUp" => chosen.saturating_sub(1),
-                "Enter" => {
-                    event.prevent_default();
-                    if let Some(entry) = found.get(chosen) {
-                        on.emit(Msg::Choose(Box::new(entry.does.clone())));
-                    }
-                    return;
-                }
-                _ => return,
-            };
+            if !matches!(event.key().as_str(), "ArrowDown" | "ArrowUp" | "Enter") {
+                return;
+            }
             event.prevent_default();
-            place.set(Some(next));
+            // A busy page draws later than keys arrive, so the results on the screen may be old.
+            let (found, chosen) = results(&entries, &wanted, *place);
+            match (event.key().as_str(), found.get(chosen)) {
+                ("ArrowDown", _) => place.set(Some((chosen + 1).min(found.len().saturating_sub(1)))),
+                ("ArrowUp", _) => place.set(Some(chosen.saturating_sub(1))),
+                (_, Some(entry)) => on.emit(Msg::Choose(Box::new(entry.does.clone()))),
+                (_, None) => {}
+            }
         }
     };
     use_effect_with((), |()| {
         focus(FIELD);
     });
+    let (found, chosen) = results(&props.entries, &wanted, *place);
     let one = |(at, entry): (usize, &Entry)| {
         el("li").role("none").key(format!("{}{}", entry.kind, entry.title)).child(
             button("entry")
@@ -118,7 +116,7 @@ pub fn Search(props: &Props) -> Html {
                 .id("found")
                 .role("listbox")
                 .label(t!("Results"))
-                .children(found.iter().enumerate().map(one)),
+                .children(found.iter().copied().enumerate().map(one)),
         )
         .child(p("hidden-visually").role("status").child(found.first().map(|first| &first.title)))
         .child(found.is_empty().then(|| {
@@ -127,6 +125,13 @@ pub fn Search(props: &Props) -> Html {
                 .child(t!("Nothing has this name. Try another word, for example “leader”."))
         }))
         .into()
+}
+
+/// The results, and the place of the one that Enter chooses.
+fn results<'a>(entries: &'a [Entry], wanted: &str, place: Option<usize>) -> (Vec<&'a Entry>, usize) {
+    let found = found(entries, wanted);
+    let chosen = place.unwrap_or(0).min(found.len().saturating_sub(1));
+    (found, chosen)
 }
 
 /// Groups of words with the same meaning. The page uses one of them, but people look for any.

@@ -64,6 +64,27 @@ fn a_cluster_shows_its_data_and_the_last_response() {
     });
 }
 
+/// On a busy computer, the form is sent before the page has shown the last letters.
+#[test]
+fn a_client_asks_for_all_letters_of_a_fast_typist() {
+    in_each_browser(|page| {
+        open_with_leader(page)?;
+        page.select("c1")?;
+        page.find("#play")?.click()?;
+        for (name, button, asked) in [("pear", "write", "put pear = 1"), ("plum", "read", "get plum")] {
+            page.find("#key")?;
+            page.script::<()>(&format!(
+                "const field = document.getElementById('key');
+                 field.value = '{name}';
+                 field.dispatchEvent(new InputEvent('input', {{ bubbles: true }}));
+                 document.getElementById('{button}').click();"
+            ))?;
+            page.wait_for_text(&format!("gets a response to “{asked}”"))?;
+        }
+        Ok(())
+    });
+}
+
 /// How far the panel of a narrow page is scrolled, and how far it can be scrolled.
 fn scrolled(page: &Page) -> Outcome<[f64; 2]> {
     page.script("const { scrollTop, scrollHeight, clientHeight } = document.getElementById('panel'); return [scrollTop, scrollHeight - clientHeight];")

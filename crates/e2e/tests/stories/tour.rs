@@ -141,6 +141,29 @@ fn the_search_finds_actions_views_scenarios_and_lessons() {
     });
 }
 
+/// On a busy computer, keys arrive before the page has shown the results for the letters before them.
+#[test]
+fn the_search_acts_on_all_keys_of_a_fast_typist() {
+    in_each_browser(|page| {
+        first_visit(page)?;
+        for (words, keys, crashed) in [
+            ("crash n3", "['Enter']", "n3"),
+            ("crash", "['ArrowDown', 'ArrowDown', 'ArrowUp', 'Enter']", "n2"),
+        ] {
+            page.press_holding(key::CONTROL, "k")?;
+            page.find("#search-field")?;
+            page.script::<()>(&format!(
+                "const field = document.getElementById('search-field');
+                 field.value = '{words}';
+                 field.dispatchEvent(new InputEvent('input', {{ bubbles: true }}));
+                 for (const key of {keys}) field.dispatchEvent(new KeyboardEvent('keydown', {{ key, bubbles: true, cancelable: true }}));"
+            ))?;
+            page.find(&format!("#outline-{crashed}[data-role='down']"))?;
+        }
+        Ok(())
+    });
+}
+
 #[test]
 fn the_legend_explains_only_symbols_on_the_stage() {
     in_each_browser(|page| {

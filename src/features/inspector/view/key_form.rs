@@ -8,7 +8,7 @@ use crate::features::inspector::cards::Asking;
 use crate::msg::Msg;
 use crate::session::Action;
 use crate::ui::element::{button, el, keyed, p};
-use crate::ui::press::{grey, unless};
+use crate::ui::press::grey;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -39,14 +39,19 @@ fn KeyForm(Props { asking, on }: &Props) -> Html {
                 .on_input(move |event: InputEvent| state.set(value_of(&event))),
         )
     };
-    let (asked, at) = (key.trim().to_owned(), asking.at);
-    let missing = asked.is_empty().then(|| t!("Enter a key first, for example k."));
-    let read = Action::Read { key: asked.clone(), at };
-    let write = Action::Write { key: asked, value: (*value).clone(), at };
-    let submit = on.reform(move |event: SubmitEvent| {
-        event.prevent_default();
-        Msg::Act(write.clone())
-    });
+    let missing = key.trim().is_empty().then(|| t!("Enter a key first, for example k."));
+    // A busy page draws later than keys arrive, so the fields are read at the press.
+    let read = {
+        let (key, at) = (key.clone(), asking.at);
+        on.reform(move |_: MouseEvent| Msg::Act(Action::Read { key: key.trim().to_owned(), at }))
+    };
+    let submit = {
+        let (key, value, at) = (key.clone(), value.clone(), asking.at);
+        on.reform(move |event: SubmitEvent| {
+            event.prevent_default();
+            Msg::Act(Action::Write { key: key.trim().to_owned(), value: (*value).clone(), at })
+        })
+    };
     let way = |id, kind, name: &'static str| button("button").id(id).attr("type", kind).child(name);
     el("form")
         .class("key-form")
@@ -54,7 +59,7 @@ fn KeyForm(Props { asking, on }: &Props) -> Html {
         .child(field("key", t!("Key"), &key))
         .child(field("value", t!("Value"), &value))
         .child(grey(way("write", "submit", t!("Write")), asking.no_write.as_deref().or(missing)))
-        .child(unless(way("read", "button", t!("Read")), asking.no_read.as_deref().or(missing), read, on))
+        .child(grey(way("read", "button", t!("Read")), asking.no_read.as_deref().or(missing)).on_click(read))
         .child(asking.answer.as_ref().map(|answer| p("answer").id("answer").child(answer)))
         .into()
 }
