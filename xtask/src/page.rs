@@ -17,7 +17,6 @@ pub const SOURCES: &[&str] = &[
     "assets",
     "crates/bindgen",
     "crates/checks",
-    "crates/gloo",
     "crates/history",
     "crates/marks",
     "crates/protocol",

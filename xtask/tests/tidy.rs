@@ -86,12 +86,13 @@ fn expect_none(rule: &str, places: &[String]) {
 #[test]
 fn only_the_browser_folder_uses_browser_crates() {
     let mut places = Vec::new();
-    // `crates/gloo` belongs to Yew. Code that used it would have to name it.
-    let allowed = [BROWSER_FOLDER, "crates/gloo/", "xtask/tests/tidy.rs"];
-    for source in sources().iter().filter(|source| !source.is_in(&allowed)) {
+    for source in sources()
+        .iter()
+        .filter(|source| !source.path.starts_with(BROWSER_FOLDER) && source.path != "xtask/tests/tidy.rs")
+    {
         for (number, line) in source.code() {
-            // The first prepares the program for the browser, and runs on the developer's machine. The second is a path.
-            let line = &line.replace("wasm_bindgen_cli_support", "").replace("crates/gloo", "");
+            // This one prepares the program for the browser, and runs on the developer's machine.
+            let line = &line.replace("wasm_bindgen_cli_support", "");
             for word in BROWSER_CRATES.iter().filter(|word| contains_name(line, word)) {
                 places.push(format!("{}:{number} names {word}", source.path));
             }

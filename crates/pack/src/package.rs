@@ -16,10 +16,10 @@ use xtask::options::{Package, Packages};
 use xtask::page::Form;
 use xtask::process::{cargo, command, output, run_aside};
 use xtask::{page, project, setup};
-
-use crate::bundle;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
+
+use crate::bundle;
 
 const LICENCES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
 /// The hook for MkDocs, which is beside the page in every package.
