@@ -1,13 +1,14 @@
 //! Makes the page from `index.html`, as Trunk does.
 //!
 //! `index.html` and `Trunk.toml` describe the page. Trunk can follow them, and so can this module, which needs no
-//! installed program: `crates/bindgen` has wasm-bindgen as a library.
+//! installed program: it has wasm-bindgen as a library.
 
 use std::fs;
 use std::path::Path;
 
 use lol_html::html_content::{ContentType, Element};
 use lol_html::{RewriteStrSettings, comments, element, rewrite_str};
+use wasm_bindgen_cli_support::Bindgen;
 
 use crate::failure::{Failure, OrFail, Outcome};
 use crate::page::Form;
@@ -16,7 +17,6 @@ use crate::{digest, project, setup};
 
 const TARGET: &str = "wasm32-unknown-unknown";
 const PROGRAM: &str = "recraft-lab";
-const BINDGEN: &str = "recraft-bindgen";
 
 /// The names of the program's files in the page.
 struct Program {
@@ -59,8 +59,7 @@ fn program(form: Form, page: &str, folder: &Path) -> Outcome<Program> {
     ]))?;
     let compiled =
         project::build_folder().join(TARGET).join(form.profile()).join(PROGRAM).with_extension("wasm");
-    let bindgen = ["run", "--profile", Form::Quick.profile(), "--package", BINDGEN, "--"];
-    run_aside(cargo().args(bindgen).arg(compiled).arg(folder))?;
+    bind(&compiled, folder)?;
     let (script, wasm) = (folder.join(format!("{PROGRAM}.js")), folder.join(format!("{PROGRAM}_bg.wasm")));
     if form == Form::Release {
         optimise(&wasm, page)?;
@@ -72,6 +71,17 @@ fn program(form: Form, page: &str, folder: &Path) -> Outcome<Program> {
     fs::rename(script, folder.join(&names.script)).or_fail("the program cannot be named")?;
     fs::rename(wasm, folder.join(&names.wasm)).or_fail("the program cannot be named")?;
     Ok(names)
+}
+
+/// Writes the compiled program and its JavaScript into the folder.
+fn bind(compiled: &Path, folder: &Path) -> Outcome {
+    eprintln!("Preparing the program for the browser");
+    let mut bindgen = Bindgen::new();
+    bindgen.input_path(compiled).out_name(PROGRAM).typescript(false).omit_default_module_path(false);
+    // Only the alternate form of the error has its causes.
+    let written =
+        bindgen.web(true).and_then(|web| web.generate(folder)).map_err(|error| format!("{error:#}"));
+    written.or_fail("the program cannot be prepared for the browser")
 }
 
 /// Makes the program smaller, with the options that `index.html` gives to Trunk.

@@ -15,7 +15,6 @@ pub const SOURCES: &[&str] = &[
     "Cargo.toml",
     "Trunk.toml",
     "assets",
-    "crates/bindgen",
     "crates/checks",
     "crates/history",
     "crates/marks",
@@ -77,7 +76,7 @@ impl Form {
     fn first_build(self) -> String {
         setup::shown_time(match self {
             Self::Release => 480,
-            Self::Quick => 180,
+            Self::Quick => 150,
         })
     }
 

@@ -1,5 +1,4 @@
-//! What keeps the first `cargo xtask serve` short. It runs Cargo three times: for xtask, for the page and for
-//! `crates/bindgen`.
+//! What keeps the first `cargo xtask serve` short. It runs Cargo twice: for xtask, and for the page.
 
 use std::collections::BTreeSet;
 
@@ -17,10 +16,8 @@ fn compiled_for(package: &str, options: &[&str]) -> BTreeSet<String> {
 fn the_libraries_for_macros_are_compiled_once() {
     let for_xtask = compiled_for("xtask", &[]);
     let for_the_page = compiled_for("recraft-lab", &["--target", "wasm32-unknown-unknown"]);
-    for later in [for_the_page, compiled_for("recraft-bindgen", &[])] {
-        for library in ["proc-macro2 v", "quote v", "syn v2", "syn v3"] {
-            let needed = later.iter().find(|package| package.starts_with(library)).expect(library);
-            assert!(for_xtask.contains(needed), "ask for these features in crates/features: {needed}");
-        }
+    for library in ["proc-macro2 v", "quote v", "syn v2", "syn v3"] {
+        let needed = for_the_page.iter().find(|package| package.starts_with(library)).expect(library);
+        assert!(for_xtask.contains(needed), "ask for these features in crates/features: {needed}");
     }
 }
