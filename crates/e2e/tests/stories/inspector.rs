@@ -85,6 +85,35 @@ fn a_client_asks_for_all_letters_of_a_fast_typist() {
     });
 }
 
+/// On a busy computer, the next click arrives before the page has shown the last one.
+#[test]
+fn checkboxes_keep_all_fast_clicks() {
+    in_each_browser(|page| {
+        let tick = |name: &str| {
+            page.find(&format!("#{name}-n1"))?;
+            page.script::<()>(&format!(
+                "for (const node of ['n1', 'n2']) document.getElementById(`{name}-${{node}}`).click();"
+            ))
+        };
+        page.open("preset=five&seed=3&speed=1")?;
+        page.find(".partition summary")?.click()?;
+        tick("side")?;
+        page.find("#partition:not([aria-disabled])")?.click()?;
+        page.wait_for_text("Command: partition the network into {n1, n2}")?;
+        page.find("#heal")?.click()?;
+        page.find("#play")?.click()?;
+        page.leader("c1")?;
+        page.find("#play")?.click()?;
+        page.select("c1")?;
+        page.find("#open-members")?.click()?;
+        tick("leave")?;
+        page.find("#members-editor .outcome")?;
+        let chosen = "return [...document.querySelectorAll('#members-editor :checked')].map(box => box.id);";
+        assert_eq!(page.script::<Vec<String>>(chosen)?, ["leave-n1", "leave-n2"]);
+        Ok(())
+    });
+}
+
 /// How far the panel of a narrow page is scrolled, and how far it can be scrolled.
 fn scrolled(page: &Page) -> Outcome<[f64; 2]> {
     page.script("const { scrollTop, scrollHeight, clientHeight } = document.getElementById('panel'); return [scrollTop, scrollHeight - clientHeight];")

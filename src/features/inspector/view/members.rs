@@ -32,18 +32,17 @@ pub fn MembersEditor(props: &Props) -> Html {
     current.keep(&card.config.members, &card.spares);
     // A node that is created here is also chosen to join.
     let new_node = {
-        let (on, draft, mut next, node) = (props.on.clone(), draft.clone(), current.clone(), card.next_node);
-        toggle(&mut next.add, node);
-        move |_| {
+        let (on, node) = (props.on.clone(), card.next_node);
+        edit(&draft, move |next, _: MouseEvent| {
             on.emit(Msg::Act(Action::Do(Command::AddSpare { node })));
-            draft.set(next.clone());
-        }
+            next.add.insert(node);
+        })
     };
     // A checkbox for each node, which adds it to a set of the draft.
     let choices =
         |name: &str, nodes: &NodeSet, chosen: &NodeSet, set: fn(&mut MembersDraft) -> &mut NodeSet| {
             div("row").children(nodes.iter().map(|node| {
-                let onchange = edit(&draft, &current, move |next, _: Event| toggle(set(next), node));
+                let onchange = edit(&draft, move |next, _: Event| toggle(set(next), node));
                 checkbox(format!("{name}-{node}"), chosen.contains(node), onchange)
                     .key(node.0)
                     .child(node.to_string())

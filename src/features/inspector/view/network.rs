@@ -84,7 +84,7 @@ pub fn Partition(props: &PartitionProps) -> Html {
                         .child(t!("Nodes on one side (the others are on the other side)")),
                 )
                 .child(div("row").children(props.nodes.iter().map(|node| {
-                    let onchange = edit(&side, &side, move |next, _: Event| toggle(next, node));
+                    let onchange = edit(&side, move |next, _: Event| toggle(next, node));
                     checkbox(format!("side-{node}"), chosen.contains(node), onchange)
                         .key(node.0)
                         .child(node.to_string())

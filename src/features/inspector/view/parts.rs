@@ -111,15 +111,15 @@ pub fn actions<'a>(acts: impl Iterator<Item = &'a Act>, on: &Callback<Msg>) -> H
         .into()
 }
 
-/// Changes the draft of an editor when the user changes a field. `shown` is the draft that the editor shows.
+/// Changes the draft of an editor when the user changes a field. A busy page draws later than clicks arrive,
+/// so the draft is read at the click.
 pub fn edit<D: Clone + 'static, E>(
     draft: &UseStateHandle<D>,
-    shown: &D,
     change: impl Fn(&mut D, E) + 'static,
 ) -> impl Fn(E) + 'static {
-    let (draft, shown) = (draft.clone(), shown.clone());
+    let draft = draft.clone();
     move |event| {
-        let mut next = shown.clone();
+        let mut next = (*draft).clone();
         change(&mut next, event);
         draft.set(next);
     }
