@@ -86,10 +86,7 @@ fn expect_none(rule: &str, places: &[String]) {
 #[test]
 fn only_the_browser_folder_uses_browser_crates() {
     let mut places = Vec::new();
-    for source in sources()
-        .iter()
-        .filter(|source| !source.path.starts_with(BROWSER_FOLDER) && source.path != "xtask/tests/tidy.rs")
-    {
+    for source in sources().iter().filter(|source| !source.is_in(&[BROWSER_FOLDER, "xtask/tests/tidy.rs"])) {
         for (number, line) in source.code() {
             // This one prepares the program for the browser, and runs on the developer's machine.
             let line = &line.replace("wasm_bindgen_cli_support", "");
