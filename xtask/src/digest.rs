@@ -2,16 +2,16 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use hmac_sha256::Hash;
+use sha2::{Digest, Sha256};
 
 /// A short hash for a file name. When the file changes, its name changes, and caches load it again.
 pub fn short(bytes: impl AsRef<[u8]>) -> String {
-    Hash::hash(bytes.as_ref()).iter().take(8).map(|byte| format!("{byte:02x}")).collect()
+    Sha256::digest(bytes).iter().take(8).map(|byte| format!("{byte:02x}")).collect()
 }
 
 /// A hash for content security policies and for requests.
 pub fn sha256(bytes: impl AsRef<[u8]>) -> String {
-    format!("sha256-{}", STANDARD.encode(Hash::hash(bytes.as_ref())))
+    format!("sha256-{}", STANDARD.encode(Sha256::digest(bytes)))
 }
 
 #[cfg(test)]

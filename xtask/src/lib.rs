@@ -9,7 +9,7 @@
 //! - [`site`] serves a folder, and [`serve`] builds and serves the page;
 //! - [`test`] runs the parts of the test suite: [`controls`] checks that the tests use every control, [`scripts`]
 //!   checks the JavaScript and the workflows, and [`trunk`] compares the two ways to build the page;
-//! - `crates/pack` measures the size of the page, packs it into one file, and makes the packages of a release;
+//! - [`size`] measures the page, [`bundle`] packs it into one file, and [`package`] makes the packages of a release;
 //! - [`book`] builds the book, and [`book_pages`] changes its pages;
 //! - [`words`] updates the message files.
 //!
@@ -20,12 +20,14 @@ pub mod assemble;
 pub mod book;
 pub mod book_pages;
 pub mod browser_tools;
+pub mod bundle;
 pub mod complete;
 pub mod controls;
 pub mod digest;
 pub mod failure;
 pub mod offline;
 pub mod options;
+pub mod package;
 pub mod page;
 pub mod process;
 pub mod project;
@@ -33,6 +35,7 @@ pub mod scripts;
 pub mod serve;
 pub mod setup;
 pub mod site;
+pub mod size;
 pub mod test;
 pub mod trunk;
 pub mod words;

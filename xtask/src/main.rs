@@ -1,13 +1,12 @@
 //! The commands of the project. `cargo xtask help` lists them.
 
-use std::env;
 use std::process::ExitCode;
 
 use clap::Parser;
 use xtask::failure::{Outcome, exit_code};
 use xtask::options::{Command, Options};
 use xtask::page::Form;
-use xtask::{book, browser_tools, complete, page, process, serve, setup, test, words};
+use xtask::{book, browser_tools, bundle, complete, package, page, serve, setup, size, test, words};
 
 fn main() -> ExitCode {
     exit_code(run(Options::parse().command))
@@ -23,9 +22,9 @@ fn run(command: Command) -> Outcome {
         }
         Command::Complete => complete::complete_for_trunk(),
         Command::Book => book::book(),
-        Command::Bundle | Command::Package(_) | Command::Size { .. } => {
-            process::pass_on(process::pack().args(env::args_os().skip(1)))
-        }
+        Command::Bundle => bundle::bundle(),
+        Command::Package(options) => package::package(&options),
+        Command::Size { json } => size::size(json),
         Command::Test(tests) => test::test(&tests),
         Command::Words => words::words(),
         Command::Bench { options } => browser_tools::run("bench", &options),

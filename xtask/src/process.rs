@@ -3,7 +3,7 @@
 use std::io;
 use std::panic::resume_unwind;
 use std::path::Path;
-use std::process::{Command, ExitStatus, Output, Stdio, exit};
+use std::process::{Command, ExitStatus, Output, Stdio};
 use std::thread::{self, JoinHandle};
 
 use crate::failure::{Failure, OrFail, Outcome};
@@ -28,20 +28,6 @@ pub fn cargo_natively(verb: &str) -> Command {
     let mut cargo = cargo();
     cargo.args([verb, "--workspace", "--exclude", "recraft-e2e"]);
     cargo
-}
-
-/// The program for `size`, `bundle` and `package`.
-pub fn pack() -> Command {
-    let mut cargo = cargo();
-    cargo.args(["run", "--profile", "quick", "--package", "recraft-pack", "--"]);
-    cargo
-}
-
-/// Lets another program of the project do the work. If it fails, this one ends with the same code, because the errors
-/// are already printed.
-pub fn pass_on(command: &mut Command) -> Outcome {
-    let status = command.status().or_fail("Cargo cannot be started")?;
-    if status.success() { Ok(()) } else { exit(status.code().unwrap_or(1)) }
 }
 
 /// The command as a user would type it.

@@ -13,7 +13,7 @@ use crate::options::Tests;
 use crate::page::Form;
 use crate::process::{self, Aside, cargo, cargo_natively, command};
 use crate::setup::{self, Browser, ForTests, Installation};
-use crate::{controls, page, scripts, trunk, words};
+use crate::{controls, page, scripts, size, trunk, words};
 
 /// A part of the checks. The fast and most useful ones come first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -155,7 +155,7 @@ fn check(part: Part, options: &Tests) -> Outcome {
         Part::Words => words::test(),
         Part::Native => process::run(cargo_natively("test").arg("--no-fail-fast").args(&options.name)),
         Part::Scripts => scripts::check(),
-        Part::Size => process::run(process::pack().arg("size")),
+        Part::Size => size::size(false),
         Part::EndToEnd => end_to_end(options),
         Part::Trunk => trunk::compare(),
     }

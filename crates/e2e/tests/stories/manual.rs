@@ -4,8 +4,8 @@ use std::fs;
 use std::path::PathBuf;
 
 use recraft_e2e::{OrFail, Outcome, Page, Site, generators, in_each_browser};
-use recraft_pack::bundle;
 use serde_json::json;
+use xtask::bundle;
 use xtask::project;
 
 use super::host::{ask, frame, lab, open};

@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use recraft_e2e::{
     OrFail, Outcome, Page, Running, Site, copy_of_the_page, in_each_browser, key, tested_page,
 };
-use recraft_pack::bundle;
+use xtask::bundle;
 use xtask::offline;
 
 fn serve(folder: &Path, down: &Arc<AtomicBool>) -> Outcome<Running> {

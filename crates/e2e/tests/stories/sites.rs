@@ -10,9 +10,9 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use recraft_e2e::{OrFail, Outcome, Page, Running, Site, generators, in_each_browser, tested_page};
-use recraft_pack::package::{folder as packages, package};
 use serde_json::{Value, json};
 use xtask::options::{Package, Packages};
+use xtask::package::{folder as packages, package};
 use xtask::process::{cargo_natively, command, run_aside};
 use xtask::{page::Form, project, setup};
 

@@ -1,7 +1,7 @@
 //! Measures the size of the page, and how long it takes to load from a static server on this machine.
 
 use recraft_e2e::{Outcome, Page};
-use recraft_pack::size;
+use xtask::size;
 
 use crate::table::{Goal, Row, Table};
 
@@ -18,7 +18,7 @@ pub fn measure(page: &Page, table: &mut Table) -> Outcome {
     let kilobytes = |bytes: usize| bytes as f64 / 1000.0;
     let budget = Goal::Under(kilobytes(size::BUDGET_BYTES));
     table.add(Row::new(
-        "everything that a visitor can load, after Brotli",
+        "everything that a visitor can load, after gzip",
         kilobytes(size::weighed()?),
         "kB",
         budget,

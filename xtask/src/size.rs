@@ -1,20 +1,24 @@
 //! `cargo xtask size`: the size of the built page after compression.
 //!
 //! It includes everything that a visitor can load: program, scripts, styles (in the page itself), texts and lessons.
-//! The size is measured after Brotli at its highest level, which static hosts with compression use. Of the
+//! The size is measured after gzip, which static hosts with compression use. Of the
 //! languages, only the one with the largest texts counts.
 
 use std::collections::BTreeMap;
 use std::fs;
+use std::io::Write;
 use std::path::Path;
 
+use flate2::Compression;
+use flate2::write::GzEncoder;
 use serde_json::{Map, Value};
-use xtask::failure::{Failure, OrFail, Outcome};
-use xtask::page::Form;
-use xtask::{page, project, setup};
+
+use crate::failure::{Failure, OrFail, Outcome};
+use crate::page::Form;
+use crate::{page, project, setup};
 
 /// The limit for the size of the whole page.
-pub const BUDGET_BYTES: usize = 1_100_000;
+pub const BUDGET_BYTES: usize = 1_600_000;
 
 /// The kinds of files in the list. The last one contains all others.
 const KINDS: [&str; 5] = ["wasm", "js", "html", "words", "other"];
@@ -24,14 +28,14 @@ const KINDS: [&str; 5] = ["wasm", "js", "html", "words", "other"];
 struct Weight {
     files: usize,
     raw_bytes: usize,
-    brotli_bytes: usize,
+    gzip_bytes: usize,
 }
 
 impl Weight {
     fn add(&mut self, other: Self) {
         self.files += other.files;
         self.raw_bytes += other.raw_bytes;
-        self.brotli_bytes += other.brotli_bytes;
+        self.gzip_bytes += other.gzip_bytes;
     }
 }
 
@@ -55,13 +59,13 @@ fn report(as_json: bool) -> Outcome {
         return Ok(());
     }
     Err(Failure::new(format!(
-        "the page weighs {total} bytes after Brotli, more than its limit of {BUDGET_BYTES}"
+        "the page weighs {total} bytes after gzip, more than its limit of {BUDGET_BYTES}"
     ))
     .at(Form::Release.folder().display())
     .advice("look at what was added last; `twiggy` or `cargo bloat` show what WebAssembly is made of"))
 }
 
-/// The size of the last built page, in bytes after Brotli.
+/// The size of the last built page, in bytes after gzip.
 ///
 /// # Errors
 /// If the built page cannot be read.
@@ -70,7 +74,7 @@ pub fn weighed() -> Outcome<usize> {
 }
 
 fn total(weights: &[Weight]) -> usize {
-    weights.iter().map(|weight| weight.brotli_bytes).sum()
+    weights.iter().map(|weight| weight.gzip_bytes).sum()
 }
 
 fn weigh(folder: &Path) -> Outcome<[Weight; KINDS.len()]> {
@@ -80,7 +84,7 @@ fn weigh(folder: &Path) -> Outcome<[Weight; KINDS.len()]> {
             continue;
         }
         let bytes = fs::read(&file).or_fail("a file of the page cannot be read")?;
-        let weight = Weight { files: 1, raw_bytes: bytes.len(), brotli_bytes: brotli_length(&bytes)? };
+        let weight = Weight { files: 1, raw_bytes: bytes.len(), gzip_bytes: gzip_length(&bytes)? };
         let name = file.file_name().and_then(|name| name.to_str()).unwrap_or_default();
         let extension = file.extension().and_then(|extension| extension.to_str()).unwrap_or_default();
         // A visitor loads the texts of one language.
@@ -93,7 +97,7 @@ fn weigh(folder: &Path) -> Outcome<[Weight; KINDS.len()]> {
     }
     let mut weights = [Weight::default(); KINDS.len()];
     for ((kind, _), weight) in groups {
-        if weight.brotli_bytes > weights[kind].brotli_bytes {
+        if weight.gzip_bytes > weights[kind].gzip_bytes {
             weights[kind] = weight;
         }
     }
@@ -108,10 +112,9 @@ fn is_for_other_pages(path: &Path) -> bool {
         || path.file_stem().is_some_and(|name| name == "recraft-lab" || name == "recraft-lab.d")
 }
 
-fn brotli_length(bytes: &[u8]) -> Outcome<usize> {
-    let parameters = brotli::enc::BrotliEncoderParams { quality: 11, lgwin: 22, ..Default::default() };
-    let mut packed = Vec::new();
-    brotli::BrotliCompress(&mut &bytes[..], &mut packed, &parameters).or_fail("Brotli failed")
+fn gzip_length(bytes: &[u8]) -> Outcome<usize> {
+    let mut packed = GzEncoder::new(Vec::new(), Compression::best());
+    packed.write_all(bytes).and_then(|()| packed.finish()).map(|packed| packed.len()).or_fail("gzip failed")
 }
 
 fn json(weights: &[Weight], total: usize, optimised: bool) -> Value {
@@ -119,9 +122,9 @@ fn json(weights: &[Weight], total: usize, optimised: bool) -> Value {
     for (kind, weight) in KINDS.iter().zip(weights) {
         fields.insert(format!("{kind}_files_count"), weight.files.into());
         fields.insert(format!("{kind}_raw_bytes"), weight.raw_bytes.into());
-        fields.insert(format!("{kind}_brotli_bytes"), weight.brotli_bytes.into());
+        fields.insert(format!("{kind}_gzip_bytes"), weight.gzip_bytes.into());
     }
-    fields.insert("total_brotli_bytes".to_owned(), total.into());
+    fields.insert("total_gzip_bytes".to_owned(), total.into());
     fields.insert("budget_bytes".to_owned(), BUDGET_BYTES.into());
     fields.insert("is_within_budget".to_owned(), (total <= BUDGET_BYTES).into());
     fields.insert("is_optimised".to_owned(), optimised.into());
@@ -129,13 +132,13 @@ fn json(weights: &[Weight], total: usize, optimised: bool) -> Value {
 }
 
 fn print(weights: &[Weight], total: usize, optimised: bool) {
-    println!("{:<8} {:>6} {:>11} {:>11}", "kind", "files", "raw", "Brotli");
+    println!("{:<8} {:>6} {:>11} {:>11}", "kind", "files", "raw", "gzip");
     for (kind, weight) in KINDS.iter().zip(weights).filter(|(_, weight)| weight.files > 0) {
         println!(
             "{kind:<8} {:>6} {:>11} {:>11}",
             weight.files,
             kilobytes(weight.raw_bytes),
-            kilobytes(weight.brotli_bytes)
+            kilobytes(weight.gzip_bytes)
         );
     }
     println!("everything that a visitor can load: {} of {}", kilobytes(total), kilobytes(BUDGET_BYTES));

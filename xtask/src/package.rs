@@ -7,15 +7,15 @@ use std::fs;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 
+use crate::failure::{Failure, OrFail, Outcome};
+use crate::options::{Package, Packages};
+use crate::page::Form;
+use crate::process::{cargo, command, output, run_aside};
+use crate::{page, project, setup};
 use clap::ValueEnum;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use serde_json::Value;
-use xtask::failure::{Failure, OrFail, Outcome};
-use xtask::options::{Package, Packages};
-use xtask::page::Form;
-use xtask::process::{cargo, command, output, run_aside};
-use xtask::{page, project, setup};
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
@@ -256,7 +256,7 @@ mod tests {
 
     #[test]
     fn the_npm_package_has_the_version_of_the_project() {
-        let written = manifest(include_bytes!("../../../npm/package.json")).unwrap();
+        let written = manifest(include_bytes!("../../npm/package.json")).unwrap();
         let written: serde_json::Value = serde_json::from_slice(&written).unwrap();
         assert_eq!(
             (written["name"].as_str(), written["version"].as_str()),

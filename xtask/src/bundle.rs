@@ -9,6 +9,9 @@ use std::fs;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 
+use crate::failure::{Failure, OrFail, Outcome};
+use crate::page::Form;
+use crate::{complete, digest, page, project, setup};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use flate2::Compression;
@@ -16,9 +19,6 @@ use flate2::write::GzEncoder;
 use lol_html::html_content::ContentType;
 use lol_html::{RewriteStrSettings, element, rewrite_str};
 use serde_json::{Map, json};
-use xtask::failure::{Failure, OrFail, Outcome};
-use xtask::page::Form;
-use xtask::{complete, digest, page, project, setup};
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
