@@ -114,7 +114,7 @@ impl Start {
             "measure" if value == "history" => self.measure_history = true,
             "measure" => self.measure = switch(value)?,
             "speed" => {
-                let factor = fraction(value).filter(|factor| factor.is_finite() && *factor > 0.0);
+                let factor = fraction(value);
                 let expected = t!("the speed must be a number or a fraction such as 1/20");
                 self.speed = Some(Speed::nearest(factor.ok_or_else(|| expected.to_string())?));
             }
@@ -154,19 +154,11 @@ fn switch(value: &str) -> Result<bool, String> {
     }
 }
 
-/// Reads a fraction (`1/20`) or a decimal number (`0.05`). The standard library's parser accepts every
-/// notation, and would make the page several kilobytes larger.
+/// Reads a fraction (`1/20`) or a decimal number (`0.05`) that is above zero.
 fn fraction(value: &str) -> Option<f64> {
     let (up, down) = value.split_once('/').unwrap_or((value, "1"));
-    Some(decimal(up)? / decimal(down)?)
-}
-
-fn decimal(value: &str) -> Option<f64> {
-    let (whole, part) = value.split_once('.').unwrap_or((value, "0"));
-    let whole: u32 = whole.parse().ok()?;
-    let tenths: u32 = part.get(..part.len().min(6))?.parse().ok()?;
-    let size = 10_f64.powi(i32::try_from(part.len().min(6)).ok()?);
-    Some(f64::from(whole) + f64::from(tenths) / size)
+    Some(up.parse::<f64>().ok()? / down.parse::<f64>().ok()?)
+        .filter(|value| value.is_finite() && *value > 0.0)
 }
 
 #[cfg(test)]
@@ -211,7 +203,11 @@ mod tests {
         let speed = |text| fraction(text).map(Speed::nearest);
         assert_eq!(speed("0.05"), Some(Speed::nearest(0.05)));
         assert_eq!((speed("5"), speed("1/200")), (Some(Speed::nearest(5.0)), Some(Speed::nearest(0.005))));
-        assert!(["", ".", "fast", "1e3", "-1", "1/x", "0.ü"].iter().all(|text| fraction(text).is_none()));
+        assert!(
+            ["", ".", "fast", "inf", "NaN", "-1", "1/0", "1/x", "0.ü"]
+                .iter()
+                .all(|text| fraction(text).is_none())
+        );
     }
 
     #[test]

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use recraft_protocol::order::sort_by;
 use recraft_protocol::types::{NodeId, NodeSet};
 
 use super::{Contradiction, Property};
@@ -90,7 +89,7 @@ impl Findings {
         let nodes: NodeSet = witnesses.iter().filter_map(|witness| witness.node).collect();
         let mut events: Vec<u64> =
             witnesses.iter().map(|witness| witness.seq).filter(|&seq| seq > 0).collect();
-        sort_by(&mut events, u64::cmp);
+        events.sort_unstable();
         events.dedup();
         let nodes = nodes.iter().collect();
         let violation = Violation { property, at_us: self.now_us, nodes, events, what: Arc::new(what) };

@@ -1,7 +1,6 @@
 //! The students of a class, from a table in any of its usual forms, and the same table with their points.
 
 use csv_core::{ReadFieldResult, ReaderBuilder};
-use recraft_protocol::order::sort_by;
 use recraft_script::decode;
 use recraft_words::t;
 
@@ -199,6 +198,6 @@ fn words(name: &str) -> Vec<String> {
     let is_between = |c: char| c.is_whitespace() || c == ',' || c == '.';
     let mut words: Vec<_> =
         name.to_lowercase().split(is_between).filter(|word| !word.is_empty()).map(str::to_owned).collect();
-    sort_by(&mut words, Ord::cmp);
+    words.sort_unstable();
     words
 }

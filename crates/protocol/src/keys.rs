@@ -11,7 +11,6 @@ use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::order::sort_by;
 use crate::text::Text;
 
 /// A key of the store. Keys are compared byte by byte, like strings.
@@ -86,7 +85,7 @@ impl KeyRanges {
     #[must_use]
     pub fn of(ranges: impl IntoIterator<Item = KeyRange>) -> Self {
         let mut ranges: Vec<KeyRange> = ranges.into_iter().filter(|range| !range.is_empty()).collect();
-        sort_by(&mut ranges, KeyRange::cmp);
+        ranges.sort_unstable();
         let mut joined: Vec<KeyRange> = Vec::with_capacity(ranges.len());
         for range in ranges {
             match joined.last_mut() {

@@ -98,7 +98,7 @@ fn ancestries(lineage: &Lineage) -> Vec<Ancestry> {
     };
     let mut records: Vec<&ClusterRecord> = lineage.iter().collect();
     // In this order, a new cluster does not change the colours of the others.
-    recraft_protocol::order::sort_by_key(&mut records, |record| (record.born_us, record.cluster));
+    records.sort_by_key(|record| (record.born_us, record.cluster));
     records.into_iter().map(ancestry).collect()
 }
 

@@ -7,7 +7,6 @@ mod request;
 
 use recraft_protocol::config::Outcome;
 use recraft_protocol::node::Node;
-use recraft_protocol::order::sort_by;
 use recraft_protocol::text::Text;
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_protocol::value::Value;
@@ -127,7 +126,7 @@ fn is_met(world: &World, names: Scope<'_>, condition: &Condition) -> Met {
         Condition::Cluster { cluster, fact } => check_cluster(world, names, *cluster, fact),
         Condition::Clusters(expected) => {
             let mut expected = expected.clone();
-            sort_by(&mut expected, ClusterId::cmp);
+            expected.sort_unstable();
             let live: Vec<ClusterId> = world.lineage().live().map(|record| record.cluster).collect();
             equal(&live, &expected, |live| t!("the clusters are {clusters}", clusters = write::list(live)))
         }

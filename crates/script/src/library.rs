@@ -8,7 +8,6 @@ use std::rc::Rc;
 
 use recraft_history::lesson::{Lesson, Part};
 use recraft_protocol::mistakes::Mistake;
-use recraft_protocol::order;
 use recraft_sim::run::Run;
 use recraft_telling::words::settings::{mistake_meaning, mistake_title};
 
@@ -85,7 +84,7 @@ pub struct Entry {
 #[must_use]
 pub fn library(mut entries: Vec<Entry>) -> Vec<Entry> {
     entries.retain(|entry| entry.shelf().is_some());
-    order::sort_by(&mut entries, |a, b| (a.shelf(), a.name()).cmp(&(b.shelf(), b.name())));
+    entries.sort_by(|a, b| (a.shelf(), a.name()).cmp(&(b.shelf(), b.name())));
     entries
 }
 

@@ -8,7 +8,6 @@ pub mod quiz;
 
 use std::hash::Hasher;
 
-use recraft_protocol::order::sort_by_key;
 use recraft_protocol::table::SmallSet;
 use recraft_sim::code::write_run;
 use recraft_sim::command::Command;
@@ -94,7 +93,7 @@ pub fn question(template: &str, seed: u64) -> Option<Question> {
     for _ in 0..TRIES_MAX {
         let state = split_mix(&mut sequence) >> 32;
         let Some((answer, mut kinds)) = sketch.answer(state) else { continue };
-        sort_by_key(&mut kinds, |kind| *kind);
+        kinds.sort_unstable();
         wanted = wanted.or_else(|| one_of(&kinds));
         if Some(answer) != wanted {
             others.push((answer, state));
@@ -107,7 +106,7 @@ pub fn question(template: &str, seed: u64) -> Option<Question> {
     }
     let answers: SmallSet<usize> = others.iter().map(|&(answer, _)| answer).collect();
     let wanted = one_of(&answers.into_vec());
-    sort_by_key(&mut others, |&(answer, _)| Some(answer) != wanted);
+    others.sort_by_key(|&(answer, _)| Some(answer) != wanted);
     others.into_iter().find_map(|(_, state)| with_seed(template, state))
 }
 

@@ -7,8 +7,6 @@ use recraft_checks::{Contradiction, Property};
 use recraft_protocol::keys::Key;
 use recraft_protocol::log::Payload;
 use recraft_protocol::machine::{Operation, Response};
-use recraft_protocol::order::sort_by;
-use recraft_protocol::order::sort_by_key;
 use recraft_protocol::snapshot::Snapshot;
 use recraft_protocol::text::Text;
 use recraft_protocol::types::{ClientId, LogId, NodeId};
@@ -68,7 +66,7 @@ impl<'a> Facts<'a> {
     #[must_use]
     pub fn asked_keys(&self) -> Vec<&'a Key> {
         let mut requests: Vec<&Request> = self.requests.iter().map(|(_, request)| request).collect();
-        sort_by_key(&mut requests, |request| Reverse(request.since_us));
+        requests.sort_by_key(|request| Reverse(request.since_us));
         let mut keys = Vec::new();
         for key in requests.into_iter().map(|request| request.operation.key()) {
             if !keys.contains(&key) {
@@ -95,7 +93,7 @@ impl<'a> Facts<'a> {
                 keys.push(key);
             }
         }
-        sort_by(&mut keys, Ord::cmp);
+        keys.sort_unstable();
         keys.into_iter().filter_map(|key| Some((key, self.of_key(node, key)?))).collect()
     }
 

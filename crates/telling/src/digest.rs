@@ -124,9 +124,7 @@ fn cluster_facts(world: &World) -> Vec<ClusterFacts<'_>> {
         })
     };
     let mut clusters: Vec<ClusterFacts> = world.clusters().into_iter().filter_map(facts).collect();
-    recraft_protocol::order::sort_by(&mut clusters, |a, b| {
-        a.configuration.ranges.cmp(&b.configuration.ranges).then(a.id.cmp(&b.id))
-    });
+    clusters.sort_by(|a, b| a.configuration.ranges.cmp(&b.configuration.ranges).then(a.id.cmp(&b.id)));
     clusters
 }
 

@@ -7,7 +7,6 @@ use std::cmp::Reverse;
 
 use recraft_protocol::config::Stage;
 use recraft_protocol::node::{Node, Role};
-use recraft_protocol::order::sort_by_key;
 use recraft_protocol::quorum::Quorum;
 use recraft_protocol::types::{EpochTerm, NodeId, NodeSet};
 
@@ -129,7 +128,7 @@ pub(crate) fn candidates<'a>(facts: &Facts, members: &[&'a NodeFacts]) -> Vec<Ca
     let mut candidates: Vec<Candidate> = members.iter().filter_map(candidate).collect();
     let newest = candidates.iter().map(|candidate| candidate.at).max();
     candidates.retain(|candidate| Some(candidate.at) == newest);
-    sort_by_key(&mut candidates, |candidate| (Reverse(candidate.votes.len()), candidate.id));
+    candidates.sort_by_key(|candidate| (Reverse(candidate.votes.len()), candidate.id));
     candidates
 }
 

@@ -2,7 +2,6 @@
 
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::node::Node;
-use recraft_protocol::order::sort_by;
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_sim::server::Server;
@@ -61,7 +60,7 @@ impl Data {
         let views = session.world().clusters();
         let mut clusters: Vec<Holding> =
             views.iter().filter(|view| !view.ended).map(|view| holding(view, session)).collect();
-        sort_by(&mut clusters, |a, b| a.ranges.cmp(&b.ranges).then(a.id.cmp(&b.id)));
+        clusters.sort_by(|a, b| a.ranges.cmp(&b.ranges).then(a.id.cmp(&b.id)));
         let ranges = || clusters.iter().flat_map(|holding| holding.ranges.ranges());
         let starts = ranges().map(|range| &range.start).filter(|start| !start.is_empty());
         let borders: SmallSet<String> = starts.cloned().collect();

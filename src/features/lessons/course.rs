@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use recraft_history::lesson::Part;
-use recraft_protocol::order::sort_by_key;
 use recraft_protocol::table::Table;
 use recraft_script::library::Entry;
 use recraft_words::t;
@@ -69,7 +68,7 @@ pub fn lessons_of(part: Part, lessons: &[Rc<Entry>]) -> Vec<&Rc<Entry>> {
     if part == Part::Tasks {
         let place =
             |task: &Entry| TASKS.iter().position(|(_, name)| *name == task.name()).unwrap_or(TASKS.len());
-        sort_by_key(&mut found, |lesson| place(lesson));
+        found.sort_by_key(|lesson| place(lesson));
     }
     found
 }

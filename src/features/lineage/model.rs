@@ -61,7 +61,7 @@ impl Lineage {
             .iter()
             .map(|record| (record, kin.get(&record.cluster).map_or(0.5, |kin| kin.order)))
             .collect();
-        recraft_protocol::order::sort_by(&mut records, |a, b| {
+        records.sort_by(|a, b| {
             (a.0.epoch.cmp(&b.0.epoch)).then(a.1.total_cmp(&b.1)).then(a.0.cluster.cmp(&b.0.cluster))
         });
         let count = |epoch: Epoch| records.iter().filter(|(record, _)| record.epoch == epoch).count();

@@ -91,7 +91,7 @@ impl Words {
             text: String::new(),
             target: Selection::Flight(sent.id),
         }));
-        recraft_protocol::order::sort_by_key(&mut lines, |line| (line.at_us, line.target));
+        lines.sort_by_key(|line| (line.at_us, line.target));
         let more = lines.len().saturating_sub(LINES_MAX);
         lines.drain(..more);
         for line in &mut lines {

@@ -245,7 +245,7 @@ fn bands(branch: &Branch, head_us: u64, span_us: u64) -> Vec<Band> {
     if records.len() > CLUSTERS_MAX {
         return Vec::new();
     }
-    recraft_protocol::order::sort_by_key(&mut records, |record| (record.epoch, record.cluster));
+    records.sort_by_key(|record| (record.epoch, record.cluster));
     let mut bands = Vec::new();
     for record in records {
         let hue = kin.get(&record.cluster).map_or(250, Kin::hue);

@@ -4,7 +4,6 @@
 use std::mem::discriminant;
 
 use recraft_protocol::keys::{Key, KeyRange, KeyRanges};
-use recraft_protocol::order::sort_by;
 use recraft_protocol::types::{ClusterId, NodeSet};
 use recraft_telling::doing::Doing;
 use recraft_words::{t, tn};
@@ -202,7 +201,7 @@ fn things(facts: &Facts, group: &NodeGroup, ranges: &KeyRanges, piece: &Keys) ->
         room > 0.0
     };
     let mut keys: Vec<&Key> = asked.chain(others).take(KEYS_MAX).take_while(fits).collect();
-    sort_by(&mut keys, Ord::cmp);
+    keys.sort_unstable();
     let absent = keys.iter().filter(|key| !data.contains_key(**key)).count();
     let owned = if is_loaded { 0 } else { data.keys().filter(|key| ranges.contains(key)).count() };
     let thing = |key: &Key| {

@@ -29,7 +29,7 @@ pub(super) fn labels(view: &View, scene: &mut Scene) {
         .enumerate()
         .filter(|(_, flight)| flight.label.is_some())
         .collect();
-    recraft_protocol::order::sort_by_key(&mut flights, |(place, flight)| (rank(flight), *place));
+    flights.sort_by_key(|(place, flight)| (rank(flight), *place));
     let mut taken: Vec<Rect> = Vec::new();
     let mut shown = Vec::new();
     let all: Vec<String> = flights.iter().filter_map(|(_, flight)| flight.label.clone()).collect();

@@ -1,6 +1,5 @@
 //! Places clients at the door of the cluster that they ask: in a row above its hull.
 
-use recraft_protocol::order::sort_by_key;
 use recraft_protocol::types::ClientId;
 
 use crate::geometry::{Point, pt};
@@ -49,7 +48,7 @@ pub(super) fn seats(plan: &Plan, places: &Places) -> Vec<Seat> {
         // A crowd needs a place in the row, too, except below the corner of an oval.
         let below = is_oval && has_free_corners(home, places);
         here.truncate(if is_crowded && !below { (most - 1).max(1) } else { most });
-        sort_by_key(&mut here, |client| *client);
+        here.sort_unstable();
         let count = here.len() + usize::from(is_crowded && !below);
         let slot = row.w / count.max(if is_oval { most } else { 1 }) as f32;
         let room = slot.min(LONG_SPEECH * voice);

@@ -99,7 +99,7 @@ pub(crate) fn groups(facts: &Facts, parted: bool) -> Vec<NodeGroup> {
     }
     let mut groups: Vec<(Place, NodeGroup)> =
         all.into_iter().flat_map(|(cluster, nodes)| parts(facts, cluster, &nodes)).collect();
-    recraft_protocol::order::sort_by(&mut groups, |a, b| a.0.cmp(&b.0));
+    groups.sort_by(|a, b| a.0.cmp(&b.0));
     let mut groups: Vec<NodeGroup> = groups.into_iter().map(|(_, group)| group).collect();
     share_shells(facts, &mut groups, parted);
     groups
@@ -188,7 +188,7 @@ fn origins(facts: &Facts, cluster: ClusterId) -> Vec<(ClusterId, NodeSet)> {
     }
     let mut parents = record.parents.clone();
     let key = |id: &ClusterId| (facts.lineage.get(*id).and_then(|one| first_key(&one.ranges)), *id);
-    recraft_protocol::order::sort_by(&mut parents, |a, b| key(a).cmp(&key(b)));
+    parents.sort_by(|a, b| key(a).cmp(&key(b)));
     parents.into_iter().flat_map(|parent| origins(facts, parent)).collect()
 }
 

@@ -160,7 +160,7 @@ impl Diagram {
 fn order(world: &World) -> Vec<NodeId> {
     let mut nodes: Vec<(Option<ClusterId>, NodeId)> =
         world.servers().map(|server| (server.node_or_disk().cluster(), server.id())).collect();
-    recraft_protocol::order::sort_by_key(&mut nodes, |&(cluster, node)| (cluster.is_none(), cluster, node));
+    nodes.sort_by_key(|&(cluster, node)| (cluster.is_none(), cluster, node));
     nodes.into_iter().map(|(_, node)| node).collect()
 }
 
@@ -318,9 +318,7 @@ impl<'a> Plan<'a> {
         diagram.lines.extend(kept.filter_map(|(_, sent)| self.line(sent)));
         diagram.left_out = all.saturating_sub(diagram.lines.len());
         // Sort lines by their look, so that similar ones are drawn together. The selected line is on top.
-        recraft_protocol::order::sort_by_key(&mut diagram.lines, |line| {
-            (line.chosen, !line.dim, line.weight, line.hue, line.id)
-        });
+        diagram.lines.sort_by_key(|line| (line.chosen, !line.dim, line.weight, line.hue, line.id));
     }
 
     fn line(&self, sent: &Sent) -> Option<Line> {

@@ -181,9 +181,7 @@ impl<'a> Plan<'a> {
                 diagram.lines.extend(self.line(id, message));
             }
         }
-        recraft_protocol::order::sort_by_key(&mut diagram.lines, |line| {
-            (line.chosen, line.weight, line.hue, line.id)
-        });
+        diagram.lines.sort_by_key(|line| (line.chosen, line.weight, line.hue, line.id));
     }
 
     fn line(&self, id: MessageId, message: &Message) -> Option<Line> {

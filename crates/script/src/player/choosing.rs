@@ -1,6 +1,5 @@
 //! What a scenario leaves to its seed, and the choices of its questions.
 
-use recraft_protocol::order::sort_by;
 use recraft_protocol::types::NodeId;
 use recraft_sim::server::Server;
 use recraft_telling::words::lists::all_of;
@@ -46,7 +45,7 @@ impl Player<'_> {
             chance.shuffle(&mut nodes);
         }
         nodes.truncate(count);
-        sort_by(&mut nodes, Ord::cmp);
+        nodes.sort_unstable();
         Ok(nodes)
     }
 
@@ -130,7 +129,7 @@ impl Player<'_> {
         if right.len() < least as usize {
             return Err(t!("there are too few nodes for these choices").into());
         }
-        sort_by(&mut right, Ord::cmp);
+        right.sort_unstable();
         Ok(right)
     }
 

@@ -8,8 +8,6 @@
 
 use std::collections::VecDeque;
 
-use recraft_protocol::order::sort_by;
-
 use super::model::{Breach, Model, Spent, Step};
 use super::parts::Parts;
 use super::successors::{pack, print, successors};
@@ -71,7 +69,7 @@ impl<M: Model> Search<M> {
         first.extend(pack(Spent::default()));
         let mut messages: Vec<u32> =
             beginning.messages.into_iter().map(|message| parts.keep_message(message)).collect();
-        sort_by(&mut messages, u32::cmp);
+        messages.sort_unstable();
         first.extend(messages);
         let mut reached = Reached::default();
         reached.insert(print(&parts, hosts, &first), 0, 0);

@@ -3,8 +3,6 @@
 //! A state is a list of numbers: its hosts, its memory, its [`Spent`] (two numbers), and its messages in
 //! ascending order.
 
-use recraft_protocol::order::sort_by;
-
 use super::fingerprint::scramble;
 use super::model::{Breach, Model, Spent, Step};
 use super::parts::{Id, Parts, pair};
@@ -183,7 +181,7 @@ impl<'a, M: Model> Expansion<'a, M> {
                 }
             }
         }
-        sort_by(&mut next[first..], u32::cmp);
+        next[first..].sort_unstable();
     }
 
     /// Compares the changed host with the other hosts, and the hosts with the memory.

@@ -5,7 +5,6 @@
 
 use recraft_checks::lineage::{ClusterRecord, Lineage};
 use recraft_history::lesson::Says;
-use recraft_protocol::order::sort_by;
 use recraft_protocol::types::{ClusterId, Epoch};
 use recraft_telling::words::lists::ranges;
 use recraft_words::t;
@@ -56,7 +55,7 @@ pub fn places(record: &ClusterRecord, lineage: &Lineage) -> Vec<Place> {
         .flatten()
         .chain([""])
         .collect();
-    sort_by(&mut starts, Ord::cmp);
+    starts.sort_unstable();
     starts.dedup();
     let mut places: Vec<Place> = Vec::new();
     for (row, _) in starts.iter().enumerate().filter(|(_, start)| record.ranges.contains(start)) {

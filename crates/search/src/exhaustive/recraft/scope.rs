@@ -2,7 +2,6 @@
 
 use recraft_protocol::io::AdminRequest;
 use recraft_protocol::machine::Command;
-use recraft_protocol::order::sort_by;
 use recraft_protocol::types::{ClusterId, NodeId, Term};
 use recraft_sim::setup::Setup;
 use serde::{Deserialize, Serialize};
@@ -65,7 +64,7 @@ impl Scope {
     pub fn nodes(&self) -> Vec<NodeId> {
         let members = self.setup.clusters.iter().flat_map(|cluster| cluster.members.iter());
         let mut nodes: Vec<NodeId> = members.chain(self.setup.spares.iter()).collect();
-        sort_by(&mut nodes, NodeId::cmp);
+        nodes.sort_unstable();
         nodes.dedup();
         nodes
     }
