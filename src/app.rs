@@ -48,6 +48,7 @@ use crate::msg::{Dialog, Msg, SharingMsg, Tab};
 use crate::page::Page;
 use crate::page::device::Width;
 use crate::page::opening::FORWARD;
+use crate::page::places::Rendering;
 use crate::session::{Action, LessonStep};
 use crate::ui::whole_lab;
 
@@ -113,7 +114,7 @@ impl Component for App {
     }
 
     fn rendered(&mut self, _ctx: &Context<Self>, first: bool) {
-        self.after_rendering();
+        self.after_rendering(Rendering::Complete);
         if first {
             self.page.frames.request();
             // Without this condition, the page would be rendered twice for every address.
@@ -131,10 +132,11 @@ impl Component for App {
 
 impl App {
     /// Does what needs the elements of the new page. While a run plays on a slow machine, Yew calls `rendered`
-    /// seconds later, so each frame also calls this. Otherwise the keyboard focus would move away from a field in
-    /// which the user already types.
-    fn after_rendering(&mut self) {
-        if !self.is_new.take() {
+    /// seconds later, so the next frame also calls this. Otherwise the keyboard focus would move away from a field in
+    /// which the user already types. But that frame can come before the parts of the page are rendered, so `rendered`
+    /// does everything again.
+    fn after_rendering(&mut self, rendering: Rendering) {
+        if !self.is_new.take() && rendering == Rendering::Begun {
             return;
         }
         if self.stage.connect(&self.page) {
@@ -150,7 +152,7 @@ impl App {
         self.scroll_to_selected();
         self.scroll_to_result();
         self.reader.scroll(&self.page);
-        self.page.places.move_focus();
+        self.page.places.move_focus(rendering);
         self.focus.iter().for_each(FocusKeeper::keep);
     }
 

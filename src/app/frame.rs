@@ -2,6 +2,7 @@
 
 use crate::browser::{self, Stopwatch};
 use crate::msg::Tab;
+use crate::page::places::Rendering;
 use crate::session::memory::Memory;
 
 use super::{App, PANELS_EVERY_MS};
@@ -24,7 +25,7 @@ impl App {
     /// Draws a frame. Returns whether the page must be rendered.
     pub fn frame(&mut self, time_ms: f64) -> bool {
         self.clock.stopwatch.start();
-        self.after_rendering();
+        self.after_rendering(Rendering::Begun);
         let arrived = self.sharing.arrive(&mut self.page);
         let real_ms = self.clock.frame_at_ms.map_or(0.0, |before| time_ms - before);
         let pointed = self.timeline.follow_pointer(&mut self.page);

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
-use super::dom::{document, target};
+use super::dom::{document, element, target};
 use super::listen::Listener;
 
 const CONTROLS: &str =
@@ -65,9 +65,14 @@ impl Place {
         Self { path: path.map(|element| (element.clone(), position(&element) as u32)).collect(), heirs }
     }
 
-    /// Gives the focus to the first control at this place or after it, or else to the last one before it. If there is
-    /// none in the same element, it looks in the next larger one. The presenter view can be without buttons.
+    /// Gives the focus to the new element with the same id, if there is one. Else the first control at this place or
+    /// after it gets it, or else the last one before it. If there is none in the same element, it looks in the next
+    /// larger one. The presenter view can be without buttons.
     fn pass_on(&self) {
+        let same = self.path.first().and_then(|(control, _)| element::<HtmlElement>(&control.id()));
+        if same.is_some_and(|same| takes_focus(&same)) {
+            return;
+        }
         for ((_, position), (parent, _)) in self.path.iter().zip(&self.path[1..]) {
             let from = format!(":scope > :nth-child(n + {})", position + 1);
             let after = all(parent, &format!("{from}:is({0}), {from} {0}", self.heirs));

@@ -94,12 +94,17 @@ impl Places {
         self.focus_next = Some(id.into());
     }
 
-    /// Call this after a rendering.
-    pub fn move_focus(&mut self) {
-        if let Some(id) = self.focus_next.take() {
-            browser::focus(&id);
-        }
+    /// Call this after a rendering. An element that is still missing can come with the rest of it.
+    pub fn move_focus(&mut self, rendering: Rendering) {
+        self.focus_next.take_if(|id| browser::focus(id) || rendering == Rendering::Complete);
     }
+}
+
+/// How far Yew has come. On a slow machine, it pauses between the page and the parts of the page.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Rendering {
+    Begun,
+    Complete,
 }
 
 fn remember(panels: bool) {

@@ -61,6 +61,31 @@ fn each_act_is_answered_aloud_and_a_grey_button_says_why() {
     });
 }
 
+/// Yew pauses whenever it may, and a frame comes in each pause.
+const BUSY_MACHINE: &str = "
+    const [now, later] = [Date.now, setTimeout.bind(window)];
+    let lost = 0;
+    Date.now = () => now() + (lost += 20);
+    window.setTimeout = (work, ms) => (ms === 0 ? requestAnimationFrame(() => later(work)) : later(work, ms));";
+
+#[test]
+fn the_focus_reaches_its_place_on_a_busy_machine() {
+    in_each_browser(|page| {
+        page.open("preset=three&seed=7")?;
+        page.find("#tab-charts")?.click()?;
+        page.wait_for_rest()?;
+        page.script::<()>(BUSY_MACHINE)?;
+        // The key replaces the element that gets the focus.
+        page.press("l")?;
+        page.find("#panel[aria-labelledby=tab-logs]:focus")?;
+        page.find("#collapse")?.click()?;
+        page.find("#collapse[aria-expanded=false]")?;
+        // Now the element is missing before the key.
+        page.press("l")?;
+        page.find("#panel:focus").map(drop)
+    });
+}
+
 #[test]
 fn a_screen_reader_stays_in_the_search_field_until_an_arrow_key_is_pressed() {
     in_each_browser(|page| {

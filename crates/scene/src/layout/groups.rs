@@ -188,7 +188,7 @@ fn origins(facts: &Facts, cluster: ClusterId) -> Vec<(ClusterId, NodeSet)> {
     }
     let mut parents = record.parents.clone();
     let key = |id: &ClusterId| (facts.lineage.get(*id).and_then(|one| first_key(&one.ranges)), *id);
-    parents.sort_by(|a, b| key(a).cmp(&key(b)));
+    parents.sort_by_key(key);
     parents.into_iter().flat_map(|parent| origins(facts, parent)).collect()
 }
 
