@@ -1,15 +1,9 @@
 //! Steps that many tests need: selecting an item, waiting for a leader, and finding a message.
 
-use std::thread;
-use std::time::Duration;
-
 use xtask::failure::Outcome;
 
 use crate::key;
 use crate::page::Page;
-
-/// The page lists the messages this long after time has stopped.
-const AT_REST: Duration = Duration::from_millis(350);
 
 impl Page {
     /// Selects a node, a cluster, a client or a message in the outline with the keyboard, and waits for its
@@ -38,7 +32,7 @@ impl Page {
             ))?;
             if found.is_none() {
                 self.press(".")?;
-                thread::sleep(AT_REST);
+                self.wait_for_rest()?;
             }
             Ok(found)
         })

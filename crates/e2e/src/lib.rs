@@ -21,7 +21,8 @@
 //! - [`Page`] opens the page, finds [`Element`]s, presses keys, moves the pointer, runs scripts and takes
 //!   pictures. It finds elements by the role and name for screen readers, by test id, or by CSS.
 //! - Methods that look for an element *wait* for it, up to [`Page::PATIENCE`]. If they fail, they say what
-//!   they waited for.
+//!   they waited for. No test waits for a time: [`Page::wait_for_rest`] waits until nothing more happens.
+//! - The page gets the same seeds in each test, also if its address names none.
 //! - All reports of the browser are stored. A test fails if there was an error or a warning in the console,
 //!   an uncaught exception or a failed request ([`Page::trouble`]).
 //! - A browser serves many tests, one after the other. Each test has its own server and its own profile.
@@ -30,9 +31,9 @@
 //!   which ones they use. After a run of all tests, `cargo xtask test e2e` lists the controls that no test
 //!   has used.
 //!
-//! `cargo xtask test e2e` runs all tests. `--browser firefox` and `--name TEST` select some of them. The
-//! first run installs the browsers. After that, `cargo test -p recraft-e2e` works, too, and
-//! `RECRAFT_BROWSERS=firefox` selects a browser.
+//! `cargo xtask test stories` runs the main tests, and `cargo xtask test e2e` all. `--browser firefox` and `--name TEST`
+//! select some of them. After the first run, `cargo test -p recraft-e2e` works, too, and `RECRAFT_BROWSERS=firefox`
+//! selects a browser.
 
 mod audit;
 mod bidi;
@@ -48,6 +49,7 @@ mod look;
 mod page;
 mod pointing;
 mod program;
+mod rest;
 mod script;
 mod story;
 mod webkit;

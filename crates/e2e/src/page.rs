@@ -67,6 +67,7 @@ impl Page {
         let page = Self { served, running: Some(running), user_context, window, context };
         if browser != Browser::WebKit {
             controls::listen(&page)?;
+            page.before_documents(concat!("() => {\n", include_str!("seed.js"), "}"))?;
         }
         page.resize(look.size)?;
         Ok(page)

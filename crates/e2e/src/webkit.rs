@@ -12,8 +12,8 @@ use xtask::setup::{Browser, installed_browser};
 use crate::browser::Preferences;
 use crate::look::Scheme;
 
-/// The script that notes the reports of the browser, because the driver does not report them.
-pub(crate) const WATCH: &str = include_str!("webkit.js");
+/// The script that notes the reports of the browser, because the driver does not report them. It also fixes the seeds.
+pub(crate) const WATCH: &str = concat!(include_str!("webkit.js"), include_str!("seed.js"));
 
 /// Starts a screen that is larger than every tested window, and then the driver on it. The browser gets a home of
 /// its own, so that it finds no other settings.

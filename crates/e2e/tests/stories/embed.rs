@@ -209,13 +209,13 @@ const ATTACK: &str = "
         { recraft: 1, id: 14, type: 'constructor' }, { recraft: 1, id: [1], type: 'play' },
     ];
     const foreign = [null, 1, huge, list, { type: 'play' }, new Map([['recraft', 1]]), { __proto__: null, play: true }];
+    const until = async (isDone) => { while (!isDone()) await new Promise((next) => addEventListener('message', next, { once: true })); };
     for (const message of [...foreign, ...messages]) {
         frame.postMessage(message, '*');
         // A command and a scenario wait for each other.
-        if (message?.id === 11) await new Promise((resolve) => setTimeout(resolve, 3000));
+        if (message?.id === 11) await until(() => answers.some(({ id }) => id === 11));
     }
-    const until = Date.now() + 10_000;
-    while (answers.length < messages.length && Date.now() < until) await new Promise((resolve) => setTimeout(resolve, 50));
+    await until(() => answers.length >= messages.length);
     removeEventListener('message', hear);
     return [messages.length, answers.length, answers.filter((answer) => answer.ok).length, Math.max(...answers.map((answer) => JSON.stringify(answer).length))];";
 
@@ -228,8 +228,7 @@ const FLOOD: &str = "
         else if (data.error.code === 'too-many') refused += 1;
     });
     for (let id = 0; id < 3000; id += 1) frame.postMessage({ recraft: 1, id: 'f' + id, type: 'theme', theme: 'light' }, '*');
-    const until = Date.now() + 20_000;
-    while (fine + refused < 3000 && Date.now() < until) await new Promise((resolve) => setTimeout(resolve, 50));
+    while (fine + refused < 3000) await new Promise((next) => addEventListener('message', next, { once: true }));
     return [fine, refused];";
 
 #[test]
@@ -269,16 +268,24 @@ fn a_lab_ignores_messages_from_other_origins() {
         )?;
         let frame = page.find("iframe")?;
         page.within(&frame, |page| page.find("[data-ready]").map(drop))?;
-        let answers: u32 = page.script(
-            "return (async () => {
-                let heard = 0;
-                addEventListener('message', () => heard += 1);
-                for (const type of ['play', 'state']) document.querySelector('iframe').contentWindow.postMessage({ recraft: 1, id: 1, type }, '*');
-                await new Promise((resolve) => setTimeout(resolve, 1500));
-                return heard;
-            })();",
-        )?;
-        assert_eq!(answers, 0);
+        let listen = "window.heard = []; addEventListener('message', ({ data }) => heard.push(data.type));";
+        page.within(&frame, |page| page.script::<()>(listen))?;
+        page.script::<()>(&format!(
+            "{listen} for (const type of ['play', 'state']) frames[0].postMessage({{ recraft: 1, id: 1, type }}, '*');"
+        ))?;
+        let heard = |page: &Page, last: &str| {
+            page.wait_for(last, || {
+                let heard: Vec<String> = page.script("return heard;")?;
+                Ok(heard.iter().any(|kind| kind == last).then_some(heard))
+            })
+        };
+        // Messages keep their order, so an answer would arrive before this last one.
+        page.within(&frame, |page| {
+            heard(page, "state")?;
+            page.wait_for_rest()?;
+            page.script::<()>("parent.postMessage({ type: 'last' }, '*');")
+        })?;
+        assert_eq!(heard(page, "last")?, ["last"]);
         page.within(&frame, |page| page.find("#outline[data-playing='false']").map(drop))?;
         // The lab sends its own messages to the other origin, and browsers report this as a warning.
         page.forget_reports()
@@ -368,7 +375,12 @@ fn the_authors_picture_stays_until_the_reader_starts_the_run() {
         );
         open(page, "pressed", &body)?;
         let below = page.find("#below")?.place()?;
-        std::thread::sleep(std::time::Duration::from_millis(1500));
+        page.wait_for("the button that starts the lab", || {
+            let is_hidden: bool = page
+                .script("return document.querySelector('#a').shadowRoot.querySelector('.start').hidden;")?;
+            Ok((!is_hidden).then_some(()))
+        })?;
+        page.wait_for_rest()?;
         assert!(page.find("#picture")?.is_shown()? && !page.find("#a > iframe")?.is_shown()?);
         let [x, y, width, height]: [f64; 4] = page.script(
             "const { x, y, width, height } = document.querySelector('#a').shadowRoot.querySelector('.start').getBoundingClientRect();
@@ -418,7 +430,6 @@ fn events_go_on_after_an_attribute_has_changed() {
         open(page, "events", "<recraft-lab id=a preset=three seed=3></recraft-lab>")?;
         ask(page, "#a", "events('milestones')")?;
         page.script::<()>("const lab = document.querySelector('#a'); lab.dataset.heard = ''; lab.setAttribute('seed', '4');")?;
-        std::thread::sleep(std::time::Duration::from_millis(100));
         ask(page, "#a", "play(5)")?;
         page.wait_for("an event", || {
             let heard: String = page.script("return document.querySelector('#a').dataset.heard;")?;
@@ -473,9 +484,7 @@ fn an_embedded_scenario_shows_its_captions_and_questions() {
             page.expect_accessible("an embedded scenario with captions")?;
             page.find("#lesson-next")?.click()?;
             page.wait_for("the question", || Ok(says()?.contains("Does n2 run").then_some(())))?;
-            // A click right after the card has changed is ignored.
-            std::thread::sleep(std::time::Duration::from_millis(500));
-            page.find("[data-choice='1']")?.click()?;
+            crate::lessons::choose(page, 1)?;
             page.find("[data-choice='1'].chosen")?;
             page.find("#lesson-next")?.click()?;
             page.wait_for("the answer", || Ok(says()?.contains("Correct").then_some(())))?;

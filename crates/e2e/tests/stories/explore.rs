@@ -1,22 +1,10 @@
 //! The search for runs ("Find me a run in which …"), the protocol settings, and the scenarios to start with.
 
-use std::time::{Duration, Instant};
-
-use recraft_e2e::{Failure, Outcome, Page, in_each_browser, key};
-
-/// The time limit for a search. It is long, because the tests can share two cores with many programs.
-const SEARCH_LIMIT: Duration = Duration::from_secs(60);
+use recraft_e2e::{Outcome, Page, in_each_browser, key};
 
 /// Waits until the search has ended.
 fn wait_for_the_end(page: &Page) -> Outcome {
-    let deadline = Instant::now() + SEARCH_LIMIT;
-    while page.all("#search")?.is_empty() {
-        if Instant::now() > deadline {
-            return Err(Failure::new(page.find("#search-state")?.text()?).at("a search that does not end"));
-        }
-        std::thread::sleep(Duration::from_millis(200));
-    }
-    Ok(())
+    page.find("#search").map(drop)
 }
 
 #[test]
@@ -50,7 +38,7 @@ fn a_search_finds_the_violation_of_a_deliberate_mistake() {
         })?;
         page.wait_for("the violation, after the next event", || {
             page.find("#next")?.click()?;
-            std::thread::sleep(Duration::from_millis(300));
+            page.wait_for_rest()?;
             let verdict = page.find("#verdict")?.text()?;
             Ok(verdict.contains("Violations").then_some(()))
         })?;

@@ -38,7 +38,7 @@ fn speed_up(page: &Page) -> Outcome {
 }
 
 /// Clicks an answer until it is chosen. The page ignores clicks right after the question has appeared.
-fn choose(page: &Page, answer: usize) -> Outcome {
+pub(crate) fn choose(page: &Page, answer: usize) -> Outcome {
     let choice = page.find(&format!("[data-choice='{answer}']"))?;
     page.wait_for("the answer to be chosen", || {
         choice.click()?;
@@ -146,18 +146,10 @@ fn a_lesson_corrects_wrong_answers_and_continues_after_a_break() {
     });
 }
 
-/// Keeps the picture of the stage, and says whether it is the same as the one that was kept before.
-const SAME_PICTURE: &str = "
-    const now = document.querySelector('#stage canvas').toDataURL();
-    const same = now === window.keptPicture;
-    window.keptPicture = now;
-    return same;";
-
-pub(crate) fn wait_for_still_picture(page: &Page) -> Outcome {
-    page.wait_for("a still picture", || {
-        std::thread::sleep(std::time::Duration::from_millis(300));
-        Ok(page.script::<bool>(SAME_PICTURE)?.then_some(()))
-    })
+/// The picture of the stage, when it no longer changes.
+pub(crate) fn still_picture(page: &Page) -> Outcome<String> {
+    page.wait_for_rest()?;
+    page.script("return document.querySelector('#stage canvas').toDataURL();")
 }
 
 #[test]
@@ -168,12 +160,11 @@ fn the_picture_fits_the_caption_as_soon_as_a_step_ends() {
         speed_up(page)?;
         for _ in 0..4 {
             next_beat(page, "n")?;
-            wait_for_still_picture(page)?;
+            let shown = still_picture(page)?;
             // This changes nothing, but the stage is drawn again.
             page.press(key::ESCAPE)?;
-            std::thread::sleep(std::time::Duration::from_millis(500));
             let place = place(page)?;
-            assert!(page.script::<bool>(SAME_PICTURE)?, "beat {place} was shown with an old picture");
+            assert!(still_picture(page)? == shown, "beat {place} was shown with an old picture");
         }
         Ok(())
     });
@@ -185,9 +176,11 @@ fn a_click_right_after_a_question_appears_is_ignored() {
         page.open(&format!("lesson={LESSON}"))?;
         wait_for_beat(page, 0)?;
         speed_up(page)?;
-        // Clicks the first answer as soon as it appears.
+        // Clicks the first answer as soon as it appears. The clock stands still, so this is early on every machine.
         page.script::<()>(
-            "new MutationObserver((_, observer) => {
+            "const now = performance.now();
+             performance.now = () => now;
+             new MutationObserver((_, observer) => {
                 const choice = document.querySelector('[data-choice]');
                 if (choice) { observer.disconnect(); choice.click(); window.hasty = true; }
             }).observe(document.body, { subtree: true, childList: true });",
@@ -198,8 +191,9 @@ fn a_click_right_after_a_question_appears_is_ignored() {
         page.wait_for("the press", || {
             Ok(page.script::<bool>("return window.hasty === true;")?.then_some(()))
         })?;
-        std::thread::sleep(std::time::Duration::from_millis(150));
+        page.wait_for_rest()?;
         assert!(page.all("[data-choice][aria-pressed=true]")?.is_empty(), "nobody has read the question yet");
+        page.script::<()>("delete performance.now;")?;
         choose(page, 0)
     });
 }
@@ -216,12 +210,7 @@ fn a_user_run_returns_unchanged_after_a_lesson() {
         let start = page.find("#clock")?.text()?;
         page.press("n")?;
         page.wait_for("time to pass", || Ok((page.find("#clock")?.text()? != start).then_some(())))?;
-        page.wait_for("rest", || {
-            // A step takes a quarter of a second, and the clock changes only a few times a second.
-            let before = page.find("#clock")?.text()?;
-            std::thread::sleep(std::time::Duration::from_millis(500));
-            Ok((page.find("#clock")?.text()? == before).then_some(()))
-        })?;
+        page.wait_for_rest()?;
         page.press("3")?;
         page.press("c")?;
         page.find("#outline [data-node='n3'][data-role='down']")?;

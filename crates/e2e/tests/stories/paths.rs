@@ -287,11 +287,8 @@ fn notices_can_be_closed_and_embedded_runs_opened_in_full() {
         page.press("2")?;
         page.press("c")?;
         page.find("#outline-n2[data-role='down']")?;
-        let before = page.wait_for("time to stand still", || {
-            let before = outline(page)?;
-            std::thread::sleep(std::time::Duration::from_millis(1000));
-            Ok((outline(page)? == before).then_some(before))
-        })?;
+        page.wait_for_rest()?;
+        let before = outline(page)?;
         // A press that lasts as long as that of a real user. The link is updated when the press starts.
         let [left, top, width, height] = open.place()?;
         let middle = (left + width / 2.0, top + height / 2.0);

@@ -7,18 +7,6 @@ fn now_us(page: &Page) -> Outcome<u64> {
     page.script("return Number(document.querySelector('#outline').dataset.nowUs);")
 }
 
-/// The moment at which the run stands still. The stage moves to the next event over several frames, and a slow
-/// machine needs seconds for them.
-fn still_us(page: &Page) -> Outcome<u64> {
-    let mut before = None;
-    page.wait_for("the run to stand still", || {
-        let now = now_us(page)?;
-        let is_still = before.replace(now) == Some(now);
-        std::thread::sleep(std::time::Duration::from_millis(400));
-        Ok(is_still.then_some(now))
-    })
-}
-
 /// The whole text of the outline.
 fn outline(page: &Page) -> Outcome<String> {
     page.script("return document.querySelector('#outline').textContent;")
@@ -63,7 +51,8 @@ fn create_branch(page: &Page) -> Outcome {
 fn a_link_opens_the_same_run_at_the_same_moment() {
     in_each_browser(|page| {
         create_branch(page)?;
-        let now = still_us(page)?;
+        page.wait_for_rest()?;
+        let now = now_us(page)?;
         let words = outline(page)?;
         let first_link = link(page)?;
         assert!(first_link.len() - first_link.find("#r=").unwrap_or(0) < 300, "{first_link}");

@@ -211,8 +211,7 @@ fn the_key_e_shows_all_terms_and_hides_them_again() {
         page.wait_for_text("Six nodes keep them")?;
         let picture = || page.script::<String>("return document.querySelector('#stage canvas').toDataURL();");
         page.press("e")?;
-        page.script::<()>("return new Promise((done) => setTimeout(() => done(), 800));")?;
-        let with_terms = picture()?;
+        let with_terms = crate::lessons::still_picture(page)?;
         page.press("e")?;
         page.wait_for("the data", || Ok((picture()? != with_terms).then_some(())))?;
         page.press("e")?;

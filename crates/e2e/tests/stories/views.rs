@@ -2,8 +2,6 @@
 
 use recraft_e2e::{Outcome, Page, in_each_browser, key};
 
-use crate::lessons::wait_for_still_picture;
-
 fn show(page: &Page, view: &str) -> Outcome {
     page.find(&format!("#tab-{view}"))?.click()?;
     page.find(&format!("#tab-{view}[aria-selected=true]")).map(drop)
@@ -83,7 +81,7 @@ fn the_keyboard_can_choose_the_key_that_the_nodes_show() {
         page.find("button.kv:first-child")?;
         page.find("#play")?.click()?;
         let picture = || page.script::<String>("return document.querySelector('#stage canvas').toDataURL();");
-        wait_for_still_picture(page)?;
+        page.wait_for_rest()?;
         let before = picture()?;
         page.find("button.kv:first-child")?.focus()?;
         page.press(key::ENTER)?;
