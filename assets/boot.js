@@ -69,7 +69,7 @@ const start = async (compiled, ready, hasPicture = false) => {
   // The program calls this for the files of a class. A browser shows what was dropped only during the event.
   globalThis.recraftHandIns = async ({ dataTransfer, target }) => {
     const things = dataTransfer ? [...dataTransfer.items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile()) : [...target.files];
-    return (await import(address("./hand-ins.js"))).unpack(things.filter(Boolean), t);
+    return (await import(address("./hand-ins.js"))).unpack(things.filter(Boolean), address);
   };
   if (hasPicture) await rehearse();
   await program.default({ module_or_path: module });

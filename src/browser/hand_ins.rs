@@ -1,10 +1,11 @@
-//! The files with the hand-ins of a class. `assets/hand-ins.js` unpacks them.
+//! The files with the hand-ins of a class. `assets/hand-ins.js` gives them to the unpacker.
 
+use recraft_sim::code::read_own;
 use recraft_words::t;
 use recraft_worker::Piece;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::js_sys::{Array, Function, Promise, Reflect, global};
+use web_sys::js_sys::{Array, Function, Promise, Reflect, Uint8Array, global};
 use web_sys::{DataTransfer, Element, Event, HtmlInputElement};
 use yew::Callback;
 
@@ -41,12 +42,8 @@ pub fn unpack_hand_ins(event: &Event, then: Callback<Result<Vec<Piece>, String>>
         .filter(|_| event.type_() == "change")
         .inspect(|field| field.set_value(""));
     spawn_local(async move {
-        let piece = |piece: JsValue| {
-            let text = |place| piece.unchecked_ref::<Array>().get(place).as_string().unwrap_or_default();
-            Piece { kind: text(0), place: text(1), sender: text(2), text: text(3) }
-        };
-        let pieces = JsFuture::from(pieces).await.ok().and_then(|pieces| pieces.dyn_into::<Array>().ok());
+        let code = JsFuture::from(pieces).await.ok().and_then(|code| code.dyn_into::<Uint8Array>().ok());
         let why = || t!("The files could not be read. Check your connection, and try again.").to_owned();
-        then.emit(pieces.map(|pieces| pieces.iter().map(piece).collect()).ok_or_else(why));
+        then.emit(code.and_then(|code| read_own(&code.to_vec()).ok()).ok_or_else(why));
     });
 }

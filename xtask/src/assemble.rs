@@ -1,8 +1,9 @@
 //! Makes the page from `index.html`, as Trunk does.
 //!
 //! `index.html` and `Trunk.toml` describe the page. Trunk can follow them, and so can this module, which needs no
-//! installed program: it has wasm-bindgen as a library.
+//! installed program: it has wasm-bindgen as a library. `cargo xtask test trunk` compares the two pages.
 
+use std::cell::RefCell;
 use std::fs;
 use std::path::Path;
 
@@ -16,9 +17,9 @@ use crate::process::{cargo, command, run_aside};
 use crate::{digest, project, setup};
 
 const TARGET: &str = "wasm32-unknown-unknown";
-const PROGRAM: &str = "recraft-lab";
+const PACKAGE: &str = "recraft-lab";
 
-/// The names of the program's files in the page.
+/// The names of a program's files in the page.
 struct Program {
     script: String,
     wasm: String,
@@ -28,26 +29,6 @@ struct Program {
 pub fn assemble(form: Form, folder: &Path) -> Outcome {
     let source =
         fs::read_to_string(project::root().join("index.html")).or_fail("index.html cannot be read")?;
-    let program = program(form, &source, folder)?;
-    let preload = pattern("pattern_preload", &program)?;
-    let settings = RewriteStrSettings::new()
-        .append_element_content_handler(element!("link[data-trunk]", |link| {
-            Ok(follow(link, form, &program, folder)?)
-        }))
-        .append_element_content_handler(comments!("*", |comment| {
-            comment.remove();
-            Ok(())
-        }))
-        .append_element_content_handler(element!("head", |head| {
-            head.append(&preload, ContentType::Html);
-            Ok(())
-        }));
-    let page = rewrite_str(&source, settings).or_fail("index.html cannot be followed")?;
-    fs::write(folder.join("index.html"), page).or_fail("the page cannot be written")
-}
-
-/// Compiles the program, and puts it into the folder.
-fn program(form: Form, page: &str, folder: &Path) -> Outcome<Program> {
     run_aside(cargo().args([
         "build",
         "--profile",
@@ -55,75 +36,88 @@ fn program(form: Form, page: &str, folder: &Path) -> Outcome<Program> {
         "--target",
         TARGET,
         "--package",
-        PROGRAM,
+        PACKAGE,
     ]))?;
+    let preload = RefCell::new(String::new());
+    let settings = RewriteStrSettings::new()
+        .append_element_content_handler(element!("link[data-trunk][rel=rust]", |link| {
+            let program = program(link, form, folder)?;
+            if link.get_attribute("data-type").as_deref() == Some("worker") {
+                link.remove();
+                return Ok(());
+            }
+            let program = with_hash(&program, folder)?;
+            link.replace(&pattern("pattern_script", &program)?, ContentType::Html);
+            preload.replace(pattern("pattern_preload", &program)?);
+            Ok(())
+        }))
+        .append_element_content_handler(element!("link[data-trunk]:not([rel=rust])", |link| {
+            Ok(follow(link, folder)?)
+        }))
+        .append_element_content_handler(comments!("*", |comment| {
+            comment.remove();
+            Ok(())
+        }));
+    let page = rewrite_str(&source, settings).or_fail("index.html cannot be followed")?;
+    let page = page.replacen("</head>", &format!("{}</head>", preload.take()), 1);
+    fs::write(folder.join("index.html"), page).or_fail("the page cannot be written")
+}
+
+/// Writes the compiled program of this tag and its JavaScript into the folder.
+fn program(link: &Element, form: Form, folder: &Path) -> Outcome<Program> {
+    let name = link.get_attribute("data-bin").unwrap_or_default();
+    eprintln!("Preparing {name} for the browser");
     let compiled =
-        project::build_folder().join(TARGET).join(form.profile()).join(PROGRAM).with_extension("wasm");
-    bind(&compiled, folder)?;
-    let (script, wasm) = (folder.join(format!("{PROGRAM}.js")), folder.join(format!("{PROGRAM}_bg.wasm")));
-    if form == Form::Release {
-        optimise(&wasm, page)?;
+        project::build_folder().join(TARGET).join(form.profile()).join(&name).with_extension("wasm");
+    let mut bindgen = Bindgen::new();
+    bindgen.input_path(compiled).out_name(&name).typescript(false).omit_default_module_path(false);
+    // Only the alternate form of the error has its causes.
+    let written =
+        bindgen.web(true).and_then(|web| web.generate(folder)).map_err(|error| format!("{error:#}"));
+    written.or_fail("the program cannot be prepared for the browser")?;
+    let program = Program { script: format!("{name}.js"), wasm: format!("{name}_bg.wasm") };
+    if let Some(level) = link.get_attribute("data-wasm-opt").filter(|_| form == Form::Release) {
+        optimise(&folder.join(&program.wasm), &level)?;
     }
-    // A new program has a new name, so that browsers never start it with the script of another build.
+    Ok(program)
+}
+
+/// A new program has a new name, so that browsers never start it with the script of another build.
+fn with_hash(program: &Program, folder: &Path) -> Outcome<Program> {
+    let (script, wasm) = (folder.join(&program.script), folder.join(&program.wasm));
     let read = |file: &Path| fs::read(file).or_fail("the program cannot be read");
     let hash = digest::short([read(&script)?, read(&wasm)?].concat());
-    let names = Program { script: format!("{PROGRAM}-{hash}.js"), wasm: format!("{PROGRAM}-{hash}_bg.wasm") };
+    let names = Program { script: format!("{PACKAGE}-{hash}.js"), wasm: format!("{PACKAGE}-{hash}_bg.wasm") };
     fs::rename(script, folder.join(&names.script)).or_fail("the program cannot be named")?;
     fs::rename(wasm, folder.join(&names.wasm)).or_fail("the program cannot be named")?;
     Ok(names)
 }
 
-/// Writes the compiled program and its JavaScript into the folder.
-fn bind(compiled: &Path, folder: &Path) -> Outcome {
-    eprintln!("Preparing the program for the browser");
-    let mut bindgen = Bindgen::new();
-    bindgen.input_path(compiled).out_name(PROGRAM).typescript(false).omit_default_module_path(false);
-    // Only the alternate form of the error has its causes.
-    let written =
-        bindgen.web(true).and_then(|web| web.generate(folder)).map_err(|error| format!("{error:#}"));
-    written.or_fail("the program cannot be prepared for the browser")
-}
-
-/// Makes the program smaller, with the options that `index.html` gives to Trunk.
-fn optimise(wasm: &Path, page: &str) -> Outcome {
+fn optimise(wasm: &Path, level: &str) -> Outcome {
     if !setup::is_optimising() {
         eprintln!(
             "wasm-opt is missing, so the program is about a third larger. Install npm, and build again."
         );
         return Ok(());
     }
-    let (mut level, mut options) = (String::new(), String::new());
-    let settings =
-        RewriteStrSettings::new().append_element_content_handler(element!("link[rel=rust]", |link| {
-            level = link.get_attribute("data-wasm-opt").unwrap_or_default();
-            options = link.get_attribute("data-wasm-opt-params").unwrap_or_default();
-            Ok(())
-        }));
-    rewrite_str(page, settings).or_fail("index.html cannot be followed")?;
-    eprintln!("Making the program smaller (about 2 minutes, without any output)");
-    let mut optimiser = command("wasm-opt");
-    optimiser.arg("--output").arg(wasm).arg(format!("-O{level}")).args(options.split_whitespace()).arg(wasm);
-    run_aside(&mut optimiser)
+    eprintln!("Making it smaller (this can take minutes, without any output)");
+    run_aside(command("wasm-opt").arg("--output").arg(wasm).arg(format!("-O{level}")).arg(wasm))
 }
 
-/// Does what Trunk does for one of its tags.
-fn follow(link: &mut Element, form: Form, program: &Program, folder: &Path) -> Outcome {
+/// Does what Trunk does for a tag that names a file.
+fn follow(link: &mut Element, folder: &Path) -> Outcome {
     let rel = link.get_attribute("rel").unwrap_or_default();
     let source = project::root().join(link.get_attribute("href").unwrap_or_default());
     let place = folder.join(source.file_name().unwrap_or_default());
     match rel.as_str() {
         "inline" => {
-            let styles = match form {
-                Form::Release => setup::minified(&source)?,
-                Form::Quick => fs::read_to_string(&source).or_fail("styles cannot be read")?,
-            };
+            let styles = fs::read_to_string(&source).or_fail("styles cannot be read")?;
             link.replace(&format!("<style>{}</style>", styles.trim()), ContentType::Html);
         }
         "copy-file" => {
             fs::copy(&source, place).or_fail("a file cannot be copied")?;
             link.remove();
         }
-        "rust" => link.replace(&pattern("pattern_script", program)?, ContentType::Html),
         other => {
             return Err(Failure::new(format!("a tag for Trunk is not known here: {other}"))
                 .at("index.html")

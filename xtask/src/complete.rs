@@ -1,22 +1,23 @@
 //! Adds what is made of the sources: what neither Trunk nor `assemble` creates.
 //!
 //! - the tables of texts, one for each language;
-//! - the code editor, and smaller scripts;
+//! - smaller scripts and styles;
 //! - `embed.html`, the page for embedded labs, and the pictures that it shows before it starts;
 //! - the service worker, which stores the page for use without a network.
 
 use std::env;
 use std::fs;
 use std::iter;
+use std::mem;
 use std::path::{Path, PathBuf};
 
 use lol_html::html_content::ContentType;
-use lol_html::{RewriteStrSettings, element, rewrite_str};
+use lol_html::{RewriteStrSettings, element, rewrite_str, text};
 
 use crate::failure::{Failure, OrFail, Outcome};
 use crate::page::Form;
 use crate::process::{cargo_natively, command, run_aside};
-use crate::setup::{minify, minify_scripts};
+use crate::setup::{minified, minify, minify_scripts};
 use crate::{offline, project, words};
 
 /// The tag with the content security policy of the page.
@@ -47,6 +48,7 @@ pub fn complete_for_trunk() -> Outcome {
 /// Completes the page in this folder, which has the program and the tables of texts.
 pub fn complete(form: Form, folder: &Path) -> Outcome {
     let page = fs::read_to_string(folder.join("index.html")).or_fail("the built page cannot be read")?;
+    let page = if form == Form::Release { with_smaller_styles(&page, folder)? } else { page };
     fs::write(folder.join("embed.html"), embedded(&page)?).or_fail("embed.html cannot be written")?;
     if form == Form::Quick {
         return offline::add_nothing(folder);
@@ -59,6 +61,21 @@ pub fn complete(form: Form, folder: &Path) -> Outcome {
     // This script contains a list of all other files, which must be complete.
     offline::add(folder)?;
     minify(folder, iter::once(folder.join(offline::FILE)))
+}
+
+fn with_smaller_styles(page: &str, folder: &Path) -> Outcome<String> {
+    let (mut styles, file) = (String::new(), folder.join("styles.css"));
+    let settings = RewriteStrSettings::new().append_element_content_handler(text!("style", |chunk| {
+        styles.push_str(chunk.as_str());
+        chunk.remove();
+        if chunk.last_in_text_node() {
+            fs::write(&file, mem::take(&mut styles))?;
+            chunk.replace(minified(&file)?.trim(), ContentType::Html);
+            fs::remove_file(&file)?;
+        }
+        Ok(())
+    }));
+    rewrite_str(page, settings).or_fail("the styles cannot be made smaller")
 }
 
 /// Creates the page for embedded labs. A page can contain many labs that the reader never starts, so this
@@ -88,7 +105,7 @@ fn embedded(page: &str) -> Outcome<String> {
 
 /// `trunk serve` adds an inline script that reloads the page after each build. The policy of a page for
 /// development allows it.
-pub fn with_reloading(page: &str) -> Outcome<String> {
+fn with_reloading(page: &str) -> Outcome<String> {
     let settings = RewriteStrSettings::new().append_element_content_handler(element!(POLICY, |meta| {
         let policy = meta.get_attribute("content").unwrap_or_default();
         let policy = policy.replace("script-src", "script-src 'unsafe-inline'");

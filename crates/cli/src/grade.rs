@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 use std::fs::{self, File};
-use std::io::{IsTerminal, Read, Write};
+use std::io::{Cursor, IsTerminal, Write};
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
 use clap::Args;
+use recraft_marks::containers::{self, Unpacker};
 use recraft_marks::table::{self, Points};
-use recraft_marks::{Assignment, ClassList, Course, Finder, Host, containers};
+use recraft_marks::{Assignment, ClassList, Course, Finder, Host};
 
 use crate::files::{Bad, load, print, read};
 use crate::verdict::Verdict;
@@ -61,9 +62,10 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         return Err("name the hand-ins after the tasks: a folder, or files".into());
     }
     let class = options.class.as_deref().map(class_list).transpose()?;
-    let mut finder = Finder::new(interrupt::asked);
-    let mut folders = BTreeSet::new();
-    places.iter().for_each(|place| look(place, place, &mut folders, &mut finder));
+    let (mut finder, mut folders) = (Finder::default(), BTreeSet::new());
+    let mut look_into = |piece| finder.look_into(piece);
+    let mut unpacker = Unpacker::new(&mut look_into, interrupt::asked);
+    places.iter().for_each(|place| look(place, place, &mut folders, &mut unpacker));
     let host = Host {
         threads: std::thread::available_parallelism().map_or(1, usize::from),
         stops: interrupt::asked,
@@ -155,55 +157,39 @@ fn begins_like_scenario(path: &Path) -> bool {
 
 /// Looks into a file, or into all files of a folder in the order of their names. A file that cannot be read is a remark,
 /// and costs nobody else the mark.
-fn look(path: &Path, root: &Path, folders: &mut BTreeSet<PathBuf>, finder: &mut Finder) {
+fn look(path: &Path, root: &Path, folders: &mut BTreeSet<PathBuf>, unpacker: &mut Unpacker<'_>) {
     if interrupt::asked() {
         return;
     }
     let place = path.strip_prefix(root).ok().filter(|path| !path.as_os_str().is_empty());
     let place = place.map_or_else(|| path.file_name().unwrap_or_default().into(), Path::to_path_buf);
-    let place = place.to_string_lossy().into_owned();
-    let looked = if path.as_os_str() == "-" {
-        read(path, containers::BYTES_MAX).map(|bytes| finder.add_file("standard input", bytes))
+    let place = place.to_string_lossy();
+    let whole = || read(path, containers::BYTES_MAX).map(Cursor::new);
+    if path.as_os_str() == "-" {
+        unpacker.add_file("standard input", whole());
+    } else if path.is_dir() {
+        match inside(path, folders) {
+            Ok(paths) => paths.iter().for_each(|path| look(path, root, folders, unpacker)),
+            Err(error) => unpacker.fail(&place, format!("This folder cannot be read: {error}.")),
+        }
+    } else if path.is_file() || !path.exists() {
+        unpacker.add_file(&place, File::open(path));
+    } else if path == root {
+        // The shell passes a pipe as `<(…)`, and then the user has named it.
+        unpacker.add_file(&place, whole());
     } else {
-        of_path(path, root, &place, folders, finder)
-    };
-    if let Err(error) = looked {
-        finder.fail(&place, format!("This file cannot be read: {error}."));
+        // A pipe or a device could be read for ever.
+        unpacker.fail(&place, "This is no plain file, so it was not read.");
     }
 }
 
-fn of_path(
-    path: &Path,
-    root: &Path,
-    place: &str,
-    folders: &mut BTreeSet<PathBuf>,
-    finder: &mut Finder,
-) -> std::io::Result<()> {
-    let about = fs::metadata(path)?;
-    if about.is_dir() {
-        // A link can lead back to its own folder.
-        if !folders.insert(fs::canonicalize(path)?) {
-            return Ok(());
-        }
-        let entries: Result<Vec<_>, _> = fs::read_dir(path)?.collect();
-        let mut paths: Vec<PathBuf> = entries?.into_iter().map(|entry| entry.path()).collect();
-        paths.sort();
-        paths.iter().for_each(|path| look(path, root, folders, finder));
-        return Ok(());
+/// What is in a folder. Nothing if it is one of the known `folders`: a link can lead back to its own folder.
+fn inside(folder: &Path, folders: &mut BTreeSet<PathBuf>) -> std::io::Result<Vec<PathBuf>> {
+    if !folders.insert(fs::canonicalize(folder)?) {
+        return Ok(Vec::new());
     }
-    // A pipe or a device could be read for ever. The shell passes such files as `<(…)`, and then the user has named them.
-    if !about.is_file() && path != root {
-        finder.fail(place, "This is no plain file, so it was not read.");
-        return Ok(());
-    }
-    let mut begin = [0; 4];
-    let mut file = File::open(path)?;
-    if about.is_file() && file.read(&mut begin)? == 4 && containers::is_zip(&begin) {
-        finder.add_zip(place, File::open(path)?);
-    } else if about.len() > containers::BYTES_MAX {
-        finder.fail(place, containers::too_large());
-    } else {
-        finder.add_file(place, read(path, containers::BYTES_MAX)?);
-    }
-    Ok(())
+    let mut paths =
+        fs::read_dir(folder)?.map(|entry| Ok(entry?.path())).collect::<std::io::Result<Vec<_>>>()?;
+    paths.sort();
+    Ok(paths)
 }

@@ -1,9 +1,9 @@
 //! The students of a class, from a table in any of its usual forms, and the same table with their points.
 
 use csv_core::{ReadFieldResult, ReaderBuilder};
-use recraft_script::decode;
 use recraft_words::t;
 
+use crate::containers::text_of;
 use crate::table::clean;
 
 /// What the head of a column can contain, in several languages.
@@ -40,9 +40,7 @@ impl ClassList {
     /// # Errors
     /// Says what is wrong with it.
     pub fn read(bytes: &[u8]) -> Result<Self, String> {
-        // Old versions of Excel write Latin-1.
-        let latin = |bytes: &[u8]| bytes.iter().copied().map(char::from).collect::<String>();
-        let text = decode(bytes.to_vec()).unwrap_or_else(|_| latin(bytes));
+        let text = text_of(bytes);
         let text = text.trim_start_matches('\u{feff}');
         let text =
             text.strip_prefix("sep=").and_then(|rest| rest.split_once('\n')).map_or(text, |(_, rest)| rest);

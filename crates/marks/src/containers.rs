@@ -1,15 +1,15 @@
 //! Looks into the containers that students send and learning platforms export: mails, documents and zips.
 //!
-//! The page has `assets/hand-ins.js` for this. A browser test makes sure that both find the same.
+//! The command line and the page use this code. The page loads it on request, as a program of its own.
 
-use std::io::{Cursor, Read, Seek};
+use std::io::{self, Cursor, Read, Seek};
 
 use mail_parser::mailbox::mbox::{Message, MessageIterator};
 use mail_parser::{Address, MessageParser, PartType};
 use recraft_script::decode;
 use recraft_words::t;
 
-use crate::Finder;
+use crate::Piece;
 
 /// Larger files are not read. A file with all hand-ins of a class is far smaller.
 pub const BYTES_MAX: u64 = 32_000_000;
@@ -23,15 +23,52 @@ const MEDIA: [&str; 16] = [
     "mp3", "m4a",
 ];
 
-impl Finder {
-    /// Looks into a file.
-    pub fn add_file(&mut self, place: &str, bytes: Vec<u8>) {
-        self.of_file(place, "", bytes, 0);
+/// Turns files into [`Piece`]s.
+pub struct Unpacker<'a> {
+    take: &'a mut dyn FnMut(Piece),
+    stops: fn() -> bool,
+    /// The bytes that all zips have given so far.
+    unpacked: u64,
+}
+
+impl<'a> Unpacker<'a> {
+    /// `take` gets each piece at once. `stops` says whether to stop now.
+    pub fn new(take: &'a mut dyn FnMut(Piece), stops: fn() -> bool) -> Self {
+        Self { take, stops, unpacked: 0 }
     }
 
-    /// Looks into a zip, which can be larger than [`BYTES_MAX`].
-    pub fn add_zip(&mut self, place: &str, zip: impl Read + Seek) {
-        self.of_zip(place, "", zip, 0);
+    /// Looks into a file, or notes why it could not be opened. Only a zip can be larger than [`BYTES_MAX`].
+    pub fn add_file(&mut self, place: &str, file: io::Result<impl Read + Seek>) {
+        if let Err(error) = file.and_then(|file| self.read(place, file)) {
+            self.fail(place, t!("This file cannot be read: {error}.", error = error.to_string()));
+        }
+    }
+
+    fn read(&mut self, place: &str, mut file: impl Read + Seek) -> io::Result<()> {
+        if is_of_system(place) {
+            return Ok(());
+        }
+        let mut bytes = Vec::new();
+        file.by_ref().take(4).read_to_end(&mut bytes)?;
+        if is_zip(&bytes) {
+            self.of_zip(place, "", file, 0);
+        } else if is_media(place) {
+            self.add_text(place, "", String::new());
+        } else if file.take(BYTES_MAX).read_to_end(&mut bytes).map(|_| bytes.len() as u64)? > BYTES_MAX {
+            self.fail(place, too_large());
+        } else {
+            self.of_file(place, "", bytes, 0);
+        }
+        Ok(())
+    }
+
+    /// Notes that a file cannot be read.
+    pub fn fail(&mut self, place: &str, why: impl Into<String>) {
+        (self.take)(Piece::Problem { place: place.to_owned(), why: why.into() });
+    }
+
+    fn add_text(&mut self, place: &str, sender: &str, text: String) {
+        (self.take)(Piece::Text { place: place.to_owned(), sender: sender.to_owned(), text });
     }
 
     fn of_file(&mut self, place: &str, sender: &str, bytes: Vec<u8>, depth: u32) {
@@ -44,8 +81,7 @@ impl Finder {
         if is_mail(&bytes) && depth < DEPTH_MAX {
             return self.of_mails(place, &bytes, depth);
         }
-        let text = decode(bytes.clone()).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned());
-        self.add_text(place, sender, &text);
+        self.add_text(place, sender, text_of(&bytes));
     }
 
     /// The mails in a file. Their texts and attachments are decoded.
@@ -63,7 +99,7 @@ impl Finder {
                 t!("{place}, mail {number}", place, number = number + 1)
             };
             let Some(mail) = MessageParser::default().parse(mail) else {
-                self.fail(&place, "This mail cannot be read. Save the code as a text file.");
+                self.fail(&place, t!("This mail cannot be read. Save the code as a text file."));
                 continue;
             };
             let from =
@@ -83,11 +119,11 @@ impl Finder {
     }
 
     fn of_parts(&mut self, place: &str, sender: &str, parts: Vec<Vec<u8>>, depth: u32) {
-        self.begin_parts();
+        (self.take)(Piece::Begin);
         for bytes in parts {
             self.of_file(place, sender, bytes, depth + 1);
         }
-        self.end_parts(place, sender);
+        (self.take)(Piece::End { place: place.to_owned(), sender: sender.to_owned() });
     }
 
     /// The files in a zip. The parts of a document are one file.
@@ -97,7 +133,9 @@ impl Finder {
         }
         let mut zip = match zip::ZipArchive::new(zip) {
             Ok(zip) => zip,
-            Err(error) => return self.fail(place, format!("This zip cannot be read: {error}.")),
+            Err(error) => {
+                return self.fail(place, t!("This file cannot be read: {error}.", error = error.to_string()));
+            }
         };
         let is_document =
             ["[Content_Types].xml", "mimetype"].iter().any(|name| zip.index_for_name(name).is_some());
@@ -114,7 +152,7 @@ impl Finder {
             }
             if is_media(&name) {
                 if !is_document {
-                    self.add_text(&inner, sender, "");
+                    self.add_text(&inner, sender, String::new());
                 }
                 continue;
             }
@@ -154,14 +192,17 @@ impl Finder {
     }
 }
 
+/// The text of a file: UTF-8, UTF-16, or the code of old versions of Excel.
+pub(crate) fn text_of(bytes: &[u8]) -> String {
+    decode(bytes.to_vec()).unwrap_or_else(|_| bytes.iter().copied().map(char::from).collect())
+}
+
 /// Why a file was not read.
-#[must_use]
-pub fn too_large() -> String {
+fn too_large() -> String {
     t!("This file has more than {limit} MB, so it was not read.", limit = BYTES_MAX / 1_000_000)
 }
 
-#[must_use]
-pub fn is_zip(bytes: &[u8]) -> bool {
+fn is_zip(bytes: &[u8]) -> bool {
     bytes.starts_with(b"PK\x03\x04")
 }
 
@@ -179,9 +220,16 @@ fn is_of_system(place: &str) -> bool {
 
 /// Whether it is a mail that contains something in another coding. Other mails are read as text.
 fn is_mail(bytes: &[u8]) -> bool {
-    let head = String::from_utf8_lossy(&bytes[..bytes.len().min(4_096)]);
+    // Servers put their own fields first, so the head often has more than 10 kB. It ends at the first empty line. Lines
+    // near the beginning count, too: a mailbox can begin with a mail that is plain text.
+    let lines = || bytes.split_inclusive(|&byte| byte == b'\n');
+    let head_bytes: usize = lines().take_while(|line| !line.trim_ascii().is_empty()).map(<[u8]>::len).sum();
+    let head = &bytes[..head_bytes.max(4_096).min(bytes.len())];
     let has = |name: &str| {
-        head.lines().any(|line| line.get(..name.len()).is_some_and(|begin| begin.eq_ignore_ascii_case(name)))
+        let mut lines = head.split(|&byte| byte == b'\n');
+        lines.any(|line| {
+            line.get(..name.len()).is_some_and(|begin| begin.eq_ignore_ascii_case(name.as_bytes()))
+        })
     };
     has("From") && (has("MIME-Version:") || has("Content-Type:"))
 }

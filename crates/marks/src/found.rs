@@ -7,6 +7,7 @@ use recraft_protocol::table::{SmallSet, Table};
 use recraft_script::parse;
 use recraft_script::player::Player;
 use recraft_share::hand_in::{self, HandIn, Played, Work};
+use recraft_sim::code_of_choice;
 use recraft_words::t;
 
 /// A saved scenario can have so many events, in steps of 4,096.
@@ -22,26 +23,49 @@ pub struct Found {
     pub what: Result<HandIn, String>,
 }
 
+/// What the [unpacker](crate::containers::Unpacker) has taken out of a file. `place` and `sender` are those of [`Found`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Piece {
+    Text {
+        place: String,
+        sender: String,
+        text: String,
+    },
+    /// A file cannot be read.
+    Problem {
+        place: String,
+        why: String,
+    },
+    /// The next pieces are the parts of one document or mail.
+    Begin,
+    End {
+        place: String,
+        sender: String,
+    },
+}
+
+code_of_choice!(Piece {
+    0 => Text { place, sender, text },
+    1 => Problem { place, why },
+    2 => Begin,
+    3 => End { place, sender },
+});
+
 /// Looks for hand-ins in one file after the other.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct Finder {
     found: Vec<Found>,
     /// Where the documents and mails begin in `found` whose parts are being read.
     begun: Vec<usize>,
-    #[cfg(feature = "files")]
-    pub(crate) unpacked: u64,
-    pub(crate) stops: fn() -> bool,
 }
 
 impl Finder {
-    #[must_use]
-    pub const fn new(stops: fn() -> bool) -> Self {
-        Self {
-            found: Vec::new(),
-            begun: Vec::new(),
-            #[cfg(feature = "files")]
-            unpacked: 0,
-            stops,
+    pub fn look_into(&mut self, piece: Piece) {
+        match piece {
+            Piece::Text { place, sender, text } => self.add_text(&place, &sender, &text),
+            Piece::Problem { place, why } => self.add(&place, "", Err(why)),
+            Piece::Begin => self.begun.push(self.found.len()),
+            Piece::End { place, sender } => self.end_parts(&place, &sender),
         }
     }
 
@@ -62,20 +86,12 @@ impl Finder {
         self.found
     }
 
-    /// Notes that a file cannot be read.
-    pub fn fail(&mut self, place: &str, why: impl Into<String>) {
-        self.add(place, "", Err(why.into()));
-    }
-
     fn add(&mut self, place: &str, sender: &str, what: Result<HandIn, String>) {
         self.found.push(Found { place: place.to_owned(), sender: sender.to_owned(), what });
     }
 
     /// Looks into the text of a file.
-    pub fn add_text(&mut self, place: &str, sender: &str, text: &str) {
-        if (self.stops)() {
-            return;
-        }
+    fn add_text(&mut self, place: &str, sender: &str, text: &str) {
         let text = without_tags(text.trim_start_matches('\u{feff}'));
         let read = hand_in::read(&text);
         if read.is_empty() {
@@ -96,13 +112,8 @@ impl Finder {
         }
     }
 
-    /// The next texts are the parts of one document or mail.
-    pub fn begin_parts(&mut self) {
-        self.begun.push(self.found.len());
-    }
-
     /// The document or mail has no more parts. Those without a code are no students.
-    pub fn end_parts(&mut self, place: &str, sender: &str) {
+    fn end_parts(&mut self, place: &str, sender: &str) {
         let Some(first) = self.begun.pop() else { return };
         for one in self.found.split_off(first) {
             // A text and its copy in HTML have the same code.

@@ -1,6 +1,6 @@
 //! Marks for what students hand in.
 //!
-//! 1. [`Finder`] finds the codes in files: texts, mails, documents, tables and zips.
+//! 1. [`containers`] takes the texts out of mails, documents, tables and zips, and [`Finder`] finds the codes in them.
 //! 2. [`Course`] has the tasks and lessons of the teacher, and [`ClassList`] the students.
 //! 3. [`grade`] decides who is who, plays each run again, and collects the [`Marks`].
 //! 4. [`table`] writes them as text, as CSV and for learning platforms.
@@ -9,7 +9,6 @@
 //! a number of events and not a time, so all machines give the same marks.
 
 mod class;
-#[cfg(feature = "files")]
 pub mod containers;
 mod course;
 mod found;
@@ -21,7 +20,7 @@ pub mod table;
 
 pub use class::ClassList;
 pub use course::{Assignment, Course};
-pub use found::{Finder, Found};
+pub use found::{Finder, Found, Piece};
 #[cfg(feature = "files")]
 pub use json::json;
 pub use judged::EVENTS_MAX;

@@ -21,7 +21,8 @@ mod team;
 
 pub use ask::{Answer, Flaw, PlayedScenario, Request};
 pub use log::{LogFile, ReadLog, read_log};
-pub use marking::{Marked, Marking, Piece, Subject};
+pub use marking::{Marked, Marking, Subject};
+pub use recraft_marks::Piece;
 pub use recraft_script::Completion;
 pub use serve::serve;
 pub use team::Team;

@@ -1,7 +1,7 @@
 //! Marks for the hand-ins of a class, as `recraft grade` gives them.
 
 use recraft_marks::table::{self, Points};
-use recraft_marks::{Assignment, ClassList, Finder, Host, grade};
+use recraft_marks::{Assignment, ClassList, Finder, Host, Piece, grade};
 use recraft_script::parse;
 use recraft_sim::{code_of_choice, code_of_record};
 use recraft_words::t;
@@ -28,16 +28,6 @@ pub enum Subject {
     },
 }
 
-/// What the page has found in the files. See [`Finder`].
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Piece {
-    /// `text`, `problem`, or `begin` and `end` around the parts of a document or a mail.
-    pub kind: String,
-    pub place: String,
-    pub sender: String,
-    pub text: String,
-}
-
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Marked {
     /// The cells of the table. The first row is its head.
@@ -52,7 +42,6 @@ pub struct Marked {
 
 code_of_record!(Marking { name, subject, pieces, class, points });
 code_of_choice!(Subject { 0 => Scenario(text), 1 => Quiz { title, templates } });
-code_of_record!(Piece { kind, place, sender, text });
 code_of_record!(Marked { rows, remarks, csv, excel, gradebook });
 
 pub(crate) fn mark(Marking { name, subject, pieces, class, points }: Marking) -> Result<Marked, String> {
@@ -65,16 +54,9 @@ pub(crate) fn mark(Marking { name, subject, pieces, class, points }: Marking) ->
     let course = vec![assignment.ok_or(t!("This scenario has no task and no questions."))?];
     let class = class.map(|text| ClassList::read(text.as_bytes())).transpose();
     let class = class.map_err(|why| t!("The class list cannot be read: {why}.", why))?;
+    let mut finder = Finder::default();
+    pieces.into_iter().for_each(|piece| finder.look_into(piece));
     // The page stops a worker by ending it.
-    let mut finder = Finder::new(|| false);
-    for Piece { kind, place, sender, text } in pieces {
-        match kind.as_str() {
-            "text" => finder.add_text(&place, &sender, &text),
-            "begin" => finder.begin_parts(),
-            "end" => finder.end_parts(&place, &sender),
-            _ => finder.fail(&place, text),
-        }
-    }
     let marks = grade(
         &course,
         finder.finish(),

@@ -1,6 +1,6 @@
 //! Marks without a terminal: the teacher drops the hand-ins for the task, the lesson or the quiz on the stage.
 //!
-//! `assets/hand-ins.js` unpacks the files, and a worker judges them as `recraft grade` does. Nothing leaves the browser.
+//! One worker unpacks the files, and another one judges them as `recraft grade` does. Nothing leaves the browser.
 
 pub mod view;
 
@@ -48,8 +48,8 @@ impl Marks {
                 self.mark(page, lessons);
             }
             MarksMsg::Class(pieces) => match pieces.as_deref() {
-                Ok([list]) if list.kind == "text" => {
-                    self.class = Some((list.place.clone(), list.text.clone()));
+                Ok([Piece::Text { place, text, .. }]) => {
+                    self.class = Some((place.clone(), text.clone()));
                     self.mark(page, lessons);
                 }
                 _ => self.problem = Some(t!("Save the class list as CSV, and choose that file.").into()),

@@ -45,8 +45,7 @@ impl Sharing {
             ));
         }
         if given.iter().any(|(_, text)| text.as_ref().is_some_and(|text| text.contains(MARK))) {
-            let piece = |(place, text): (String, Option<String>)| Piece {
-                kind: "text".into(),
+            let piece = |(place, text): (String, Option<String>)| Piece::Text {
                 place,
                 sender: String::new(),
                 text: text.unwrap_or_default(),

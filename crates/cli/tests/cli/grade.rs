@@ -149,7 +149,9 @@ fn zip(files: &[(&str, &[u8])], locked: &str) -> Vec<u8> {
 fn codes_in_mails_and_workbooks_are_found_and_their_other_parts_are_no_students() {
     let folder = folder("grade-containers");
     let code = |name: &str| code(name, vec![work("stop-a-cluster", SOLVED)]);
-    let head = "From: Z <zoe@u.example>\r\nMIME-Version: 1.0\r\n";
+    // Real mails have this many fields before the sender.
+    let servers = "Received: from one.example by other.example\r\n\twith SMTP\r\n".repeat(200);
+    let head = format!("{servers}From: Z <zoe@u.example>\r\nMIME-Version: 1.0\r\n");
     let body = base64(format!("Grüße! {}", code("Body")).as_bytes());
     let text = format!(
         "{head}Content-Type: text/plain; charset=utf-8\r\nContent-Transfer-Encoding: base64\r\n\r\n{body}"
