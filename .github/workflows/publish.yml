@@ -1,7 +1,7 @@
-# Publishes each push to main: the lab and its book on GitHub Pages, and the packages as the release "Latest build". A fork gets its own
-# lab in this way. Once, in the settings of the repository: Pages, Source, "GitHub Actions".
+# Publishes each push to main after all tests have passed: the lab and its book on GitHub Pages, and the packages as the release "Latest
+# build". A fork gets its own lab in this way. Once, in the settings of the repository: Pages, Source, "GitHub Actions".
 #
-# A release that you make by hand gets the packages, too. If the repository has the secret NPM_TOKEN, its npm package is published.
+# A release that you make by hand gets the packages, too. CONTRIBUTING.md says how to publish its npm package.
 name: Publish
 
 on:
@@ -18,7 +18,13 @@ concurrency:
   group: publish-${{ github.event_name }}
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+    with:
+      release: true
+
   page:
+    needs: test
     if: github.event_name != 'release'
     runs-on: ubuntu-latest
     timeout-minutes: 60
@@ -63,7 +69,10 @@ jobs:
       - uses: Swatinem/rust-cache@v2
         with:
           key: ${{ matrix.packages }}
-      - run: cargo xtask package ${{ matrix.packages }}
+      - run: cargo xtask package ${{ matrix.packages }} --tag="$TAG"
+        shell: bash
+        env:
+          TAG: ${{ github.event.release.tag_name }}
       - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.packages }} on ${{ matrix.system }}
@@ -72,7 +81,7 @@ jobs:
 
   # In the same workflow, because a release that a workflow makes does not start another one.
   release:
-    needs: build
+    needs: [test, build]
     runs-on: ubuntu-latest
     permissions:
       contents: write
@@ -85,29 +94,40 @@ jobs:
         with:
           path: packages
           merge-multiple: true
-      - name: Replace the latest build
+      # The release stays, and its tag moves. GitHub deletes a tag with a delay, so a new release with the same tag can become a draft.
+      - name: Update the latest build
         if: github.event_name != 'release'
         run: |
-          gh release delete latest-build --cleanup-tag --yes || echo "This is the first one."
-          gh release create latest-build packages/* --target "$GITHUB_SHA" --latest --title "Latest build" --notes "The packages of the last push to main."
+          gh release view latest-build > /dev/null ||
+            gh release create latest-build --target "$GITHUB_SHA" --title "Latest build" --notes "The packages of the last push to main."
+          gh release upload latest-build packages/* --clobber
+          gh release edit latest-build --target "$GITHUB_SHA" --draft=false --latest
+          gh api --method PATCH "repos/$GH_REPO/git/refs/tags/latest-build" --raw-field sha="$GITHUB_SHA" --field force=true
       - name: Attach the packages to the release
         if: github.event_name == 'release'
         run: gh release upload "$TAG" packages/* --clobber
 
   npm:
     name: publish to npm
-    needs: build
-    if: github.event_name == 'release'
+    needs: [test, build]
+    if: github.event_name == 'release' && vars.PUBLISH_TO_NPM == 'true'
     runs-on: ubuntu-latest
+    # Trusted publishing: npm accepts this workflow itself, without a token.
+    permissions:
+      id-token: write
+    env:
+      TAG: ${{ github.event.release.tag_name }}
+      CHANNEL: ${{ github.event.release.prerelease && 'next' || 'latest' }}
     steps:
       - uses: actions/download-artifact@v8
         with:
           name: npm page file on ubuntu-latest
-      - name: Publish, if there is a token
-        env:
-          TOKEN: ${{ secrets.NPM_TOKEN }}
+      - uses: actions/setup-node@v6
+        with:
+          # Trusted publishing needs npm 11.5.1 or later, which comes with this version.
+          node-version: 24
+      - name: Make sure that the package has the version of the tag
         run: |
-          if [ -z "$TOKEN" ]; then echo "This repository has no secret NPM_TOKEN."; exit; fi
-          registry=$(npm config get registry)
-          npm config set "${registry#https:}:_authToken" "$TOKEN"
-          npm publish ./recraft-lab.tgz --access public
+          version=$(tar -xOf recraft-lab.tgz package/package.json | jq --raw-output .version)
+          if [ "$version" != "${TAG#v}" ]; then echo "The tag $TAG is no version. Use a tag such as v1.2.0."; exit 1; fi
+      - run: npm publish ./recraft-lab.tgz --access public --tag "$CHANNEL"

@@ -1,16 +1,22 @@
-# Runs the tests on each push and for each pull request.
+# Runs the tests on each push and for each pull request. On main, the workflow Publish calls this one before it publishes.
 name: Test
 
 on:
   push:
-    branches: ["**"]
+    branches-ignore: [main]
   pull_request:
+  workflow_call:
+    inputs:
+      release:
+        description: Also run the tests for a release
+        type: boolean
+        default: false
 
 permissions:
   contents: read
 
 concurrency:
-  group: test-${{ github.ref }}
+  group: test-${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
@@ -22,7 +28,7 @@ jobs:
       fail-fast: false
       matrix:
         parts:
-          - format scripts clippy tidy words native
+          - format scripts clippy tidy words native stories
           - size e2e
           - e2e --browser firefox
     steps:
@@ -36,6 +42,16 @@ jobs:
           key: tools-${{ matrix.parts }}-${{ hashFiles('Cargo.lock', 'xtask/src/setup/*') }}
       # Each part runs alone on your machine, too: `cargo xtask test PART`.
       - run: cargo xtask test ${{ matrix.parts }}
+
+  sites:
+    name: the lab in the sites of other generators
+    if: inputs.release
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - uses: Swatinem/rust-cache@v2
+      - run: cargo xtask test sites
 
   trunk:
     name: the page that Trunk builds

@@ -7,19 +7,18 @@ use std::fs;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 
+use clap::ValueEnum;
+use flate2::Compression;
+use flate2::write::GzEncoder;
+use serde_json::{Value, json};
+use zip::ZipWriter;
+use zip::write::SimpleFileOptions;
+
 use crate::failure::{Failure, OrFail, Outcome};
 use crate::options::{Package, Packages};
 use crate::page::Form;
 use crate::process::{cargo, command, output, run_aside};
-use crate::{page, project, setup};
-use clap::ValueEnum;
-use flate2::Compression;
-use flate2::write::GzEncoder;
-use serde_json::Value;
-use zip::ZipWriter;
-use zip::write::SimpleFileOptions;
-
-use crate::bundle;
+use crate::{bundle, page, project, setup};
 
 const LICENCES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
 /// The hook for MkDocs, which is beside the page in every package.
@@ -54,7 +53,7 @@ pub fn package(options: &Packages) -> Outcome {
     fs::create_dir_all(folder()).or_fail("the folder for the packages cannot be made")?;
     for package in chosen {
         let file = match package {
-            Package::Npm => npm(&form.folder())?,
+            Package::Npm => npm(&form.folder(), version(options.tag.as_deref()))?,
             Package::Page => page_archive(&form.folder())?,
             Package::File => write("recraft-lab.html", bundle::document(&form.folder())?.as_bytes())?,
             Package::Recraft => recraft()?,
@@ -112,15 +111,21 @@ fn licences(under: &str) -> Outcome<Vec<Entry>> {
     LICENCES.iter().map(|name| Entry::read(format!("{under}{name}"), &project::root().join(name))).collect()
 }
 
+/// The version that a tag names, or else that of the project.
+fn version(tag: Option<&str>) -> &str {
+    let named = tag.map(|tag| tag.strip_prefix('v').unwrap_or(tag));
+    named.filter(|named| semver::Version::parse(named).is_ok()).unwrap_or(VERSION)
+}
+
 /// The package for npm, as `npm pack` writes it.
-fn npm(page: &Path) -> Outcome<PathBuf> {
+fn npm(page: &Path, version: &str) -> Outcome<PathBuf> {
     let source = project::root().join("npm");
     let mut files = entries(&source, "package/")?;
     files.retain(|entry| !["package/page.d.ts", "package/pictures.d.ts"].contains(&&*entry.path));
     for entry in &mut files {
         entry.is_program = entry.path.starts_with("package/bin/");
         if entry.path == "package/package.json" {
-            entry.bytes = manifest(&entry.bytes)?;
+            entry.bytes = manifest(&entry.bytes, version)?;
         }
     }
     let html =
@@ -158,13 +163,14 @@ fn pictures(page: &Path) -> Outcome<Vec<Entry>> {
     Ok(modules)
 }
 
-/// The manifest of the package, with the version of this project and the address of its repository.
-fn manifest(text: &[u8]) -> Outcome<Vec<u8>> {
+/// The manifest of the package, with its version and the address of its repository.
+fn manifest(text: &[u8], version: &str) -> Outcome<Vec<u8>> {
     let mut manifest: Value = serde_json::from_slice(text).or_fail("npm/package.json cannot be read")?;
-    manifest["version"] = VERSION.into();
+    manifest["version"] = version.into();
     // GitHub sets this in workflows. npm compares it with the place from which a package is published.
     if let Ok(name) = std::env::var("GITHUB_REPOSITORY") {
-        manifest["repository"] = format!("github:{name}").into();
+        manifest["repository"] =
+            json!({ "type": "git", "url": format!("git+https://github.com/{name}.git") });
     }
     serde_json::to_vec_pretty(&manifest).or_fail("the manifest cannot be written")
 }
@@ -251,17 +257,16 @@ fn tar(files: &[Entry]) -> Outcome<Vec<u8>> {
 mod tests {
     #[cfg(target_os = "linux")]
     use super::needs_nothing;
-    use super::{Entry, VERSION, manifest, tar};
+    use super::{Entry, VERSION, manifest, tar, version};
     use flate2::read::GzDecoder;
 
     #[test]
-    fn the_npm_package_has_the_version_of_the_project() {
-        let written = manifest(include_bytes!("../../npm/package.json")).unwrap();
+    fn the_npm_package_has_the_version_of_the_tag_or_else_of_the_project() {
+        let written = manifest(include_bytes!("../../npm/package.json"), version(Some("v1.2.0"))).unwrap();
         let written: serde_json::Value = serde_json::from_slice(&written).unwrap();
-        assert_eq!(
-            (written["name"].as_str(), written["version"].as_str()),
-            (Some("recraft-lab"), Some(VERSION))
-        );
+        assert_eq!((&written["name"], &written["version"]), (&"recraft-lab".into(), &"1.2.0".into()));
+        assert_eq!(version(Some("2.0.0-beta.1")), "2.0.0-beta.1");
+        assert_eq!([None, Some(""), Some("spring-course"), Some("v1.2")].map(version), [VERSION; 4]);
     }
 
     /// This test is compiled as usual, so it needs the C library of this system.

@@ -1,12 +1,14 @@
-//! Every `cargo xtask` command in the workflows and in the documentation is a valid one.
+//! Every `cargo xtask` command in the workflows and in the documentation is a valid one, and nothing is published
+//! without its tests.
 
 use std::fs;
 use std::path::PathBuf;
 
-use clap::Parser;
 use clap::error::ErrorKind;
+use clap::{Parser, ValueEnum};
 use xtask::options::Options;
 use xtask::project;
+use xtask::test::Part;
 use yaml_rust2::{Yaml, YamlLoader};
 
 /// Fails if a command cannot be read as the command line does.
@@ -41,19 +43,52 @@ fn workflows_use_valid_commands() {
     let mut checked = 0;
     for file in files(".github/workflows", ".yml") {
         let place = project::shown(&file);
-        let workflow = YamlLoader::load_from_str(&fs::read_to_string(file).unwrap()).unwrap().remove(0);
-        for (_, job) in workflow["jobs"].as_hash().unwrap() {
-            for step in job["steps"].as_vec().into_iter().flatten() {
-                for command in commands(step["run"].as_str().unwrap_or_default()) {
-                    for command in with_matrix(&command, &job["strategy"]["matrix"]) {
-                        assert_is_valid(&command, &place);
-                        checked += 1;
-                    }
-                }
-            }
+        for command in commands_of(&workflow(file.file_name().unwrap().to_str().unwrap())) {
+            assert_is_valid(&command, &place);
+            checked += 1;
         }
     }
     assert!(checked >= 6, "only {checked} commands were found");
+}
+
+fn commands_of(workflow: &Yaml) -> Vec<String> {
+    let mut found = Vec::new();
+    for job in workflow["jobs"].as_hash().unwrap().values() {
+        for step in job["steps"].as_vec().into_iter().flatten() {
+            for command in commands(step["run"].as_str().unwrap_or_default()) {
+                found.extend(with_matrix(&command, &job["strategy"]["matrix"]));
+            }
+        }
+    }
+    found
+}
+
+fn workflow(name: &str) -> Yaml {
+    let text = fs::read_to_string(project::root().join(".github/workflows").join(name)).unwrap();
+    YamlLoader::load_from_str(&text).unwrap().remove(0)
+}
+
+#[test]
+fn nothing_is_published_before_all_parts_of_the_tests_have_passed() {
+    let publish = workflow("publish.yml");
+    let tests = &publish["jobs"]["test"];
+    assert_eq!(tests["uses"].as_str(), Some("./.github/workflows/test.yml"));
+    assert_eq!(tests["with"]["release"].as_bool(), Some(true));
+    // Only a job with permissions of its own can publish.
+    let jobs = publish["jobs"].as_hash().unwrap();
+    let publishing: Vec<_> = jobs.iter().filter(|(_, job)| !job["permissions"].is_badvalue()).collect();
+    assert_eq!(publishing.len(), 3);
+    for (name, job) in publishing {
+        let needs = job["needs"].as_vec().cloned().unwrap_or_else(|| vec![job["needs"].clone()]);
+        assert!(
+            needs.iter().any(|need| need.as_str() == Some("test")),
+            "{name:?} does not wait for the tests"
+        );
+    }
+    let run: Vec<String> = commands_of(&workflow("test.yml"));
+    for part in Part::value_variants().iter().map(|part| part.name()) {
+        assert!(run.iter().any(|command| command.split(' ').any(|word| word == part)), "no job runs {part}");
+    }
 }
 
 /// The commands that a command with `${{ matrix.NAME }}` means.
