@@ -14,7 +14,7 @@ pub const PAGE: &str = "RECRAFT_PAGE";
 pub fn run(program: &str, arguments: &[String]) -> Outcome {
     // A picture looks the same in both forms. Speed does not.
     let form = if program == "shots" { Form::Quick } else { Form::Release };
-    setup::for_page_in(form, &[chosen_browser(arguments)?])?;
+    setup::for_page_in(form, chosen_browser(arguments)?)?;
     page::build(form)?;
     let mut cargo = process::cargo();
     cargo.args(["run", "--package", "recraft-e2e", "--bin", program, "--"]).args(arguments);

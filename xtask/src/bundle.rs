@@ -9,9 +9,6 @@ use std::fs;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 
-use crate::failure::{Failure, OrFail, Outcome};
-use crate::page::Form;
-use crate::{complete, digest, page, project, setup};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use flate2::Compression;
@@ -21,6 +18,10 @@ use lol_html::{RewriteStrSettings, element, rewrite_str};
 use serde_json::{Map, json};
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
+
+use crate::failure::{Failure, OrFail, Outcome};
+use crate::page::Form;
+use crate::{complete, digest, page, project, setup};
 
 const FETCH: &str = include_str!("bundle.js");
 const README: &str = "\

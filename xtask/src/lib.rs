@@ -7,8 +7,9 @@
 //! - [`page`] builds the page: [`assemble`] follows `index.html`, and [`complete`] adds the files that are made
 //!   of the sources;
 //! - [`site`] serves a folder, and [`serve`] builds and serves the page;
-//! - [`test`] runs the parts of the test suite: [`controls`] checks that the tests use every control, [`scripts`]
-//!   checks the JavaScript and the workflows, and [`trunk`] compares the two ways to build the page;
+//! - [`test`] runs the parts of the test suite: [`stories`] runs the browser tests, [`scripts`] checks the
+//!   JavaScript and the workflows, and [`trunk`] compares the two ways to build the page. [`controls`] and
+//!   [`long_files`] only report;
 //! - [`size`] measures the page, [`bundle`] packs it into one file, and [`package`] makes the packages of a release;
 //! - [`book`] builds the book, and [`book_pages`] changes its pages;
 //! - [`words`] updates the message files.
@@ -25,6 +26,7 @@ pub mod complete;
 pub mod controls;
 pub mod digest;
 pub mod failure;
+pub mod long_files;
 pub mod offline;
 pub mod options;
 pub mod package;
@@ -36,6 +38,7 @@ pub mod serve;
 pub mod setup;
 pub mod site;
 pub mod size;
+pub mod stories;
 pub mod test;
 pub mod trunk;
 pub mod words;

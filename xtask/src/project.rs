@@ -5,7 +5,8 @@ use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::failure::{OrFail, Outcome};
+use crate::failure::{Failure, OrFail, Outcome};
+use crate::process::{command, output};
 
 /// The folder with the workspace's `Cargo.toml`.
 pub fn root() -> &'static Path {
@@ -55,6 +56,19 @@ pub fn files(folder: &Path) -> Outcome<Vec<PathBuf>> {
     }
     found.sort();
     Ok(found)
+}
+
+/// The files of the project that match one of these patterns, by their paths from the root.
+pub fn sources(patterns: &[&str]) -> Outcome<Vec<PathBuf>> {
+    let mut git = command("git");
+    git.args(["ls-files", "--cached", "--others", "--exclude-standard"]).args(patterns);
+    let list = output(&mut git).unwrap_or_default();
+    let sources: Vec<PathBuf> =
+        list.lines().map(PathBuf::from).filter(|file| root().join(file).is_file()).collect();
+    if sources.is_empty() {
+        return Err(Failure::new("git lists no sources").advice("run this in a clone of the project"));
+    }
+    Ok(sources)
 }
 
 /// Copies all files in a folder to another folder.

@@ -3,13 +3,13 @@
 use std::path::PathBuf;
 use std::process::Command;
 
-use crate::failure::{Failure, Outcome};
-use crate::process::{command, output, run};
+use crate::failure::Outcome;
+use crate::process::{command, run};
 use crate::{project, setup};
 
 /// Checks the format, the types and the usual mistakes of all scripts, and then the workflows.
 pub fn check() -> Outcome {
-    let scripts = scripts()?;
+    let scripts = project::sources(&["*.js", "*.d.ts"])?;
     let is_script = |file: &&PathBuf| file.extension().is_some_and(|extension| extension == "js");
     let steps = [
         tool(
@@ -36,19 +36,6 @@ pub fn check() -> Outcome {
         outcome = outcome.and(run(&mut step));
     }
     outcome
-}
-
-/// The scripts and the types that belong to the project.
-fn scripts() -> Outcome<Vec<PathBuf>> {
-    let mut git = command("git");
-    git.args(["ls-files", "--cached", "--others", "--exclude-standard", "*.js", "*.d.ts"]);
-    let list = output(&mut git).unwrap_or_default();
-    let scripts: Vec<PathBuf> =
-        list.lines().map(PathBuf::from).filter(|file| project::root().join(file).is_file()).collect();
-    if scripts.is_empty() {
-        return Err(Failure::new("git lists no scripts").advice("run this in a clone of the project"));
-    }
-    Ok(scripts)
 }
 
 fn tool<'a>(program: &str, options: &[&str], files: impl IntoIterator<Item = &'a PathBuf>) -> Command {

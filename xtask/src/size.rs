@@ -1,152 +1,153 @@
-//! `cargo xtask size`: the size of the built page after compression.
-//!
-//! It includes everything that a visitor can load: program, scripts, styles (in the page itself), texts and lessons.
-//! The size is measured after gzip, which static hosts with compression use. Of the
-//! languages, only the one with the largest texts counts.
+//! `cargo xtask size`: what a first visit loads, after gzip, which nearly every host uses. The other files are listed.
 
-use std::collections::BTreeMap;
 use std::fs;
-use std::io::Write;
+use std::io::Write as _;
 use std::path::Path;
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use serde_json::{Map, Value};
+use serde_json::{Value, json};
 
 use crate::failure::{Failure, OrFail, Outcome};
 use crate::page::Form;
 use crate::{page, project, setup};
 
-/// The limit for the size of the whole page.
+/// The limit for a first visit.
 pub const BUDGET_BYTES: usize = 1_600_000;
 
-/// The kinds of files in the list. The last one contains all others.
-const KINDS: [&str; 5] = ["wasm", "js", "html", "words", "other"];
+/// The files that the page needs for its start, by the beginning of their paths, and perhaps the end. A visit loads one
+/// file of each line: for example, the texts of one language. A browser test compares this with a real visit.
+const FIRST_VISIT: [&[&str]; 10] = [
+    &["index.html"],
+    &["icon.svg"],
+    &["manifest.webmanifest"],
+    &["boot.js"],
+    &["words.js"],
+    &["words/languages.json"],
+    &["words/", ".txt"],
+    &["posters/first-"],
+    &["recraft-lab-", ".js"],
+    &["recraft-lab-", ".wasm"],
+];
 
-/// The total size of all files of one kind.
-#[derive(Clone, Copy, Debug, Default)]
-struct Weight {
-    files: usize,
-    raw_bytes: usize,
+/// The line of [`FIRST_VISIT`] that has this file of the page.
+pub fn place_in_first_visit(path: &str) -> Option<usize> {
+    let fits = |ends: &&[&str]| path.starts_with(ends[0]) && ends[1..].iter().all(|end| path.ends_with(end));
+    FIRST_VISIT.iter().position(fits).filter(|_| !path.contains("-lessons-"))
+}
+
+struct File {
+    path: String,
     gzip_bytes: usize,
 }
 
-impl Weight {
-    fn add(&mut self, other: Self) {
-        self.files += other.files;
-        self.raw_bytes += other.raw_bytes;
-        self.gzip_bytes += other.gzip_bytes;
+/// The files of a page.
+struct Weights {
+    /// Where a visit loads one of several files, this has the largest one.
+    first_visit: Vec<File>,
+    others: Vec<File>,
+}
+
+impl Weights {
+    fn of(mut files: Vec<File>) -> Self {
+        files.sort_by_key(|file| std::cmp::Reverse(file.gzip_bytes));
+        let mut is_counted = [false; FIRST_VISIT.len()];
+        let counts = |file: &File| {
+            place_in_first_visit(&file.path)
+                .is_some_and(|place| !std::mem::replace(&mut is_counted[place], true))
+        };
+        let (first_visit, others) = files.into_iter().partition(counts);
+        Self { first_visit, others }
     }
 }
 
-/// Builds the page if necessary, and prints its size. Fails if it is over the limit.
+/// Builds the page if necessary, and prints its size. Fails if a first visit is over the limit.
 pub fn size(as_json: bool) -> Outcome {
     setup::for_page(Form::Release)?;
     page::build(Form::Release)?;
-    report(as_json)
-}
-
-/// Prints the size of the last built page. Fails if it is over the limit.
-fn report(as_json: bool) -> Outcome {
     let weights = weigh(&Form::Release.folder())?;
-    let (total, optimised) = (total(&weights), setup::is_optimising());
     if as_json {
-        println!("{}", json(&weights, total, optimised));
+        println!("{}", json(&weights));
     } else {
-        print(&weights, total, optimised);
+        print(&weights);
     }
-    if total <= BUDGET_BYTES {
+    let bytes = total(&weights.first_visit);
+    if bytes <= BUDGET_BYTES {
         return Ok(());
     }
-    Err(Failure::new(format!(
-        "the page weighs {total} bytes after gzip, more than its limit of {BUDGET_BYTES}"
-    ))
-    .at(Form::Release.folder().display())
-    .advice("look at what was added last; `twiggy` or `cargo bloat` show what WebAssembly is made of"))
+    Err(Failure::new(format!("a first visit loads {bytes} bytes after gzip, more than {BUDGET_BYTES}"))
+        .at(Form::Release.folder().display())
+        .advice("load on request what few people need; `twiggy` shows what WebAssembly is made of"))
 }
 
-/// The size of the last built page, in bytes after gzip.
-///
-/// # Errors
-/// If the built page cannot be read.
+/// What a first visit to the last built page loads, in bytes after gzip.
 pub fn weighed() -> Outcome<usize> {
-    Ok(total(&weigh(&Form::Release.folder())?))
+    Ok(total(&weigh(&Form::Release.folder())?.first_visit))
 }
 
-fn total(weights: &[Weight]) -> usize {
-    weights.iter().map(|weight| weight.gzip_bytes).sum()
+fn total(files: &[File]) -> usize {
+    files.iter().map(|file| file.gzip_bytes).sum()
 }
 
-fn weigh(folder: &Path) -> Outcome<[Weight; KINDS.len()]> {
-    let mut groups = BTreeMap::<(usize, String), Weight>::new();
-    for file in project::files(folder)? {
-        if is_for_other_pages(file.strip_prefix(folder).unwrap_or(&file)) {
-            continue;
-        }
-        let bytes = fs::read(&file).or_fail("a file of the page cannot be read")?;
-        let weight = Weight { files: 1, raw_bytes: bytes.len(), gzip_bytes: gzip_length(&bytes)? };
-        let name = file.file_name().and_then(|name| name.to_str()).unwrap_or_default();
-        let extension = file.extension().and_then(|extension| extension.to_str()).unwrap_or_default();
-        // A visitor loads the texts of one language.
-        let (kind, group) = match extension {
-            "txt" => ("words", name.split('-').next().unwrap_or_default()),
-            other => (other, ""),
-        };
-        let kind = KINDS.iter().position(|known| *known == kind).unwrap_or(KINDS.len() - 1);
-        groups.entry((kind, group.to_owned())).or_default().add(weight);
-    }
-    let mut weights = [Weight::default(); KINDS.len()];
-    for ((kind, _), weight) in groups {
-        if weight.gzip_bytes > weights[kind].gzip_bytes {
-            weights[kind] = weight;
-        }
-    }
-    Ok(weights)
+fn weigh(folder: &Path) -> Outcome<Weights> {
+    let weigh = |file: &Path| {
+        let mut packed = GzEncoder::new(Vec::new(), Compression::default());
+        packed.write_all(&fs::read(file)?)?;
+        let path = file.strip_prefix(folder).unwrap_or(file).to_string_lossy().replace('\\', "/");
+        std::io::Result::Ok(File { path, gzip_bytes: packed.finish()?.len() })
+    };
+    let files: Result<_, _> = project::files(folder)?.iter().map(|file| weigh(file)).collect();
+    files.map(Weights::of).or_fail("a file of the page cannot be read")
 }
 
-/// Whether only other pages load this file: the element for embedding the lab, the embedded page, and its
-/// pictures.
-fn is_for_other_pages(path: &Path) -> bool {
-    path.starts_with("posters")
-        || path.ends_with("embed.html")
-        || path.file_stem().is_some_and(|name| name == "recraft-lab" || name == "recraft-lab.d")
+fn json(weights: &Weights) -> Value {
+    let list =
+        |files: &[File]| files.iter().map(|file| (file.path.clone(), file.gzip_bytes)).collect::<Value>();
+    json!({
+        "first_visit_gzip_bytes": total(&weights.first_visit),
+        "budget_bytes": BUDGET_BYTES,
+        "is_within_budget": total(&weights.first_visit) <= BUDGET_BYTES,
+        "is_optimised": setup::is_optimising(),
+        "first_visit": list(&weights.first_visit),
+        "others": list(&weights.others),
+    })
 }
 
-fn gzip_length(bytes: &[u8]) -> Outcome<usize> {
-    let mut packed = GzEncoder::new(Vec::new(), Compression::best());
-    packed.write_all(bytes).and_then(|()| packed.finish()).map(|packed| packed.len()).or_fail("gzip failed")
-}
-
-fn json(weights: &[Weight], total: usize, optimised: bool) -> Value {
-    let mut fields = Map::new();
-    for (kind, weight) in KINDS.iter().zip(weights) {
-        fields.insert(format!("{kind}_files_count"), weight.files.into());
-        fields.insert(format!("{kind}_raw_bytes"), weight.raw_bytes.into());
-        fields.insert(format!("{kind}_gzip_bytes"), weight.gzip_bytes.into());
-    }
-    fields.insert("total_gzip_bytes".to_owned(), total.into());
-    fields.insert("budget_bytes".to_owned(), BUDGET_BYTES.into());
-    fields.insert("is_within_budget".to_owned(), (total <= BUDGET_BYTES).into());
-    fields.insert("is_optimised".to_owned(), optimised.into());
-    Value::Object(fields)
-}
-
-fn print(weights: &[Weight], total: usize, optimised: bool) {
-    println!("{:<8} {:>6} {:>11} {:>11}", "kind", "files", "raw", "gzip");
-    for (kind, weight) in KINDS.iter().zip(weights).filter(|(_, weight)| weight.files > 0) {
-        println!(
-            "{kind:<8} {:>6} {:>11} {:>11}",
-            weight.files,
-            kilobytes(weight.raw_bytes),
-            kilobytes(weight.gzip_bytes)
-        );
-    }
-    println!("everything that a visitor can load: {} of {}", kilobytes(total), kilobytes(BUDGET_BYTES));
-    if !optimised {
+fn print(weights: &Weights) {
+    let line = |bytes: usize, what: &str| println!("{:>8.1} kB  {what}", bytes as f64 / 1000.0);
+    println!("A first visit loads, after gzip:");
+    weights.first_visit.iter().for_each(|file| line(file.gzip_bytes, &file.path));
+    line(total(&weights.first_visit), &format!("together (the limit is {} kB)", BUDGET_BYTES / 1000));
+    println!("Loaded later, on request, or by other pages:");
+    let (posters, others): (Vec<_>, Vec<_>) =
+        weights.others.iter().partition(|file| file.path.starts_with("posters/"));
+    others.iter().for_each(|file| line(file.gzip_bytes, &file.path));
+    line(
+        posters.iter().map(|file| file.gzip_bytes).sum(),
+        &format!("{} pictures in posters/", posters.len()),
+    );
+    if !setup::is_optimising() {
         println!("(built without wasm-opt, which is missing here: larger than it need be)");
     }
 }
 
-fn kilobytes(bytes: usize) -> String {
-    format!("{}.{} kB", bytes / 1000, bytes % 1000 / 100)
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_first_visit_has_the_program_and_the_largest_language_but_nothing_that_is_loaded_on_request() {
+        let files = [
+            ("recraft-lab-1_bg.wasm", 1000),
+            ("recraft-lab-1.js", 100),
+            ("words/en-1.txt", 10),
+            ("words/es-1.txt", 20),
+            ("words/es-lessons-1.txt", 30),
+            ("unpacker_bg.wasm", 500),
+            ("recraft-lab.js", 5),
+        ];
+        let weights =
+            Weights::of(files.map(|(path, gzip_bytes)| File { path: path.into(), gzip_bytes }).into());
+        assert_eq!((total(&weights.first_visit), total(&weights.others)), (1120, 545));
+    }
 }

@@ -1,19 +1,14 @@
-//! `cargo xtask test`: all checks of the project, in parts that can also run alone.
+//! `cargo xtask test`: the checks of the project, in parts that can also run alone.
 
-use std::env;
-use std::mem;
-use std::process::Command;
 use std::time::{Duration, Instant};
 
 use clap::ValueEnum;
 
-use crate::browser_tools::PAGE;
-use crate::failure::{Failure, OrFail, Outcome};
+use crate::failure::{Failure, Outcome};
 use crate::options::Tests;
-use crate::page::Form;
-use crate::process::{self, Aside, cargo, cargo_natively, command};
-use crate::setup::{self, Browser, ForTests, Installation};
-use crate::{controls, page, scripts, size, trunk, words};
+use crate::process::{self, cargo, cargo_natively};
+use crate::setup::{self, ForTests, Installation};
+use crate::{long_files, scripts, size, stories, trunk, words};
 
 /// A part of the checks. The fast and most useful ones come first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -30,231 +25,149 @@ pub enum Part {
     Native,
     /// Format, types and usual mistakes of the scripts, and the workflows
     Scripts,
-    /// The size of the page
+    /// The main browser tests, in Chromium, on the quickly built page
+    Stories,
+    /// The size of a first visit. Only with --all, like all parts below
     Size,
-    /// The release page in the browsers. Controls without a test are only listed
+    /// The release page in three browsers. Controls without a test are only listed
     #[value(name = "e2e")]
     EndToEnd,
-    /// Whether Trunk builds the same page. Only where Trunk is installed
+    /// The lab in sites that Docusaurus, Astro and other generators build
+    Sites,
+    /// Whether Trunk builds the same release page. Install Trunk for this
     Trunk,
 }
 
 impl Part {
+    /// What `cargo xtask test` runs without `--all`.
+    pub const USUAL: [Self; 7] =
+        [Self::Format, Self::Clippy, Self::Tidy, Self::Words, Self::Native, Self::Scripts, Self::Stories];
+
     pub fn name(self) -> String {
         self.to_possible_value().map_or_else(String::new, |value| value.get_name().to_owned())
     }
+}
 
-    fn needs_page(self) -> bool {
-        matches!(self, Self::Size | Self::EndToEnd)
-    }
+/// How a part has ended, if nothing has failed.
+#[derive(Debug, PartialEq, Eq)]
+pub enum Verdict {
+    Passed,
+    /// The part could not run, or not all of it. The text says why.
+    Skipped(String),
 }
 
 struct Result {
     part: Part,
-    failure: Option<Failure>,
+    verdict: Outcome<Verdict>,
     took: Duration,
 }
 
-/// Runs the chosen parts, and prints a summary. Fails if any part has failed. The first results come within seconds:
-/// browsers are installed and the page is built meanwhile.
+/// Runs the chosen parts, and prints a summary. The first results come within seconds, because the tools for later
+/// parts are installed meanwhile.
 pub fn test(options: &Tests) -> Outcome {
-    let chosen = if options.parts.is_empty() { Part::value_variants() } else { &options.parts };
-    let begin = Instant::now();
-    let mut tools = set_up(chosen, options)?;
-    let setup_took = begin.elapsed();
-    let results: Vec<Result> = chosen.iter().map(|&part| run(part, options, &mut tools)).collect();
-    sum_up(setup_took, &results)
-}
-
-/// What some of the parts wait for.
-struct Tools {
-    installation: Installation,
-    /// Another program that builds the page.
-    page: Option<Aside>,
-}
-
-fn set_up(chosen: &[Part], options: &Tests) -> Outcome<Tools> {
-    let needs_page = chosen.iter().any(|part| part.needs_page());
-    let browsers = if chosen.contains(&Part::EndToEnd) { options.browsers() } else { Vec::new() };
-    let installation = setup::for_tests(&ForTests {
-        browsers: &browsers,
-        script_checks: chosen.contains(&Part::Scripts),
-        page: needs_page.then(|| options.form()),
+    let parts = options.chosen_parts();
+    let mut tools = setup::for_tests(&ForTests {
+        browsers: parts.iter().flat_map(|&part| options.browsers(part)).collect(),
+        script_checks: parts.contains(&Part::Scripts),
+        bundlers: parts.contains(&Part::EndToEnd),
+        generators: parts.contains(&Part::Sites),
     })?;
-    // If the first part needs the page, its output is worth more than the time.
-    let builds_meanwhile = needs_page
-        && options.form() == Form::Release
-        && !chosen.first().is_some_and(|part| part.needs_page());
-    let page = if builds_meanwhile { Some(start_page_build()?) } else { None };
-    Ok(Tools { installation, page })
+    let results: Vec<Result> = parts.iter().map(|&part| run(part, options, &mut tools)).collect();
+    print!("\n{}", summary(&results));
+    outcome(&results, setup::is_ci())
 }
 
-impl Tools {
-    /// Waits until everything is there that this part needs.
-    fn wait_for(&mut self, part: Part, form: Form) -> Outcome {
-        if matches!(part, Part::Scripts | Part::EndToEnd) {
-            self.installation.wait()?;
-        }
-        if !part.needs_page() {
-            return Ok(());
-        }
-        if let Some(build) = self.page.take() {
-            eprintln!("Waiting for the page, which is built without output");
-            build.wait()?;
-        }
-        let form = if part == Part::Size { Form::Release } else { form };
-        setup::for_page(form)?;
-        page::build(form)
-    }
-}
-
-/// Starts to build the page, in parallel to the first parts. The longest steps use only one processor: the end of
-/// the compilation, and the optimisation of the whole program.
-fn start_page_build() -> Outcome<Aside> {
-    let program = env::current_exe().or_fail("the path of this program is unknown")?;
-    let mut build = command(program);
-    build.arg("build");
-    Ok(Aside::start(build))
-}
-
-fn run(part: Part, options: &Tests, tools: &mut Tools) -> Result {
+fn run(part: Part, options: &Tests, tools: &mut Installation) -> Result {
     eprintln!("\n── {} ──", part.name());
     let begin = Instant::now();
-    let failure = tools.wait_for(part, options.form()).and_then(|()| check(part, options)).err();
-    if let Some(failure) = &failure {
+    let verdict = check(part, options, tools);
+    if let Err(failure) = &verdict {
         eprintln!("{}: {failure}", part.name());
     }
-    Result { part, failure, took: begin.elapsed() }
+    Result { part, verdict, took: begin.elapsed() }
 }
 
-fn sum_up(setup_took: Duration, results: &[Result]) -> Outcome {
-    println!("\n{:<10} {:>8}  result", "part", "seconds");
-    println!("{:<10} {:>8.1}  done", "set-up", setup_took.as_secs_f32());
-    for result in results {
-        let verdict = if result.failure.is_some() { "FAILED" } else { "passed" };
-        println!("{:<10} {:>8.1}  {verdict}", result.part.name(), result.took.as_secs_f32());
+fn check(part: Part, options: &Tests, tools: &mut Installation) -> Outcome<Verdict> {
+    if matches!(part, Part::Scripts | Part::Stories | Part::EndToEnd | Part::Sites) {
+        tools.wait()?;
+        if !setup::has_npm() {
+            return Ok(Verdict::Skipped("it needs Node.js and npm".into()));
+        }
     }
-    let failed: Vec<_> = results.iter().filter(|result| result.failure.is_some()).collect();
-    println!("parts: {} passed, {} failed", results.len() - failed.len(), failed.len());
-    if failed.is_empty() {
+    match part {
+        Part::Format => process::run(cargo().args(["fmt", "--all", "--check"]))?,
+        Part::Clippy => {
+            process::run(cargo().args([
+                "clippy",
+                "--workspace",
+                "--all-targets",
+                "--",
+                "--deny",
+                "warnings",
+            ]))?;
+        }
+        Part::Tidy => {
+            long_files::report()?;
+            process::run(cargo_natively("test").args(["--test", "tidy"]))?;
+        }
+        Part::Words => words::test()?,
+        Part::Native => process::run(cargo_natively("test").arg("--no-fail-fast").args(&options.name))?,
+        Part::Scripts => scripts::check()?,
+        Part::Size => size::size(false)?,
+        Part::Stories | Part::EndToEnd | Part::Sites => return stories::run(part, options),
+        Part::Trunk => return trunk::compare(),
+    }
+    Ok(Verdict::Passed)
+}
+
+fn summary(results: &[Result]) -> String {
+    let mut text = format!("{:<10} {:>8}  result\n", "part", "seconds");
+    let (mut passed, mut failed, mut skipped) = (0, 0, 0);
+    for result in results {
+        let (count, verdict) = match &result.verdict {
+            Ok(Verdict::Passed) => (&mut passed, "passed".to_owned()),
+            Ok(Verdict::Skipped(why)) => (&mut skipped, format!("skipped: {why}")),
+            Err(_) => (&mut failed, "FAILED".to_owned()),
+        };
+        *count += 1;
+        text += &format!("{:<10} {:>8.1}  {verdict}\n", result.part.name(), result.took.as_secs_f32());
+    }
+    text + &format!("parts: {passed} passed, {failed} failed, {skipped} skipped\n")
+}
+
+/// In CI, no person reads the summary, and a publication can depend on the exit code. So every part must run there.
+fn outcome(results: &[Result], is_ci: bool) -> Outcome {
+    let counts = |result: &&Result| match result.verdict {
+        Ok(Verdict::Passed) => false,
+        Ok(Verdict::Skipped(_)) => is_ci,
+        Err(_) => true,
+    };
+    let names: Vec<_> = results.iter().filter(counts).map(|result| result.part.name()).collect();
+    if names.is_empty() {
         return Ok(());
     }
-    let names: Vec<_> = failed.iter().map(|result| result.part.name()).collect();
-    Err(Failure::new("some checks failed")
+    Err(Failure::new("some checks have not passed")
         .at(names.join(", "))
-        .advice("see above what failed; each part runs alone: `cargo xtask test PART`"))
+        .advice("see above why; each part runs alone: `cargo xtask test PART`"))
 }
 
-/// Runs the checks of a part.
-fn check(part: Part, options: &Tests) -> Outcome {
-    match part {
-        Part::Format => process::run(cargo().args(["fmt", "--all", "--check"])),
-        Part::Clippy => clippy(),
-        // The output of passing tests is also shown, because the list of long files is part of it.
-        Part::Tidy => process::run(cargo_natively("test").args(["--test", "tidy", "--", "--show-output"])),
-        Part::Words => words::test(),
-        Part::Native => process::run(cargo_natively("test").arg("--no-fail-fast").args(&options.name)),
-        Part::Scripts => scripts::check(),
-        Part::Size => size::size(false),
-        Part::EndToEnd => end_to_end(options),
-        Part::Trunk => trunk::compare(),
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_part_that_could_not_run_never_counts_as_passed() {
+        let result = |part, verdict| Result { part, verdict, took: Duration::ZERO };
+        let mut results = vec![
+            result(Part::Format, Ok(Verdict::Passed)),
+            result(Part::Trunk, Ok(Verdict::Skipped("Trunk is not installed".into()))),
+        ];
+        let text = summary(&results);
+        assert!(text.contains("0.0  skipped: Trunk is not installed\n"), "{text}");
+        assert!(text.ends_with("parts: 1 passed, 0 failed, 1 skipped\n"), "{text}");
+        assert!(outcome(&results, false).is_ok());
+        assert!(outcome(&results, true).is_err_and(|failure| failure.to_string().contains("trunk")));
+        results.push(result(Part::Native, Err(Failure::new("a test failed"))));
+        assert!(outcome(&results, false).is_err_and(|failure| failure.to_string().contains("native")));
     }
-}
-
-fn clippy() -> Outcome {
-    process::run(cargo().args(["clippy", "--workspace", "--all-targets", "--", "--deny", "warnings"]))
-}
-
-/// The groups of browser tests that depend on the browser: on its events, storage, workers, frames, files and
-/// layout. By default, only these run in Firefox, because tests take twice as long there. `--browser firefox`
-/// runs all of them.
-const DEPEND_ON_THE_BROWSER: [&str; 11] = [
-    "begin::",
-    "embed::",
-    "files::",
-    "keyboard::",
-    "loading::",
-    "offline::",
-    "same_run::",
-    "share::",
-    "smoke::",
-    "trace::",
-    "worker::",
-];
-
-/// The tests that run in WebKit, the engine of Safari: what most visitors do, and what depends on the browser.
-/// WebKit's driver cannot do what some of the others need.
-const IN_WEBKIT: [&str; 13] = [
-    "begin::a_click_on_the_start_button_starts_the_clock",
-    "embed::messages_can_control_a_lab",
-    "files::a_video_is_saved_if_the_browser_can_record_it",
-    "files::the_stage_can_be_saved_as_svg_and_png",
-    "lessons::a_lesson_corrects_wrong_answers_and_continues_after_a_break",
-    "lessons::a_phone_shows_captions_below_the_stage_and_large_buttons",
-    "same_run::runs_end_in_the_same_states_in_the_browser_and_natively",
-    "smoke::the_page_opens_on_a_phone_in_dark_colours",
-    "smoke::the_page_opens_without_errors",
-    "time::buttons_keys_and_pointer_can_reach_any_moment",
-    "tour::a_link_opens_its_run_without_the_tour",
-    "tour::one_key_shows_all_panels_and_the_page_remembers_them",
-    "worker::a_search_does_not_load_the_program_again",
-];
-
-/// The tests that run in this browser, as arguments of the test program. Without arguments, it runs all.
-fn chosen_in(browser: Browser, options: &Tests) -> Vec<&str> {
-    match browser {
-        Browser::WebKit if options.name.is_none() => IN_WEBKIT.to_vec(),
-        Browser::Firefox if options.name.is_none() && !options.has_browser() => {
-            DEPEND_ON_THE_BROWSER.to_vec()
-        }
-        _ => options.name.as_deref().into_iter().collect(),
-    }
-}
-
-/// Runs the browser tests, in all browsers at the same time. The output of each browser is printed in one piece.
-fn end_to_end(options: &Tests) -> Outcome {
-    if options.form() == Form::Quick {
-        eprintln!(
-            "On the quickly built page. Tests of embedded pictures and of use without a network need --release."
-        );
-    }
-    process::run(stories().arg("--no-run"))?;
-    let (mut running, mut outcome) = (Vec::new(), Ok(()));
-    for browser in options.wanted_browsers() {
-        if !setup::can_be_had(browser) {
-            eprintln!("in {browser}: skipped. This engine comes only with packages of Debian and Ubuntu");
-            continue;
-        }
-        let chosen = chosen_in(browser, options);
-        controls::forget(browser);
-        if browser == Browser::WebKit {
-            // Beside two other browsers, it often needs more than a minute to start.
-            outcome = outcome.and(finish(mem::take(&mut running)));
-        }
-        let mut test = stories();
-        test.args(["--", "--test-threads=2"]).args(&chosen);
-        test.env("RECRAFT_BROWSERS", browser.name()).env(PAGE, options.form().profile());
-        running.push((browser, chosen.is_empty(), Aside::start(test)));
-    }
-    outcome.and(finish(running))
-}
-
-/// Waits for the tests in these browsers, and prints their results. A single test uses only some of the controls, so
-/// only complete runs report the unused ones.
-fn finish(running: Vec<(Browser, bool, Aside)>) -> Outcome {
-    let mut outcome = Ok(());
-    for (browser, runs_all, aside) in running {
-        eprintln!("in {browser}:");
-        // A single test uses only some of the controls.
-        let report = || if runs_all { controls::report_unused(browser) } else { Ok(()) };
-        outcome = outcome.and(aside.wait().and_then(|()| report()));
-    }
-    outcome
-}
-
-/// The browser tests, with the libraries that the native tests have compiled.
-fn stories() -> Command {
-    let mut test = cargo();
-    test.args(["test", "--workspace", "--test", "stories"]);
-    test
 }

@@ -9,35 +9,28 @@ use lol_html::{RewriteStrSettings, comments, rewrite_str};
 use crate::failure::{Failure, OrFail, Outcome};
 use crate::page::Form;
 use crate::process::{command, run_aside};
-use crate::{complete, page, project, setup};
+use crate::test::Verdict;
+use crate::{offline, page, project, setup};
 
-/// Builds the page for development in both ways, and compares what a visitor gets.
-pub fn compare() -> Outcome {
+/// Builds the page that is published in both ways, and compares what a visitor gets.
+pub fn compare() -> Outcome<Verdict> {
     if project::find_program("trunk").is_none() {
-        println!("Trunk is not installed, so there is nothing to compare.");
-        return Ok(());
+        return Ok(Verdict::Skipped("Trunk is not installed".into()));
     }
-    setup::for_page(Form::Quick)?;
-    page::build(Form::Quick)?;
+    setup::for_page(Form::Release)?;
+    page::build(Form::Release)?;
     let folder = project::root().join("target/trunk-page");
     let mut trunk = command("trunk");
-    trunk.args(["build", "--cargo-profile", Form::Quick.profile(), "--dist"]).arg(&folder);
+    trunk.args(["build", "--release", "--dist"]).arg(&folder);
     // Trunk refuses the value 1, which many programs set.
     run_aside(trunk.env_remove("NO_COLOR"))?;
-    let mut ours = read(&Form::Quick.folder())?;
-    if let Some(page) = ours.get_mut("index.html") {
-        // The page for development from Trunk can reload itself.
-        *page = normal(&complete::with_reloading(&String::from_utf8_lossy(page))?)?.into_bytes();
-    }
-    let differences = differences(&ours, &read(&folder)?);
+    let differences = differences(&read(&Form::Release.folder())?, &read(&folder)?);
     if differences.is_empty() {
-        return Ok(());
+        return Ok(Verdict::Passed);
     }
-    Err(Failure::new("Trunk builds another page than `cargo xtask build --quick`")
+    Err(Failure::new("Trunk builds another page than `cargo xtask build`")
         .at(differences.join(", "))
-        .advice(
-            "compare these files in target/trunk-page and target/page, and correct xtask/src/assemble.rs",
-        ))
+        .advice("compare these files in target/trunk-page and dist, and correct xtask/src/assemble.rs"))
 }
 
 /// The files of a page by their names, without the differences that no visitor notices.
@@ -53,8 +46,9 @@ fn read(folder: &Path) -> Outcome<Files> {
     let mut found = Files::new();
     for file in &files {
         let name = file.strip_prefix(folder).unwrap_or(file).to_string_lossy().replace('\\', "/");
-        // `cargo xtask serve --watch` adds these two.
-        if name == "built.txt" || name == "reload.js" {
+        // It is made of the hashes of the other files, which differ in names and spaces.
+        if name == offline::FILE {
+            found.insert(name, Vec::new());
             continue;
         }
         let mut bytes = fs::read(file).or_fail("a file of the page cannot be read")?;
@@ -85,11 +79,7 @@ fn normal(page: &str) -> Outcome<String> {
         Ok(())
     }));
     let page = rewrite_str(page, settings).or_fail("the page cannot be read")?;
-    let page = page
-        .replace("<script type=\"module\" src=\"./reload.js\"></script>", "")
-        .replace(" />", ">")
-        .replace("</style>", "\n</style>")
-        .replace('>', ">\n");
+    let page = page.replace(" />", ">").replace("</style>", "\n</style>").replace('>', ">\n");
     let lines = page.split('\n').map(str::trim).filter(|line| !line.is_empty());
     Ok(lines.collect::<Vec<_>>().join("\n"))
 }

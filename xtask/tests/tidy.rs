@@ -1,12 +1,9 @@
-//! Checks the rules for sources: the layers, the length of files, and where certain names may be used.
+//! Checks the rules for sources: the layers, and where certain names may be used.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-
-/// A longer Rust file may have more than one subject.
-const LONG_FILE_LINES: usize = 500;
 
 /// The crates that access the browser. Only the folder [`BROWSER_FOLDER`] may use them.
 const BROWSER_CRATES: [&str; 5] = ["web_sys", "js_sys", "wasm_bindgen", "wasm_bindgen_futures", "gloo"];
@@ -162,17 +159,6 @@ fn features_do_not_use_each_other_in_a_circle() {
     let circle: Vec<String> =
         uses.iter().map(|(feature, others)| format!("{feature} uses {others:?}")).collect();
     expect_none("Each of these features needs another one of them. Move the shared part down.", &circle);
-}
-
-/// This is only a hint: the list is printed, and the test passes.
-#[test]
-fn long_files_are_listed() {
-    for source in sources() {
-        let lines = source.text.lines().count();
-        if lines > LONG_FILE_LINES {
-            println!("hint: {} has {lines} lines. Does it have more than one subject?", source.path);
-        }
-    }
 }
 
 #[test]

@@ -4,7 +4,6 @@
 
 use std::fs::{self, File};
 use std::net::{Ipv4Addr, TcpListener};
-use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -153,7 +152,10 @@ fn run_until_closed(program: &Command, profile: &Path, log: &Path) -> Outcome<Ch
     let errors = output.try_clone().or_fail("the browser's log cannot be shared")?;
     let mut shell = Command::new("sh");
     shell.args(["-c", UNTIL_CLOSED, "sh"]).arg(profile).arg(program.get_program()).args(program.get_args());
-    shell.process_group(0).stdin(Stdio::piped()).stdout(output).stderr(errors);
+    // Other systems only compile these tests.
+    #[cfg(unix)]
+    std::os::unix::process::CommandExt::process_group(&mut shell, 0);
+    shell.stdin(Stdio::piped()).stdout(output).stderr(errors);
     shell.spawn().map_err(|error| Failure::new(format!("the browser cannot be started: {error}")))
 }
 

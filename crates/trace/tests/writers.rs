@@ -1,13 +1,19 @@
 //! The example programs in the documentation write traces that can be read. The test skips languages that are
 //! not installed.
 
+use std::env::consts::EXE_EXTENSION;
+use std::io::Write as _;
 use std::path::PathBuf;
 use std::process::Command;
 
 use recraft_trace::{Format, Source, elections, open};
 
 fn read(name: &str, output: std::io::Result<std::process::Output>) {
-    let Ok(output) = output else { return };
+    let Ok(output) = output else {
+        // `eprintln!` would be hidden, because the test passes.
+        let _ = writeln!(std::io::stderr(), "skipped: {name}, because its language is not installed");
+        return;
+    };
     let text = String::from_utf8_lossy(&output.stdout);
     assert!(output.status.success(), "{name}: {}", String::from_utf8_lossy(&output.stderr));
     let trace = open(&[Source { name, text: &text }]).unwrap_or_else(|unreadable| panic!("{unreadable}"));
@@ -25,9 +31,9 @@ fn each_example_program_writes_a_valid_trace() {
     run("node", &[], "trace.js");
     run("java", &[], "Trace.java");
     run("go", &["run"], "trace.go");
-    let program = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("trace-writer");
+    let program =
+        PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("trace-writer").with_extension(EXE_EXTENSION);
     let compiled = Command::new("rustc").arg(folder.join("trace.rs")).arg("-o").arg(&program).output();
-    if compiled.is_ok_and(|compiled| compiled.status.success()) {
-        read("trace.rs", Command::new(&program).output());
-    }
+    assert!(compiled.is_ok_and(|compiled| compiled.status.success()), "trace.rs cannot be compiled");
+    read("trace.rs", Command::new(&program).output());
 }

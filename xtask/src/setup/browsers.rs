@@ -10,20 +10,20 @@ use crate::failure::{Failure, Outcome};
 use crate::process::{version_numbers, version_of};
 use crate::project::find_program;
 
-use super::{Need, debian};
-
 /// The browser without a user interface comes first: it needs half as much computing time. Debian has a script
 /// for it on the PATH, but a driver can stop only the program itself.
-const CHROMIUM: [&str; 6] = [
+const CHROMIUM: [&str; 8] = [
     "chrome-headless-shell",
     "/usr/lib/chromium/chromium-headless-shell",
     "chromium",
     "chromium-browser",
     "google-chrome",
     "google-chrome-stable",
+    "/Applications/Chromium.app/Contents/MacOS/Chromium",
+    "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
 ];
 const CHROMIUM_DRIVER: &str = "chromedriver";
-const FIREFOX: [&str; 2] = ["firefox-esr", "firefox"];
+const FIREFOX: [&str; 3] = ["firefox-esr", "firefox", "/Applications/Firefox.app/Contents/MacOS/firefox"];
 /// The driver of WebKitGTK starts the browser itself.
 const WEBKIT: [&str; 1] = ["WebKitWebDriver"];
 /// WebKit needs a screen. This program is one that only exists in memory.
@@ -69,14 +69,13 @@ impl fmt::Display for Browser {
     }
 }
 
-/// Whether the tests can use this browser here. Chromium and Firefox exist for every system. WebKit is either
-/// installed, or comes from Debian's packages.
-pub fn can_be_had(browser: Browser) -> bool {
-    browser != Browser::WebKit || has_webkit() || debian::can_install()
-}
-
-fn has_webkit() -> bool {
-    first_of(&WEBKIT).is_some() && find_program(SCREEN).is_some()
+/// Whether this browser is installed, with everything that the tests need to control it.
+pub fn has_browser(browser: Browser) -> bool {
+    match browser {
+        Browser::Chromium => chromium_fits_its_driver() == Some(true),
+        Browser::Firefox => first_of(&FIREFOX).is_some(),
+        Browser::WebKit => first_of(&WEBKIT).is_some() && find_program(SCREEN).is_some(),
+    }
 }
 
 /// Finds the program of a browser, or WebKit's driver, which starts the browser. Does not install anything.
@@ -103,38 +102,19 @@ fn first_of(names: &[&str]) -> Option<PathBuf> {
     names.iter().find_map(find_program)
 }
 
-pub(super) fn need(browser: Browser) -> Need {
-    let (title, version, packages, what_for) = match browser {
-        Browser::Chromium => (
-            "Chromium and its driver",
-            chromium_version(),
-            CHROMIUM_PACKAGES,
-            "Chromium and its driver (of one version)",
-        ),
-        Browser::Firefox => {
-            let version = first_of(&FIREFOX).and_then(|program| version_of(&program));
-            ("Firefox", version, FIREFOX_PACKAGES, "Firefox")
-        }
-        // Its driver does not say which version it is.
-        Browser::WebKit => {
-            let version = has_webkit().then(|| "its driver".to_owned());
-            ("WebKit", version, WEBKIT_PACKAGES, "WebKit, and a screen for it")
-        }
+/// The packages of Debian that bring those of these browsers that are missing.
+pub(super) fn missing_packages(browsers: &[Browser]) -> Vec<&'static str> {
+    let packages = |browser: &Browser| match browser {
+        Browser::Chromium => CHROMIUM_PACKAGES,
+        Browser::Firefox => FIREFOX_PACKAGES,
+        Browser::WebKit => WEBKIT_PACKAGES,
     };
-    Need {
-        title: title.to_owned(),
-        found: version.map(|version| format!("{version}, on the PATH")),
-        source: debian::source(packages),
-        usually_s: 90,
-        compiles: false,
-        install: Box::new(move || debian::install(packages, what_for)),
-    }
+    browsers.iter().filter(|&&browser| !has_browser(browser)).flat_map(packages).copied().collect()
 }
 
-/// The version of Chromium, if its driver has the same major version.
-fn chromium_version() -> Option<String> {
+/// Whether Chromium and its driver have the same major version. `None` if one of them is missing.
+fn chromium_fits_its_driver() -> Option<bool> {
     let browser = version_of(&first_of(&CHROMIUM)?)?;
     let driver = version_of(&find_program(CHROMIUM_DRIVER)?)?;
-    let is_same = version_numbers(&browser).first() == version_numbers(&driver).first();
-    is_same.then_some(browser)
+    Some(version_numbers(&browser).first() == version_numbers(&driver).first())
 }

@@ -1,57 +1,66 @@
-//! Installs packages of Debian and Ubuntu, if this needs no password. Only the tests use this.
+//! Installs packages of Debian and Ubuntu: after a question, or with `CI=true`. Only the tests use this.
 
+use std::io::{self, IsTerminal as _};
 use std::process::{Command, Stdio};
 
 use crate::failure::{Failure, Outcome};
-use crate::process;
-use crate::project;
+use crate::{process, project};
 
-/// The command that installs these packages.
-pub(super) fn source(packages: &[&str]) -> String {
-    format!("apt-get install {}", packages.join(" "))
+/// Whether the packages may be installed. `answer` asks the user, and gives `None` if there is no terminal.
+fn is_allowed(is_ci: bool, answer: impl FnOnce() -> Option<String>) -> bool {
+    is_ci || answer().is_some_and(|answer| matches!(&*answer.trim().to_lowercase(), "y" | "yes"))
 }
 
-/// Installs packages with `apt-get`, as root or with `sudo` without a password.
-pub(super) fn install(packages: &[&str], what_for: &str) -> Outcome {
-    let by_hand = format!("install them yourself, on Debian with: {}", source(packages));
-    let Some(mut update) = apt_get() else {
-        return Err(Failure::new(format!(
-            "{what_for}: missing, and this user may not install packages here"
-        ))
-        .advice(by_hand));
+/// Asks whether these packages may be installed. If not, it says how to install them.
+pub(super) fn ask(packages: &[&str]) -> bool {
+    let line = format!("apt-get install {}", packages.join(" "));
+    let answer = || {
+        io::stdin().is_terminal().then_some(())?;
+        eprint!("The tests need packages of the system. Run `{line}` as root? [y/N] ");
+        io::stdin().lines().next()?.ok()
     };
-    process::run_quietly(update.args(["update", "-qq"]))?;
-    let mut install = apt_get().unwrap_or(update);
+    let may =
+        project::find_program("apt-get").is_some() && is_allowed(super::is_ci(), answer) && may_be_root();
+    if !may {
+        eprintln!("Some tests will be skipped. On Debian and Ubuntu, this installs what they need: {line}");
+    }
+    may
+}
+
+/// Call this only after [`ask`] has allowed it.
+pub(super) fn install(packages: &[&str]) -> Outcome {
+    let mut install = apt_get();
     install.args(["install", "-y", "-qq", "--no-install-recommends"]).args(packages);
-    process::run_quietly(&mut install).map_err(|failure| Failure::new(failure.to_string()).advice(by_hand))
+    process::run_quietly(apt_get().args(["update", "-qq"]))
+        .and_then(|()| process::run_quietly(&mut install))
+        .map_err(|failure| Failure::new(failure.to_string()).advice("install these packages yourself"))
 }
 
-/// Whether packages can be installed here.
-pub(super) fn can_install() -> bool {
-    apt_get().is_some()
-}
-
-/// `apt-get`, if it exists and this user may use it.
-fn apt_get() -> Option<Command> {
-    project::find_program("apt-get")?;
-    let mut command = if is_root() {
-        process::command("apt-get")
-    } else if may_sudo() {
-        let mut sudo = process::command("sudo");
-        sudo.args(["-n", "DEBIAN_FRONTEND=noninteractive", "apt-get"]);
-        sudo
-    } else {
-        return None;
-    };
-    command.env("DEBIAN_FRONTEND", "noninteractive").stdin(Stdio::null());
-    Some(command)
+fn apt_get() -> Command {
+    let mut command = process::command(if is_root() { "env" } else { "sudo" });
+    command.args((!is_root()).then_some("-n")).args(["DEBIAN_FRONTEND=noninteractive", "apt-get"]);
+    command.stdin(Stdio::null());
+    command
 }
 
 fn is_root() -> bool {
     process::output(process::command("id").arg("-u")).is_some_and(|id| id.trim() == "0")
 }
 
-fn may_sudo() -> bool {
-    project::find_program("sudo").is_some()
-        && process::output(process::command("sudo").args(["-n", "true"])).is_some()
+/// `sudo` asks for a password now, and remembers it for the installation, which runs in the background.
+fn may_be_root() -> bool {
+    is_root() || process::run(process::command("sudo").arg("true")).is_ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_allowed;
+
+    #[test]
+    fn packages_are_installed_only_after_a_yes_or_in_ci() {
+        let after = |answer: Option<&str>| is_allowed(false, || answer.map(str::to_owned));
+        assert_eq!([Some("y"), Some("Yes\r")].map(after), [true; 2]);
+        assert_eq!([None, Some(""), Some("n"), Some("why")].map(after), [false; 4]);
+        assert!(is_allowed(true, || panic!("CI is not asked")));
+    }
 }

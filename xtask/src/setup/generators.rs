@@ -8,10 +8,10 @@ use crate::failure::{OrFail, Outcome};
 use crate::process::{command, output, run_aside};
 use crate::project;
 
-use super::{Need, debian, npm};
+use super::{Need, npm};
 
-/// The packages that bring Python's own installer.
-const PYTHON: &[&str] = &["python3-venv"];
+/// The generators of sites. Their tools are large, so they are tested only before a release.
+pub(super) const ALL: [&str; 6] = ["astro", "docusaurus", "mkdocs", "next", "sphinx", "vitepress"];
 
 const REQUIREMENTS: &str = "requirements.txt";
 
@@ -25,24 +25,19 @@ pub fn installed(generator: &str) -> PathBuf {
     project::tools().join("sites").join(generator)
 }
 
-/// What each run of the browser tests uses. The tests for a release [install](ensure) the others.
-pub(super) fn needs() -> Vec<Need> {
-    vec![need("bundlers"), need("docusaurus")]
+/// The packages of Debian that bring Python's own installer, if it is missing.
+pub(super) fn missing_packages() -> Option<&'static str> {
+    output(command("python3").args(["-c", "import ensurepip"])).is_none().then_some("python3-venv")
 }
 
-/// Installs a generator if it is missing.
-pub fn ensure(generator: &'static str) -> Outcome {
-    super::ensure([need(generator)])
-}
-
-fn need(name: &'static str) -> Need {
+pub(super) fn need(name: &'static str) -> Need {
     let is_python = site(name).join(REQUIREMENTS).is_file();
     let list = if is_python { REQUIREMENTS } else { "package-lock.json" };
     let install: fn(&str) -> Outcome = if is_python { with_pip } else { with_npm };
     Need {
         title: name.to_owned(),
         found: is_current(name, list).then(|| "in target/tools".to_owned()),
-        source: if is_python { "pip, into target/tools".to_owned() } else { npm::source() },
+        source: format!("{}, into target/tools", if is_python { "pip" } else { "npm" }),
         usually_s: 30,
         compiles: false,
         // The list is copied at the end, so an installation that was stopped begins again.
@@ -63,9 +58,6 @@ fn is_current(generator: &str, list: &str) -> bool {
 }
 
 fn with_pip(name: &str) -> Outcome {
-    if output(command("python3").args(["-c", "import ensurepip"])).is_none() {
-        debian::install(PYTHON, "Python's installer, which brings generators for the tests")?;
-    }
     let folder = installed(name);
     run_aside(command("python3").args(["-m", "venv"]).arg(&folder))?;
     let python = folder.join(if cfg!(windows) { "Scripts/python.exe" } else { "bin/python" });
@@ -75,7 +67,6 @@ fn with_pip(name: &str) -> Outcome {
 }
 
 fn with_npm(generator: &str) -> Outcome {
-    npm::ensure()?;
     let folder = installed(generator);
     for name in ["package.json", "package-lock.json"] {
         fs::copy(site(generator).join(name), folder.join(name))

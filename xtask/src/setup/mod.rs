@@ -1,8 +1,7 @@
 //! Finds or installs every tool that the commands need. A tool on the PATH is used if its version fits.
 //! Otherwise a fixed version is installed under `target/tools`.
 //!
-//! Only the tests install packages of the system (browsers, with `apt-get`), and only if this needs no
-//! password. Otherwise they say what is missing.
+//! Only the tests install packages of the system, such as browsers, and they ask first.
 
 mod browsers;
 mod cargo_tool;
@@ -20,10 +19,9 @@ use std::time::Instant;
 
 use crate::failure::Outcome;
 use crate::page::Form;
-use crate::project;
 
-pub use browsers::{Browser, can_be_had, installed_browser, installed_chromium_driver};
-pub use npm::{is_optimising, minified, minify, minify_scripts, optimiser};
+pub use browsers::{Browser, has_browser, installed_browser, installed_chromium_driver};
+pub use npm::{has_npm, is_optimising, minified, minify, minify_scripts, optimiser};
 pub use page_scripts::{axe_script, scorm_script};
 pub use script_checks::folder as script_checks;
 
@@ -49,24 +47,57 @@ pub fn for_page(form: Form) -> Outcome {
 }
 
 /// What the tests need, apart from the tools for the page.
-pub struct ForTests<'a> {
-    pub browsers: &'a [Browser],
+pub struct ForTests {
+    pub browsers: Vec<Browser>,
     /// The tools that check scripts and workflows.
     pub script_checks: bool,
-    /// Whether the page will be built, by a program that installs its own tools.
-    pub page: Option<Form>,
+    pub bundlers: bool,
+    /// The generators of documentation sites.
+    pub generators: bool,
 }
 
 /// Installs what the checks of the sources need, so that they can begin. The rest is installed meanwhile.
 pub fn for_tests(tests: &ForTests) -> Outcome<Installation> {
-    let for_sources = missing(source_needs());
-    let for_scripts = tests.script_checks.then(script_checks::need);
-    let for_sites = if tests.browsers.is_empty() { Vec::new() } else { generators::needs() };
-    let meanwhile = missing(for_scripts.into_iter().chain(browser_needs(tests.browsers)).chain(for_sites));
-    let for_page = tests.page.map_or_else(Vec::new, |form| missing(page_needs(form)));
-    announce(for_sources.iter().chain(&meanwhile).chain(&for_page));
+    let for_sources = missing([rust::component("rustfmt"), rust::component("clippy")]);
+    let mut tools = Vec::new();
+    tools.extend(tests.script_checks.then(script_checks::need));
+    tools.extend((!tests.browsers.is_empty()).then(page_scripts::need));
+    tools.extend(tests.bundlers.then(|| generators::need("bundlers")));
+    let mut packages = browsers::missing_packages(&tests.browsers);
+    if tests.generators {
+        tools.extend(generators::ALL.map(generators::need).into_iter().chain([cargo_tool::mdbook()]));
+        packages.extend(generators::missing_packages());
+    }
+    if !tools.is_empty() && !has_npm() {
+        packages.extend(npm::PACKAGES);
+    }
+    let from_system = system_packages(packages);
+    if from_system.is_none() && !has_npm() {
+        tools.clear();
+    }
+    let meanwhile = missing(from_system.into_iter().chain(tools));
+    announce(for_sources.iter().chain(&meanwhile));
     install_together(for_sources)?;
     Ok(Installation::start(move || install_all(&meanwhile)))
+}
+
+/// These packages, if there are any, and if the user allows their installation.
+fn system_packages(mut packages: Vec<&'static str>) -> Option<Need> {
+    packages.sort_unstable();
+    packages.dedup();
+    (!packages.is_empty() && debian::ask(&packages)).then(|| Need {
+        title: "Packages of the system".to_owned(),
+        found: None,
+        source: packages.join(", "),
+        usually_s: 90,
+        compiles: false,
+        install: Box::new(move || debian::install(&packages)),
+    })
+}
+
+/// Whether this runs in continuous integration, where no person can answer a question.
+pub fn is_ci() -> bool {
+    std::env::var("CI").is_ok_and(|value| value == "true")
 }
 
 /// Tools that are installed while the first checks run.
@@ -92,26 +123,15 @@ impl Installation {
     }
 }
 
-/// Installs the tools for the page, and these browsers with their drivers.
-pub fn for_page_in(form: Form, with_browsers: &[Browser]) -> Outcome {
-    ensure(page_needs(form).into_iter().chain(browser_needs(with_browsers)))
+/// Installs the tools for the page, and this browser with its driver.
+pub fn for_page_in(form: Form, browser: Browser) -> Outcome {
+    let from_system = system_packages(browsers::missing_packages(&[browser]));
+    ensure(from_system.into_iter().chain(page_needs(form)))
 }
 
 /// Installs everything that is needed to build the book: the tools for the page, and mdBook.
 pub fn for_book() -> Outcome {
     ensure(page_needs(Form::Release).into_iter().chain([cargo_tool::mdbook()]))
-}
-
-fn source_needs() -> Vec<Need> {
-    vec![rust::component("rustfmt"), rust::component("clippy")]
-}
-
-fn browser_needs(with_browsers: &[Browser]) -> Vec<Need> {
-    let mut needs: Vec<Need> = with_browsers.iter().map(|browser| browsers::need(*browser)).collect();
-    if !needs.is_empty() {
-        needs.push(page_scripts::need());
-    }
-    needs
 }
 
 fn page_needs(form: Form) -> Vec<Need> {
@@ -120,11 +140,10 @@ fn page_needs(form: Form) -> Vec<Need> {
         return needs;
     }
     // Without npm, the page is built without these tools, and the build says so.
-    let has_npm = project::find_program("npm").is_some();
-    if is_optimising() || has_npm {
+    if is_optimising() || has_npm() {
         needs.push(npm::wasm_opt());
     }
-    if has_npm {
+    if has_npm() {
         needs.push(npm::esbuild());
     }
     needs

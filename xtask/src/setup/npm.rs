@@ -14,7 +14,7 @@ use crate::failure::{Failure, OrFail, Outcome};
 use crate::process::{command, output, run_aside, version_numbers, version_of};
 use crate::project;
 
-use super::{Need, debian};
+use super::Need;
 
 const WASM_OPT: &str = "132";
 /// The oldest version of wasm-opt that works. Earlier ones reject instructions that the compiler and wasm-bindgen
@@ -39,25 +39,11 @@ pub(super) fn tool(title: &str, package: &'static str, version: &'static str, fo
     }
 }
 
-/// The packages that install npm, if it is missing.
-const NODE: &[&str] = &["nodejs", "npm"];
+/// The packages that install npm on Debian.
+pub(super) const PACKAGES: [&str; 2] = ["nodejs", "npm"];
 
-/// How a tool from npm is installed.
-pub(super) fn source() -> String {
-    let npm = "npm, into target/tools";
-    if project::find_program("npm").is_some() {
-        npm.to_owned()
-    } else {
-        format!("{npm}, and before it {}", debian::source(NODE))
-    }
-}
-
-/// Installs npm if it is missing. Only tests do this: the page can be built without it.
-pub(super) fn ensure() -> Outcome {
-    if project::find_program("npm").is_some() {
-        return Ok(());
-    }
-    debian::install(NODE, "Node.js and npm, which bring tools for the tests")
+pub fn has_npm() -> bool {
+    project::find_program("npm").is_some()
 }
 
 /// Runs npm in a folder. The scripts of the packages do not run.
@@ -85,7 +71,7 @@ impl Locked {
         Need {
             title: self.title.to_owned(),
             found: self.is_current().then(|| "in target/tools".to_owned()),
-            source: source(),
+            source: "npm, into target/tools".to_owned(),
             usually_s: 15,
             compiles: false,
             install: Box::new(move || self.install()),
@@ -103,7 +89,6 @@ impl Locked {
     }
 
     fn install(&self) -> Outcome {
-        ensure()?;
         fs::create_dir_all(&self.folder).or_fail("a folder for packages cannot be made")?;
         for name in self.files {
             fs::copy(self.sources.join(name), self.folder.join(name))

@@ -41,7 +41,7 @@ pub(super) fn need() -> Need {
     Need {
         title: titles.join(" and "),
         found: PACKAGES.iter().all(is_there).then(|| "in target/tools".to_owned()),
-        source: npm::source(),
+        source: "npm, into target/tools".to_owned(),
         usually_s: if project::find_program("npm").is_some() { 10 } else { 120 },
         compiles: false,
         install: Box::new(install),
@@ -49,7 +49,6 @@ pub(super) fn need() -> Need {
 }
 
 fn install() -> Outcome {
-    npm::ensure()?;
     let folder = folder();
     fs::create_dir_all(&folder).or_fail("the folder for the scripts of the tests cannot be made")?;
     let write = |name: &str, value: Value| {

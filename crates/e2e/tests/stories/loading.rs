@@ -2,11 +2,11 @@
 
 use recraft_e2e::{Browser, Look, Outcome, Page, Size, in_each_browser, in_each_browser_as};
 
-/// The files that the page requested before it was ready, by the last part of their addresses.
+/// The files that the page requested before it was ready, by their paths in the page.
 const REQUESTED_FILES: &str = "
     const ready = performance.getEntriesByName('recraft-ready')[0].startTime;
     const asked = performance.getEntriesByType('resource').filter((entry) => entry.startTime < ready);
-    return asked.map((entry) => entry.name.split('/').pop());";
+    return asked.map((entry) => entry.name.replace(new URL('.', location).href, ''));";
 
 /// The files before the program is ready: two scripts that load it, and the program with its own script. Then
 /// the list of languages, and one table of texts.
@@ -35,6 +35,8 @@ fn the_page_starts_after_few_requests() {
             |name: &&String| ["icon", ".webmanifest", "first-"].iter().any(|part| name.contains(part));
         let waited_for: Vec<&String> = asked.iter().filter(|name| !by_itself(name)).collect();
         assert!(waited_for.len() <= REQUESTS_MAX, "{waited_for:?}");
+        let is_counted = |path: &String| xtask::size::place_in_first_visit(path).is_some();
+        assert!(asked.iter().all(is_counted), "`cargo xtask size` does not count all of {asked:?}");
         Ok(())
     });
 }
@@ -46,7 +48,7 @@ fn a_linked_scenario_shows_its_first_moment_while_the_page_loads() {
         let asked: Vec<String> = page.script(REQUESTED_FILES)?;
         // Only the page for visitors has pictures.
         let has_pictures: bool = page.script("return 'posters' in document.body.dataset;")?;
-        assert_eq!(asked.iter().any(|name| name == "merge.light.svg"), has_pictures, "{asked:?}");
+        assert_eq!(asked.iter().any(|name| name == "posters/merge.light.svg"), has_pictures, "{asked:?}");
         Ok(())
     });
 }

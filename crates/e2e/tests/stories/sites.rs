@@ -1,20 +1,21 @@
 //! The lab in real sites, which are built with their own tools. Each site in `sites/` follows `docs/recipes.md`.
 //!
-//! Vite, webpack and Docusaurus are tested with each change. The tests of the others are for a release, because their tools
-//! are large: `cargo test -p recraft-e2e --test stories -- --ignored sites::` installs them and runs these tests.
+//! Vite and webpack are tested with the other stories. The tests of site generators are ignored, because their tools are
+//! large: `cargo xtask test sites` installs them and runs these tests before each release.
 
 use std::env;
 use std::fs;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::sync::OnceLock;
 
 use recraft_e2e::{OrFail, Outcome, Page, Running, Site, generators, in_each_browser, tested_page};
 use serde_json::{Value, json};
 use xtask::options::{Package, Packages};
 use xtask::package::{folder as packages, package};
 use xtask::process::{cargo_natively, command, run_aside};
-use xtask::{page::Form, project, setup};
+use xtask::{page::Form, project};
 
 use super::host::{ask, frame, lab, open};
 use super::manual::{LAB, blocks, expect_runs, recipe};
@@ -30,8 +31,7 @@ fn sources(generator: &str, name: &str) -> Outcome<PathBuf> {
 }
 
 /// The sources of a site, with the lab in one of their folders.
-fn with_copied_lab(generator: &'static str, name: &str, place: &str) -> Outcome<PathBuf> {
-    generators::ensure(generator)?;
+fn with_copied_lab(generator: &str, name: &str, place: &str) -> Outcome<PathBuf> {
     let folder = sources(generator, name)?;
     install(&folder)?;
     let program = folder.join("node_modules/recraft-lab/bin/recraft-lab.js");
@@ -70,11 +70,10 @@ fn mkdocs() -> Outcome<Running> {
 /// Builds a site with a tool from npm, after the package of the lab was installed there. `program` is a file in
 /// `node_modules`, and `output` the folder with the built site.
 fn built(
-    (generator, name): (&'static str, &str),
+    (generator, name): (&str, &str),
     (program, arguments): (&str, &[&str]),
     output: &str,
 ) -> Outcome<Running> {
-    generators::ensure(generator)?;
     let folder = sources(generator, name)?;
     install(&folder)?;
     let program = generators::installed(generator).join("node_modules").join(program);
@@ -86,7 +85,10 @@ fn built(
 
 /// Packs the lab, and installs the package as an author does. The generator itself is in the folder above.
 fn install(folder: &Path) -> Outcome {
-    package(&Packages { packages: vec![Package::Npm], quick: tested_page() == Form::Quick.folder() })?;
+    // A test must not read the package while another one writes it.
+    static PACKED: OnceLock<Outcome> = OnceLock::new();
+    let quick = tested_page() == Form::Quick.folder();
+    PACKED.get_or_init(|| package(&Packages { packages: vec![Package::Npm], quick, tag: None })).clone()?;
     fs::write(folder.join("package.json"), r#"{ "private": true }"#).or_fail("the site cannot be written")?;
     let _ = fs::remove_file(folder.join("package-lock.json"));
     let mut npm = command("npm");
@@ -220,6 +222,7 @@ fn options_survive_a_host_that_shortens_addresses() {
 }
 
 #[test]
+#[ignore = "cargo xtask test sites"]
 fn a_code_block_is_a_figure_in_docusaurus() {
     in_each_browser(|page| {
         let docusaurus = ("@docusaurus/core/bin/docusaurus.mjs", &["build", "--no-minify"][..]);
@@ -228,7 +231,7 @@ fn a_code_block_is_a_figure_in_docusaurus() {
 }
 
 #[test]
-#[ignore = "for a release"]
+#[ignore = "cargo xtask test sites"]
 fn a_code_block_is_a_figure_in_astro() {
     in_each_browser(|page| {
         expect_figures(page, &built(("astro", "astro"), ("astro/astro.js", &["build"]), "dist")?)
@@ -236,7 +239,7 @@ fn a_code_block_is_a_figure_in_astro() {
 }
 
 #[test]
-#[ignore = "for a release"]
+#[ignore = "cargo xtask test sites"]
 fn the_npm_package_works_with_next() {
     in_each_browser(|page| {
         expect_figures(page, &built(("next", "next"), ("next/dist/bin/next", &["build"]), "out")?)
@@ -244,7 +247,7 @@ fn the_npm_package_works_with_next() {
 }
 
 #[test]
-#[ignore = "for a release"]
+#[ignore = "cargo xtask test sites"]
 fn a_code_block_is_a_figure_in_mkdocs_with_instant_navigation() {
     const OWN: &str = "recraft-lab:not(#first)";
     in_each_browser(|page| {
@@ -266,7 +269,7 @@ fn a_code_block_is_a_figure_in_mkdocs_with_instant_navigation() {
 }
 
 #[test]
-#[ignore = "for a release"]
+#[ignore = "cargo xtask test sites"]
 fn the_npm_package_works_in_vitepress_and_follows_a_framework() {
     in_each_browser(|page| {
         let vitepress = ("vitepress/bin/vitepress.js", &["build"][..]);
@@ -285,7 +288,7 @@ fn the_npm_package_works_in_vitepress_and_follows_a_framework() {
 }
 
 #[test]
-#[ignore = "for a release"]
+#[ignore = "cargo xtask test sites"]
 fn the_recipe_for_sphinx_works() {
     in_each_browser(|page| {
         let folder = with_copied_lab("sphinx", "sphinx", "_static/lab")?;
@@ -301,10 +304,9 @@ fn the_recipe_for_sphinx_works() {
 }
 
 #[test]
-#[ignore = "for a release"]
+#[ignore = "cargo xtask test sites"]
 fn the_cells_for_jupyter_work() {
     in_each_browser(|page| {
-        generators::ensure("sphinx")?;
         // A notebook shows the value of the last line of a cell.
         let shown = |cell: &str, form: &str| {
             let (imports, last) = cell.rsplit_once('\n').unwrap_or_default();
@@ -328,10 +330,9 @@ fn the_cells_for_jupyter_work() {
 }
 
 #[test]
-#[ignore = "for a release"]
+#[ignore = "cargo xtask test sites"]
 fn a_code_block_is_a_figure_in_mdbook() {
     in_each_browser(|page| {
-        setup::for_book()?;
         run_aside(cargo_natively("build").args(["--bin", "mdbook-recraft"]))?;
         let program = project::build_folder().join("debug/mdbook-recraft");
         let settings = blocks(recipe("mdBook"), "toml")[0]

@@ -17,12 +17,7 @@ const TIMES: &str = "
 pub fn measure(page: &Page, table: &mut Table) -> Outcome {
     let kilobytes = |bytes: usize| bytes as f64 / 1000.0;
     let budget = Goal::Under(kilobytes(size::BUDGET_BYTES));
-    table.add(Row::new(
-        "everything that a visitor can load, after gzip",
-        kilobytes(size::weighed()?),
-        "kB",
-        budget,
-    ));
+    table.add(Row::new("what a first visit loads, after gzip", kilobytes(size::weighed()?), "kB", budget));
     let (mut painted, mut ready) = (Vec::new(), Vec::new());
     for _ in 0..ROUNDS {
         page.open("preset=five")?;

@@ -1,0 +1,174 @@
+//! Runs the browser tests: which of them run in which browser, and on which form of the page.
+
+use std::mem;
+use std::process::Command;
+
+use crate::browser_tools::PAGE;
+use crate::failure::Outcome;
+use crate::options::Tests;
+use crate::page::Form;
+use crate::process::{self, Aside, cargo};
+use crate::setup::{self, Browser};
+use crate::test::{Part, Verdict};
+use crate::{controls, page};
+
+/// What `cargo xtask test` runs: one way through each main use of the lab.
+const MAIN: [&str; 16] = [
+    "access::",
+    "begin::",
+    "embed::messages_can_control_a_lab",
+    "explore::a_search_finds_the_violation_of_a_deliberate_mistake",
+    "figure_3::",
+    "files::a_run_is_saved_as_a_scenario_and_opened_again",
+    "lessons::a_lesson_corrects_wrong_answers_and_continues_after_a_break",
+    "marks::",
+    "practice::one_question_follows_the_other",
+    "rules::a_wrong_rule_is_explained_and_its_run_is_on_the_stage",
+    "same_run::",
+    "share::a_link_opens_the_same_run_at_the_same_moment",
+    "smoke::",
+    "tasks::a_student_solves_a_task_watches_it_again_and_hands_it_in",
+    "time::a_command_can_be_undone_and_two_branches_compared",
+    "trace::a_log_shows_its_first_broken_rule",
+];
+
+/// The groups of browser tests that depend on the browser: on its events, storage, workers, frames, files and
+/// layout. By default, only these run in Firefox, because tests take twice as long there. `--browser firefox`
+/// runs all of them.
+const DEPEND_ON_THE_BROWSER: [&str; 12] = [
+    "begin::",
+    "embed::",
+    "files::",
+    "keyboard::",
+    "loading::",
+    "marks::",
+    "offline::",
+    "same_run::",
+    "share::",
+    "smoke::",
+    "trace::",
+    "worker::",
+];
+
+/// The tests that run in WebKit, the engine of Safari: what most visitors do, and what depends on the browser.
+/// WebKit's driver cannot do what some of the others need.
+const IN_WEBKIT: [&str; 13] = [
+    "begin::a_click_on_the_start_button_starts_the_clock",
+    "embed::messages_can_control_a_lab",
+    "files::a_video_is_saved_if_the_browser_can_record_it",
+    "files::the_stage_can_be_saved_as_svg_and_png",
+    "lessons::a_lesson_corrects_wrong_answers_and_continues_after_a_break",
+    "lessons::a_phone_shows_captions_below_the_stage_and_large_buttons",
+    "same_run::runs_end_in_the_same_states_in_the_browser_and_natively",
+    "smoke::the_page_opens_on_a_phone_in_dark_colours",
+    "smoke::the_page_opens_without_errors",
+    "time::buttons_keys_and_pointer_can_reach_any_moment",
+    "tour::a_link_opens_its_run_without_the_tour",
+    "tour::one_key_shows_all_panels_and_the_page_remembers_them",
+    "worker::a_search_does_not_load_the_program_again",
+];
+
+/// The tests of a part that run in this browser, as arguments of the test program. Without arguments, it runs all
+/// that are not ignored.
+fn chosen_in(part: Part, browser: Browser, options: &Tests) -> Vec<&str> {
+    let mut arguments = match (options.name.as_deref(), part, browser) {
+        (Some(name), ..) => vec![name],
+        (None, Part::Stories, _) => MAIN.to_vec(),
+        (None, Part::EndToEnd, Browser::WebKit) => IN_WEBKIT.to_vec(),
+        (None, Part::EndToEnd, Browser::Firefox) if !options.has_browser() => DEPEND_ON_THE_BROWSER.to_vec(),
+        _ => Vec::new(),
+    };
+    arguments.extend((part == Part::Sites).then_some("--ignored"));
+    arguments
+}
+
+/// Runs the browser tests of a part. Chromium and Firefox run at the same time: a busy machine shows races in the
+/// page. The output of each browser is printed in one piece.
+pub fn run(part: Part, options: &Tests) -> Outcome<Verdict> {
+    if !cfg!(unix) {
+        return Ok(Verdict::Skipped("the browser tests need Linux or macOS".into()));
+    }
+    let (browsers, missing): (Vec<_>, Vec<_>) =
+        options.browsers(part).into_iter().partition(|&browser| setup::has_browser(browser));
+    if !browsers.is_empty() {
+        run_in(&browsers, part, options)?;
+    }
+    let names =
+        |browsers: &[Browser]| browsers.iter().map(|browser| browser.name()).collect::<Vec<_>>().join(", ");
+    Ok(match (&missing[..], &browsers[..]) {
+        ([], _) => Verdict::Passed,
+        (_, []) => Verdict::Skipped(format!("not installed: {}", names(&missing))),
+        _ => Verdict::Skipped(format!(
+            "not installed: {} (no failure in {})",
+            names(&missing),
+            names(&browsers)
+        )),
+    })
+}
+
+fn run_in(browsers: &[Browser], part: Part, options: &Tests) -> Outcome {
+    let form = options.form(part);
+    if form == Form::Quick && part != Part::Stories {
+        eprintln!(
+            "On the quickly built page. Tests of embedded pictures and of use without a network need --release."
+        );
+    }
+    setup::for_page(form)?;
+    page::build(form)?;
+    process::run(stories().arg("--no-run"))?;
+    let (mut running, mut outcome) = (Vec::new(), Ok(()));
+    for &browser in browsers {
+        let chosen = chosen_in(part, browser, options);
+        controls::forget(browser);
+        if browser == Browser::WebKit {
+            // Beside two other browsers, it often needs more than a minute to start.
+            outcome = outcome.and(finish(mem::take(&mut running)));
+        }
+        let mut test = stories();
+        test.args(["--", "--test-threads=2"]).args(&chosen);
+        test.env("RECRAFT_BROWSERS", browser.name()).env(PAGE, form.profile());
+        running.push(Running { browser, has_all_tests: chosen.is_empty(), tests: Aside::start(test) });
+    }
+    outcome.and(finish(running))
+}
+
+struct Running {
+    browser: Browser,
+    /// A single test uses only some of the controls, so only complete runs report the unused ones.
+    has_all_tests: bool,
+    tests: Aside,
+}
+
+/// Waits for the tests in these browsers, and prints their results.
+fn finish(running: Vec<Running>) -> Outcome {
+    let mut outcome = Ok(());
+    for Running { browser, has_all_tests, tests } in running {
+        eprintln!("in {browser}:");
+        let report = || if has_all_tests { controls::report_unused(browser) } else { Ok(()) };
+        outcome = outcome.and(tests.wait().and_then(|()| report()));
+    }
+    outcome
+}
+
+/// The browser tests, with the libraries that the native tests have compiled.
+fn stories() -> Command {
+    let mut test = cargo();
+    test.args(["test", "--workspace", "--test", "stories"]);
+    test
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The test program ignores a name that no test has.
+    #[test]
+    fn each_listed_test_exists() {
+        for listed in MAIN.iter().chain(&DEPEND_ON_THE_BROWSER).chain(&IN_WEBKIT) {
+            let (group, name) = listed.split_once("::").unwrap();
+            let file = crate::project::root().join(format!("crates/e2e/tests/stories/{group}.rs"));
+            let source = std::fs::read_to_string(file).unwrap_or_default();
+            assert!(source.contains(&format!("#[test]\nfn {name}")), "{listed}");
+        }
+    }
+}
