@@ -21,17 +21,14 @@ const fetched = async () => {
   if (!response?.ok) throw new Error(`${address(wasm)} cannot be loaded`);
   return response;
 };
-// A blob is collected outside the page's thread, but can be compiled only when it is complete.
-const compileWhole = async () => WebAssembly.compile(await (await (await fetched()).blob()).arrayBuffer());
-const compile = async (hasPicture = false) => {
+const compile = async () => {
   performance.mark("recraft-compile");
-  if (hasPicture) return compileWhole();
   try {
     return await WebAssembly.compileStreaming(fetched());
   } catch (error) {
     // A host that serves the file with another type than application/wasm.
     if (!(error instanceof TypeError)) throw error;
-    return compileWhole();
+    return WebAssembly.compile(await (await fetched()).arrayBuffer());
   }
 };
 
@@ -46,23 +43,13 @@ const WORKER = `addEventListener("message", async ({ data: [script, module] }) =
   }
 }, { once: true });`;
 
-// A worker makes the first screen once, so that the browser compiles its code there, and not while it blocks the page. The page starts also
-// if this fails or takes long.
-const rehearse = () =>
-  new Promise((done) => {
-    const worker = globalThis.recraftWorker("rehearsal");
-    worker.addEventListener("message", () => done(worker.terminate()));
-    worker.addEventListener("error", done);
-    setTimeout(done, 1000);
-  }).catch(() => {});
-
 // Starts the program when `compiled` (a module) and `ready` are there.
-const start = async (compiled, ready, hasPicture = false) => {
+const start = async (compiled, ready) => {
   const [program, module] = await Promise.all([import(address(js)), compiled, ready]);
   // The program calls this to get a worker. Its script is a blob, because a page from the disk or in a sandbox may not start one from a file.
   const script = URL.createObjectURL(new Blob([WORKER], { type: "text/javascript" }));
-  globalThis.recraftWorker = (name = "") => {
-    const worker = new Worker(script, { name });
+  globalThis.recraftWorker = () => {
+    const worker = new Worker(script);
     worker.postMessage([import.meta.resolve(address(js)), module]);
     return worker;
   };
@@ -71,7 +58,6 @@ const start = async (compiled, ready, hasPicture = false) => {
     const things = dataTransfer ? [...dataTransfer.items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile()) : [...target.files];
     return (await import(address("./hand-ins.js"))).unpack(things.filter(Boolean), address);
   };
-  if (hasPicture) await rehearse();
   await program.default({ module_or_path: module });
   // The program creates the page in the next task. Then it can receive messages.
   await new Promise((done) => setTimeout(done));
@@ -149,11 +135,8 @@ try {
     show(t("Watch, control, break and understand Raft and ReCraft: a whole cluster runs the real protocol in your browser."), "lead");
     show(t("Loading…"), "text");
     // The program must not delay the picture, either.
-    const picture = showFirstMoment();
-    await Promise.all([picture, firstPaint()]);
-    // Behind a picture, it matters more that the page responds than that the program starts a moment earlier.
-    const hasPicture = picture !== undefined;
-    await start(compile(hasPicture), language.words(), hasPicture);
+    await Promise.all([showFirstMoment(), firstPaint()]);
+    await start(compile(), language.words());
     if (isPressed) document.getElementById("begin")?.click();
     // What is needed without a network is fetched when the reader no longer waits for anything.
     if (location.protocol !== "blob:") setTimeout(() => keepForLater().catch(() => {}), 3000);

@@ -56,7 +56,6 @@ use embedding::Embedding;
 use follow::Followed;
 use frame::Clock;
 use panels::Panels;
-pub use start::rehearse;
 
 /// While time passes, the panels change at most this often. This is about as fast as you can read.
 const PANELS_EVERY_MS: f64 = 125.0;

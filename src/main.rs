@@ -14,9 +14,6 @@ mod ui;
 mod work;
 
 fn main() {
-    if browser::is_rehearsal() {
-        app::rehearse();
-    }
     let is_worker = browser::serve_page(|request, answer| {
         recraft_worker::serve(request, &browser::now_ms, answer);
     });

@@ -92,15 +92,6 @@ pub fn app(on: &Callback<Msg>) -> App {
     app
 }
 
-/// Makes the first screen without a page. Chromium compiles each function at its first call, and shares the result
-/// between threads. So after a rehearsal in a worker, the start blocks the page for a much shorter time.
-pub fn rehearse() {
-    let mut app = app(&Callback::noop());
-    app.refresh();
-    app.stage.rehearse(&app.page);
-    drop(std::hint::black_box(app.layout()));
-}
-
 fn listen_to_keys(on: &Callback<Msg>) -> Option<[Listener; 2]> {
     let on = on.clone();
     on_key(move |press| {

@@ -59,4 +59,4 @@ pub use stage::Stage;
 pub use storage::{forget, recall, remember};
 pub use text_area::{put_before_caret, replace_text, select_in, text_and_caret};
 pub use words::{choose_language, languages, lessons, load_words, reload, scenarios};
-pub use worker::{WorkFailure, Worker, cores, is_rehearsal, now_ms, serve_page, today};
+pub use worker::{WorkFailure, Worker, cores, now_ms, serve_page, today};

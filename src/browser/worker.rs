@@ -172,11 +172,6 @@ fn scope() -> Option<DedicatedWorkerGlobalScope> {
     web_sys::js_sys::global().dyn_into().ok()
 }
 
-/// Whether this is the worker that `assets/boot.js` starts before the page.
-pub fn is_rehearsal() -> bool {
-    scope().is_some_and(|scope| scope.name() == "rehearsal")
-}
-
 /// In a worker: passes each request of the page to `serve`, which can respond several times. Returns `false`
 /// if this is not a worker.
 pub fn serve_page(serve: impl Fn(&[u8], &mut dyn FnMut(&[u8])) + 'static) -> bool {

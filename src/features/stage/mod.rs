@@ -178,13 +178,6 @@ impl Stage {
         }
     }
 
-    /// Paints the stage without a canvas.
-    pub fn rehearse(&mut self, page: &Page) {
-        let view = View { width: 400.0, height: 500.0, ..self.view(page) };
-        let scene = frame_with(page.session.world(), None, &view, &mut self.motion, 0.0);
-        std::hint::black_box(recraft_scene::svg::svg(&scene));
-    }
-
     /// What the picture shows, and how.
     pub fn view(&self, page: &Page) -> View {
         let (width, height) = self.surface.as_ref().map_or((0.0, 0.0), browser::Stage::size);

@@ -129,16 +129,3 @@ fn a_worker_that_does_not_start_is_reported() {
         page.forget_reports()
     });
 }
-
-/// The page also starts if its rehearsal fails, so no other test would notice that.
-#[test]
-fn a_worker_can_rehearse_the_first_screen() {
-    in_each_browser(|page| {
-        page.open("")?;
-        let says: String = page.script(
-            "return new Promise((done) => recraftWorker('rehearsal').onmessage = ({ data }) => done(String(data)));",
-        )?;
-        assert_eq!(says, "", "a worker that is ready sends an empty message");
-        Ok(())
-    });
-}
