@@ -110,7 +110,7 @@ jobs:
   npm:
     name: publish to npm
     needs: [test, build]
-    if: github.event_name == 'release' && vars.PUBLISH_TO_NPM == 'true'
+    if: startsWith(github.event.release.tag_name, 'v') && !github.event.repository.fork
     runs-on: ubuntu-latest
     # Trusted publishing: npm accepts this workflow itself, without a token.
     permissions:
