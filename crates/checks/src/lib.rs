@@ -197,14 +197,14 @@ impl Checker {
     /// Whether the last check of a node has seen its present state.
     #[must_use]
     pub fn has_seen(&self, node: &Node) -> bool {
-        self.seen.of_node(node.id()).is_some_and(|seen| seen.is(&NodeView::of(node, &[], 0)))
+        self.seen.get(&node.id()).is_some_and(|seen| seen.is(&NodeView::of(node, &[], 0)))
     }
 
     /// Checks a node after a step, and returns new violations.
     ///
     /// `lineage` must already contain every boundary that the node crossed in this step.
     pub fn look(&mut self, sight: &NodeView<'_>, lineage: &Lineage, now_us: u64) -> Vec<Violation> {
-        let mut before = self.seen.of_node(sight.node).cloned().unwrap_or_default();
+        let mut before = self.seen.get(&sight.node).cloned().unwrap_or_default();
         if before.is(sight) && !sight.observations.iter().any(matters) {
             return Vec::new();
         }
@@ -222,7 +222,7 @@ impl Checker {
             self.ownership.check_state(sight, cluster, &before, lineage, &mut self.findings);
         }
         self.merges.check_state(sight, &before, &mut self.findings);
-        match self.seen.of_node_mut(sight.node) {
+        match self.seen.get_mut(&sight.node) {
             Some(seen) => *seen = Seen::of(sight),
             None => _ = self.seen.insert(sight.node, Seen::of(sight)),
         }

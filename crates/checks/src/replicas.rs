@@ -29,7 +29,7 @@ pub(super) fn check_quorum(
     }
     let has = |node: NodeId| {
         node == sight.node
-            || seen.of_node(node).is_some_and(|seen| {
+            || seen.get(&node).is_some_and(|seen| {
                 seen.log_of == Some(cluster)
                     && (entry.index <= seen.base.index || books.precedes(cluster, entry, seen.last))
             })

@@ -90,7 +90,7 @@ impl Store {
         by: Witness,
     ) -> Effect {
         let Payload::Command(Command { client, seq, operation }) = payload else { return Effect::default() };
-        let owned = lineage.get(cluster).is_some_and(|record| record.ranges.has(operation.key()));
+        let owned = lineage.get(cluster).is_some_and(|record| record.ranges.contains(operation.key()));
         if !owned {
             return Effect::default();
         }
@@ -201,7 +201,7 @@ impl Store {
     fn check_everything(&self, sight: &NodeView<'_>, cluster: ClusterId, findings: &mut Findings) {
         // Nearly always, everything is right. Both tables are sorted, so this needs no searches.
         let present = self.held.iter().filter_map(|(key, held)| Some((key, held.value.as_ref()?)));
-        let is_right = present.filter(|(key, _)| sight.ranges.has(key)).eq(sight.data.iter());
+        let is_right = present.filter(|(key, _)| sight.ranges.contains(key)).eq(sight.data.iter());
         let wrong = if is_right { None } else { self.wrong_key(sight) };
         let by = wrong.and_then(|key| self.held.get(key)).map(|held| held.by);
         let witnesses = [by.unwrap_or_default(), sight.witness()];

@@ -36,12 +36,7 @@ impl KeyRange {
     /// Whether `key` is in the range.
     #[must_use]
     pub fn contains(&self, key: &str) -> bool {
-        self.contains_bytes(key.as_bytes())
-    }
-
-    fn contains_bytes(&self, key: &[u8]) -> bool {
-        key.iter().ge(self.start.as_bytes())
-            && self.end.as_ref().is_none_or(|end| key.iter().lt(end.as_bytes()))
+        key >= self.start.as_str() && self.end.as_deref().is_none_or(|end| key < end)
     }
 
     fn is_empty(&self) -> bool {
@@ -106,10 +101,10 @@ impl KeyRanges {
         self.0.iter().any(|range| range.contains(key))
     }
 
-    /// The same as [`contains`](Self::contains), but faster for a [`Key`].
-    #[must_use]
+    /// The same as [`contains`](Self::contains).
+    #[deprecated(note = "use `contains`")]
     pub fn has(&self, key: &Key) -> bool {
-        self.0.iter().any(|range| range.contains_bytes(key.as_bytes()))
+        self.contains(key)
     }
 
     /// Whether the set does not contain any keys.

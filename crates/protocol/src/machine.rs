@@ -160,7 +160,7 @@ impl Machine {
         if newest.is_some_and(|newest| command.seq < newest) {
             return &Response::Superseded;
         }
-        if newest != Some(command.seq) && !self.ranges.has(command.operation.key()) {
+        if newest != Some(command.seq) && !self.ranges.contains(command.operation.key()) {
             return &Response::WrongShard;
         }
         let nothing = || Session { seq: 0, response: Response::Done };
@@ -174,7 +174,7 @@ impl Machine {
     /// Applies an operation each time, even if the client has repeated the request. This is how a store
     /// without sessions works.
     pub fn apply_without_session(&mut self, operation: &Operation) -> Response {
-        if self.ranges.has(operation.key()) {
+        if self.ranges.contains(operation.key()) {
             execute(&mut self.data, operation)
         } else {
             Response::WrongShard

@@ -158,30 +158,16 @@ impl<K: Ord, V> Table<K, V> {
 }
 
 impl<V> Table<NodeId, V> {
-    /// Nodes are usually numbered from 1 without gaps. Then the number of a node is its place.
-    #[inline]
-    fn place_of(&self, node: NodeId) -> Option<usize> {
-        let guess = (node.0 as usize).wrapping_sub(1);
-        let is_right = self.pairs.get(guess).is_some_and(|(other, _)| *other == node);
-        if is_right {
-            return Some(guess);
-        }
-        // Many of these tables are nearly always empty.
-        if self.is_empty() { None } else { self.place(&node).ok() }
-    }
-
-    /// Like [`Self::get`], but faster in a table of all nodes.
-    #[must_use]
-    #[inline]
+    /// The same as [`Self::get`].
+    #[deprecated(note = "use `get`")]
     pub fn of_node(&self, node: NodeId) -> Option<&V> {
-        self.place_of(node).map(|place| &self.pairs[place].1)
+        self.get(&node)
     }
 
-    /// Like [`Self::get_mut`], but faster in a table of all nodes.
-    #[must_use]
-    #[inline]
+    /// The same as [`Self::get_mut`].
+    #[deprecated(note = "use `get_mut`")]
     pub fn of_node_mut(&mut self, node: NodeId) -> Option<&mut V> {
-        self.place_of(node).map(|place| &mut self.pairs[place].1)
+        self.get_mut(&node)
     }
 }
 

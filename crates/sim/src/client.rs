@@ -119,7 +119,7 @@ impl Directory {
 
     /// The latest known cluster that owns `key`.
     fn route(&mut self, key: &Text) -> Option<&mut Route> {
-        let owners = self.routes.values_mut().filter(|route| route.ranges.has(key));
+        let owners = self.routes.values_mut().filter(|route| route.ranges.contains(key));
         owners.max_by_key(|route| route.epoch)
     }
 

@@ -257,7 +257,7 @@ impl Node {
             return;
         }
         progress.round = progress.round.max(echo.round.min(leading.reads.round));
-        if let Some(sending) = leading.rare.sending.of_node(from) {
+        if let Some(sending) = leading.rare.sending.get(&from) {
             if matched == 0 {
                 progress.answered(); // This answers a heartbeat. The snapshot is still on its way.
                 return self.count_round(out);
@@ -267,7 +267,7 @@ impl Node {
             }
         }
         let news = progress.accepted(matched.min(last), window);
-        if leading.snapshots.of_node(from).is_some_and(|(snapshot, _)| matched >= snapshot.last.index) {
+        if leading.snapshots.get(&from).is_some_and(|(snapshot, _)| matched >= snapshot.last.index) {
             leading.snapshots.remove(&from);
         }
         if matched > self.volatile.commit {

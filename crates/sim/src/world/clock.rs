@@ -49,7 +49,7 @@ impl World {
     /// How long a timer of this node takes, if its clock has to count `us`.
     #[must_use]
     pub fn by_clock(&self, node: NodeId, us: u64) -> u64 {
-        self.clocks.of_node(node).map_or(us, |clock| clock.lasts_us(us))
+        self.clocks.get(&node).map_or(us, |clock| clock.lasts_us(us))
     }
 
     pub(super) fn set_clock(&mut self, node: NodeId, speed_ppm: u32) -> Result<(), CommandError> {

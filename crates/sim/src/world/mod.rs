@@ -243,7 +243,7 @@ impl World {
         let Some(Happening::Flight(id)) = self.queue.peek() else { return None };
         let flight = self.flights.get(id).filter(|flight| flight.fate == Fate::Arrives)?;
         match flight.to {
-            Endpoint::Node(node) => self.servers.of_node(node).filter(|server| server.is_up()).map(|_| node),
+            Endpoint::Node(node) => self.servers.get(&node).filter(|server| server.is_up()).map(|_| node),
             Endpoint::Client(_) | Endpoint::Manager => None,
         }
     }
@@ -271,7 +271,7 @@ impl World {
         match happening {
             Happening::Flight(id) => self.settle(id),
             Happening::Timer(node, timer) => {
-                if let Some(server) = self.servers.of_node_mut(node) {
+                if let Some(server) = self.servers.get_mut(&node) {
                     server.set_timer(timer, None);
                 }
                 self.feed(node, Input::Timer(timer));
@@ -334,7 +334,7 @@ impl World {
 
     #[must_use]
     pub fn server(&self, node: NodeId) -> Option<&Server> {
-        self.servers.of_node(node)
+        self.servers.get(&node)
     }
 
     /// All nodes, up or down.

@@ -24,7 +24,7 @@ impl World {
 
     /// Whether so many inputs wait for a paused process that further messages are lost.
     pub(super) fn is_clogged(&self, node: NodeId) -> bool {
-        self.paused.of_node(node).is_some_and(|waiting| waiting.len() >= WAITING_MAX)
+        self.paused.get(&node).is_some_and(|waiting| waiting.len() >= WAITING_MAX)
     }
 
     pub(super) fn pause(&mut self, node: NodeId) -> Result<(), CommandError> {
