@@ -43,7 +43,7 @@
 //!
 //! - Basics: [`types`], [`quorum`], [`config`] (members and reconfigurations), [`log`], [`machine`] (the
 //!   key-value store), [`message`], [`observation`] and [`io`].
-//! - Data types that save memory and code: [`text`], [`value`], [`entries`] and [`table`].
+//! - The folder `containers` has no rule of the protocol: [`text`], [`value`], [`entries`] and [`table`].
 //! - [`node`] has one file for each role, reconfiguration and extension. `dispatch` contains the rules across
 //!   epochs. `reconfigure` contains membership changes and splits. `boundary` and `catch_up` are about
 //!   entering the next epoch. For merges, there are `merge` (the coordinator), `participant` and `exchange`.
@@ -145,8 +145,8 @@
 extern crate alloc;
 
 pub mod config;
+mod containers;
 pub mod durable;
-pub mod entries;
 pub mod io;
 pub mod keys;
 pub mod log;
@@ -155,7 +155,6 @@ pub mod membership;
 pub mod message;
 pub mod mistakes;
 pub mod node;
-mod node_set;
 pub mod observation;
 pub mod order;
 pub mod past;
@@ -163,7 +162,6 @@ pub mod quorum;
 pub mod rules;
 pub mod settings;
 pub mod snapshot;
-pub mod table;
-pub mod text;
 pub mod types;
-pub mod value;
+
+pub use containers::{entries, table, text, value};

@@ -10,7 +10,7 @@ use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
-pub use crate::node_set::NodeSet;
+pub use crate::containers::node_set::NodeSet;
 
 /// One server. Shown as `n3`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
