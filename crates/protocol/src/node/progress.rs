@@ -105,36 +105,32 @@ impl Progress {
         news
     }
 
-    /// Whether the node has refused the entries after `at`, although it has acknowledged `at`. Usually, the acknowledgement
-    /// has overtaken the refusal. So the leader asks again, and believes a second refusal.
-    pub(super) const fn doubts(&mut self, at: Index, try_after: Index) -> bool {
-        let doubts = try_after < at && at <= self.matched && self.next == at.saturating_add(1);
-        if doubts {
-            self.answered();
-            (self.matched, self.streaming, self.outstanding) = (try_after, false, 0);
-        }
-        doubts
-    }
-
-    /// The node refused the entries after `at`, and suggests to continue after `try_after`. Returns whether
-    /// the leader can send something different now. The same message would be refused again.
-    pub(super) fn mismatched(&mut self, at: Index, try_after: Index, last: Index) -> bool {
+    /// The node refused the entries after `at`, and suggests to continue after `try_after`. The leader's log
+    /// has the entries after `base`, up to `last`. Returns whether the leader should send again now.
+    pub(super) fn mismatched(&mut self, at: Index, try_after: Index, base: Index, last: Index) -> bool {
         self.answered();
+        let answers_last_probe = self.next == at.saturating_add(1);
+        if answers_last_probe && at <= self.matched && (1..base.min(at)).contains(&try_after) {
+            // The node has acknowledged `at`, so this refusal is probably older than the acknowledgement. To
+            // believe it would cost a snapshot. So the leader asks again, and believes a second refusal. It
+            // believes an empty log at once: that node has lost its disk.
+            (self.matched, self.streaming, self.outstanding) = (try_after, false, 0);
+            return true;
+        }
         self.outstanding = if self.streaming { self.outstanding.saturating_sub(1) } else { 0 };
         if self.streaming && at > self.matched {
             self.probe(); // Messages arrived in a different order, or one was lost.
             return true;
         }
-        if self.next != at.saturating_add(1) || try_after == at {
+        if !answers_last_probe || try_after == at {
             return false; // This answers an earlier message.
         }
         // `try_after` can be after `at`: the node has the entries, but does not acknowledge them yet, because
         // it left the cluster and returned. It can also be an index that the node has acknowledged before:
         // its disk has lost entries, and it needs them again.
-        self.streaming = false;
-        self.outstanding = 0;
+        (self.streaming, self.outstanding) = (false, 0);
         self.next = try_after.saturating_add(1).min(last + 1);
-        self.next != at.saturating_add(1)
+        self.next != at.saturating_add(1) // The same message would be refused again.
     }
 }
 
@@ -179,9 +175,9 @@ mod tests {
     #[test]
     fn a_refused_probe_goes_back_to_the_suggested_index() {
         let mut peer = Progress::new(8);
-        assert!(peer.mismatched(8, 3, 20));
+        assert!(peer.mismatched(8, 3, 0, 20));
         assert_eq!(peer.next, 4);
-        assert!(!peer.mismatched(8, 2, 20), "an answer to an earlier message");
+        assert!(!peer.mismatched(8, 2, 0, 20), "an answer to an earlier message");
     }
 
     #[test]
@@ -189,9 +185,9 @@ mod tests {
         for window in [1, 4] {
             let mut peer = Progress::new(8);
             peer.accepted(8, window);
-            assert!(peer.mismatched(8, 0, 20), "window {window}");
+            assert!(peer.mismatched(8, 0, 7, 20), "window {window}");
             assert_eq!((peer.next, peer.streaming), (1, false), "window {window}");
-            assert!(!peer.mismatched(0, 0, 20), "it would be the same message");
+            assert!(!peer.mismatched(0, 0, 0, 20), "it would be the same message");
         }
     }
 
@@ -199,9 +195,8 @@ mod tests {
     fn only_the_first_refusal_of_acknowledged_entries_is_doubted() {
         let mut peer = Progress::new(8);
         peer.accepted(8, 4);
-        assert!(peer.doubts(8, 6) && peer.next == 9);
-        assert!(!peer.doubts(8, 6));
-        assert!(peer.mismatched(8, 6, 20) && peer.next == 7);
+        assert!(peer.mismatched(8, 6, 7, 20) && peer.next == 9, "entry 7 is only in the snapshot");
+        assert!(peer.mismatched(8, 6, 7, 20) && peer.next == 7);
     }
 
     #[test]
@@ -210,7 +205,7 @@ mod tests {
         peer.accepted(6, 4);
         peer.sent(2);
         peer.sent(2);
-        assert!(peer.mismatched(8, 6, 20));
+        assert!(peer.mismatched(8, 6, 0, 20));
         assert_eq!((peer.next, peer.streaming), (7, false));
     }
 }

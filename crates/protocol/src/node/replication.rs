@@ -16,7 +16,7 @@ use crate::node::{Leading, Node, Progress, Role};
 use crate::observation::{Crossing, Observation, StepDown};
 use crate::quorum::{Count, majority, reached};
 use crate::rules::{Append, Fact, Rule};
-use crate::types::{Index, LogId, NodeId, NodeSet};
+use crate::types::{EpochTerm, Index, LogId, NodeId, NodeSet};
 
 /// Numbers that a leader's message contains, and that the follower sends back unchanged.
 #[derive(Clone, Copy, Debug)]
@@ -152,7 +152,7 @@ impl Node {
         let fits = previous.index < self.durable.log.base().index
             || out.decide(Rule::Accepts, self.durable.log.holds(previous), || self.facts(message));
         if !fits {
-            let (at, try_after) = (previous.index, self.suggest_where_to_try(message, out));
+            let (at, try_after) = (previous.index, self.retry_after(message, out));
             return self.refuse_append(from, AppendRefusal::Mismatch { at, try_after }, out);
         }
         self.take_in(from, &message, out);
@@ -170,31 +170,35 @@ impl Node {
         [Fact::Me(self.me()), Fact::Append(message)]
     }
 
-    /// Suggests the index that the leader can try next (Raft §5.3). If the log is too short, this is its end.
+    /// The index after which the leader can try next (Raft §5.3). If the log is too short, this is its end.
     ///
-    /// If the entry at `at` conflicts, it is the index before it. With fast log backtracking, it is the index
+    /// If the previous entry conflicts, it is the index before it. With fast log backtracking, it is the index
     /// before the whole conflicting term. Committed entries never conflict, so it is not before the commit
     /// index.
-    fn suggest_where_to_try(&self, message: Append<'_>, out: &mut Output) -> Index {
+    fn retry_after(&self, message: Append<'_>, out: &mut Output) -> Index {
         let (log, at) = (&self.durable.log, message.previous.index);
         let within = |back: Index| back.min(log.last().index).max(self.volatile.commit);
+        let is_urgent = |id: LogId| !out.asks(Rule::RetryAfter) && self.has_uncommitted_addition(id.at);
         match log.id(at) {
-            Some(id) if self.settings.extensions.fast_backup || self.has_added_in_vain(id) => {
+            Some(id) if self.settings.extensions.fast_backup || is_urgent(id) => {
                 within(log.start_of_time(at, id.at).saturating_sub(1))
             }
             _ => out.number(Rule::RetryAfter, within(at.saturating_sub(1)), || self.facts(message)),
         }
     }
 
-    /// Whether the term of this conflicting entry has added members, in a configuration that is not known to be committed.
+    /// Whether the last configuration is from `term`, adds members, and is not known to be committed.
     ///
-    /// The leader may not know these nodes. Then they get no heartbeats, and their elections end each term before a slow
-    /// repair of this log has finished.
-    fn has_added_in_vain(&self, conflict: LogId) -> bool {
+    /// If this term conflicts with the leader's log, the leader may not know the added nodes. They get no
+    /// heartbeats, so they start elections again and again: they are *disruptive servers* (Ongaro's
+    /// dissertation, §4.2.3). Each election deposes the leader, and the next leader starts the repair anew. A
+    /// repair of one entry in each round trip may never end. So the follower skips the whole term, even without
+    /// fast log backtracking, unless a changed rule decides where to try.
+    fn has_uncommitted_addition(&self, term: EpochTerm) -> bool {
         let [.., (_, before), (index, latest)] = &self.volatile.configs[..] else { return false };
         *index > self.volatile.commit
-            && self.durable.log.id(*index).is_some_and(|id| id.at == conflict.at)
-            && !latest.members.without(&before.everyone()).is_empty()
+            && self.durable.log.id(*index).is_some_and(|id| id.at == term)
+            && !latest.members.is_subset(&before.everyone())
     }
 
     /// Appends the leader's entries that are new, and deletes entries that conflict with them.
@@ -303,13 +307,7 @@ impl Node {
         let Some(leading) = self.leading() else { return };
         let Some(progress) = leading.progress.get_mut(&from) else { return };
         let again = match reason {
-            // A snapshot can take long. An empty log is no reason for doubt: the node has lost its disk.
-            AppendRefusal::Mismatch { at, try_after }
-                if (1..base).contains(&try_after) && progress.doubts(at, try_after) =>
-            {
-                true
-            }
-            AppendRefusal::Mismatch { at, try_after } => progress.mismatched(at, try_after, last),
+            AppendRefusal::Mismatch { at, try_after } => progress.mismatched(at, try_after, base, last),
             _ => {
                 progress.answered();
                 progress.outstanding = 0;

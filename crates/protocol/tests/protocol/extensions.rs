@@ -1,10 +1,13 @@
 //! Raft's extensions to elections, replication and membership (Ongaro's dissertation, 2014).
 
+use std::sync::Arc;
+
 use recraft_protocol::config::Stage;
 use recraft_protocol::io::{AdminRequest, Refusal, Timer};
 use recraft_protocol::message::{AppendRefusal, Body, Candidacy, VoteRefusal};
 use recraft_protocol::node::Role;
 use recraft_protocol::observation::{Observation, StepDown};
+use recraft_protocol::rules::{Decision, Fact, NoAnswer, Rule, Rules};
 use recraft_protocol::settings::{Extensions, MembershipScheme, Settings};
 use recraft_protocol::types::{EpochTerm, NodeSet};
 
@@ -273,6 +276,41 @@ fn fast_log_backtracking_skips_the_whole_conflicting_term() {
         backtracking_rounds(&bench)
     };
     assert_eq!((rounds(false), rounds(true)), (7, 2));
+}
+
+/// Replaces one rule by a rule with the same answers.
+#[derive(Debug)]
+struct Rewritten(Rule);
+
+impl Rules for Rewritten {
+    fn replaces(&self, rule: Rule) -> bool {
+        rule == self.0
+    }
+
+    fn decide(&self, _: Rule, own: Decision, _: &[Fact<'_>]) -> Result<Decision, NoAnswer> {
+        Ok(own)
+    }
+}
+
+#[test]
+fn a_conflicting_term_that_adds_members_is_skipped_unless_a_changed_rule_decides() {
+    let rounds = |rule| {
+        let mut bench = bench(3, 1, plain());
+        bench.rules = Some(Arc::new(Rewritten(rule)));
+        bench.elect(1);
+        bench.silent = [1].into();
+        bench.change(1, [4], []);
+        (0..5).for_each(|_| bench.put(1, "x", "lost"));
+        bench.elect(2);
+        (0..6).for_each(|_| bench.put(2, "x", "kept"));
+        bench.settle();
+        bench.elect(3);
+        bench.silent = NodeSet::new();
+        bench.beat();
+        assert_eq!(bench.node(1).log(), bench.node(3).log());
+        backtracking_rounds(&bench)
+    };
+    assert_eq!((rounds(Rule::Vote), rounds(Rule::RetryAfter)), (2, 7));
 }
 
 #[test]

@@ -2,6 +2,7 @@
 //! and when a timer runs out.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use recraft_protocol::config::{Configuration, Participant, SubCluster};
 use recraft_protocol::io::{AdminRequest, ClientReply, ClientResult, Input, Output, Timer};
@@ -10,6 +11,7 @@ use recraft_protocol::machine::{Command, Operation};
 use recraft_protocol::message::Message;
 use recraft_protocol::node::Node;
 use recraft_protocol::observation::Observation;
+use recraft_protocol::rules::Rules;
 use recraft_protocol::settings::Settings;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet, TxId};
 
@@ -23,6 +25,8 @@ pub(crate) struct Bench {
     pub silent: NodeSet,
     /// All messages that were ever sent.
     pub sent: Vec<Message>,
+    /// Rules that replace those of the papers, on all nodes.
+    pub rules: Option<Arc<dyn Rules>>,
     seq: u64,
 }
 
@@ -61,6 +65,7 @@ impl Bench {
             replies: Vec::new(),
             silent: NodeSet::new(),
             sent: Vec::new(),
+            rules: None,
             seq: 0,
         };
         let ids: Vec<NodeId> = bench.nodes.keys().copied().collect();
@@ -71,7 +76,7 @@ impl Bench {
     }
 
     fn with(&mut self, id: NodeId, act: impl FnOnce(&mut Node, &mut Output)) {
-        let mut out = Output::default();
+        let mut out = Output { rules: self.rules.clone(), ..Output::default() };
         act(self.nodes.get_mut(&id).expect("the node exists"), &mut out);
         self.sent.extend(out.messages.iter().cloned());
         let silent = &self.silent;
