@@ -4,14 +4,13 @@
 //! are gone. A cluster may wait for the outcome of a merge whose coordinator has only new members.
 
 use alloc::sync::Arc;
-use core::hash::{Hash, Hasher};
 
 use crate::config::MergePlan;
 use crate::table::{SmallSet, Table};
 use crate::types::{ClusterId, TxId};
 
 /// The past of a cluster.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Past {
     /// The clusters that have ended, and from which this one comes.
     pub ancestors: SmallSet<ClusterId>,
@@ -25,10 +24,4 @@ impl Past {
         self.ancestors.extend(other.ancestors.iter().copied());
         self.aborted.extend(other.aborted.iter().map(|(&tx, plan)| (tx, plan.clone())));
     }
-}
-
-impl Hash for Past {
-    /// Writes nothing. The id of a cluster and the outcomes of its merges already determine its past. So saved runs keep
-    /// the hashes of their states.
-    fn hash<H: Hasher>(&self, _: &mut H) {}
 }

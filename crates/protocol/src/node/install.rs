@@ -15,13 +15,29 @@ use crate::log::Log;
 use crate::message::{Body, Message};
 use crate::mistakes::Mistake;
 use crate::node::replication::Echo;
-use crate::node::{Leading, Node, Progress, Role, Sending};
+use crate::node::{Leading, Node, Progress, Role, Sending, SnapshotProgress};
 use crate::observation::Observation;
 use crate::snapshot::Snapshot;
 use crate::types::{Index, LogId, NodeId};
 
 /// How many election timeouts a leader waits before it sends a whole snapshot again.
 const ELECTIONS_PER_SNAPSHOT: u32 = 4;
+
+impl SnapshotProgress {
+    /// The node has acknowledged the entries up to `matched`. Returns whether it still needs this snapshot.
+    pub(super) fn remains_after(&mut self, matched: Index) -> bool {
+        self.sending.take_if(|sending| matched >= sending.last);
+        self.chunks.take_if(|(snapshot, _)| matched >= snapshot.last.index);
+        self.sending.is_some() || self.chunks.is_some()
+    }
+}
+
+impl Leading {
+    /// The snapshot or chunk that is on its way to `peer`.
+    pub(super) fn sending(&self, peer: NodeId) -> Option<Sending> {
+        self.snapshots.get(&peer)?.sending
+    }
+}
 
 impl Node {
     pub(super) fn send_snapshot(&mut self, peer: NodeId, out: &mut Output) {
@@ -40,7 +56,7 @@ impl Node {
             let (previous, entries) = (LogId::default(), Entries::default());
             return self.send(peer, Body::Append { previous, entries, commit: 0, round, membership }, out);
         }
-        let kept = self.leading().and_then(|leading| leading.snapshots.get(&peer)).cloned();
+        let kept = self.leading().and_then(|leading| leading.snapshots.get(&peer)?.chunks.clone());
         let Some((snapshot, offset)) = kept.or_else(|| Some((Arc::new(self.snapshot()?), 0))) else { return };
         self.note_sending(peer, snapshot.last.index);
         let Some(chunk) = self.settings.extensions.chunk.map(|chunk| chunk.max(1)) else {
@@ -54,7 +70,7 @@ impl Node {
         let done = offset as usize + part.items() >= snapshot.machine.items();
         let slice = Arc::new(Snapshot { machine: Arc::new(part), ..(*snapshot).clone() });
         if let Some(leading) = self.leading() {
-            leading.snapshots.insert(peer, (snapshot, offset));
+            leading.snapshots.or_default(peer).chunks = Some((snapshot, offset));
         }
         self.send(peer, Body::InstallSnapshot { snapshot: slice, offset, done, membership }, out);
     }
@@ -63,8 +79,7 @@ impl Node {
     fn waits_for_snapshot(&self, peer: NodeId) -> bool {
         let Role::Leader(leading) = &self.volatile.role else { return false };
         let is_silent = leading.progress.get(&peer).is_some_and(|progress| self.is_silent(progress));
-        let waits =
-            is_silent || leading.rare.sending.get(&peer).is_some_and(|sending| sending.beats_left > 0);
+        let waits = is_silent || leading.sending(peer).is_some_and(|sending| sending.beats_left > 0);
         waits && !self.settings.makes(Mistake::SnapshotsForHeartbeats)
     }
 
@@ -78,7 +93,8 @@ impl Node {
         let elections = if self.settings.extensions.chunk.is_some() { 1 } else { ELECTIONS_PER_SNAPSHOT };
         let patience = self.beats_in_an_election_timeout().saturating_mul(elections);
         let Some(leading) = self.leading() else { return };
-        let sending = leading.rare.sending.or_insert_with(peer, || Sending { last, beats_left: 0, patience });
+        let first = Sending { last, beats_left: 0, patience };
+        let sending = leading.snapshots.or_default(peer).sending.get_or_insert(first);
         sending.beats_left = sending.patience;
         sending.patience = sending.patience.saturating_mul(2);
     }
@@ -86,10 +102,11 @@ impl Node {
     /// Counts a heartbeat for each snapshot on its way. A node that has crashed has lost its snapshot.
     pub(super) fn count_down_snapshots(&mut self) {
         let silence = self.beats_in_an_election_timeout();
-        let Some(Leading { rare, progress, .. }) = self.leading() else { return };
-        rare.sending.retain(|peer, sending| {
-            sending.beats_left = sending.beats_left.saturating_sub(1);
-            progress.get(peer).is_some_and(|progress| progress.silent_beats <= silence)
+        let Some(Leading { snapshots, progress, .. }) = self.leading() else { return };
+        snapshots.retain(|peer, SnapshotProgress { chunks, sending }| {
+            sending.take_if(|_| progress.get(peer).is_none_or(|progress| progress.silent_beats > silence));
+            sending.iter_mut().for_each(|sending| sending.beats_left = sending.beats_left.saturating_sub(1));
+            sending.is_some() || chunks.is_some()
         });
     }
 
@@ -101,7 +118,7 @@ impl Node {
         }
         let answering = leading.progress.iter().filter(|(_, progress)| !self.is_silent(progress));
         let has = |(peer, progress): (&NodeId, &Progress)| {
-            leading.rare.sending.get(peer).map_or(0, |sending| sending.last).max(progress.matched)
+            leading.sending(*peer).map_or(0, |sending| sending.last).max(progress.matched)
         };
         answering.map(has).min().unwrap_or(Index::MAX)
     }
@@ -127,12 +144,12 @@ impl Node {
             return self.let_go(from); // It has already left.
         }
         let Some(leading) = self.leading() else { return };
-        let kept = leading.snapshots.get(&from).map(|(snapshot, _)| snapshot.last.index);
+        let SnapshotProgress { chunks, sending } = leading.snapshots.get(&from).cloned().unwrap_or_default();
         let Some(progress) = leading.progress.get_mut(&from) else { return };
-        if leading.rare.sending.get(&from).is_some_and(|sending| sending.beats_left > 0) {
+        if sending.is_some_and(|sending| sending.beats_left > 0) {
             return progress.answered(); // The snapshot is on its way.
         }
-        progress.start_again(kept.unwrap_or(applied));
+        progress.start_again(chunks.map_or(applied, |(snapshot, _)| snapshot.last.index));
         self.send_snapshot(from, out);
     }
 
@@ -141,16 +158,11 @@ impl Node {
         if let Some(progress) = leading.progress.get_mut(&from) {
             progress.answered();
         }
-        let news = match leading.snapshots.get_mut(&from) {
-            // The number can also go down, if the follower has restarted and lost its chunks.
-            Some((snapshot, offset)) if snapshot.last == last && *offset != next => {
-                *offset = next;
-                true
-            }
-            _ => false,
-        };
-        if news {
-            leading.rare.sending.remove(&from);
+        let Some(SnapshotProgress { chunks, sending }) = leading.snapshots.get_mut(&from) else { return };
+        let Some((snapshot, offset)) = chunks else { return };
+        // The number can also go down, if the follower has restarted and lost its chunks.
+        if snapshot.last == last && *offset != next {
+            (*offset, *sending) = (next, None);
             self.send_snapshot(from, out);
         }
     }
@@ -161,7 +173,6 @@ impl Node {
         let known = self.durable.log.holds(last);
         let Some(leading) = self.leading() else { return };
         leading.snapshots.remove(&from);
-        leading.rare.sending.remove(&from);
         let Some(progress) = leading.progress.get_mut(&from) else { return };
         progress.answered();
         progress.outstanding = 0;

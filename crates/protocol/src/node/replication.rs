@@ -73,7 +73,6 @@ impl Node {
             for peer in new_peers.iter() {
                 leading.progress.insert(peer, Progress::new(last));
                 leading.snapshots.remove(&peer);
-                leading.rare.sending.remove(&peer);
             }
         }
     }
@@ -261,19 +260,12 @@ impl Node {
             return;
         }
         progress.round = progress.round.max(echo.round.min(leading.reads.round));
-        if let Some(sending) = leading.rare.sending.get(&from) {
-            if matched == 0 {
-                progress.answered(); // This answers a heartbeat. The snapshot is still on its way.
-                return self.count_round(out);
-            }
-            if matched >= sending.last {
-                leading.rare.sending.remove(&from);
-            }
+        if matched == 0 && leading.snapshots.get(&from).is_some_and(|snapshot| snapshot.sending.is_some()) {
+            progress.answered(); // This answers a heartbeat. The snapshot is still on its way.
+            return self.count_round(out);
         }
         let news = progress.accepted(matched.min(last), window);
-        if leading.snapshots.get(&from).is_some_and(|(snapshot, _)| matched >= snapshot.last.index) {
-            leading.snapshots.remove(&from);
-        }
+        leading.snapshots.retain(|&peer, snapshot| peer != from || snapshot.remains_after(matched));
         if matched > self.volatile.commit {
             self.count_acknowledgements(out); // Otherwise, the entries are already committed.
         }
