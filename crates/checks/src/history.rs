@@ -46,7 +46,7 @@ const POSSIBLE_KEPT: usize = 4;
 /// How many of the last writes to a key are named if no order can explain a response.
 const WRITES_NAMED: usize = 2;
 
-/// Names an operation: the client, and the number of its request.
+/// Interner an operation: the client, and the number of its request.
 type Ask = (ClientId, u64);
 
 #[derive(Clone, Debug)]

@@ -4,8 +4,8 @@ use recraft_protocol::observation::Observation;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, EpochTerm};
 
-use super::books::Books;
 use super::findings::{Findings, Witness};
+use super::ledger::Ledgers;
 use super::{Contradiction, NodeView, Property, Seen};
 
 /// The leader of each cluster in each epoch and term.
@@ -31,19 +31,19 @@ impl Leaders {
     }
 
     /// A node that stays leader in the same epoch and term still has all its entries.
-    pub(super) fn check_append_only(&self, sight: &NodeView<'_>, before: &Seen, findings: &mut Findings) {
-        let goes_on = sight.leads && before.leads && sight.at == before.at && sight.cluster == before.cluster;
+    pub(super) fn check_append_only(&self, view: &NodeView<'_>, before: &Seen, findings: &mut Findings) {
+        let goes_on = view.leads && before.leads && view.at == before.at && view.cluster == before.cluster;
         if !goes_on {
             return;
         }
-        let NodeView { node, at, .. } = *sight;
-        let holds = sight.log.holds(before.last) || before.last.index < sight.log.base().index;
-        let witnesses = [before.by, sight.witness()];
+        let NodeView { node, at, .. } = *view;
+        let holds = view.log.holds(before.last) || before.last.index < view.log.base().index;
+        let witnesses = [before.by, view.witness()];
         findings.expect(Property::LeaderAppendOnly, holds, &witnesses, || Contradiction::LeaderLostEntry {
             leader: node,
             at,
             lost: before.last,
-            last: sight.log.last(),
+            last: view.log.last(),
         });
     }
 
@@ -51,25 +51,25 @@ impl Leaders {
     /// has all entries before it.
     pub(super) fn check_state(
         &mut self,
-        sight: &NodeView<'_>,
+        view: &NodeView<'_>,
         cluster: ClusterId,
         before: &Seen,
-        books: &Books,
+        ledgers: &Ledgers,
         findings: &mut Findings,
     ) {
-        let goes_on = before.leads && sight.at == before.at && before.cluster == Some(cluster);
-        if !sight.leads || goes_on {
+        let goes_on = before.leads && view.at == before.at && before.cluster == Some(cluster);
+        if !view.leads || goes_on {
             return;
         }
-        let NodeView { node, at, .. } = *sight;
+        let NodeView { node, at, .. } = *view;
         let elected = |observation: &Observation| matches!(observation, Observation::BecameLeader { .. });
-        let leader = sight.witness_of(elected);
+        let leader = view.witness_of(elected);
         self.check_election(leader, Some(cluster), at, findings);
-        if let Some((committed, by)) = books.last_committed_before(cluster, at) {
-            let holds = sight.log.holds(committed) || committed.index <= sight.log.base().index;
+        if let Some((committed, by)) = ledgers.last_committed_before(cluster, at) {
+            let holds = view.log.holds(committed) || committed.index <= view.log.base().index;
             findings.expect(Property::LeaderCompleteness, holds, &[by, leader], || {
                 let (leader, by, entry) = (node, by.node(), committed);
-                let content = books.payload(cluster, entry);
+                let content = ledgers.payload(cluster, entry);
                 Contradiction::LeaderLacksCommitted { leader, at, cluster, by, entry, content }
             });
         }

@@ -3,14 +3,14 @@
 //! After each step, the checker gets the state of the node that took the step, as a [`NodeView`]. It compares
 //! the node with its record of all nodes, and looks only at the changes. It reports a problem as a
 //! [`Violation`]. This is only data: the checker does not panic, and the run continues. All properties also
-//! hold *across clusters*. Each cluster has its own book for its entries. The entries up to the boundary of a
-//! split are stored once, in the parent's book, and all subclusters share them. A merged cluster starts a new
-//! log and a new book.
+//! hold *across clusters*. Each cluster has its own ledger for its entries. The entries up to the boundary of a
+//! split are stored once, in the parent's ledger, and all subclusters share them. A merged cluster starts a new
+//! log and a new ledger.
 //!
 //! Each group of properties has its own file:
 //! - `votes`: time and votes;
 //! - `leaders`: election safety, leader append-only and leader completeness;
-//! - `books`: log matching and state-machine safety;
+//! - `ledger`: log matching and state-machine safety;
 //! - `replicas`: commits on a quorum;
 //! - `boundaries`: boundary agreement;
 //! - `ownership`: key ranges;
@@ -24,21 +24,21 @@
 //! A [`Violation`] names the events that contradict each other, so that you can go to them. Examples are two
 //! elections, two votes, or a commit and a log without the entry.
 
-mod books;
 mod boundaries;
 mod contradiction;
 mod findings;
 mod history;
 mod leaders;
+mod ledger;
 pub mod lineage;
 mod merges;
 mod node_view;
 mod ownership;
-mod page;
 mod property;
 mod register;
 mod replicas;
 pub mod shared_vec;
+mod slot;
 mod store;
 #[cfg(test)]
 mod tests;
@@ -52,11 +52,11 @@ use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, Index, LogId, NodeId};
 use recraft_protocol::value::Value;
 
-use books::Books;
 use boundaries::Boundaries;
 use findings::{Findings, Witness};
 use history::Histories;
 use leaders::Leaders;
+use ledger::Ledgers;
 use lineage::Lineage;
 use merges::Merges;
 use ownership::Ownership;
@@ -91,28 +91,28 @@ struct Seen {
 impl Seen {
     /// Whether the node still has this state.
     #[inline]
-    fn is(&self, sight: &NodeView<'_>) -> bool {
+    fn is(&self, view: &NodeView<'_>) -> bool {
         let Self { cluster, log_of, at, voted_for, leads, base, last, commit, applied, outcomes, by: _ } =
             *self;
-        (commit, applied, at, leads) == (sight.commit, sight.applied, sight.at, sight.leads)
-            && (last, base) == (sight.log.last(), sight.log.base())
-            && (cluster, log_of, voted_for) == (sight.cluster, sight.log_of, sight.voted_for)
-            && outcomes == sight.outcomes.len()
+        (commit, applied, at, leads) == (view.commit, view.applied, view.at, view.leads)
+            && (last, base) == (view.log.last(), view.log.base())
+            && (cluster, log_of, voted_for) == (view.cluster, view.log_of, view.voted_for)
+            && outcomes == view.outcomes.len()
     }
 
-    fn of(sight: &NodeView<'_>) -> Self {
+    fn of(view: &NodeView<'_>) -> Self {
         Self {
-            cluster: sight.cluster,
-            log_of: sight.log_of,
-            at: sight.at,
-            voted_for: sight.voted_for,
-            leads: sight.leads,
-            base: sight.log.base(),
-            last: sight.log.last(),
-            commit: sight.commit,
-            applied: sight.applied,
-            outcomes: sight.outcomes.len(),
-            by: sight.witness(),
+            cluster: view.cluster,
+            log_of: view.log_of,
+            at: view.at,
+            voted_for: view.voted_for,
+            leads: view.leads,
+            base: view.log.base(),
+            last: view.log.last(),
+            commit: view.commit,
+            applied: view.applied,
+            outcomes: view.outcomes.len(),
+            by: view.witness(),
         }
     }
 }
@@ -124,7 +124,7 @@ pub struct Checker {
     seen: Table<NodeId, Seen>,
     votes: Votes,
     leaders: Leaders,
-    books: Books,
+    ledgers: Ledgers,
     boundaries: Boundaries,
     ownership: Ownership,
     merges: Merges,
@@ -203,28 +203,28 @@ impl Checker {
     /// Checks a node after a step, and returns new violations.
     ///
     /// `lineage` must already contain every boundary that the node crossed in this step.
-    pub fn look(&mut self, sight: &NodeView<'_>, lineage: &Lineage, now_us: u64) -> Vec<Violation> {
-        let mut before = self.seen.get(&sight.node).cloned().unwrap_or_default();
-        if before.is(sight) && !sight.observations.iter().any(matters) {
+    pub fn look(&mut self, view: &NodeView<'_>, lineage: &Lineage, now_us: u64) -> Vec<Violation> {
+        let mut before = self.seen.get(&view.node).cloned().unwrap_or_default();
+        if before.is(view) && !view.observations.iter().any(matters) {
             return Vec::new();
         }
         self.findings.now_us = now_us;
-        self.follow_observations(sight, lineage, &mut before);
-        self.votes.check_state(sight, &before, &mut self.findings);
-        if let Some(cluster) = sight.cluster {
-            self.books.check_log(sight, cluster, &before, &mut self.findings);
-            self.leaders.check_append_only(sight, &before, &mut self.findings);
-            let from = if before.cluster == sight.cluster { before.commit } else { 0 };
-            let known = (from.max(sight.start), sight.commit);
-            self.commit(sight, &before, (cluster, sight.at), sight.log, known, lineage);
-            self.store.check_state(sight, cluster, &before, &self.books, &mut self.findings);
-            self.leaders.check_state(sight, cluster, &before, &self.books, &mut self.findings);
-            self.ownership.check_state(sight, cluster, &before, lineage, &mut self.findings);
+        self.follow_observations(view, lineage, &mut before);
+        self.votes.check_state(view, &before, &mut self.findings);
+        if let Some(cluster) = view.cluster {
+            self.ledgers.check_log(view, cluster, &before, &mut self.findings);
+            self.leaders.check_append_only(view, &before, &mut self.findings);
+            let from = if before.cluster == view.cluster { before.commit } else { 0 };
+            let known = (from.max(view.start), view.commit);
+            self.commit(view, &before, (cluster, view.at), view.log, known, lineage);
+            self.store.check_state(view, cluster, &before, &self.ledgers, &mut self.findings);
+            self.leaders.check_state(view, cluster, &before, &self.ledgers, &mut self.findings);
+            self.ownership.check_state(view, cluster, &before, lineage, &mut self.findings);
         }
-        self.merges.check_state(sight, &before, &mut self.findings);
-        match self.seen.get_mut(&sight.node) {
-            Some(seen) => *seen = Seen::of(sight),
-            None => _ = self.seen.insert(sight.node, Seen::of(sight)),
+        self.merges.check_state(view, &before, &mut self.findings);
+        match self.seen.get_mut(&view.node) {
+            Some(seen) => *seen = Seen::of(view),
+            None => _ = self.seen.insert(view.node, Seen::of(view)),
         }
         self.findings.take_fresh()
     }
@@ -233,25 +233,25 @@ impl Checker {
     /// is the lineage before this, and `lineage` contains the new clusters.
     pub fn close(
         &mut self,
-        sight: &NodeView<'_>,
+        view: &NodeView<'_>,
         before: &Lineage,
         lineage: &Lineage,
         now_us: u64,
     ) -> Vec<Violation> {
         self.findings.now_us = now_us;
-        let Some(cluster) = sight.cluster else { return Vec::new() };
-        let (from, last) = (self.books.committed(cluster).max(sight.start), sight.log.last());
-        self.commit(sight, &Seen::default(), (cluster, sight.at), sight.log, (from, last.index), before);
-        let witness = sight.witness();
+        let Some(cluster) = view.cluster else { return Vec::new() };
+        let (from, last) = (self.ledgers.committed(cluster).max(view.start), view.log.last());
+        self.commit(view, &Seen::default(), (cluster, view.at), view.log, (from, last.index), before);
+        let witness = view.witness();
         self.boundaries.close(cluster, last, witness, &mut self.findings);
         self.ownership.check_lineage(witness, lineage, &mut self.findings);
         self.findings.take_fresh()
     }
 
     /// Checks what the node did during the step. Its state after the step may no longer show this.
-    fn follow_observations(&mut self, sight: &NodeView<'_>, lineage: &Lineage, before: &mut Seen) {
-        let node = sight.node;
-        for (seq, observation) in (sight.first_seq..).zip(sight.observations) {
+    fn follow_observations(&mut self, view: &NodeView<'_>, lineage: &Lineage, before: &mut Seen) {
+        let node = view.node;
+        for (seq, observation) in (view.first_seq..).zip(view.observations) {
             let witness = Witness::new(node, seq);
             match observation {
                 Observation::VoteGranted { to, at } => {
@@ -268,7 +268,7 @@ impl Checker {
                 }
                 &Observation::EpochEntered { left, entered, at, boundary, .. } => {
                     let crossing = boundaries::Crossing { by: witness, left, entered, at, boundary };
-                    self.cross(sight, &crossing, lineage, before);
+                    self.cross(view, &crossing, lineage, before);
                     *before = Seen { cluster: entered, at, by: witness, ..Seen::default() };
                 }
                 Observation::Joined { cluster, .. } if before.cluster != Some(*cluster) => {
@@ -277,12 +277,12 @@ impl Checker {
                 Observation::BecameSpare { left } => {
                     // The node may have entered a merged cluster in the same step. Its log then belongs to
                     // that cluster.
-                    let own = |&left: &ClusterId| before.cluster == Some(left) && sight.log_of == Some(left);
+                    let own = |&left: &ClusterId| before.cluster == Some(left) && view.log_of == Some(left);
                     if let Some(left) = left.filter(own) {
                         // The node was still a member when it committed its last entry, which removed it.
-                        self.books.check_entries(witness, left, sight.log, before, &mut self.findings);
-                        let known = (before.commit, sight.commit);
-                        self.commit(sight, before, (left, sight.at), sight.log, known, lineage);
+                        self.ledgers.check_entries(witness, left, view.log, before, &mut self.findings);
+                        let known = (before.commit, view.commit);
+                        self.commit(view, before, (left, view.at), view.log, known, lineage);
                     }
                     *before = Seen { at: before.at, by: witness, ..Seen::default() };
                 }
@@ -294,19 +294,19 @@ impl Checker {
     /// Checks a node that has crossed the boundary of its cluster.
     fn cross(
         &mut self,
-        sight: &NodeView<'_>,
+        view: &NodeView<'_>,
         crossing: &boundaries::Crossing,
         lineage: &Lineage,
         before: &mut Seen,
     ) {
-        let log = sight.passed.get(&crossing.left).map(|passed| &passed.log);
+        let log = view.passed.get(&crossing.left).map(|passed| &passed.log);
         if let Some(log) = log {
-            self.books.check_entries(crossing.by, crossing.left, log, before, &mut self.findings);
+            self.ledgers.check_entries(crossing.by, crossing.left, log, before, &mut self.findings);
             let from = if before.cluster == Some(crossing.left) { before.commit } else { 0 };
             // The leader committed the boundary in the term before. The term after it belongs to the next
             // epoch.
-            let at = if before.at > EpochTerm::default() { before.at } else { sight.at };
-            self.commit(sight, before, (crossing.left, at), log, (from, crossing.boundary.index), lineage);
+            let at = if before.at > EpochTerm::default() { before.at } else { view.at };
+            self.commit(view, before, (crossing.left, at), log, (from, crossing.boundary.index), lineage);
         }
         let entry = log.and_then(|log| log.get(crossing.boundary.index));
         self.boundaries.check_crossing(crossing, entry, before, &mut self.findings);
@@ -317,7 +317,7 @@ impl Checker {
     /// It learned this in the epoch and term `at`.
     fn commit(
         &mut self,
-        sight: &NodeView<'_>,
+        view: &NodeView<'_>,
         before: &Seen,
         (cluster, at): (ClusterId, EpochTerm),
         log: &Log,
@@ -327,21 +327,21 @@ impl Checker {
         if to <= from {
             return;
         }
-        let by = sight.witness_of_commit();
+        let by = view.witness_of_commit();
         let mut newest = None;
-        for entry in self.books.compacted(cluster, log, from, to).iter().chain(log.slice(from + 1, to)) {
-            if self.books.check_commit(by, cluster, entry, at, &mut self.findings) {
+        for entry in self.ledgers.compacted(cluster, log, from, to).iter().chain(log.slice(from + 1, to)) {
+            if self.ledgers.check_commit(by, cluster, entry, at, &mut self.findings) {
                 self.boundaries.check_commit(by, cluster, entry, &mut self.findings);
                 self.ownership.check_commit(by, cluster, entry, lineage, &mut self.findings);
                 let effect = self.store.carry_out(&entry.payload, cluster, lineage, by);
-                self.books.note_effect(cluster, entry.id.index, effect);
+                self.ledgers.note_effect(cluster, entry.id.index, effect);
                 newest = Some(entry.id);
             }
         }
         // A log with this entry also has all entries before it.
         if let Some(entry) = newest {
-            let known = (&self.seen, &self.books);
-            replicas::check_quorum(sight, before, (cluster, entry), by, known, &mut self.findings);
+            let known = (&self.seen, &self.ledgers);
+            replicas::check_quorum(view, before, (cluster, entry), by, known, &mut self.findings);
         }
     }
 }

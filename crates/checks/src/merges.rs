@@ -44,17 +44,17 @@ impl Merges {
     }
 
     /// Checks the merge results in a node's data, if their number has changed.
-    pub(super) fn check_state(&mut self, sight: &NodeView<'_>, before: &Seen, findings: &mut Findings) {
-        if sight.outcomes.len() == before.outcomes {
+    pub(super) fn check_state(&mut self, view: &NodeView<'_>, before: &Seen, findings: &mut Findings) {
+        if view.outcomes.len() == before.outcomes {
             return;
         }
-        let witness = sight.witness();
-        for (&txid, outcome) in sight.outcomes.iter() {
+        let witness = view.witness();
+        for (&txid, outcome) in view.outcomes.iter() {
             let decision = match outcome {
                 Outcome::Committed(decision) => Some(decision),
                 Outcome::Aborted(_) => None,
             };
-            self.check(witness, sight.cluster, txid, decision, findings);
+            self.check(witness, view.cluster, txid, decision, findings);
         }
     }
 

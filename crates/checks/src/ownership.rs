@@ -79,19 +79,19 @@ impl Ownership {
     /// Checks the keys of a node that has entered a cluster or committed an entry.
     pub(super) fn check_state(
         &self,
-        sight: &NodeView<'_>,
+        view: &NodeView<'_>,
         cluster: ClusterId,
         before: &Seen,
         lineage: &Lineage,
         findings: &mut Findings,
     ) {
-        if before.cluster == Some(cluster) && before.commit == sight.commit {
+        if before.cluster == Some(cluster) && before.commit == view.commit {
             return;
         }
         let Some(record) = lineage.get(cluster) else { return };
-        findings.expect(OWNERSHIP, *sight.ranges == record.ranges, &[sight.witness()], || {
-            let ranges = [sight.ranges.clone(), record.ranges.clone()];
-            Contradiction::WrongRanges { node: sight.node, cluster, ranges }
+        findings.expect(OWNERSHIP, *view.ranges == record.ranges, &[view.witness()], || {
+            let ranges = [view.ranges.clone(), record.ranges.clone()];
+            Contradiction::WrongRanges { node: view.node, cluster, ranges }
         });
     }
 }

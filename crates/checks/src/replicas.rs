@@ -7,8 +7,8 @@ use recraft_protocol::config::Configuration;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, Index, LogId, NodeId, NodeSet};
 
-use super::books::Books;
 use super::findings::{Findings, Witness};
+use super::ledger::Ledgers;
 use super::{Contradiction, NodeView, Property, Seen};
 
 /// Checks `entry` of `cluster`, which this node has committed before any other node. If the node is the
@@ -17,39 +17,39 @@ use super::{Contradiction, NodeView, Property, Seen};
 /// The configuration can change during the step, because the next part of a reconfiguration starts at once. A
 /// quorum of one of the configurations in this step is enough.
 pub(super) fn check_quorum(
-    sight: &NodeView<'_>,
+    view: &NodeView<'_>,
     before: &Seen,
     (cluster, entry): (ClusterId, LogId),
     by: Witness,
-    (seen, books): (&Table<NodeId, Seen>, &Books),
+    (seen, ledgers): (&Table<NodeId, Seen>, &Ledgers),
     findings: &mut Findings,
 ) {
-    if !(sight.leads || before.leads) {
+    if !(view.leads || before.leads) {
         return;
     }
     let has = |node: NodeId| {
-        node == sight.node
+        node == view.node
             || seen.get(&node).is_some_and(|seen| {
                 seen.log_of == Some(cluster)
-                    && (entry.index <= seen.base.index || books.precedes(cluster, entry, seen.last))
+                    && (entry.index <= seen.base.index || ledgers.precedes(cluster, entry, seen.last))
             })
     };
     let holders =
         |config: &Configuration| config.members.iter().filter(|&node| has(node)).collect::<NodeSet>();
-    let enough = |config: &Configuration| config.commit_quorum(sight.node).is_met_by(&holders(config));
-    let crossed = sight.passed.get(&cluster).filter(|_| sight.cluster != Some(cluster));
-    let own = if crossed.is_none() { in_effect(sight, before.last) } else { &[] };
+    let enough = |config: &Configuration| config.commit_quorum(view.node).is_met_by(&holders(config));
+    let crossed = view.passed.get(&cluster).filter(|_| view.cluster != Some(cluster));
+    let own = if crossed.is_none() { in_effect(view, before.last) } else { &[] };
     let of_boundary = crossed.map(|passed| &passed.snapshot.config);
     let mut configs = of_boundary.into_iter().chain(own.iter().map(|(_, config)| config));
     let Some(config) = configs.next() else { return };
     findings.expect(Property::CommittedOnQuorum, enough(config) || configs.any(enough), &[by], || {
         let (holders, members) = (holders(config), config.members.clone());
-        Contradiction::NoQuorum { leader: sight.node, cluster, entry, holders, members }
+        Contradiction::NoQuorum { leader: view.node, cluster, entry, holders, members }
     });
 }
 
 /// The configurations that were valid during a step. Before the step, the node's log ended with `last`.
-fn in_effect<'a>(sight: &NodeView<'a>, last: LogId) -> &'a [(Index, Configuration)] {
-    let first = sight.configs.iter().rposition(|(index, _)| *index <= last.index).unwrap_or(0);
-    &sight.configs[first..]
+fn in_effect<'a>(view: &NodeView<'a>, last: LogId) -> &'a [(Index, Configuration)] {
+    let first = view.configs.iter().rposition(|(index, _)| *index <= last.index).unwrap_or(0);
+    &view.configs[first..]
 }

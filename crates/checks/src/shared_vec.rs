@@ -105,28 +105,28 @@ impl<T: Clone, const CHUNK: usize> SharedVec<T, CHUNK> {
 mod tests {
     use super::*;
 
-    fn shelf(n: u32) -> SharedVec<u32> {
-        let mut shelf = SharedVec::default();
-        (0..n).for_each(|i| shelf.push(i));
-        shelf
+    fn list(n: u32) -> SharedVec<u32> {
+        let mut list = SharedVec::default();
+        (0..n).for_each(|i| list.push(i));
+        list
     }
 
     #[test]
     fn items_keep_their_positions() {
-        let shelf = shelf(1000);
-        assert_eq!(shelf.len(), 1000);
-        assert!((0..1000).all(|i| shelf.get(i) == Some(&(i as u32))));
-        assert_eq!((shelf.get(1000), shelf.iter().next_back()), (None, Some(&999)));
-        assert!(shelf.iter().copied().eq(0..1000));
+        let list = list(1000);
+        assert_eq!(list.len(), 1000);
+        assert!((0..1000).all(|i| list.get(i) == Some(&(i as u32))));
+        assert_eq!((list.get(1000), list.iter().next_back()), (None, Some(&999)));
+        assert!(list.iter().copied().eq(0..1000));
         for from in [0, 1, 127, 128, 129, 999, 1000, 5000] {
-            assert!(shelf.iter_from(from).copied().eq(from as u32..1000.max(from as u32)), "from {from}");
+            assert!(list.iter_from(from).copied().eq(from as u32..1000.max(from as u32)), "from {from}");
         }
-        assert!(shelf.iter_from(130).rev().copied().eq((130..1000).rev()));
+        assert!(list.iter_from(130).rev().copied().eq((130..1000).rev()));
     }
 
     #[test]
     fn a_copy_is_independent_of_later_changes() {
-        let mut one = shelf(300);
+        let mut one = list(300);
         let other = one.clone();
         one.push(300);
         *one.get_mut(5).unwrap() = 99;
@@ -136,17 +136,17 @@ mod tests {
 
     #[test]
     fn a_partial_copy_can_start_at_any_position() {
-        let shelf = shelf(300);
+        let list = list(300);
         for place in [0, 1, 127, 128, 200, 299, 300, 400] {
-            assert!(shelf.from_place(place).iter().eq(shelf.iter_from(place)), "from {place}");
+            assert!(list.from_place(place).iter().eq(list.iter_from(place)), "from {place}");
         }
     }
 
     #[test]
     fn removing_from_the_front_keeps_the_requested_number() {
-        let mut shelf = shelf(300);
-        assert_eq!(shelf.drop_front(200), 0);
-        assert_eq!(shelf.drop_front(172), 128);
-        assert_eq!((shelf.len(), shelf.get(0)), (172, Some(&128)));
+        let mut list = list(300);
+        assert_eq!(list.drop_front(200), 0);
+        assert_eq!(list.drop_front(172), 128);
+        assert_eq!((list.len(), list.get(0)), (172, Some(&128)));
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! The checks have their own store. They carry out each entry when the first node reports it as committed, if
 //! the cluster owns the key then. A command of a client's session takes effect only once, even if several
-//! clusters commit copies of it. The book stores the value of the key after each entry. So the checks can
+//! clusters commit copies of it. The ledger stores the value of the key after each entry. So the checks can
 //! compare:
 //! - Every node that applies an entry must have this value, whether the data came from the log, a snapshot, a
 //!   split or a merge.
@@ -21,8 +21,8 @@ use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, ClusterId, Index};
 use recraft_protocol::value::Value as StoreValue;
 
-use super::books::Books;
 use super::findings::{Findings, Witness};
+use super::ledger::Ledgers;
 use super::lineage::Lineage;
 use super::register::{Value, carry_out, digest};
 use super::{Contradiction, NodeView, Property, Seen};
@@ -56,10 +56,10 @@ const APPLIED_AT_ONCE: Index = 64;
 
 /// Whether an entry after `from` and up to `to` was a copy of a command for `key` that had already taken
 /// effect.
-fn copied(log: &Log, cluster: ClusterId, (from, to): (Index, Index), key: &Key, books: &Books) -> bool {
+fn copied(log: &Log, cluster: ClusterId, (from, to): (Index, Index), key: &Key, ledgers: &Ledgers) -> bool {
     let is_copy = |entry: &Entry| {
         matches!(&entry.payload, Payload::Command(command) if command.operation.key() == key)
-            && books.effect(cluster, entry.id).is_some_and(|(effect, _)| effect.copy)
+            && ledgers.effect(cluster, entry.id).is_some_and(|(effect, _)| effect.copy)
     };
     (from + 1..=to).filter_map(|index| log.get(index)).any(|entry| is_copy(entry))
 }
@@ -132,37 +132,37 @@ impl Store {
     /// Checks the data of a node that has applied entries.
     pub(super) fn check_state(
         &self,
-        sight: &NodeView<'_>,
+        view: &NodeView<'_>,
         cluster: ClusterId,
         before: &Seen,
-        books: &Books,
+        ledgers: &Ledgers,
         findings: &mut Findings,
     ) {
         let goes_on = before.cluster == Some(cluster)
-            && before.applied >= sight.start
-            && sight.applied >= before.applied
-            && sight.log.base().index <= before.applied;
+            && before.applied >= view.start
+            && view.applied >= before.applied
+            && view.log.base().index <= before.applied;
         if goes_on {
-            self.check_applied(sight, cluster, before.applied, books, findings);
-        } else if sight.applied >= sight.start.max(books.committed(cluster)) {
-            self.check_everything(sight, cluster, findings);
+            self.check_applied(view, cluster, before.applied, ledgers, findings);
+        } else if view.applied >= view.start.max(ledgers.committed(cluster)) {
+            self.check_everything(view, cluster, findings);
         }
     }
 
     /// Checks the keys of the entries that the node has applied after `from`.
     fn check_applied(
         &self,
-        sight: &NodeView<'_>,
+        view: &NodeView<'_>,
         cluster: ClusterId,
         from: Index,
-        books: &Books,
+        ledgers: &Ledgers,
         findings: &mut Findings,
     ) {
         // Usually, there are only a few entries. Then it takes longer to count the keys that are left.
-        let counts = sight.applied - from > APPLIED_AT_ONCE;
+        let counts = view.applied - from > APPLIED_AT_ONCE;
         let (mut seen, mut left): (Table<&Key, ()>, usize) = (Table::new(), self.held.len());
-        for index in (from + 1..=sight.applied).rev() {
-            let Some(entry) = sight.log.get(index) else { break };
+        for index in (from + 1..=view.applied).rev() {
+            let Some(entry) = view.log.get(index) else { break };
             let Payload::Command(Command { operation, .. }) = &entry.payload else { continue };
             let key = operation.key();
             if seen.contains_key(key) {
@@ -175,19 +175,19 @@ impl Store {
                 seen.insert(key, ());
             }
             left -= usize::from(counts && self.held.contains_key(key));
-            let Some((effect, by)) = books.effect(cluster, entry.id) else { continue };
+            let Some((effect, by)) = ledgers.effect(cluster, entry.id) else { continue };
             let Some(after) = effect.after else { continue };
-            let held = sight.data.get(key);
+            let held = view.data.get(key);
             let is_right = digest(held) == after;
             let copied = match index - from {
                 1 => effect.copy,
-                2..=APPLIED_AT_ONCE => copied(sight.log, cluster, (from, index), key, books),
-                _ => !is_right && copied(sight.log, cluster, (from, index), key, books),
+                2..=APPLIED_AT_ONCE => copied(view.log, cluster, (from, index), key, ledgers),
+                _ => !is_right && copied(view.log, cluster, (from, index), key, ledgers),
             };
             let property = if copied { Property::ExactlyOnce } else { Property::NothingLost };
-            let witnesses = [by, sight.witness_of_commit()];
+            let witnesses = [by, view.witness_of_commit()];
             findings.expect(property, is_right, &witnesses, || {
-                let (node, entry, key, value) = (sight.node, entry.id, key.clone(), held.cloned());
+                let (node, entry, key, value) = (view.node, entry.id, key.clone(), held.cloned());
                 if copied {
                     Contradiction::AppliedTwice { node, cluster, entry, key, value }
                 } else {
@@ -198,25 +198,25 @@ impl Store {
     }
 
     /// Compares all data of the node with everything that its cluster has committed.
-    fn check_everything(&self, sight: &NodeView<'_>, cluster: ClusterId, findings: &mut Findings) {
+    fn check_everything(&self, view: &NodeView<'_>, cluster: ClusterId, findings: &mut Findings) {
         // Nearly always, everything is right. Both tables are sorted, so this needs no searches.
         let present = self.held.iter().filter_map(|(key, held)| Some((key, held.value.as_ref()?)));
-        let is_right = present.filter(|(key, _)| sight.ranges.contains(key)).eq(sight.data.iter());
-        let wrong = if is_right { None } else { self.wrong_key(sight) };
+        let is_right = present.filter(|(key, _)| view.ranges.contains(key)).eq(view.data.iter());
+        let wrong = if is_right { None } else { self.wrong_key(view) };
         let by = wrong.and_then(|key| self.held.get(key)).map(|held| held.by);
-        let witnesses = [by.unwrap_or_default(), sight.witness()];
+        let witnesses = [by.unwrap_or_default(), view.witness()];
         findings.expect(Property::NothingLost, wrong.is_none(), &witnesses, || {
             let key = wrong.unwrap_or_default();
-            let values = [sight.data.get(key).cloned(), self.value(key).cloned()];
-            Contradiction::WrongValueAtStart { node: sight.node, cluster, key: key.into(), values }
+            let values = [view.data.get(key).cloned(), self.value(key).cloned()];
+            Contradiction::WrongValueAtStart { node: view.node, cluster, key: key.into(), values }
         });
     }
 
     /// The first key of the node's cluster that has another value than the committed entries give it.
-    fn wrong_key<'a>(&'a self, sight: &NodeView<'a>) -> Option<&'a str> {
+    fn wrong_key<'a>(&'a self, view: &NodeView<'a>) -> Option<&'a str> {
         let must = self.values().map(|(key, _)| key);
-        must.chain(sight.data.keys().map(Key::as_str))
-            .filter(|key| sight.ranges.contains(key))
-            .find(|key| self.value(key) != sight.data.get(*key))
+        must.chain(view.data.keys().map(Key::as_str))
+            .filter(|key| view.ranges.contains(key))
+            .find(|key| self.value(key) != view.data.get(*key))
     }
 }

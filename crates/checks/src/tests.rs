@@ -156,7 +156,7 @@ impl Bench {
                 self.lineage.end(*left, &entry.expect("a boundary"), 0);
             }
         }
-        let sight = NodeView {
+        let view = NodeView {
             node: fake.node,
             cluster: fake.cluster,
             log_of: fake.cluster,
@@ -176,7 +176,7 @@ impl Bench {
             first_seq: self.seq + 1,
         };
         self.seq += fake.observations.len().max(1) as u64;
-        self.checker.look(&sight, &self.lineage, 7);
+        self.checker.look(&view, &self.lineage, 7);
         self
     }
 

@@ -56,15 +56,15 @@ impl Votes {
     }
 
     /// Checks the epoch, the term and the vote of a node after a step.
-    pub(super) fn check_state(&mut self, sight: &NodeView<'_>, before: &Seen, findings: &mut Findings) {
-        let NodeView { node, at, .. } = *sight;
-        let by = sight.witness();
-        if before.cluster == sight.cluster {
+    pub(super) fn check_state(&mut self, view: &NodeView<'_>, before: &Seen, findings: &mut Findings) {
+        let NodeView { node, at, .. } = *view;
+        let by = view.witness();
+        if before.cluster == view.cluster {
             findings.expect(Property::TimeNeverGoesBack, at >= before.at, &[before.by, by], || {
                 Contradiction::WentBack { node, times: [before.at, at], cluster: None }
             });
         }
-        let Some(cluster) = sight.cluster else { return };
+        let Some(cluster) = view.cluster else { return };
         let standing = self.standing.or_insert_with((node, cluster), Standing::default);
         let reached = *standing;
         if at > standing.at {
@@ -73,13 +73,13 @@ impl Votes {
         findings.expect(Property::TimeNeverGoesBack, at >= reached.at, &[reached.since, by], || {
             Contradiction::WentBack { node, times: [reached.at, at], cluster: Some(cluster) }
         });
-        if let Some(to) = sight.voted_for
-            && (before.voted_for, before.at) != (sight.voted_for, at)
+        if let Some(to) = view.voted_for
+            && (before.voted_for, before.at) != (view.voted_for, at)
         {
             let voted = |observation: &Observation| {
                 matches!(observation, Observation::VoteGranted { .. } | Observation::StoodForElection { .. })
             };
-            self.check_vote(sight.witness_of(voted), Some(cluster), at, to, findings);
+            self.check_vote(view.witness_of(voted), Some(cluster), at, to, findings);
         }
     }
 }

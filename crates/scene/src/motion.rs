@@ -101,7 +101,7 @@ pub struct Motion {
     /// How long a cluster that has split has been visible in its old outline, in seconds.
     parting_s: f32,
     /// The index to which the logs of each cluster are scrolled.
-    heads: Table<ClusterId, Spring>,
+    log_ends: Table<ClusterId, Spring>,
     clients: Table<Guest, Travel<2>>,
     /// How long each lost message has been visible, in seconds.
     lost: Table<FlightId, f32>,
@@ -309,15 +309,15 @@ impl Motion {
     }
 
     fn scroll_logs(&mut self, facts: &Facts, dt: f32) {
-        self.heads.retain(|&id, _| facts.cluster(id).is_some());
+        self.log_ends.retain(|&id, _| facts.cluster(id).is_some());
         for cluster in &facts.clusters {
             let nodes = cluster.nodes.iter().filter_map(|node| facts.node(node));
-            let head = nodes.map(|node| node.log.last().index).max().unwrap_or(0) as f32;
-            let spring = self.heads.or_insert_with(cluster.id, || Spring::at(head));
-            if (spring.value() - head).abs() > 3.0 * STRIP_CELLS as f32 {
-                spring.jump(head);
+            let log_end = nodes.map(|node| node.log.last().index).max().unwrap_or(0) as f32;
+            let spring = self.log_ends.or_insert_with(cluster.id, || Spring::at(log_end));
+            if (spring.value() - log_end).abs() > 3.0 * STRIP_CELLS as f32 {
+                spring.jump(log_end);
             }
-            self.unsettled |= !spring.advance(head, dt, 0.01);
+            self.unsettled |= !spring.advance(log_end, dt, 0.01);
         }
     }
 
@@ -422,8 +422,8 @@ impl Motion {
     }
 
     /// The index to which the logs of a cluster are scrolled.
-    pub(crate) fn head(&self, cluster: ClusterId) -> f32 {
-        self.heads.get(&cluster).map_or(0.0, Spring::value)
+    pub(crate) fn log_end(&self, cluster: ClusterId) -> f32 {
+        self.log_ends.get(&cluster).map_or(0.0, Spring::value)
     }
 }
 

@@ -7,7 +7,7 @@ use crate::io::Output;
 use crate::message::{Body, Message};
 use crate::mistakes::Mistake;
 use crate::node::Node;
-use crate::node::replication::is_a_run;
+use crate::node::replication::is_contiguous;
 use crate::observation::{Crossing, Observation};
 use crate::rules::Append;
 use crate::types::{EpochTerm, Index, LogId};
@@ -22,17 +22,17 @@ impl Node {
                 if self.settings.makes(Mistake::VoteAcrossEpochs) && *last >= self.durable.log.last() =>
             {
                 out.observations.push(Observation::VoteGranted { to: from, at });
-                self.send_as_former(from, cluster, at, Body::VoteGranted, out);
+                self.send_for_cluster(from, cluster, at, Body::VoteGranted, out);
                 true
             }
             Body::Append { previous, entries, commit, membership, .. }
-                if self.takes_across_epochs(at, *previous) && is_a_run(*previous, entries) =>
+                if self.takes_across_epochs(at, *previous) && is_contiguous(*previous, entries) =>
             {
                 let message = Append { previous: *previous, entries, commit: *commit };
-                self.take_in(from, &message, out);
+                self.append_new_entries(from, &message, out);
                 let matched = (previous.index + entries.len() as Index).min(self.durable.log.last().index);
                 let body = Body::AppendAccepted { matched, round: 0, membership: *membership };
-                self.send_as_former(from, cluster, at, body, out);
+                self.send_for_cluster(from, cluster, at, body, out);
                 self.commit_to((*commit).min(matched), Crossing::Told(from), out);
                 true
             }

@@ -30,9 +30,9 @@ impl Node {
         let (left, boundary) = (sealed.cluster, sealed.last);
         let carries_term = self.is_leader() && self.settings.makes(Mistake::CarryTermAcrossBoundary);
         let at = EpochTerm::new(sealed.epoch + 1, if carries_term { self.durable.at.term } else { 0 });
-        let office = self.lay_down_office(None, out);
+        let leading = self.take_leader_state(None, out);
         let Some(own) = plan.sub_of(self.id) else {
-            return self.leave_for_good(&sealed, at, how, out);
+            return self.cross_as_spare(&sealed, at, how, out);
         };
         let mut machine = (*sealed.machine).clone();
         machine.restrict(own.ranges.clone());
@@ -49,11 +49,11 @@ impl Node {
         self.enter(base, Log::after(boundary), at, out);
         let entered = Some(own.cluster);
         out.observations.push(Observation::EpochEntered { left, entered, at, boundary, how });
-        if let Some(leading) = office {
+        if let Some(leading) = leading {
             self.notify_all(&sealed, out);
             let appended = leading.appended_boundary == Some(boundary) || carries_term;
             if appended && how == Crossing::Counted {
-                self.carry_on_leading(leading, boundary, out);
+                self.stay_leader(leading, boundary, out);
             } else {
                 out.observations.push(Observation::SteppedDown { led: true, reason: StepDown::EpochEnded });
             }
@@ -65,7 +65,7 @@ impl Node {
     }
 
     /// Stays leader in the new epoch, and now accepts the commands that had to wait for the end of the split.
-    fn carry_on_leading(&mut self, leading: Box<Leading>, boundary: LogId, out: &mut Output) {
+    fn stay_leader(&mut self, leading: Box<Leading>, boundary: LogId, out: &mut Output) {
         self.become_leader(Leadership::CarriedAcross { boundary }, out);
         let reads = leading.reads.pending.into_iter().map(|read| read.command);
         for command in leading.held.into_iter().chain(reads) {
@@ -80,7 +80,7 @@ impl Node {
         let (left, boundary) = (sealed.cluster, sealed.last);
         out.observations.push(Observation::Sealed { cluster: left, last: boundary });
         let at = EpochTerm::new(decision.epoch, 0);
-        let office = self.lay_down_office(None, out);
+        let leading = self.take_leader_state(None, out);
         if decision.members.contains(self.id) {
             self.enter_merged(decision, at, out);
             let entered = Some(decision.into);
@@ -88,14 +88,14 @@ impl Node {
         } else {
             self.durable.keeping = Some(decision.clone());
             self.volatile.served = NodeSet::new();
-            self.leave_for_good(&sealed, at, how, out);
+            self.cross_as_spare(&sealed, at, how, out);
             self.set_retry_timer(Timer::Merge, out);
         }
-        if office.is_some() {
+        if leading.is_some() {
             self.notify_all(&sealed, out);
             out.observations.push(Observation::SteppedDown { led: true, reason: StepDown::EpochEnded });
         }
-        self.gather_parts(out);
+        self.request_missing_parts(out);
         self.pull_again_if_behind(how, out);
     }
 
@@ -154,7 +154,7 @@ impl Node {
         self.durable.at = at;
         self.durable.voted_for = None;
         // It may have joined the new cluster earlier from a snapshot, and have voted there.
-        self.take_up_ballot(cluster);
+        self.restore_vote(cluster);
         self.volatile.hears_leader = false;
         self.volatile.receiving = None;
         out.timers.push((Timer::Pull, None));
@@ -172,7 +172,7 @@ impl Node {
         self.durable.exchange = None;
     }
 
-    fn leave_for_good(&mut self, sealed: &Snapshot, at: EpochTerm, how: Crossing, out: &mut Output) {
+    fn cross_as_spare(&mut self, sealed: &Snapshot, at: EpochTerm, how: Crossing, out: &mut Output) {
         self.durable.at = at;
         self.durable.voted_for = None;
         let (left, boundary) = (sealed.cluster, sealed.last);

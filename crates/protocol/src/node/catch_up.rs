@@ -12,7 +12,7 @@ use crate::io::{Output, Timer};
 use crate::log::{Entry, Log};
 use crate::message::Body;
 use crate::mistakes::Mistake;
-use crate::node::replication::is_a_run;
+use crate::node::replication::is_contiguous;
 use crate::node::{Node, Pulling, Role};
 use crate::observation::{Crossing, Observation, StepDown};
 use crate::past::Past;
@@ -42,7 +42,7 @@ impl Node {
 
     /// Asks the next node, because there was no answer. Also asks again for the snapshots of a merge.
     pub(super) fn on_pull_due(&mut self, out: &mut Output) {
-        self.gather_parts(out);
+        self.request_missing_parts(out);
         let Some(pulling) = self.volatile.pulling else { return };
         let candidates = self.configuration().members.clone();
         let tries = pulling.tries + 1;
@@ -97,7 +97,7 @@ impl Node {
     }
 
     fn cannot_serve_pull(&self, to: NodeId, cluster: ClusterId, out: &mut Output) {
-        if let Some(snapshot) = self.state_for_latecomer(to, cluster) {
+        if let Some(snapshot) = self.snapshot_for_lagging_member(to, cluster) {
             let (own, boundary) = (snapshot.cluster, snapshot.last);
             out.observations.push(Observation::PullServed { to, cluster: own, boundary });
             return self.send(to, Body::PulledSnapshot { snapshot: Arc::new(snapshot) }, out);
@@ -113,7 +113,7 @@ impl Node {
             let left = Left { by: passed.snapshot.last, members: passed.snapshot.config.everyone() };
             return self.say_removed(to, cluster, left, out);
         }
-        if !self.refer_to_those_who_stayed(to, cluster, out) {
+        if !self.refer_to_remaining_members(to, cluster, out) {
             out.observations.push(Observation::PullUnknown { to, cluster });
             self.send(to, Body::PullUnknown { cluster }, out);
         }
@@ -123,7 +123,7 @@ impl Node {
     ///
     /// Nobody may be left who has the entries that the node lacks. But it does not need them: it has not promised
     /// anything in this cluster yet, and its own cluster has ended. So it starts like a node that joins.
-    fn state_for_latecomer(&self, node: NodeId, cluster: ClusterId) -> Option<Snapshot> {
+    fn snapshot_for_lagging_member(&self, node: NodeId, cluster: ClusterId) -> Option<Snapshot> {
         let member = self.cluster().is_some() && self.committed_configuration().includes(node);
         let known = member && self.durable.exchange.is_none() && self.past()?.ancestors.contains(&cluster);
         known.then(|| self.snapshot()).flatten()
@@ -154,10 +154,10 @@ impl Node {
         let end = entries.iter().position(|entry| entry.ends_epoch()).map_or(0, |place| place + 1);
         let (entries, beyond) = entries.split_at(end);
         let own = entries.last().is_some_and(|boundary| boundary.id.at.epoch <= self.durable.at.epoch);
-        if !own || !is_a_run(held, entries) || self.durable.exchange.is_some() {
+        if !own || !is_contiguous(held, entries) || self.durable.exchange.is_some() {
             return;
         }
-        self.give_way(StepDown::EpochEnded, out);
+        self.step_down_unless_follower(StepDown::EpochEnded, out);
         let conflict =
             entries.iter().find(|entry| !self.durable.log.holds(entry.id)).map(|entry| entry.id.index);
         self.truncate(conflict.unwrap_or(entries[entries.len() - 1].id.index + 1), out);
@@ -169,15 +169,15 @@ impl Node {
         let boundary = entries[entries.len() - 1].id.index;
         self.commit_to(boundary, Crossing::Pulled(from), out);
         if self.settings.makes(Mistake::PullPastBoundary) && self.epoch_start() == boundary {
-            self.take_what_lies_beyond(from, beyond, out);
+            self.append_past_boundary(from, beyond, out);
         }
     }
 
     /// The deliberate mistake: the entries after the boundary belong to the sender's new cluster, which can
     /// be a different one.
-    fn take_what_lies_beyond(&mut self, from: NodeId, beyond: &[Arc<Entry>], out: &mut Output) {
+    fn append_past_boundary(&mut self, from: NodeId, beyond: &[Arc<Entry>], out: &mut Output) {
         let last = self.durable.log.last();
-        if !is_a_run(last, beyond) || beyond.iter().any(|entry| entry.config().is_some()) {
+        if !is_contiguous(last, beyond) || beyond.iter().any(|entry| entry.config().is_some()) {
             return;
         }
         for entry in beyond {
@@ -202,7 +202,7 @@ impl Node {
         let descends = self.cluster().is_some_and(|own| snapshot.machine.past.ancestors.contains(&own));
         if descends && snapshot.epoch == at.epoch && at > self.durable.at && snapshot.last.at <= at {
             if snapshot.config.includes(self.id) {
-                self.leave_office(None, out);
+                self.become_follower(None, out);
                 self.join((from, at), snapshot, out);
                 self.volatile.role = Role::Follower { leader: None };
             }
@@ -212,7 +212,7 @@ impl Node {
         if !fits || !snapshot.config.is_leaving() || snapshot.last.at.epoch > self.durable.at.epoch {
             return;
         }
-        self.give_way(StepDown::EpochEnded, out);
+        self.step_down_unless_follower(StepDown::EpochEnded, out);
         self.restore(snapshot, Log::after(snapshot.last));
         let how = Crossing::Pulled(from);
         match snapshot.config.stage.clone() {
@@ -273,7 +273,7 @@ impl Node {
     ///
     /// A removal before this entry does not matter any more. But a node that left in between may still report
     /// it.
-    fn taken_in_by(&self) -> LogId {
+    fn added_by(&self) -> LogId {
         let newest = self.volatile.configs.iter().rev().find(|(_, config)| config.includes(self.id));
         newest.and_then(|(index, _)| self.durable.log.id(*index)).unwrap_or_default()
     }
@@ -287,12 +287,12 @@ impl Node {
         } else {
             // A node that has just joined may not have the entry that adds it yet. So only a removal at the
             // end of its log or later counts. If the missing entry still arrives, the spare node returns to
-            // the cluster (`come_back`).
+            // the cluster (`rejoin`).
             last < by || (!within && (last == by || self.volatile.configs.len() > 1))
         };
-        let news = known && by > self.taken_in_by();
+        let news = known && by > self.added_by();
         if cluster == self.cluster() && news && !matches!(self.volatile.role, Role::Spare) {
-            self.leave_office(None, out);
+            self.become_follower(None, out);
             self.become_spare(Some(left), out);
         }
     }

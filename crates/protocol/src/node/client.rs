@@ -28,7 +28,7 @@ impl Node {
             return self.reply(ClientReply { client, seq, result }, out);
         }
         let splits = matches!(config.stage, Stage::SplitLeaving(_));
-        let needs_log = !self.is_read_besides_the_log(&command);
+        let needs_log = !self.bypasses_log(&command);
         let next = self.durable.log.last().index + 1;
         let Some(leading) = self.leading() else { return };
         if splits || leading.transfer.is_some() {
@@ -88,7 +88,7 @@ impl Node {
                 if let Stage::SplitEntering(plan) = &self.configuration().stage
                     && self.settings.makes(Mistake::LeaveJointEarly)
                 {
-                    self.leave_joint(&plan.clone(), out);
+                    self.append_split_new(&plan.clone(), out);
                 }
             }
             Err(reason) => out.observations.push(Observation::RequestRefused { request, reason }),
@@ -108,7 +108,7 @@ impl Node {
         let may = self.has_committed_in_term() || self.settings.makes(Mistake::ChangeBeforeCommitInTerm);
         let in_term = if may { Ok(()) } else { Err(Refusal::NothingCommittedInTerm) };
         let uncommitted = Err(Refusal::UncommittedConfiguration { index: *index });
-        let papers = match &config.stage {
+        let verdict = match &config.stage {
             Stage::MergePrepared(_) if self.settings.makes(Mistake::TwoMergesAtOnce) => return in_term,
             Stage::MergePrepared(plan) => return Err(Refusal::MergeInProgress { txid: plan.txid }),
             Stage::MergeLeaving(decision) => return Err(Refusal::MergeInProgress { txid: decision.txid }),
@@ -117,7 +117,7 @@ impl Node {
             Stage::Stable => in_term,
             _ => return Err(Refusal::ReconfigurationInProgress),
         };
-        let may = out.decide(Rule::MayReconfigure, papers.is_ok(), || [Fact::Me(self.me())]);
-        if may { Ok(()) } else { papers.and(Err(Refusal::ChangedRule)) }
+        let may = out.decide(Rule::MayReconfigure, verdict.is_ok(), || [Fact::Me(self.me())]);
+        if may { Ok(()) } else { verdict.and(Err(Refusal::ChangedRule)) }
     }
 }

@@ -32,7 +32,7 @@ impl Node {
         out.observe(|| Observation::Committed { index, how: self.commit_evidence(reached, how) });
         self.apply_committed(how, out);
         self.continue_reconfiguration(out);
-        self.count_round(out);
+        self.confirm_reads(out);
         self.compact_if_due(out);
     }
 
@@ -70,12 +70,12 @@ impl Node {
     }
 
     /// Whether a command that a client repeats is applied only once.
-    pub(super) const fn remembers_clients(&self) -> bool {
+    pub(super) const fn uses_sessions(&self) -> bool {
         self.settings.extensions.sessions && !self.settings.makes(Mistake::RetryWithoutSessions)
     }
 
     fn apply_command(&mut self, entry: LogId, command: &Command, out: &mut Output) {
-        let remembers = self.remembers_clients();
+        let remembers = self.uses_sessions();
         let waiting = self.leading().and_then(|leading| leading.waiting.remove(&entry.index));
         let answers = waiting == Some((command.client, command.seq));
         let machine = &mut self.volatile.machine;
@@ -116,7 +116,7 @@ impl Node {
                 self.announce_merge(decision, out);
                 self.cross_merge(decision, how, out);
             }
-            ConfigEntry::Membership { .. } | ConfigEntry::Learners(_) => self.release_those_who_left(id, out),
+            ConfigEntry::Membership { .. } | ConfigEntry::Learners(_) => self.release_removed_nodes(id, out),
             ConfigEntry::MergeAbort { txid, reason } => {
                 let plan = self.coordinated_plan(id.index, *txid);
                 self.volatile.machine.abort(*txid, *reason, plan);
@@ -140,7 +140,7 @@ impl Node {
     /// index, and each removed node becomes a spare node.
     ///
     /// A node that misses this message learns of its removal when it asks for votes.
-    fn release_those_who_left(&mut self, by: LogId, out: &mut Output) {
+    fn release_removed_nodes(&mut self, by: LogId, out: &mut Output) {
         let peers =
             |leading: &mut super::Leading| leading.progress.keys().copied().collect::<alloc::vec::Vec<_>>();
         for peer in self.leading().map(peers).unwrap_or_default() {
@@ -149,7 +149,7 @@ impl Node {
         // If the node is still catching up, a later entry in the log may add it again.
         if self.volatile.leaves_out_since(by.index, self.id) {
             if self.is_leader() {
-                return self.retire(out);
+                return self.leave_as_leader(out);
             }
             let members = self.volatile.configuration_at(by.index).1.everyone();
             self.become_spare(Some(Left { by, members }), out);
@@ -165,18 +165,18 @@ impl Node {
         let left_at = self.volatile.configuration_at(self.volatile.commit).0;
         if self.progress(peer).is_some_and(|progress| progress.matched >= left_at) {
             self.send_append(peer, out);
-            self.let_go(peer);
+            self.stop_tracking(peer);
         }
     }
 
-    pub(super) fn let_go(&mut self, peer: NodeId) {
+    pub(super) fn stop_tracking(&mut self, peer: NodeId) {
         if let Some(leading) = self.leading() {
             leading.progress.remove(&peer);
         }
     }
 
     /// The leader leaves the cluster, because the configuration that removes it has committed.
-    fn retire(&mut self, out: &mut Output) {
+    fn leave_as_leader(&mut self, out: &mut Output) {
         let by = self.durable.log.id(self.volatile.commit).unwrap_or_default();
         let members = self.committed_configuration().everyone();
         // Without this message, the members that stay would learn the commit index only from the next leader.
@@ -200,14 +200,14 @@ impl Node {
             return;
         }
         match config.stage.clone() {
-            Stage::Stable if !config.members.contains(self.id) => self.retire(out),
+            Stage::Stable if !config.members.contains(self.id) => self.leave_as_leader(out),
             Stage::Stable => self.announce_earlier_aborts(out),
             Stage::SplitLeaving(_) | Stage::MergeLeaving(_) => {}
             Stage::Changing { target } => self.continue_membership_change(&target, out),
             Stage::Joint { new, .. } => {
                 self.propose(Payload::Config(leave_joint(&new)), out);
             }
-            Stage::SplitEntering(plan) => self.leave_joint(&plan, out),
+            Stage::SplitEntering(plan) => self.append_split_new(&plan, out),
             Stage::MergePrepared(plan) => self.continue_merge(&plan, out),
         }
     }

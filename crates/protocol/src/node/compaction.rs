@@ -75,7 +75,7 @@ impl Node {
         let mut machine = Machine::clone(&self.durable.base.as_ref()?.machine);
         for entry in self.durable.log.slice(0, index) {
             match &entry.payload {
-                Payload::Command(command) if self.remembers_clients() => {
+                Payload::Command(command) if self.uses_sessions() => {
                     machine.apply(command);
                 }
                 Payload::Command(command) => {

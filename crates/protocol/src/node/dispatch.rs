@@ -124,7 +124,7 @@ impl Node {
             return self.send(message.from, Body::Removed(left), out);
         }
         if let Body::RequestVote { how, .. } = &message.body
-            && self.keeps_faith(*how)
+            && self.sticks_to_leader(*how)
         {
             // It does not enter this term either, because a leader is alive (dissertation, §4.2.3).
             let leader = self.leader();
@@ -138,7 +138,7 @@ impl Node {
             && let Some(left) = self.has_removed(message.from, LogId::default())
         {
             // It has missed its removal, and has started elections since. Its term does not count either.
-            self.let_go(message.from);
+            self.stop_tracking(message.from);
             return self.send(message.from, Body::Removed(left), out);
         }
         if out.decide(Rule::ForgetsVote, is_newer, || [Fact::Me(self.me()), Fact::Time(message.at)]) {
@@ -188,10 +188,13 @@ impl Node {
         let mine = self.durable.at.epoch;
         match &message.body {
             Body::AppendRefused { .. } if !self.configuration().includes(message.from) => {
-                return self.let_go(message.from); // It has left, and is already in another cluster.
+                return self.stop_tracking(message.from); // It has left, and is already in another cluster.
             }
             Body::AppendRefused { reason: AppendRefusal::LowerEpoch } => {
-                self.give_way(StepDown::LaterEpochSeen { from: message.from, at: message.at }, out);
+                self.step_down_unless_follower(
+                    StepDown::LaterEpochSeen { from: message.from, at: message.at },
+                    out,
+                );
             }
             _ => {
                 let (vote, append) = (VoteRefusal::HigherEpoch { mine }, AppendRefusal::HigherEpoch { mine });
@@ -207,7 +210,7 @@ impl Node {
                 self.refuse(message, VoteRefusal::LowerEpoch, AppendRefusal::LowerEpoch, out);
             }
             Body::AppendRefused { .. } if !self.configuration().includes(message.from) => {
-                self.let_go(message.from); // It has left, and is already in another cluster.
+                self.stop_tracking(message.from); // It has left, and is already in another cluster.
                 self.notify_of_boundary(message.from, message.cluster, out);
             }
             _ => self.notify_of_boundary(message.from, message.cluster, out),
@@ -229,7 +232,7 @@ impl Node {
             Body::Append { .. }
                 if back && message.at.epoch == self.durable.at.epoch && !self.lacks_merged_data() =>
             {
-                self.come_back(message, out);
+                self.rejoin(message, out);
             }
             Body::Append { .. } => self.refuse_append(message.from, AppendRefusal::NeedsSnapshot, out),
             Body::InstallSnapshot { ref snapshot, offset, done, membership } => {

@@ -29,24 +29,24 @@ impl Node {
         if self.durable.exchange.is_some() {
             return;
         }
-        if self.gives_leases() && self.volatile.hears_leader {
+        if self.uses_leases() && self.volatile.hears_leader {
             // The timer ran out early, because a user forced it to. The leader may still have a lease that
             // depends on this node.
             return out.observations.push(Observation::HeldBack { leader: self.leader() });
         }
         // A node that its latest configuration excludes may still be needed to commit this configuration
         // (Ongaro's dissertation, §4.2.2). But first, it asks whether it has been removed.
-        let out_of_it = !self.configuration().members.contains(self.id);
+        let is_excluded = !self.configuration().members.contains(self.id);
         let learns = self.configuration().learners.contains(self.id);
-        let asks = out_of_it && (learns || self.volatile.rounds == 0);
-        if !self.has_what_it_left_with() || asks {
+        let asks = is_excluded && (learns || self.volatile.rounds == 0);
+        if !self.has_log_up_to_removal() || asks {
             return self.ask_whether_removed(out);
         }
         self.volatile.rounds = 0;
         if self.settings.extensions.pre_vote {
             self.ask_for_pre_votes(out);
         } else {
-            self.stand(Candidacy::Timeout, out);
+            self.start_election(Candidacy::Timeout, out);
         }
     }
 
@@ -58,13 +58,13 @@ impl Node {
         let votes: NodeSet = [self.id].into_iter().collect();
         let quorum = self.election_quorum();
         if self.wins(&quorum, &votes, out) {
-            return self.stand(Candidacy::Timeout, out);
+            return self.start_election(Candidacy::Timeout, out);
         }
         let last = self.durable.log.last();
         let voters = quorum.voters();
         out.observations.push(Observation::AskedForPreVotes { quorum });
         if matches!(self.volatile.role, Role::Candidate { .. }) {
-            self.leave_office(None, out);
+            self.become_follower(None, out);
         }
         self.volatile.role = Role::PreCandidate { votes };
         for voter in voters.iter() {
@@ -79,33 +79,33 @@ impl Node {
         let votes = votes.clone();
         if self.wins(&quorum, &votes, out) {
             self.set_election_timer(out);
-            self.stand(Candidacy::Timeout, out);
+            self.start_election(Candidacy::Timeout, out);
         }
     }
 
     /// Whether it refuses to vote because a leader was alive recently. This depends on why the candidate
     /// asks.
-    pub(super) fn keeps_faith(&self, how: Candidacy) -> bool {
+    pub(super) fn sticks_to_leader(&self, how: Candidacy) -> bool {
         let extensions = &self.settings.extensions;
         let alive = self.volatile.hears_leader || self.is_leader();
         match how {
             Candidacy::HandedOver => false,
             Candidacy::PreVote => alive,
-            Candidacy::Timeout => alive && (extensions.check_quorum || self.gives_leases()),
+            Candidacy::Timeout => alive && (extensions.check_quorum || self.uses_leases()),
         }
     }
 
     /// Notes that a leader is alive. This is valid for the shortest election timeout.
     pub(super) fn note_leader_alive(&mut self, out: &mut Output) {
         let extensions = &self.settings.extensions;
-        if extensions.pre_vote || extensions.check_quorum || self.gives_leases() {
+        if extensions.pre_vote || extensions.check_quorum || self.uses_leases() {
             self.volatile.hears_leader = true;
             let us = self.settings.timing.election.min_us;
             out.timers.push((Timer::LeaderAlive, Some(Delay::exactly(us))));
         }
     }
 
-    pub(super) fn stand(&mut self, how: Candidacy, out: &mut Output) {
+    pub(super) fn start_election(&mut self, how: Candidacy, out: &mut Output) {
         let at = EpochTerm::new(self.durable.at.epoch, self.durable.at.term.saturating_add(1));
         self.durable.at = at;
         self.durable.voted_for = Some(self.id);
@@ -125,7 +125,7 @@ impl Node {
     }
 
     pub(super) fn on_request_vote(&mut self, from: NodeId, last: LogId, how: Candidacy, out: &mut Output) {
-        let mine = self.durable.log.last().max(self.left_by());
+        let mine = self.durable.log.last().max(self.removed_by());
         let only_asks = how == Candidacy::PreVote;
         let refusal = match self.durable.voted_for.filter(|_| !only_asks) {
             Some(voted_for) if voted_for != from => Some(VoteRefusal::AlreadyVoted { voted_for }),
@@ -211,7 +211,7 @@ impl Node {
     pub(super) fn become_leader(&mut self, how: Leadership, out: &mut Output) {
         let mut leading = Leading::default();
         let last = self.durable.log.last().index;
-        let peers = self.peers().union(&self.just_left());
+        let peers = self.peers().union(&self.removed_by_last_change());
         leading.progress = peers.iter().map(|peer| (peer, Progress::new(last))).collect();
         if self.settings.extensions.reads != Reads::ThroughLog {
             leading.reads.round = 1;
@@ -227,7 +227,7 @@ impl Node {
     }
 
     /// The nodes that the last configuration change removed. They may not know it yet.
-    fn just_left(&self) -> NodeSet {
+    fn removed_by_last_change(&self) -> NodeSet {
         let before = self.volatile.configs.iter().rev().nth(1);
         let mut left = before.map_or_else(NodeSet::new, |(_, config)| {
             config.everyone().without(&self.configuration().everyone())
@@ -254,12 +254,12 @@ impl Node {
     /// Becomes a follower, and reports why.
     pub(super) fn step_down(&mut self, reason: StepDown, leader: Option<NodeId>, out: &mut Output) {
         out.observations.push(Observation::SteppedDown { led: self.is_leader(), reason });
-        self.leave_office(leader, out);
+        self.become_follower(leader, out);
         self.set_election_timer(out);
     }
 
     /// Becomes a follower. If it was the leader, stops its timers and returns its data.
-    pub(super) fn lay_down_office(
+    pub(super) fn take_leader_state(
         &mut self,
         leader: Option<NodeId>,
         out: &mut Output,
@@ -275,8 +275,8 @@ impl Node {
     ///
     /// If a command is already in the log, its client does not get a response. The node can no longer know
     /// whether it will commit.
-    pub(super) fn leave_office(&mut self, leader: Option<NodeId>, out: &mut Output) {
-        let Some(leading) = self.lay_down_office(leader, out) else { return };
+    pub(super) fn become_follower(&mut self, leader: Option<NodeId>, out: &mut Output) {
+        let Some(leading) = self.take_leader_state(leader, out) else { return };
         let reads = leading.reads.pending.into_iter().map(|read| read.command);
         for command in leading.held.into_iter().chain(reads) {
             let result = ClientResult::NotLeader { leader };
@@ -286,7 +286,7 @@ impl Node {
 
     /// Steps down, unless it is a follower already. There is a later epoch, so this node cannot decide
     /// anything any more.
-    pub(super) fn give_way(&mut self, reason: StepDown, out: &mut Output) {
+    pub(super) fn step_down_unless_follower(&mut self, reason: StepDown, out: &mut Output) {
         if matches!(self.volatile.role, Role::Leader(_) | Role::PreCandidate { .. } | Role::Candidate { .. })
         {
             self.step_down(reason, None, out);
@@ -294,7 +294,7 @@ impl Node {
     }
 
     /// Notes which node is the leader in this term.
-    pub(super) fn follow(&mut self, leader: NodeId, out: &mut Output) {
+    pub(super) fn follow_leader(&mut self, leader: NodeId, out: &mut Output) {
         self.note_leader_alive(out);
         match self.volatile.role {
             Role::Candidate { .. } => self.step_down(StepDown::LeaderSeen { leader }, Some(leader), out),

@@ -41,7 +41,7 @@ impl Node {
 
     /// Asks for each missing snapshot. Each time, it asks the next node that may have it. Different nodes
     /// start with different ones, to share the work.
-    pub(super) fn gather_parts(&mut self, out: &mut Output) {
+    pub(super) fn request_missing_parts(&mut self, out: &mut Output) {
         let Some(decision) = self.durable.exchange.clone() else { return };
         let start = decision.members.iter().position(|node| node == self.id).unwrap_or(0);
         let round = self.volatile.rounds as usize;
@@ -125,7 +125,7 @@ impl Node {
 
     /// This node is not a member of the merged cluster. It repeats the decision to each member until that
     /// member has all snapshots.
-    pub(super) fn offer_the_kept_part(&mut self, out: &mut Output) {
+    pub(super) fn offer_kept_part(&mut self, out: &mut Output) {
         let Some(decision) = self.durable.keeping.clone() else { return };
         for member in decision.members.without(&self.volatile.served).iter() {
             let outcome = Outcome::Committed(decision.clone());
@@ -151,10 +151,16 @@ impl Node {
     /// node will not need any snapshot of this merge, it says so.
     ///
     /// A lagging node that has not reached the merge yet will need the snapshots, so it does not answer.
-    pub(super) fn say_what_it_holds(&mut self, to: NodeId, txid: TxId, outcome: &Outcome, out: &mut Output) {
+    pub(super) fn confirm_parts_not_needed(
+        &mut self,
+        to: NodeId,
+        txid: TxId,
+        outcome: &Outcome,
+        out: &mut Output,
+    ) {
         let Outcome::Committed(decision) = outcome else { return };
         let lacks = self.durable.exchange.as_ref().is_some_and(|decision| decision.txid == txid);
-        let behind = self.outcome_of(txid).is_none() && self.can_come_to(decision);
+        let behind = self.outcome_of(txid).is_none() && self.can_reach_merge(decision);
         if lacks || behind {
             return;
         }
@@ -170,7 +176,7 @@ impl Node {
     /// Whether this node is in a cluster that takes part in the merge, or may still come to one.
     ///
     /// Epochs only go up. So a node in another cluster of the same epoch can never come to it.
-    fn can_come_to(&self, decision: &MergeDecision) -> bool {
+    fn can_reach_merge(&self, decision: &MergeDecision) -> bool {
         let Some(cluster) = self.cluster() else { return false };
         let epoch = self.durable.at.epoch;
         let mut own = decision.participants.iter().filter(|part| part.members.contains(self.id));

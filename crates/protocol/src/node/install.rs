@@ -141,7 +141,7 @@ impl Node {
     pub(super) fn on_needs_snapshot(&mut self, from: NodeId, out: &mut Output) {
         let applied = self.volatile.applied;
         if !self.configuration().includes(from) {
-            return self.let_go(from); // It has already left.
+            return self.stop_tracking(from); // It has already left.
         }
         let Some(leading) = self.leading() else { return };
         let SnapshotProgress { chunks, sending } = leading.snapshots.get(&from).cloned().unwrap_or_default();
@@ -236,7 +236,7 @@ impl Node {
             }
             Err(next) => {
                 let body = Body::ChunkAccepted { last: chunk.last, next };
-                self.send_as_former(message.from, chunk.cluster, message.at, body, out);
+                self.send_for_cluster(message.from, chunk.cluster, message.at, body, out);
             }
         }
     }
@@ -251,7 +251,7 @@ impl Node {
         membership: Index,
         out: &mut Output,
     ) {
-        self.follow(from, out);
+        self.follow_leader(from, out);
         if self.is_leader() || self.cluster() != Some(chunk.cluster) {
             return;
         }
@@ -267,7 +267,7 @@ impl Node {
                 Err(next) => return self.send(from, Body::ChunkAccepted { last, next }, out),
             }
         }
-        if !self.has_what_it_left_with() {
+        if !self.has_log_up_to_removal() {
             return self.send(from, Body::SnapshotTaken { last }, out);
         }
         let matched = last.index.min(self.durable.log.last().index);

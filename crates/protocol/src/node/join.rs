@@ -35,7 +35,7 @@ impl Node {
             self.durable.at = at;
             self.durable.voted_for = None;
         }
-        self.take_up_ballot(snapshot.cluster);
+        self.restore_vote(snapshot.cluster);
         self.volatile.role = Role::Follower { leader: Some(from) };
         self.durable.spare = false;
         out.observations.push(Observation::Joined { cluster: snapshot.cluster, last, from });
@@ -49,7 +49,7 @@ impl Node {
 
     /// Restores the vote that the node gave in this cluster while it was not a member. It must not vote twice
     /// in a term.
-    pub(super) fn take_up_ballot(&mut self, cluster: ClusterId) {
+    pub(super) fn restore_vote(&mut self, cluster: ClusterId) {
         if let Some((time, candidate)) = self.durable.ballots.remove(&cluster)
             && time >= self.durable.at
         {
@@ -60,13 +60,13 @@ impl Node {
 
     /// The entry that removed the node from its present cluster, if it was in this cluster before. If not,
     /// the default.
-    pub(super) fn left_by(&self) -> LogId {
+    pub(super) fn removed_by(&self) -> LogId {
         let left = self.durable.base.as_ref().and_then(|base| self.durable.left.get(&base.cluster));
         left.map_or_else(LogId::default, |left| left.by)
     }
 
-    pub(super) fn has_what_it_left_with(&self) -> bool {
-        self.durable.log.last() >= self.left_by()
+    pub(super) fn has_log_up_to_removal(&self) -> bool {
+        self.durable.log.last() >= self.removed_by()
     }
 
     /// Acknowledges the entries after `previous`.
@@ -81,7 +81,7 @@ impl Node {
         Echo { round, membership }: Echo,
         out: &mut Output,
     ) {
-        let body = if self.has_what_it_left_with() {
+        let body = if self.has_log_up_to_removal() {
             Body::AppendAccepted { matched, round, membership }
         } else if matched > previous {
             Body::AppendRefused { reason: AppendRefusal::Mismatch { at: previous, try_after: matched } }
@@ -93,12 +93,12 @@ impl Node {
 
     /// A leader of the spare node's last cluster has sent entries. If they add the node again, it becomes a
     /// follower with the log that it still has.
-    pub(super) fn come_back(&mut self, message: &Message, out: &mut Output) {
+    pub(super) fn rejoin(&mut self, message: &Message, out: &mut Output) {
         self.durable.spare = false;
         self.volatile.role = Role::Follower { leader: None };
         let from = message.from;
         if let Some(cluster) = message.cluster {
-            self.take_up_ballot(cluster);
+            self.restore_vote(cluster);
         }
         self.on_message_of_own_cluster(message, out);
         if self.configuration().includes(self.id) {
@@ -161,13 +161,13 @@ impl Node {
                 out.observations.push(Observation::VoteRefused { to: from, reason });
                 if matches!(reason, VoteRefusal::LogBehind { .. }) {
                     // A lagging candidate may have been removed without knowing which nodes to ask about it.
-                    self.refer_to_those_who_stayed(from, cluster, out);
+                    self.refer_to_remaining_members(from, cluster, out);
                 }
                 Body::VoteRefused { reason }
             }
         };
         let answered_at = if matches!(body, Body::PreVoteGranted) { said } else { time.max(said) };
-        self.send_as_former(from, cluster, answered_at, body, out);
+        self.send_for_cluster(from, cluster, answered_at, body, out);
     }
 
     /// How the node left `cluster`. `None` if it is in this cluster now, or knows that the cluster has ended.
@@ -198,18 +198,23 @@ impl Node {
 
     pub(super) fn say_removed(&self, to: NodeId, cluster: ClusterId, left: Left, out: &mut Output) {
         let later = self.left_out_by_log(cluster).filter(|later| later.by > left.by);
-        self.send_as_former(to, cluster, self.durable.at, Body::Removed(left), out);
+        self.send_for_cluster(to, cluster, self.durable.at, Body::Removed(left), out);
         // The other node may know of this removal, and may have returned to the cluster after it.
         if let Some(later) = later {
-            self.send_as_former(to, cluster, self.durable.at, Body::AskThese(later), out);
+            self.send_for_cluster(to, cluster, self.durable.at, Body::AskThese(later), out);
         }
     }
 
     /// Names the members that stayed in a cluster that this node has left. Returns whether it knows them.
-    pub(super) fn refer_to_those_who_stayed(&self, to: NodeId, cluster: ClusterId, out: &mut Output) -> bool {
+    pub(super) fn refer_to_remaining_members(
+        &self,
+        to: NodeId,
+        cluster: ClusterId,
+        out: &mut Output,
+    ) -> bool {
         let Some(left) = self.has_left(cluster).cloned() else { return false };
         let latest = self.left_out_by_log(cluster).filter(|later| later.by > left.by).unwrap_or(left);
-        self.send_as_former(to, cluster, self.durable.at, Body::AskThese(latest), out);
+        self.send_for_cluster(to, cluster, self.durable.at, Body::AskThese(latest), out);
         true
     }
 
@@ -241,7 +246,7 @@ impl Node {
     }
 
     /// Answers a message from a cluster that the node does not belong to, in the name of that cluster.
-    pub(super) fn send_as_former(
+    pub(super) fn send_for_cluster(
         &self,
         to: NodeId,
         cluster: ClusterId,
@@ -266,7 +271,7 @@ impl Node {
             _ => return true,
         };
         let at = EpochTerm::new(passed.snapshot.epoch + 1, 0);
-        self.send_as_former(message.from, passed.snapshot.cluster, at, body, out);
+        self.send_for_cluster(message.from, passed.snapshot.cluster, at, body, out);
         true
     }
 
@@ -275,10 +280,10 @@ impl Node {
     pub(super) fn answers_for_left_cluster(&self, message: &Message, out: &mut Output) -> bool {
         let Some(cluster) = message.cluster else { return false };
         match message.body {
-            Body::RequestVote { .. } => self.refer_to_those_who_stayed(message.from, cluster, out),
+            Body::RequestVote { .. } => self.refer_to_remaining_members(message.from, cluster, out),
             Body::Append { .. } if self.has_left(cluster).is_some() => {
                 let body = Body::AppendRefused { reason: AppendRefusal::NeedsSnapshot };
-                self.send_as_former(message.from, cluster, self.durable.at, body, out);
+                self.send_for_cluster(message.from, cluster, self.durable.at, body, out);
                 true
             }
             _ => false,

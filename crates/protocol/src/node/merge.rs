@@ -57,7 +57,7 @@ impl Node {
         if members.is_some_and(NodeSet::is_empty) {
             return Err(Refusal::NoMembersLeft);
         }
-        self.check_who_goes_on(own.cluster, members)?;
+        self.check_remaining_members(own.cluster, members)?;
         let mut participants = alloc::vec![own];
         for other in others {
             check_participant(&participants, other)?;
@@ -158,7 +158,7 @@ impl Node {
             {
                 coordination.yes.insert(cluster, participant);
                 if coordination.yes.len() == coordination.plan.participants.len() {
-                    self.decide(txid, out);
+                    self.decide_merge(txid, out);
                 }
             }
             MergeVote::Yes(_) => {}
@@ -168,7 +168,7 @@ impl Node {
 
     /// All clusters are prepared, so the merge can take place. It is aborted if the request names a member
     /// that is not in any of the clusters.
-    fn decide(&mut self, txid: TxId, out: &mut Output) {
+    fn decide_merge(&mut self, txid: TxId, out: &mut Output) {
         let Some(coordination) = self.coordination(txid) else { return };
         let plan = coordination.plan.clone();
         let participants: Vec<Participant> = plan

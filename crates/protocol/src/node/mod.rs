@@ -108,7 +108,7 @@ impl Node {
     /// Sets the first timers. After a restart, it also reports the data that the node had on disk.
     pub fn start(&mut self, restarted: bool, out: &mut Output) {
         if restarted {
-            self.forget_what_should_be_on_disk(out);
+            self.forget_unsaved_state(out);
             let (at, last) = (self.durable.at, self.durable.log.last());
             out.observations.push(Observation::Restarted { at, last });
         }
@@ -119,16 +119,16 @@ impl Node {
             return;
         }
         self.apply_committed(Crossing::Counted, out);
-        self.gather_parts(out);
+        self.request_missing_parts(out);
         self.set_election_timer(out);
-        if restarted && self.gives_leases() {
+        if restarted && self.uses_leases() {
             self.note_leader_alive(out); // Its answers may have renewed a lease just before the crash.
         }
     }
 
     /// Makes the mistake that the node has not stored its term, its vote or its log on disk, if the settings or a
     /// changed rule say so.
-    fn forget_what_should_be_on_disk(&mut self, out: &mut Output) {
+    fn forget_unsaved_state(&mut self, out: &mut Output) {
         let makes = |mistake| self.settings.makes(mistake);
         let (vote, log) = (Mistake::ForgetVoteAtRestart, Mistake::ForgetLogAtRestart);
         let fields = [("term", true), ("votedFor", !makes(vote)), ("log", !makes(log))];

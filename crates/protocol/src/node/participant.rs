@@ -62,7 +62,7 @@ impl Node {
                 self.vote_no(from, txid, cluster, Refusal::WrongCluster { actual: self.cluster() }, out);
             }
         } else {
-            self.refer_to_those_who_stayed(from, cluster, out);
+            self.refer_to_remaining_members(from, cluster, out);
         }
     }
 
@@ -76,7 +76,7 @@ impl Node {
         }
         self.may_reconfigure(out)?;
         self.check_no_learners()?;
-        self.check_who_goes_on(cluster, plan.members.as_ref())
+        self.check_remaining_members(cluster, plan.members.as_ref())
     }
 
     fn vote_no(&self, to: NodeId, txid: TxId, cluster: ClusterId, reason: Refusal, out: &mut Output) {
@@ -151,7 +151,7 @@ impl Node {
         if let Some(outcome) = self.outcome_of(txid).cloned() {
             self.send(from, Body::Commit2PC { txid, outcome }, out);
         } else {
-            self.refer_to_those_who_stayed(from, coordinator, out);
+            self.refer_to_remaining_members(from, coordinator, out);
         }
     }
 
@@ -174,7 +174,7 @@ impl Node {
 
     pub(super) fn on_merge_due(&mut self, out: &mut Output) {
         if self.durable.keeping.is_some() {
-            self.offer_the_kept_part(out);
+            self.offer_kept_part(out);
         }
         if let Role::Leader(leading) = &self.volatile.role {
             // Both can be true. The cluster may still have to announce the abort of its own merge while it is
@@ -197,7 +197,7 @@ impl Node {
             Outcome::Aborted(_) => true,
         };
         let Some(cluster) = self.cluster().filter(is_concerned) else {
-            return self.say_what_it_holds(from, txid, outcome, out);
+            return self.confirm_parts_not_needed(from, txid, outcome, out);
         };
         if !self.is_leader() {
             if self.knows_abort(txid, outcome) {

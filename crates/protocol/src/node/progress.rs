@@ -74,7 +74,7 @@ impl Progress {
     }
 
     /// A heartbeat is due. Messages that were not answered since the last one count as lost.
-    pub(super) const fn beat(&mut self) {
+    pub(super) const fn on_heartbeat(&mut self) {
         if self.silent_beats > 0 || !self.streaming {
             self.probe();
         }
@@ -156,9 +156,9 @@ mod tests {
         let mut peer = Progress::new(4);
         peer.accepted(6, 4);
         peer.sent(3);
-        peer.beat();
+        peer.on_heartbeat();
         assert_eq!((peer.next, peer.streaming), (10, true), "it answered a moment ago");
-        peer.beat();
+        peer.on_heartbeat();
         assert_eq!((peer.next, peer.streaming, peer.outstanding), (7, false, 0));
     }
 

@@ -44,17 +44,17 @@ impl Node {
         self.miscounted(quorum)
     }
 
-    /// The highest number that a commit quorum has reached. `come` returns the number of each node.
+    /// The highest number that a commit quorum has reached. `number` returns the number of each node.
     ///
     /// This runs for each acknowledgement. So it does not create a [`Quorum`] if the members and one number
     /// are enough.
-    pub(super) fn reached_by_commit_quorum(&self, come: impl Fn(NodeId) -> u64) -> u64 {
+    pub(super) fn reached_by_commit_quorum(&self, number: impl Fn(NodeId) -> u64) -> u64 {
         let config = self.configuration();
         match config.stage {
             Stage::Stable | Stage::Changing { .. } if !self.settings.makes(Mistake::MajorityOffByOne) => {
-                reached(&config.members, config.quorum, come)
+                reached(&config.members, config.quorum, number)
             }
-            _ => self.commit_quorum().reached(come),
+            _ => self.commit_quorum().reached(number),
         }
     }
 

@@ -32,7 +32,7 @@ const ROUNDS_REMEMBERED: usize = 16;
 
 impl Node {
     /// Whether the command is a read that does not need to go through the log.
-    pub(super) fn is_read_besides_the_log(&self, command: &Command) -> bool {
+    pub(super) fn bypasses_log(&self, command: &Command) -> bool {
         let besides = self.settings.extensions.reads != Reads::ThroughLog
             || self.settings.makes(Mistake::ReadFromDeposedLeader);
         besides && matches!(command.operation, Operation::Get { .. })
@@ -56,7 +56,7 @@ impl Node {
         let round = leading.reads.round;
         leading.reads.pending.push(PendingRead { command, index, round });
         self.send_to_peers(|_| true, out);
-        self.count_round(out);
+        self.confirm_reads(out);
     }
 
     /// Whether the leader answers reads from its own data now. `confirmed` says whether it is certainly still leader.
@@ -69,7 +69,7 @@ impl Node {
 
     /// Begins a new round with each heartbeat. If a quorum answers it, the lease is renewed.
     pub(super) fn begin_lease_round(&mut self) {
-        let leases = self.gives_leases();
+        let leases = self.uses_leases();
         let Some(leading) = self.leading() else { return };
         if leases && !leading.reads.lease_given_up {
             leading.reads.round = leading.reads.round.saturating_add(1);
@@ -87,7 +87,7 @@ impl Node {
         }
     }
 
-    pub(super) const fn gives_leases(&self) -> bool {
+    pub(super) const fn uses_leases(&self) -> bool {
         matches!(self.settings.extensions.reads, Reads::Lease)
     }
 
@@ -102,11 +102,11 @@ impl Node {
             let beats = u64::from(leading.beats.saturating_sub(beat)) + 1;
             beats.saturating_mul(timing.heartbeat_us) <= timing.election.min_us
         };
-        self.gives_leases() && !leading.reads.lease_given_up && leading.reads.lease.is_some_and(within)
+        self.uses_leases() && !leading.reads.lease_given_up && leading.reads.lease.is_some_and(within)
     }
 
     /// Finds the latest round that a quorum has answered, and answers the reads that waited for it.
-    pub(super) fn count_round(&mut self, out: &mut Output) {
+    pub(super) fn confirm_reads(&mut self, out: &mut Output) {
         let Role::Leader(leading) = &self.volatile.role else { return };
         if leading.reads.begun.is_empty() && leading.reads.pending.is_empty() {
             return;

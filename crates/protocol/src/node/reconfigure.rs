@@ -22,20 +22,21 @@ impl Node {
     ) -> Result<ConfigEntry, Refusal> {
         self.may_reconfigure(out)?;
         let scheme = self.settings.extensions.membership;
-        first_step(scheme, self.configuration(), add, remove).map(|entry| self.recalculated(entry, out))
+        first_step(scheme, self.configuration(), add, remove)
+            .map(|entry| self.quorum_after_adding(entry, out))
     }
 
     pub(super) fn continue_membership_change(&mut self, target: &NodeSet, out: &mut Output) {
         let config = self.configuration();
         let scheme = self.settings.extensions.membership;
         if let Some(entry) = next_step(scheme, &config.members, config.quorum, target) {
-            let entry = self.recalculated(entry, out);
+            let entry = self.quorum_after_adding(entry, out);
             self.propose(Payload::Config(entry), out);
         }
     }
 
     /// Changes the quorum of a step that adds nodes, if a deliberate mistake or a changed rule says so (P2').
-    fn recalculated(&self, entry: ConfigEntry, out: &mut Output) -> ConfigEntry {
+    fn quorum_after_adding(&self, entry: ConfigEntry, out: &mut Output) -> ConfigEntry {
         let ConfigEntry::Membership { step: step @ MembershipStep::AddAndResize, members, quorum, target } =
             entry
         else {
@@ -105,7 +106,7 @@ impl Node {
 
     /// The same check for a merge, about this cluster's nodes that stay. It does not matter if none of them
     /// stay.
-    pub(super) fn check_who_goes_on(
+    pub(super) fn check_remaining_members(
         &self,
         cluster: ClusterId,
         members: Option<&NodeSet>,
@@ -119,7 +120,7 @@ impl Node {
     ///
     /// It also notes this entry. Only the leader that appended `C_new` in the same term can stay leader in
     /// the new epoch without an election.
-    pub(super) fn leave_joint(&mut self, plan: &Arc<SplitPlan>, out: &mut Output) {
+    pub(super) fn append_split_new(&mut self, plan: &Arc<SplitPlan>, out: &mut Output) {
         let boundary = crate::types::LogId { at: self.durable.at, index: self.durable.log.last().index + 1 };
         if let Some(leading) = self.leading() {
             leading.appended_boundary = Some(boundary);

@@ -45,7 +45,7 @@ impl Node {
         self.append(entry, out);
         let window = self.settings.extensions.window;
         self.send_to_peers(|progress| progress.has_room(window), out);
-        self.count_acknowledgements(out);
+        self.advance_commit_index(out);
         if reconfigures {
             self.give_up_transfer_to_non_member(out);
         }
@@ -59,14 +59,14 @@ impl Node {
             let next = self.configuration().after(change);
             self.volatile.configs.push((entry.id.index, next));
             out.observations.push(Observation::ConfigurationAppended { id: entry.id, entry: change.clone() });
-            self.take_in_new_peers(&before);
+            self.track_new_peers(&before);
         }
         self.durable.log.push(entry);
     }
 
     /// Starts to track the nodes that the new configuration adds. If such a node was in the cluster before,
     /// its old progress does not count, because it may have lost entries since.
-    fn take_in_new_peers(&mut self, before: &NodeSet) {
+    fn track_new_peers(&mut self, before: &NodeSet) {
         let new_peers = self.peers().without(before);
         let last = self.durable.log.last().index;
         if let Some(leading) = self.leading() {
@@ -86,7 +86,7 @@ impl Node {
     pub(super) fn on_heartbeat_due(&mut self, out: &mut Output) {
         let Some(leading) = self.leading() else { return };
         leading.beats = leading.beats.saturating_add(1);
-        leading.progress.values_mut().for_each(Progress::beat);
+        leading.progress.values_mut().for_each(Progress::on_heartbeat);
         self.count_down_snapshots();
         self.give_up_late_transfer(out);
         if self.has_lost_its_quorum() {
@@ -94,7 +94,7 @@ impl Node {
         }
         self.begin_lease_round();
         self.send_to_peers(|_| true, out);
-        self.count_round(out);
+        self.confirm_reads(out);
         self.ask_who_has_passed(out);
         self.set_heartbeat_timer(out);
     }
@@ -138,12 +138,12 @@ impl Node {
         echo: Echo,
         out: &mut Output,
     ) {
-        self.follow(from, out);
+        self.follow_leader(from, out);
         if let Some(exchange) = self.exchange() {
             let reason = AppendRefusal::MissingParts { held: exchange.held, of: exchange.of };
             return self.refuse_append(from, reason, out);
         }
-        if self.is_leader() || !is_a_run(previous, entries) {
+        if self.is_leader() || !is_contiguous(previous, entries) {
             return;
         }
         let message = Append { previous, entries, commit };
@@ -154,7 +154,7 @@ impl Node {
             let (at, try_after) = (previous.index, self.retry_after(message, out));
             return self.refuse_append(from, AppendRefusal::Mismatch { at, try_after }, out);
         }
-        self.take_in(from, &message, out);
+        self.append_new_entries(from, &message, out);
         let checked = previous.index + entries.len() as Index;
         let matched = out.number(Rule::Acknowledges, checked, || self.facts(message));
         let matched = matched.min(self.durable.log.last().index);
@@ -201,7 +201,7 @@ impl Node {
     }
 
     /// Appends the leader's entries that are new, and deletes entries that conflict with them.
-    pub(super) fn take_in(&mut self, from: NodeId, message: &Append<'_>, out: &mut Output) {
+    pub(super) fn append_new_entries(&mut self, from: NodeId, message: &Append<'_>, out: &mut Output) {
         let (base, last) = (self.durable.log.base().index, self.durable.log.last().index);
         let in_snapshot = message.entries.iter().take_while(|entry| entry.id.index <= base).count();
         let entries = &message.entries[in_snapshot..];
@@ -262,16 +262,16 @@ impl Node {
         progress.round = progress.round.max(echo.round.min(leading.reads.round));
         if matched == 0 && leading.snapshots.get(&from).is_some_and(|snapshot| snapshot.sending.is_some()) {
             progress.answered(); // This answers a heartbeat. The snapshot is still on its way.
-            return self.count_round(out);
+            return self.confirm_reads(out);
         }
         let news = progress.accepted(matched.min(last), window);
         leading.snapshots.retain(|&peer, snapshot| peer != from || snapshot.remains_after(matched));
         if matched > self.volatile.commit {
-            self.count_acknowledgements(out); // Otherwise, the entries are already committed.
+            self.advance_commit_index(out); // Otherwise, the entries are already committed.
         }
         self.release_if_told(from, out);
-        self.count_round(out);
-        self.hand_over_if_ready(from, out);
+        self.confirm_reads(out);
+        self.send_timeout_now_if_ready(from, out);
         self.send_more(from, news, out);
     }
 
@@ -318,7 +318,7 @@ impl Node {
     }
 
     /// Commits the entries that a quorum has, if the last one is from the leader's own term (Raft §5.4.2).
-    pub(super) fn count_acknowledgements(&mut self, out: &mut Output) {
+    pub(super) fn advance_commit_index(&mut self, out: &mut Output) {
         if !self.is_leader() {
             return;
         }
@@ -362,7 +362,7 @@ impl Node {
 }
 
 /// Whether `entries` directly follow `previous`, and their logical time never goes back.
-pub(super) fn is_a_run(previous: LogId, entries: &[Arc<Entry>]) -> bool {
+pub(super) fn is_contiguous(previous: LogId, entries: &[Arc<Entry>]) -> bool {
     let mut last = previous;
     entries.iter().all(|entry| {
         let follows = entry.id.index == last.index.saturating_add(1) && entry.id.at >= last.at;

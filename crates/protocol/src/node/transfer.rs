@@ -40,7 +40,7 @@ impl Node {
         }
         let id = self.durable.log.last();
         out.observations.push(Observation::RequestAccepted { request, id });
-        self.hand_over_if_ready(to, out);
+        self.send_timeout_now_if_ready(to, out);
         if self.leading().and_then(|leading| leading.transfer).is_some_and(|transfer| !transfer.told) {
             self.send_append(to, out);
         }
@@ -52,7 +52,7 @@ impl Node {
     }
 
     /// When the chosen member has all entries, tells it to start an election.
-    pub(super) fn hand_over_if_ready(&mut self, peer: NodeId, out: &mut Output) {
+    pub(super) fn send_timeout_now_if_ready(&mut self, peer: NodeId, out: &mut Output) {
         let last = self.durable.log.last().index;
         let Some(leading) = self.leading() else { return };
         let ready = leading.progress.get(&peer).is_some_and(|progress| progress.matched == last);
@@ -101,10 +101,10 @@ impl Node {
         let follows = matches!(self.volatile.role, Role::Follower { leader } if leader == Some(from));
         let may = self.configuration().members.contains(self.id)
             && self.durable.exchange.is_none()
-            && self.has_what_it_left_with();
+            && self.has_log_up_to_removal();
         if follows && may {
             self.set_election_timer(out);
-            self.stand(Candidacy::HandedOver, out);
+            self.start_election(Candidacy::HandedOver, out);
         }
     }
 

@@ -99,7 +99,7 @@ fn with_check_quorum_a_follower_with_a_leader_keeps_its_term() {
     bench.deliver_one(|message| {
         message.to == n(2) && message.at > before && matches!(message.body, Body::RequestVote { .. })
     });
-    assert!(bench.node(2).at() > before, "its time to keep faith is over");
+    assert!(bench.node(2).at() > before, "it no longer sticks to its leader");
 }
 
 #[test]

@@ -106,7 +106,7 @@ fn frame(scene: &Scene, beyond: f32) -> Rect {
 }
 
 /// Interrupts the lines of cuts where they would cross words.
-pub(super) fn spare_words(scene: &mut Scene) {
+pub(super) fn avoid_words(scene: &mut Scene) {
     let words: Vec<Rect> = (scene.words().map(|words| words.bounds().grown(5.0)))
         .chain(scene.titles().map(|title| title.room().grown(3.0)))
         .chain(scene.marks.iter().filter_map(|mark| match mark {

@@ -88,7 +88,7 @@ fn strip(
     }
     let newest = newest.iter().find(|(id, _)| *id == cluster).map_or(node.log.last().index, |found| found.1);
     let cell = |index, x, w| cell(facts, node, cluster, index, x, w);
-    let strip = row(node.id, (at, radius, room), (motion.head(cluster), newest), cell);
+    let strip = row(node.id, (at, radius, room), (motion.log_end(cluster), newest), cell);
     Some(Strip { things: things(facts, node, &strip), ..strip })
 }
 
@@ -114,13 +114,13 @@ fn things(facts: &Facts, node: &NodeFacts, strip: &Strip) -> Vec<(u64, CellThing
     strip.cells.iter().filter_map(thing).collect()
 }
 
-/// The cells below a node, up to index `head`. While the row moves, `head` is between two indexes. There are
+/// The cells below a node, up to index `log_end`. While the row moves, `log_end` is between two indexes. There are
 /// no cells after `newest`. `room` is how wide the row can be. `cell` makes a cell from its index, left edge and
 /// width.
 pub(super) fn row(
     node: NodeId,
     (at, radius, room): (Point, f32, f32),
-    (head, newest): (f32, Index),
+    (log_end, newest): (f32, Index),
     cell: impl Fn(Index, f32, f32) -> Cell,
 ) -> Strip {
     // Some room stays free between two logs.
@@ -128,15 +128,15 @@ pub(super) fn row(
     let legible =
         if LEGIBLE_PITCH <= WIDEST_PITCH * radius { LEGIBLE_PITCH } else { LEGIBLE_PITCH.min(alone) };
     let pitch = (PITCH * radius).max(legible).max(alone.min(PITCH_ALONE * radius));
-    let width = pitch * head.min(STRIP_CELLS as f32);
+    let width = pitch * log_end.min(STRIP_CELLS as f32);
     // A long log has dots before it. Without room beside the row, its first cell gives way, so that neighbours do not touch.
     let is_tight = room < (STRIP_CELLS + 1) as f32 * pitch;
-    let dots = if is_tight { (head - STRIP_CELLS as f32).clamp(0.0, 1.0) * pitch } else { 0.0 };
+    let dots = if is_tight { (log_end - STRIP_CELLS as f32).clamp(0.0, 1.0) * pitch } else { 0.0 };
     let (left, right) = (at.x - width / 2.0 + dots, at.x + width / 2.0);
     let gap = (pitch * 0.07).max(1.0);
-    let first = (head - STRIP_CELLS as f32).floor().max(0.0) as u64 + 1;
-    let last = newest.min(head.ceil() as u64);
-    let place = |index: u64| right - (head - index as f32 + 1.0) * pitch + gap / 2.0;
+    let first = (log_end - STRIP_CELLS as f32).floor().max(0.0) as u64 + 1;
+    let last = newest.min(log_end.ceil() as u64);
+    let place = |index: u64| right - (log_end - index as f32 + 1.0) * pitch + gap / 2.0;
     let cells: Vec<Cell> = (first..=last)
         .filter_map(|index| {
             let (from, to) = (place(index).max(left), (place(index) + pitch - gap).min(right));

@@ -11,7 +11,7 @@ mod clients;
 mod crowd;
 mod cut;
 mod flights;
-mod heads;
+mod headers;
 mod hulls;
 mod labels;
 mod lines;
@@ -72,15 +72,15 @@ pub fn frame_with(
     flights::flights(facts, view, motion, &mut scene);
     labels::labels(view, &mut scene);
     scene.sink_messages();
-    heads::heads(facts, view, motion, &mut scene);
-    // In columns, a bridge stands between the heads. In rows, it stands on the key line of the lower cluster.
+    headers::key_lines_and_titles(facts, view, motion, &mut scene);
+    // In columns, a bridge stands between the titles. In rows, it stands on the key line of the lower cluster.
     bridge::bridges(facts, motion, &mut scene);
-    heads::spare_name(facts, view, motion, &mut scene);
+    headers::title_of_spares(facts, view, motion, &mut scene);
     broken::broken(facts, motion, &mut scene);
     lost::lost(facts, &mut scene);
     motion.show_changes(facts.now_us, view, dt_s, &mut scene);
     captions::captions(facts, view, motion, &mut scene);
-    cut::spare_words(&mut scene);
+    cut::avoid_words(&mut scene);
     traces::traces(facts, view, motion, &mut scene);
     changed::changed_rules(world, view, &mut scene);
     scene

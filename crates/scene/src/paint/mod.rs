@@ -6,7 +6,7 @@
 
 mod clients;
 mod glyphs;
-mod heads;
+mod headers;
 mod hulls;
 mod lines;
 mod logs;
@@ -259,9 +259,9 @@ fn draw(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {
             Mark::Flight(flight) => glyphs::flight(flight, brush),
             Mark::Spot(spot) => hulls::spot(spot, brush),
             Mark::Trace(trace) => lines::trace(trace, brush),
-            Mark::Keys(keys) => heads::keys(keys, brush),
-            Mark::Title(title) => heads::title(title, brush),
-            Mark::Bridge(bridge) => heads::bridge(bridge, brush),
+            Mark::Keys(keys) => headers::keys(keys, brush),
+            Mark::Title(title) => headers::title(title, brush),
+            Mark::Bridge(bridge) => headers::bridge(bridge, brush),
             Mark::Pips(pips) => words::pips(pips, brush),
             Mark::Words(said) => words::words(said, brush),
             Mark::Broken(broken) => things::broken(broken, brush),

@@ -1,4 +1,4 @@
-//! Log matching and state-machine safety. For each cluster, a *book* contains every entry that was ever in a
+//! Log matching and state-machine safety. For each cluster, a *ledger* contains every entry that was ever in a
 //! member's log, and which of them were committed.
 //!
 //! *Log matching* is checked for each entry. An entry with the same index and term must have the same content
@@ -14,8 +14,8 @@ use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, EpochTerm, Index, LogId};
 
 use super::findings::{Findings, Witness};
-use super::page::{Commit, Names, Page, Record};
 use super::shared_vec::SharedVec;
+use super::slot::{Commit, Interner, Record, Slot};
 use super::store::Effect;
 use super::{Contradiction, NodeView, Property, Seen};
 
@@ -27,50 +27,50 @@ impl Record {
 
 /// All entries that a cluster has ever had.
 #[derive(Clone, Debug, Default)]
-struct Book {
-    /// The index before the first page.
+struct Ledger {
+    /// The index before the first slot.
     offset: Index,
-    pages: SharedVec<Page, 512>,
-    names: Names,
+    slots: SharedVec<Slot, 512>,
+    interner: Interner,
     /// Further entries at an index, if nodes had different ones.
     others: Table<Index, Vec<Record>>,
     committed: Index,
 }
 
-impl Book {
-    /// The page of an index, to change it, and the names that it uses. Copies of the book no longer share
-    /// this page.
-    fn page(&mut self, index: Index) -> Option<(&mut Page, &mut Names)> {
+impl Ledger {
+    /// The slot of an index, to change it, and the terms and nodes that it uses. Copies of the ledger no longer share
+    /// this slot.
+    fn slot_mut(&mut self, index: Index) -> Option<(&mut Slot, &mut Interner)> {
         let place = usize::try_from(index.checked_sub(self.offset + 1)?).ok()?;
-        while self.pages.len() <= place {
-            self.pages.push(Page::default());
+        while self.slots.len() <= place {
+            self.slots.push(Slot::default());
         }
-        Some((self.pages.get_mut(place)?, &mut self.names))
+        Some((self.slots.get_mut(place)?, &mut self.interner))
     }
 
-    fn peek(&self, index: Index) -> Option<&Page> {
-        self.pages.get(usize::try_from(index.checked_sub(self.offset + 1)?).ok()?)
+    fn slot(&self, index: Index) -> Option<&Slot> {
+        self.slots.get(usize::try_from(index.checked_sub(self.offset + 1)?).ok()?)
     }
 
     /// The entry `id`, if a node has ever had it.
     fn record(&self, id: LogId) -> Option<Record> {
-        let first = self.peek(id.index)?.first(&self.names);
+        let first = self.slot(id.index)?.first(&self.interner);
         let others = self.others.get(&id.index).into_iter().flatten().cloned();
         first.into_iter().chain(others).find(|record| record.entry.id == id)
     }
 
     /// The committed entry at an index.
     fn commit(&self, index: Index) -> Option<Commit> {
-        self.peek(index)?.committed(&self.names)
+        self.slot(index)?.committed(&self.interner)
     }
 
     /// Adds an entry from a node's log. Checks that its content and its previous entry are the same as on
     /// other nodes.
     fn note(&mut self, record: Record, cluster: ClusterId, findings: &mut Findings) {
         let id = record.entry.id;
-        if self.peek(id.index).is_none_or(Page::is_empty) {
-            if let Some((page, names)) = self.page(id.index) {
-                page.note(record, names);
+        if self.slot(id.index).is_none_or(Slot::is_empty) {
+            if let Some((slot, interner)) = self.slot_mut(id.index) {
+                slot.note(record, interner);
             }
             return;
         }
@@ -92,60 +92,60 @@ impl Book {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Books {
-    of: Table<ClusterId, Book>,
+pub(super) struct Ledgers {
+    of: Table<ClusterId, Ledger>,
 }
 
-impl Books {
+impl Ledgers {
     /// Checks the new entries in a node's log since the last check.
     pub(super) fn check_log(
         &mut self,
-        sight: &NodeView<'_>,
+        view: &NodeView<'_>,
         cluster: ClusterId,
         before: &Seen,
         findings: &mut Findings,
     ) {
-        let by = sight.witness_of(|observation| {
+        let by = view.witness_of(|observation| {
             matches!(observation, Observation::Appended { .. } | Observation::Proposed { .. })
         });
-        self.check_compacted(sight, cluster, by, before, findings);
-        self.check_entries(by, cluster, sight.log, before, findings);
+        self.check_compacted(view, cluster, by, before, findings);
+        self.check_entries(by, cluster, view.log, before, findings);
     }
 
     /// Checks the entries that a node proposed and compacted in the same step. Only the single member of a
     /// cluster can do that. It can even happen in the step in which the node entered the cluster.
     fn check_compacted(
         &mut self,
-        sight: &NodeView<'_>,
+        view: &NodeView<'_>,
         cluster: ClusterId,
         by: Witness,
         before: &Seen,
         findings: &mut Findings,
     ) {
-        if sight.log.base().index <= before.last.index || before.cluster != Some(cluster) {
+        if view.log.base().index <= before.last.index || before.cluster != Some(cluster) {
             return;
         }
-        let entered = sight.observations.iter().find_map(|observation| match observation {
+        let entered = view.observations.iter().find_map(|observation| match observation {
             Observation::EpochEntered { entered, boundary, .. } if *entered == Some(cluster) => {
                 Some(*boundary)
             }
             _ => None,
         });
         // The boundary entry with which a merged cluster starts is from another log.
-        let entered = entered.filter(|boundary| boundary.index == sight.start);
+        let entered = entered.filter(|boundary| boundary.index == view.start);
         if let Some(boundary) = entered {
-            self.of.or_insert_with(cluster, || Book { offset: boundary.index, ..Book::default() });
+            self.of.or_insert_with(cluster, || Ledger { offset: boundary.index, ..Ledger::default() });
         }
-        let Some(book) = self.of.get_mut(&cluster) else { return };
+        let Some(ledger) = self.of.get_mut(&cluster) else { return };
         let mut previous = entered.unwrap_or(before.last);
-        for observation in sight.observations {
+        for observation in view.observations {
             let Observation::Proposed { entry } = observation else { continue };
-            if entry.id.index != previous.index + 1 || entry.id.index > sight.log.base().index {
+            if entry.id.index != previous.index + 1 || entry.id.index > view.log.base().index {
                 continue;
             }
             let record = Record { entry: entry.clone(), previous: previous.at, by };
             previous = entry.id;
-            book.note(record, cluster, findings);
+            ledger.note(record, cluster, findings);
         }
     }
 
@@ -158,7 +158,8 @@ impl Books {
         before: &Seen,
         findings: &mut Findings,
     ) {
-        let book = self.of.or_insert_with(cluster, || Book { offset: log.base().index, ..Book::default() });
+        let ledger =
+            self.of.or_insert_with(cluster, || Ledger { offset: log.base().index, ..Ledger::default() });
         let same = before.cluster == Some(cluster)
             && before.base.index <= log.base().index
             && log.holds(before.last);
@@ -167,12 +168,12 @@ impl Books {
         for entry in log.slice(known + 1, log.last().index) {
             let record = Record { entry: entry.clone(), previous: previous.at, by };
             previous = entry.id;
-            book.note(record, cluster, findings);
+            ledger.note(record, cluster, findings);
         }
     }
 
     /// The committed entries of `cluster` after `from` and up to `to` that `log` no longer contains. They are
-    /// looked up in the book, where each entry has only one previous entry.
+    /// looked up in the ledger, where each entry has only one previous entry.
     pub(super) fn compacted(&self, cluster: ClusterId, log: &Log, from: Index, to: Index) -> Vec<Arc<Entry>> {
         let mut compacted = Vec::new();
         let mut last = log.base();
@@ -216,12 +217,12 @@ impl Books {
         at: EpochTerm,
         findings: &mut Findings,
     ) -> bool {
-        let Some(book) = self.of.get_mut(&cluster) else { return false };
+        let Some(ledger) = self.of.get_mut(&cluster) else { return false };
         let id = entry.id;
-        let Some(first) = book.commit(id.index) else {
-            let Some((page, names)) = book.page(id.index) else { return false };
-            page.commit(Commit { made: id.at, at, by, effect: Effect::default() }, names);
-            book.committed = book.committed.max(id.index);
+        let Some(first) = ledger.commit(id.index) else {
+            let Some((slot, interner)) = ledger.slot_mut(id.index) else { return false };
+            slot.commit(Commit { made: id.at, at, by, effect: Effect::default() }, interner);
+            ledger.committed = ledger.committed.max(id.index);
             findings.count(Property::StateMachineSafety);
             return true;
         };
@@ -234,15 +235,15 @@ impl Books {
 
     /// Stores the effect of the committed entry at `index`.
     pub(super) fn note_effect(&mut self, cluster: ClusterId, index: Index, effect: Effect) {
-        let page = self.of.get_mut(&cluster).and_then(|book| book.page(index));
-        if let Some((page, _)) = page.filter(|(page, _)| page.is_committed()) {
-            page.take_effect(effect);
+        let slot = self.of.get_mut(&cluster).and_then(|ledger| ledger.slot_mut(index));
+        if let Some((slot, _)) = slot.filter(|(slot, _)| slot.is_committed()) {
+            slot.take_effect(effect);
         }
     }
 
     /// The last index that is known to be committed in `cluster`, or 0 before the first.
     pub(super) fn committed(&self, cluster: ClusterId) -> Index {
-        self.of.get(&cluster).map_or(0, |book| book.committed)
+        self.of.get(&cluster).map_or(0, |ledger| ledger.committed)
     }
 
     /// The effect of the committed entry `id` of `cluster`, and the node that reported it first.
@@ -258,11 +259,11 @@ impl Books {
         cluster: ClusterId,
         at: EpochTerm,
     ) -> Option<(LogId, Witness)> {
-        let book = self.of.get(&cluster)?;
+        let ledger = self.of.get(&cluster)?;
         let committed = |index: Index| {
-            let commit = book.commit(index).filter(|commit| commit.at < at)?;
+            let commit = ledger.commit(index).filter(|commit| commit.at < at)?;
             Some((LogId { at: commit.made, index }, commit.by))
         };
-        (book.offset + 1..=book.committed).rev().find_map(committed)
+        (ledger.offset + 1..=ledger.committed).rev().find_map(committed)
     }
 }

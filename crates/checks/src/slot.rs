@@ -1,8 +1,8 @@
-//! Everything that a book stores about one index, in little memory.
+//! Everything that a ledger stores about one index, in little memory.
 //!
-//! A run has a page for each of its entries. So in a run of hours, the pages need most of the memory of the
-//! checks. There are far fewer terms and nodes than entries. Therefore a page stores only numbers for them,
-//! and the book has a list of the terms and nodes.
+//! A run has a slot for each of its entries. So in a run of hours, the slots need most of the memory of the
+//! checks. There are far fewer terms and nodes than entries. Therefore a slot stores only numbers for them,
+//! and the ledger has a list of the terms and nodes.
 
 use std::num::NonZeroU64;
 use std::sync::Arc;
@@ -35,14 +35,14 @@ pub(super) struct Commit {
     pub(super) effect: Effect,
 }
 
-/// The list of terms and nodes for which the pages of a book store only numbers.
+/// The list of terms and nodes for which the slots of a ledger store only numbers.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Names {
+pub(super) struct Interner {
     times: SharedVec<EpochTerm>,
     nodes: Vec<NodeId>,
 }
 
-impl Names {
+impl Interner {
     /// The number of an epoch and term. The search starts at the end, because it is usually one of the last.
     fn number(&mut self, time: EpochTerm) -> u32 {
         let place = self.times.iter().rev().position(|&known| known == time);
@@ -85,7 +85,7 @@ impl Stamp {
 
 /// The entry at one index, and its commit.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Page {
+pub(super) struct Slot {
     first: Option<Arc<Entry>>,
     previous: u32,
     by: Stamp,
@@ -97,22 +97,22 @@ pub(super) struct Page {
     after: Option<NonZeroU64>,
 }
 
-impl Page {
+impl Slot {
     /// Whether no node has had an entry at this index.
     pub(super) const fn is_empty(&self) -> bool {
         self.first.is_none()
     }
 
     /// The first entry that a node had at this index.
-    pub(super) fn first(&self, names: &Names) -> Option<Record> {
+    pub(super) fn first(&self, interner: &Interner) -> Option<Record> {
         let entry = self.first.clone()?;
-        Some(Record { entry, previous: names.time(self.previous), by: names.witness(self.by) })
+        Some(Record { entry, previous: interner.time(self.previous), by: interner.witness(self.by) })
     }
 
     /// Stores the first entry at this index.
-    pub(super) fn note(&mut self, record: Record, names: &mut Names) {
-        self.previous = names.number(record.previous);
-        self.by = names.stamp(record.by);
+    pub(super) fn note(&mut self, record: Record, interner: &mut Interner) {
+        self.previous = interner.number(record.previous);
+        self.by = interner.stamp(record.by);
         self.first = Some(record.entry);
     }
 
@@ -120,19 +120,19 @@ impl Page {
         self.made > 0
     }
 
-    pub(super) fn committed(&self, names: &Names) -> Option<Commit> {
+    pub(super) fn committed(&self, interner: &Interner) -> Option<Commit> {
         Some(Commit {
-            made: names.time((self.made / 2).checked_sub(1)?),
-            at: names.time(self.at),
-            by: names.witness(self.committed_by),
+            made: interner.time((self.made / 2).checked_sub(1)?),
+            at: interner.time(self.at),
+            by: interner.witness(self.committed_by),
             effect: Effect { after: self.after, copy: self.made % 2 == 1 },
         })
     }
 
-    pub(super) fn commit(&mut self, commit: Commit, names: &mut Names) {
-        self.made = 2 * (names.number(commit.made) + 1);
-        self.at = names.number(commit.at);
-        self.committed_by = names.stamp(commit.by);
+    pub(super) fn commit(&mut self, commit: Commit, interner: &mut Interner) {
+        self.made = 2 * (interner.number(commit.made) + 1);
+        self.at = interner.number(commit.at);
+        self.committed_by = interner.stamp(commit.by);
         self.take_effect(commit.effect);
     }
 
@@ -151,8 +151,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_page_returns_the_stored_record_and_commit() {
-        let (mut names, mut pages) = (Names::default(), Vec::new());
+    fn a_slot_returns_the_stored_record_and_commit() {
+        let (mut interner, mut slots) = (Interner::default(), Vec::new());
         for nth in 0..50_u32 {
             let time = |more: u32| EpochTerm::new(nth / 20, nth % 20 / 3 + more);
             let id = LogId { at: time(0), index: u64::from(nth) };
@@ -162,20 +162,20 @@ mod tests {
             let after = NonZeroU64::new(u64::MAX - u64::from(nth) % 5);
             let effect = Effect { after: after.filter(|_| nth % 3 > 0), copy: nth % 4 == 0 };
             let commit = Commit { made: time(0), at: time(2), by: Witness::client(u64::from(nth)), effect };
-            let mut page = Page::default();
-            assert!(page.is_empty() && page.committed(&names).is_none());
-            page.note(record.clone(), &mut names);
-            assert!(page.committed(&names).is_none());
-            page.commit(commit, &mut names);
-            pages.push((page, record, commit));
+            let mut slot = Slot::default();
+            assert!(slot.is_empty() && slot.committed(&interner).is_none());
+            slot.note(record.clone(), &mut interner);
+            assert!(slot.committed(&interner).is_none());
+            slot.commit(commit, &mut interner);
+            slots.push((slot, record, commit));
         }
-        for (page, record, commit) in &pages {
-            let first = page.first(&names).expect("it was noted");
+        for (slot, record, commit) in &slots {
+            let first = slot.first(&interner).expect("it was noted");
             assert!(Arc::ptr_eq(&first.entry, &record.entry));
             assert_eq!((first.previous, first.by), (record.previous, record.by));
-            assert_eq!(page.committed(&names).as_ref(), Some(commit));
+            assert_eq!(slot.committed(&interner).as_ref(), Some(commit));
         }
-        assert!(size_of::<Page>() <= 48, "a page is small");
-        assert!(names.times.len() < 30 && names.nodes.len() == 7, "each is kept once");
+        assert!(size_of::<Slot>() <= 48, "a slot is small");
+        assert!(interner.times.len() < 30 && interner.nodes.len() == 7, "each is kept once");
     }
 }

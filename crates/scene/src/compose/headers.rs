@@ -25,7 +25,7 @@ const KEYS_MAX: usize = 8;
 /// A longer key is shortened, so that it leaves room for others. Relative to the text size.
 const KEY_EMS: f32 = 8.0;
 
-pub(super) fn heads(facts: &Facts, view: &View, motion: &Motion, scene: &mut Scene) {
+pub(super) fn key_lines_and_titles(facts: &Facts, view: &View, motion: &Motion, scene: &mut Scene) {
     let places = motion.seen();
     let groups = motion.groups();
     let is_plain = groups.len() == 1 && !facts.is_titled();
@@ -300,7 +300,7 @@ fn over(
 }
 
 /// A name for the spare nodes.
-pub(super) fn spare_name(facts: &Facts, view: &View, motion: &Motion, scene: &mut Scene) {
+pub(super) fn title_of_spares(facts: &Facts, view: &View, motion: &Motion, scene: &mut Scene) {
     if !is_wide((view.width, view.height)) || view.width < SMALL {
         return;
     }
