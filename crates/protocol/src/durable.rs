@@ -26,16 +26,16 @@ pub struct Left {
 /// Everything that a node has on disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize)]
 pub struct Durable {
-    /// The latest logical time of the node. It never goes back.
+    /// The latest logical time of the node. It never goes back. In Figure 2: `currentTerm`.
     pub at: EpochTerm,
-    /// The candidate that the node voted for in this term.
+    /// The candidate that the node voted for in this term. In Figure 2: `votedFor`.
     pub voted_for: Option<NodeId>,
     /// The state before the first entry of the log, and the cluster that it belongs to. It is `None` on a
     /// spare node that has never joined a cluster.
     ///
     /// While the node collects the snapshots of a merge, this state is empty.
     pub base: Option<Arc<Snapshot>>,
-    /// The log entries after `base`.
+    /// The log entries after `base`. In Figure 2: `log[]`.
     pub log: Log,
     /// The node's votes in clusters that it is not in: the logical time and the candidate. It gave them as a
     /// spare node, or before it left the cluster.

@@ -39,14 +39,139 @@
 //! - **Pull**: nodes never vote or accept entries across epochs. A node that learns of a later epoch asks for
 //!   the committed entries of its own cluster, up to the epoch boundary. Then it enters the next epoch.
 //!
+//! # Figure 2, line by line
+//!
+//! Put Figure 2 of the Raft paper beside these tables. The link of a function opens its file in the folder `node`.
+//! Start with [`on_append`][append] and
+//! [`on_request_vote`][election]. On a first reading, skip what concerns `exchange`, `spare` and epochs.
+//!
+//! The function of a rule contains Raft's answer, and often two more things. `settings.makes(…)` is a [deliberate
+//! mistake](mistakes), and is false by default. `out.decide(…)` and `out.number(…)` return their second argument, unless
+//! a reader has [changed the rule](rules).
+//!
+//! ## State
+//!
+//! | In the paper | Here |
+//! | --- | --- |
+//! | on disk: `currentTerm`, `votedFor`, `log[]` | [`at`](durable::Durable::at), [`voted_for`](durable::Durable::voted_for), [`log`](durable::Durable::log) |
+//! | in memory: `commitIndex`, `lastApplied` | [`commit`](node::Volatile::commit), [`applied`](node::Volatile::applied) |
+//! | on a leader: `nextIndex[]`, `matchIndex[]` | [`next`](node::Progress::next), [`matched`](node::Progress::matched) |
+//! | what a restart keeps, and what begins anew | [`survive_restart`][mod], [`recover`][state] |
+//!
+//! ## AppendEntries
+//!
+//! The request is [`Append`](message::Body::Append). The results are [`AppendAccepted`](message::Body::AppendAccepted)
+//! and [`AppendRefused`](message::Body::AppendRefused). The receiver is [`on_append`][append].
+//!
+//! | The receiver | Function |
+//! | --- | --- |
+//! | 1. refuses if `term` is lower than `currentTerm` | [`on_message_of_own_cluster`][dispatch] |
+//! | 2. refuses if it lacks the entry `prevLogIndex`, `prevLogTerm` | [`accepts`][append], [`retry_after`][append] |
+//! | 3. deletes a conflicting entry, and all after it | [`last_to_keep`][append], [`truncate`][append] |
+//! | 4. appends the entries that it lacks | [`append_new_entries`][append], [`acknowledges`][append] |
+//! | 5. raises `commitIndex` to `leaderCommit`, but not beyond the message | [`learn_commit`][commit] |
+//!
+//! ## RequestVote
+//!
+//! The request is [`RequestVote`](message::Body::RequestVote). The results are [`VoteGranted`](message::Body::VoteGranted)
+//! and [`VoteRefused`](message::Body::VoteRefused). The receiver is [`on_request_vote`][election].
+//!
+//! | The receiver | Function |
+//! | --- | --- |
+//! | 1. refuses if `term` is lower than `currentTerm` | [`on_message_of_own_cluster`][dispatch] |
+//! | 2. votes if `votedFor` allows it, and the candidate's log is up to date | [`vote`][election] |
+//!
+//! ## Rules for servers
+//!
+//! | Who | Rule | Function |
+//! | --- | --- | --- |
+//! | all | apply the entries between `lastApplied` and `commitIndex` | [`apply_committed`][commit] |
+//! | all | after a higher term in a message: enter it, and be a follower | [`raise_term`][election] |
+//! | follower | answer candidates and leaders | [`on_message_of_own_cluster`][dispatch] |
+//! | follower | without a leader's message or a granted vote for a while: be a candidate | [`restart_election_timer`][election], [`on_election_timeout`][election] |
+//! | candidate | enter the next term, vote for itself, ask the others | [`start_election`][election], [`request_votes`][election] |
+//! | candidate | with the votes of a majority: be the leader | [`on_vote_granted`][election], [`wins`][election] |
+//! | candidate | after AppendEntries from a new leader: be a follower | [`follow_leader`][election] |
+//! | candidate | after another timeout: start the next election | [`on_election_timeout`][election] |
+//! | leader | send heartbeats, at once and again and again | [`become_leader`][election], [`on_heartbeat_due`][replication] |
+//! | leader | append a client's command, and respond when it is applied | [`on_client`][client], [`propose`][replication], [`apply_command`][commit] |
+//! | leader | send a follower the entries from `nextIndex` on | [`send_append`][replication] |
+//! | leader | after a success: raise `nextIndex` and `matchIndex` | [`on_append_accepted`][replication], [`accepted`][progress] |
+//! | leader | after a mismatch: lower `nextIndex`, and try again | [`on_append_refused`][replication], [`mismatched`][progress] |
+//! | leader | commit an entry `N` that a majority has, if it is from `currentTerm` | [`advance_commit_index`][commit], [`reached`][commit], [`commits`][commit] |
+//!
+//! A new leader's first message is not empty: it contains a no-op entry (§8). The rest of the paper is in
+//! [`compact`][compaction], [`send_snapshot`][install] and [`on_install_snapshot`][install] (§7), and in
+//! [`applies`][commit] and [`may_read`][read] (§8).
+//!
+//! # ReCraft, step by step
+//!
+//! Each reconfiguration begins in [`on_admin`][client], and needs the preconditions in [`may_reconfigure`][reconfigure].
+//! When one of its entries has committed, any leader takes the next step in [`continue_reconfiguration`][reconfigure].
+//!
+//! | Membership change | Function |
+//! | --- | --- |
+//! | 1. The leader appends the new members, with a quorum that overlaps every old one | [`plan_membership_change`][reconfigure], [`quorum_after_adding`][reconfigure] |
+//! | 2. When this has committed, it changes the quorum back to a majority | [`continue_membership_change`][reconfigure] |
+//! | 3. New nodes join with a snapshot, and removed nodes become spare | [`join`][join], [`release_removed_nodes`][commit] |
+//!
+//! | Split | Function |
+//! | --- | --- |
+//! | 1. The leader appends `C_joint` | [`plan_split`][reconfigure] |
+//! | 2. From now on, an election needs a majority of every subcluster | [`election_quorum`][quorums], [`wins_during_split`][election] |
+//! | 3. A quorum of the old cluster commits `C_joint`. The leader appends `C_new` | [`append_split_new`][reconfigure] |
+//! | 4. A majority of the leader's subcluster commits `C_new` | [`commit_quorum`][quorums] |
+//! | 5. The leader enters the next epoch, and stays leader if it has appended `C_new` | [`cross_split`][boundary], [`stay_leader`][boundary] |
+//! | 6. It tells all nodes of the old cluster, which then cross, too | [`notify_all`][boundary], [`on_notify_commit`][catch_up] |
+//!
+//! | Merge | Function |
+//! | --- | --- |
+//! | 1. The coordinator commits `C_TX`, and asks the other clusters | [`plan_merge`][merge], [`continue_merge`][merge] |
+//! | 2. Each of them commits `C_TX` and votes yes, or it votes no | [`on_prepare`][participant], [`vote_yes`][participant], [`vote_no`][participant] |
+//! | 3. The coordinator commits the outcome: `C_new` or `C_abort` | [`on_merge_vote`][merge], [`decide_merge`][merge], [`abort`][merge] |
+//! | 4. It tells the others, which commit the outcome, too | [`announce_merge`][merge], [`announce_abort`][merge], [`on_outcome`][participant] |
+//! | 5. A prepared cluster that hears nothing asks, and never decides alone | [`ask_for_outcome`][participant] |
+//! | 6. Each node seals a last snapshot of its cluster, and enters the new epoch | [`cross_merge`][boundary], [`seal`][boundary] |
+//! | 7. The nodes exchange these snapshots. A node with all of them can become leader | [`request_missing_parts`][exchange], [`on_pull_part`][exchange], [`complete_merge`][exchange] |
+//!
+//! | Pull | Function |
+//! | --- | --- |
+//! | 1. A node refuses a request from an earlier epoch, and so tells the sender of its own | [`on_message_of_earlier_epoch`][dispatch] |
+//! | 2. A node that learns of a later epoch asks for the entries of its cluster | [`on_message_of_later_epoch`][dispatch], [`start_pull`][catch_up] |
+//! | 3. A node that has crossed sends them, up to the epoch boundary | [`on_pull_log`][catch_up], [`entries_to_pull`][catch_up] |
+//! | 4. Without an answer, the lagging node asks the next member | [`on_pull_due`][catch_up] |
+//! | 5. It appends and commits the entries, and crosses the boundary in the same step | [`on_pulled_log`][catch_up], [`on_pulled_snapshot`][catch_up] |
+//! | 6. If it has missed several epochs, it pulls again | [`pull_again_if_behind`][boundary] |
+//!
+//! The stories in `crates/script/tests/raft` of the repository show all this at work, with what each node did and why.
+//!
+//! [append]: ../src/recraft_protocol/node/append.rs.html
+//! [boundary]: ../src/recraft_protocol/node/boundary.rs.html
+//! [catch_up]: ../src/recraft_protocol/node/catch_up.rs.html
+//! [client]: ../src/recraft_protocol/node/client.rs.html
+//! [commit]: ../src/recraft_protocol/node/commit.rs.html
+//! [compaction]: ../src/recraft_protocol/node/compaction.rs.html
+//! [dispatch]: ../src/recraft_protocol/node/dispatch.rs.html
+//! [election]: ../src/recraft_protocol/node/election.rs.html
+//! [exchange]: ../src/recraft_protocol/node/exchange.rs.html
+//! [install]: ../src/recraft_protocol/node/install.rs.html
+//! [join]: ../src/recraft_protocol/node/join.rs.html
+//! [merge]: ../src/recraft_protocol/node/merge.rs.html
+//! [mod]: ../src/recraft_protocol/node/mod.rs.html
+//! [participant]: ../src/recraft_protocol/node/participant.rs.html
+//! [progress]: ../src/recraft_protocol/node/progress.rs.html
+//! [quorums]: ../src/recraft_protocol/node/quorums.rs.html
+//! [read]: ../src/recraft_protocol/node/read.rs.html
+//! [reconfigure]: ../src/recraft_protocol/node/reconfigure.rs.html
+//! [replication]: ../src/recraft_protocol/node/replication.rs.html
+//! [state]: ../src/recraft_protocol/node/state.rs.html
+//!
 //! # Modules
 //!
 //! - Basics: [`types`], [`quorum`], [`config`] (members and reconfigurations), [`log`], [`machine`] (the
 //!   key-value store), [`message`], [`observation`] and [`io`].
 //! - The folder `containers` has no rule of the protocol: [`text`], [`value`], [`entries`] and [`table`].
-//! - [`node`] has one file for each role, reconfiguration and extension. `dispatch` contains the rules across
-//!   epochs. `reconfigure` contains membership changes and splits. `boundary` and `catch_up` are about
-//!   entering the next epoch. For merges, there are `merge` (the coordinator), `participant` and `exchange`.
+//! - [`node`] has one file for each role, reconfiguration and extension.
 //!
 //! # Our own choices
 //!
@@ -141,6 +266,7 @@
 //! [`mistakes`] lists the deliberate mistakes. Each one is a small change next to the correct rule.
 #![no_std]
 #![warn(missing_docs)]
+#![deny(rustdoc::broken_intra_doc_links)]
 
 extern crate alloc;
 

@@ -1,7 +1,7 @@
 //! The messages between nodes.
 //!
 //! Each message contains its sender, and the sender's cluster and logical time. Each variant of [`Body`] has
-//! only one meaning. No field uses a special value for "none".
+//! only one meaning. Three values mean "none": [`NOTHING_MATCHED`], [`NO_ROUND`] and [`LogId::NONE`].
 
 use alloc::sync::Arc;
 
@@ -14,16 +14,23 @@ use crate::io::Refusal;
 use crate::snapshot::Snapshot;
 use crate::types::{ClusterId, Epoch, EpochTerm, Index, LogId, NodeId, TxId};
 
+/// As `matched` in [`Body::AppendAccepted`]: the follower is alive, but does not acknowledge any entry. It answers so
+/// while it waits for a snapshot, or for the entries that it had before it left the cluster.
+pub const NOTHING_MATCHED: Index = 0;
+
+/// As `round` in [`Body::Append`] and its answer: the message does not confirm any read. Rounds begin at 1.
+pub const NO_ROUND: u32 = 0;
+
 /// A message from one node to another.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 pub struct Message {
-    /// The node that sent the message.
+    /// The node that sent the message. In Figure 2: `candidateId` or `leaderId`.
     pub from: NodeId,
     /// The node that will receive the message.
     pub to: NodeId,
     /// The sender's cluster when it sent the message. `None` if the sender was a spare node.
     pub cluster: Option<ClusterId>,
-    /// The sender's logical time when it sent the message.
+    /// The sender's logical time when it sent the message. In Figure 2: `term`.
     pub at: EpochTerm,
     /// The content of the message.
     pub body: Body,
@@ -34,7 +41,7 @@ pub struct Message {
 pub enum Body {
     /// Raft's RequestVote: a candidate asks for a vote.
     RequestVote {
-        /// The last entry in the candidate's log.
+        /// The last entry in the candidate's log. In Figure 2: `lastLogIndex` and `lastLogTerm`.
         last: LogId,
         /// Why the candidate asks.
         how: Candidacy,
@@ -43,20 +50,20 @@ pub enum Body {
     PreVoteGranted,
     /// The leader transfers its leadership to the receiver, which starts an election immediately.
     TimeoutNow,
-    /// The sender votes for the receiver.
+    /// The sender votes for the receiver. In Figure 2: `voteGranted` is true.
     VoteGranted,
-    /// The sender does not vote for the receiver.
+    /// The sender does not vote for the receiver. In Figure 2: `voteGranted` is false.
     VoteRefused {
         /// Why the sender refuses its vote.
         reason: VoteRefusal,
     },
     /// Raft's AppendEntries. It is a heartbeat if `entries` is empty.
     Append {
-        /// The entry before the first one in `entries`.
+        /// The entry before the first one in `entries`. In Figure 2: `prevLogIndex` and `prevLogTerm`.
         previous: LogId,
-        /// The entries to append.
+        /// The entries to append. In Figure 2: `entries[]`.
         entries: Entries,
-        /// The leader's commit index.
+        /// The leader's commit index. In Figure 2: `leaderCommit`.
         commit: Index,
         /// The latest round of heartbeats. When a quorum has sent this number back, the leader knows that it
         /// was still leader when the round began. Only reads need this.
@@ -64,16 +71,16 @@ pub enum Body {
         /// The receiver's present membership, as [`crate::node::Progress::membership`] explains.
         membership: Index,
     },
-    /// The follower has the same entries as the leader, up to `matched`.
+    /// The follower has the same entries as the leader, up to `matched`. In Figure 2: `success` is true.
     AppendAccepted {
-        /// The last index that is the same.
+        /// The last index that is the same. It becomes `matchIndex`. In Figure 2, the leader knows it from its request.
         matched: Index,
         /// The `round` of the message that this one answers.
         round: u32,
         /// The `membership` of the message that this one answers.
         membership: Index,
     },
-    /// The receiver has not appended the entries.
+    /// The sender has not appended the entries. In Figure 2: `success` is false.
     AppendRefused {
         /// Why it has not appended them.
         reason: AppendRefusal,

@@ -111,6 +111,12 @@ impl Count {
         Self { of: nodes.clone(), need: majority(nodes.len()) }
     }
 
+    /// Whether a plain majority is enough. After a membership change, ReCraft needs more for a while. Changed
+    /// rules about majorities are not asked then.
+    pub(crate) fn is_majority(&self) -> bool {
+        self.need == majority(self.of.len())
+    }
+
     /// The number of answers that are still missing if the nodes in `answered` have answered.
     #[must_use]
     pub fn missing(&self, answered: &NodeSet) -> usize {

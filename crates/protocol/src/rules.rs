@@ -169,12 +169,19 @@ pub struct Me<'a> {
 /// The entries that a leader has sent.
 #[derive(Clone, Copy, Debug)]
 pub struct Append<'a> {
-    /// The entry before the first one.
+    /// The entry before the first one. In Figure 2: `prevLogIndex` and `prevLogTerm`.
     pub previous: LogId,
     /// The entries. There are none in a heartbeat.
     pub entries: &'a [Arc<Entry>],
-    /// The leader's commit index.
+    /// The leader's commit index. In Figure 2: `leaderCommit`.
     pub commit: Index,
+}
+
+impl Append<'_> {
+    /// The index of the last entry. In a heartbeat, that of `previous`.
+    pub(crate) const fn last_index(&self) -> Index {
+        self.previous.index + self.entries.len() as Index
+    }
 }
 
 /// Something that a rule can use for its decision: one argument of its function.

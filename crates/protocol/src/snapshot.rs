@@ -23,7 +23,7 @@ pub struct Snapshot {
     pub cluster: ClusterId,
     /// The epoch of the cluster.
     pub epoch: Epoch,
-    /// The last entry that the snapshot contains.
+    /// The last entry that the snapshot contains. In Figure 13: `lastIncludedIndex` and `lastIncludedTerm`.
     pub last: LogId,
     /// The configuration at that entry.
     pub config: Configuration,

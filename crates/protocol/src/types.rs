@@ -96,6 +96,11 @@ pub struct LogId {
     pub index: Index,
 }
 
+impl LogId {
+    /// No entry: the position before the first one. Every log has it, and every entry is later.
+    pub const NONE: Self = Self { at: EpochTerm::new(0, 0), index: 0 };
+}
+
 impl fmt::Display for LogId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}@{}", self.index, self.at)

@@ -4,13 +4,13 @@
 //! and vote do not keep it from making a second, different promise.
 
 use crate::io::Output;
-use crate::message::{Body, Message};
+use crate::message::{Body, Message, NO_ROUND};
 use crate::mistakes::Mistake;
 use crate::node::Node;
-use crate::node::replication::is_contiguous;
+use crate::node::append::is_contiguous;
 use crate::observation::{Crossing, Observation};
 use crate::rules::Append;
-use crate::types::{EpochTerm, Index, LogId};
+use crate::types::{EpochTerm, LogId};
 
 impl Node {
     /// Makes one of these mistakes, if the settings say so. Returns whether it has answered the message.
@@ -29,9 +29,9 @@ impl Node {
                 if self.takes_across_epochs(at, *previous) && is_contiguous(*previous, entries) =>
             {
                 let message = Append { previous: *previous, entries, commit: *commit };
-                self.append_new_entries(from, &message, out);
-                let matched = (previous.index + entries.len() as Index).min(self.durable.log.last().index);
-                let body = Body::AppendAccepted { matched, round: 0, membership: *membership };
+                self.append_new_entries(from, message, out);
+                let matched = message.last_index().min(self.durable.log.last().index);
+                let body = Body::AppendAccepted { matched, round: NO_ROUND, membership: *membership };
                 self.send_for_cluster(from, cluster, at, body, out);
                 self.commit_to((*commit).min(matched), Crossing::Told(from), out);
                 true

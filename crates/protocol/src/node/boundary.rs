@@ -7,7 +7,6 @@
 //! Only one node can stay leader: the one that appended a split's `C_new`, if it is still leader in the same
 //! term (ReCraft §IV; see also the crate's documentation).
 
-use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -30,7 +29,7 @@ impl Node {
         let (left, boundary) = (sealed.cluster, sealed.last);
         let carries_term = self.is_leader() && self.settings.makes(Mistake::CarryTermAcrossBoundary);
         let at = EpochTerm::new(sealed.epoch + 1, if carries_term { self.durable.at.term } else { 0 });
-        let leading = self.take_leader_state(None, out);
+        let leading = self.take_leader_state(out);
         let Some(own) = plan.sub_of(self.id) else {
             return self.cross_as_spare(&sealed, at, how, out);
         };
@@ -53,7 +52,7 @@ impl Node {
             self.notify_all(&sealed, out);
             let appended = leading.appended_boundary == Some(boundary) || carries_term;
             if appended && how == Crossing::Counted {
-                self.stay_leader(leading, boundary, out);
+                self.stay_leader(*leading, boundary, out);
             } else {
                 out.observations.push(Observation::SteppedDown { led: true, reason: StepDown::EpochEnded });
             }
@@ -65,10 +64,9 @@ impl Node {
     }
 
     /// Stays leader in the new epoch, and now accepts the commands that had to wait for the end of the split.
-    fn stay_leader(&mut self, leading: Box<Leading>, boundary: LogId, out: &mut Output) {
+    fn stay_leader(&mut self, leading: Leading, boundary: LogId, out: &mut Output) {
         self.become_leader(Leadership::CarriedAcross { boundary }, out);
-        let reads = leading.reads.pending.into_iter().map(|read| read.command);
-        for command in leading.held.into_iter().chain(reads) {
+        for command in leading.into_waiting_commands() {
             self.on_client(command, out);
         }
     }
@@ -80,7 +78,7 @@ impl Node {
         let (left, boundary) = (sealed.cluster, sealed.last);
         out.observations.push(Observation::Sealed { cluster: left, last: boundary });
         let at = EpochTerm::new(decision.epoch, 0);
-        let leading = self.take_leader_state(None, out);
+        let leading = self.take_leader_state(out);
         if decision.members.contains(self.id) {
             self.enter_merged(decision, at, out);
             let entered = Some(decision.into);
@@ -104,12 +102,12 @@ impl Node {
     fn enter_merged(&mut self, decision: &Arc<MergeDecision>, at: EpochTerm, out: &mut Output) {
         let id = LogId { at, index: 1 };
         let payload = Payload::Config(ConfigEntry::Genesis(decision.clone()));
-        let mut log = Log::after(LogId::default());
+        let mut log = Log::after(LogId::NONE);
         log.push(Arc::new(Entry { id, payload }));
         let base = Snapshot {
             cluster: decision.into,
             epoch: at.epoch,
-            last: LogId::default(),
+            last: LogId::NONE,
             config: Configuration::stable(decision.members.clone(), decision.ranges.clone()),
             machine: Arc::new(Machine::new(decision.ranges.clone())),
             start: id.index,
@@ -184,9 +182,7 @@ impl Node {
     /// cluster.
     fn notify_all(&self, sealed: &Snapshot, out: &mut Output) {
         let (cluster, boundary) = (sealed.cluster, sealed.last);
-        for node in sealed.config.members.iter() {
-            self.send(node, Body::NotifyCommit { cluster, boundary }, out);
-        }
+        self.send_to_all(&sealed.config.members, &Body::NotifyCommit { cluster, boundary }, out);
     }
 
     /// A pull crosses only one epoch boundary. If the node is still in an earlier epoch than it should be, it

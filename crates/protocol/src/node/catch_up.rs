@@ -4,19 +4,19 @@
 //! the end of the epoch. Then it enters the next epoch in one step.
 
 use alloc::sync::Arc;
-use alloc::vec::Vec;
 
 use crate::config::{ConfigEntry, Stage};
 use crate::durable::Left;
+use crate::entries::Entries;
 use crate::io::{Output, Timer};
 use crate::log::{Entry, Log};
-use crate::message::Body;
+use crate::message::{Body, Message};
 use crate::mistakes::Mistake;
-use crate::node::replication::is_contiguous;
+use crate::node::append::is_contiguous;
 use crate::node::{Node, Pulling, Role};
 use crate::observation::{Crossing, Observation, StepDown};
 use crate::past::Past;
-use crate::snapshot::Snapshot;
+use crate::snapshot::{Passed, Snapshot};
 use crate::types::{ClusterId, EpochTerm, Index, LogId, NodeId, NodeSet};
 
 impl Node {
@@ -78,12 +78,8 @@ impl Node {
         let passed = self.durable.passed.get(&cluster).filter(|passed| !passed.released);
         let (boundary, body) = if let Some(passed) = passed {
             let boundary = passed.snapshot.last;
-            let mut entries: Vec<_> = passed.log.slice(first, boundary.index).cloned().collect();
-            if has_state && entries.first().is_some_and(|entry| entry.id.index == first) {
-                if self.settings.makes(Mistake::PullPastBoundary) && self.epoch_start() == boundary.index {
-                    entries.extend(self.durable.log.slice(boundary.index + 1, self.volatile.commit).cloned());
-                }
-                (boundary, Body::PulledLog { cluster, entries: entries.into() })
+            if has_state && first <= boundary.index && passed.log.get(first).is_some() {
+                (boundary, Body::PulledLog { cluster, entries: self.entries_to_pull(passed, first) })
             } else {
                 (boundary, Body::PulledSnapshot { snapshot: passed.snapshot.clone() })
             }
@@ -94,6 +90,14 @@ impl Node {
         };
         out.observations.push(Observation::PullServed { to, cluster, boundary });
         self.send(to, body, out);
+    }
+
+    /// The entries from `first` up to the epoch boundary. Later entries belong to another cluster.
+    fn entries_to_pull(&self, passed: &Passed, first: Index) -> Entries {
+        let boundary = passed.snapshot.last.index;
+        let goes_on = self.settings.makes(Mistake::PullPastBoundary) && self.epoch_start() == boundary;
+        let beyond = self.durable.log.slice(boundary + 1, self.volatile.commit).filter(|_| goes_on);
+        passed.log.slice(first, boundary).chain(beyond).cloned().collect()
     }
 
     fn cannot_serve_pull(&self, to: NodeId, cluster: ClusterId, out: &mut Output) {
@@ -158,15 +162,10 @@ impl Node {
             return;
         }
         self.step_down_unless_follower(StepDown::EpochEnded, out);
-        let conflict =
-            entries.iter().find(|entry| !self.durable.log.holds(entry.id)).map(|entry| entry.id.index);
-        self.truncate(conflict.unwrap_or(entries[entries.len() - 1].id.index + 1), out);
-        for entry in entries {
-            if entry.id.index > self.durable.log.last().index {
-                self.append(entry.clone(), out);
-            }
-        }
         let boundary = entries[entries.len() - 1].id.index;
+        let known = entries.iter().take_while(|entry| self.durable.log.holds(entry.id)).count();
+        self.truncate(entries.get(known).map_or(boundary + 1, |new| new.id.index), out);
+        entries[known..].iter().for_each(|entry| self.append(entry.clone(), out));
         self.commit_to(boundary, Crossing::Pulled(from), out);
         if self.settings.makes(Mistake::PullPastBoundary) && self.epoch_start() == boundary {
             self.append_past_boundary(from, beyond, out);
@@ -180,9 +179,7 @@ impl Node {
         if !is_contiguous(last, beyond) || beyond.iter().any(|entry| entry.config().is_some()) {
             return;
         }
-        for entry in beyond {
-            self.append(entry.clone(), out);
-        }
+        beyond.iter().for_each(|entry| self.append(entry.clone(), out));
         let LogId { at, index: end } = self.durable.log.last();
         if at > self.durable.at {
             // The log must never be ahead of the node's logical time, or the node could not append to it.
@@ -195,15 +192,16 @@ impl Node {
     /// its own one.
     pub(super) fn on_pulled_snapshot(
         &mut self,
-        (from, at): (NodeId, EpochTerm),
+        message: &Message,
         snapshot: &Arc<Snapshot>,
         out: &mut Output,
     ) {
+        let Message { from, at, .. } = *message;
         let descends = self.cluster().is_some_and(|own| snapshot.machine.past.ancestors.contains(&own));
         if descends && snapshot.epoch == at.epoch && at > self.durable.at && snapshot.last.at <= at {
             if snapshot.config.includes(self.id) {
                 self.become_follower(None, out);
-                self.join((from, at), snapshot, out);
+                self.join(message, snapshot, out);
                 self.volatile.role = Role::Follower { leader: None };
             }
             return;
@@ -224,14 +222,10 @@ impl Node {
 
     /// The epoch boundary has committed. If the node has exactly this entry, it crosses immediately. If not,
     /// it asks for the missing entries.
-    pub(super) fn on_notify_commit(
-        &mut self,
-        from: NodeId,
-        at: EpochTerm,
-        cluster: ClusterId,
-        boundary: LogId,
-        out: &mut Output,
-    ) {
+    pub(super) fn on_notify_commit(&mut self, message: &Message, out: &mut Output) {
+        let Message { from, at, body: Body::NotifyCommit { cluster, boundary }, .. } = *message else {
+            return;
+        };
         if self.cluster() != Some(cluster) {
             return;
         }

@@ -1,21 +1,20 @@
 //! Requests from clients and administrators: the leader accepts them, or says why not.
 
 use crate::config::Stage;
-use crate::io::{AdminRequest, ClientReply, ClientResult, Output, Refusal};
+use crate::io::{AdminRequest, ClientReply, ClientResult, Output};
 use crate::log::Payload;
 use crate::machine::{Command, Response};
-use crate::mistakes::Mistake;
-use crate::node::{Node, Role};
+use crate::node::Node;
 use crate::observation::Observation;
-use crate::rules::{Fact, Rule};
 use crate::types::{ClusterId, LogId, NodeSet};
 
 impl Node {
+    /// The leader appends the command of a client to its log. It responds when it has applied the entry.
     pub(super) fn on_client(&mut self, command: Command, out: &mut Output) {
         let (client, seq) = (command.client, command.seq);
         let config = self.configuration();
         let refusal = if !self.is_leader() {
-            self.restart_election_timer(false, "client request", out);
+            self.restart_election_timer("client request", out);
             Some(ClientResult::NotLeader { leader: self.leader() })
         } else if !config.ranges.contains(command.operation.key()) {
             Some(ClientResult::WrongShard { owner: self.owner_of(command.operation.key()) })
@@ -82,42 +81,11 @@ impl Node {
         match first_entry {
             Ok(entry) => {
                 // This observation comes first, because the entry can cause others.
-                let id = LogId { at: self.durable.at, index: self.durable.log.last().index + 1 };
-                out.observations.push(Observation::RequestAccepted { request, id });
+                out.observations.push(Observation::RequestAccepted { request, id: self.next_id() });
                 self.propose(Payload::Config(entry), out);
-                if let Stage::SplitEntering(plan) = &self.configuration().stage
-                    && self.settings.makes(Mistake::LeaveJointEarly)
-                {
-                    self.append_split_new(&plan.clone(), out);
-                }
+                self.leave_joint_early(out);
             }
             Err(reason) => out.observations.push(Observation::RequestRefused { request, reason }),
         }
-    }
-
-    /// Checks that this node is the leader, and that the preconditions P1 and P3 of each reconfiguration are
-    /// met (ReCraft §III). Each kind of reconfiguration checks P2' itself: old and new quorums must overlap.
-    pub(super) fn may_reconfigure(&self, out: &mut Output) -> Result<(), Refusal> {
-        let Role::Leader(leading) = &self.volatile.role else {
-            return Err(Refusal::NotLeader { leader: self.leader() });
-        };
-        if let Some(transfer) = leading.transfer {
-            return Err(Refusal::TransferInProgress { to: transfer.to });
-        }
-        let (index, config) = &self.volatile.configs[self.volatile.configs.len() - 1];
-        let may = self.has_committed_in_term() || self.settings.makes(Mistake::ChangeBeforeCommitInTerm);
-        let in_term = if may { Ok(()) } else { Err(Refusal::NothingCommittedInTerm) };
-        let uncommitted = Err(Refusal::UncommittedConfiguration { index: *index });
-        let verdict = match &config.stage {
-            Stage::MergePrepared(_) if self.settings.makes(Mistake::TwoMergesAtOnce) => return in_term,
-            Stage::MergePrepared(plan) => return Err(Refusal::MergeInProgress { txid: plan.txid }),
-            Stage::MergeLeaving(decision) => return Err(Refusal::MergeInProgress { txid: decision.txid }),
-            Stage::Stable | Stage::Changing { .. } if *index > self.volatile.commit => uncommitted,
-            _ if *index > self.volatile.commit => return uncommitted,
-            Stage::Stable => in_term,
-            _ => return Err(Refusal::ReconfigurationInProgress),
-        };
-        let may = out.decide(Rule::MayReconfigure, verdict.is_ok(), || [Fact::Me(self.me())]);
-        if may { Ok(()) } else { verdict.and(Err(Refusal::ChangedRule)) }
     }
 }

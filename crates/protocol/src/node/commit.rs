@@ -1,4 +1,4 @@
-//! Committing and applying entries, and what happens after that.
+//! The commit rule (Raft §5.3, §5.4.2), applying entries, and what happens after that.
 //!
 //! An entry that ends the epoch is the last one of its cluster, so the commit index stops there. An earlier
 //! leader may have appended a no-op entry after it. The node deletes this entry when it crosses the epoch
@@ -11,14 +11,61 @@ use crate::durable::Left;
 use crate::io::Output;
 use crate::log::Payload;
 use crate::machine::{Command, Response};
-use crate::membership::leave_joint;
 use crate::mistakes::Mistake;
 use crate::node::Node;
 use crate::observation::{CommitEvidence, Crossing, Observation, StepDown};
-use crate::rules::{Fact, Rule};
-use crate::types::{Index, LogId, NodeId, TxId};
+use crate::quorum::{Count, reached};
+use crate::rules::{Append, Fact, Rule};
+use crate::types::{Index, LogId, NodeId, NodeSet, TxId};
 
 impl Node {
+    /// The leader commits the highest entry that a quorum has, and with it all entries before it.
+    pub(super) fn advance_commit_index(&mut self, out: &mut Output) {
+        if !self.is_leader() {
+            return;
+        }
+        let reached = self.reached(out).min(self.durable.log.last().index);
+        if reached > self.volatile.commit && self.commits(reached, out) {
+            self.commit_to(reached, Crossing::Counted, out);
+        }
+    }
+
+    /// The highest index that a quorum has: the `N` of Figure 2. A changed rule is asked for each group of nodes
+    /// that must agree.
+    fn reached(&self, out: &mut Output) -> Index {
+        let matched = |node| self.matched(node);
+        if !out.asks(Rule::Reached) {
+            return self.reached_by_commit_quorum(matched);
+        }
+        let of_group = |count: &Count| {
+            let own = reached(&count.of, count.need, matched);
+            let facts = || [Fact::Indexes(count.of.iter().map(matched).collect())];
+            if count.is_majority() { out.number(Rule::Reached, own, facts) } else { own }
+        };
+        self.commit_quorum().0.iter().map(of_group).min().unwrap_or(0)
+    }
+
+    /// A leader counts only for an entry of its own term. A later leader can still replace an older entry, even
+    /// if a quorum has it (§5.4.2, Figure 8).
+    fn commits(&self, index: Index, out: &mut Output) -> bool {
+        let entry = self.durable.log.id(index).unwrap_or(LogId::NONE);
+        let may = entry.at == self.durable.at || self.settings.makes(Mistake::CommitOldTermByCounting);
+        out.decide(Rule::Commits, may, || [Fact::Me(self.me()), Fact::Entry(entry)])
+    }
+
+    /// A follower takes the leader's commit index, but only as far as the message shows that both logs agree.
+    pub(super) fn learn_commit(&mut self, leader: NodeId, message: Append<'_>, out: &mut Output) {
+        let commit = message.commit.min(message.last_index()).max(self.volatile.commit);
+        let commit = out.number(Rule::LearnsCommit, commit, || self.facts(message));
+        self.commit_to(commit, Crossing::Told(leader), out);
+    }
+
+    /// P3: whether this leader has committed an entry of its own term.
+    #[must_use]
+    pub fn has_committed_in_term(&self) -> bool {
+        self.durable.log.id(self.volatile.commit).is_some_and(|id| id.at == self.durable.at)
+    }
+
     /// Advances the commit index to `reached`, but not beyond the end of the log or the epoch boundary. Then
     /// it applies the new entries and continues reconfigurations.
     pub(super) fn commit_to(&mut self, reached: Index, how: Crossing, out: &mut Output) {
@@ -49,6 +96,7 @@ impl Node {
         }
     }
 
+    /// Applies the committed entries that are not applied yet, in their order.
     pub(super) fn apply_committed(&mut self, how: Crossing, out: &mut Output) {
         while self.volatile.applied < self.volatile.commit && self.durable.exchange.is_none() {
             let index = self.volatile.applied + 1;
@@ -74,31 +122,28 @@ impl Node {
         self.settings.extensions.sessions && !self.settings.makes(Mistake::RetryWithoutSessions)
     }
 
+    /// Applies a command to the store. The leader then responds to the client.
     fn apply_command(&mut self, entry: LogId, command: &Command, out: &mut Output) {
-        let remembers = self.uses_sessions();
         let waiting = self.leading().and_then(|leading| leading.waiting.remove(&entry.index));
-        let answers = waiting == Some((command.client, command.seq));
-        let machine = &mut self.volatile.machine;
-        let newest = machine.sessions.get(&command.client).map_or(0, |session| session.seq);
-        let is_new = command.seq > newest;
-        let applies = out.decide(Rule::Applies, is_new || !remembers, || {
-            [Fact::Number(command.seq), Fact::Number(newest)]
-        });
-        let once;
-        let response = if remembers && applies == is_new {
-            machine.apply(command)
+        let latest = self.volatile.machine.sessions.get(&command.client).map_or(0, |session| session.seq);
+        let applies = self.applies(command.seq, latest, out);
+        let response = if self.uses_sessions() && applies == (command.seq > latest) {
+            self.volatile.machine.apply(command)
+        } else if applies {
+            &self.volatile.machine.apply_without_session(&command.operation)
         } else {
-            once = if applies {
-                machine.apply_without_session(&command.operation)
-            } else {
-                Response::Superseded
-            };
-            &once
+            &Response::Superseded
         };
-        if answers {
+        if waiting == Some((command.client, command.seq)) {
             let response = response.clone();
             self.answer(command, response, entry, out);
         }
+    }
+
+    /// A request is applied only if its number `seq` is higher than the client's latest one (§8).
+    fn applies(&self, seq: u64, latest: u64, out: &mut Output) -> bool {
+        let applies = seq > latest || !self.uses_sessions();
+        out.decide(Rule::Applies, applies, || [Fact::Number(seq), Fact::Number(latest)])
     }
 
     fn after_configuration_committed(
@@ -141,9 +186,8 @@ impl Node {
     ///
     /// A node that misses this message learns of its removal when it asks for votes.
     fn release_removed_nodes(&mut self, by: LogId, out: &mut Output) {
-        let peers =
-            |leading: &mut super::Leading| leading.progress.keys().copied().collect::<alloc::vec::Vec<_>>();
-        for peer in self.leading().map(peers).unwrap_or_default() {
+        let peers = self.leading().map(|leading| leading.progress.keys().copied().collect::<NodeSet>());
+        for peer in peers.unwrap_or_default().iter() {
             self.release_if_told(peer, out);
         }
         // If the node is still catching up, a later entry in the log may add it again.
@@ -176,7 +220,7 @@ impl Node {
     }
 
     /// The leader leaves the cluster, because the configuration that removes it has committed.
-    fn leave_as_leader(&mut self, out: &mut Output) {
+    pub(super) fn leave_as_leader(&mut self, out: &mut Output) {
         let by = self.durable.log.id(self.volatile.commit).unwrap_or_default();
         let members = self.committed_configuration().everyone();
         // Without this message, the members that stay would learn the commit index only from the next leader.
@@ -185,30 +229,5 @@ impl Node {
         }
         self.step_down(StepDown::Removed, None, out);
         self.become_spare(Some(Left { by, members }), out);
-    }
-
-    /// As leader, takes the next step of a reconfiguration when the last step has committed. It does not
-    /// matter which leader started the reconfiguration.
-    ///
-    /// A new leader first waits until it has committed an entry of its own term (P3).
-    pub(super) fn continue_reconfiguration(&mut self, out: &mut Output) {
-        if !self.is_leader() || !self.has_committed_in_term() {
-            return;
-        }
-        let (index, config) = &self.volatile.configs[self.volatile.configs.len() - 1];
-        if *index > self.volatile.commit {
-            return;
-        }
-        match config.stage.clone() {
-            Stage::Stable if !config.members.contains(self.id) => self.leave_as_leader(out),
-            Stage::Stable => self.announce_earlier_aborts(out),
-            Stage::SplitLeaving(_) | Stage::MergeLeaving(_) => {}
-            Stage::Changing { target } => self.continue_membership_change(&target, out),
-            Stage::Joint { new, .. } => {
-                self.propose(Payload::Config(leave_joint(&new)), out);
-            }
-            Stage::SplitEntering(plan) => self.append_split_new(&plan, out),
-            Stage::MergePrepared(plan) => self.continue_merge(&plan, out),
-        }
     }
 }

@@ -14,11 +14,11 @@ use crate::durable::Left;
 use crate::io::{Input, Output, Timer};
 use crate::message::{AppendRefusal, Body, Message, VoteRefusal};
 use crate::mistakes::Mistake;
-use crate::node::replication::Echo;
+use crate::node::append::Echo;
 use crate::node::{Node, Role};
 use crate::observation::{Observation, StepDown};
-use crate::rules::{Fact, Rule};
-use crate::types::{Index, LogId, NodeId};
+use crate::rules::Append;
+use crate::types::{Index, LogId, NodeId, NodeSet};
 
 impl Node {
     /// Handles one input. The durable state must be on disk before the messages in `out` are sent.
@@ -41,7 +41,7 @@ impl Node {
 
     fn on_timer(&mut self, timer: Timer, out: &mut Output) {
         if matches!(timer, Timer::Election | Timer::Pull | Timer::Merge) {
-            self.volatile.referred_by = LogId::default(); // A new round of questions begins.
+            self.volatile.referred_by = LogId::NONE; // A new round of questions begins.
         }
         match timer {
             Timer::Election => self.on_election_timeout(out),
@@ -55,16 +55,12 @@ impl Node {
     fn on_message(&mut self, message: &Message, out: &mut Output) {
         let from = message.from;
         match message.body {
-            Body::NotifyCommit { cluster, boundary } => {
-                self.on_notify_commit(from, message.at, cluster, boundary, out);
-            }
+            Body::NotifyCommit { .. } => self.on_notify_commit(message, out),
             Body::PullLog { cluster, from: first, has_state } => {
                 self.on_pull_log(from, cluster, first, has_state, out);
             }
             Body::PulledLog { cluster, ref entries } => self.on_pulled_log(from, cluster, entries, out),
-            Body::PulledSnapshot { ref snapshot } => {
-                self.on_pulled_snapshot((from, message.at), snapshot, out);
-            }
+            Body::PulledSnapshot { ref snapshot } => self.on_pulled_snapshot(message, snapshot, out),
             Body::PullUnknown { cluster } => self.on_pull_unknown(cluster, out),
             Body::Removed(ref left) => self.on_removed(message.cluster, left.clone(), out),
             Body::Prepare2PC { cluster, ref plan } => self.on_prepare(from, cluster, plan, out),
@@ -113,40 +109,16 @@ impl Node {
         }
     }
 
+    /// Plain Raft: first the rules about terms, which are the same for all messages, and then the handler.
     pub(super) fn on_message_of_own_cluster(&mut self, message: &Message, out: &mut Output) {
-        if let Body::RequestVote { last, .. } = &message.body
-            && let Some(left) = self.has_removed(message.from, *last)
-        {
-            // It does not enter the sender's term. A node that missed its own removal must not disturb the
-            // cluster.
-            let reason = VoteRefusal::Removed { by: left.by };
-            out.observations.push(Observation::VoteRefused { to: message.from, reason });
-            return self.send(message.from, Body::Removed(left), out);
+        if self.turns_away_removed_node(message, out) {
+            return;
         }
-        if let Body::RequestVote { how, .. } = &message.body
-            && self.sticks_to_leader(*how)
-        {
-            // It does not enter this term either, because a leader is alive (dissertation, §4.2.3).
-            let leader = self.leader();
-            return self.refuse_vote(message.from, VoteRefusal::LeaderAlive { leader }, out);
+        if matches!(message.body, Body::RequestVote { how, .. } if self.sticks_to_leader(how)) {
+            return self.refuse_vote(message.from, VoteRefusal::LeaderAlive { leader: self.leader() }, out);
         }
-        let is_newer = message.at > self.durable.at;
-        if is_newer
-            && self.is_leader()
-            && matches!(message.body, Body::AppendRefused { .. })
-            && !self.settings.makes(Mistake::FollowRemovedNode)
-            && let Some(left) = self.has_removed(message.from, LogId::default())
-        {
-            // It has missed its removal, and has started elections since. Its term does not count either.
-            self.stop_tracking(message.from);
-            return self.send(message.from, Body::Removed(left), out);
-        }
-        if out.decide(Rule::ForgetsVote, is_newer, || [Fact::Me(self.me()), Fact::Time(message.at)]) {
-            self.durable.voted_for = None;
-        }
-        if is_newer {
-            self.raise_term(message.at, message.from, out);
-        } else if message.at < self.durable.at {
+        self.raise_term(message.at, message.from, out);
+        if message.at < self.durable.at {
             return self.refuse(message, VoteRefusal::StaleTerm, AppendRefusal::StaleTerm, out);
         }
         let from = message.from;
@@ -157,19 +129,39 @@ impl Node {
             Body::VoteGranted => self.on_vote_granted(from, out),
             Body::VoteRefused { .. } => self.on_vote_refused(from),
             Body::Append { previous, ref entries, commit, round, membership } => {
-                self.on_append(from, previous, entries, commit, Echo { round, membership }, out);
+                self.on_append(from, Append { previous, entries, commit }, Echo { round, membership }, out);
             }
             Body::AppendAccepted { matched, round, membership } => {
                 self.on_append_accepted(from, matched, Echo { round, membership }, out);
             }
             Body::AppendRefused { reason } => self.on_append_refused(from, reason, out),
-            Body::InstallSnapshot { ref snapshot, offset, done, membership } => {
-                self.on_install_snapshot(from, snapshot, (offset, done), membership, out);
-            }
+            Body::InstallSnapshot { .. } => self.on_install_snapshot(message, out),
             Body::ChunkAccepted { last, next } => self.on_chunk_accepted(from, last, next, out),
             Body::SnapshotTaken { last } => self.on_snapshot_taken(from, last, out),
             _ => {}
         }
+    }
+
+    /// A node that missed its own removal starts elections. Its term must not disturb the cluster, so it is told
+    /// of its removal instead. Returns whether the message was from such a node.
+    fn turns_away_removed_node(&mut self, message: &Message, out: &mut Output) -> bool {
+        let from = message.from;
+        if let Body::RequestVote { last, .. } = message.body {
+            let Some(left) = self.has_removed(from, last) else { return false };
+            let reason = VoteRefusal::Removed { by: left.by };
+            out.observations.push(Observation::VoteRefused { to: from, reason });
+            self.send(from, Body::Removed(left), out);
+            return true;
+        }
+        let would_depose = message.at > self.durable.at && self.is_leader();
+        let is_refusal = matches!(message.body, Body::AppendRefused { .. });
+        if !would_depose || !is_refusal || self.settings.makes(Mistake::FollowRemovedNode) {
+            return false;
+        }
+        let Some(left) = self.has_removed(from, LogId::NONE) else { return false };
+        self.stop_tracking(from);
+        self.send(from, Body::Removed(left), out);
+        true
     }
 
     /// Refuses a request of a candidate or a leader. Other messages do not get an answer.
@@ -177,7 +169,7 @@ impl Node {
         match message.body {
             Body::RequestVote { .. } => self.refuse_vote(message.from, vote, out),
             Body::Append { .. } | Body::InstallSnapshot { .. } => {
-                self.restart_election_timer(false, "heard from old leader", out);
+                self.restart_election_timer("heard from old leader", out);
                 self.refuse_append(message.from, append, out);
             }
             _ => {}
@@ -221,8 +213,8 @@ impl Node {
         if self.answers_for_ended_epoch(message, out) {
             return;
         }
-        if let (Body::RequestVote { last, how }, Some(cluster)) = (&message.body, message.cluster) {
-            return self.vote_as_spare(message.from, cluster, message.at, (*last, *how), out);
+        if let Body::RequestVote { last, how } = message.body {
+            return self.vote_as_spare(message, last, how, out);
         }
         if self.durable.keeping.is_some() {
             return; // It still keeps data for a merge. The leader will ask again.
@@ -235,9 +227,7 @@ impl Node {
                 self.rejoin(message, out);
             }
             Body::Append { .. } => self.refuse_append(message.from, AppendRefusal::NeedsSnapshot, out),
-            Body::InstallSnapshot { ref snapshot, offset, done, membership } => {
-                self.join_by_chunk(message, snapshot, (offset, done), membership, out);
-            }
+            Body::InstallSnapshot { .. } => self.join_by_chunk(message, out),
             _ => {}
         }
     }
@@ -261,5 +251,9 @@ impl Node {
             let (from, cluster, at) = (self.id, self.cluster(), self.durable.at);
             out.messages.push(Message { from, to, cluster, at, body });
         }
+    }
+
+    pub(super) fn send_to_all(&self, nodes: &NodeSet, body: &Body, out: &mut Output) {
+        nodes.iter().for_each(|node| self.send(node, body.clone(), out));
     }
 }

@@ -11,16 +11,20 @@ use alloc::boxed::Box;
 use crate::config::Stage;
 use crate::io::{ClientReply, ClientResult, Output, Timer};
 use crate::log::Payload;
-use crate::message::{Body, Candidacy, VoteRefusal};
+use crate::message::{Body, Candidacy, NO_ROUND, VoteRefusal};
 use crate::mistakes::Mistake;
 use crate::node::{Leading, Node, Progress, Role};
 use crate::observation::{Leadership, Observation, StepDown};
-use crate::quorum::{Quorum, majority};
+use crate::quorum::Quorum;
 use crate::rules::{Fact, Me, Rule};
 use crate::settings::{Delay, Reads};
 use crate::types::{EpochTerm, LogId, NodeId, NodeSet};
 
+/// The value of [`Volatile::rounds`](super::Volatile::rounds) while the node has not asked whether it was removed.
+const NOT_ASKED: u32 = 0;
+
 impl Node {
+    /// The election timer has run out: a follower or a candidate starts an election.
     pub(super) fn on_election_timeout(&mut self, out: &mut Output) {
         if matches!(self.volatile.role, Role::Spare | Role::Leader(_)) {
             return;
@@ -34,20 +38,23 @@ impl Node {
             // depends on this node.
             return out.observations.push(Observation::HeldBack { leader: self.leader() });
         }
-        // A node that its latest configuration excludes may still be needed to commit this configuration
-        // (Ongaro's dissertation, §4.2.2). But first, it asks whether it has been removed.
-        let is_excluded = !self.configuration().members.contains(self.id);
-        let learns = self.configuration().learners.contains(self.id);
-        let asks = is_excluded && (learns || self.volatile.rounds == 0);
-        if !self.has_log_up_to_removal() || asks {
+        if self.may_have_been_removed() {
             return self.ask_whether_removed(out);
         }
-        self.volatile.rounds = 0;
+        self.volatile.rounds = NOT_ASKED;
         if self.settings.extensions.pre_vote {
             self.ask_for_pre_votes(out);
         } else {
             self.start_election(Candidacy::Timeout, out);
         }
+    }
+
+    /// A node that its latest configuration excludes may still be needed to commit this configuration
+    /// (Ongaro's dissertation, §4.2.2). But before each election, it asks whether it has been removed.
+    fn may_have_been_removed(&self) -> bool {
+        let config = self.configuration();
+        let asks = config.learners.contains(self.id) || self.volatile.rounds == NOT_ASKED;
+        (asks && !config.members.contains(self.id)) || !self.has_log_up_to_removal()
     }
 
     /// Pre-Vote (Ongaro's dissertation, §9.6): the node starts an election only if it would win.
@@ -60,16 +67,12 @@ impl Node {
         if self.wins(&quorum, &votes, out) {
             return self.start_election(Candidacy::Timeout, out);
         }
-        let last = self.durable.log.last();
-        let voters = quorum.voters();
         out.observations.push(Observation::AskedForPreVotes { quorum });
         if matches!(self.volatile.role, Role::Candidate { .. }) {
             self.become_follower(None, out);
         }
         self.volatile.role = Role::PreCandidate { votes };
-        for voter in voters.iter() {
-            self.send(voter, Body::RequestVote { last, how: Candidacy::PreVote }, out);
-        }
+        self.request_votes(Candidacy::PreVote, out);
     }
 
     pub(super) fn on_pre_vote_granted(&mut self, from: NodeId, out: &mut Output) {
@@ -83,8 +86,8 @@ impl Node {
         }
     }
 
-    /// Whether it refuses to vote because a leader was alive recently. This depends on why the candidate
-    /// asks.
+    /// Leader stickiness (Ongaro's dissertation, §4.2.3): whether the node refuses to vote because a leader
+    /// was alive recently. This depends on why the candidate asks.
     pub(super) fn sticks_to_leader(&self, how: Candidacy) -> bool {
         let extensions = &self.settings.extensions;
         let alive = self.volatile.hears_leader || self.is_leader();
@@ -105,88 +108,96 @@ impl Node {
         }
     }
 
+    /// Becomes a candidate: enters the next term, votes for itself, and asks all other voters.
     pub(super) fn start_election(&mut self, how: Candidacy, out: &mut Output) {
         let at = EpochTerm::new(self.durable.at.epoch, self.durable.at.term.saturating_add(1));
-        self.durable.at = at;
-        self.durable.voted_for = Some(self.id);
+        (self.durable.at, self.durable.voted_for) = (at, Some(self.id));
         let votes: NodeSet = [self.id].into_iter().collect();
         let quorum = self.election_quorum();
         let won = self.wins(&quorum, &votes, out);
-        let voters = quorum.voters();
         out.observations.push(Observation::StoodForElection { at, quorum });
         self.volatile.role = Role::Candidate { votes: votes.clone(), refusals: NodeSet::new() };
         if won {
             return self.become_leader(Leadership::Elected { votes }, out);
         }
-        let last = self.durable.log.last();
-        for voter in voters.iter() {
-            self.send(voter, Body::RequestVote { last, how }, out);
-        }
+        self.request_votes(how, out);
     }
 
+    /// Sends RequestVote to all other voters.
+    fn request_votes(&self, how: Candidacy, out: &mut Output) {
+        let request = Body::RequestVote { last: self.durable.log.last(), how };
+        self.send_to_all(&self.election_quorum().voters(), &request, out);
+    }
+
+    /// RequestVote, as its receiver handles it. The candidate is in the same term.
     pub(super) fn on_request_vote(&mut self, from: NodeId, last: LogId, how: Candidacy, out: &mut Output) {
-        let mine = self.durable.log.last().max(self.removed_by());
-        let only_asks = how == Candidacy::PreVote;
-        let refusal = match self.durable.voted_for.filter(|_| !only_asks) {
-            Some(voted_for) if voted_for != from => Some(VoteRefusal::AlreadyVoted { voted_for }),
-            _ if last < mine && !self.settings.makes(Mistake::VoteForStaleLog) => {
-                Some(VoteRefusal::LogBehind { mine, theirs: last })
-            }
-            _ => None,
-        };
-        let votes = out.decide(Rule::Vote, refusal.is_none(), || {
-            let voted_for = self.durable.voted_for.filter(|_| !only_asks);
-            [Fact::Me(Me { voted_for, last: mine, ..self.me() }), Fact::Candidate(from, last)]
-        });
-        if !votes {
-            self.refuse_vote(from, refusal.unwrap_or(VoteRefusal::ChangedRule), out);
-        } else if only_asks {
+        if let Err(reason) = self.vote(from, last, how, out) {
+            self.refuse_vote(from, reason, out);
+        } else if how == Candidacy::PreVote {
             out.observations.push(Observation::PreVoteGranted { to: from });
             self.send(from, Body::PreVoteGranted, out);
         } else {
             self.durable.voted_for = Some(from);
-            self.restart_election_timer(true, "granted vote", out);
+            self.restart_election_timer("granted vote", out);
             out.observations.push(Observation::VoteGranted { to: from, at: self.durable.at });
             self.send(from, Body::VoteGranted, out);
         }
     }
 
-    /// Whether these votes are enough. `quorum` is that of [`Self::election_quorum`].
+    /// A node votes for one candidate in a term (§5.2), and only if the candidate's log, which ends with `last`,
+    /// is at least as up to date as its own (§5.4.1). A Pre-Vote is about the next term, in which it has not voted.
+    fn vote(&self, from: NodeId, last: LogId, how: Candidacy, out: &mut Output) -> Result<(), VoteRefusal> {
+        let voted_for = self.durable.voted_for.filter(|_| how != Candidacy::PreVote);
+        let mine = self.durable.log.last().max(self.removed_by());
+        let is_behind = last < mine && !self.settings.makes(Mistake::VoteForStaleLog);
+        let verdict = match voted_for {
+            Some(voted_for) if voted_for != from => Err(VoteRefusal::AlreadyVoted { voted_for }),
+            _ if is_behind => Err(VoteRefusal::LogBehind { mine, theirs: last }),
+            _ => Ok(()),
+        };
+        let facts = || [Fact::Me(Me { voted_for, last: mine, ..self.me() }), Fact::Candidate(from, last)];
+        let votes = out.decide(Rule::Vote, verdict.is_ok(), facts);
+        if votes { Ok(()) } else { verdict.and(Err(VoteRefusal::ChangedRule)) }
+    }
+
+    /// A candidate wins with the votes of a majority (§5.2). `quorum` is that of [`Self::election_quorum`], and
+    /// can consist of several groups.
     fn wins(&self, quorum: &Quorum, votes: &NodeSet, out: &mut Output) -> bool {
         let mut wins = true;
         for count in &quorum.0 {
             let is_met = count.missing(votes) == 0;
-            // After a membership change, ReCraft needs more than a majority for a while. Then `wins` is not asked.
-            wins &= if count.need == majority(count.of.len()) {
-                out.decide(Rule::Wins, is_met, || {
-                    [Fact::Nodes(votes.intersection(&count.of)), Fact::Nodes(count.of.clone())]
-                })
-            } else {
-                is_met
-            };
+            let facts = || [Fact::Nodes(votes.intersection(&count.of)), Fact::Nodes(count.of.clone())];
+            wins &= if count.is_majority() { out.decide(Rule::Wins, is_met, facts) } else { is_met };
         }
-        if let Stage::SplitEntering(plan) | Stage::SplitLeaving(plan) = &self.configuration().stage {
-            wins = out.decide(Rule::WinsDuringSplit, wins, || {
-                let subclusters = plan.subs.iter().map(|sub| sub.members.clone());
-                [Fact::Nodes(votes.clone()), Fact::Groups(subclusters.collect())]
-            });
-        }
-        wins
+        self.wins_during_split(wins, votes, out)
+    }
+
+    /// During a split, a candidate needs a majority of every subcluster. `has_all` says whether it has them.
+    fn wins_during_split(&self, has_all: bool, votes: &NodeSet, out: &mut Output) -> bool {
+        let (Stage::SplitEntering(plan) | Stage::SplitLeaving(plan)) = &self.configuration().stage else {
+            return has_all;
+        };
+        let subclusters = || plan.subs.iter().map(|sub| sub.members.clone()).collect();
+        let facts = || [Fact::Nodes(votes.clone()), Fact::Groups(subclusters())];
+        out.decide(Rule::WinsDuringSplit, has_all, facts)
     }
 
     pub(super) fn refuse_vote(&self, to: NodeId, reason: VoteRefusal, out: &mut Output) {
-        self.restart_election_timer(false, "refused vote", out);
+        self.restart_election_timer("refused vote", out);
         out.observations.push(Observation::VoteRefused { to, reason });
         self.send(to, Body::VoteRefused { reason }, out);
     }
 
-    /// Restarts the election timer after an event, if Raft or a changed rule says so.
-    pub(super) fn restart_election_timer(&self, restarts: bool, event: &'static str, out: &mut Output) {
+    /// Only two events restart the election timer: a message from the present leader, and a granted vote (§5.2).
+    /// The node reports other events, too, because a changed rule may decide otherwise.
+    pub(super) fn restart_election_timer(&self, event: &'static str, out: &mut Output) {
+        let restarts = matches!(event, "heard from leader" | "granted vote");
         if out.decide(Rule::RestartsTimer, restarts, || [Fact::Word(event)]) && !self.is_leader() {
             self.set_election_timer(out);
         }
     }
 
+    /// A candidate counts a vote, and becomes leader if it has enough.
     pub(super) fn on_vote_granted(&mut self, from: NodeId, out: &mut Output) {
         let quorum = self.election_quorum();
         let Role::Candidate { votes, .. } = &mut self.volatile.role else { return };
@@ -214,8 +225,8 @@ impl Node {
         let peers = self.peers().union(&self.removed_by_last_change());
         leading.progress = peers.iter().map(|peer| (peer, Progress::new(last))).collect();
         if self.settings.extensions.reads != Reads::ThroughLog {
-            leading.reads.round = 1;
-            leading.reads.begun.push((1, 0));
+            leading.reads.round = NO_ROUND + 1;
+            leading.reads.begun.push((leading.reads.round, leading.beats));
         }
         self.volatile.role = Role::Leader(Box::new(leading));
         out.timers.push((Timer::Election, None));
@@ -229,45 +240,42 @@ impl Node {
     /// The nodes that the last configuration change removed. They may not know it yet.
     fn removed_by_last_change(&self) -> NodeSet {
         let before = self.volatile.configs.iter().rev().nth(1);
-        let mut left = before.map_or_else(NodeSet::new, |(_, config)| {
-            config.everyone().without(&self.configuration().everyone())
-        });
-        left.remove(self.id);
-        left
+        let mut before = before.map_or_else(NodeSet::new, |(_, config)| config.everyone());
+        before.remove(self.id);
+        before.without(&self.configuration().everyone())
     }
 
-    /// Enters a higher term of its own epoch.
+    /// If a message of its own epoch has a higher term, the node enters this term, in which it has not voted yet,
+    /// and becomes a follower (§5.1).
     pub(super) fn raise_term(&mut self, to: EpochTerm, because_of: NodeId, out: &mut Output) {
+        let is_higher = to > self.durable.at;
+        if out.decide(Rule::ForgetsVote, is_higher, || [Fact::Me(self.me()), Fact::Time(to)]) {
+            self.durable.voted_for = None;
+        }
+        if !is_higher {
+            return;
+        }
         self.durable.at = to;
         out.observations.push(Observation::TermRaised { to, because_of });
-        match self.volatile.role {
-            Role::Leader(_) | Role::Candidate { .. } => {
-                self.step_down(StepDown::HigherTerm { from: because_of, at: to }, None, out);
-            }
-            Role::Follower { .. } | Role::PreCandidate { .. } => {
-                self.volatile.role = Role::Follower { leader: None };
-            }
-            Role::Spare => {}
+        if matches!(self.volatile.role, Role::Leader(_) | Role::Candidate { .. }) {
+            self.step_down(StepDown::HigherTerm { from: because_of, at: to }, None, out);
+        } else if !matches!(self.volatile.role, Role::Spare) {
+            self.become_follower(None, out);
         }
     }
 
-    /// Becomes a follower, and reports why.
+    /// Gives up its leadership or its election, reports why, and waits for a leader.
     pub(super) fn step_down(&mut self, reason: StepDown, leader: Option<NodeId>, out: &mut Output) {
         out.observations.push(Observation::SteppedDown { led: self.is_leader(), reason });
         self.become_follower(leader, out);
         self.set_election_timer(out);
     }
 
-    /// Becomes a follower. If it was the leader, stops its timers and returns its data.
-    pub(super) fn take_leader_state(
-        &mut self,
-        leader: Option<NodeId>,
-        out: &mut Output,
-    ) -> Option<Box<Leading>> {
-        let role = core::mem::replace(&mut self.volatile.role, Role::Follower { leader });
+    /// Changes only the role, to follower. If the node was the leader, stops its timers and returns its data.
+    pub(super) fn take_leader_state(&mut self, out: &mut Output) -> Option<Box<Leading>> {
+        let role = core::mem::replace(&mut self.volatile.role, Role::Follower { leader: None });
         let Role::Leader(leading) = role else { return None };
-        out.timers.push((Timer::Heartbeat, None));
-        out.timers.push((Timer::Merge, None));
+        out.timers.extend([(Timer::Heartbeat, None), (Timer::Merge, None)]);
         Some(leading)
     }
 
@@ -276,31 +284,29 @@ impl Node {
     /// If a command is already in the log, its client does not get a response. The node can no longer know
     /// whether it will commit.
     pub(super) fn become_follower(&mut self, leader: Option<NodeId>, out: &mut Output) {
-        let Some(leading) = self.take_leader_state(leader, out) else { return };
-        let reads = leading.reads.pending.into_iter().map(|read| read.command);
-        for command in leading.held.into_iter().chain(reads) {
+        let leading = self.take_leader_state(out);
+        self.volatile.role = Role::Follower { leader };
+        for command in leading.into_iter().flat_map(|leading| leading.into_waiting_commands()) {
             let result = ClientResult::NotLeader { leader };
             out.replies.push(ClientReply { client: command.client, seq: command.seq, result });
         }
     }
 
-    /// Steps down, unless it is a follower already. There is a later epoch, so this node cannot decide
-    /// anything any more.
+    /// There is a later epoch, so this node cannot decide anything any more.
     pub(super) fn step_down_unless_follower(&mut self, reason: StepDown, out: &mut Output) {
-        if matches!(self.volatile.role, Role::Leader(_) | Role::PreCandidate { .. } | Role::Candidate { .. })
-        {
+        if !matches!(self.volatile.role, Role::Follower { .. } | Role::Spare) {
             self.step_down(reason, None, out);
         }
     }
 
-    /// Notes which node is the leader in this term.
+    /// Notes which node is the leader in this term. A candidate gives up its election.
     pub(super) fn follow_leader(&mut self, leader: NodeId, out: &mut Output) {
         self.note_leader_alive(out);
         match self.volatile.role {
             Role::Candidate { .. } => self.step_down(StepDown::LeaderSeen { leader }, Some(leader), out),
             Role::Follower { .. } | Role::PreCandidate { .. } => {
                 self.volatile.role = Role::Follower { leader: Some(leader) };
-                self.restart_election_timer(true, "heard from leader", out);
+                self.restart_election_timer("heard from leader", out);
             }
             Role::Leader(_) | Role::Spare => {}
         }

@@ -118,19 +118,17 @@ impl Node {
             self.durable.parts.clear();
         }
         self.apply_committed(Crossing::Counted, out);
-        for node in decision.everyone().without(&decision.members).iter() {
-            self.send(node, Body::HoldsEveryPart { txid: decision.txid }, out);
-        }
+        let removed = decision.everyone().without(&decision.members);
+        self.send_to_all(&removed, &Body::HoldsEveryPart { txid: decision.txid }, out);
     }
 
     /// This node is not a member of the merged cluster. It repeats the decision to each member until that
     /// member has all snapshots.
     pub(super) fn offer_kept_part(&mut self, out: &mut Output) {
         let Some(decision) = self.durable.keeping.clone() else { return };
-        for member in decision.members.without(&self.volatile.served).iter() {
-            let outcome = Outcome::Committed(decision.clone());
-            self.send(member, Body::Commit2PC { txid: decision.txid, outcome }, out);
-        }
+        let waiting = decision.members.without(&self.volatile.served);
+        let body = Body::Commit2PC { txid: decision.txid, outcome: Outcome::Committed(decision) };
+        self.send_to_all(&waiting, &body, out);
         self.set_retry_timer(Timer::Merge, out);
     }
 

@@ -12,9 +12,9 @@ use alloc::sync::Arc;
 use crate::entries::Entries;
 use crate::io::Output;
 use crate::log::Log;
-use crate::message::{Body, Message};
+use crate::message::{Body, Message, NO_ROUND};
 use crate::mistakes::Mistake;
-use crate::node::replication::Echo;
+use crate::node::append::Echo;
 use crate::node::{Leading, Node, Progress, Role, Sending, SnapshotProgress};
 use crate::observation::Observation;
 use crate::snapshot::Snapshot;
@@ -22,6 +22,14 @@ use crate::types::{Index, LogId, NodeId};
 
 /// How many election timeouts a leader waits before it sends a whole snapshot again.
 const ELECTIONS_PER_SNAPSHOT: u32 = 4;
+
+/// The part of a snapshot that one message contains, as in [`Body::InstallSnapshot`].
+#[derive(Clone, Copy)]
+struct Chunk<'a> {
+    snapshot: &'a Arc<Snapshot>,
+    offset: u32,
+    done: bool,
+}
 
 impl SnapshotProgress {
     /// The node has acknowledged the entries up to `matched`. Returns whether it still needs this snapshot.
@@ -32,39 +40,26 @@ impl SnapshotProgress {
     }
 }
 
-impl Leading {
-    /// The snapshot or chunk that is on its way to `peer`.
-    pub(super) fn sending(&self, peer: NodeId) -> Option<Sending> {
-        self.snapshots.get(&peer)?.sending
-    }
-}
-
 impl Node {
     pub(super) fn send_snapshot(&mut self, peer: NodeId, out: &mut Output) {
         if !self.configuration().includes(peer) {
-            // The node is leaving, so it does not need the data. A snapshot would tell it that it is being
-            // added.
-            let body = match self.has_removed(peer, LogId::default()) {
-                Some(left) => Body::Removed(left),
-                None => self.sign_of_life(),
-            };
-            return self.send(peer, body, out);
+            // The node is leaving, and a snapshot would tell it that it is being added. Until its removal has
+            // committed, it gets heartbeats. Otherwise it would start elections, which could prevent this commit.
+            let removed = self.has_removed(peer, LogId::NONE).map(Body::Removed);
+            let echo = Echo { round: NO_ROUND, membership: Index::default() };
+            return self.send(peer, removed.unwrap_or_else(|| heartbeat(self.durable.log.base(), echo)), out);
         }
         let Some(membership) = self.progress(peer).map(|progress| progress.membership) else { return };
         if self.waits_for_snapshot(peer) {
-            let round = self.leading().map_or(0, |leading| leading.reads.round);
-            let (previous, entries) = (LogId::default(), Entries::default());
-            return self.send(peer, Body::Append { previous, entries, commit: 0, round, membership }, out);
+            let round = self.leading().map_or(NO_ROUND, |leading| leading.reads.round);
+            return self.send(peer, heartbeat(LogId::NONE, Echo { round, membership }), out);
         }
         let kept = self.leading().and_then(|leading| leading.snapshots.get(&peer)?.chunks.clone());
         let Some((snapshot, offset)) = kept.or_else(|| Some((Arc::new(self.snapshot()?), 0))) else { return };
         self.note_sending(peer, snapshot.last.index);
         let Some(chunk) = self.settings.extensions.chunk.map(|chunk| chunk.max(1)) else {
-            return self.send(
-                peer,
-                Body::InstallSnapshot { snapshot, offset: 0, done: true, membership },
-                out,
-            );
+            let whole = Body::InstallSnapshot { snapshot, offset: 0, done: true, membership };
+            return self.send(peer, whole, out);
         };
         let part = snapshot.machine.slice(offset as usize, chunk as usize);
         let done = offset as usize + part.items() >= snapshot.machine.items();
@@ -123,21 +118,6 @@ impl Node {
         answering.map(has).min().unwrap_or(Index::MAX)
     }
 
-    /// An empty message for a node that is leaving and cannot catch up. The leader cannot tell it yet that it
-    /// is removed.
-    ///
-    /// Without this message, the node would start elections, and could prevent its own removal from
-    /// committing.
-    fn sign_of_life(&self) -> Body {
-        Body::Append {
-            previous: self.durable.log.base(),
-            entries: Entries::default(),
-            commit: 0,
-            round: 0,
-            membership: 0,
-        }
-    }
-
     pub(super) fn on_needs_snapshot(&mut self, from: NodeId, out: &mut Output) {
         let applied = self.volatile.applied;
         if !self.configuration().includes(from) {
@@ -184,14 +164,8 @@ impl Node {
 
     /// Adds a chunk to the snapshot. Returns the snapshot if it is complete. If not, returns the number of
     /// items so far.
-    fn assemble(
-        &mut self,
-        from: NodeId,
-        chunk: &Arc<Snapshot>,
-        offset: u32,
-        done: bool,
-        out: &mut Output,
-    ) -> Result<Arc<Snapshot>, u32> {
+    fn assemble(&mut self, from: NodeId, chunk: Chunk<'_>, out: &mut Output) -> Result<Arc<Snapshot>, u32> {
+        let Chunk { snapshot: chunk, offset, done } = chunk;
         if offset == 0 && done {
             self.volatile.receiving = None;
             return Ok(chunk.clone());
@@ -217,49 +191,38 @@ impl Node {
     }
 
     /// A spare node receives a chunk. It joins the cluster when the snapshot is complete.
-    pub(super) fn join_by_chunk(
-        &mut self,
-        message: &Message,
-        chunk: &Arc<Snapshot>,
-        (offset, done): (u32, bool),
-        membership: Index,
-        out: &mut Output,
-    ) {
-        if self.durable.ended.contains(&chunk.cluster) {
+    pub(super) fn join_by_chunk(&mut self, message: &Message, out: &mut Output) {
+        let Body::InstallSnapshot { ref snapshot, offset, done, membership } = message.body else { return };
+        if self.durable.ended.contains(&snapshot.cluster) {
             return; // It has promised never to need the data of this cluster.
         }
-        match self.assemble(message.from, chunk, offset, done, out) {
+        match self.assemble(message.from, Chunk { snapshot, offset, done }, out) {
             Ok(snapshot) => {
                 let (from, last) = (message.from, snapshot.last.index);
-                self.join((from, message.at), &snapshot, out);
-                self.acknowledge(from, last, last, Echo { round: 0, membership }, out);
+                self.join(message, &snapshot, out);
+                self.acknowledge(from, last, last, Echo { round: NO_ROUND, membership }, out);
             }
             Err(next) => {
-                let body = Body::ChunkAccepted { last: chunk.last, next };
-                self.send_for_cluster(message.from, chunk.cluster, message.at, body, out);
+                let body = Body::ChunkAccepted { last: snapshot.last, next };
+                self.send_for_cluster(message.from, snapshot.cluster, message.at, body, out);
             }
         }
     }
 
     /// Installs a snapshot on a member. It needs one if the leader has already compacted the next entries, or
     /// if snapshots of a merge are missing.
-    pub(super) fn on_install_snapshot(
-        &mut self,
-        from: NodeId,
-        chunk: &Arc<Snapshot>,
-        (offset, done): (u32, bool),
-        membership: Index,
-        out: &mut Output,
-    ) {
+    pub(super) fn on_install_snapshot(&mut self, message: &Message, out: &mut Output) {
+        let Body::InstallSnapshot { ref snapshot, offset, done, membership } = message.body else { return };
+        let from = message.from;
         self.follow_leader(from, out);
-        if self.is_leader() || self.cluster() != Some(chunk.cluster) {
+        if self.is_leader() || self.cluster() != Some(snapshot.cluster) {
             return;
         }
-        let last = chunk.last;
+        let last = snapshot.last;
         let lacks_state = self.durable.exchange.is_some();
         let lacks_entries = last.index > self.volatile.commit && !self.durable.log.holds(last);
         if lacks_state || lacks_entries {
-            match self.assemble(from, chunk, offset, done, out) {
+            match self.assemble(from, Chunk { snapshot, offset, done }, out) {
                 Ok(snapshot) => {
                     self.restore(&snapshot, Log::after(last));
                     out.observations.push(Observation::Joined { cluster: snapshot.cluster, last, from });
@@ -271,6 +234,11 @@ impl Node {
             return self.send(from, Body::SnapshotTaken { last }, out);
         }
         let matched = last.index.min(self.durable.log.last().index);
-        self.acknowledge(from, matched, matched, Echo { round: 0, membership }, out);
+        self.acknowledge(from, matched, matched, Echo { round: NO_ROUND, membership }, out);
     }
+}
+
+/// A message without entries, which does not tell the follower of any commit.
+fn heartbeat(previous: LogId, Echo { round, membership }: Echo) -> Body {
+    Body::Append { previous, entries: Entries::default(), commit: 0, round, membership }
 }

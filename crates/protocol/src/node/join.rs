@@ -6,11 +6,10 @@ use crate::durable::Left;
 use crate::io::{Output, Timer};
 use crate::log::Log;
 use crate::message::{AppendRefusal, Body, Candidacy, Message, VoteRefusal};
-use crate::node::replication::Echo;
 use crate::node::{Node, Role};
 use crate::observation::Observation;
 use crate::snapshot::Snapshot;
-use crate::types::{ClusterId, EpochTerm, Index, LogId, NodeId};
+use crate::types::{ClusterId, EpochTerm, LogId, NodeId};
 
 impl Node {
     /// A spare node joins the cluster whose leader sent the snapshot, and becomes a follower.
@@ -18,12 +17,8 @@ impl Node {
     /// It may have been in this cluster before. Then its logical time must not go back, and it must not lose
     /// entries that it may have acknowledged. So it keeps its log if the log contains the snapshot's last
     /// entry. If its term is later than the leader's, the leader will step down.
-    pub(super) fn join(
-        &mut self,
-        (from, at): (NodeId, EpochTerm),
-        snapshot: &Arc<Snapshot>,
-        out: &mut Output,
-    ) {
+    pub(super) fn join(&mut self, message: &Message, snapshot: &Arc<Snapshot>, out: &mut Output) {
+        let Message { from, at, .. } = *message;
         let last = snapshot.last;
         let back = self.durable.base.as_ref().is_some_and(|base| base.cluster == snapshot.cluster);
         let has_it = self.durable.log.holds(last) || last.index < self.durable.log.base().index;
@@ -59,36 +54,15 @@ impl Node {
     }
 
     /// The entry that removed the node from its present cluster, if it was in this cluster before. If not,
-    /// the default.
+    /// [`LogId::NONE`].
     pub(super) fn removed_by(&self) -> LogId {
         let left = self.durable.base.as_ref().and_then(|base| self.durable.left.get(&base.cluster));
-        left.map_or_else(LogId::default, |left| left.by)
+        left.map_or(LogId::NONE, |left| left.by)
     }
 
+    /// Whether the log reaches the entry that removed the node earlier ([`Left::by`]). True if it was never removed.
     pub(super) fn has_log_up_to_removal(&self) -> bool {
         self.durable.log.last() >= self.removed_by()
-    }
-
-    /// Acknowledges the entries after `previous`.
-    ///
-    /// If the node was in this cluster before, it may still need entries that it had then. In this case, it
-    /// only says where the leader can continue.
-    pub(super) fn acknowledge(
-        &self,
-        leader: NodeId,
-        previous: Index,
-        matched: Index,
-        Echo { round, membership }: Echo,
-        out: &mut Output,
-    ) {
-        let body = if self.has_log_up_to_removal() {
-            Body::AppendAccepted { matched, round, membership }
-        } else if matched > previous {
-            Body::AppendRefused { reason: AppendRefusal::Mismatch { at: previous, try_after: matched } }
-        } else {
-            Body::AppendAccepted { matched: 0, round, membership }
-        };
-        self.send(leader, body, out);
     }
 
     /// A leader of the spare node's last cluster has sent entries. If they add the node again, it becomes a
@@ -119,14 +93,8 @@ impl Node {
     ///
     /// If the node has never been in this cluster, it has no log to compare with. But it votes only once in
     /// each term.
-    pub(super) fn vote_as_spare(
-        &mut self,
-        from: NodeId,
-        cluster: ClusterId,
-        at: EpochTerm,
-        (last, how): (LogId, Candidacy),
-        out: &mut Output,
-    ) {
+    pub(super) fn vote_as_spare(&mut self, message: &Message, last: LogId, how: Candidacy, out: &mut Output) {
+        let Message { from, cluster: Some(cluster), at, .. } = *message else { return };
         let known = self.durable.base.as_ref().is_some_and(|base| base.cluster == cluster);
         let removed = self.knows_removed(from, cluster).filter(|left| last <= left.by);
         if let Some(left) = removed.or_else(|| self.has_removed(from, last).filter(|_| known)) {
@@ -137,7 +105,7 @@ impl Node {
         let at = if asks { EpochTerm::new(at.epoch, at.term.saturating_add(1)) } else { at };
         let own = known.then_some((self.durable.at, self.durable.voted_for));
         let (time, vote) = own.max(self.durable.ballots.get(&cluster).copied()).unwrap_or_default();
-        let left = self.durable.left.get(&cluster).map_or_else(LogId::default, |left| left.by);
+        let left = self.durable.left.get(&cluster).map_or(LogId::NONE, |left| left.by);
         let mine = if known { self.durable.log.last().max(left) } else { left };
         let reason = match vote {
             _ if at < time => Some(VoteRefusal::StaleTerm),
@@ -180,7 +148,7 @@ impl Node {
     /// cluster, or has left it.
     pub(super) fn knows_removed(&self, node: NodeId, cluster: ClusterId) -> Option<Left> {
         if self.cluster() == Some(cluster) {
-            return self.has_removed(node, LogId::default());
+            return self.has_removed(node, LogId::NONE);
         }
         self.has_left(cluster).filter(|left| !left.members.contains(node)).cloned()
     }

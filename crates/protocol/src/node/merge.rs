@@ -40,6 +40,7 @@ impl Coordination {
 }
 
 impl Node {
+    /// Checks a request to merge, and returns `C_TX`.
     pub(super) fn plan_merge(
         &self,
         txid: TxId,
@@ -131,6 +132,7 @@ impl Node {
         self.leading()?.coordination.as_mut().filter(|coordination| coordination.plan.txid == txid)
     }
 
+    /// The coordinator counts a vote. One no aborts the merge.
     pub(super) fn on_merge_vote(
         &mut self,
         from: NodeId,

@@ -4,6 +4,7 @@
 //! sender's cluster and epoch. Then it calls the module for this role or reconfiguration.
 
 mod across;
+mod append;
 mod boundary;
 mod catch_up;
 mod client;
@@ -74,7 +75,7 @@ impl Node {
         let base = Snapshot {
             cluster,
             epoch: 0,
-            last: LogId::default(),
+            last: LogId::NONE,
             machine: Arc::new(Machine::new(config.ranges.clone())),
             config,
             start: 0,
@@ -108,7 +109,7 @@ impl Node {
     /// Sets the first timers. After a restart, it also reports the data that the node had on disk.
     pub fn start(&mut self, restarted: bool, out: &mut Output) {
         if restarted {
-            self.forget_unsaved_state(out);
+            self.survive_restart(out);
             let (at, last) = (self.durable.at, self.durable.log.last());
             out.observations.push(Observation::Restarted { at, last });
         }
@@ -126,24 +127,17 @@ impl Node {
         }
     }
 
-    /// Makes the mistake that the node has not stored its term, its vote or its log on disk, if the settings or a
-    /// changed rule say so.
-    fn forget_unsaved_state(&mut self, out: &mut Output) {
-        let makes = |mistake| self.settings.makes(mistake);
-        let (vote, log) = (Mistake::ForgetVoteAtRestart, Mistake::ForgetLogAtRestart);
-        let fields = [("term", true), ("votedFor", !makes(vote)), ("log", !makes(log))];
-        let [term, vote, log] =
-            fields.map(|(field, survives)| out.decide(Rule::Survives, survives, || [Fact::Word(field)]));
-        if !term {
-            let at = EpochTerm::new(self.durable.at.epoch, 0);
-            self.durable.at = at.max(self.durable.log.last().at);
+    /// The term, the vote and the log survive a restart. A deliberate mistake or a changed rule can lose them.
+    fn survive_restart(&mut self, out: &mut Output) {
+        let mut survives = |field, is_saved| out.decide(Rule::Survives, is_saved, || [Fact::Word(field)]);
+        if !survives("term", true) {
+            self.durable.at = EpochTerm::new(self.durable.at.epoch, 0).max(self.durable.log.last().at);
         }
-        if !vote {
+        if !survives("votedFor", !self.settings.makes(Mistake::ForgetVoteAtRestart)) {
             self.durable.voted_for = None;
         }
-        if !log {
-            self.durable.log =
-                Log::after(self.durable.base.as_ref().map_or_else(LogId::default, |base| base.last));
+        if !survives("log", !self.settings.makes(Mistake::ForgetLogAtRestart)) {
+            self.durable.log = Log::after(self.durable.base.as_ref().map_or(LogId::NONE, |base| base.last));
             self.volatile = Volatile::recover(&self.durable);
         }
     }
@@ -186,7 +180,7 @@ impl Node {
         if self.durable.spare { None } else { self.durable.base.as_ref().map(|base| base.cluster) }
     }
 
-    /// The latest logical time of the node.
+    /// The latest logical time of the node. In Figure 2: `currentTerm`.
     #[must_use]
     pub const fn at(&self) -> EpochTerm {
         self.durable.at
@@ -222,13 +216,13 @@ impl Node {
         self.durable
     }
 
-    /// The highest index that the node knows to be committed.
+    /// The highest index that the node knows to be committed. In Figure 2: `commitIndex`.
     #[must_use]
     pub const fn commit(&self) -> Index {
         self.volatile.commit
     }
 
-    /// The highest index that the node has applied.
+    /// The highest index that the node has applied. In Figure 2: `lastApplied`.
     #[must_use]
     pub const fn applied(&self) -> Index {
         self.volatile.applied
@@ -244,7 +238,7 @@ impl Node {
     /// committed yet.
     #[must_use]
     pub fn configuration(&self) -> &Configuration {
-        self.volatile.configuration()
+        &self.volatile.last_configuration().1
     }
 
     /// The configuration at the start of the log, and one for each configuration entry, with its index.
@@ -303,7 +297,7 @@ impl Node {
             voted_for: self.durable.voted_for,
             commit: self.volatile.commit,
             last: self.durable.log.last(),
-            configuration: self.volatile.configs.last().map_or(0, |(index, _)| *index),
+            configuration: self.volatile.last_configuration().0,
             log: &self.durable.log,
         }
     }

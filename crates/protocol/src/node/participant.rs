@@ -26,6 +26,7 @@ impl Node {
             .find_map(|machine| machine.outcomes.get(&txid))
     }
 
+    /// The coordinator asks this cluster to prepare. Its leader appends `C_TX`, or votes no.
     pub(super) fn on_prepare(
         &mut self,
         from: NodeId,
@@ -113,11 +114,8 @@ impl Node {
         leading.prepared = Some(Prepared { voted: true, ..prepared });
         let coordinator = prepared.coordinator;
         out.observations.push(Observation::MergeVotedYes { txid, coordinator });
-        self.send(
-            coordinator,
-            Body::MergeVote { txid, cluster: own.cluster, vote: MergeVote::Yes(own) },
-            out,
-        );
+        let vote = Body::MergeVote { txid, cluster: own.cluster, vote: MergeVote::Yes(own) };
+        self.send(coordinator, vote, out);
         self.set_retry_timer(Timer::Merge, out);
     }
 
@@ -167,8 +165,7 @@ impl Node {
         if plan.coordinator != cluster || !self.is_leader() {
             return false;
         }
-        let body = Body::QueryOutcome { txid: plan.txid, coordinator: cluster };
-        members.iter().for_each(|member| self.send(member, body.clone(), out));
+        self.send_to_all(members, &Body::QueryOutcome { txid: plan.txid, coordinator: cluster }, out);
         true
     }
 
@@ -208,7 +205,7 @@ impl Node {
             }
             return;
         }
-        let (index, config) = &self.volatile.configs[self.volatile.configs.len() - 1];
+        let (index, config) = self.volatile.last_configuration();
         if *index > self.volatile.commit {
             // The outcome is already in the log, or the node will soon know that `C_TX` has committed. The
             // sender will ask again.

@@ -9,14 +9,15 @@
 
 use serde::Serialize;
 
+use crate::message::{NO_ROUND, NOTHING_MATCHED};
 use crate::types::Index;
 
 /// What a leader knows about the log of another node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 pub struct Progress {
-    /// The next index to send to the node.
+    /// The next index to send to the node. In Figure 2: `nextIndex`.
     pub next: Index,
-    /// The highest index up to which both logs are known to be the same.
+    /// The highest index up to which both logs are known to be the same. In Figure 2: `matchIndex`.
     pub matched: Index,
     /// The number of messages without an answer.
     pub outstanding: u32,
@@ -40,11 +41,11 @@ impl Progress {
     pub(super) const fn new(last: Index) -> Self {
         Self {
             next: last + 1,
-            matched: 0,
+            matched: NOTHING_MATCHED,
             outstanding: 0,
             streaming: false,
             silent_beats: 0,
-            round: 0,
+            round: NO_ROUND,
             membership: last,
         }
     }
@@ -100,7 +101,7 @@ impl Progress {
             // No entry is on its way. So the window is full of messages that were lost.
             self.outstanding = 0;
         }
-        self.streaming = window > 1 && self.matched > 0;
+        self.streaming = window > 1 && self.matched != NOTHING_MATCHED;
         self.answered();
         news
     }

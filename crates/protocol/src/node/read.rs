@@ -26,6 +26,7 @@ use crate::node::{Node, PendingRead, Role};
 use crate::observation::{Observation, ReadGround};
 use crate::rules::{Fact, Rule};
 use crate::settings::Reads;
+use crate::types::Index;
 
 /// The number of unanswered rounds that a leader remembers. Older rounds could not renew the lease any more.
 const ROUNDS_REMEMBERED: usize = 16;
@@ -40,15 +41,8 @@ impl Node {
 
     /// Handles a read as leader. The epoch must not be ending.
     pub(super) fn on_read(&mut self, command: Command, out: &mut Output) {
-        if self.settings.makes(Mistake::ReadFromDeposedLeader) {
-            return self.answer_read(&command, out);
-        }
         let index = self.has_committed_in_term().then_some(self.volatile.commit);
-        let has_lease = self.has_lease();
-        if let (Some(index), true) = (index, has_lease) {
-            out.observations.push(Observation::LeadershipConfirmed { index, how: ReadGround::Lease });
-        }
-        if self.may_read(has_lease, out) {
+        if self.may_read_at_once(index, out) {
             return self.answer_read(&command, out);
         }
         let Some(leading) = self.leading() else { return };
@@ -59,7 +53,18 @@ impl Node {
         self.confirm_reads(out);
     }
 
-    /// Whether the leader answers reads from its own data now. `confirmed` says whether it is certainly still leader.
+    /// Only a leader with a lease does not have to ask a quorum first. `index` is that of [`PendingRead`].
+    fn may_read_at_once(&self, index: Option<Index>, out: &mut Output) -> bool {
+        if self.settings.makes(Mistake::ReadFromDeposedLeader) {
+            return true;
+        }
+        if let Some(index) = index.filter(|_| self.has_lease()) {
+            out.observations.push(Observation::LeadershipConfirmed { index, how: ReadGround::Lease });
+        }
+        self.may_read(self.has_lease(), out)
+    }
+
+    /// A leader answers from its own data if it has committed an entry of its term, and is `confirmed` as leader.
     fn may_read(&self, confirmed: bool, out: &mut Output) -> bool {
         let committed = self.has_committed_in_term();
         out.decide(Rule::MayRead, committed && confirmed, || {

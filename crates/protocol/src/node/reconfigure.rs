@@ -1,19 +1,70 @@
-//! Membership changes and splits, as a leader runs them.
+//! The preconditions and the next step of every reconfiguration, and membership changes and splits as a leader
+//! runs them.
 
 use alloc::sync::Arc;
 
-use crate::config::{ConfigEntry, MembershipStep, SplitPlan, SubCluster};
+use crate::config::{ConfigEntry, MembershipStep, SplitPlan, Stage, SubCluster};
 use crate::io::{Output, Refusal};
 use crate::keys::KeyRanges;
 use crate::log::Payload;
-use crate::membership::{first_step, next_step};
+use crate::membership::{first_step, leave_joint, next_step};
 use crate::mistakes::Mistake;
-use crate::node::Node;
+use crate::node::{Node, Role};
 use crate::quorum::majority;
 use crate::rules::{Fact, Rule};
 use crate::types::{ClusterId, NodeId, NodeSet};
 
 impl Node {
+    /// Checks that this node is the leader, and that the preconditions P1 and P3 of each reconfiguration are
+    /// met (ReCraft §III). Each kind of reconfiguration checks P2' itself: old and new quorums must overlap.
+    pub(super) fn may_reconfigure(&self, out: &mut Output) -> Result<(), Refusal> {
+        let Role::Leader(leading) = &self.volatile.role else {
+            return Err(Refusal::NotLeader { leader: self.leader() });
+        };
+        if let Some(transfer) = leading.transfer {
+            return Err(Refusal::TransferInProgress { to: transfer.to });
+        }
+        let (index, config) = self.volatile.last_configuration();
+        let may = self.has_committed_in_term() || self.settings.makes(Mistake::ChangeBeforeCommitInTerm);
+        let in_term = if may { Ok(()) } else { Err(Refusal::NothingCommittedInTerm) };
+        let uncommitted = Err(Refusal::UncommittedConfiguration { index: *index });
+        let verdict = match &config.stage {
+            Stage::MergePrepared(_) if self.settings.makes(Mistake::TwoMergesAtOnce) => return in_term,
+            Stage::MergePrepared(plan) => return Err(Refusal::MergeInProgress { txid: plan.txid }),
+            Stage::MergeLeaving(decision) => return Err(Refusal::MergeInProgress { txid: decision.txid }),
+            Stage::Stable | Stage::Changing { .. } if *index > self.volatile.commit => uncommitted,
+            _ if *index > self.volatile.commit => return uncommitted,
+            Stage::Stable => in_term,
+            _ => return Err(Refusal::ReconfigurationInProgress),
+        };
+        let may = out.decide(Rule::MayReconfigure, verdict.is_ok(), || [Fact::Me(self.me())]);
+        if may { Ok(()) } else { verdict.and(Err(Refusal::ChangedRule)) }
+    }
+
+    /// As leader, takes the next step of a reconfiguration when the last step has committed. It does not
+    /// matter which leader started the reconfiguration.
+    ///
+    /// A new leader first waits until it has committed an entry of its own term (P3).
+    pub(super) fn continue_reconfiguration(&mut self, out: &mut Output) {
+        if !self.is_leader() || !self.has_committed_in_term() {
+            return;
+        }
+        let (index, config) = self.volatile.last_configuration();
+        if *index > self.volatile.commit {
+            return;
+        }
+        match config.stage.clone() {
+            Stage::Stable if !config.members.contains(self.id) => self.leave_as_leader(out),
+            Stage::Stable => self.announce_earlier_aborts(out),
+            Stage::SplitLeaving(_) | Stage::MergeLeaving(_) => {}
+            Stage::Changing { target } => self.continue_membership_change(&target, out),
+            Stage::Joint { new, .. } => self.propose(Payload::Config(leave_joint(&new)), out),
+            Stage::SplitEntering(plan) => self.append_split_new(&plan, out),
+            Stage::MergePrepared(plan) => self.continue_merge(&plan, out),
+        }
+    }
+
+    /// Checks a request to change the members, and returns its first entry.
     pub(super) fn plan_membership_change(
         &self,
         add: &NodeSet,
@@ -35,7 +86,8 @@ impl Node {
         }
     }
 
-    /// Changes the quorum of a step that adds nodes, if a deliberate mistake or a changed rule says so (P2').
+    /// After nodes are added, the quorum must overlap every old quorum (P2'). `entry` has this quorum, and only a
+    /// deliberate mistake or a changed rule replaces it.
     fn quorum_after_adding(&self, entry: ConfigEntry, out: &mut Output) -> ConfigEntry {
         let ConfigEntry::Membership { step: step @ MembershipStep::AddAndResize, members, quorum, target } =
             entry
@@ -45,9 +97,8 @@ impl Node {
         let ignores_old = self.settings.makes(Mistake::AddWithoutLargerQuorum);
         let own = if ignores_old { majority(members.len()) } else { quorum };
         let old = self.configuration().quorum as u64;
-        let quorum = out.number(Rule::QuorumAfterAdding, own as u64, || {
-            [Fact::Nodes(members.clone()), Fact::Number(old)]
-        });
+        let facts = || [Fact::Nodes(members.clone()), Fact::Number(old)];
+        let quorum = out.number(Rule::QuorumAfterAdding, own as u64, facts);
         let quorum = usize::try_from(quorum).unwrap_or(usize::MAX).clamp(1, members.len().max(1));
         ConfigEntry::Membership { step, members, quorum, target }
     }
@@ -83,6 +134,7 @@ impl Node {
         if learners.is_empty() { Ok(()) } else { Err(Refusal::HasLearners(learners.clone())) }
     }
 
+    /// Checks a request to split, and returns `C_joint`.
     pub(super) fn plan_split(&self, subs: &[SubCluster], out: &mut Output) -> Result<ConfigEntry, Refusal> {
         self.may_reconfigure(out)?;
         self.check_no_learners()?;
@@ -99,7 +151,7 @@ impl Node {
     ///
     /// The other nodes may be down. They catch up later.
     fn check_heard_from(&self, cluster: ClusterId, nodes: &NodeSet) -> Result<(), Refusal> {
-        let since = self.volatile.configs[self.volatile.configs.len() - 1].0.max(1);
+        let since = self.volatile.last_configuration().0.max(1);
         let heard = nodes.iter().any(|node| self.matched(node) >= since);
         if heard { Ok(()) } else { Err(Refusal::NobodyHeardFrom(cluster)) }
     }
@@ -116,12 +168,21 @@ impl Node {
         if share.is_empty() { Ok(()) } else { self.check_heard_from(cluster, &share) }
     }
 
+    /// The leader appends `C_new` only when `C_joint` has committed. The deliberate mistake does not wait.
+    pub(super) fn leave_joint_early(&mut self, out: &mut Output) {
+        if let Stage::SplitEntering(plan) = &self.configuration().stage
+            && self.settings.makes(Mistake::LeaveJointEarly)
+        {
+            self.append_split_new(&plan.clone(), out);
+        }
+    }
+
     /// `C_joint` has committed, so the leader appends `C_new`.
     ///
     /// It also notes this entry. Only the leader that appended `C_new` in the same term can stay leader in
     /// the new epoch without an election.
     pub(super) fn append_split_new(&mut self, plan: &Arc<SplitPlan>, out: &mut Output) {
-        let boundary = crate::types::LogId { at: self.durable.at, index: self.durable.log.last().index + 1 };
+        let boundary = self.next_id();
         if let Some(leading) = self.leading() {
             leading.appended_boundary = Some(boundary);
         }

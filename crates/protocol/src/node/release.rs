@@ -76,9 +76,7 @@ impl Node {
             return;
         }
         leading.passed_by.remove(&cluster);
-        for node in concerned.iter() {
-            self.send(node, Body::ReleaseBoundary { cluster }, out);
-        }
+        self.send_to_all(&concerned, &Body::ReleaseBoundary { cluster }, out);
         self.on_release_boundary(cluster, out);
     }
 

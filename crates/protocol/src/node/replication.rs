@@ -1,5 +1,5 @@
-//! Log replication: the leader sends the entries that a follower does not have. The follower appends them
-//! where the logs agree (Raft §5.3).
+//! Log replication, as the leader runs it: it sends the entries that a follower does not have (Raft §5.3). The
+//! follower's half is in `append`, and the commit rule in `commit`.
 //!
 //! With a window of 1, each follower has at most one message without an answer, and each heartbeat repeats
 //! it. With a larger window, the leader sends more without waiting (`progress`). If the leader has already
@@ -10,22 +10,12 @@ use alloc::sync::Arc;
 use crate::entries::Entries;
 use crate::io::Output;
 use crate::log::{Entry, Payload};
-use crate::message::{AppendRefusal, Body};
+use crate::message::{AppendRefusal, Body, NOTHING_MATCHED};
 use crate::mistakes::Mistake;
+use crate::node::append::Echo;
 use crate::node::{Leading, Node, Progress, Role};
-use crate::observation::{Crossing, Observation, StepDown};
-use crate::quorum::{Count, majority, reached};
-use crate::rules::{Append, Fact, Rule};
-use crate::types::{EpochTerm, Index, LogId, NodeId, NodeSet};
-
-/// Numbers that a leader's message contains, and that the follower sends back unchanged.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Echo {
-    /// The latest round of heartbeats, with which the leader confirms that it is still leader.
-    pub(super) round: u32,
-    /// The follower's present membership, as [`Progress::membership`] explains.
-    pub(super) membership: Index,
-}
+use crate::observation::{Observation, StepDown};
+use crate::types::{Index, LogId, NodeId, NodeSet};
 
 impl Node {
     pub(super) const fn leading(&mut self) -> Option<&mut Leading> {
@@ -35,11 +25,15 @@ impl Node {
         }
     }
 
+    /// The id of the next entry that this leader appends.
+    pub(super) const fn next_id(&self) -> LogId {
+        LogId { at: self.durable.at, index: self.durable.log.last().index + 1 }
+    }
+
     /// Appends a new entry as leader, and sends it to the followers.
-    pub(super) fn propose(&mut self, payload: Payload, out: &mut Output) -> LogId {
-        let id = LogId { at: self.durable.at, index: self.durable.log.last().index + 1 };
+    pub(super) fn propose(&mut self, payload: Payload, out: &mut Output) {
         let reconfigures = matches!(payload, Payload::Config(_));
-        let entry = Arc::new(Entry { id, payload });
+        let entry = Arc::new(Entry { id: self.next_id(), payload });
         // A single node can commit and compact the entry in this step. Then only this shows that it existed.
         out.observations.push(Observation::Proposed { entry: entry.clone() });
         self.append(entry, out);
@@ -49,7 +43,6 @@ impl Node {
         if reconfigures {
             self.give_up_transfer_to_non_member(out);
         }
-        id
     }
 
     /// Appends an entry to the log. If it is a configuration, it takes effect immediately.
@@ -83,6 +76,7 @@ impl Node {
         leading.progress.get(&peer)
     }
 
+    /// Sends a heartbeat to every node. It also repeats the entries that a node has not acknowledged.
     pub(super) fn on_heartbeat_due(&mut self, out: &mut Output) {
         let Some(leading) = self.leading() else { return };
         leading.beats = leading.beats.saturating_add(1);
@@ -129,139 +123,18 @@ impl Node {
         self.send(peer, Body::Append { previous, entries, commit, round, membership }, out);
     }
 
-    pub(super) fn on_append(
-        &mut self,
-        from: NodeId,
-        previous: LogId,
-        entries: &[Arc<Entry>],
-        commit: Index,
-        echo: Echo,
-        out: &mut Output,
-    ) {
-        self.follow_leader(from, out);
-        if let Some(exchange) = self.exchange() {
-            let reason = AppendRefusal::MissingParts { held: exchange.held, of: exchange.of };
-            return self.refuse_append(from, reason, out);
-        }
-        if self.is_leader() || !is_contiguous(previous, entries) {
-            return;
-        }
-        let message = Append { previous, entries, commit };
-        // The entries in the snapshot are committed, so they are the same in the leader's log.
-        let fits = previous.index < self.durable.log.base().index
-            || out.decide(Rule::Accepts, self.durable.log.holds(previous), || self.facts(message));
-        if !fits {
-            let (at, try_after) = (previous.index, self.retry_after(message, out));
-            return self.refuse_append(from, AppendRefusal::Mismatch { at, try_after }, out);
-        }
-        self.append_new_entries(from, &message, out);
-        let checked = previous.index + entries.len() as Index;
-        let matched = out.number(Rule::Acknowledges, checked, || self.facts(message));
-        let matched = matched.min(self.durable.log.last().index);
-        self.acknowledge(from, previous.index, matched, echo, out);
-        let commit = commit.min(checked).max(self.volatile.commit);
-        let commit = out.number(Rule::LearnsCommit, commit, || self.facts(message));
-        self.commit_to(commit, Crossing::Told(from), out);
-    }
-
-    /// What a follower knows when it decides about a message with entries.
-    fn facts<'a>(&'a self, message: Append<'a>) -> [Fact<'a>; 2] {
-        [Fact::Me(self.me()), Fact::Append(message)]
-    }
-
-    /// The index after which the leader can try next (Raft §5.3). If the log is too short, this is its end.
-    ///
-    /// If the previous entry conflicts, it is the index before it. With fast log backtracking, it is the index
-    /// before the whole conflicting term. Committed entries never conflict, so it is not before the commit
-    /// index.
-    fn retry_after(&self, message: Append<'_>, out: &mut Output) -> Index {
-        let (log, at) = (&self.durable.log, message.previous.index);
-        let within = |back: Index| back.min(log.last().index).max(self.volatile.commit);
-        let is_urgent = |id: LogId| !out.asks(Rule::RetryAfter) && self.has_uncommitted_addition(id.at);
-        match log.id(at) {
-            Some(id) if self.settings.extensions.fast_backup || is_urgent(id) => {
-                within(log.start_of_time(at, id.at).saturating_sub(1))
-            }
-            _ => out.number(Rule::RetryAfter, within(at.saturating_sub(1)), || self.facts(message)),
-        }
-    }
-
-    /// Whether the last configuration is from `term`, adds members, and is not known to be committed.
-    ///
-    /// If this term conflicts with the leader's log, the leader may not know the added nodes. They get no
-    /// heartbeats, so they start elections again and again: they are *disruptive servers* (Ongaro's
-    /// dissertation, §4.2.3). Each election deposes the leader, and the next leader starts the repair anew. A
-    /// repair of one entry in each round trip may never end. So the follower skips the whole term, even without
-    /// fast log backtracking, unless a changed rule decides where to try.
-    fn has_uncommitted_addition(&self, term: EpochTerm) -> bool {
-        let [.., (_, before), (index, latest)] = &self.volatile.configs[..] else { return false };
-        *index > self.volatile.commit
-            && self.durable.log.id(*index).is_some_and(|id| id.at == term)
-            && !latest.members.is_subset(&before.everyone())
-    }
-
-    /// Appends the leader's entries that are new, and deletes entries that conflict with them.
-    pub(super) fn append_new_entries(&mut self, from: NodeId, message: &Append<'_>, out: &mut Output) {
-        let (base, last) = (self.durable.log.base().index, self.durable.log.last().index);
-        let in_snapshot = message.entries.iter().take_while(|entry| entry.id.index <= base).count();
-        let entries = &message.entries[in_snapshot..];
-        let first = entries.iter().find(|entry| !self.durable.log.holds(entry.id));
-        let keep = first.map_or(last, |first| first.id.index - 1);
-        let keep = out.number(Rule::Keep, keep, || self.facts(Append { entries, ..*message }));
-        let known = entries.iter().take_while(|entry| entry.id.index <= keep).count();
-        let new = &entries[known..];
-        if let Some(first) = new.first()
-            && self.durable.log.id(first.id.index - 1).is_none_or(|before| before.at > first.id.at)
-        {
-            return; // A correct leader does not send such entries.
-        }
-        self.truncate(keep.saturating_add(1), out);
-        if new.first().is_none_or(|first| first.id.index != self.durable.log.last().index + 1) {
-            return;
-        }
-        for entry in new {
-            self.append(entry.clone(), out);
-        }
-        let (first, last) = (new[0].id.index, new[new.len() - 1].id.index);
-        out.observe(|| Observation::Appended { from, first, last });
-    }
-
-    /// Deletes the entry at `from` and all entries after it, with their configurations.
-    pub(super) fn truncate(&mut self, from: Index, out: &mut Output) {
-        let last = self.durable.log.last().index;
-        if from > last {
-            return;
-        }
-        out.observations.push(Observation::Truncated { first: from, last });
-        while let Some((index, _)) = self.volatile.configs.last()
-            && *index >= from
-            && self.volatile.configs.len() > 1
-        {
-            if let Some(id) = self.durable.log.id(*index) {
-                out.observations.push(Observation::ConfigurationUndone { id });
-            }
-            self.volatile.configs.pop();
-        }
-        self.durable.log.truncate(from);
-    }
-
-    pub(super) fn refuse_append(&self, to: NodeId, reason: AppendRefusal, out: &mut Output) {
-        out.observations.push(Observation::AppendRefused { from: to, reason });
-        self.send(to, Body::AppendRefused { reason }, out);
-    }
-
+    /// The follower has the leader's entries up to `matched`. The leader notes this, and may commit them.
     pub(super) fn on_append_accepted(&mut self, from: NodeId, matched: Index, echo: Echo, out: &mut Output) {
-        let last = self.durable.log.last().index;
-        let window = self.settings.extensions.window;
-        let counts_always = self.settings.makes(Mistake::CountEarlierMembership);
-        let Some(leading) = self.leading() else { return };
-        let Some(progress) = leading.progress.get_mut(&from) else { return };
-        if progress.membership != echo.membership && !counts_always {
+        if !self.is_of_present_membership(from, echo) {
             return;
         }
+        let (last, window) = (self.durable.log.last().index, self.settings.extensions.window);
+        let Some(leading) = self.leading() else { return };
+        let answers_heartbeat = matched == NOTHING_MATCHED && leading.sending(from).is_some();
+        let Some(progress) = leading.progress.get_mut(&from) else { return };
         progress.round = progress.round.max(echo.round.min(leading.reads.round));
-        if matched == 0 && leading.snapshots.get(&from).is_some_and(|snapshot| snapshot.sending.is_some()) {
-            progress.answered(); // This answers a heartbeat. The snapshot is still on its way.
+        if answers_heartbeat {
+            progress.answered(); // The snapshot is still on its way.
             return self.confirm_reads(out);
         }
         let news = progress.accepted(matched.min(last), window);
@@ -273,6 +146,12 @@ impl Node {
         self.confirm_reads(out);
         self.send_timeout_now_if_ready(from, out);
         self.send_more(from, news, out);
+    }
+
+    /// An answer from before the node left the cluster and returned does not count ([`Progress::membership`]).
+    fn is_of_present_membership(&self, from: NodeId, echo: Echo) -> bool {
+        self.progress(from).is_some_and(|progress| progress.membership == echo.membership)
+            || self.settings.makes(Mistake::CountEarlierMembership)
     }
 
     /// Sends more entries to `peer`, as far as its window allows.
@@ -294,79 +173,25 @@ impl Node {
         }
     }
 
+    /// If the logs do not match, the leader goes back and tries again.
     pub(super) fn on_append_refused(&mut self, from: NodeId, reason: AppendRefusal, out: &mut Output) {
         let (base, last) = (self.durable.log.base().index, self.durable.log.last().index);
         let Some(leading) = self.leading() else { return };
         let Some(progress) = leading.progress.get_mut(&from) else { return };
-        let again = match reason {
-            AppendRefusal::Mismatch { at, try_after } => progress.mismatched(at, try_after, base, last),
-            _ => {
-                progress.answered();
-                progress.outstanding = 0;
-                false
-            }
+        let AppendRefusal::Mismatch { at, try_after } = reason else {
+            progress.outstanding = 0;
+            return progress.answered();
         };
-        if again {
+        if progress.mismatched(at, try_after, base, last) {
             self.send_append(from, out);
         }
-    }
-
-    /// P3: whether this leader has committed an entry of its own term.
-    #[must_use]
-    pub fn has_committed_in_term(&self) -> bool {
-        self.durable.log.id(self.volatile.commit).is_some_and(|id| id.at == self.durable.at)
-    }
-
-    /// Commits the entries that a quorum has, if the last one is from the leader's own term (Raft §5.4.2).
-    pub(super) fn advance_commit_index(&mut self, out: &mut Output) {
-        if !self.is_leader() {
-            return;
-        }
-        let reached = self.reached_by_commit_quorum(|node| self.matched(node));
-        let reached = if out.asks(Rule::Reached) { self.reached_by_rule(out) } else { reached };
-        let reached = reached.min(self.durable.log.last().index);
-        if reached <= self.volatile.commit {
-            return;
-        }
-        let entry = self.durable.log.id(reached);
-        let own = entry.is_some_and(|id| id.at == self.durable.at);
-        let may = own || self.settings.makes(Mistake::CommitOldTermByCounting);
-        let facts = || [Fact::Me(self.me()), Fact::Entry(entry.unwrap_or_default())];
-        if out.decide(Rule::Commits, may, facts) {
-            self.commit_to(reached, Crossing::Counted, out);
-        }
-    }
-
-    /// The highest index that a commit quorum has, if a changed rule may decide it. It is asked for each group of
-    /// nodes that must agree. After a membership change, ReCraft needs more than a majority for a while. Then it
-    /// is not asked.
-    fn reached_by_rule(&self, out: &mut Output) -> Index {
-        let matched = |node| self.matched(node);
-        let of_group = |count: &Count| {
-            let own = reached(&count.of, count.need, matched);
-            if count.need != majority(count.of.len()) {
-                return own;
-            }
-            out.number(Rule::Reached, own, || [Fact::Indexes(count.of.iter().map(matched).collect())])
-        };
-        self.commit_quorum().0.iter().map(of_group).min().unwrap_or(0)
     }
 
     /// The highest index up to which `node` is known to have the leader's entries.
     pub(super) fn matched(&self, node: NodeId) -> Index {
         match node {
             _ if node == self.id => self.durable.log.last().index,
-            _ => self.progress(node).map_or(0, |progress| progress.matched),
+            _ => self.progress(node).map_or(NOTHING_MATCHED, |progress| progress.matched),
         }
     }
-}
-
-/// Whether `entries` directly follow `previous`, and their logical time never goes back.
-pub(super) fn is_contiguous(previous: LogId, entries: &[Arc<Entry>]) -> bool {
-    let mut last = previous;
-    entries.iter().all(|entry| {
-        let follows = entry.id.index == last.index.saturating_add(1) && entry.id.at >= last.at;
-        last = entry.id;
-        follows
-    })
 }

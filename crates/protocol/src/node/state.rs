@@ -60,7 +60,7 @@ impl Role {
 /// The data that only a leader has.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize)]
 pub struct Leading {
-    /// What the leader knows about the log of each other node.
+    /// What the leader knows about the log of each other node. In Figure 2: `nextIndex[]` and `matchIndex[]`.
     pub progress: Table<NodeId, Progress>,
     /// The clients that wait for a response, by the index of their command.
     pub waiting: Table<Index, (ClientId, u64)>,
@@ -84,6 +84,18 @@ pub struct Leading {
     pub prepared: Option<Prepared>,
     /// The aborted merges of earlier leaders that every cluster has acknowledged to this leader.
     pub acknowledged_aborts: SmallSet<TxId>,
+}
+
+impl Leading {
+    /// The commands and reads that wait, and are not in the log.
+    pub(super) fn into_waiting_commands(self) -> impl Iterator<Item = Command> {
+        self.held.into_iter().chain(self.reads.pending.into_iter().map(|read| read.command))
+    }
+
+    /// The snapshot or chunk that is on its way to `peer`.
+    pub(super) fn sending(&self, peer: NodeId) -> Option<Sending> {
+        self.snapshots.get(&peer)?.sending
+    }
 }
 
 /// How far the leader is with a snapshot for one node. At least one of the fields has a value.
@@ -158,11 +170,11 @@ pub struct Pulling {
 pub struct Volatile {
     /// The role of the node.
     pub role: Role,
-    /// The highest index that is known to be committed.
+    /// The highest index that is known to be committed. In Figure 2: `commitIndex`.
     pub commit: Index,
-    /// The highest index that was applied.
+    /// The highest index that was applied. In Figure 2: `lastApplied`.
     pub applied: Index,
-    /// The key-value store after the last applied entry.
+    /// The key-value store after the last applied entry. In Figure 2: the state machine.
     pub machine: Machine,
     /// The configuration at the start of the log, and one for each configuration entry, with its index.
     pub configs: Vec<(Index, Configuration)>,
@@ -171,7 +183,7 @@ pub struct Volatile {
     /// How often the node has asked for the snapshots of a merge, or whether it was removed.
     pub rounds: u32,
     /// The entry in the last answer of the kind [`crate::message::Body::AskThese`] that the node followed
-    /// since its timer ran out. The default if there was none.
+    /// since its timer ran out. [`LogId::NONE`] if there was none.
     pub referred_by: LogId,
     /// After a merge that removed this node: the members of the new cluster that do not need its snapshot any
     /// more.
@@ -239,8 +251,9 @@ impl Volatile {
         }
     }
 
-    pub(super) fn configuration(&self) -> &Configuration {
-        &self.configs[self.configs.len() - 1].1
+    /// The configuration that is in effect, with its index.
+    pub(super) fn last_configuration(&self) -> &(Index, Configuration) {
+        &self.configs[self.configs.len() - 1]
     }
 
     /// The configuration after the entry at `index`, with its own index.

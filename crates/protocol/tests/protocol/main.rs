@@ -5,6 +5,7 @@ mod catch_up;
 mod chance;
 mod extensions;
 mod figure_3;
+mod first_page;
 mod harness;
 mod hostile;
 mod membership;
