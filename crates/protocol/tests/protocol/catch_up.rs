@@ -34,14 +34,6 @@ fn a_lagging_node_pulls_after_a_message_from_a_later_epoch() {
 }
 
 #[test]
-fn a_lagging_node_catches_up_when_it_starts_an_election() {
-    let mut bench = split_without_n6();
-    bench.fire(6, Timer::Election);
-    bench.settle();
-    bench.assert_cluster(3, 1, [4, 5, 6]);
-}
-
-#[test]
 fn a_pull_ends_at_the_epoch_boundary() {
     let mut bench = split_without_n6();
     bench.fire(6, Timer::Election);
@@ -57,19 +49,6 @@ fn a_pull_ends_at_the_epoch_boundary() {
         bench.node(4).log().last().index > entries.last().unwrap().id.index,
         "n4 has more, of another cluster"
     );
-}
-
-#[test]
-fn a_node_can_pull_from_any_member_of_its_old_cluster() {
-    let mut bench = split_without_n6();
-    bench.silent = [4, 5].into();
-    bench.fire(6, Timer::Election);
-    bench.settle();
-    bench.assert_cluster(3, 1, [4, 5, 6]);
-    assert!(bench.saw(
-        6,
-        |seen| matches!(seen, Observation::EpochEntered { how: Crossing::Pulled(by), .. } if by.0 <= 3)
-    ));
 }
 
 #[test]

@@ -30,28 +30,6 @@ fn refusals(bench: &Bench, id: u32) -> Vec<Refusal> {
 }
 
 #[test]
-fn with_pre_vote_an_isolated_node_does_not_raise_its_term() {
-    let mut bench = bench(3, 0, Extensions { pre_vote: true, ..plain() });
-    bench.elect(1);
-    let before = bench.node(3).at();
-    bench.silent = [3].into();
-    for _ in 0..5 {
-        bench.fire(3, Timer::Election);
-        bench.settle();
-    }
-    assert_eq!(bench.node(3).at(), before);
-    assert!(matches!(bench.node(3).role(), Role::PreCandidate { .. }));
-    bench.silent = NodeSet::new();
-    bench.fire(3, Timer::Election);
-    bench.settle();
-    assert!(bench.node(1).is_leader(), "nobody votes against a leader that is alive");
-    assert!(bench.saw(2, |seen| matches!(
-        seen,
-        Observation::VoteRefused { reason: VoteRefusal::LeaderAlive { leader: Some(leader) }, .. } if *leader == n(1)
-    )));
-}
-
-#[test]
 fn with_pre_vote_a_new_leader_replaces_a_silent_leader() {
     let mut bench = bench(3, 0, Extensions { pre_vote: true, ..plain() });
     bench.elect(1);

@@ -139,34 +139,6 @@ fn one_request_can_add_and_remove_nodes() {
 }
 
 #[test]
-fn p1_a_change_is_refused_while_another_is_not_committed() {
-    let mut bench = leading_three(2);
-    bench.silent = [2, 3, 4, 5].into();
-    bench.change(1, [4], []);
-    bench.change(1, [5], []);
-    assert!(refused(&bench, 1, &Refusal::UncommittedConfiguration { index: 3 }));
-}
-
-#[test]
-fn p3_a_change_is_refused_before_the_first_commit_in_a_term() {
-    let mut bench = Bench::new(3, 1);
-    bench.fire(1, recraft_protocol::io::Timer::Election);
-    bench.deliver_one(|message| message.to == n(2));
-    bench.deliver_one(|message| message.to == n(1));
-    assert!(bench.node(1).is_leader());
-    bench.change(1, [4], []);
-    assert!(refused(&bench, 1, &Refusal::NothingCommittedInTerm));
-}
-
-#[test]
-fn p2_a_change_that_removes_a_whole_quorum_is_refused() {
-    let mut bench = Bench::new(5, 0);
-    bench.elect(1);
-    bench.change(1, [], [3, 4, 5]);
-    assert!(refused(&bench, 1, &Refusal::TooManyRemoved { removed: 3, quorum: 3 }));
-}
-
-#[test]
 fn a_follower_refuses_a_change_and_names_the_leader() {
     let mut bench = leading_three(1);
     bench.change(2, [4], []);

@@ -63,22 +63,6 @@ fn a_merge_combines_members_and_data_in_the_next_epoch() {
 }
 
 #[test]
-fn a_prepared_cluster_accepts_commands_but_refuses_membership_changes() {
-    let mut bench = two_clusters();
-    bench.merge(1, 1, 5, &[4], None);
-    settle_except(&mut bench, |message| matches!(message.body, Body::MergeVote { .. }));
-    assert!(prepared(&bench, 4));
-    bench.change(4, [], [6]);
-    assert!(bench.saw(4, |seen| matches!(
-        seen,
-        Observation::RequestRefused { reason: Refusal::MergeInProgress { txid: TxId(1) }, .. }
-    )));
-    bench.put(4, "z", "3");
-    settle_except(&mut bench, |message| matches!(message.body, Body::MergeVote { .. }));
-    assert!(matches!(bench.last_reply(), ClientResult::Applied { .. }));
-}
-
-#[test]
 fn a_merge_aborts_if_a_participant_has_an_uncommitted_change() {
     let mut bench = two_clusters();
     bench.silent = [5, 6].into();
@@ -93,23 +77,6 @@ fn a_merge_aborts_if_a_participant_has_an_uncommitted_change() {
     bench.put(1, "b", "2");
     bench.settle();
     assert!(matches!(bench.last_reply(), ClientResult::Applied { .. }));
-}
-
-#[test]
-fn a_merge_can_be_cancelled_before_it_is_decided() {
-    let mut bench = two_clusters();
-    bench.merge(1, 1, 5, &[4], None);
-    settle_except(&mut bench, |message| matches!(message.body, Body::MergeVote { .. }));
-    bench.admin(1, AdminRequest::CancelMerge { txid: TxId(1) });
-    bench.settle();
-    bench.ask_again();
-    for leader in [1, 4] {
-        assert_eq!(bench.node(leader).configuration().stage, Stage::Stable, "n{leader}");
-        assert_eq!(
-            bench.node(leader).machine().outcomes.get(&TxId(1)),
-            Some(&Outcome::Aborted(AbortReason::Cancelled))
-        );
-    }
 }
 
 #[test]

@@ -39,17 +39,6 @@ fn leader_with_x(reads: Reads) -> Bench {
 }
 
 #[test]
-fn read_index_waits_for_a_quorum_without_appending_an_entry() {
-    let mut bench = leader_with_x(Reads::ReadIndex);
-    let last = bench.node(1).log().last();
-    get(&mut bench, 1, "x");
-    assert!(answers(&bench).is_empty());
-    bench.settle();
-    assert_eq!(read_value(&bench).as_deref(), Some("1"));
-    assert_eq!(bench.node(1).log().last(), last);
-}
-
-#[test]
 fn answers_to_earlier_heartbeats_do_not_confirm_a_read() {
     let mut bench = leader_with_x(Reads::ReadIndex);
     bench.fire(1, Timer::Heartbeat);

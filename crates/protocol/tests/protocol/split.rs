@@ -36,16 +36,6 @@ fn settle_before(bench: &mut Bench, index: u64) {
 }
 
 #[test]
-fn c_joint_commits_with_a_quorum_of_the_old_cluster() {
-    let mut bench = six_nodes();
-    bench.silent = [4, 5].into();
-    split(&mut bench);
-    bench.settle();
-    // Four of six nodes have C_joint. Then a majority of the leader's own subcluster commits C_new.
-    assert_eq!(bench.leaders_of(2), [1]);
-}
-
-#[test]
 fn c_new_only_needs_a_majority_of_the_leaders_subcluster() {
     let mut bench = six_nodes();
     split(&mut bench);
@@ -55,44 +45,6 @@ fn c_new_only_needs_a_majority_of_the_leaders_subcluster() {
     bench.settle();
     assert_eq!(bench.leaders_of(2), [1]);
     bench.assert_cluster(2, 1, [1, 2]);
-}
-
-#[test]
-fn c_new_does_not_commit_with_a_majority_of_another_subcluster() {
-    let mut bench = six_nodes();
-    split(&mut bench);
-    settle_before(&mut bench, NEW);
-    bench.lose(|message| message.to.0 <= 3);
-    bench.silent = [2, 3].into();
-    bench.settle();
-    assert!(bench.leaders_of(2).is_empty(), "n4, n5, n6 hold it, but they are not n1's sub");
-}
-
-#[test]
-fn a_new_leader_finishes_the_split_after_c_joint() {
-    let mut bench = six_nodes();
-    split(&mut bench);
-    settle_before(&mut bench, NEW);
-    bench.lose(|_| true);
-    bench.silent = [1].into();
-    bench.elect(5);
-    bench.settle();
-    // n5 appended C_new in its own term, so it stays leader of its subcluster.
-    assert_eq!(bench.leaders_of(3), [5]);
-    assert_eq!(bench.node(5).at(), EpochTerm::new(1, 0));
-    bench.assert_cluster(2, 1, [2, 3]);
-}
-
-#[test]
-fn under_c_joint_an_election_needs_a_majority_of_every_subcluster() {
-    let mut bench = six_nodes();
-    split(&mut bench);
-    settle_before(&mut bench, NEW);
-    bench.lose(|_| true);
-    bench.silent = [1, 5, 6].into();
-    bench.fire(2, Timer::Election);
-    bench.settle();
-    assert!(!bench.node(2).is_leader(), "n4 alone is no majority of its sub");
 }
 
 #[test]
@@ -169,21 +121,6 @@ fn other_subclusters_elect_a_leader_and_accept_commands() {
     bench.settle();
     assert!(matches!(bench.last_reply(), ClientResult::Applied { .. }));
     assert_eq!(bench.node(6).machine().data.get("a"), None, "not its key any more");
-}
-
-#[test]
-fn a_vote_request_from_an_earlier_epoch_is_refused() {
-    let mut bench = six_nodes();
-    bench.silent = [6].into();
-    split(&mut bench);
-    bench.settle();
-    bench.silent = [].into();
-    bench.fire(6, Timer::Election);
-    bench.deliver_one(|message| message.to == n(4));
-    assert!(bench.saw(4, |seen| matches!(
-        seen,
-        Observation::VoteRefused { reason: recraft_protocol::message::VoteRefusal::LowerEpoch, .. }
-    )));
 }
 
 #[test]

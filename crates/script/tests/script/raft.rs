@@ -1,20 +1,46 @@
-//! Stories of Raft, in `tests/raft`. Each one is a scenario. After each of its steps, the lines with `#>` say what the
-//! nodes have done, and why. Read them to learn Raft.
+//! Stories of Raft and ReCraft, in `tests/raft`. Each one is a scenario. After each of its steps, the lines with `#>` say
+//! what the nodes have done, and why. Read them in their order to learn both protocols. `[also n2]` means that n2 did
+//! the same in this step, before or after the lines that follow.
 //!
 //! If a change of the protocol or of its sentences is intended, write these lines again, and read the difference:
 //! `RECORD=1 cargo test -p recraft-script raft::`
 
+use std::collections::BTreeSet;
+use std::path::Path;
 use std::{env, fs};
 
 use recraft_script::parse;
 use recraft_script::player::Player;
 use recraft_sim::event::What;
-use recraft_telling::words::{Importance, sentence};
+use recraft_telling::words::{Importance, Sentence, sentence};
 
 const RECORDED: &str = "#> ";
 
-/// The scenario, with the events of each step below this step.
-fn record(text: &str) -> String {
+/// One line for each sentence of a step. If other nodes do the same, or a node does it again, the first line says so.
+fn summarise(sentences: impl Iterator<Item = Sentence>) -> Vec<String> {
+    let mut groups: Vec<(String, String, Vec<String>)> = Vec::new();
+    for Sentence { text, nodes, .. } in sentences {
+        let node = nodes.first().map(ToString::to_string).unwrap_or_default();
+        let deed = text.replacen(&node, "", 1);
+        match groups.iter_mut().find(|(known, ..)| *known == deed) {
+            Some((.., nodes)) => nodes.push(node),
+            None => groups.push((deed, text, vec![node])),
+        }
+    }
+    let line = |(_, text, nodes): (String, String, Vec<String>)| {
+        let others: BTreeSet<&str> =
+            nodes.iter().map(String::as_str).filter(|node| *node != nodes[0]).collect();
+        match nodes.len() {
+            1 => text,
+            times if others.is_empty() => format!("{text} [{times} times]"),
+            _ => format!("{text} [also {}]", Vec::from_iter(others).join(", ")),
+        }
+    };
+    groups.into_iter().map(line).collect()
+}
+
+/// The scenario, with the events of each step below this step. Also returns why it failed, if it did.
+fn record(text: &str) -> (String, Option<String>) {
     let lines: Vec<&str> = text.lines().filter(|line| !line.starts_with(RECORDED)).collect();
     let scenario = parse(&lines.join("\n")).unwrap_or_else(|errors| panic!("{}", errors[0]));
     let (mut player, mut seq, mut story) = (Player::new(&scenario), 0, String::new());
@@ -23,39 +49,36 @@ fn record(text: &str) -> String {
         while player.next_step().is_some_and(|step| step.line == place + 1) && player.step() {}
         let is_news = |what: &What| !matches!(what, What::Commanded { .. } | What::MessageLost { .. });
         let sentences = player.world().events_since(seq).filter(|event| is_news(&event.what)).map(sentence);
-        for told in sentences.filter(|told| told.importance != Importance::Detail) {
-            story += &format!("{RECORDED}{}\n", told.text);
+        for told in summarise(sentences.filter(|told| told.importance != Importance::Detail)) {
+            story += &format!("{RECORDED}{told}\n");
         }
         seq = player.world().last_seq();
     }
     let report = player.finish();
-    assert!(report.passed(), "{:?}\n{story}", report.told.iter().find_map(|told| told.failure()));
-    story
+    let failure = format!("{:?}", report.told.iter().find_map(|told| told.failure()));
+    (story, (!report.passed()).then_some(failure))
 }
 
-fn goes_as_recorded(name: &str) {
-    let file = format!("{}/tests/raft/{name}.scenario", env!("CARGO_MANIFEST_DIR"));
-    let text = fs::read_to_string(&file).expect("there is such a story").replace("\r\n", "\n");
-    let story = record(&text);
+/// What is wrong with a story, if anything.
+fn check(file: &Path) -> Option<String> {
+    let text = fs::read_to_string(file).expect("it can be read").replace("\r\n", "\n");
+    let (story, failure) = record(&text);
     if env::var_os("RECORD").is_some() {
-        return fs::write(file, story).expect("it can be written");
+        fs::write(file, story).expect("it can be written");
+        return failure;
     }
-    for (number, (is, was)) in (1..).zip(story.lines().chain([""]).zip(text.lines().chain([""]))) {
-        assert_eq!(is, was, "{name}, line {number}");
-    }
+    let mut lines = (1..).zip(story.lines().chain([""]).zip(text.lines().chain([""])));
+    let different = lines.find(|(_, (is, was))| is != was);
+    different.map(|(number, (is, was))| format!("line {number}\n   is: {is}\n  was: {was}")).or(failure)
 }
 
 #[test]
-fn an_election() {
-    goes_as_recorded("1-election");
-}
-
-#[test]
-fn a_write() {
-    goes_as_recorded("2-write");
-}
-
-#[test]
-fn a_repair() {
-    goes_as_recorded("3-repair");
+fn each_story_goes_as_recorded() {
+    let folder = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/raft")).expect("there are stories");
+    let mut files: Vec<_> = folder.map(|entry| entry.expect("it can be listed").path()).collect();
+    files.sort();
+    assert!(files.len() >= 20, "only {} stories were found", files.len());
+    let problems: Vec<String> =
+        files.iter().filter_map(|file| Some(format!("{}: {}", file.display(), check(file)?))).collect();
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
