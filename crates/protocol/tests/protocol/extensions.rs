@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use recraft_protocol::config::Stage;
 use recraft_protocol::io::{AdminRequest, Refusal, Timer};
-use recraft_protocol::message::{AppendRefusal, Body, Candidacy, VoteRefusal};
+use recraft_protocol::message::{AppendRefusal, Body, Candidacy};
 use recraft_protocol::node::Role;
 use recraft_protocol::observation::{Observation, StepDown};
 use recraft_protocol::rules::{Decision, Fact, NoAnswer, Rule, Rules};
