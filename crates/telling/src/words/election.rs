@@ -36,7 +36,12 @@ pub(super) fn sentence(node: NodeId, observation: &Observation) -> Sentence {
         Observation::VoteRefused { to, reason } => Sentence::minor(
             Kind::Election,
             nodes([node, *to]),
-            t!("{node} refuses to vote for {to}: {reason}", node, to, reason = vote_refusal(reason, *to)),
+            t!(
+                "{node} refuses to vote for {to}: {reason}",
+                node,
+                to,
+                reason = vote_refusal(reason, node, *to)
+            ),
         ),
         Observation::VoteReceived { from, votes, quorum } => received(node, *from, votes, quorum),
         Observation::BecameLeader { at, how } => leads(node, *at, how),
@@ -129,6 +134,7 @@ fn stepped_down(node: NodeId, led: bool, reason: &StepDown) -> Sentence {
             Some(*leader),
             t!("{node} becomes a follower again: {leader} is the leader in this term", node, leader),
         ),
+        StepDown::EpochEnded if !led => (None, t!("{node} gives up its election: its epoch has ended", node)),
         StepDown::EpochEnded => (None, t!("{node} is no longer the leader: its epoch has ended", node)),
         StepDown::LaterEpochSeen { from, at } => (
             Some(*from),

@@ -241,7 +241,7 @@ fn body_content(message: &Message) -> String {
     let (from, to) = (message.from, message.to);
     match &message.body {
         Body::VoteRefused { reason } => {
-            t!("{from} refuses to vote for {to}: {reason}", from, to, reason = vote_refusal(reason, to))
+            t!("{from} refuses to vote for {to}: {reason}", from, to, reason = vote_refusal(reason, from, to))
         }
         Body::AppendRefused { reason } => {
             t!("{from} refuses {to}'s entries: {reason}", from, to, reason = append_refusal(reason, to))

@@ -11,13 +11,16 @@ use super::lists::time;
 
 /// Why a vote for `candidate` was refused.
 #[must_use]
-pub fn vote_refusal(reason: &VoteRefusal, candidate: NodeId) -> String {
+pub fn vote_refusal(reason: &VoteRefusal, voter: NodeId, candidate: NodeId) -> String {
     match reason {
         VoteRefusal::StaleTerm => t!("{candidate}'s term is out of date", candidate),
         VoteRefusal::AlreadyVoted { voted_for } => {
             t!("it has already voted for {voted_for} in this term", voted_for)
         }
         VoteRefusal::LogBehind { mine, theirs } => more_up_to_date(*mine, *theirs),
+        VoteRefusal::LeaderAlive { leader } if *leader == Some(voter) => {
+            t!("it is the leader itself").to_owned()
+        }
         VoteRefusal::LeaderAlive { leader: Some(leader) } => {
             t!("it has just heard from {leader}, the leader", leader)
         }
@@ -186,7 +189,8 @@ mod tests {
     #[test]
     fn a_refused_vote_explains_how_the_logs_differ() {
         let id = |term, index| LogId { at: EpochTerm::new(0, term), index };
-        let refusal = |mine, theirs| vote_refusal(&VoteRefusal::LogBehind { mine, theirs }, NodeId(4));
+        let refusal =
+            |mine, theirs| vote_refusal(&VoteRefusal::LogBehind { mine, theirs }, NodeId(1), NodeId(4));
         assert_eq!(refusal(id(2, 7), id(2, 5)), "its own log is longer (last index 7, not 5)");
         assert_eq!(refusal(id(3, 4), id(2, 9)), "its own log is newer (last term 3, not 2)");
     }
