@@ -68,7 +68,7 @@
 //! | 1. refuses if `term` is lower than `currentTerm` | [`on_message_of_own_cluster`][dispatch] |
 //! | 2. refuses if it lacks the entry `prevLogIndex`, `prevLogTerm` | [`accepts`][append], [`retry_after`][append] |
 //! | 3. deletes a conflicting entry, and all after it | [`last_to_keep`][append], [`truncate`][append] |
-//! | 4. appends the entries that it lacks | [`append_new_entries`][append], [`acknowledges`][append] |
+//! | 4. appends the entries that it lacks | [`append_new_entries`][append], [`index_to_acknowledge`][append] |
 //! | 5. raises `commitIndex` to `leaderCommit`, but not beyond the message | [`learn_commit`][commit] |
 //!
 //! ## RequestVote

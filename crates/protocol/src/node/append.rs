@@ -36,7 +36,7 @@ impl Node {
             return self.refuse_append(from, AppendRefusal::Mismatch { at, try_after }, out);
         }
         self.append_new_entries(from, message, out);
-        let matched = self.acknowledges(message, out);
+        let matched = self.index_to_acknowledge(message, out);
         self.acknowledge(from, message.previous.index, matched, echo, out);
         self.learn_commit(from, message, out);
     }
@@ -111,7 +111,7 @@ impl Node {
     }
 
     /// The follower acknowledges up to the end of the message. Its later entries can differ from the leader's.
-    fn acknowledges(&self, message: Append<'_>, out: &mut Output) -> Index {
+    fn index_to_acknowledge(&self, message: Append<'_>, out: &mut Output) -> Index {
         let matched = out.number(Rule::Acknowledges, message.last_index(), || self.facts(message));
         matched.min(self.durable.log.last().index)
     }
