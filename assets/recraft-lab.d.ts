@@ -62,7 +62,7 @@ export interface State extends Clock {
   nodes: Node[];
   /** The names of the safety properties that are violated. */
   violations: string[];
-  /** Sixteen hexadecimal digits. Equal states have the same hash, in every browser. Empty for a log. */
+  /** Sixteen hexadecimal digits: a hash of the visible state, the same in every browser. Empty for a log. */
   hash: string;
   /** Only for a log: the line of the file, and what happened there. */
   line?: number;

@@ -91,7 +91,7 @@ fn run(code: &str) -> Result<String, String> {
     let mut history = History::new(shared.run.clone());
     history.play_to(shared.at.at_us);
     history.seek(shared.at);
-    if Shared::mark_of(history.world()) != shared.mark {
+    if shared.differs_from(history.world()) {
         eprintln!(
             "recraft: This run is not the same as the one that was shared. Either the link is damaged, or the lab has changed since then. The commands are the same."
         );

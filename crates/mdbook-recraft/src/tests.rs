@@ -24,7 +24,7 @@ fn a_scenario_block_becomes_a_lab_with_a_picture() {
     let (packing, packed) = text::read(link).unwrap();
     let shared = Shared::read(&text::unpack(packing, packed).unwrap(), &[]).unwrap();
     assert_eq!((shared.at.at_us, shared.run.commands.len()), (300_000, 1));
-    assert_eq!(shared.mark, Shared::mark_of(&shared.run.play(300_000)));
+    assert!(shared.mark.is_some() && !shared.differs_from(&shared.run.play(300_000)));
 }
 
 #[test]

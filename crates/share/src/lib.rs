@@ -29,8 +29,8 @@
 //! # Old links stay valid
 //!
 //! Every version can read the links of all released versions before it. `tests/links.txt` contains links of
-//! every version, and a test reads them. If you change a code that links use, increase [`VERSION`] and keep
-//! the reader of the old version.
+//! every version, and a test reads them. If you change what a link to a run contains, give its code a new first
+//! byte, and keep the reader of the old one. [`VERSION`] is for the characters, which links to scenarios share.
 //! Links of the first releases refer to scenarios, whose runs are kept in [`library`].
 //!
 //! # Input is not trusted

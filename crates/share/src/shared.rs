@@ -11,6 +11,10 @@ use crate::library::LibraryRun;
 use crate::origin::{Origin, ends_in_common};
 use crate::{BODY_MAX, Bad};
 
+/// The first byte of a code whose mark comes from [`World::state_hash`]. The codes of earlier releases begin with their
+/// origin: 0, 1 or 2. Their marks came from private fields, and cannot be compared with anything today.
+const MARKED: u8 = 3;
+
 /// A run, the moment to show, and the settings of the view.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shared {
@@ -19,8 +23,8 @@ pub struct Shared {
     pub run: Run,
     /// The moment to show. The run can contain later commands.
     pub at: Moment,
-    /// The result of [`Shared::mark_of`] at that moment.
-    pub mark: u32,
+    /// Three bytes of the state hash at that moment. `None` in links of earlier releases.
+    pub mark: Option<[u8; 3]>,
     /// The settings of the view. Only the page knows what these numbers mean.
     pub view: Vec<u32>,
 }
@@ -32,13 +36,13 @@ impl Shared {
     pub fn new(run: Run, at: Moment, world: &World) -> Self {
         let run = in_order(run);
         let at = Moment { given: at.given.min(run.commands.len()), ..at };
-        Self { origin: Origin::of(&run).0, run, at, mark: Self::mark_of(world), view: Vec::new() }
+        Self { origin: Origin::of(&run).0, run, at, mark: Some(mark_of(world)), view: Vec::new() }
     }
 
-    /// 24 bits of the state's hash. They show whether a run still goes as it did.
+    /// Whether the mark shows that `world`, the state at the shared moment, is not what the sender saw.
     #[must_use]
-    pub fn mark_of(world: &World) -> u32 {
-        world.state_hash() as u32 >> 8
+    pub fn differs_from(&self, world: &World) -> bool {
+        self.mark.is_some_and(|mark| mark != mark_of(world))
     }
 
     /// Writes the code of a link.
@@ -46,7 +50,7 @@ impl Shared {
     /// # Errors
     /// If it is too long for a link.
     pub fn write(&self) -> Result<Vec<u8>, Bad> {
-        let mut out = Vec::new();
+        let mut out = Vec::from_iter(self.mark.map(|_| MARKED));
         let (origin, begun) = Origin::of(&self.run);
         origin.write(&begun, &mut out);
         let (front, back) = ends_in_common(&begun, &self.run);
@@ -56,7 +60,7 @@ impl Shared {
         write_number(back as u64, &mut out);
         self.at.at_us.write(&mut out);
         write_number(self.at.given as u64, &mut out);
-        out.extend(&self.mark.to_le_bytes()[..3]);
+        out.extend(self.mark.unwrap_or_default());
         self.view.write(&mut out);
         if out.len() > BODY_MAX { Err(Bad::TooLong) } else { Ok(out) }
     }
@@ -75,7 +79,8 @@ impl Shared {
         if code.len() > BODY_MAX {
             return Err(Bad::TooLong);
         }
-        let mut from = Reader::new(code)?;
+        let marked = code.strip_prefix(&[MARKED]);
+        let mut from = Reader::new(marked.unwrap_or(code))?;
         let (origin, mut run) = Origin::read(&mut from, library)?;
         let front = up_to(&mut from, run.commands.len())?;
         let own = read_commands(last_us(&run.commands[..front]), &mut from)?;
@@ -87,12 +92,16 @@ impl Shared {
             return Err(Unreadable::Number.into());
         }
         let at = Moment { at_us, given: up_to(&mut from, run.commands.len())? };
-        let mut mark = [0; 4];
-        mark[..3].copy_from_slice(from.bytes(3)?);
+        let mark = from.bytes(3)?.try_into().ok().filter(|_| marked.is_some());
         let view = Code::read(&mut from)?;
         from.end()?;
-        Ok(Self { origin, run: in_order(run), at, mark: u32::from_le_bytes(mark), view })
+        Ok(Self { origin, run: in_order(run), at, mark, view })
     }
+}
+
+fn mark_of(world: &World) -> [u8; 3] {
+    let [first, second, third, ..] = world.state_hash().to_le_bytes();
+    [first, second, third]
 }
 
 /// Reads a number that is at most `most`.

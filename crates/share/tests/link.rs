@@ -13,6 +13,7 @@ use recraft_sim::code::{Unreadable, write_run};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::presets::{Preset, figure_3_parts, figure_3_script};
 use recraft_sim::run::Run;
+use recraft_sim::world::World;
 
 /// Writes a link. `docs/formats.md` explains each step.
 fn link(shared: &Shared) -> String {
@@ -186,8 +187,8 @@ fn line_breaks_and_extra_characters_in_a_link_are_ignored() {
 #[test]
 fn the_numbers_of_presets_never_change() {
     let begins: Vec<Vec<u8>> =
-        Preset::ALL.map(|preset| shared(preset.run(1), 0).write().unwrap()[..2].to_vec()).into();
-    assert_eq!(begins, (0..7).map(|number| vec![1, number]).collect::<Vec<_>>());
+        Preset::ALL.map(|preset| shared(preset.run(1), 0).write().unwrap()[..3].to_vec()).into();
+    assert_eq!(begins, (0..7).map(|number| vec![3, 1, number]).collect::<Vec<_>>());
 }
 
 /// `links.txt` contains links of every released version, each with the hash of its run.
@@ -207,4 +208,43 @@ fn links_of_every_version_are_read() {
         count += 1;
     }
     assert!(count >= 4);
+}
+
+/// The state at the moment of a link.
+fn world_of(shared: &Shared) -> World {
+    let mut world = World::new(shared.run.setup.clone());
+    shared.run.play_to(&mut world, 0, shared.at);
+    world
+}
+
+/// A link with a mark fails here if the state hash has changed, or if its run has.
+#[test]
+fn no_released_link_claims_to_differ() {
+    let runs = library::read(LIBRARY_RUNS);
+    let lines = include_str!("links.txt").lines().chain(include_str!("library-links.txt").lines());
+    let mut marked = [0, 0];
+    for text in lines.filter_map(|line| line.split(' ').next()).filter(|text| text.starts_with("AQ")) {
+        let (packing, packed) = read(text).expect("it is a link");
+        let shared = Shared::read(&unpack(packing, packed).unwrap(), &runs).unwrap();
+        assert!(!shared.differs_from(&world_of(&shared)), "{text}");
+        marked[usize::from(shared.mark.is_some())] += 1;
+    }
+    assert!(marked[0] > 50 && marked[1] >= 8, "{marked:?}");
+}
+
+#[test]
+fn a_new_link_whose_run_differs_says_so() {
+    let sent = shared(figure_3_script(7), 6_500_000);
+    assert!(!sent.differs_from(&world_of(&sent)));
+    let changes: [fn(&mut Run); 3] = [
+        |run| run.setup.seed += 1,
+        |run| run.setup.network.latency.max_us += 1_000,
+        |run| run.commands[0].command = put(0, "apple", "another value").command,
+    ];
+    for change in changes {
+        let mut changed = sent.clone();
+        change(&mut changed.run);
+        let opened = open(&link(&changed)).expect("it is a link");
+        assert!(opened.differs_from(&world_of(&opened)));
+    }
 }

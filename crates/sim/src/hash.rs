@@ -23,7 +23,7 @@ impl Default for StableHasher {
 }
 
 /// Mixes a word into a state.
-// Derived hashes contain thousands of calls. WebAssembly has no 128-bit product, so each copy would be long.
+// It has many callers. WebAssembly has no 128-bit product, so each copy would be long.
 #[cfg_attr(target_arch = "wasm32", inline(never))]
 pub const fn mix(state: u64, word: u64) -> u64 {
     let wide = (state ^ word) as u128 * FACTOR as u128;

@@ -6,7 +6,6 @@
 //! can pass. The picture can show where a message was lost. Clients always reach every node that is up.
 
 use std::collections::VecDeque;
-use std::hash::{Hash, Hasher};
 
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::{NodeId, NodeSet};
@@ -104,7 +103,7 @@ pub(crate) struct Aloft {
 ///
 /// Their ids have the order in which they were sent, and they usually arrive in nearly that order. So a row
 /// with gaps contains them, from the oldest message on its way to the latest.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Flights {
     sent: u64,
     /// The id of the message at the start of the row.
@@ -116,14 +115,6 @@ pub(crate) struct Flights {
     free: Vec<u32>,
     /// The lost messages, with the time until which they stay visible.
     broken: SmallSet<(u64, FlightId)>,
-}
-
-impl Hash for Flights {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.sent.hash(state);
-        self.all().map(|aloft| (aloft.flight.id, aloft)).collect::<Vec<_>>().hash(state);
-        self.broken.hash(state);
-    }
 }
 
 impl Flights {

@@ -5,9 +5,7 @@
 //! first one follows again. A list usually has one or two items. So it takes only a few steps to add, move or remove
 //! something. This matters, because each message of a leader moves an election timer.
 //!
-//! The result is the same as with one sorted list. The hash of the queue is the hash of this list.
-
-use std::hash::{Hash, Hasher};
+//! The result is the same as with one sorted list.
 
 use recraft_protocol::io::Timer;
 use recraft_protocol::types::{ClientId, NodeId};
@@ -35,23 +33,15 @@ pub(crate) enum Happening {
 }
 
 /// A place in the queue: the time, a number that goes up with everything that is queued, and the slot.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Ticket {
     pub(crate) due_us: u64,
     order: u64,
     slot: u32,
 }
 
-impl Hash for Ticket {
-    /// Leaves out the slot, because it has no effect on the run.
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.due_us.hash(state);
-        self.order.hash(state);
-    }
-}
-
 /// Something in the queue. The slots of a list form a ring.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Hash)]
 struct Slot {
     due_us: u64,
     /// 0 if the slot is free.
@@ -61,7 +51,7 @@ struct Slot {
     after: u32,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 pub(crate) struct Queue {
     slots: Vec<Slot>,
     /// The first slot of each list.
@@ -179,25 +169,11 @@ impl Queue {
     }
 }
 
-impl Hash for Queue {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        let mut rest = self.clone();
-        let next = || {
-            let Slot { due_us, order, happening, .. } = *rest.slots.get(rest.next as usize)?;
-            rest.pop();
-            Some((due_us, order, happening))
-        };
-        std::iter::from_fn(next).collect::<Vec<_>>().hash(state);
-        self.queued.hash(state);
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use std::collections::BTreeMap;
 
     use super::*;
-    use crate::hash::stable_hash;
     use crate::rng::Rng;
 
     fn flight(id: u64) -> Happening {
@@ -217,7 +193,7 @@ mod tests {
         assert_eq!(order, [(10, flight(3)), (10, flight(4)), (20, flight(1))]);
     }
 
-    #[derive(Default, Hash)]
+    #[derive(Default)]
     struct Plain {
         waiting: BTreeMap<(u64, u64), Happening>,
         queued: u64,
@@ -255,7 +231,9 @@ mod tests {
             }
             assert_eq!(queue.next_us(), plain.waiting.first_key_value().map(|((due_us, _), _)| *due_us));
             if id % 64 == 0 {
-                assert_eq!(stable_hash(&queue), stable_hash(&plain));
+                let mut rest = queue.clone();
+                let waiting = plain.waiting.iter().map(|(&(due_us, _), &happening)| (due_us, happening));
+                assert!(std::iter::from_fn(|| rest.pop()).eq(waiting) && queue.queued == plain.queued);
             }
         }
     }

@@ -44,7 +44,7 @@ fn user_actions_can_be_replayed_exactly() {
     session.act(Action::Do(session.isolation(NodeId(4))));
     play_for_ms(&mut session, 900);
     let replayed = session.run().play(session.world().now_us());
-    assert_eq!(replayed.state_hash(), session.world().state_hash());
+    assert_eq!(replayed.full_hash(), session.world().full_hash());
     assert!(replayed.events().eq(session.world().events()));
 }
 
@@ -58,7 +58,7 @@ fn a_run_played_in_steps_can_be_replayed_exactly() {
         assert!(session.world().now_us() > before && !session.playback().is_moving());
     }
     let replayed = session.run().play(session.world().now_us());
-    assert_eq!(replayed.state_hash(), session.world().state_hash());
+    assert_eq!(replayed.full_hash(), session.world().full_hash());
 }
 
 #[test]
@@ -108,9 +108,9 @@ fn the_inspector_shows_a_one_way_cut_at_both_nodes() {
 fn an_impossible_command_shows_an_error_and_changes_nothing() {
     let mut session = session(Preset::Three);
     let merge = Command::Merge { coordinator: ClusterId(1), others: vec![ClusterId(9)], members: None };
-    let before = session.world().state_hash();
+    let before = session.world().full_hash();
     session.act(Action::Do(merge));
-    assert_eq!(session.world().state_hash(), before);
+    assert_eq!(session.world().full_hash(), before);
     let complaint = session.complaint().unwrap_or_default().to_string();
     assert!(complaint.ends_with('.') && complaint.contains('c'), "{complaint}");
     session.act(Action::Write { key: String::new(), value: "1".into(), at: None });
@@ -249,7 +249,7 @@ fn skipping_ahead_stops_at_the_next_important_event() {
         before = session.world().now_us();
     }
     let replayed = session.run().play(before);
-    assert_eq!(replayed.state_hash(), session.world().state_hash());
+    assert_eq!(replayed.full_hash(), session.world().full_hash());
 }
 
 #[test]
@@ -336,9 +336,9 @@ fn a_loaded_run_opens_at_any_moment_and_continues() {
     let run = recraft_sim::presets::figure_3_script(5);
     let mut session = Session::new(Preset::Three, 1);
     session.load(run.clone(), 1_500_000);
-    assert_eq!(session.world().state_hash(), run.play(1_500_000).state_hash());
+    assert_eq!(session.world().full_hash(), run.play(1_500_000).full_hash());
     session.act(Action::TogglePlay);
     play_for_ms(&mut session, 3000);
-    assert_eq!(session.world().state_hash(), run.play(session.world().now_us()).state_hash());
+    assert_eq!(session.world().full_hash(), run.play(session.world().now_us()).full_hash());
     assert_eq!(session.run(), run);
 }

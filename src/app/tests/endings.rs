@@ -99,9 +99,9 @@ fn the_release_after_a_scenario_is_recorded_as_a_command() {
     let mut reached = figure_8();
     reached.reach(played.world().now_us());
     assert_eq!(reached.run(), played.run());
-    assert_eq!(reached.world().state_hash(), played.world().state_hash());
+    assert_eq!(reached.world().full_hash(), played.world().full_hash());
     let replayed = played.run().play(played.world().now_us());
-    assert_eq!(replayed.state_hash(), played.world().state_hash());
+    assert_eq!(replayed.full_hash(), played.world().full_hash());
     assert_eq!(played.end(), crate::session::Aside::Gone, "the reader has not changed anything");
     played.act(Action::Travel(Travel::Undo));
     assert_eq!(played.hold(), Some(Hold::Everything));

@@ -48,7 +48,7 @@ fn next_and_back_visit_every_beat_with_the_same_states() {
         for (place, beat) in script.beats.iter().enumerate() {
             assert_eq!(card(&session).place, place, "{}", lesson.name);
             assert_eq!(session.history().moment(), beat.at, "{} beat {place}", lesson.name);
-            hashes.push(session.world().state_hash());
+            hashes.push(session.world().full_hash());
             session.refresh();
             let listed = session.feed().last_seq();
             assert_eq!(listed, session.world().last_seq(), "{} beat {place}: the events lag", lesson.name);
@@ -59,7 +59,7 @@ fn next_and_back_visit_every_beat_with_the_same_states() {
         for place in (0..script.beats.len()).rev() {
             session.act(Action::Lesson(LessonStep::Back));
             assert_eq!(
-                (card(&session).place, session.world().state_hash()),
+                (card(&session).place, session.world().full_hash()),
                 (place, hashes[place]),
                 "{}",
                 lesson.name
@@ -166,7 +166,7 @@ fn next_returns_to_the_lesson_after_a_user_command() {
     for _ in 0..4 {
         next(&mut session);
     }
-    let (before, hash) = (card(&session), session.world().state_hash());
+    let (before, hash) = (card(&session), session.world().full_hash());
     assert!(!before.left);
     session.act(Action::Do(recraft_sim::command::Command::Crash { node: NodeId(1) }));
     session.act(Action::TogglePlay);
@@ -176,7 +176,7 @@ fn next_returns_to_the_lesson_after_a_user_command() {
     assert!(card(&session).left && card(&session).shows().is_empty());
     assert_eq!(card(&session).place, before.place);
     session.act(Action::Lesson(LessonStep::Next));
-    assert_eq!((card(&session), session.world().state_hash()), (before, hash));
+    assert_eq!((card(&session), session.world().full_hash()), (before, hash));
     next(&mut session);
     assert!(!card(&session).left);
 }
@@ -185,13 +185,13 @@ fn next_returns_to_the_lesson_after_a_user_command() {
 fn next_returns_to_the_lesson_after_its_branch_was_deleted() {
     let mut session = begin(&lesson_2());
     next(&mut session);
-    let (before, hash) = (card(&session), session.world().state_hash());
+    let (before, hash) = (card(&session), session.world().full_hash());
     let script = session.history().branch().id();
     session.act(Action::Do(recraft_sim::command::Command::Crash { node: NodeId(2) }));
     session.act(Action::Travel(Travel::Remove(script)));
     assert!(card(&session).left);
     session.act(Action::Lesson(LessonStep::Next));
-    assert_eq!((card(&session), session.world().state_hash()), (before, hash));
+    assert_eq!((card(&session), session.world().full_hash()), (before, hash));
 }
 
 #[test]
@@ -276,10 +276,10 @@ fn closing_a_lesson_keeps_its_run() {
     let mut session = begin(&lesson);
     next(&mut session);
     session.act(Action::Select(Some(Selection::Node(NodeId(1)))));
-    let hash = session.world().state_hash();
+    let hash = session.world().full_hash();
     session.act(Action::Lesson(LessonStep::Close));
     assert!(session.lesson().is_none());
-    assert_eq!(session.world().state_hash(), hash);
+    assert_eq!(session.world().full_hash(), hash);
     session.play_lesson(lesson.clone(), 3);
     session.load(lesson.script.run.clone(), 0);
     assert!(session.lesson().is_none());

@@ -31,7 +31,7 @@ fn open_lesson(session: &mut Session) {
 /// Everything that must be the same when a run comes back.
 fn state_of(session: &Session) -> impl PartialEq + std::fmt::Debug + use<> {
     let branches: Vec<_> = session.history().branches().map(|branch| (branch.id(), branch.head())).collect();
-    let (moment, hash) = (session.history().moment(), session.world().state_hash());
+    let (moment, hash) = (session.history().moment(), session.world().full_hash());
     (branches, session.run(), moment, hash, session.selection(), session.preset())
 }
 

@@ -116,8 +116,7 @@ fn the_run_stops_at_the_goal_and_can_be_watched_again() {
     assert_eq!((card(&session).left(), session.history().branches().count()), (Some(3), 2));
     solve(&mut session);
     assert!(!session.playback().is_moving() && session.history().is_at_head(), "it stops at the goal");
-    let (end, hash, used) =
-        (session.history().moment(), session.world().state_hash(), card(&session).actions);
+    let (end, hash, used) = (session.history().moment(), session.world().full_hash(), card(&session).actions);
     assert_eq!(used.len(), 3);
     // Now everything is allowed, and nothing of it belongs to the solution.
     session.act(Action::Do(session.isolation(NodeId(4))));
@@ -136,7 +135,7 @@ fn the_run_stops_at_the_goal_and_can_be_watched_again() {
         assert!(real_ms < 60_000.0, "the film does not end");
     }
     assert!(real_ms > 2_000.0, "nobody can follow a film of {real_ms} ms");
-    assert_eq!((session.history().moment(), session.world().state_hash()), (end, hash));
+    assert_eq!((session.history().moment(), session.world().full_hash()), (end, hash));
     assert!(card(&session).is_solved && !card(&session).shows_film);
 }
 
@@ -163,7 +162,7 @@ fn an_unfinished_attempt_continues_after_a_reload() {
     let attempt = session.attempt().expect("an attempt");
     let mut later = begin();
     later.continue_attempt(attempt.clone());
-    assert_eq!((later.world().state_hash(), card(&later).left()), (session.world().state_hash(), Some(2)));
+    assert_eq!((later.world().full_hash(), card(&later).left()), (session.world().full_hash(), Some(2)));
     later.act(Action::Travel(Travel::Undo));
     assert_eq!(card(&later).left(), Some(3));
     later.act(Action::Task(TaskStep::Again));

@@ -119,7 +119,7 @@ fn every_important_event_counts_as_a_step() {
 fn a_command_in_the_past_starts_a_second_branch() {
     let mut session = figure_3_session(3_000_000);
     let first = session.history().branch().id();
-    let future = session.world().state_hash();
+    let future = session.world().full_hash();
     travel(&mut session, Travel::To(1_300_000));
     session.act(Action::Do(Command::Crash { node: NodeId(2) }));
     assert_eq!((session.complaint(), session.history().branches().count()), (None, 2));
@@ -129,7 +129,7 @@ fn a_command_in_the_past_starts_a_second_branch() {
     travel(&mut session, Travel::Switch(first));
     assert!(!session.playback().is_moving() && !session.history().is_at_head());
     travel(&mut session, Travel::Head);
-    assert_eq!(session.world().state_hash(), future);
+    assert_eq!(session.world().full_hash(), future);
 }
 
 #[test]
@@ -242,7 +242,7 @@ fn a_run_can_go_to_any_past_or_future_time() {
     let mut session = Session::new(Preset::Three, 3);
     for us in [700_000, 100_000, 1_900_000, 0] {
         session.reach(us);
-        assert_eq!(session.world().state_hash(), Preset::Three.run(3).play(us).state_hash(), "{us}");
+        assert_eq!(session.world().full_hash(), Preset::Three.run(3).play(us).full_hash(), "{us}");
         assert!(!session.playback().is_playing());
     }
     session.act(Action::TogglePlay);

@@ -79,8 +79,7 @@ pub struct Coming {
     /// A title for the run, if it did not start with a preset.
     pub title: Option<String>,
     pub looks: Looks,
-    to: Moment,
-    mark: u32,
+    shared: Shared,
 }
 
 impl Coming {
@@ -96,22 +95,22 @@ impl Coming {
             Origin::Setup => (None, Some(title_of(&shared.run))),
         };
         let looks = Looks::of(&shared.view);
-        let history = History::new(shared.run);
-        Ok(Self { history, preset, title, looks, to: shared.at, mark: shared.mark })
+        let history = History::new(shared.run.clone());
+        Ok(Self { history, preset, title, looks, shared })
     }
 
     /// Plays for about as long as a frame can take. Returns whether the run has arrived.
     pub fn go_on(&mut self) -> bool {
-        if self.history.play(self.to.at_us, HAPPENINGS_A_FRAME, Kinds::NONE) == Played::Interrupted {
+        if self.history.play(self.shared.at.at_us, HAPPENINGS_A_FRAME, Kinds::NONE) == Played::Interrupted {
             return false;
         }
-        self.history.seek(self.to);
+        self.history.seek(self.shared.at);
         true
     }
 
     /// The present time and the time to reach, in simulated microseconds.
     pub fn way_us(&self) -> (u64, u64) {
-        (self.history.moment().at_us, self.to.at_us)
+        (self.history.moment().at_us, self.shared.at.at_us)
     }
 
     /// Shows the run in place of the current one, paused.
@@ -120,9 +119,9 @@ impl Coming {
         session.open(self.history, self.preset.unwrap_or(Preset::Five), speed, selection);
     }
 
-    /// After the arrival: whether the run has reached the same state as on the sender's page.
+    /// After the arrival: `false` if the link shows that the sender saw another state.
     pub fn goes_as_it_did(&self) -> bool {
-        self.mark == Shared::mark_of(self.history.world())
+        !self.shared.differs_from(self.history.world())
     }
 }
 
@@ -273,7 +272,7 @@ mod tests {
     fn a_link_restores_the_branch_the_moment_and_the_selection() {
         let session = session_with_branch();
         let reader = open_shared_link(&session, false);
-        assert_eq!(reader.world().state_hash(), session.world().state_hash());
+        assert_eq!(reader.world().full_hash(), session.world().full_hash());
         assert_eq!(reader.history().moment(), session.history().moment());
         assert_eq!(reader.run(), session.run());
         assert_eq!((reader.selection(), reader.playback().speed), (session.selection(), Speed::rung(9)));
@@ -286,7 +285,7 @@ mod tests {
         let mut reader = open_shared_link(&session, true);
         assert_eq!((reader.world().now_us(), reader.selection()), (0, None));
         reader.history_mut().play_to(1_200_000);
-        assert_eq!(reader.world().state_hash(), session.world().state_hash());
+        assert_eq!(reader.world().full_hash(), session.world().full_hash());
     }
 
     #[test]
@@ -295,7 +294,7 @@ mod tests {
         session.act(Action::Travel(crate::session::Travel::Undo));
         let reader = open_shared_link(&session, false);
         assert_eq!(reader.history().moment(), session.history().moment());
-        assert_eq!(reader.world().state_hash(), session.world().state_hash());
+        assert_eq!(reader.world().full_hash(), session.world().full_hash());
     }
 
     #[test]
@@ -336,12 +335,22 @@ mod tests {
     }
 
     #[test]
-    fn a_run_with_a_different_state_hash_is_detected() {
+    fn a_run_that_differs_is_detected() {
         let code = shared(&session_with_branch(), false, Tab::Logs).unwrap();
-        let mut coming = Coming::read(&code, &[]).unwrap();
-        coming.mark ^= 1;
+        let mut changed = Shared::read(&code, &[]).unwrap();
+        changed.run.commands[0].command = Command::Crash { node: NodeId(3) };
+        let mut coming = Coming::read(&changed.write().unwrap(), &[]).unwrap();
         while !coming.go_on() {}
         assert!(!coming.goes_as_it_did());
+    }
+
+    #[test]
+    fn a_link_of_an_earlier_release_does_not_claim_to_differ() {
+        let (_, code) = read("AQABAQEAAoeRKgAD5McMAQMA69g2Ai7EAgA").unwrap();
+        let mut coming = Coming::read(&code, &[]).unwrap();
+        while !coming.go_on() {}
+        assert!(coming.goes_as_it_did());
+        assert_eq!(coming.history.moment(), Moment { at_us: 896_107, given: 2 });
     }
 
     #[test]

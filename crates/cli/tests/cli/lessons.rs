@@ -36,7 +36,7 @@ fn every_lesson_passes_and_can_be_replayed() {
         let failures: Vec<_> = report.told.iter().filter(|told| told.failure().is_some()).collect();
         assert!(report.passed(), "{name}: {failures:?} {:?}", report.unforeseen().next());
         let until_us = report.world.now_us();
-        assert_eq!(report.run.play(until_us).state_hash(), report.world.state_hash(), "{name} replays");
+        assert_eq!(report.run.play(until_us).full_hash(), report.world.full_hash(), "{name} replays");
     }
 }
 

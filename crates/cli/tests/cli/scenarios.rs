@@ -22,14 +22,10 @@ fn every_library_scenario_passes_and_replays() {
         let expectations = report.told.iter().filter(|told| matches!(told.what, Telling::Expected(_)));
         assert!(expectations.count() >= 5, "{name} expects too little");
         let until_us = report.world.now_us();
-        assert_eq!(report.run.play(until_us).state_hash(), report.world.state_hash(), "{name} replays");
+        assert_eq!(report.run.play(until_us).full_hash(), report.world.full_hash(), "{name} replays");
         let again = parse(&write(&report.run, until_us)).expect("it can be written and read");
         let again = play(&again);
-        assert_eq!(
-            (&again.run, again.world.state_hash()),
-            (&report.run, report.world.state_hash()),
-            "{name}"
-        );
+        assert_eq!((&again.run, again.world.full_hash()), (&report.run, report.world.full_hash()), "{name}");
     }
 }
 

@@ -32,7 +32,9 @@ fn link(run: Run, at_us: u64) -> (String, String) {
 
 #[test]
 fn runs_end_in_the_same_states_in_the_browser_and_natively() {
-    let links: Vec<_> = runs().into_iter().map(|(run, at_us)| link(run, at_us)).collect();
+    // The hash has the timers and the messages on their way. Any other hidden difference needs time to become visible.
+    let twice = |(run, at_us): (Run, u64)| [link(run.clone(), at_us), link(run, at_us + 2_000_000)];
+    let links: Vec<_> = runs().into_iter().flat_map(twice).collect();
     in_each_browser(|page| {
         open(page, "same-run", "<recraft-lab id=a preset=three></recraft-lab>")?;
         frame(page, "#a")?;

@@ -32,7 +32,7 @@ fn a_command_at_the_head_continues_the_branch() {
 #[test]
 fn a_new_branch_from_the_past_leaves_the_old_branch_unchanged() {
     let mut history = history_with_a_crash();
-    let (first, before) = (history.branch().id(), history.world().state_hash());
+    let (first, before) = (history.branch().id(), history.world().full_hash());
     history.seek(history.undo_to().unwrap());
     history.act(crash(3)).unwrap();
     history.play_to(4_000_000);
@@ -43,7 +43,7 @@ fn a_new_branch_from_the_past_leaves_the_old_branch_unchanged() {
     assert_eq!(history.run().commands.len(), 1);
     assert_same(&history, &history.run());
     assert!(history.switch(first));
-    assert_eq!((history.world().now_us(), history.world().state_hash()), (3_000_000, before));
+    assert_eq!((history.world().now_us(), history.world().full_hash()), (3_000_000, before));
     assert!(history.is_at_head());
 }
 
@@ -55,17 +55,17 @@ fn a_command_can_be_left_out() {
     assert_eq!(history.leave_out(), Ok(true));
     assert_eq!(history.branch().fork().and_then(|fork| fork.without.clone()), Some(crash(2)));
     history.play_to(3_000_000);
-    assert_eq!(history.world().state_hash(), Preset::Five.run(1).play(3_000_000).state_hash());
+    assert_eq!(history.world().full_hash(), Preset::Five.run(1).play(3_000_000).full_hash());
 }
 
 #[test]
 fn a_refused_command_in_the_past_does_not_create_a_branch() {
     let mut history = history_with_a_crash();
     history.seek_us(2_500_000);
-    let (before, seq) = (history.world().state_hash(), history.world().last_seq());
+    let (before, seq) = (history.world().full_hash(), history.world().last_seq());
     assert!(matches!(history.act(crash(2)), Err(NotDone::Refused(_))));
     assert_eq!((history.branches().count(), history.run().commands.len()), (1, 1));
-    assert_eq!((history.world().state_hash(), history.world().last_seq()), (before, seq));
+    assert_eq!((history.world().full_hash(), history.world().last_seq()), (before, seq));
 }
 
 #[test]
@@ -127,11 +127,11 @@ fn deleting_a_branch_moves_its_children_to_its_parent() {
     history.seek_us(2_000_000);
     history.act(crash(4)).unwrap();
     let third = history.branch().id();
-    let hash = history.world().state_hash();
+    let hash = history.world().full_hash();
     assert!(history.remove(second));
     let fork = history.get(third).and_then(|branch| branch.fork().cloned()).unwrap();
     assert_eq!((fork.parent, fork.at.at_us), (first, 1_000_000));
-    assert_eq!((history.branch().id(), history.world().state_hash()), (third, hash));
+    assert_eq!((history.branch().id(), history.world().full_hash()), (third, hash));
     assert!(history.remove(third));
     assert_eq!(history.branch().id(), first);
     assert!(!history.remove(first), "the last one stays");
@@ -171,18 +171,18 @@ fn at_the_limit_the_oldest_branch_without_a_name_goes() {
 #[test]
 fn after_undo_the_run_goes_on_without_the_command() {
     let mut history = history_with_a_crash();
-    let (first, end) = (history.branch().id(), history.world().state_hash());
+    let (first, end) = (history.branch().id(), history.world().full_hash());
     assert_eq!(history.undo(), Ok(true));
     assert_eq!((history.moment(), history.is_at_head()), (Moment { at_us: 2_000_000, given: 0 }, true));
     assert_eq!(history.undo(), Ok(false), "there is nothing more to undo");
     history.play_to(3_000_000);
-    assert_eq!(history.world().state_hash(), Preset::Five.run(1).play(3_000_000).state_hash());
+    assert_eq!(history.world().full_hash(), Preset::Five.run(1).play(3_000_000).full_hash());
     // Redo brings it back, and with it the future that it had.
     assert_eq!(history.redone().map(|timed| &timed.command), Some(&crash(2)));
     assert_eq!(history.redo(), Ok(true));
     assert_eq!((history.branch().id(), history.moment().given), (first, 1));
     history.seek_us(3_000_000);
-    assert_eq!(history.world().state_hash(), end);
+    assert_eq!(history.world().full_hash(), end);
     assert_eq!(history.redo(), Ok(false));
 }
 
@@ -238,7 +238,7 @@ fn a_history_plays_unsorted_commands_like_a_plain_run() {
     let mut run: Run = scenario();
     run.commands.swap(0, 4);
     let history = played(&run, 6_000_000);
-    assert_eq!(history.world().state_hash(), run.play(6_000_000).state_hash());
+    assert_eq!(history.world().full_hash(), run.play(6_000_000).full_hash());
 }
 
 #[test]

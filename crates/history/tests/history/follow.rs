@@ -43,7 +43,7 @@ fn a_follower_measures_its_branch_in_slices_of_any_size() {
         later.play_to(6_000_000);
         assert!(!follower.has_arrived(&later));
         follow_to_the_head(&mut follower, &later, slice);
-        assert_eq!(follower.world().state_hash(), later.world().state_hash(), "{slice}");
+        assert_eq!(follower.world().full_hash(), later.world().full_hash(), "{slice}");
         assert_eq!(follower.measure().between(0, 6_000_000), expected_measure(&later).between(0, 6_000_000));
     }
 }

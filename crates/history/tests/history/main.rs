@@ -59,7 +59,7 @@ fn world_without_jumps(run: &Run, to: Moment) -> World {
 fn assert_same(history: &History, run: &Run) {
     let (expected, world) = (world_without_jumps(run, history.moment()), history.world());
     let moment = history.moment();
-    assert_eq!(expected.state_hash(), world.state_hash(), "{moment:?}");
+    assert_eq!(expected.full_hash(), world.full_hash(), "{moment:?}");
     assert_eq!((expected.now_us(), expected.last_seq()), (world.now_us(), world.last_seq()));
     assert_eq!(expected.statistics(), world.statistics());
     let recorded = world.events().count();

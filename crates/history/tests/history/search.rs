@@ -130,9 +130,9 @@ fn arrivals_at_a_node_are_found_in_both_directions() {
 #[test]
 fn searching_after_the_head_does_not_change_the_run() {
     let mut history = played(&scenario(), 100_000);
-    let before = history.world().state_hash();
+    let before = history.world().full_hash();
     let to = history.next(Stop::At(Kinds::ELECTIONS)).unwrap();
-    assert_eq!((history.world().state_hash(), history.branch().head().at_us), (before, 100_000));
+    assert_eq!((history.world().full_hash(), history.branch().head().at_us), (before, 100_000));
     assert_eq!(history.play(to.at_us + 1_000_000, u64::MAX, Kinds::ELECTIONS), Played::ToAMark);
     assert_eq!(history.moment(), to);
     assert_eq!(history.next(Stop::At(Kinds::VIOLATIONS)), None);

@@ -316,7 +316,7 @@ fn planning_a_split(stage: &Stage) -> Scene {
 #[test]
 fn a_planned_split_is_drawn_before_the_cluster_knows_it() {
     let stage = Stage::with_leader(6);
-    let before = stage.world.state_hash();
+    let before = stage.world.full_hash();
     let scene = planning_a_split(&stage);
     let border = scene.seams().next().unwrap().lines[0].0.x;
     for node in scene.nodes() {
@@ -326,7 +326,7 @@ fn a_planned_split_is_drawn_before_the_cluster_knows_it() {
         scene.titles().filter_map(|title| Some(title.state.as_ref()?.text.as_str())).collect();
     assert_eq!(titles, ["c2: 3 nodes", "c3: 3 nodes"]);
     assert!(scene.keys().all(|keys| !keys.served) && scene.hulls().count() == 1);
-    assert_eq!(stage.world.state_hash(), before);
+    assert_eq!(stage.world.full_hash(), before);
 }
 
 #[test]

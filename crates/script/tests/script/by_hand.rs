@@ -64,7 +64,7 @@ fn a_run_by_hand_replays_without_its_scenario() {
         "nodes 5\nhold everything\nn1 starts an election, reaching n2 n3\nn1 replicates to n4\nafter 1s\nrelease everything\nafter 3s\nexpect everything is settled",
     );
     let replayed = report.run.play(report.world.now_us());
-    assert_eq!(replayed.state_hash(), report.world.state_hash());
+    assert_eq!(replayed.full_hash(), report.world.full_hash());
 }
 
 #[test]

@@ -92,7 +92,7 @@ fn moments_told(scenario: &Scenario) -> Vec<(Moment, u64)> {
     while player.step() {
         for told in &player.told()[known..] {
             if !matches!(told.what, Telling::Expected(_) | Telling::Failed(_)) {
-                moments.push((told.at, player.world().state_hash()));
+                moments.push((told.at, player.world().full_hash()));
             }
         }
         known = player.told().len();
@@ -107,7 +107,7 @@ fn seeking_restores_the_state_of_every_beat() {
         let mut history = played(lesson);
         for (at, hash) in told.iter().rev().chain(&told) {
             history.seek(*at);
-            assert_eq!(history.world().state_hash(), *hash, "{} at {at:?}", lesson.name);
+            assert_eq!(history.world().full_hash(), *hash, "{} at {at:?}", lesson.name);
         }
         let mut moments: Vec<Moment> = lesson.script.beats.iter().map(|beat| beat.at).collect();
         moments.dedup();

@@ -66,7 +66,7 @@ fn one_node_compacts_its_log_and_the_logs_still_agree() {
          expect key x = 2 in c1\nadd n4 to c1\nuntil everything is settled\nexpect logs of c1 agree"
     ));
     let replayed = report.run.play(report.world.now_us());
-    assert_eq!(replayed.state_hash(), report.world.state_hash());
+    assert_eq!(replayed.full_hash(), report.world.full_hash());
 }
 
 #[test]
@@ -92,7 +92,7 @@ fn a_paused_leader_is_replaced_and_steps_down_on_resume() {
          after 1s\nresume n1\nuntil everything is settled\nexpect n1 follows and not n1 is paused\nexpect key x = 1 in c1"
     ));
     let replayed = report.run.play(report.world.now_us());
-    assert_eq!(replayed.state_hash(), report.world.state_hash());
+    assert_eq!(replayed.full_hash(), report.world.full_hash());
     assert!(must_fail(&format!("{SETUP}pause n1\nn1 times out")).contains("resume it first"));
     assert!(must_fail(&format!("{SETUP}resume n1")).contains("already running"));
     must_pass(&format!("{SETUP}pause n2\ncrash n2\nrestart n2\nuntil everything is settled"));

@@ -132,7 +132,7 @@ fn the_seed_chooses_nodes_times_and_logs() {
                  expect n1 is up\nafter 5ms to 60ms\nlet rest be every node of c1 that is up\nexpect each of rest is up\nexpect each of lost is down";
     let runs: Vec<_> = (0..20).map(|seed| must_pass(&format!("seed {seed}\n{story}"))).collect();
     let again = must_pass(&format!("seed 3\n{story}"));
-    assert_eq!((&again.run, again.world.state_hash()), (&runs[3].run, runs[3].world.state_hash()));
+    assert_eq!((&again.run, again.world.full_hash()), (&runs[3].run, runs[3].world.full_hash()));
     let mut sizes: Vec<usize> = runs.iter().map(|run| run.run.setup.clusters[0].members.len()).collect();
     sizes.sort_unstable();
     sizes.dedup();

@@ -31,7 +31,7 @@ fn round_trip(run: &Run, until_us: u64) -> String {
     assert_eq!(report.run.commands.len(), run.commands.len(), "{text}");
     let until_us = until_us.max(run.last_command_us());
     assert_eq!(report.world.now_us(), until_us);
-    assert_eq!(report.world.state_hash(), run.play(until_us).state_hash());
+    assert_eq!(report.world.full_hash(), run.play(until_us).full_hash());
     text
 }
 

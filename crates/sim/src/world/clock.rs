@@ -58,7 +58,7 @@ impl World {
             return Err(CommandError::BadClock);
         }
         let before = self.clocks.get(&node).copied().unwrap_or_default();
-        self.change_clock(node, Clock { speed_ppm, ..before });
+        self.clocks.insert(node, Clock { speed_ppm, ..before });
         for timer in TIMERS {
             let left_us = match &self.held {
                 Some(held) => held.timers.get(&(node, timer)).copied(),
@@ -86,7 +86,7 @@ impl World {
             return Err(CommandError::BadTiming(TimeSetting::ElectionTimeout));
         }
         let before = self.clocks.get(&node).copied().unwrap_or_default();
-        self.change_clock(node, Clock { election: timeout, ..before });
+        self.clocks.insert(node, Clock { election: timeout, ..before });
         let settings = self.settings_of(node);
         if let Some(server) = self.servers.get_mut(&node) {
             server.node.set_settings(settings);
@@ -95,14 +95,5 @@ impl World {
             self.set_timer(node, Timer::Election, Some(settings.timing.election));
         }
         Ok(())
-    }
-
-    fn change_clock(&mut self, node: NodeId, clock: Clock) {
-        // Usual clocks are not part of the state, so that other runs keep their hashes.
-        if clock == Clock::default() {
-            self.clocks.remove(&node);
-        } else {
-            self.clocks.insert(node, clock);
-        }
     }
 }

@@ -13,13 +13,13 @@ mod admin;
 mod clients;
 mod clock;
 mod commands;
+mod hashes;
 mod hold;
 mod manager;
 mod notes;
 mod pause;
 mod traffic;
 
-use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use recraft_checks::Checker;
@@ -39,7 +39,6 @@ use crate::baseline::Manager;
 use crate::client::{Client, ClientView, Directory, Proposed};
 use crate::event::{Event, What};
 use crate::flight::{Endpoint, Fate, Flight, FlightId};
-use crate::hash::StableHasher;
 use crate::network::{Flights, Network};
 use crate::queue::{Happening, Queue};
 use crate::requests::Requests;
@@ -83,7 +82,7 @@ pub struct World {
     held: Option<hold::Held>,
     /// The inputs that wait for each paused process.
     paused: Table<NodeId, Vec<Input>>,
-    /// The nodes whose clocks are not like the others.
+    /// The clocks that a command has changed.
     clocks: Table<NodeId, clock::Clock>,
     lineage: Lineage,
     clusters_named: u32,
@@ -293,39 +292,6 @@ impl World {
         }
         self.now_us = self.now_us.max(us);
         self.flights.sweep(self.now_us);
-    }
-
-    /// A hash of the present state: servers with disk and memory, queue, network, messages, clients, clock
-    /// and random generator. Equal runs have equal hashes, natively and in WebAssembly. The hash leaves out
-    /// the record of the past: events, statistics and checks.
-    #[must_use]
-    pub fn state_hash(&self) -> u64 {
-        let mut hasher = StableHasher::default();
-        self.now_us.hash(&mut hasher);
-        self.rng.hash(&mut hasher);
-        self.queue.hash(&mut hasher);
-        self.servers.hash(&mut hasher);
-        self.network.hash(&mut hasher);
-        self.flights.hash(&mut hasher);
-        self.clients.hash(&mut hasher);
-        self.directory.hash(&mut hasher);
-        self.load.hash(&mut hasher);
-        self.manager.hash(&mut hasher);
-        self.held.hash(&mut hasher);
-        self.lineage.hash(&mut hasher);
-        self.settings.hash(&mut hasher);
-        (self.clusters_named, self.transactions_named).hash(&mut hasher);
-        // Only then, so that runs without pauses and with the usual clocks and rules keep their old hashes.
-        if !self.paused.is_empty() {
-            self.paused.hash(&mut hasher);
-        }
-        if !self.clocks.is_empty() {
-            self.clocks.hash(&mut hasher);
-        }
-        if let Some(rules) = self.changed_rules() {
-            rules.text().hash(&mut hasher);
-        }
-        hasher.finish()
     }
 
     pub fn servers(&self) -> impl DoubleEndedIterator<Item = &Server> {

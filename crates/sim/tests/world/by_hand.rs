@@ -134,7 +134,7 @@ fn a_manual_run_can_be_replayed_from_its_commands() {
     give(&mut world, &mut run, Command::Release);
     world.run_until(2 * SECOND);
     assert!(world.cluster(crate::stage::c(1)).is_some_and(|view| view.leader == Some(n(2))));
-    assert_eq!(run.play(2 * SECOND).state_hash(), world.state_hash());
+    assert_eq!(run.play(2 * SECOND).full_hash(), world.full_hash());
 }
 
 #[test]
@@ -212,9 +212,9 @@ fn a_message_cannot_cross_a_cut_link() {
     let flight = first_message(&mut world, 2);
     order(&mut world, Command::Catch { flight });
     order(&mut world, Command::CutLink { from: n(1), to: n(2) });
-    let before = world.state_hash();
+    let before = world.full_hash();
     assert_eq!(world.command(Command::Arrive { flight }), Err(CommandError::LinkIsCut(flight)));
-    assert_eq!(world.state_hash(), before);
+    assert_eq!(world.full_hash(), before);
     order(&mut world, Command::MendLink { from: n(1), to: n(2) });
     order(&mut world, Command::Arrive { flight });
     assert!(world.flight(flight).is_none());

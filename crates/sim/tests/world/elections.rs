@@ -103,11 +103,11 @@ fn a_vote_survives_a_crash() {
 #[test]
 fn a_refused_command_does_not_change_the_world() {
     let mut world = cluster(3, 0, 6);
-    let (hash, seq) = (world.state_hash(), world.last_seq());
+    let (hash, seq) = (world.full_hash(), world.last_seq());
     assert_eq!(world.command(Command::Crash { node: n(9) }), Err(CommandError::UnknownNode(n(9))));
     assert_eq!(world.command(Command::Restart { node: n(1) }), Err(CommandError::NodeUp(n(1))));
     assert_eq!(world.command(Command::AddSpare { node: n(1) }), Err(CommandError::NodeExists(n(1))));
     let groups = vec![NodeSet::from([1, 7])];
     assert_eq!(world.command(Command::Partition { groups }), Err(CommandError::UnknownNode(n(7))));
-    assert_eq!((world.state_hash(), world.last_seq()), (hash, seq + 4));
+    assert_eq!((world.full_hash(), world.last_seq()), (hash, seq + 4));
 }

@@ -6,6 +6,7 @@ mod code;
 mod elections;
 mod faults;
 mod figure_3;
+mod hashes;
 mod hunt;
 mod managed;
 mod membership;

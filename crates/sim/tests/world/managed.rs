@@ -268,10 +268,10 @@ fn a_managed_merge_takes_longer_with_low_bandwidth() {
 #[test]
 fn a_refused_manager_command_does_not_change_the_world() {
     let mut world = cluster(6, 1, 1);
-    let before = world.state_hash();
+    let before = world.full_hash();
     let mut refused = |command: Command, error: CommandError| {
         assert_eq!(world.command(command), Err(error));
-        assert_eq!(world.state_hash(), before);
+        assert_eq!(world.full_hash(), before);
     };
     let split = |into| Command::ManagedSplit { cluster: c(1), into };
     refused(split(vec![part([1, 2, 3, 4, 5, 6], "", "")]), CommandError::BadParts(c(1)));

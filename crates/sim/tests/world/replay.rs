@@ -22,13 +22,13 @@ fn busy() -> Run {
 #[test]
 fn the_same_run_always_gives_the_same_state_and_events() {
     let (one, other) = (busy().play(12_000_000), busy().play(12_000_000));
-    assert_eq!(one.state_hash(), other.state_hash());
+    assert_eq!(one.full_hash(), other.full_hash());
     assert!(one.events().eq(other.events()));
 }
 
 #[test]
 fn different_seeds_give_different_runs() {
-    let hash = |seed| Preset::Five.run(seed).play(2_000_000).state_hash();
+    let hash = |seed| Preset::Five.run(seed).play(2_000_000).full_hash();
     assert_ne!(hash(1), hash(2));
 }
 
@@ -37,7 +37,7 @@ fn a_run_read_from_json_gives_the_same_state() {
     let run = busy();
     let read: Run = serde_json::from_str(&serde_json::to_string(&run).unwrap()).unwrap();
     assert_eq!(read, run);
-    assert_eq!(read.play(12_000_000).state_hash(), run.play(12_000_000).state_hash());
+    assert_eq!(read.play(12_000_000).full_hash(), run.play(12_000_000).full_hash());
 }
 
 #[test]
@@ -50,7 +50,7 @@ fn the_step_size_does_not_change_a_run() {
         done = run.play_on(&mut world, done, frame * 16_667);
     }
     run.play_on(&mut world, done, 7_000_000);
-    assert_eq!(world.state_hash(), whole.state_hash());
+    assert_eq!(world.full_hash(), whole.full_hash());
     assert!(world.events().eq(whole.events()));
 }
 
@@ -64,7 +64,7 @@ fn a_copied_world_continues_like_the_original() {
         copy.step();
     }
     copy.run_until(4_000_000);
-    assert_eq!(world.state_hash(), copy.state_hash());
+    assert_eq!(world.full_hash(), copy.full_hash());
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn the_checks_do_not_change_the_run() {
     let run = busy();
     let mut unchecked = recraft_sim::world::World::new(run.setup.clone()).without_checks();
     run.play_on(&mut unchecked, 0, 7_000_000);
-    assert_eq!(unchecked.state_hash(), run.play(7_000_000).state_hash());
+    assert_eq!(unchecked.full_hash(), run.play(7_000_000).full_hash());
 }
 
 #[test]
@@ -82,6 +82,6 @@ fn a_run_without_checks_and_events_has_the_same_state() {
     let mut bare = bare.without_checks().without_record();
     run.play_on(&mut bare, 0, 7_000_000);
     let seen = run.play(7_000_000);
-    assert_eq!((bare.state_hash(), bare.statistics()), (seen.state_hash(), seen.statistics()));
+    assert_eq!((bare.full_hash(), bare.statistics()), (seen.full_hash(), seen.statistics()));
     assert!(bare.last_seq() < seen.last_seq() && bare.events().next().is_none());
 }
