@@ -10,7 +10,7 @@ use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
-pub use crate::node_set::NodeSet;
+pub use crate::containers::node_set::NodeSet;
 
 /// One server. Shown as `n3`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -94,6 +94,11 @@ pub struct LogId {
     pub at: EpochTerm,
     /// The position of the entry in the log.
     pub index: Index,
+}
+
+impl LogId {
+    /// No entry: the position before the first one. Every log has it, and every entry is later.
+    pub const NONE: Self = Self { at: EpochTerm::new(0, 0), index: 0 };
 }
 
 impl fmt::Display for LogId {

@@ -4,19 +4,19 @@
 //! the end of the epoch. Then it enters the next epoch in one step.
 
 use alloc::sync::Arc;
-use alloc::vec::Vec;
 
 use crate::config::{ConfigEntry, Stage};
 use crate::durable::Left;
+use crate::entries::Entries;
 use crate::io::{Output, Timer};
 use crate::log::{Entry, Log};
-use crate::message::Body;
+use crate::message::{Body, Message};
 use crate::mistakes::Mistake;
-use crate::node::replication::is_a_run;
+use crate::node::append::is_contiguous;
 use crate::node::{Node, Pulling, Role};
 use crate::observation::{Crossing, Observation, StepDown};
 use crate::past::Past;
-use crate::snapshot::Snapshot;
+use crate::snapshot::{Passed, Snapshot};
 use crate::types::{ClusterId, EpochTerm, Index, LogId, NodeId, NodeSet};
 
 impl Node {
@@ -42,7 +42,7 @@ impl Node {
 
     /// Asks the next node, because there was no answer. Also asks again for the snapshots of a merge.
     pub(super) fn on_pull_due(&mut self, out: &mut Output) {
-        self.gather_parts(out);
+        self.request_missing_parts(out);
         let Some(pulling) = self.volatile.pulling else { return };
         let candidates = self.configuration().members.clone();
         let tries = pulling.tries + 1;
@@ -78,12 +78,8 @@ impl Node {
         let passed = self.durable.passed.get(&cluster).filter(|passed| !passed.released);
         let (boundary, body) = if let Some(passed) = passed {
             let boundary = passed.snapshot.last;
-            let mut entries: Vec<_> = passed.log.slice(first, boundary.index).cloned().collect();
-            if has_state && entries.first().is_some_and(|entry| entry.id.index == first) {
-                if self.settings.makes(Mistake::PullPastBoundary) && self.epoch_start() == boundary.index {
-                    entries.extend(self.durable.log.slice(boundary.index + 1, self.volatile.commit).cloned());
-                }
-                (boundary, Body::PulledLog { cluster, entries: entries.into() })
+            if has_state && first <= boundary.index && passed.log.get(first).is_some() {
+                (boundary, Body::PulledLog { cluster, entries: self.entries_to_pull(passed, first) })
             } else {
                 (boundary, Body::PulledSnapshot { snapshot: passed.snapshot.clone() })
             }
@@ -96,8 +92,16 @@ impl Node {
         self.send(to, body, out);
     }
 
+    /// The entries from `first` up to the epoch boundary. Later entries belong to another cluster.
+    fn entries_to_pull(&self, passed: &Passed, first: Index) -> Entries {
+        let boundary = passed.snapshot.last.index;
+        let goes_on = self.settings.makes(Mistake::PullPastBoundary) && self.epoch_start() == boundary;
+        let beyond = self.durable.log.slice(boundary + 1, self.volatile.commit).filter(|_| goes_on);
+        passed.log.slice(first, boundary).chain(beyond).cloned().collect()
+    }
+
     fn cannot_serve_pull(&self, to: NodeId, cluster: ClusterId, out: &mut Output) {
-        if let Some(snapshot) = self.state_for_latecomer(to, cluster) {
+        if let Some(snapshot) = self.snapshot_for_lagging_member(to, cluster) {
             let (own, boundary) = (snapshot.cluster, snapshot.last);
             out.observations.push(Observation::PullServed { to, cluster: own, boundary });
             return self.send(to, Body::PulledSnapshot { snapshot: Arc::new(snapshot) }, out);
@@ -113,7 +117,7 @@ impl Node {
             let left = Left { by: passed.snapshot.last, members: passed.snapshot.config.everyone() };
             return self.say_removed(to, cluster, left, out);
         }
-        if !self.refer_to_those_who_stayed(to, cluster, out) {
+        if !self.refer_to_remaining_members(to, cluster, out) {
             out.observations.push(Observation::PullUnknown { to, cluster });
             self.send(to, Body::PullUnknown { cluster }, out);
         }
@@ -123,7 +127,7 @@ impl Node {
     ///
     /// Nobody may be left who has the entries that the node lacks. But it does not need them: it has not promised
     /// anything in this cluster yet, and its own cluster has ended. So it starts like a node that joins.
-    fn state_for_latecomer(&self, node: NodeId, cluster: ClusterId) -> Option<Snapshot> {
+    fn snapshot_for_lagging_member(&self, node: NodeId, cluster: ClusterId) -> Option<Snapshot> {
         let member = self.cluster().is_some() && self.committed_configuration().includes(node);
         let known = member && self.durable.exchange.is_none() && self.past()?.ancestors.contains(&cluster);
         known.then(|| self.snapshot()).flatten()
@@ -154,35 +158,28 @@ impl Node {
         let end = entries.iter().position(|entry| entry.ends_epoch()).map_or(0, |place| place + 1);
         let (entries, beyond) = entries.split_at(end);
         let own = entries.last().is_some_and(|boundary| boundary.id.at.epoch <= self.durable.at.epoch);
-        if !own || !is_a_run(held, entries) || self.durable.exchange.is_some() {
+        if !own || !is_contiguous(held, entries) || self.durable.exchange.is_some() {
             return;
         }
-        self.give_way(StepDown::EpochEnded, out);
-        let conflict =
-            entries.iter().find(|entry| !self.durable.log.holds(entry.id)).map(|entry| entry.id.index);
-        self.truncate(conflict.unwrap_or(entries[entries.len() - 1].id.index + 1), out);
-        for entry in entries {
-            if entry.id.index > self.durable.log.last().index {
-                self.append(entry.clone(), out);
-            }
-        }
+        self.step_down_unless_follower(StepDown::EpochEnded, out);
         let boundary = entries[entries.len() - 1].id.index;
+        let known = entries.iter().take_while(|entry| self.durable.log.holds(entry.id)).count();
+        self.truncate(entries.get(known).map_or(boundary + 1, |new| new.id.index), out);
+        entries[known..].iter().for_each(|entry| self.append(entry.clone(), out));
         self.commit_to(boundary, Crossing::Pulled(from), out);
         if self.settings.makes(Mistake::PullPastBoundary) && self.epoch_start() == boundary {
-            self.take_what_lies_beyond(from, beyond, out);
+            self.append_past_boundary(from, beyond, out);
         }
     }
 
     /// The deliberate mistake: the entries after the boundary belong to the sender's new cluster, which can
     /// be a different one.
-    fn take_what_lies_beyond(&mut self, from: NodeId, beyond: &[Arc<Entry>], out: &mut Output) {
+    fn append_past_boundary(&mut self, from: NodeId, beyond: &[Arc<Entry>], out: &mut Output) {
         let last = self.durable.log.last();
-        if !is_a_run(last, beyond) || beyond.iter().any(|entry| entry.config().is_some()) {
+        if !is_contiguous(last, beyond) || beyond.iter().any(|entry| entry.config().is_some()) {
             return;
         }
-        for entry in beyond {
-            self.append(entry.clone(), out);
-        }
+        beyond.iter().for_each(|entry| self.append(entry.clone(), out));
         let LogId { at, index: end } = self.durable.log.last();
         if at > self.durable.at {
             // The log must never be ahead of the node's logical time, or the node could not append to it.
@@ -195,15 +192,16 @@ impl Node {
     /// its own one.
     pub(super) fn on_pulled_snapshot(
         &mut self,
-        (from, at): (NodeId, EpochTerm),
+        message: &Message,
         snapshot: &Arc<Snapshot>,
         out: &mut Output,
     ) {
+        let Message { from, at, .. } = *message;
         let descends = self.cluster().is_some_and(|own| snapshot.machine.past.ancestors.contains(&own));
         if descends && snapshot.epoch == at.epoch && at > self.durable.at && snapshot.last.at <= at {
             if snapshot.config.includes(self.id) {
-                self.leave_office(None, out);
-                self.join((from, at), snapshot, out);
+                self.become_follower(None, out);
+                self.join(message, snapshot, out);
                 self.volatile.role = Role::Follower { leader: None };
             }
             return;
@@ -212,7 +210,7 @@ impl Node {
         if !fits || !snapshot.config.is_leaving() || snapshot.last.at.epoch > self.durable.at.epoch {
             return;
         }
-        self.give_way(StepDown::EpochEnded, out);
+        self.step_down_unless_follower(StepDown::EpochEnded, out);
         self.restore(snapshot, Log::after(snapshot.last));
         let how = Crossing::Pulled(from);
         match snapshot.config.stage.clone() {
@@ -224,14 +222,10 @@ impl Node {
 
     /// The epoch boundary has committed. If the node has exactly this entry, it crosses immediately. If not,
     /// it asks for the missing entries.
-    pub(super) fn on_notify_commit(
-        &mut self,
-        from: NodeId,
-        at: EpochTerm,
-        cluster: ClusterId,
-        boundary: LogId,
-        out: &mut Output,
-    ) {
+    pub(super) fn on_notify_commit(&mut self, message: &Message, out: &mut Output) {
+        let Message { from, at, body: Body::NotifyCommit { cluster, boundary }, .. } = *message else {
+            return;
+        };
         if self.cluster() != Some(cluster) {
             return;
         }
@@ -273,7 +267,7 @@ impl Node {
     ///
     /// A removal before this entry does not matter any more. But a node that left in between may still report
     /// it.
-    fn taken_in_by(&self) -> LogId {
+    fn added_by(&self) -> LogId {
         let newest = self.volatile.configs.iter().rev().find(|(_, config)| config.includes(self.id));
         newest.and_then(|(index, _)| self.durable.log.id(*index)).unwrap_or_default()
     }
@@ -287,12 +281,12 @@ impl Node {
         } else {
             // A node that has just joined may not have the entry that adds it yet. So only a removal at the
             // end of its log or later counts. If the missing entry still arrives, the spare node returns to
-            // the cluster (`come_back`).
+            // the cluster (`rejoin`).
             last < by || (!within && (last == by || self.volatile.configs.len() > 1))
         };
-        let news = known && by > self.taken_in_by();
+        let news = known && by > self.added_by();
         if cluster == self.cluster() && news && !matches!(self.volatile.role, Role::Spare) {
-            self.leave_office(None, out);
+            self.become_follower(None, out);
             self.become_spare(Some(left), out);
         }
     }

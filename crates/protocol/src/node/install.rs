@@ -12,10 +12,10 @@ use alloc::sync::Arc;
 use crate::entries::Entries;
 use crate::io::Output;
 use crate::log::Log;
-use crate::message::{Body, Message};
+use crate::message::{Body, Message, NO_ROUND};
 use crate::mistakes::Mistake;
-use crate::node::replication::Echo;
-use crate::node::{Leading, Node, Progress, Role, Sending};
+use crate::node::append::Echo;
+use crate::node::{Leading, Node, Progress, Role, Sending, SnapshotProgress};
 use crate::observation::Observation;
 use crate::snapshot::Snapshot;
 use crate::types::{Index, LogId, NodeId};
@@ -23,38 +23,49 @@ use crate::types::{Index, LogId, NodeId};
 /// How many election timeouts a leader waits before it sends a whole snapshot again.
 const ELECTIONS_PER_SNAPSHOT: u32 = 4;
 
+/// The part of a snapshot that one message contains, as in [`Body::InstallSnapshot`].
+#[derive(Clone, Copy)]
+struct Chunk<'a> {
+    snapshot: &'a Arc<Snapshot>,
+    offset: u32,
+    done: bool,
+}
+
+impl SnapshotProgress {
+    /// The node has acknowledged the entries up to `matched`. Returns whether it still needs this snapshot.
+    pub(super) fn remains_after(&mut self, matched: Index) -> bool {
+        self.sending.take_if(|sending| matched >= sending.last);
+        self.chunks.take_if(|(snapshot, _)| matched >= snapshot.last.index);
+        self.sending.is_some() || self.chunks.is_some()
+    }
+}
+
 impl Node {
     pub(super) fn send_snapshot(&mut self, peer: NodeId, out: &mut Output) {
         if !self.configuration().includes(peer) {
-            // The node is leaving, so it does not need the data. A snapshot would tell it that it is being
-            // added.
-            let body = match self.has_removed(peer, LogId::default()) {
-                Some(left) => Body::Removed(left),
-                None => self.sign_of_life(),
-            };
-            return self.send(peer, body, out);
+            // The node is leaving, and a snapshot would tell it that it is being added. Until its removal has
+            // committed, it gets heartbeats. Otherwise it would start elections, which could prevent this commit.
+            let removed = self.has_removed(peer, LogId::NONE).map(Body::Removed);
+            let echo = Echo { round: NO_ROUND, membership: Index::default() };
+            return self.send(peer, removed.unwrap_or_else(|| heartbeat(self.durable.log.base(), echo)), out);
         }
         let Some(membership) = self.progress(peer).map(|progress| progress.membership) else { return };
         if self.waits_for_snapshot(peer) {
-            let round = self.leading().map_or(0, |leading| leading.reads.round);
-            let (previous, entries) = (LogId::default(), Entries::default());
-            return self.send(peer, Body::Append { previous, entries, commit: 0, round, membership }, out);
+            let round = self.leading().map_or(NO_ROUND, |leading| leading.reads.round);
+            return self.send(peer, heartbeat(LogId::NONE, Echo { round, membership }), out);
         }
-        let kept = self.leading().and_then(|leading| leading.snapshots.get(&peer)).cloned();
+        let kept = self.leading().and_then(|leading| leading.snapshots.get(&peer)?.chunks.clone());
         let Some((snapshot, offset)) = kept.or_else(|| Some((Arc::new(self.snapshot()?), 0))) else { return };
         self.note_sending(peer, snapshot.last.index);
         let Some(chunk) = self.settings.extensions.chunk.map(|chunk| chunk.max(1)) else {
-            return self.send(
-                peer,
-                Body::InstallSnapshot { snapshot, offset: 0, done: true, membership },
-                out,
-            );
+            let whole = Body::InstallSnapshot { snapshot, offset: 0, done: true, membership };
+            return self.send(peer, whole, out);
         };
         let part = snapshot.machine.slice(offset as usize, chunk as usize);
         let done = offset as usize + part.items() >= snapshot.machine.items();
         let slice = Arc::new(Snapshot { machine: Arc::new(part), ..(*snapshot).clone() });
         if let Some(leading) = self.leading() {
-            leading.snapshots.insert(peer, (snapshot, offset));
+            leading.snapshots.or_default(peer).chunks = Some((snapshot, offset));
         }
         self.send(peer, Body::InstallSnapshot { snapshot: slice, offset, done, membership }, out);
     }
@@ -63,8 +74,7 @@ impl Node {
     fn waits_for_snapshot(&self, peer: NodeId) -> bool {
         let Role::Leader(leading) = &self.volatile.role else { return false };
         let is_silent = leading.progress.get(&peer).is_some_and(|progress| self.is_silent(progress));
-        let waits =
-            is_silent || leading.rare.sending.get(&peer).is_some_and(|sending| sending.beats_left > 0);
+        let waits = is_silent || leading.sending(peer).is_some_and(|sending| sending.beats_left > 0);
         waits && !self.settings.makes(Mistake::SnapshotsForHeartbeats)
     }
 
@@ -78,7 +88,8 @@ impl Node {
         let elections = if self.settings.extensions.chunk.is_some() { 1 } else { ELECTIONS_PER_SNAPSHOT };
         let patience = self.beats_in_an_election_timeout().saturating_mul(elections);
         let Some(leading) = self.leading() else { return };
-        let sending = leading.rare.sending.or_insert_with(peer, || Sending { last, beats_left: 0, patience });
+        let first = Sending { last, beats_left: 0, patience };
+        let sending = leading.snapshots.or_default(peer).sending.get_or_insert(first);
         sending.beats_left = sending.patience;
         sending.patience = sending.patience.saturating_mul(2);
     }
@@ -86,10 +97,11 @@ impl Node {
     /// Counts a heartbeat for each snapshot on its way. A node that has crashed has lost its snapshot.
     pub(super) fn count_down_snapshots(&mut self) {
         let silence = self.beats_in_an_election_timeout();
-        let Some(Leading { rare, progress, .. }) = self.leading() else { return };
-        rare.sending.retain(|peer, sending| {
-            sending.beats_left = sending.beats_left.saturating_sub(1);
-            progress.get(peer).is_some_and(|progress| progress.silent_beats <= silence)
+        let Some(Leading { snapshots, progress, .. }) = self.leading() else { return };
+        snapshots.retain(|peer, SnapshotProgress { chunks, sending }| {
+            sending.take_if(|_| progress.get(peer).is_none_or(|progress| progress.silent_beats > silence));
+            sending.iter_mut().for_each(|sending| sending.beats_left = sending.beats_left.saturating_sub(1));
+            sending.is_some() || chunks.is_some()
         });
     }
 
@@ -101,38 +113,23 @@ impl Node {
         }
         let answering = leading.progress.iter().filter(|(_, progress)| !self.is_silent(progress));
         let has = |(peer, progress): (&NodeId, &Progress)| {
-            leading.rare.sending.get(peer).map_or(0, |sending| sending.last).max(progress.matched)
+            leading.sending(*peer).map_or(0, |sending| sending.last).max(progress.matched)
         };
         answering.map(has).min().unwrap_or(Index::MAX)
-    }
-
-    /// An empty message for a node that is leaving and cannot catch up. The leader cannot tell it yet that it
-    /// is removed.
-    ///
-    /// Without this message, the node would start elections, and could prevent its own removal from
-    /// committing.
-    fn sign_of_life(&self) -> Body {
-        Body::Append {
-            previous: self.durable.log.base(),
-            entries: Entries::default(),
-            commit: 0,
-            round: 0,
-            membership: 0,
-        }
     }
 
     pub(super) fn on_needs_snapshot(&mut self, from: NodeId, out: &mut Output) {
         let applied = self.volatile.applied;
         if !self.configuration().includes(from) {
-            return self.let_go(from); // It has already left.
+            return self.stop_tracking(from); // It has already left.
         }
         let Some(leading) = self.leading() else { return };
-        let kept = leading.snapshots.get(&from).map(|(snapshot, _)| snapshot.last.index);
+        let SnapshotProgress { chunks, sending } = leading.snapshots.get(&from).cloned().unwrap_or_default();
         let Some(progress) = leading.progress.get_mut(&from) else { return };
-        if leading.rare.sending.get(&from).is_some_and(|sending| sending.beats_left > 0) {
+        if sending.is_some_and(|sending| sending.beats_left > 0) {
             return progress.answered(); // The snapshot is on its way.
         }
-        progress.start_again(kept.unwrap_or(applied));
+        progress.start_again(chunks.map_or(applied, |(snapshot, _)| snapshot.last.index));
         self.send_snapshot(from, out);
     }
 
@@ -141,16 +138,11 @@ impl Node {
         if let Some(progress) = leading.progress.get_mut(&from) {
             progress.answered();
         }
-        let news = match leading.snapshots.get_mut(&from) {
-            // The number can also go down, if the follower has restarted and lost its chunks.
-            Some((snapshot, offset)) if snapshot.last == last && *offset != next => {
-                *offset = next;
-                true
-            }
-            _ => false,
-        };
-        if news {
-            leading.rare.sending.remove(&from);
+        let Some(SnapshotProgress { chunks, sending }) = leading.snapshots.get_mut(&from) else { return };
+        let Some((snapshot, offset)) = chunks else { return };
+        // The number can also go down, if the follower has restarted and lost its chunks.
+        if snapshot.last == last && *offset != next {
+            (*offset, *sending) = (next, None);
             self.send_snapshot(from, out);
         }
     }
@@ -161,7 +153,6 @@ impl Node {
         let known = self.durable.log.holds(last);
         let Some(leading) = self.leading() else { return };
         leading.snapshots.remove(&from);
-        leading.rare.sending.remove(&from);
         let Some(progress) = leading.progress.get_mut(&from) else { return };
         progress.answered();
         progress.outstanding = 0;
@@ -173,14 +164,8 @@ impl Node {
 
     /// Adds a chunk to the snapshot. Returns the snapshot if it is complete. If not, returns the number of
     /// items so far.
-    fn assemble(
-        &mut self,
-        from: NodeId,
-        chunk: &Arc<Snapshot>,
-        offset: u32,
-        done: bool,
-        out: &mut Output,
-    ) -> Result<Arc<Snapshot>, u32> {
+    fn assemble(&mut self, from: NodeId, chunk: Chunk<'_>, out: &mut Output) -> Result<Arc<Snapshot>, u32> {
+        let Chunk { snapshot: chunk, offset, done } = chunk;
         if offset == 0 && done {
             self.volatile.receiving = None;
             return Ok(chunk.clone());
@@ -206,49 +191,38 @@ impl Node {
     }
 
     /// A spare node receives a chunk. It joins the cluster when the snapshot is complete.
-    pub(super) fn join_by_chunk(
-        &mut self,
-        message: &Message,
-        chunk: &Arc<Snapshot>,
-        (offset, done): (u32, bool),
-        membership: Index,
-        out: &mut Output,
-    ) {
-        if self.durable.ended.contains(&chunk.cluster) {
+    pub(super) fn join_by_chunk(&mut self, message: &Message, out: &mut Output) {
+        let Body::InstallSnapshot { ref snapshot, offset, done, membership } = message.body else { return };
+        if self.durable.ended.contains(&snapshot.cluster) {
             return; // It has promised never to need the data of this cluster.
         }
-        match self.assemble(message.from, chunk, offset, done, out) {
+        match self.assemble(message.from, Chunk { snapshot, offset, done }, out) {
             Ok(snapshot) => {
                 let (from, last) = (message.from, snapshot.last.index);
-                self.join((from, message.at), &snapshot, out);
-                self.acknowledge(from, last, last, Echo { round: 0, membership }, out);
+                self.join(message, &snapshot, out);
+                self.acknowledge(from, last, last, Echo { round: NO_ROUND, membership }, out);
             }
             Err(next) => {
-                let body = Body::ChunkAccepted { last: chunk.last, next };
-                self.send_as_former(message.from, chunk.cluster, message.at, body, out);
+                let body = Body::ChunkAccepted { last: snapshot.last, next };
+                self.send_for_cluster(message.from, snapshot.cluster, message.at, body, out);
             }
         }
     }
 
     /// Installs a snapshot on a member. It needs one if the leader has already compacted the next entries, or
     /// if snapshots of a merge are missing.
-    pub(super) fn on_install_snapshot(
-        &mut self,
-        from: NodeId,
-        chunk: &Arc<Snapshot>,
-        (offset, done): (u32, bool),
-        membership: Index,
-        out: &mut Output,
-    ) {
-        self.follow(from, out);
-        if self.is_leader() || self.cluster() != Some(chunk.cluster) {
+    pub(super) fn on_install_snapshot(&mut self, message: &Message, out: &mut Output) {
+        let Body::InstallSnapshot { ref snapshot, offset, done, membership } = message.body else { return };
+        let from = message.from;
+        self.follow_leader(from, out);
+        if self.is_leader() || self.cluster() != Some(snapshot.cluster) {
             return;
         }
-        let last = chunk.last;
+        let last = snapshot.last;
         let lacks_state = self.durable.exchange.is_some();
         let lacks_entries = last.index > self.volatile.commit && !self.durable.log.holds(last);
         if lacks_state || lacks_entries {
-            match self.assemble(from, chunk, offset, done, out) {
+            match self.assemble(from, Chunk { snapshot, offset, done }, out) {
                 Ok(snapshot) => {
                     self.restore(&snapshot, Log::after(last));
                     out.observations.push(Observation::Joined { cluster: snapshot.cluster, last, from });
@@ -256,10 +230,15 @@ impl Node {
                 Err(next) => return self.send(from, Body::ChunkAccepted { last, next }, out),
             }
         }
-        if !self.has_what_it_left_with() {
+        if !self.has_log_up_to_removal() {
             return self.send(from, Body::SnapshotTaken { last }, out);
         }
         let matched = last.index.min(self.durable.log.last().index);
-        self.acknowledge(from, matched, matched, Echo { round: 0, membership }, out);
+        self.acknowledge(from, matched, matched, Echo { round: NO_ROUND, membership }, out);
     }
+}
+
+/// A message without entries, which does not tell the follower of any commit.
+fn heartbeat(previous: LogId, Echo { round, membership }: Echo) -> Body {
+    Body::Append { previous, entries: Entries::default(), commit: 0, round, membership }
 }

@@ -40,6 +40,7 @@ impl Coordination {
 }
 
 impl Node {
+    /// Checks a request to merge, and returns `C_TX`.
     pub(super) fn plan_merge(
         &self,
         txid: TxId,
@@ -57,7 +58,7 @@ impl Node {
         if members.is_some_and(NodeSet::is_empty) {
             return Err(Refusal::NoMembersLeft);
         }
-        self.check_who_goes_on(own.cluster, members)?;
+        self.check_remaining_members(own.cluster, members)?;
         let mut participants = alloc::vec![own];
         for other in others {
             check_participant(&participants, other)?;
@@ -131,6 +132,7 @@ impl Node {
         self.leading()?.coordination.as_mut().filter(|coordination| coordination.plan.txid == txid)
     }
 
+    /// The coordinator counts a vote. One no aborts the merge.
     pub(super) fn on_merge_vote(
         &mut self,
         from: NodeId,
@@ -158,7 +160,7 @@ impl Node {
             {
                 coordination.yes.insert(cluster, participant);
                 if coordination.yes.len() == coordination.plan.participants.len() {
-                    self.decide(txid, out);
+                    self.decide_merge(txid, out);
                 }
             }
             MergeVote::Yes(_) => {}
@@ -168,7 +170,7 @@ impl Node {
 
     /// All clusters are prepared, so the merge can take place. It is aborted if the request names a member
     /// that is not in any of the clusters.
-    fn decide(&mut self, txid: TxId, out: &mut Output) {
+    fn decide_merge(&mut self, txid: TxId, out: &mut Output) {
         let Some(coordination) = self.coordination(txid) else { return };
         let plan = coordination.plan.clone();
         let participants: Vec<Participant> = plan
@@ -238,7 +240,7 @@ impl Node {
         let untold = |plan: &&Arc<MergePlan>| {
             let coordinator = plan.participant(plan.coordinator);
             coordinator.is_some_and(|coordinator| !coordinator.members.contains(self.id))
-                && !leading.rare.acknowledged.contains(&plan.txid)
+                && !leading.acknowledged_aborts.contains(&plan.txid)
         };
         let (None, Some(plan)) = (&leading.coordination, aborted.into_iter().flatten().find(untold)) else {
             return;
@@ -290,7 +292,7 @@ impl Node {
                 out.timers.push((Timer::Merge, None));
             }
             if plan.participant(plan.coordinator).is_some_and(|own| !own.members.contains(id)) {
-                leading.rare.acknowledged.insert(txid);
+                leading.acknowledged_aborts.insert(txid);
                 self.announce_earlier_aborts(out);
             }
         }

@@ -26,6 +26,7 @@ impl Node {
             .find_map(|machine| machine.outcomes.get(&txid))
     }
 
+    /// The coordinator asks this cluster to prepare. Its leader appends `C_TX`, or votes no.
     pub(super) fn on_prepare(
         &mut self,
         from: NodeId,
@@ -62,7 +63,7 @@ impl Node {
                 self.vote_no(from, txid, cluster, Refusal::WrongCluster { actual: self.cluster() }, out);
             }
         } else {
-            self.refer_to_those_who_stayed(from, cluster, out);
+            self.refer_to_remaining_members(from, cluster, out);
         }
     }
 
@@ -76,7 +77,7 @@ impl Node {
         }
         self.may_reconfigure(out)?;
         self.check_no_learners()?;
-        self.check_who_goes_on(cluster, plan.members.as_ref())
+        self.check_remaining_members(cluster, plan.members.as_ref())
     }
 
     fn vote_no(&self, to: NodeId, txid: TxId, cluster: ClusterId, reason: Refusal, out: &mut Output) {
@@ -113,11 +114,8 @@ impl Node {
         leading.prepared = Some(Prepared { voted: true, ..prepared });
         let coordinator = prepared.coordinator;
         out.observations.push(Observation::MergeVotedYes { txid, coordinator });
-        self.send(
-            coordinator,
-            Body::MergeVote { txid, cluster: own.cluster, vote: MergeVote::Yes(own) },
-            out,
-        );
+        let vote = Body::MergeVote { txid, cluster: own.cluster, vote: MergeVote::Yes(own) };
+        self.send(coordinator, vote, out);
         self.set_retry_timer(Timer::Merge, out);
     }
 
@@ -151,7 +149,7 @@ impl Node {
         if let Some(outcome) = self.outcome_of(txid).cloned() {
             self.send(from, Body::Commit2PC { txid, outcome }, out);
         } else {
-            self.refer_to_those_who_stayed(from, coordinator, out);
+            self.refer_to_remaining_members(from, coordinator, out);
         }
     }
 
@@ -167,14 +165,13 @@ impl Node {
         if plan.coordinator != cluster || !self.is_leader() {
             return false;
         }
-        let body = Body::QueryOutcome { txid: plan.txid, coordinator: cluster };
-        members.iter().for_each(|member| self.send(member, body.clone(), out));
+        self.send_to_all(members, &Body::QueryOutcome { txid: plan.txid, coordinator: cluster }, out);
         true
     }
 
     pub(super) fn on_merge_due(&mut self, out: &mut Output) {
         if self.durable.keeping.is_some() {
-            self.offer_the_kept_part(out);
+            self.offer_kept_part(out);
         }
         if let Role::Leader(leading) = &self.volatile.role {
             // Both can be true. The cluster may still have to announce the abort of its own merge while it is
@@ -197,7 +194,7 @@ impl Node {
             Outcome::Aborted(_) => true,
         };
         let Some(cluster) = self.cluster().filter(is_concerned) else {
-            return self.say_what_it_holds(from, txid, outcome, out);
+            return self.confirm_parts_not_needed(from, txid, outcome, out);
         };
         if !self.is_leader() {
             if self.knows_abort(txid, outcome) {
@@ -208,7 +205,7 @@ impl Node {
             }
             return;
         }
-        let (index, config) = &self.volatile.configs[self.volatile.configs.len() - 1];
+        let (index, config) = self.volatile.last_configuration();
         if *index > self.volatile.commit {
             // The outcome is already in the log, or the node will soon know that `C_TX` has committed. The
             // sender will ask again.

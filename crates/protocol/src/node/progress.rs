@@ -9,14 +9,15 @@
 
 use serde::Serialize;
 
+use crate::message::{NO_ROUND, NOTHING_MATCHED};
 use crate::types::Index;
 
 /// What a leader knows about the log of another node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 pub struct Progress {
-    /// The next index to send to the node.
+    /// The next index to send to the node. In Figure 2: `nextIndex`.
     pub next: Index,
-    /// The highest index up to which both logs are known to be the same.
+    /// The highest index up to which both logs are known to be the same. In Figure 2: `matchIndex`.
     pub matched: Index,
     /// The number of messages without an answer.
     pub outstanding: u32,
@@ -40,11 +41,11 @@ impl Progress {
     pub(super) const fn new(last: Index) -> Self {
         Self {
             next: last + 1,
-            matched: 0,
+            matched: NOTHING_MATCHED,
             outstanding: 0,
             streaming: false,
             silent_beats: 0,
-            round: 0,
+            round: NO_ROUND,
             membership: last,
         }
     }
@@ -74,7 +75,7 @@ impl Progress {
     }
 
     /// A heartbeat is due. Messages that were not answered since the last one count as lost.
-    pub(super) const fn beat(&mut self) {
+    pub(super) const fn on_heartbeat(&mut self) {
         if self.silent_beats > 0 || !self.streaming {
             self.probe();
         }
@@ -100,41 +101,37 @@ impl Progress {
             // No entry is on its way. So the window is full of messages that were lost.
             self.outstanding = 0;
         }
-        self.streaming = window > 1 && self.matched > 0;
+        self.streaming = window > 1 && self.matched != NOTHING_MATCHED;
         self.answered();
         news
     }
 
-    /// Whether the node has refused the entries after `at`, although it has acknowledged `at`. Usually, the acknowledgement
-    /// has overtaken the refusal. So the leader asks again, and believes a second refusal.
-    pub(super) const fn doubts(&mut self, at: Index, try_after: Index) -> bool {
-        let doubts = try_after < at && at <= self.matched && self.next == at.saturating_add(1);
-        if doubts {
-            self.answered();
-            (self.matched, self.streaming, self.outstanding) = (try_after, false, 0);
-        }
-        doubts
-    }
-
-    /// The node refused the entries after `at`, and suggests to continue after `try_after`. Returns whether
-    /// the leader can send something different now. The same message would be refused again.
-    pub(super) fn mismatched(&mut self, at: Index, try_after: Index, last: Index) -> bool {
+    /// The node refused the entries after `at`, and suggests to continue after `try_after`. The leader's log
+    /// has the entries after `base`, up to `last`. Returns whether the leader should send again now.
+    pub(super) fn mismatched(&mut self, at: Index, try_after: Index, base: Index, last: Index) -> bool {
         self.answered();
+        let answers_last_probe = self.next == at.saturating_add(1);
+        if answers_last_probe && at <= self.matched && (1..base.min(at)).contains(&try_after) {
+            // The node has acknowledged `at`, so this refusal is probably older than the acknowledgement. To
+            // believe it would cost a snapshot. So the leader asks again, and believes a second refusal. It
+            // believes an empty log at once: that node has lost its disk.
+            (self.matched, self.streaming, self.outstanding) = (try_after, false, 0);
+            return true;
+        }
         self.outstanding = if self.streaming { self.outstanding.saturating_sub(1) } else { 0 };
         if self.streaming && at > self.matched {
             self.probe(); // Messages arrived in a different order, or one was lost.
             return true;
         }
-        if self.next != at.saturating_add(1) || try_after == at {
+        if !answers_last_probe || try_after == at {
             return false; // This answers an earlier message.
         }
         // `try_after` can be after `at`: the node has the entries, but does not acknowledge them yet, because
         // it left the cluster and returned. It can also be an index that the node has acknowledged before:
         // its disk has lost entries, and it needs them again.
-        self.streaming = false;
-        self.outstanding = 0;
+        (self.streaming, self.outstanding) = (false, 0);
         self.next = try_after.saturating_add(1).min(last + 1);
-        self.next != at.saturating_add(1)
+        self.next != at.saturating_add(1) // The same message would be refused again.
     }
 }
 
@@ -160,9 +157,9 @@ mod tests {
         let mut peer = Progress::new(4);
         peer.accepted(6, 4);
         peer.sent(3);
-        peer.beat();
+        peer.on_heartbeat();
         assert_eq!((peer.next, peer.streaming), (10, true), "it answered a moment ago");
-        peer.beat();
+        peer.on_heartbeat();
         assert_eq!((peer.next, peer.streaming, peer.outstanding), (7, false, 0));
     }
 
@@ -179,9 +176,9 @@ mod tests {
     #[test]
     fn a_refused_probe_goes_back_to_the_suggested_index() {
         let mut peer = Progress::new(8);
-        assert!(peer.mismatched(8, 3, 20));
+        assert!(peer.mismatched(8, 3, 0, 20));
         assert_eq!(peer.next, 4);
-        assert!(!peer.mismatched(8, 2, 20), "an answer to an earlier message");
+        assert!(!peer.mismatched(8, 2, 0, 20), "an answer to an earlier message");
     }
 
     #[test]
@@ -189,9 +186,9 @@ mod tests {
         for window in [1, 4] {
             let mut peer = Progress::new(8);
             peer.accepted(8, window);
-            assert!(peer.mismatched(8, 0, 20), "window {window}");
+            assert!(peer.mismatched(8, 0, 7, 20), "window {window}");
             assert_eq!((peer.next, peer.streaming), (1, false), "window {window}");
-            assert!(!peer.mismatched(0, 0, 20), "it would be the same message");
+            assert!(!peer.mismatched(0, 0, 0, 20), "it would be the same message");
         }
     }
 
@@ -199,9 +196,8 @@ mod tests {
     fn only_the_first_refusal_of_acknowledged_entries_is_doubted() {
         let mut peer = Progress::new(8);
         peer.accepted(8, 4);
-        assert!(peer.doubts(8, 6) && peer.next == 9);
-        assert!(!peer.doubts(8, 6));
-        assert!(peer.mismatched(8, 6, 20) && peer.next == 7);
+        assert!(peer.mismatched(8, 6, 7, 20) && peer.next == 9, "entry 7 is only in the snapshot");
+        assert!(peer.mismatched(8, 6, 7, 20) && peer.next == 7);
     }
 
     #[test]
@@ -210,7 +206,7 @@ mod tests {
         peer.accepted(6, 4);
         peer.sent(2);
         peer.sent(2);
-        assert!(peer.mismatched(8, 6, 20));
+        assert!(peer.mismatched(8, 6, 0, 20));
         assert_eq!((peer.next, peer.streaming), (7, false));
     }
 }

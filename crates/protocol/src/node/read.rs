@@ -26,13 +26,14 @@ use crate::node::{Node, PendingRead, Role};
 use crate::observation::{Observation, ReadGround};
 use crate::rules::{Fact, Rule};
 use crate::settings::Reads;
+use crate::types::Index;
 
 /// The number of unanswered rounds that a leader remembers. Older rounds could not renew the lease any more.
 const ROUNDS_REMEMBERED: usize = 16;
 
 impl Node {
     /// Whether the command is a read that does not need to go through the log.
-    pub(super) fn is_read_besides_the_log(&self, command: &Command) -> bool {
+    pub(super) fn bypasses_log(&self, command: &Command) -> bool {
         let besides = self.settings.extensions.reads != Reads::ThroughLog
             || self.settings.makes(Mistake::ReadFromDeposedLeader);
         besides && matches!(command.operation, Operation::Get { .. })
@@ -40,15 +41,8 @@ impl Node {
 
     /// Handles a read as leader. The epoch must not be ending.
     pub(super) fn on_read(&mut self, command: Command, out: &mut Output) {
-        if self.settings.makes(Mistake::ReadFromDeposedLeader) {
-            return self.answer_read(&command, out);
-        }
         let index = self.has_committed_in_term().then_some(self.volatile.commit);
-        let has_lease = self.has_lease();
-        if let (Some(index), true) = (index, has_lease) {
-            out.observations.push(Observation::LeadershipConfirmed { index, how: ReadGround::Lease });
-        }
-        if self.may_read(has_lease, out) {
+        if self.may_read_at_once(index, out) {
             return self.answer_read(&command, out);
         }
         let Some(leading) = self.leading() else { return };
@@ -56,10 +50,21 @@ impl Node {
         let round = leading.reads.round;
         leading.reads.pending.push(PendingRead { command, index, round });
         self.send_to_peers(|_| true, out);
-        self.count_round(out);
+        self.confirm_reads(out);
     }
 
-    /// Whether the leader answers reads from its own data now. `confirmed` says whether it is certainly still leader.
+    /// Only a leader with a lease does not have to ask a quorum first. `index` is that of [`PendingRead`].
+    fn may_read_at_once(&self, index: Option<Index>, out: &mut Output) -> bool {
+        if self.settings.makes(Mistake::ReadFromDeposedLeader) {
+            return true;
+        }
+        if let Some(index) = index.filter(|_| self.has_lease()) {
+            out.observations.push(Observation::LeadershipConfirmed { index, how: ReadGround::Lease });
+        }
+        self.may_read(self.has_lease(), out)
+    }
+
+    /// A leader answers from its own data if it has committed an entry of its term, and is `confirmed` as leader.
     fn may_read(&self, confirmed: bool, out: &mut Output) -> bool {
         let committed = self.has_committed_in_term();
         out.decide(Rule::MayRead, committed && confirmed, || {
@@ -69,7 +74,7 @@ impl Node {
 
     /// Begins a new round with each heartbeat. If a quorum answers it, the lease is renewed.
     pub(super) fn begin_lease_round(&mut self) {
-        let leases = self.gives_leases();
+        let leases = self.uses_leases();
         let Some(leading) = self.leading() else { return };
         if leases && !leading.reads.lease_given_up {
             leading.reads.round = leading.reads.round.saturating_add(1);
@@ -87,7 +92,7 @@ impl Node {
         }
     }
 
-    pub(super) const fn gives_leases(&self) -> bool {
+    pub(super) const fn uses_leases(&self) -> bool {
         matches!(self.settings.extensions.reads, Reads::Lease)
     }
 
@@ -102,11 +107,11 @@ impl Node {
             let beats = u64::from(leading.beats.saturating_sub(beat)) + 1;
             beats.saturating_mul(timing.heartbeat_us) <= timing.election.min_us
         };
-        self.gives_leases() && !leading.reads.lease_given_up && leading.reads.lease.is_some_and(within)
+        self.uses_leases() && !leading.reads.lease_given_up && leading.reads.lease.is_some_and(within)
     }
 
     /// Finds the latest round that a quorum has answered, and answers the reads that waited for it.
-    pub(super) fn count_round(&mut self, out: &mut Output) {
+    pub(super) fn confirm_reads(&mut self, out: &mut Output) {
         let Role::Leader(leading) = &self.volatile.role else { return };
         if leading.reads.begun.is_empty() && leading.reads.pending.is_empty() {
             return;

@@ -3,7 +3,6 @@
 use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use core::hash::{Hash, Hasher};
 
 use serde::Serialize;
 
@@ -61,15 +60,14 @@ impl Role {
 /// The data that only a leader has.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize)]
 pub struct Leading {
-    /// What the leader knows about the log of each other node.
+    /// What the leader knows about the log of each other node. In Figure 2: `nextIndex[]` and `matchIndex[]`.
     pub progress: Table<NodeId, Progress>,
     /// The clients that wait for a response, by the index of their command.
     pub waiting: Table<Index, (ClientId, u64)>,
     /// Commands that wait until a split has ended, or until a transfer of leadership has ended.
     pub held: Vec<Command>,
-    /// Snapshots that the leader is sending in chunks, by the node that receives them. The number says how
-    /// many items have arrived.
-    pub snapshots: Table<NodeId, (Arc<Snapshot>, u32)>,
+    /// The snapshots that the leader is sending, by the node that receives them.
+    pub snapshots: Table<NodeId, SnapshotProgress>,
     /// Reads that do not go through the log.
     pub reads: Reading,
     /// The number of heartbeats since the node became leader.
@@ -84,34 +82,29 @@ pub struct Leading {
     pub coordination: Option<Coordination>,
     /// The merge that the cluster is prepared for, if another cluster coordinates it.
     pub prepared: Option<Prepared>,
-    /// What few leaders need.
-    #[serde(skip_serializing_if = "Rare::is_default")]
-    pub rare: Rare,
-}
-
-/// The part of a leader's data that is usually empty.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Rare {
-    /// The snapshots on their way, by the node that receives them.
-    pub sending: Table<NodeId, Sending>,
     /// The aborted merges of earlier leaders that every cluster has acknowledged to this leader.
-    pub acknowledged: SmallSet<TxId>,
+    pub acknowledged_aborts: SmallSet<TxId>,
 }
 
-impl Rare {
-    fn is_default(&self) -> bool {
-        *self == Self::default()
+impl Leading {
+    /// The commands and reads that wait, and are not in the log.
+    pub(super) fn into_waiting_commands(self) -> impl Iterator<Item = Command> {
+        self.held.into_iter().chain(self.reads.pending.into_iter().map(|read| read.command))
+    }
+
+    /// The snapshot or chunk that is on its way to `peer`.
+    pub(super) fn sending(&self, peer: NodeId) -> Option<Sending> {
+        self.snapshots.get(&peer)?.sending
     }
 }
 
-impl Hash for Rare {
-    /// Writes nothing if it is empty, so that most saved runs keep the hashes of their states.
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        if !self.is_default() {
-            self.sending.hash(state);
-            self.acknowledged.hash(state);
-        }
-    }
+/// How far the leader is with a snapshot for one node. At least one of the fields has a value.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize)]
+pub struct SnapshotProgress {
+    /// If it is sent in chunks: the whole snapshot, and the number of items that have arrived.
+    pub chunks: Option<(Arc<Snapshot>, u32)>,
+    /// The snapshot or chunk that is on its way. `None` if it has arrived, or if the node has stopped answering.
+    pub sending: Option<Sending>,
 }
 
 /// A snapshot on its way. It can take much longer than an election timeout.
@@ -177,11 +170,11 @@ pub struct Pulling {
 pub struct Volatile {
     /// The role of the node.
     pub role: Role,
-    /// The highest index that is known to be committed.
+    /// The highest index that is known to be committed. In Figure 2: `commitIndex`.
     pub commit: Index,
-    /// The highest index that was applied.
+    /// The highest index that was applied. In Figure 2: `lastApplied`.
     pub applied: Index,
-    /// The key-value store after the last applied entry.
+    /// The key-value store after the last applied entry. In Figure 2: the state machine.
     pub machine: Machine,
     /// The configuration at the start of the log, and one for each configuration entry, with its index.
     pub configs: Vec<(Index, Configuration)>,
@@ -190,7 +183,7 @@ pub struct Volatile {
     /// How often the node has asked for the snapshots of a merge, or whether it was removed.
     pub rounds: u32,
     /// The entry in the last answer of the kind [`crate::message::Body::AskThese`] that the node followed
-    /// since its timer ran out. The default if there was none.
+    /// since its timer ran out. [`LogId::NONE`] if there was none.
     pub referred_by: LogId,
     /// After a merge that removed this node: the members of the new cluster that do not need its snapshot any
     /// more.
@@ -258,8 +251,9 @@ impl Volatile {
         }
     }
 
-    pub(super) fn configuration(&self) -> &Configuration {
-        &self.configs[self.configs.len() - 1].1
+    /// The configuration that is in effect, with its index.
+    pub(super) fn last_configuration(&self) -> &(Index, Configuration) {
+        &self.configs[self.configs.len() - 1]
     }
 
     /// The configuration after the entry at `index`, with its own index.

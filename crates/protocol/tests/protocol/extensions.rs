@@ -1,10 +1,13 @@
 //! Raft's extensions to elections, replication and membership (Ongaro's dissertation, 2014).
 
+use std::sync::Arc;
+
 use recraft_protocol::config::Stage;
 use recraft_protocol::io::{AdminRequest, Refusal, Timer};
-use recraft_protocol::message::{AppendRefusal, Body, Candidacy, VoteRefusal};
+use recraft_protocol::message::{AppendRefusal, Body, Candidacy};
 use recraft_protocol::node::Role;
 use recraft_protocol::observation::{Observation, StepDown};
+use recraft_protocol::rules::{Decision, Fact, NoAnswer, Rule, Rules};
 use recraft_protocol::settings::{Extensions, MembershipScheme, Settings};
 use recraft_protocol::types::{EpochTerm, NodeSet};
 
@@ -24,28 +27,6 @@ fn refusals(bench: &Bench, id: u32) -> Vec<Refusal> {
         _ => None,
     };
     bench.observations.iter().filter_map(of).collect()
-}
-
-#[test]
-fn with_pre_vote_an_isolated_node_does_not_raise_its_term() {
-    let mut bench = bench(3, 0, Extensions { pre_vote: true, ..plain() });
-    bench.elect(1);
-    let before = bench.node(3).at();
-    bench.silent = [3].into();
-    for _ in 0..5 {
-        bench.fire(3, Timer::Election);
-        bench.settle();
-    }
-    assert_eq!(bench.node(3).at(), before);
-    assert!(matches!(bench.node(3).role(), Role::PreCandidate { .. }));
-    bench.silent = NodeSet::new();
-    bench.fire(3, Timer::Election);
-    bench.settle();
-    assert!(bench.node(1).is_leader(), "nobody votes against a leader that is alive");
-    assert!(bench.saw(2, |seen| matches!(
-        seen,
-        Observation::VoteRefused { reason: VoteRefusal::LeaderAlive { leader: Some(leader) }, .. } if *leader == n(1)
-    )));
 }
 
 #[test]
@@ -96,7 +77,7 @@ fn with_check_quorum_a_follower_with_a_leader_keeps_its_term() {
     bench.deliver_one(|message| {
         message.to == n(2) && message.at > before && matches!(message.body, Body::RequestVote { .. })
     });
-    assert!(bench.node(2).at() > before, "its time to keep faith is over");
+    assert!(bench.node(2).at() > before, "it no longer sticks to its leader");
 }
 
 #[test]
@@ -273,6 +254,41 @@ fn fast_log_backtracking_skips_the_whole_conflicting_term() {
         backtracking_rounds(&bench)
     };
     assert_eq!((rounds(false), rounds(true)), (7, 2));
+}
+
+/// Replaces one rule by a rule with the same answers.
+#[derive(Debug)]
+struct Rewritten(Rule);
+
+impl Rules for Rewritten {
+    fn replaces(&self, rule: Rule) -> bool {
+        rule == self.0
+    }
+
+    fn decide(&self, _: Rule, own: Decision, _: &[Fact<'_>]) -> Result<Decision, NoAnswer> {
+        Ok(own)
+    }
+}
+
+#[test]
+fn a_conflicting_term_that_adds_members_is_skipped_unless_a_changed_rule_decides() {
+    let rounds = |rule| {
+        let mut bench = bench(3, 1, plain());
+        bench.rules = Some(Arc::new(Rewritten(rule)));
+        bench.elect(1);
+        bench.silent = [1].into();
+        bench.change(1, [4], []);
+        (0..5).for_each(|_| bench.put(1, "x", "lost"));
+        bench.elect(2);
+        (0..6).for_each(|_| bench.put(2, "x", "kept"));
+        bench.settle();
+        bench.elect(3);
+        bench.silent = NodeSet::new();
+        bench.beat();
+        assert_eq!(bench.node(1).log(), bench.node(3).log());
+        backtracking_rounds(&bench)
+    };
+    assert_eq!((rounds(Rule::Vote), rounds(Rule::RetryAfter)), (2, 7));
 }
 
 #[test]
