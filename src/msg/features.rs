@@ -25,8 +25,6 @@ pub enum LessonsMsg {
     Return,
     /// Ask a practice question: the next one, the next one of a kind, or the one that a link names.
     Practise(Option<String>),
-    /// Search for the next practice question, before the reader asks for it.
-    LookAhead,
     /// Show what a student has handed in. The text contains the code.
     ShowWork(String),
 }

@@ -14,7 +14,7 @@ use recraft_share::hand_in::{Played, Work, read};
 use recraft_words::t;
 
 use crate::browser;
-use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
+use crate::msg::{LessonsMsg, Msg, Tab};
 use crate::page::Page;
 use crate::page::library::{scenario, scenario_with};
 use crate::session::{Action, LessonCard, LessonStep, Solution, TaskCard, TaskOrigin, TaskPlayer, TaskStep};
@@ -121,7 +121,6 @@ impl Lessons {
             LessonsMsg::Begin(name) => self.begin(&name, page),
             LessonsMsg::Return => self.go_back(page),
             LessonsMsg::Practise(question) => self.practise(question, page),
-            LessonsMsg::LookAhead => self.practice.look_ahead(),
             LessonsMsg::ShowWork(text) => self.show_work(text, page),
         }
     }
@@ -174,10 +173,6 @@ impl Lessons {
             return;
         }
         self.practice.follow(card);
-        let explains = card.is_some_and(|card| card.is_practice() && !card.asks() && !card.moving);
-        if explains || page.places.dialog == Some(Dialog::Course) {
-            self.practice.look_ahead_soon(page);
-        }
         self.note_progress(card, page);
         self.follow_road(card);
         // Its captions lead to lessons, whose titles are shown.

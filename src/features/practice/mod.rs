@@ -13,8 +13,7 @@ use recraft_share::hand_in::{Practised, Work};
 use recraft_words::t;
 use recraft_worker::Subject;
 
-use crate::browser::{self, Timeout};
-use crate::msg::{LessonsMsg, Msg};
+use crate::browser;
 use crate::page::Page;
 use crate::session::{LessonCard, PRACTICE};
 
@@ -23,8 +22,6 @@ use quiz::Taking;
 
 /// The storage key of the boxes.
 const KEY: &str = "recraft-practice";
-/// How long after a new text the search for the next question begins.
-const LOOK_AHEAD_MS: u32 = 100;
 
 #[derive(Default)]
 pub struct Practice {
@@ -39,22 +36,6 @@ pub struct Practice {
     quiz: Option<Taking>,
     /// The answers to quizzes from earlier visits.
     earlier: Vec<Work>,
-    /// The next question. On a phone, the search for it can take longer than a reader wants to wait.
-    ahead: Ahead,
-}
-
-/// A question with the name of its template, and its name in links.
-type Found = (String, String, Question);
-
-#[derive(Default)]
-enum Ahead {
-    #[default]
-    Unknown,
-    /// The page is drawn first.
-    Soon {
-        _timer: Timeout,
-    },
-    Known(Option<Box<Found>>),
 }
 
 struct Asked {
@@ -91,7 +72,7 @@ impl Practice {
     /// Opens a question: the next one, the next one of a kind, or what a link names.
     pub fn ask(&mut self, wanted: Option<&str>, page: &mut Page) {
         let quiz = wanted.and_then(|wanted| Some((format!("{NAME}{wanted}"), Quiz::read(wanted)?)));
-        let (begins, ahead) = (quiz.is_some(), std::mem::take(&mut self.ahead));
+        let begins = quiz.is_some();
         if let Some((of, quiz)) = quiz {
             let earlier = self.earlier.iter().find(|work| work.of == of).cloned();
             match Taking::new(quiz, earlier.unwrap_or(Work { of, ..Work::default() }), &self.kinds) {
@@ -100,13 +81,11 @@ impl Practice {
             }
         }
         let quiz = self.quiz.as_ref().filter(|quiz| begins || wanted.is_none() && !quiz.is_over());
-        let found = match ahead {
-            Ahead::Known(found) if wanted.is_none() => found.map(|found| *found),
-            _ => self.find(quiz, wanted),
+        let found = match quiz {
+            Some(quiz) => quiz.question(&self.kinds, &self.seen, browser::fresh_seed()),
+            None => self.question(wanted),
         };
-        let Some((entry, link, question)) =
-            found.and_then(|(kind, link, question)| Some((self.kind(&kind)?, link, question)))
-        else {
+        let Some((entry, link, question)) = found else {
             return page.refuse(t!("There is no such question. Choose “Practice” again."));
         };
         let practised = Practised {
@@ -135,30 +114,6 @@ impl Practice {
         self.kinds.iter().find(|entry| entry.name() == name)
     }
 
-    fn find(&self, quiz: Option<&Taking>, wanted: Option<&str>) -> Option<Found> {
-        let (entry, link, question) = match quiz {
-            Some(quiz) => quiz.question(&self.kinds, &self.seen, browser::fresh_seed()),
-            None => self.question(wanted),
-        }?;
-        Some((entry.name().into(), link, question))
-    }
-
-    /// The reader has something to read, and may want the next question afterwards.
-    pub fn look_ahead_soon(&mut self, page: &Page) {
-        if matches!(self.ahead, Ahead::Unknown) && !self.kinds.is_empty() {
-            let on = page.on.clone();
-            let timer = Timeout::new(LOOK_AHEAD_MS, move || on.emit(Msg::Lessons(LessonsMsg::LookAhead)));
-            self.ahead = Ahead::Soon { _timer: timer };
-        }
-    }
-
-    pub fn look_ahead(&mut self) {
-        if matches!(self.ahead, Ahead::Soon { .. }) {
-            let quiz = self.quiz.as_ref().filter(|quiz| !quiz.is_over());
-            self.ahead = Ahead::Known(self.find(quiz, None).map(Box::new));
-        }
-    }
-
     /// A question outside a quiz, with its template and its name in links.
     fn question(&self, wanted: Option<&str>) -> Option<(&Entry, String, Question)> {
         let kind = |name: &str| self.kind(name);
@@ -182,8 +137,6 @@ impl Practice {
         let closes = !card.left && (card.place > 0 || card.moving && card.chosen.is_some());
         let Some(asked) = self.open.as_mut().filter(|asked| closes && !asked.is_closed) else { return };
         asked.is_closed = true;
-        // The answer decides which question comes next.
-        self.ahead = Ahead::Unknown;
         asked.practised.answer = card.chosen.map(|place| place as u32);
         let is_right = card.chosen == Some(asked.right);
         if card.chosen.is_some() {
