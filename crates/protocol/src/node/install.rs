@@ -15,7 +15,7 @@ use crate::log::Log;
 use crate::message::{Body, Message, NO_ROUND};
 use crate::mistakes::Mistake;
 use crate::node::append::Echo;
-use crate::node::{Leading, Node, Progress, Role, Sending, SnapshotProgress};
+use crate::node::{Leading, Node, Progress, Role, Sending};
 use crate::observation::Observation;
 use crate::snapshot::Snapshot;
 use crate::types::{Index, LogId, NodeId};
@@ -29,15 +29,6 @@ struct Chunk<'a> {
     snapshot: &'a Arc<Snapshot>,
     offset: u32,
     done: bool,
-}
-
-impl SnapshotProgress {
-    /// The node has acknowledged the entries up to `matched`. Returns whether it still needs this snapshot.
-    pub(super) fn remains_after(&mut self, matched: Index) -> bool {
-        self.sending.take_if(|sending| matched >= sending.last);
-        self.chunks.take_if(|(snapshot, _)| matched >= snapshot.last.index);
-        self.sending.is_some() || self.chunks.is_some()
-    }
 }
 
 impl Node {
@@ -54,7 +45,7 @@ impl Node {
             let round = self.leading().map_or(NO_ROUND, |leading| leading.reads.round);
             return self.send(peer, heartbeat(LogId::NONE, Echo { round, membership }), out);
         }
-        let kept = self.leading().and_then(|leading| leading.snapshots.get(&peer)?.chunks.clone());
+        let kept = self.leading().and_then(|leading| leading.snapshots.get(&peer)).cloned();
         let Some((snapshot, offset)) = kept.or_else(|| Some((Arc::new(self.snapshot()?), 0))) else { return };
         self.note_sending(peer, snapshot.last.index);
         let Some(chunk) = self.settings.extensions.chunk.map(|chunk| chunk.max(1)) else {
@@ -65,7 +56,7 @@ impl Node {
         let done = offset as usize + part.items() >= snapshot.machine.items();
         let slice = Arc::new(Snapshot { machine: Arc::new(part), ..(*snapshot).clone() });
         if let Some(leading) = self.leading() {
-            leading.snapshots.or_default(peer).chunks = Some((snapshot, offset));
+            leading.snapshots.insert(peer, (snapshot, offset));
         }
         self.send(peer, Body::InstallSnapshot { snapshot: slice, offset, done, membership }, out);
     }
@@ -88,8 +79,7 @@ impl Node {
         let elections = if self.settings.extensions.chunk.is_some() { 1 } else { ELECTIONS_PER_SNAPSHOT };
         let patience = self.beats_in_an_election_timeout().saturating_mul(elections);
         let Some(leading) = self.leading() else { return };
-        let first = Sending { last, beats_left: 0, patience };
-        let sending = leading.snapshots.or_default(peer).sending.get_or_insert(first);
+        let sending = leading.rare.sending.or_insert_with(peer, || Sending { last, beats_left: 0, patience });
         sending.beats_left = sending.patience;
         sending.patience = sending.patience.saturating_mul(2);
     }
@@ -97,11 +87,10 @@ impl Node {
     /// Counts a heartbeat for each snapshot on its way. A node that has crashed has lost its snapshot.
     pub(super) fn count_down_snapshots(&mut self) {
         let silence = self.beats_in_an_election_timeout();
-        let Some(Leading { snapshots, progress, .. }) = self.leading() else { return };
-        snapshots.retain(|peer, SnapshotProgress { chunks, sending }| {
-            sending.take_if(|_| progress.get(peer).is_none_or(|progress| progress.silent_beats > silence));
-            sending.iter_mut().for_each(|sending| sending.beats_left = sending.beats_left.saturating_sub(1));
-            sending.is_some() || chunks.is_some()
+        let Some(Leading { rare, progress, .. }) = self.leading() else { return };
+        rare.sending.retain(|peer, sending| {
+            sending.beats_left = sending.beats_left.saturating_sub(1);
+            progress.get(peer).is_some_and(|progress| progress.silent_beats <= silence)
         });
     }
 
@@ -113,7 +102,7 @@ impl Node {
         }
         let answering = leading.progress.iter().filter(|(_, progress)| !self.is_silent(progress));
         let has = |(peer, progress): (&NodeId, &Progress)| {
-            leading.sending(*peer).map_or(0, |sending| sending.last).max(progress.matched)
+            leading.rare.sending.get(peer).map_or(0, |sending| sending.last).max(progress.matched)
         };
         answering.map(has).min().unwrap_or(Index::MAX)
     }
@@ -124,12 +113,12 @@ impl Node {
             return self.stop_tracking(from); // It has already left.
         }
         let Some(leading) = self.leading() else { return };
-        let SnapshotProgress { chunks, sending } = leading.snapshots.get(&from).cloned().unwrap_or_default();
+        let kept = leading.snapshots.get(&from).map(|(snapshot, _)| snapshot.last.index);
         let Some(progress) = leading.progress.get_mut(&from) else { return };
-        if sending.is_some_and(|sending| sending.beats_left > 0) {
+        if leading.rare.sending.get(&from).is_some_and(|sending| sending.beats_left > 0) {
             return progress.answered(); // The snapshot is on its way.
         }
-        progress.start_again(chunks.map_or(applied, |(snapshot, _)| snapshot.last.index));
+        progress.start_again(kept.unwrap_or(applied));
         self.send_snapshot(from, out);
     }
 
@@ -138,11 +127,16 @@ impl Node {
         if let Some(progress) = leading.progress.get_mut(&from) {
             progress.answered();
         }
-        let Some(SnapshotProgress { chunks, sending }) = leading.snapshots.get_mut(&from) else { return };
-        let Some((snapshot, offset)) = chunks else { return };
-        // The number can also go down, if the follower has restarted and lost its chunks.
-        if snapshot.last == last && *offset != next {
-            (*offset, *sending) = (next, None);
+        let news = match leading.snapshots.get_mut(&from) {
+            // The number can also go down, if the follower has restarted and lost its chunks.
+            Some((snapshot, offset)) if snapshot.last == last && *offset != next => {
+                *offset = next;
+                true
+            }
+            _ => false,
+        };
+        if news {
+            leading.rare.sending.remove(&from);
             self.send_snapshot(from, out);
         }
     }
@@ -153,6 +147,7 @@ impl Node {
         let known = self.durable.log.holds(last);
         let Some(leading) = self.leading() else { return };
         leading.snapshots.remove(&from);
+        leading.rare.sending.remove(&from);
         let Some(progress) = leading.progress.get_mut(&from) else { return };
         progress.answered();
         progress.outstanding = 0;

@@ -240,7 +240,7 @@ impl Node {
         let untold = |plan: &&Arc<MergePlan>| {
             let coordinator = plan.participant(plan.coordinator);
             coordinator.is_some_and(|coordinator| !coordinator.members.contains(self.id))
-                && !leading.acknowledged_aborts.contains(&plan.txid)
+                && !leading.rare.acknowledged.contains(&plan.txid)
         };
         let (None, Some(plan)) = (&leading.coordination, aborted.into_iter().flatten().find(untold)) else {
             return;
@@ -292,7 +292,7 @@ impl Node {
                 out.timers.push((Timer::Merge, None));
             }
             if plan.participant(plan.coordinator).is_some_and(|own| !own.members.contains(id)) {
-                leading.acknowledged_aborts.insert(txid);
+                leading.rare.acknowledged.insert(txid);
                 self.announce_earlier_aborts(out);
             }
         }

@@ -28,8 +28,7 @@ mod transfer;
 
 pub use progress::Progress;
 pub use state::{
-    Coordination, Leading, PendingRead, Prepared, Pulling, Reading, Role, Sending, SnapshotProgress,
-    Transfer, Volatile,
+    Coordination, Leading, PendingRead, Prepared, Pulling, Rare, Reading, Role, Sending, Transfer, Volatile,
 };
 
 use alloc::sync::Arc;

@@ -66,6 +66,7 @@ impl Node {
             for peer in new_peers.iter() {
                 leading.progress.insert(peer, Progress::new(last));
                 leading.snapshots.remove(&peer);
+                leading.rare.sending.remove(&peer);
             }
         }
     }
@@ -137,8 +138,13 @@ impl Node {
             progress.answered(); // The snapshot is still on its way.
             return self.confirm_reads(out);
         }
+        if leading.rare.sending.get(&from).is_some_and(|sending| matched >= sending.last) {
+            leading.rare.sending.remove(&from);
+        }
         let news = progress.accepted(matched.min(last), window);
-        leading.snapshots.retain(|&peer, snapshot| peer != from || snapshot.remains_after(matched));
+        if leading.snapshots.get(&from).is_some_and(|(snapshot, _)| matched >= snapshot.last.index) {
+            leading.snapshots.remove(&from);
+        }
         if matched > self.volatile.commit {
             self.advance_commit_index(out); // Otherwise, the entries are already committed.
         }

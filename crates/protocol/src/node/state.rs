@@ -66,8 +66,9 @@ pub struct Leading {
     pub waiting: Table<Index, (ClientId, u64)>,
     /// Commands that wait until a split has ended, or until a transfer of leadership has ended.
     pub held: Vec<Command>,
-    /// The snapshots that the leader is sending, by the node that receives them.
-    pub snapshots: Table<NodeId, SnapshotProgress>,
+    /// Snapshots that the leader is sending in chunks, by the node that receives them. The number says how
+    /// many items have arrived.
+    pub snapshots: Table<NodeId, (Arc<Snapshot>, u32)>,
     /// Reads that do not go through the log.
     pub reads: Reading,
     /// The number of heartbeats since the node became leader.
@@ -82,8 +83,9 @@ pub struct Leading {
     pub coordination: Option<Coordination>,
     /// The merge that the cluster is prepared for, if another cluster coordinates it.
     pub prepared: Option<Prepared>,
-    /// The aborted merges of earlier leaders that every cluster has acknowledged to this leader.
-    pub acknowledged_aborts: SmallSet<TxId>,
+    /// What few leaders need.
+    #[serde(skip_serializing_if = "Rare::is_default")]
+    pub rare: Rare,
 }
 
 impl Leading {
@@ -94,17 +96,23 @@ impl Leading {
 
     /// The snapshot or chunk that is on its way to `peer`.
     pub(super) fn sending(&self, peer: NodeId) -> Option<Sending> {
-        self.snapshots.get(&peer)?.sending
+        self.rare.sending.get(&peer).copied()
     }
 }
 
-/// How far the leader is with a snapshot for one node. At least one of the fields has a value.
+/// The part of a leader's data that is usually empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize)]
-pub struct SnapshotProgress {
-    /// If it is sent in chunks: the whole snapshot, and the number of items that have arrived.
-    pub chunks: Option<(Arc<Snapshot>, u32)>,
-    /// The snapshot or chunk that is on its way. `None` if it has arrived, or if the node has stopped answering.
-    pub sending: Option<Sending>,
+pub struct Rare {
+    /// The snapshots on their way, by the node that receives them.
+    pub sending: Table<NodeId, Sending>,
+    /// The aborted merges of earlier leaders that every cluster has acknowledged to this leader.
+    pub acknowledged: SmallSet<TxId>,
+}
+
+impl Rare {
+    fn is_default(&self) -> bool {
+        *self == Self::default()
+    }
 }
 
 /// A snapshot on its way. It can take much longer than an election timeout.
