@@ -16,10 +16,9 @@ use flate2::write::GzEncoder;
 use lol_html::html_content::ContentType;
 use lol_html::{RewriteStrSettings, element, rewrite_str};
 use serde_json::{Map, json};
-use zip::ZipWriter;
-use zip::write::SimpleFileOptions;
 
 use crate::failure::{Failure, OrFail, Outcome};
+use crate::package::{self, Entry};
 use crate::page::Form;
 use crate::{complete, digest, page, project, setup};
 
@@ -59,12 +58,8 @@ pub fn make(dist: &Path) -> Outcome<PathBuf> {
 fn zipped() -> Outcome<PathBuf> {
     let place = folder().join("recraft-lab.zip");
     let html = fs::read(folder().join("recraft-lab.html")).or_fail("the bundle cannot be read")?;
-    let mut zip = ZipWriter::new(fs::File::create(&place).or_fail("the zip cannot be written")?);
-    for (name, bytes) in [("index.html", &html[..]), ("README.txt", README.as_bytes())] {
-        zip.start_file(name, SimpleFileOptions::default()).or_fail("the zip cannot be written")?;
-        zip.write_all(bytes).or_fail("the zip cannot be written")?;
-    }
-    zip.finish().or_fail("the zip cannot be written")?;
+    let zip = package::zipped(&[Entry::new("index.html", html), Entry::new("README.txt", README)])?;
+    fs::write(&place, zip).or_fail("the zip cannot be written")?;
     Ok(place)
 }
 

@@ -76,14 +76,14 @@ fn write(name: &str, bytes: &[u8]) -> Outcome<PathBuf> {
 }
 
 /// A file in an archive.
-struct Entry {
+pub(crate) struct Entry {
     path: String,
     bytes: Vec<u8>,
     is_program: bool,
 }
 
 impl Entry {
-    fn new(path: impl Into<String>, bytes: impl Into<Vec<u8>>) -> Self {
+    pub(crate) fn new(path: impl Into<String>, bytes: impl Into<Vec<u8>>) -> Self {
         Self { path: path.into(), bytes: bytes.into(), is_program: false }
     }
 
@@ -230,7 +230,7 @@ fn needs_nothing(program: &Path) -> Outcome {
     }
 }
 
-fn zipped(files: &[Entry]) -> Outcome<Vec<u8>> {
+pub(crate) fn zipped(files: &[Entry]) -> Outcome<Vec<u8>> {
     let failed = "the archive cannot be written";
     let mut zip = ZipWriter::new(std::io::Cursor::new(Vec::new()));
     for file in files {

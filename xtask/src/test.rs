@@ -7,7 +7,7 @@ use clap::ValueEnum;
 use crate::failure::{Failure, Outcome};
 use crate::options::Tests;
 use crate::process::{self, cargo, cargo_natively};
-use crate::setup::{self, ForTests, Installation};
+use crate::setup::{self, ForTests};
 use crate::{long_files, scripts, size, stories, trunk, words};
 
 /// A part of the checks. The fast and most useful ones come first.
@@ -62,37 +62,33 @@ struct Result {
     took: Duration,
 }
 
-/// Runs the chosen parts, and prints a summary. The first results come within seconds, because the tools for later
-/// parts are installed meanwhile.
+/// Runs the chosen parts, and prints a summary.
 pub fn test(options: &Tests) -> Outcome {
     let parts = options.chosen_parts();
-    let mut tools = setup::for_tests(&ForTests {
+    setup::for_tests(&ForTests {
         browsers: parts.iter().flat_map(|&part| options.browsers(part)).collect(),
         script_checks: parts.contains(&Part::Scripts),
         bundlers: parts.contains(&Part::EndToEnd),
         generators: parts.contains(&Part::Sites),
     })?;
-    let results: Vec<Result> = parts.iter().map(|&part| run(part, options, &mut tools)).collect();
+    let results: Vec<Result> = parts.iter().map(|&part| run(part, options)).collect();
     print!("\n{}", summary(&results));
     outcome(&results, setup::is_ci())
 }
 
-fn run(part: Part, options: &Tests, tools: &mut Installation) -> Result {
+fn run(part: Part, options: &Tests) -> Result {
     eprintln!("\n── {} ──", part.name());
     let begin = Instant::now();
-    let verdict = check(part, options, tools);
+    let verdict = check(part, options);
     if let Err(failure) = &verdict {
         eprintln!("{}: {failure}", part.name());
     }
     Result { part, verdict, took: begin.elapsed() }
 }
 
-fn check(part: Part, options: &Tests, tools: &mut Installation) -> Outcome<Verdict> {
-    if matches!(part, Part::Scripts | Part::Stories | Part::EndToEnd | Part::Sites) {
-        tools.wait()?;
-        if !setup::has_npm() {
-            return Ok(Verdict::Skipped("it needs Node.js and npm".into()));
-        }
+fn check(part: Part, options: &Tests) -> Outcome<Verdict> {
+    if matches!(part, Part::Scripts | Part::Stories | Part::EndToEnd | Part::Sites) && !setup::has_npm() {
+        return Ok(Verdict::Skipped("it needs Node.js and npm".into()));
     }
     match part {
         Part::Format => process::run(cargo().args(["fmt", "--all", "--check"]))?,

@@ -2,12 +2,12 @@
 //! world: after a jump, it remembers the same as without a jump.
 
 use std::any::Any;
-use std::fmt;
+use std::fmt::Debug;
 
 use recraft_sim::command::Command;
 use recraft_sim::world::World;
 
-pub trait Watch: Any {
+pub trait Watch: Any + Debug {
     /// Looks at the world. Returns whether the run should stop here.
     fn look(&mut self, world: &World, after: After) -> bool;
 
@@ -15,13 +15,6 @@ pub trait Watch: Any {
     fn due_us(&self) -> Option<u64>;
 
     fn copy(&self) -> Box<dyn Watch>;
-}
-
-// If each watch printed its own content, the page would contain the code to print a whole scenario.
-impl fmt::Debug for dyn Watch {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Watch")
-    }
 }
 
 impl Clone for Box<dyn Watch> {

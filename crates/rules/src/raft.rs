@@ -1,6 +1,5 @@
 //! The rules of Raft and ReCraft, as programs that a node asks.
 
-use std::fmt;
 use std::sync::{Arc, OnceLock};
 
 use recraft_protocol::rules::{Append, Decision, Fact, Me, NoAnswer, Rule, Rules};
@@ -67,6 +66,7 @@ const ARGUMENTS_MAX: usize = 4;
 const STEPS: usize = 10_000;
 
 /// The names of the fields of all arguments. `None` if the program never mentions the name.
+#[derive(Debug)]
 struct Fields {
     id: Option<Symbol>,
     term: Option<Symbol>,
@@ -83,6 +83,7 @@ struct Fields {
 }
 
 /// Rules that replace those of the protocol. Rules that the text does not contain stay as they are.
+#[derive(Debug)]
 pub struct ChangedRules {
     text: Arc<str>,
     program: Program,
@@ -91,12 +92,6 @@ pub struct ChangedRules {
     fields: Fields,
     /// What each rule is like. It is computed only when it is needed, because the comparison takes milliseconds.
     pub(crate) compared: OnceLock<Vec<(Rule, Likeness)>>,
-}
-
-impl fmt::Debug for ChangedRules {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_tuple("ChangedRules").field(&self.text).finish()
-    }
 }
 
 impl ChangedRules {

@@ -47,7 +47,7 @@ fn is_root() -> bool {
     process::output(process::command("id").arg("-u")).is_some_and(|id| id.trim() == "0")
 }
 
-/// `sudo` asks for a password now, and remembers it for the installation, which runs in the background.
+/// `sudo` asks for a password now, and remembers it for the installation.
 fn may_be_root() -> bool {
     is_root() || process::run(process::command("sudo").arg("true")).is_ok()
 }

@@ -39,7 +39,6 @@ pub(super) fn need(name: &'static str) -> Need {
         found: is_current(name, list).then(|| "in target/tools".to_owned()),
         source: format!("{}, into target/tools", if is_python { "pip" } else { "npm" }),
         usually_s: 30,
-        compiles: false,
         // The list is copied at the end, so an installation that was stopped begins again.
         install: Box::new(move || {
             fs::create_dir_all(installed(name)).or_fail("the folder for a generator cannot be made")?;

@@ -31,7 +31,6 @@ pub(super) fn tool(title: &str, package: &'static str, version: &'static str, fo
             .map(|_| "in target/tools".to_owned()),
         source: "npm, into target/tools".to_owned(),
         usually_s: 10,
-        compiles: false,
         install: Box::new(move || {
             fs::create_dir_all(&folder).or_fail(&format!("the folder for {package} cannot be made"))?;
             run(&["install", "--no-save", &format!("{package}@{version}")], &folder)
@@ -73,7 +72,6 @@ impl Locked {
             found: self.is_current().then(|| "in target/tools".to_owned()),
             source: "npm, into target/tools".to_owned(),
             usually_s: 15,
-            compiles: false,
             install: Box::new(move || self.install()),
         }
     }

@@ -33,7 +33,6 @@ fn part(title: String, is_there: bool, installation: [&'static str; 3]) -> Need 
         found: is_there.then(|| "in the toolchain".to_owned()),
         source: "rustup, into the toolchain".to_owned(),
         usually_s: 10,
-        compiles: false,
         install: Box::new(move || rustup(&installation)),
     }
 }
