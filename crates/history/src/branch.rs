@@ -1,5 +1,7 @@
 //! A branch: one version of a run.
 
+use std::ops::Range;
+
 use recraft_checks::lineage::Lineage;
 use recraft_checks::shared_vec::SharedVec;
 use recraft_protocol::observation::Observation;
@@ -11,6 +13,9 @@ use super::checkpoints::Checkpoints;
 use super::cursor::Cursor;
 use super::marks::Marks;
 use super::{HAPPENINGS_SHOWN, Moment, WINDOW};
+
+/// The longest name of a branch, in characters.
+const NAME_MAX: usize = 200;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BranchId(pub u32);
@@ -34,6 +39,8 @@ pub struct Branch {
     pub(super) fork: Option<Fork>,
     /// How many commands undo has taken back to start this branch. Redo brings them back from the parent.
     pub(super) undone: usize,
+    /// The places of the parent's commands that this branch has left out, until you keep or forget them.
+    pub(super) left_out: Range<usize>,
     pub(super) commands: SharedVec<TimedCommand>,
     /// How far the branch has been played.
     pub(super) head: Moment,
@@ -55,6 +62,7 @@ impl Branch {
             name: None,
             fork: None,
             undone: 0,
+            left_out: 0..0,
             commands,
             head: Moment::default(),
             happenings: (0, 0),
@@ -163,6 +171,24 @@ impl Branch {
         {
             fork.with = Some(command.clone());
         }
+    }
+
+    /// An empty name deletes the old name.
+    pub(super) fn rename(&mut self, name: &str) {
+        self.name =
+            Some(name.trim().chars().take(NAME_MAX).collect()).filter(|name: &String| !name.is_empty());
+    }
+
+    /// The branch was started by taking this many commands back.
+    pub(super) const fn take_back(&mut self, count: usize) {
+        self.undone = count;
+        self.left_out.start += count;
+    }
+
+    /// Replaces all commands. Those up to the head must stay the same.
+    pub(super) fn set_commands(&mut self, commands: impl IntoIterator<Item = TimedCommand>) {
+        self.commands = SharedVec::default();
+        commands.into_iter().for_each(|timed| self.commands.push(timed));
     }
 
     /// Inserts a command at `place`.

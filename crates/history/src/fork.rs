@@ -18,7 +18,10 @@ impl History {
         if self.next_command().is_none() {
             return Ok(false);
         }
-        self.fork(None).map(|()| true)
+        self.fork(None)?;
+        // The first one is the command that you wanted to leave out.
+        self.branches[self.current].left_out.start += 1;
+        Ok(true)
     }
 
     /// Takes the last command back. The run continues from before it on a new branch, without the commands that came
@@ -36,7 +39,7 @@ impl History {
             self.seek(to);
         }
         self.fork(None)?;
-        self.branches[self.current].undone = if goes_on { undone + 1 } else { 1 };
+        self.branches[self.current].take_back(if goes_on { undone + 1 } else { 1 });
         Ok(true)
     }
 
@@ -77,7 +80,7 @@ impl History {
         // The commands after it are still taken back.
         if more > 0 && self.next_command().is_some() {
             self.fork(None)?;
-            self.branches[self.current].undone = more;
+            self.branches[self.current].take_back(more);
         }
         Ok(true)
     }
@@ -89,8 +92,13 @@ impl History {
         is_empty && self.remove(branch.id)
     }
 
-    /// Starts a branch. If there are too many, the oldest one without a name is deleted, but never the first one.
+    /// Starts a branch at the cursor, and opens it.
     pub(super) fn fork(&mut self, with: Option<Command>) -> Result<(), NotDone> {
+        self.make_room().map(|()| self.push_branch(with))
+    }
+
+    /// If there are too many branches, deletes the oldest one without a name, but never the first one.
+    pub(super) fn make_room(&mut self) -> Result<(), NotDone> {
         if self.branches.len() >= BRANCHES_MAX {
             let now = self.branch().id;
             let can_go =
@@ -98,6 +106,10 @@ impl History {
             let oldest = self.branches.iter().find(can_go).ok_or(NotDone::TooManyBranches)?.id;
             self.remove(oldest);
         }
+        Ok(())
+    }
+
+    pub(super) fn push_branch(&mut self, with: Option<Command>) {
         let (at, seq, happenings) = (self.moment(), self.world().last_seq(), self.cursor.happenings());
         let parent = self.branch();
         let mut commands = SharedVec::default();
@@ -114,6 +126,7 @@ impl History {
                 without: self.next_command().map(|timed| timed.command.clone()),
             }),
             undone: 0,
+            left_out: at.given..parent.head.given,
             commands,
             head: at,
             happenings: (happenings, happenings),
@@ -126,7 +139,6 @@ impl History {
         self.branches.push(branch);
         self.current = self.branches.len() - 1;
         self.share_checkpoints();
-        Ok(())
     }
 
     /// Opens another branch at the same time, or at its head if it is shorter. Returns whether the branch
@@ -150,8 +162,7 @@ impl History {
     /// Renames a branch. An empty name deletes the old name.
     pub fn rename(&mut self, id: BranchId, name: &str) {
         if let Some(place) = self.place_of(id) {
-            let name = name.trim();
-            self.branches[place].name = (!name.is_empty()).then(|| name.into());
+            self.branches[place].rename(name);
         }
     }
 
@@ -175,7 +186,7 @@ impl History {
                     _ => None,
                 };
                 branch.happenings.0 = branch.happenings.0.min(began); // It now owns the shared part.
-                branch.undone = 0; // What undo has taken back is lost.
+                (branch.undone, branch.left_out) = (0, 0..0); // The commands of the parent are lost.
             }
         }
         self.branches.remove(place);

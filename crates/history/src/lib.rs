@@ -15,8 +15,11 @@
 //! becomes a part of the branch. A command in the past would change the later events, so it starts a new
 //! branch. The new branch shares the past up to there, and the old branch keeps its future.
 //!
-//! The events after the fork belong to the old branch alone. Commands that were still to come, for example
+//! The events after the fork belong to the old branch alone, and so do the commands that it has carried out since.
+//! [`History::keep_left_out`] gives them to the new branch, too. Commands that were still to come, for example
 //! those of a preset or a scenario, are still to come in both branches.
+//!
+//! [`History::save`] turns all branches into plain data, and [`Restoring`] plays them again.
 //!
 //! Undo starts a branch before the last command, which continues without it. Redo returns to the other branch, until you
 //! give another command. So undo never deletes anything. At the limit of branches, the oldest one without a name goes.
@@ -54,9 +57,11 @@ mod compare;
 mod cursor;
 mod follow;
 mod fork;
+mod later;
 pub mod lesson;
 mod marks;
 pub mod measure;
+mod saved;
 mod search;
 mod watch;
 
@@ -79,7 +84,9 @@ pub use compare::Comparison;
 pub use cursor::STORY_KEPT;
 pub use follow::Follower;
 pub use fork::BRANCHES_MAX;
+pub use later::{Kept, Misfit};
 pub use marks::{Kinds, MARKS_MAX, Mark, MarkKind, Marks, Reign, is_step, kind_of};
+pub use saved::{Restoring, SavedHistory};
 pub use search::Stop;
 pub use watch::{After, Watch};
 
@@ -375,6 +382,7 @@ impl History {
         self.cursor.world.clone().command(command.clone()).map_err(NotDone::Refused)?;
         self.fork(Some(command.clone()))?;
         self.branches[self.current].forget_commands_after(self.cursor.given);
+        self.forget_left_out();
         self.act(command)
     }
 

@@ -32,6 +32,8 @@ use recraft_sim::run::Run;
 use recraft_sim::{code_of_choice, code_of_record};
 use recraft_words::t;
 
+use crate::stored::checksum;
+
 /// Every code begins with these letters.
 pub const MARK: &str = "ReCraftWork";
 /// The version in new codes.
@@ -174,7 +176,7 @@ impl HandIn {
         let content = code::write(&short);
         let mut bytes = vec![VERSION];
         write_number(content.len() as u64, &mut bytes);
-        bytes.extend(hash(&content));
+        bytes.extend(checksum(&content));
         bytes.extend(content);
         let letters = Base64UrlUnpadded::encode_string(&bytes);
         if letters.len() > CODE_MAX { Err(Bad::TooLong) } else { Ok(format!("{MARK}{letters}")) }
@@ -195,10 +197,6 @@ impl HandIn {
 
 fn cut(text: &str, most: usize) -> String {
     text.trim().chars().filter(|c| !c.is_control() || *c == '\n').take(most).collect()
-}
-
-fn hash(content: &[u8]) -> [u8; 4] {
-    (crate::origin::hash(content) as u32).to_le_bytes()
 }
 
 /// Reads all hand-ins in a text, in order. Anything around the codes is ignored.
@@ -245,7 +243,7 @@ fn one(text: &str) -> Result<HandIn, Bad> {
     let letters = letters.get(..((before + length) * 4).div_ceil(3)).ok_or(Bad::CutOff)?;
     let bytes = Base64UrlUnpadded::decode_vec(letters).map_err(|_| Bad::Damaged)?;
     let (before, content) = bytes.split_at(before);
-    if !before.ends_with(&hash(content)) {
+    if !before.ends_with(&checksum(content)) {
         return Err(Bad::Damaged);
     }
     let hand_in = match version {

@@ -22,6 +22,10 @@
 //! You can also save a run as a [`file`] in JSON (feature `file`). It is longer, but people and other
 //! programs can read it. The command line reads and writes these files.
 //!
+//! # Whole histories
+//!
+//! [`stored`] writes all branches of a run as text, so that a page can keep them.
+//!
 //! # Hand-ins
 //!
 //! A [`hand_in`] is the work of a student as one code: a name, answers and runs.
@@ -46,6 +50,7 @@ pub mod hand_in;
 pub mod library;
 pub mod origin;
 mod shared;
+pub mod stored;
 pub mod text;
 #[cfg(feature = "trace")]
 pub mod trace;

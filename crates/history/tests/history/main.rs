@@ -3,6 +3,8 @@
 mod branches;
 mod decisions;
 mod follow;
+mod later;
+mod saved;
 mod search;
 mod seek;
 

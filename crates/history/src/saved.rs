@@ -1,0 +1,240 @@
+//! A whole history as plain data, and the way back from it.
+//!
+//! A saved history has no states, only what decides them: the setup, and the commands of each branch. So saving is
+//! cheap, and restoring plays every branch again. `recraft_share::stored` writes it as text.
+
+use recraft_sim::code::{Code, LASTS_US_MAX, Reader, Unreadable, read_commands, write_commands};
+use recraft_sim::code_of_record;
+use recraft_sim::command::TimedCommand;
+use recraft_sim::run::Run;
+use recraft_sim::setup::Setup;
+
+use super::{BRANCHES_MAX, Branch, BranchId, Fork, History, Kinds, Moment, Played, SPACING, Watch};
+
+/// Ids and counts above this come from damage. Adding to them could overflow.
+const NUMBER_MAX: u32 = 1 << 30;
+
+/// All branches of a run with their names, the open branch, and the moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SavedHistory {
+    setup: Setup,
+    /// At least one, and at most [`BRANCHES_MAX`].
+    branches: Vec<SavedBranch>,
+    /// The position of the open branch in `branches`.
+    current: usize,
+    pub at: Moment,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct SavedBranch {
+    id: BranchId,
+    name: Option<String>,
+    fork: Option<Fork>,
+    undone: u32,
+    /// The start and the end of [`Branch::left_out`].
+    left_out: (u32, u32),
+    commands: Commands,
+    head_us: u64,
+}
+
+/// Commands in order of time.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Commands(Vec<TimedCommand>);
+
+impl History {
+    /// Saves all branches. This plays nothing.
+    #[must_use]
+    pub fn save(&self) -> SavedHistory {
+        self.save_where(|_| true)
+    }
+
+    /// Saves the present branch and one other.
+    #[must_use]
+    pub fn save_with(&self, other: BranchId) -> SavedHistory {
+        self.save_where(|id| id == other)
+    }
+
+    fn save_where(&self, is_wanted: impl Fn(BranchId) -> bool) -> SavedHistory {
+        let open = self.branch().id;
+        let save = |branch: &Branch| SavedBranch {
+            id: branch.id,
+            name: branch.name.clone(),
+            fork: branch.fork.clone(),
+            undone: branch.undone as u32,
+            left_out: (branch.left_out.start as u32, branch.left_out.end as u32),
+            commands: Commands(branch.commands().cloned().collect()),
+            head_us: branch.head.at_us,
+        };
+        let wanted = self.branches().filter(|branch| branch.id == open || is_wanted(branch.id));
+        let branches: Vec<SavedBranch> = wanted.map(save).collect();
+        let current = branches.iter().position(|branch| branch.id == open).unwrap_or(0);
+        SavedHistory { setup: self.setup.clone(), branches, current, at: self.moment() }
+    }
+}
+
+impl SavedHistory {
+    /// One branch, played up to this moment.
+    #[must_use]
+    pub fn of(run: Run, at: Moment) -> Self {
+        let (id, commands) = (BranchId(1), Commands(run.commands));
+        let branch = SavedBranch {
+            id,
+            name: None,
+            fork: None,
+            undone: 0,
+            left_out: (0, 0),
+            commands,
+            head_us: at.at_us,
+        };
+        Self { setup: run.setup, branches: vec![branch], current: 0, at }
+    }
+
+    /// The run of the open branch.
+    #[must_use]
+    pub fn run(&self) -> Run {
+        Run { setup: self.setup.clone(), commands: self.branches[self.current].commands.0.clone() }
+    }
+
+    /// The branches that are not open.
+    pub fn others(&self) -> impl Iterator<Item = BranchId> {
+        let open = self.branches[self.current].id;
+        self.branches.iter().map(|branch| branch.id).filter(move |&id| id != open)
+    }
+}
+
+/// A saved history that is being played again. This takes as long as the runs are, so a page does it in pieces.
+#[derive(Debug)]
+pub struct Restoring {
+    saved: SavedHistory,
+    history: History,
+}
+
+impl Restoring {
+    /// A watcher is not saved. If the history had one, give a new one here.
+    #[must_use]
+    pub fn new(saved: SavedHistory, watcher: Option<Box<dyn Watch>>) -> Self {
+        let run = Run { setup: saved.setup.clone(), commands: saved.branches[0].commands.0.clone() };
+        let mut restoring = Self { history: History::of(run, SPACING, watcher), saved };
+        restoring.describe_branch();
+        restoring
+    }
+
+    /// Plays about this many steps. Returns whether all branches are there. At the limit of
+    /// [`KEPT_MAX`](crate::KEPT_MAX), a branch ends earlier, and its other commands are still to come.
+    pub fn go_on(&mut self, steps: u64) -> bool {
+        let end = self.history.kept().saturating_add(steps);
+        loop {
+            let (place, left) = (self.history.current, end.saturating_sub(self.history.kept()));
+            match self.history.play(self.saved.branches[place].head_us, left, Kinds::NONE) {
+                Played::Interrupted => return false,
+                Played::ToAMark if left == 0 => return false,
+                Played::ToAMark => {}
+                Played::Through | Played::Full if place + 1 == self.saved.branches.len() => return true,
+                Played::Through | Played::Full => self.start_branch(place + 1),
+            }
+        }
+    }
+
+    /// How much of the simulated time of all branches has been played, in percent.
+    #[must_use]
+    pub fn percent(&self) -> u64 {
+        let played: u64 = self.history.branches().map(|branch| branch.head.at_us).sum();
+        played * 100 / self.saved.branches.iter().map(|branch| branch.head_us).sum::<u64>().max(1)
+    }
+
+    /// Plays the rest, and returns the history with its cursor where it was.
+    #[must_use]
+    pub fn finish(mut self) -> History {
+        while !self.go_on(u64::MAX) {}
+        self.history.switch(self.saved.branches[self.saved.current].id);
+        self.history.seek(self.saved.at);
+        self.history
+    }
+
+    /// Starts a branch from the one with which it has most in common, so that both share their past again.
+    fn start_branch(&mut self, place: usize) {
+        let (saved, history) = (&self.saved.branches[place], &mut self.history);
+        let shared = history.branches().map(|branch| saved.same_until(branch)).zip(0..);
+        let (at, base) = shared.max().unwrap_or_default();
+        history.current = base;
+        history.go(history.branch().cursor_at(at));
+        history.push_branch(None);
+        history.branches[place].set_commands(saved.commands.0.iter().cloned());
+        self.describe_branch();
+    }
+
+    /// Gives the latest branch its id, its name and its origin.
+    fn describe_branch(&mut self) {
+        let (all, history) = (&self.saved.branches, &mut self.history);
+        let (saved, branch) = (&all[history.current], &mut history.branches[history.current]);
+        (branch.id, branch.fork) = (saved.id, saved.fork.clone());
+        branch.rename(saved.name.as_deref().unwrap_or_default());
+        // A link can have a branch without its parent.
+        let has_parent = saved.fork.as_ref().is_some_and(|fork| all.iter().any(|one| one.id == fork.parent));
+        branch.undone = if has_parent { saved.undone as usize } else { 0 };
+        branch.left_out = saved.left_out.0 as usize..saved.left_out.1 as usize;
+        history.named = all.iter().map(|one| one.id.0).max().unwrap_or(1);
+    }
+}
+
+impl SavedBranch {
+    /// The last moment up to which this branch is the same as the played part of another.
+    fn same_until(&self, other: &Branch) -> Moment {
+        let end_us = self.head_us.min(other.head.at_us);
+        let both = self.commands.0.iter().zip(other.commands());
+        let given = both.take_while(|(own, theirs)| own == theirs && own.at_us <= end_us).count();
+        let next = self.commands.0.get(given).into_iter().chain(other.commands.get(given));
+        Moment { at_us: next.fold(end_us, |us, timed| us.min(timed.at_us)), given }
+    }
+}
+
+code_of_record!(SavedBranch { id, name, fork, undone, left_out, commands, head_us });
+code_of_record!(Fork { parent, at, with, without });
+
+impl Code for BranchId {
+    fn write(&self, out: &mut Vec<u8>) {
+        self.0.write(out);
+    }
+
+    fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        u32::read(from).map(Self)
+    }
+}
+
+impl Code for Commands {
+    fn write(&self, out: &mut Vec<u8>) {
+        write_commands(&self.0, 0, out);
+    }
+
+    fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        read_commands(0, from).map(Self)
+    }
+}
+
+impl Code for SavedHistory {
+    fn write(&self, out: &mut Vec<u8>) {
+        self.setup.write(out);
+        self.branches.write(out);
+        (self.current as u32, self.at).write(out);
+    }
+
+    fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        let setup = Setup::read(from)?;
+        setup.check().map_err(Unreadable::Setup)?;
+        let branches = Vec::<SavedBranch>::read(from)?;
+        let (current, at): (u32, Moment) = Code::read(from)?;
+        let is_valid = |(place, branch): (usize, &SavedBranch)| {
+            let is_older = |fork: &Fork| fork.parent < branch.id && fork.at.at_us <= branch.head_us;
+            branch.id.0.max(branch.undone) <= NUMBER_MAX
+                && branch.head_us <= LASTS_US_MAX
+                && branch.fork.as_ref().is_none_or(is_older)
+                && branches[..place].iter().all(|earlier| earlier.id != branch.id)
+        };
+        let has_cursor = branches.get(current as usize).is_some_and(|open| at.at_us <= open.head_us);
+        if has_cursor && branches.len() <= BRANCHES_MAX && branches.iter().enumerate().all(is_valid) {
+            Ok(Self { setup, branches, current: current as usize, at })
+        } else {
+            Err(Unreadable::Number)
+        }
+    }
+}
