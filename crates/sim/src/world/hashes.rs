@@ -3,6 +3,7 @@
 use recraft_protocol::io::Timer;
 use recraft_protocol::log::Payload;
 use recraft_protocol::machine::Response;
+use recraft_protocol::value::Value;
 
 use crate::code::Code;
 use crate::hash::stable_hash;
@@ -47,7 +48,7 @@ impl World {
                 Response::WrongShard => (3, &None),
                 Response::Superseded => (4, &None),
             };
-            put!(out, answer.from, answer.at_us, kind, value.as_ref().map(|value| value.text()));
+            put!(out, answer.from, answer.at_us, kind, value.as_ref().map(Value::text));
         }
         self.flights().for_each(|flight| put!(out, flight.id, flight.sent_us, flight.due_us));
         stable_hash(out)
