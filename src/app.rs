@@ -221,7 +221,11 @@ impl App {
             Msg::Explorer(msg) => self.explorer.update(msg, page),
             Msg::Rules(msg) => self.rules.update(msg, page),
             Msg::Comparison(msg) => self.comparison.update(msg, page),
-            Msg::OpenScenario(name) => _ = page.open_library(&name),
+            Msg::OpenScenario(name) => {
+                if page.open_library(&name) && page.session.has_lesson() {
+                    page.places.focus(FORWARD);
+                }
+            }
             Msg::Editor(msg) => self.editor.update(msg, page),
             Msg::HandIn(msg) => self.hand_in.update(msg),
             Msg::Marks(msg) => self.marks.update(msg, page, &self.lessons),

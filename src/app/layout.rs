@@ -21,6 +21,7 @@ use crate::features::settings::view as settings;
 use crate::features::stage::view::{draws_from, stage};
 use crate::features::tasks::card::task;
 use crate::features::tasks::tools::{all_tools, tools};
+use crate::features::timeline::branches::later_note;
 use crate::features::timeline::transport;
 use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
 use crate::page::device::Width;
@@ -30,7 +31,7 @@ use crate::session::{LessonCard, TaskCard};
 use crate::ui::element::{Element, button, component, div, el, fragment, p, section, text};
 use crate::ui::memo::memo;
 use crate::ui::notice::notice;
-use crate::ui::press::press;
+use crate::ui::press::{leave_presenter_view, press};
 
 use super::dock::{self, tab_on};
 use super::{App, header};
@@ -149,12 +150,15 @@ impl App {
     /// The root element, with the classes that the style sheets need.
     pub fn app(&self) -> Element {
         let lesson = self.panels.lesson.as_ref();
+        // The card of a lesson or task has its own button for the presenter view.
+        let has_card = self.page.log.is_none() && (lesson.is_some() || self.panels.task.is_some());
         div("app")
             .class_if("presenting", self.page.places.presenting)
             .class_if("telling", lesson.is_some())
             .class_if("planning", self.page.session.editor().is_some() && self.page.session.draft().is_some())
             .class_if("on-script", lesson.is_some_and(|card| !card.left))
             .class_if("tasked", self.panels.task.is_some())
+            .child((self.page.places.presenting && !has_card).then(|| leave_presenter_view(&self.page.on)))
     }
 
     pub fn stage(&self) -> Html {
@@ -173,7 +177,13 @@ impl App {
             .child(
                 self.page.notice.as_ref().map(|text| notice(text, text == lesson_closed(), &self.page.on)),
             );
-        stage(&self.stage, &self.page, above.into())
+        // Both are in the same place.
+        let later = panels.timeline.later.as_ref().filter(|_| self.page.notice.is_none());
+        stage(
+            &self.stage,
+            &self.page,
+            above.child(later.map(|later| later_note(later, &self.page.on))).into(),
+        )
     }
 
     /// The captions and buttons of a lesson, or the task. They are beside the stage, or below it on narrow pages and

@@ -96,6 +96,7 @@ impl Page {
     pub fn open_scenario(&mut self, played: PlayedScenario, asker: Asker, start: StartAt) {
         let mut lesson = lesson(&played, asker);
         let end_us = lesson.script.end.at_us;
+        let start = at_first_caption(start, &lesson);
         let is_embedded = self.embedded.is_some();
         // Authors always get the card, because it has the way back to the editor.
         let shows_captions =
@@ -137,7 +138,11 @@ impl Page {
         } else {
             self.open_run(title, open);
         }
+        let was_in_dialog = self.places.dialog.is_some();
         self.places.open(None);
+        if was_in_dialog && has_captions && !is_embedded {
+            self.places.focus(FORWARD);
+        }
         problem.into_iter().for_each(|problem| self.complain(problem));
         if let Some(first) = played.failings.first().filter(|_| !is_embedded) {
             self.complain(t!(
@@ -147,6 +152,18 @@ impl Page {
             ));
         }
         self.flaws = played.failings;
+    }
+}
+
+/// The time of a caption means the state at that caption, without the commands that follow it at the same time. The time of
+/// the end means the end.
+fn at_first_caption(start: StartAt, lesson: &Lesson) -> StartAt {
+    match start {
+        StartAt::Time { us, given: None } if us == 0 || us < lesson.script.end.at_us => {
+            let first = lesson.script.beats.iter().find(|beat| beat.at.at_us == us);
+            StartAt::Time { us, given: first.map(|beat| beat.at.given) }
+        }
+        other => other,
     }
 }
 

@@ -41,6 +41,10 @@ pub enum Travel {
     ToEvent(u64),
     /// Continue from here on a new branch, without the later commands.
     LeaveOut,
+    /// Give the current branch the later commands that a change in the past has left out.
+    KeepLater,
+    /// Close the note about these commands.
+    ForgetLater,
     Switch(BranchId),
     Rename(BranchId, String),
     Remove(BranchId),

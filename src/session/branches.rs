@@ -1,8 +1,15 @@
 //! The branches of a run, with their names.
 
 use recraft_history::{Branch, BranchId, History};
+use recraft_protocol::settings::{Delay, Settings};
+use recraft_sim::command::Command;
+use recraft_sim::setup::NetworkSetup;
+use recraft_telling::words::lists::duration;
 use recraft_telling::words::outside::command_words;
+use recraft_telling::words::settings::mistake_title;
 use recraft_words::t;
+
+use super::extensions::extensions;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BranchItem {
@@ -18,7 +25,7 @@ pub struct BranchItem {
 pub fn branches(history: &History) -> Vec<BranchItem> {
     let mut items: Vec<BranchItem> = Vec::new();
     for branch in history.branches() {
-        let plain = name(branch);
+        let plain = name(history, branch);
         let same = |name: &str| items.iter().any(|item| item.name == name);
         let numbered = (2..).map(|nth| format!("{plain} ({nth})"));
         let name = std::iter::once(plain.clone()).chain(numbered).find(|name| !same(name));
@@ -33,15 +40,86 @@ pub fn branches(history: &History) -> Vec<BranchItem> {
     items
 }
 
-/// The name that the user has given to a branch, or else the command that makes it different.
-fn name(branch: &Branch) -> String {
-    match (branch.name(), branch.fork()) {
-        (Some(name), _) => name.into(),
-        (None, None) => t!("Original").into(),
-        (None, Some(fork)) => match (&fork.with, &fork.without) {
-            (Some(with), _) => t!("With: {command}", command = command_words(with)),
-            (None, Some(without)) => t!("Without: {command}", command = command_words(without)),
-            (None, None) => t!("Another branch").into(),
-        },
+/// The name that the user has given to a branch, or else what makes it different.
+fn name(history: &History, branch: &Branch) -> String {
+    let (None, Some(fork)) = (branch.name(), branch.fork()) else {
+        return branch.name().unwrap_or(t!("Original")).into();
+    };
+    let words = |branch: Option<&Branch>, command: &Command| {
+        let change = branch.and_then(|branch| {
+            let mut later = branch.commands().skip(fork.at.given);
+            change_words(history, branch, fork.at.given + later.position(|timed| timed.command == *command)?)
+        });
+        change.unwrap_or_else(|| command_words(command))
+    };
+    match (&fork.with, &fork.without) {
+        (Some(with), _) => t!("With: {command}", command = words(Some(branch), with)),
+        (None, Some(without)) => t!("Without: {command}", command = words(history.get(fork.parent), without)),
+        (None, None) => t!("Another branch").into(),
     }
+}
+
+/// Which settings of the protocol and of the network are changed by the command at this place. Such a command has all
+/// settings, so its own words cannot say that. Each switch in a dialog gives a command, so those that follow at the
+/// same time count, too. `None` if it changes none.
+pub fn change_words(history: &History, branch: &Branch, place: usize) -> Option<String> {
+    let after = |given: usize| {
+        let setup = history.world().setup();
+        branch.commands().take(given).fold((setup.settings, setup.network), |now, timed| {
+            match timed.command {
+                Command::SetSettings { settings } => (settings, now.1),
+                Command::SetNetwork { network } => (now.0, network),
+                _ => now,
+            }
+        })
+    };
+    let at_us = branch.commands().nth(place)?.at_us;
+    let changes = branch.commands().skip(place).take_while(|timed| {
+        timed.at_us == at_us
+            && matches!(timed.command, Command::SetSettings { .. } | Command::SetNetwork { .. })
+    });
+    let (old, new) = (after(place), after(place + changes.count()));
+    let words = [protocol_changes(&old.0, &new.0), network_changes(old.1, new.1)].concat();
+    (!words.is_empty()).then(|| words.join(", "))
+}
+
+fn protocol_changes(old: &Settings, new: &Settings) -> Vec<String> {
+    let mut words = Vec::new();
+    for (before, now) in extensions(old.extensions).iter().zip(extensions(new.extensions)) {
+        let (chosen, setting) = (now.chosen(new.extensions), now.title);
+        if before.chosen(old.extensions) != chosen {
+            words.push(match chosen.map(|place| (now.choices[place].0, place)) {
+                Some(("", 0)) => t!("{setting} off", setting),
+                Some(("", _)) => t!("{setting} on", setting),
+                Some((value, _)) => format!("{setting} ({value})"),
+                None => setting.into(),
+            });
+        }
+    }
+    if old.timing.election != new.timing.election {
+        words.push(t!("election timeout {range}", range = range(new.timing.election)));
+    }
+    if old.timing.heartbeat_us != new.timing.heartbeat_us {
+        words.push(t!("a heartbeat every {duration}", duration = duration(new.timing.heartbeat_us)));
+    }
+    let broken = new.mistakes.iter().filter(|&mistake| !old.mistakes.contains(mistake));
+    words.extend(broken.map(|mistake| t!("the mistake “{title}”", title = mistake_title(mistake))));
+    let mended = old.mistakes.iter().filter(|&mistake| !new.mistakes.contains(mistake));
+    words.extend(mended.map(|mistake| t!("the mistake “{title}” off", title = mistake_title(mistake))));
+    words
+}
+
+fn network_changes(old: NetworkSetup, new: NetworkSetup) -> Vec<String> {
+    let percent = |ppm: u32| f64::from(ppm) / 1e4;
+    let words = [
+        (old.latency != new.latency).then(|| t!("latency {range}", range = range(new.latency))),
+        (old.loss_ppm != new.loss_ppm).then(|| t!("message loss {share} %", share = percent(new.loss_ppm))),
+        (old.duplication_ppm != new.duplication_ppm)
+            .then(|| t!("duplication {share} %", share = percent(new.duplication_ppm))),
+    ];
+    words.into_iter().flatten().collect()
+}
+
+fn range(delay: Delay) -> String {
+    format!("{} – {}", duration(delay.min_us), duration(delay.max_us))
 }

@@ -11,12 +11,13 @@ use recraft_telling::words::outside::command_words;
 use recraft_telling::words::sentence;
 use recraft_words::t;
 
-use crate::session::branches::branches;
+use crate::session::branches::{branches, change_words};
 
 use super::Session;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Compared {
+    ids: [BranchId; 2],
     /// Until when both branches are the same, in simulated microseconds.
     pub same_until_us: u64,
     pub sides: [Side; 2],
@@ -56,7 +57,12 @@ impl Compared {
         keys.truncate(KEYS_MAX);
         let side = |nth: usize| {
             let end = &comparison.ends[nth];
-            let told = |timed: &TimedCommand| (timed.at_us, command_words(&timed.command));
+            let told = |timed: &TimedCommand| {
+                let change = history
+                    .get(ids[nth])
+                    .and_then(|branch| change_words(history, branch, comparison.same_until.given));
+                (timed.at_us, change.unwrap_or_else(|| command_words(&timed.command)))
+            };
             Side {
                 name: names
                     .iter()
@@ -70,7 +76,16 @@ impl Compared {
                 violations: end.checks().violations().count(),
             }
         };
-        Some(Self { same_until_us: comparison.same_until.at_us, sides: [side(0), side(1)], keys, more })
+        Some(Self { ids, same_until_us: comparison.same_until.at_us, sides: [side(0), side(1)], keys, more })
+    }
+}
+
+impl Session {
+    /// The branch with which the open comparison compares the current one.
+    pub fn compared_branch(&self) -> Option<BranchId> {
+        let ([one, other], now) = (self.compared()?.ids, self.history().branch().id());
+        let other = if now == one { Some(other) } else { (now == other).then_some(one) };
+        other.filter(|&other| self.history().get(other).is_some())
     }
 }
 

@@ -10,6 +10,7 @@ use recraft_scene::spacetime::Lives;
 
 use super::compare::Compared;
 use super::feed::Feed;
+use super::later::Later;
 use super::node_state::NodeChanges;
 
 #[derive(Default)]
@@ -24,6 +25,8 @@ pub struct Record {
     pub node_changes: NodeChanges,
     /// The comparison of two branches.
     pub compared: Option<Rc<Compared>>,
+    /// What has become of the later commands that the user wanted to keep.
+    pub kept: Option<Rc<Later>>,
     /// Measures the run for the charts. `None` until the user opens them.
     pub follower: Option<Box<Follower>>,
 }

@@ -204,6 +204,8 @@ impl Session {
                 }
                 done => self.explain(done.map(drop)),
             },
+            Travel::KeepLater => self.keep_later(),
+            Travel::ForgetLater => self.forget_later(),
             Travel::Switch(branch) => {
                 self.playback.pause();
                 self.history.switch(branch);

@@ -108,6 +108,15 @@ pub fn presenter_button(presenting: bool, on: &Callback<Msg>) -> Element {
         .on_click(press(on, Msg::Present(!presenting)))
 }
 
+/// The way out of the presenter view, which hides all other controls.
+pub fn leave_presenter_view(on: &Callback<Msg>) -> Element {
+    button("button leave-presenting")
+        .id("present")
+        .on_click(press(on, Msg::Present(false)))
+        .child(Icon::Shrink.draw())
+        .child(t!("End presenter view"))
+}
+
 /// A button with an icon and a word. Where there is little room, the style sheet hides the word.
 pub fn word_button(class: &'static str, icon: Icon, word: &'static str, title: &'static str) -> Element {
     button(class).label(word).title(title).child(icon.draw()).child(span("word").child(word))

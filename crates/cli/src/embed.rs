@@ -3,7 +3,10 @@
 use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
-use recraft_figure::{Style, data_address, film, html, link, moment, path_address, picture};
+use recraft_figure::{
+    Style, data_address, film, html, link, moment, moment_at, moment_or_end, path_address, picture,
+};
+use recraft_history::Moment;
 use recraft_script::model::Scenario;
 use recraft_script::{Report, play};
 
@@ -92,7 +95,7 @@ pub(crate) fn print_link(options: &LinkOptions) -> Result<Verdict, String> {
         return Ok(Verdict::Held);
     }
     let Some((scenario, report)) = run(&options.file) else { return Ok(Verdict::BadInput) };
-    let link = linked(&options.lab, &scenario.text, &report, options.at.unwrap_or(0))?;
+    let link = linked(&options.lab, &scenario.text, &report, moment_at(&report, options.at.unwrap_or(0)))?;
     let link = ask.map_or_else(|| link.clone(), |ask| link.replacen('#', &format!("?{ask}#"), 1));
     print(&format!("{link}\n"));
     Ok(verdict(&report))
@@ -103,11 +106,13 @@ pub(crate) fn print_html(options: &EmbedOptions) -> Result<Verdict, String> {
     let title = scenario.title.unwrap_or_else(|| "A scenario".into());
     let style = Style::default();
     let end_us = report.world.now_us();
-    let (svg, at_us) = match options.at {
-        _ if options.animate => (film(&report, (0, end_us), &title, style), 0),
-        at => (picture(&report.run, at.unwrap_or(end_us), &title, style), at.unwrap_or(end_us)),
+    let at = moment_or_end(&report, if options.animate { Some(0) } else { options.at });
+    let svg = if options.animate {
+        film(&report, (0, end_us), &title, style)
+    } else {
+        picture(&report.run, at, &title, style)
     };
-    let link = linked(&options.lab, &scenario.text, &report, at_us)?;
+    let link = linked(&options.lab, &scenario.text, &report, at)?;
     let address = match &options.picture {
         None => data_address(&svg),
         Some(path) => {
@@ -132,8 +137,8 @@ fn run(file: &Path) -> Option<(Scenario, Report)> {
     }
 }
 
-fn linked(lab: &Lab, text: &str, report: &Report, at_us: u64) -> Result<String, String> {
-    link(lab.needed()?, text, report, at_us)
+fn linked(lab: &Lab, text: &str, report: &Report, at: Moment) -> Result<String, String> {
+    link(lab.needed()?, text, report, at)
 }
 
 fn verdict(report: &Report) -> Verdict {

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 use recraft_figure::{Style, data_address, link};
+use recraft_history::Moment;
 use recraft_scene::palette::Theme;
 use recraft_scene::svg::escape;
 use recraft_script::library::Entry;
@@ -169,16 +170,16 @@ fn page(options: &Options, variants: &[Vec<Item>]) -> Result<String, String> {
 }
 
 /// When the question is asked.
-fn asked_us(question: &Question) -> u64 {
+fn asked_at(question: &Question) -> Moment {
     let asked = question.report.told.iter().find(|told| matches!(told.what, Telling::Asked(_)));
-    asked.map_or(0, |told| told.at.at_us)
+    asked.map_or(Moment::after(0), |told| told.at)
 }
 
 fn write_item(out: &mut String, Item { question, number }: &Item) {
     let style = Style { size: (760.0, 330.0), theme: Some(Theme::LightContrast) };
     let drawn = recraft_figure::question(
         &question.report.run,
-        asked_us(question),
+        asked_at(question),
         &format!("The run of question {number}"),
         style,
     );
@@ -212,7 +213,7 @@ fn answer(question: &Question, options: &Options) -> Result<String, String> {
         reasons.iter().for_each(|reason| _ = write!(answer, " {}", escape(reason)));
     }
     if let Some(lab) = &options.lab.lab {
-        let address = link(lab, &question.text, &question.report, asked_us(question))?;
+        let address = link(lab, &question.text, &question.report, asked_at(question))?;
         let _ = write!(answer, " <a href=\"{}\">Open the run</a>", escape(&address));
     }
     Ok(answer)

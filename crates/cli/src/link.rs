@@ -2,8 +2,9 @@
 
 use std::path::Path;
 
-use recraft_history::History;
-use recraft_script::write;
+use recraft_figure::moment_at;
+use recraft_history::Moment;
+use recraft_script::{Report, write};
 use recraft_share::{Shared, text};
 
 use crate::library;
@@ -60,11 +61,16 @@ pub(crate) fn shown(path: &Path) -> String {
     }
 }
 
-/// The moment that a link shows, in microseconds, if it is not the end of its run.
-pub(crate) fn moment(link: &Path) -> Option<u64> {
+/// The moment that a link to this scenario shows, if the link names one.
+pub(crate) fn moment(link: &Path, report: &Report) -> Option<Moment> {
     let (_, fragment) = parts(link.to_str()?);
     let code = fragment.strip_prefix("scenario=")?;
-    code.split('&').find_map(|pair| pair.strip_prefix("us="))?.parse().ok()
+    let value = |name| code.split('&').find_map(|pair| pair.strip_prefix(name));
+    let at = moment_at(report, value("us=")?.parse().ok()?);
+    let given = value("given=").and_then(|given| given.parse().ok());
+    // Earlier commands have always been given.
+    let earlier = report.run.commands.iter().filter(|timed| timed.at_us < at.at_us).count();
+    Some(Moment { given: given.filter(|&given| given >= earlier).unwrap_or(at.given), ..at })
 }
 
 /// The address with its query, and the part after `#`. A link without an address can begin with either part.
@@ -88,10 +94,10 @@ fn run(code: &str) -> Result<String, String> {
     let library = recraft_share::library::read(include_str!("../../../assets/library-runs.txt"));
     let shared = Shared::read(&unpacked(code)?, &library)
         .map_err(|bad| format!("this link cannot be opened. {bad}"))?;
-    let mut history = History::new(shared.run.clone());
-    history.play_to(shared.at.at_us);
-    history.seek(shared.at);
-    if shared.differs_from(history.world()) {
+    if shared.compared.is_some() {
+        eprintln!("recraft: This link compares two branches. The command line uses the one that was open.");
+    }
+    if shared.differs_in(&shared.restoring().finish()) {
         eprintln!(
             "recraft: This run is not the same as the one that was shared. Either the link is damaged, or the lab has changed since then. The commands are the same."
         );
@@ -127,7 +133,8 @@ mod tests {
             format!("scenario={code}&us=300000"),
         ] {
             assert_eq!(scenario(&link), Some(Ok(text.to_owned())));
-            assert_eq!(moment(Path::new(&link)), Some(300_000));
+            let report = recraft_script::play(&recraft_script::parse(text).unwrap());
+            assert_eq!(moment(Path::new(&link), &report).map(|at| at.at_us), Some(300_000));
         }
     }
 

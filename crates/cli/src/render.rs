@@ -5,7 +5,8 @@ mod log;
 use std::path::PathBuf;
 
 use clap::Args;
-use recraft_figure::{Style, captioned, evenly, film, moment, picture, readable, strip};
+use recraft_figure::{Style, captioned, evenly, film, moment, moment_or_end, picture, readable, strip};
+use recraft_history::Moment;
 use recraft_scene::palette::Theme;
 use recraft_scene::spacetime::{self, Diagram, Lives, Look};
 use recraft_script::{Report, play};
@@ -83,7 +84,8 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     };
     let report = play(&scenario);
     let end_us = report.world.now_us();
-    let at_us = options.at.or_else(|| link::moment(&options.file)).unwrap_or(end_us);
+    let linked = link::moment(&options.file, &report).filter(|_| options.at.is_none());
+    let at = linked.unwrap_or_else(|| moment_or_end(&report, options.at));
     let span = (options.from.unwrap_or(0), options.to.unwrap_or(end_us));
     if span.0 >= span.1 && (options.animate || options.film.is_some()) {
         let (start, end) = (readable(span.0), readable(span.1));
@@ -96,8 +98,8 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         Some(moments) => film_strip(&evenly(span.0, span.1, moments)),
         None if options.captions => film_strip(&captioned(&report, span.0, span.1)),
         None if options.animate => film(&report, span, &title, style(options)),
-        None if options.space_time => space_time(&report, options, at_us),
-        None => picture(&report.run, at_us, &title, style(options)),
+        None if options.space_time => space_time(&report, options, at),
+        None => picture(&report.run, at, &title, style(options)),
     };
     write(options, &drawn)?;
     Ok(if report.passed() { Verdict::Held } else { Verdict::Failed })
@@ -122,8 +124,8 @@ fn style(options: &Options) -> Style {
 }
 
 /// The space-time diagram up to this moment.
-fn space_time(report: &Report, options: &Options, at_us: u64) -> String {
-    let world = report.run.play(at_us);
+fn space_time(report: &Report, options: &Options, at: Moment) -> String {
+    let (world, at_us) = (report.run.world_at(at), at.at_us);
     let mut lives = Lives::default();
     lives.take(&world);
     let Style { size: (width, height), theme } = style(options);

@@ -5,7 +5,7 @@ use std::io::{Cursor, Write as _};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use recraft_figure::fragment;
+use recraft_figure::{fragment, moment_at};
 use recraft_scene::svg::escape;
 use recraft_script::play;
 use recraft_script::player::Telling;
@@ -93,7 +93,7 @@ fn item(path: &Path, scenario: &recraft_script::model::Scenario) -> Result<Item,
             path.display()
         ));
     }
-    let address = format!("{LAB}/index.html#{}", fragment(&scenario.text, &report, 0)?);
+    let address = format!("{LAB}/index.html#{}", fragment(&scenario.text, &report, moment_at(&report, 0))?);
     Ok(Item { name: String::new(), title, address })
 }
 

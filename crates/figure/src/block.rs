@@ -8,7 +8,7 @@ use recraft_script::{Report, parse, play};
 use recraft_share::{Shared, text};
 
 use crate::fences::{Block, Piece, pieces};
-use crate::moment;
+use crate::{moment, moment_at};
 
 /// Options that become attributes of the element `<recraft-lab>`.
 const ATTRIBUTES: [&str; 8] = ["size", "controls", "theme", "start", "autoplay", "speed", "play", "title"];
@@ -117,20 +117,21 @@ fn told<'a>(block: &'a Block<'_>) -> Result<Told<'a>, Vec<String>> {
 ///
 /// # Errors
 /// If the run is too long for a link.
-pub fn fragment(scenario: &str, report: &Report, at_us: u64) -> Result<String, String> {
+pub fn fragment(scenario: &str, report: &Report, at: Moment) -> Result<String, String> {
+    let Moment { at_us, given } = at;
+    let given = report.run.commands.iter().take(given).filter(|timed| timed.at_us <= at_us).count();
     let task = parse(scenario).ok().filter(|scenario| scenario.task.is_some());
-    if let Some(task) = task {
-        let (packing, packed) = text::pack(task.without_solution().into());
-        return Ok(format!("scenario={}&us={at_us}", text::write(packing, &packed)));
+    let tells = report.told.iter().any(|told| matches!(told.what, Telling::Said { .. } | Telling::Asked(_)));
+    if let Some(written) = task.map(|task| task.without_solution()).or_else(|| tells.then(|| scenario.into()))
+    {
+        let (packing, packed) = text::pack(written.into());
+        // The time is enough, unless commands follow a caption at this time.
+        let is_plain =
+            report.run.commands.get(moment_at(report, at_us).given).is_none_or(|next| next.at_us > at_us);
+        let given = if is_plain { String::new() } else { format!("&given={given}") };
+        return Ok(format!("scenario={}&us={at_us}{given}", text::write(packing, &packed)));
     }
-    if report.told.iter().any(|told| matches!(told.what, Telling::Said { .. } | Telling::Asked(_))) {
-        let (packing, packed) = text::pack(scenario.into());
-        return Ok(format!("scenario={}&us={at_us}", text::write(packing, &packed)));
-    }
-    let run = report.run.clone();
-    let world = run.play(at_us);
-    let given = run.commands.iter().filter(|timed| timed.at_us <= at_us).count();
-    let shared = Shared::new(run, Moment { at_us, given }, &world);
+    let shared = Shared::new(report.run.clone(), Moment { at_us, given }, &report.run.world_at(at));
     let code = shared.write().map_err(|bad| format!("the run is too long for a link: {bad}"))?;
     let (packing, packed) = text::pack(code);
     Ok(format!("r={}", text::write(packing, &packed)))
@@ -140,10 +141,10 @@ pub fn fragment(scenario: &str, report: &Report, at_us: u64) -> Result<String, S
 ///
 /// # Errors
 /// If the run is too long for a link.
-pub fn link(lab: &str, scenario: &str, report: &Report, at_us: u64) -> Result<String, String> {
+pub fn link(lab: &str, scenario: &str, report: &Report, at: Moment) -> Result<String, String> {
     let page = lab.split(['#', '?']).next().unwrap_or_default();
     let slash = if page.ends_with('/') || page.ends_with(".html") { "" } else { "/" };
-    Ok(format!("{page}{slash}#{}", fragment(scenario, report, at_us)?))
+    Ok(format!("{page}{slash}#{}", fragment(scenario, report, at)?))
 }
 
 /// A figure in HTML: a picture with a link and a caption.

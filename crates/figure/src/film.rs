@@ -11,7 +11,7 @@ use recraft_script::Report;
 use recraft_sim::world::World;
 
 use crate::Style;
-use crate::moments::{Caption, captions};
+use crate::moments::{Caption, captions, moment_at};
 use crate::stage::{clock, time_and_text};
 
 /// The length of a picture while the run plays, in milliseconds.
@@ -62,7 +62,7 @@ impl<'a> Film<'a> {
         let view = style.view();
         let lines = captions.iter().map(|caption| lines(caption, &view).len()).max().unwrap_or(1);
         let mut world = World::new(report.run.setup.clone());
-        let done = report.run.play_on(&mut world, 0, from_us);
+        let done = report.run.play_to(&mut world, 0, moment_at(report, from_us));
         let mut motion = Motion::new();
         motion.jump(&world, &view);
         let animation = Animation::new(view.width, view.height + band(lines));
@@ -87,6 +87,8 @@ impl<'a> Film<'a> {
             self.done = self.report.run.play_to(&mut self.world, self.done, to);
             self.shoot(FRAME_MS);
         }
+        // Commands between two captions of the same time.
+        self.done = self.report.run.play_to(&mut self.world, self.done, until);
     }
 
     fn read(&mut self, caption: &'a Caption) {
@@ -142,6 +144,19 @@ mod tests {
     use recraft_script::{parse, play};
 
     use super::*;
+
+    #[test]
+    fn each_caption_is_read_with_the_commands_before_it() {
+        let text = "recraft scenario 1\nnodes 3\nsay \"All up.\"\ncrash n1\nsay \"One down.\"\ncrash n2";
+        let report = play(&parse(text).unwrap());
+        let captions = captions(&report, 0, 0);
+        let mut film = Film::new(&report, 0, Style::default(), &captions);
+        for (given, caption) in captions.iter().enumerate() {
+            film.go_to(caption.at);
+            assert_eq!(film.world.servers().filter(|server| !server.is_up()).count(), given);
+        }
+        assert_eq!(captions.len(), 2);
+    }
 
     #[test]
     fn readers_who_ask_for_reduced_motion_see_the_last_moment() {

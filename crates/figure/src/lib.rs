@@ -18,7 +18,7 @@ use recraft_scene::animate::Animation;
 use recraft_scene::compose::still;
 use recraft_scene::palette::Theme;
 use recraft_scene::view::View;
-use recraft_sim::run::Run;
+use recraft_sim::run::{Moment, Run};
 
 pub use address::{data_address, path_address};
 pub use block::{Options, Told, fragment, html, link, with_figures};
@@ -26,7 +26,7 @@ pub use fences::Block;
 pub use film::film;
 pub use log::{log_diagram, log_film, log_picture};
 pub use markdown::{Document, Settings, lab_of};
-pub use moments::{captioned, evenly};
+pub use moments::{captioned, evenly, moment_at, moment_or_end};
 pub use strip::strip;
 pub use time::{moment, readable};
 
@@ -52,13 +52,13 @@ impl Style {
 
 /// A picture for a question about this moment. It does not show what follows from the state of the nodes.
 #[must_use]
-pub fn question(run: &Run, at_us: u64, title: &str, style: Style) -> String {
+pub fn question(run: &Run, at: Moment, title: &str, style: Style) -> String {
     let view = View { captions: false, asks: true, ..style.view() };
-    Animation::still(&still(&run.play(at_us), &view)).svg(1, title, style.theme)
+    Animation::still(&still(&run.world_at(at), &view)).svg(1, title, style.theme)
 }
 
 /// A picture of one moment of a run. Screen readers read its title.
 #[must_use]
-pub fn picture(run: &Run, at_us: u64, title: &str, style: Style) -> String {
-    Animation::still(&still(&run.play(at_us), &style.view())).svg(1, title, style.theme)
+pub fn picture(run: &Run, at: Moment, title: &str, style: Style) -> String {
+    Animation::still(&still(&run.world_at(at), &style.view())).svg(1, title, style.theme)
 }

@@ -2,7 +2,7 @@
 //! figure can be updated later.
 
 use crate::fences::{Block, END};
-use crate::{Style, Told, film, link, path_address, picture, with_figures};
+use crate::{Style, Told, film, link, moment_at, moment_or_end, path_address, picture, with_figures};
 
 #[derive(Clone, Copy, Debug)]
 pub struct Settings<'a> {
@@ -42,19 +42,22 @@ impl Document {
         }
         let title = told.scenario.title.as_deref().unwrap_or("A scenario");
         let end_us = report.world.now_us();
-        let (svg, at_us) = if options.animate {
+        let (svg, at) = if options.animate {
             let from_us = options.from_us.unwrap_or(0);
-            (film(report, (from_us, options.to_us.unwrap_or(end_us)), title, settings.style), from_us)
+            (
+                film(report, (from_us, options.to_us.unwrap_or(end_us)), title, settings.style),
+                moment_at(report, from_us),
+            )
         } else {
-            let at_us = options.at_us.unwrap_or(end_us);
-            (picture(&report.run, at_us, title, settings.style), at_us)
+            let at = moment_or_end(report, options.at_us);
+            (picture(&report.run, at, title, settings.style), at)
         };
         let name = self.name(&format!("{}-{}", settings.name, slug(title)));
         let address = path_address(&format!("{}{name}", settings.folder));
         let image = format!("![{}]({address})", escape(title));
         let shown = match settings.lab {
             Some(lab) => {
-                let address = link(lab, &told.scenario.text, report, at_us)?;
+                let address = link(lab, &told.scenario.text, report, at)?;
                 format!("[{image}]({address} \"Open in ReCraft Lab\")")
             }
             None => image,

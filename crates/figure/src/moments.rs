@@ -19,6 +19,21 @@ pub(crate) struct Caption {
 /// Events with a smaller distance than this are shown as one moment, in microseconds.
 const SAME_US: u64 = 4_000;
 
+/// The moment that a time means. At the time of a caption or a question, this is the state at the first one, without the
+/// commands that follow it at the same time.
+#[must_use]
+pub fn moment_at(report: &Report, at_us: u64) -> Moment {
+    let mut shown =
+        report.told.iter().filter(|told| matches!(told.what, Telling::Said { .. } | Telling::Asked(_)));
+    shown.find(|told| told.at.at_us == at_us).map_or(Moment::after(at_us), |told| told.at)
+}
+
+/// The moment that a time means, or the end of the run without a time.
+#[must_use]
+pub fn moment_or_end(report: &Report, at_us: Option<u64>) -> Moment {
+    at_us.map_or(Moment::after(report.world.now_us()), |at_us| moment_at(report, at_us))
+}
+
 /// The captions of a scenario between two moments. If there are none, the important events become captions.
 pub(crate) fn captions(report: &Report, from_us: u64, to_us: u64) -> Vec<Caption> {
     let said: Vec<Caption> = report

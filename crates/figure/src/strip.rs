@@ -2,7 +2,6 @@
 
 use std::fmt::Write as _;
 
-use recraft_history::Moment;
 use recraft_scene::animate::{Animation, Colours, document};
 use recraft_scene::compose::still;
 use recraft_scene::palette::Ink;
@@ -13,7 +12,7 @@ use recraft_script::Report;
 use recraft_sim::world::World;
 
 use crate::Style;
-use crate::moments::captions;
+use crate::moments::{captions, moment_at};
 use crate::stage::{clock, time_and_text, words};
 
 /// The text sizes of the captions and of the title.
@@ -55,7 +54,7 @@ pub fn strip(report: &Report, moments: &[u64], columns: usize, title: &str, styl
     let mut done = 0;
     for (place, (&at_us, text)) in moments.iter().zip(texts).enumerate() {
         let caption = said.iter().find(|caption| caption.at.at_us == at_us);
-        let moment = caption.map_or(Moment::after(at_us), |caption| caption.at);
+        let moment = moment_at(report, at_us);
         done = report.run.play_to(&mut world, done, moment);
         let mut scene = still(&world, &View { terms: caption.is_some_and(|it| it.terms), ..style.view() });
         scene.marks.extend(time_and_text(at_us, text, (MARGIN, h + 0.7 * LETTERS), LETTERS));

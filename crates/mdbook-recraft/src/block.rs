@@ -1,6 +1,6 @@
 //! Turns a block of the book into a lab. It contains a picture for print, and for browsers without scripts.
 
-use recraft_figure::{Told, fragment};
+use recraft_figure::{Told, fragment, moment_at};
 use recraft_scene::compose::still;
 use recraft_scene::svg::{escape, svg};
 use recraft_scene::view::View;
@@ -9,7 +9,7 @@ const PICTURE: (f32, f32) = (720.0, 340.0);
 
 /// The lab as an HTML element. Its link contains the run.
 pub(crate) fn element(told: &Told<'_>) -> Result<String, String> {
-    let at_us = told.options.at_us.unwrap_or(0);
+    let at = moment_at(&told.report, told.options.at_us.unwrap_or(0));
     let attributes: String = told
         .options
         .attributes
@@ -18,10 +18,10 @@ pub(crate) fn element(told: &Told<'_>) -> Result<String, String> {
         .collect();
     let title = escape(told.scenario.title.as_deref().unwrap_or("A scenario"));
     // The picture is in light colours, because it is also for print.
-    let picture = still(&told.report.run.play(at_us), &View::sized(PICTURE.0, PICTURE.1));
+    let picture = still(&told.report.run.world_at(at), &View::sized(PICTURE.0, PICTURE.1));
     Ok(format!(
         "<div><recraft-lab{attributes} title=\"{title}\" link=\"{}\"><figure>{}<figcaption>{title}</figcaption></figure></recraft-lab></div>\n",
-        escape(&fragment(&told.scenario.text, &told.report, at_us)?),
+        escape(&fragment(&told.scenario.text, &told.report, at)?),
         svg(&picture),
     ))
 }

@@ -3,6 +3,7 @@
 use std::fmt::Write as _;
 
 use recraft_figure::{Style, data_address, picture};
+use recraft_history::Moment;
 use recraft_history::lesson::{Beat, Lesson, Part, Says};
 use recraft_scene::svg::escape;
 use recraft_script::library::{Entry, course, library};
@@ -30,7 +31,7 @@ pub(crate) fn gallery() -> String {
 
 fn entry(lesson: &Lesson) -> String {
     let (title, about) = (escape(&lesson.title), escape(&lesson.about));
-    let svg = picture(&lesson.script.run, shown_us(lesson), &lesson.title, Style { size: SIZE, theme: None });
+    let svg = picture(&lesson.script.run, shown(lesson), &lesson.title, Style { size: SIZE, theme: None });
     let attribute = if lesson.part.is_some() { "lesson" } else { "scenario" };
     format!(
         "<figure class=\"story\"><img src=\"{}\" alt=\"\"><figcaption><strong>{title}.</strong> {about}</figcaption></figure>\n\n\
@@ -41,8 +42,8 @@ fn entry(lesson: &Lesson) -> String {
 }
 
 /// The moment of the caption in the middle. At the beginning, all scenarios look the same.
-fn shown_us(lesson: &Lesson) -> u64 {
+fn shown(lesson: &Lesson) -> Moment {
     let is_caption = |beat: &&Beat| matches!(beat.says, Says::Caption { .. });
     let captions: Vec<&Beat> = lesson.script.beats.iter().filter(is_caption).collect();
-    captions.get(captions.len() / 2).map_or(lesson.script.end.at_us, |beat| beat.at.at_us)
+    captions.get(captions.len() / 2).map_or(lesson.script.end, |beat| beat.at)
 }

@@ -11,7 +11,7 @@
 //! 1. [`Shared`]: the run, the [moment](recraft_history::Moment) to show, and the settings of the view.
 //!    A [mark](Shared::mark) shows whether the run still goes as it did. It is written in the [code of
 //!    runs](recraft_sim::code). If the run begins like a preset, the code contains only its name and the
-//!    differences ([`origin`]).
+//!    differences ([`origin`]). A link can also contain [two branches](Shared::compared_with).
 //! 2. [`Packing`]: long runs are compressed, if this makes them shorter. On the page, the browser does this,
 //!    so that the page does not contain the code for it. Other programs use the feature `unpack`.
 //! 3. [`text`]: one byte for the version, one for the packing, and then the packed code. All are in base64url
@@ -56,7 +56,7 @@ pub mod text;
 pub mod trace;
 
 pub use bad::Bad;
-pub use shared::Shared;
+pub use shared::{Shared, TwoBranches};
 pub use text::Packing;
 
 /// The version in new links.

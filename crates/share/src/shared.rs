@@ -1,8 +1,8 @@
 //! The content of a link, and its code.
 
-use recraft_history::Moment;
+use recraft_history::{BranchId, History, Moment, Restoring, SavedHistory};
 use recraft_sim::code::{
-    Code, LASTS_US_MAX, Reader, Unreadable, read_commands, write_commands, write_number,
+    self, Code, LASTS_US_MAX, Reader, Unreadable, read_commands, write_commands, write_number,
 };
 use recraft_sim::run::Run;
 use recraft_sim::world::World;
@@ -14,6 +14,8 @@ use crate::{BODY_MAX, Bad};
 /// The first byte of a code whose mark comes from [`World::state_hash`]. The codes of earlier releases begin with their
 /// origin: 0, 1 or 2. Their marks came from private fields, and cannot be compared with anything today.
 const MARKED: u8 = 3;
+/// The first byte of a code with two branches.
+const COMPARED: u8 = 4;
 
 /// A run, the moment to show, and the settings of the view.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,6 +29,17 @@ pub struct Shared {
     pub mark: Option<[u8; 3]>,
     /// The settings of the view. Only the page knows what these numbers mean.
     pub view: Vec<u32>,
+    /// The branch of `run` and one other, if the link opens their comparison.
+    pub compared: Option<TwoBranches>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TwoBranches {
+    saved: SavedHistory,
+    /// The branch that is not open.
+    pub other: BranchId,
+    /// The mark of the states at their ends, which the comparison shows.
+    ends: [u8; 3],
 }
 
 impl Shared {
@@ -36,13 +49,37 @@ impl Shared {
     pub fn new(run: Run, at: Moment, world: &World) -> Self {
         let run = in_order(run);
         let at = Moment { given: at.given.min(run.commands.len()), ..at };
-        Self { origin: Origin::of(&run).0, run, at, mark: Some(mark_of(world)), view: Vec::new() }
+        let mark = Some(mark_of(world.state_hash()));
+        Self { origin: Origin::of(&run).0, run, at, mark, view: Vec::new(), compared: None }
+    }
+
+    /// Adds another branch, if `history` has it. The run must be that of its present branch.
+    #[must_use]
+    pub fn compared_with(self, history: &History, other: BranchId) -> Self {
+        let mut saved = history.save_with(other);
+        saved.at = self.at;
+        let ends = mark_of_ends(history, other).filter(|_| other != history.branch().id());
+        Self { compared: ends.map(|ends| TwoBranches { saved, other, ends }), ..self }
+    }
+
+    /// Starts to play the link: its run up to the moment, or both branches up to their ends.
+    #[must_use]
+    pub fn restoring(&self) -> Restoring {
+        let alone = || SavedHistory::of(self.run.clone(), self.at);
+        Restoring::new(self.compared.as_ref().map_or_else(alone, |two| two.saved.clone()), None)
+    }
+
+    /// Whether the marks show that the [restored](Self::restoring) history is not what the sender saw.
+    #[must_use]
+    pub fn differs_in(&self, history: &History) -> bool {
+        let ends_differ = |two: &TwoBranches| mark_of_ends(history, two.other) != Some(two.ends);
+        self.differs_from(history.world()) || self.compared.as_ref().is_some_and(ends_differ)
     }
 
     /// Whether the mark shows that `world`, the state at the shared moment, is not what the sender saw.
     #[must_use]
     pub fn differs_from(&self, world: &World) -> bool {
-        self.mark.is_some_and(|mark| mark != mark_of(world))
+        self.mark.is_some_and(|mark| mark != mark_of(world.state_hash()))
     }
 
     /// Writes the code of a link.
@@ -50,6 +87,16 @@ impl Shared {
     /// # Errors
     /// If it is too long for a link.
     pub fn write(&self) -> Result<Vec<u8>, Bad> {
+        let mut out = self.compared.as_ref().map_or_else(
+            || self.write_run(),
+            |two| [&[COMPARED], &code::write(&two.saved)[..], &two.ends].concat(),
+        );
+        out.extend(self.mark.unwrap_or_default());
+        self.view.write(&mut out);
+        if out.len() > BODY_MAX { Err(Bad::TooLong) } else { Ok(out) }
+    }
+
+    fn write_run(&self) -> Vec<u8> {
         let mut out = Vec::from_iter(self.mark.map(|_| MARKED));
         let (origin, begun) = Origin::of(&self.run);
         origin.write(&begun, &mut out);
@@ -60,9 +107,7 @@ impl Shared {
         write_number(back as u64, &mut out);
         self.at.at_us.write(&mut out);
         write_number(self.at.given as u64, &mut out);
-        out.extend(self.mark.unwrap_or_default());
-        self.view.write(&mut out);
-        if out.len() > BODY_MAX { Err(Bad::TooLong) } else { Ok(out) }
+        out
     }
 
     /// Whether reading this code needs the [runs of the library](crate::library).
@@ -79,29 +124,52 @@ impl Shared {
         if code.len() > BODY_MAX {
             return Err(Bad::TooLong);
         }
-        let marked = code.strip_prefix(&[MARKED]);
-        let mut from = Reader::new(marked.unwrap_or(code))?;
-        let (origin, mut run) = Origin::read(&mut from, library)?;
-        let front = up_to(&mut from, run.commands.len())?;
-        let own = read_commands(last_us(&run.commands[..front]), &mut from)?;
-        let back = up_to(&mut from, run.commands.len() - front)?;
+        let form = code.first().copied().filter(|form| [MARKED, COMPARED].contains(form));
+        let from = &mut Reader::new(&code[usize::from(form.is_some())..])?;
+        let shared =
+            if form == Some(COMPARED) { Self::read_branches(from)? } else { Self::read_run(from, library)? };
+        let mark = Some(read_mark(from)?).filter(|_| form.is_some());
+        let view = Code::read(from)?;
+        from.end()?;
+        Ok(Self { mark, view, ..shared })
+    }
+
+    fn read_run(from: &mut Reader<'_>, library: &[LibraryRun]) -> Result<Self, Bad> {
+        let (origin, mut run) = Origin::read(from, library)?;
+        let front = up_to(from, run.commands.len())?;
+        let own = read_commands(last_us(&run.commands[..front]), from)?;
+        let back = up_to(from, run.commands.len() - front)?;
         let end = run.commands.len() - back;
         run.commands.splice(front..end, own);
         let at_us = from.number()?;
         if at_us > LASTS_US_MAX {
             return Err(Unreadable::Number.into());
         }
-        let at = Moment { at_us, given: up_to(&mut from, run.commands.len())? };
-        let mark = from.bytes(3)?.try_into().ok().filter(|_| marked.is_some());
-        let view = Code::read(&mut from)?;
-        from.end()?;
-        Ok(Self { origin, run: in_order(run), at, mark, view })
+        let at = Moment { at_us, given: up_to(from, run.commands.len())? };
+        Ok(Self { origin, run: in_order(run), at, mark: None, view: Vec::new(), compared: None })
+    }
+
+    fn read_branches(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        let saved = SavedHistory::read(from)?;
+        let [other] = saved.others().collect::<Vec<_>>()[..] else { return Err(Unreadable::Number) };
+        let (run, at) = (saved.run(), saved.at);
+        let compared = Some(TwoBranches { saved, other, ends: read_mark(from)? });
+        Ok(Self { origin: Origin::of(&run).0, run, at, mark: None, view: Vec::new(), compared })
     }
 }
 
-fn mark_of(world: &World) -> [u8; 3] {
-    let [first, second, third, ..] = world.state_hash().to_le_bytes();
+const fn mark_of(hash: u64) -> [u8; 3] {
+    let [first, second, third, ..] = hash.to_le_bytes();
     [first, second, third]
+}
+
+fn mark_of_ends(history: &History, other: BranchId) -> Option<[u8; 3]> {
+    let [own, other] = history.compare(history.branch().id(), other)?.ends;
+    Some(mark_of(own.state_hash().wrapping_add(other.state_hash())))
+}
+
+fn read_mark(from: &mut Reader<'_>) -> Result<[u8; 3], Unreadable> {
+    from.bytes(3)?.try_into().map_err(|_| Unreadable::Ends)
 }
 
 /// Reads a number that is at most `most`.

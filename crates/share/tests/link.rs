@@ -212,9 +212,7 @@ fn links_of_every_version_are_read() {
 
 /// The state at the moment of a link.
 fn world_of(shared: &Shared) -> World {
-    let mut world = World::new(shared.run.setup.clone());
-    shared.run.play_to(&mut world, 0, shared.at);
-    world
+    shared.run.world_at(shared.at)
 }
 
 /// A link with a mark fails here if the state hash has changed, or if its run has.
@@ -246,5 +244,41 @@ fn a_new_link_whose_run_differs_says_so() {
         change(&mut changed.run);
         let opened = open(&link(&changed)).expect("it is a link");
         assert!(opened.differs_from(&world_of(&opened)));
+    }
+}
+
+/// The link of [`two_branches`] in form 4. It must stay readable.
+const TWO_BRANCHES: &str = "AQAEAwEBBQECAwQFAQAAAJBOoJwBAADwkwngpxLQhgPwkwkAAUAAAAEAAAAAAAAAAAIBAAAAAAABoPc2AAHgxlsCAQZTaW4gbjIBAcDPJAABAAIBAAEAAAEBwM8kAAKAn0kB4NwqAa8Kw3foegA";
+
+/// The open branch crashes n2. The other one has this command, after the shared moment.
+fn two_branches(command: Command) -> Shared {
+    let mut history = History::new(Preset::Five.run(3));
+    let first = history.branch().id();
+    history.play_to(900_000);
+    history.act(command).unwrap();
+    history.play_to(1_500_000);
+    history.seek_us(600_000);
+    history.act(Command::Crash { node: NodeId(2) }).unwrap();
+    history.rename(history.branch().id(), "Sin n2");
+    history.play_to(1_200_000);
+    history.seek_us(700_000);
+    Shared::new(history.run(), history.moment(), history.world()).compared_with(&history, first)
+}
+
+#[test]
+fn a_link_contains_two_branches_and_notices_a_difference_in_either() {
+    let shared = two_branches(Command::Crash { node: NodeId(1) });
+    let text = link(&shared);
+    for text in [text.as_str(), TWO_BRANCHES] {
+        assert_eq!(open(text).as_ref(), Ok(&shared), "{}", link(&shared));
+    }
+    let history = shared.restoring().finish();
+    let heads: Vec<_> = history.branches().map(|branch| (branch.name(), branch.head().at_us)).collect();
+    assert_eq!(heads, [(None, 1_500_000), (Some("Sin n2"), 1_200_000)]);
+    assert!(history.moment().at_us == 700_000 && !shared.differs_in(&history));
+    let changed = two_branches(Command::Crash { node: NodeId(4) }).restoring().finish();
+    assert!(!shared.differs_from(changed.world()) && shared.differs_in(&changed));
+    for end in 0..text.len() {
+        assert!(open(&text[..end]).is_err(), "{end}");
     }
 }

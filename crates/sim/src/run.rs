@@ -44,8 +44,14 @@ impl Run {
     /// the same way.
     #[must_use]
     pub fn play(&self, until_us: u64) -> World {
+        self.world_at(Moment::after(until_us))
+    }
+
+    /// The world at a moment, which can be between two commands with the same time.
+    #[must_use]
+    pub fn world_at(&self, moment: Moment) -> World {
         let mut world = World::new(self.setup.clone());
-        self.play_on(&mut world, 0, until_us);
+        self.play_to(&mut world, 0, moment);
         world
     }
 

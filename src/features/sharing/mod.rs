@@ -25,7 +25,7 @@ use crate::session::Action;
 use crate::work::Job;
 
 use html::Named;
-use model::{Coming, NewLink};
+use model::{Coming, NewLink, branches_note};
 use recording::Recording;
 use span::Span;
 use view::{Form, Link};
@@ -202,7 +202,8 @@ impl Sharing {
     pub fn begin(&mut self, page: &mut Page) {
         page.session.pause();
         let span = Span::of(&page.session);
-        self.form = Rc::new(Form { span, dark: self.form.dark, ..Form::default() });
+        let branches = branches_note(&page.session);
+        self.form = Rc::new(Form { span, branches, dark: self.form.dark, ..Form::default() });
         self.make_link(page);
     }
 
@@ -258,8 +259,7 @@ impl Sharing {
     pub fn arrive(&mut self, page: &mut Page) -> bool {
         let Some(coming) = &mut self.coming else { return false };
         if !coming.go_on() {
-            let (at_us, to_us) = coming.way_us();
-            let share = at_us * 100 / to_us.max(1);
+            let share = coming.percent();
             page.complain(t!(
                 "Playing the shared run up to the shared moment: {share} %. Close this message to stop here.",
                 share
@@ -267,9 +267,9 @@ impl Sharing {
             return false;
         }
         let Some(coming) = self.coming.take() else { return false };
-        let same = coming.goes_as_it_did();
+        let mut same = true;
         let (title, tab) = (coming.title.clone(), coming.looks.tab);
-        page.make_way(title.map(Rc::from), |session| coming.open_in(session));
+        page.make_way(title.map(Rc::from), |session| same = coming.open_in(session));
         if let Some(tab) = tab {
             page.places.show(tab);
         }

@@ -1,7 +1,7 @@
 //! Shares the run, and opens shared runs. `recraft_share` stores the run, and this module adds the speed, the
 //! tab and the selection.
 
-use recraft_history::{History, Kinds, Moment, Played};
+use recraft_history::{History, Moment, Restoring};
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, LogId, NodeId};
 use recraft_share::library::LibraryRun;
 use recraft_share::origin::{Origin, in_common};
@@ -14,7 +14,7 @@ use recraft_words::t;
 use crate::browser::{Way, pack};
 use crate::msg::{StartAt, Tab};
 use crate::page::library::{scenario, scenarios};
-use crate::session::{Selection, Session, Speed};
+use crate::session::{Action, Selection, Session, Speed, Travel};
 
 use super::{RUN_LINK, SCENARIO_LINK};
 
@@ -74,7 +74,7 @@ impl Looks {
 
 /// A shared run, on its way to the moment at which it will be shown.
 pub struct Coming {
-    history: History,
+    restoring: Restoring,
     preset: Option<Preset>,
     /// A title for the run, if it did not start with a preset.
     pub title: Option<String>,
@@ -95,33 +95,28 @@ impl Coming {
             Origin::Setup => (None, Some(title_of(&shared.run))),
         };
         let looks = Looks::of(&shared.view);
-        let history = History::new(shared.run.clone());
-        Ok(Self { history, preset, title, looks, shared })
+        Ok(Self { restoring: shared.restoring(), preset, title, looks, shared })
     }
 
     /// Plays for about as long as a frame can take. Returns whether the run has arrived.
     pub fn go_on(&mut self) -> bool {
-        if self.history.play(self.shared.at.at_us, HAPPENINGS_A_FRAME, Kinds::NONE) == Played::Interrupted {
-            return false;
-        }
-        self.history.seek(self.shared.at);
-        true
+        self.restoring.go_on(HAPPENINGS_A_FRAME)
     }
 
-    /// The present time and the time to reach, in simulated microseconds.
-    pub fn way_us(&self) -> (u64, u64) {
-        (self.history.moment().at_us, self.shared.at.at_us)
+    /// How much has been played, in percent.
+    pub fn percent(&self) -> u64 {
+        self.restoring.percent()
     }
 
-    /// Shows the run in place of the current one, paused.
-    pub fn open_in(self, session: &mut Session) {
+    /// Shows the run in place of the current one, paused. Returns `false` if the link shows that its sender saw another
+    /// state.
+    pub fn open_in(self, session: &mut Session) -> bool {
         let Looks { speed, selection, .. } = self.looks;
-        session.open(self.history, self.preset.unwrap_or(Preset::Five), speed, selection);
-    }
-
-    /// After the arrival: `false` if the link shows that the sender saw another state.
-    pub fn goes_as_it_did(&self) -> bool {
-        !self.shared.differs_from(self.history.world())
+        session.open(self.restoring.finish(), self.preset.unwrap_or(Preset::Five), speed, selection);
+        if let Some(two) = &self.shared.compared {
+            session.act(Action::Travel(Travel::Compare(Some(two.other))));
+        }
+        !self.shared.differs_in(session.history())
     }
 }
 
@@ -133,7 +128,8 @@ fn title_of(run: &Run) -> String {
     entry.map_or_else(|| t!("A shared run").into(), |entry| entry.title().into())
 }
 
-/// The code to share: the run of the current branch with its view, at this moment or at its beginning.
+/// The code to share: the run of the current branch with its view, at this moment or at its beginning. While
+/// a comparison is open, it also has the other branch.
 ///
 /// # Errors
 /// If the run is too long for a link.
@@ -148,7 +144,19 @@ pub fn shared(session: &Session, from_the_beginning: bool, tab: Tab) -> Result<V
         Shared::new(history.run(), history.moment(), history.world())
     };
     shared.view = looks.numbers();
+    if let Some(other) = session.compared_branch() {
+        shared = shared.compared_with(history, other);
+    }
     shared.write()
+}
+
+/// Says which branches a link contains, if there are several.
+pub fn branches_note(session: &Session) -> Option<&'static str> {
+    if session.compared_branch().is_some() {
+        return Some(t!("The link contains both compared branches, and opens their comparison."));
+    }
+    let note = t!("The link contains only the current branch. To share two branches, compare them first.");
+    (session.history().branches().count() > 1).then_some(note)
 }
 
 /// The content of a new link: a run, or a scenario with everything that its author has written.
@@ -164,7 +172,7 @@ impl NewLink {
     /// # Errors
     /// If the run is too long for a link.
     pub fn of(session: &Session, from_the_beginning: bool, tab: Tab) -> Result<Self, Bad> {
-        let Some(text) = session.text() else {
+        let Some(text) = session.text().filter(|_| session.compared_branch().is_none()) else {
             let content = shared(session, from_the_beginning, tab)?;
             return Ok(Self { content, begins: RUN_LINK, ends: String::new() });
         };
@@ -210,7 +218,6 @@ pub fn start_of(link: &str) -> (&str, StartAt) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::Action;
     use recraft_share::text::read;
     use recraft_sim::command::Command;
 
@@ -223,9 +230,8 @@ mod tests {
         let mut coming = Coming::read(&code, &[]).expect("it can be read");
         assert_eq!(coming.looks.tab, Some(Tab::Logs));
         while !coming.go_on() {}
-        assert!(coming.goes_as_it_did());
         let mut reader = Session::new(Preset::Three, 1);
-        coming.open_in(&mut reader);
+        assert!(coming.open_in(&mut reader));
         reader
     }
 
@@ -280,6 +286,27 @@ mod tests {
     }
 
     #[test]
+    fn a_link_opens_the_comparison_of_two_branches() {
+        let mut session = session_with_branch();
+        let second = session.history().branch().id();
+        session.act(Action::Travel(Travel::Rename(second, "The timeout".into())));
+        session.history_mut().play_to(1_500_000);
+        session.history_mut().seek_us(1_000_000);
+        session.act(Action::Do(Command::Crash { node: NodeId(5) }));
+        session.history_mut().play_to(1_800_000);
+        assert_eq!(open_shared_link(&session, false).history().branches().count(), 1);
+        session.act(Action::Travel(Travel::Compare(Some(second))));
+        for from_the_beginning in [false, true] {
+            let reader = open_shared_link(&session, from_the_beginning);
+            assert!(reader.compared().is_some() && reader.compared() == session.compared());
+            assert_eq!(reader.history().branches().count(), 2);
+            assert_eq!(reader.world().now_us(), if from_the_beginning { 0 } else { 1_800_000 });
+        }
+        session.act(Action::Travel(Travel::Remove(second)));
+        assert_eq!(open_shared_link(&session, false).compared(), None);
+    }
+
+    #[test]
     fn a_link_from_the_beginning_starts_at_time_zero() {
         let session = session_with_branch();
         let mut reader = open_shared_link(&session, true);
@@ -291,7 +318,7 @@ mod tests {
     #[test]
     fn a_link_keeps_the_moment_before_an_undone_command() {
         let mut session = session_with_branch();
-        session.act(Action::Travel(crate::session::Travel::Undo));
+        session.act(Action::Travel(Travel::Undo));
         let reader = open_shared_link(&session, false);
         assert_eq!(reader.history().moment(), session.history().moment());
         assert_eq!(reader.world().full_hash(), session.world().full_hash());
@@ -341,7 +368,7 @@ mod tests {
         changed.run.commands[0].command = Command::Crash { node: NodeId(3) };
         let mut coming = Coming::read(&changed.write().unwrap(), &[]).unwrap();
         while !coming.go_on() {}
-        assert!(!coming.goes_as_it_did());
+        assert!(!coming.open_in(&mut Session::new(Preset::Three, 1)));
     }
 
     #[test]
@@ -349,8 +376,9 @@ mod tests {
         let (_, code) = read("AQABAQEAAoeRKgAD5McMAQMA69g2Ai7EAgA").unwrap();
         let mut coming = Coming::read(&code, &[]).unwrap();
         while !coming.go_on() {}
-        assert!(coming.goes_as_it_did());
-        assert_eq!(coming.history.moment(), Moment { at_us: 896_107, given: 2 });
+        let mut reader = Session::new(Preset::Three, 1);
+        assert!(coming.open_in(&mut reader));
+        assert_eq!(reader.history().moment(), Moment { at_us: 896_107, given: 2 });
     }
 
     #[test]
@@ -362,9 +390,9 @@ mod tests {
         let mut frames = 1;
         while !coming.go_on() {
             frames += 1;
-            assert!(coming.way_us().0 < coming.way_us().1);
+            assert!(coming.percent() < 100);
         }
         assert!(frames > 3, "{frames}");
-        assert!(coming.goes_as_it_did());
+        assert!(coming.open_in(&mut Session::new(Preset::Three, 1)));
     }
 }

@@ -21,6 +21,8 @@ pub struct Form {
     /// Whether the link shows the run from its beginning.
     pub from_the_beginning: bool,
     pub link: Link,
+    /// Says which branches the link contains.
+    pub branches: Option<&'static str>,
     /// The HTML that shows the run in another page.
     pub html: AttrValue,
     /// The link that opens the task, the lesson or the quiz on the stage at its beginning.
@@ -51,6 +53,7 @@ impl Default for Form {
             span: Span::default(),
             from_the_beginning: false,
             link: Link::Coming,
+            branches: None,
             html: AttrValue::Static(""),
             for_students: None,
             dark: false,
@@ -75,6 +78,7 @@ pub fn share(sharing: &Form, on: &Callback<Msg>) -> Html {
         .child(el("h3").child(t!("Link")))
         .child(p("dim")
             .child(t!("The link contains the run itself: the seed, the setup and all commands. Nothing is stored on a server.")))
+        .child(sharing.branches.map(|note| p("dim").id("shared-branches").child(note)))
         .child(div("row")
             .role("radiogroup")
             .label(t!("Where the shared run starts"))

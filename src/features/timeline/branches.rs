@@ -9,8 +9,9 @@ use crate::browser::{focus, value_of};
 use crate::msg::Msg;
 use crate::session::branches::BranchItem;
 use crate::session::compare::{Compared, Side};
+use crate::session::later::Later;
 use crate::session::{Action, Travel};
-use crate::ui::element::{SLOT, button, el, fragment, p, section, span, text};
+use crate::ui::element::{SLOT, button, div, el, fragment, p, section, span, text};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, icon_button};
 use crate::ui::words::milliseconds;
@@ -141,6 +142,27 @@ fn name_field(
                 .attr("maxlength", "60")
                 .on_change(onchange)
                 .on_key_down(onkeydown),
+        )
+        .into()
+}
+
+/// The note about the commands that a change in the past has left out.
+pub fn later_note(later: &Later, on: &Callback<Msg>) -> Html {
+    let missing = later.missing.iter().map(|line| el("li").child(line));
+    let keep = button("button").id("keep-later").on_click(act(on, Action::Travel(Travel::KeepLater)));
+    div("notice later")
+        .id("later")
+        .role("alert")
+        .child(
+            el("div")
+                .child(el("p").child(&later.text))
+                .child((!later.missing.is_empty()).then(|| el("ul").children(missing)))
+                .child(later.can_keep.then(|| keep.child(t!("Keep later commands")))),
+        )
+        .child(
+            icon_button(Icon::Close, t!("Dismiss"), t!("Dismiss"))
+                .id("forget-later")
+                .on_click(act(on, Action::Travel(Travel::ForgetLater))),
         )
         .into()
 }

@@ -10,6 +10,7 @@ use recraft_telling::words::outside::command_words;
 
 use crate::session::branches::{BranchItem, branches};
 use crate::session::compare::Compared;
+use crate::session::later::Later;
 use crate::session::log::{EVENT_US, Log, Stretch};
 use crate::session::{LogSession, Selection, Session};
 
@@ -34,6 +35,8 @@ pub struct Timeline {
     pub redo: Option<String>,
     pub node: Option<NodeId>,
     pub compared: Option<Rc<Compared>>,
+    /// The note about the commands that a change in the past has left out.
+    pub later: Option<Rc<Later>>,
     /// The log of another cluster, if the timeline is not that of a run.
     pub log: Option<Rc<Log>>,
 }
@@ -131,6 +134,7 @@ impl Timeline {
                 _ => None,
             },
             compared: session.compared().cloned(),
+            later: session.later(),
             log: None,
         }
     }

@@ -209,3 +209,31 @@ fn scenarios_of_the_library_need_no_file() {
         err(&missing)
     );
 }
+
+#[test]
+fn the_time_of_a_caption_means_the_state_at_that_caption() {
+    let start = "recraft scenario 1\nnodes 3\nsay \"All are up.\"\n";
+    let (short, long) =
+        (file("one-caption", start), file("then-a-crash", &format!("{start}crash n1\nsay \"Not n1.\"\n")));
+    let drawn = |arguments: &[&str]| out(&recraft(&[&["render"], arguments].concat()));
+    let (at_caption, at_end) = (drawn(&[&short]), drawn(&[&long]));
+    assert_ne!(at_caption, at_end);
+    assert_eq!(drawn(&[&long, "--at", "0ms"]), at_caption);
+    let lab = ["--lab", "https://lab.example/"];
+    let link = out(&recraft(&[&["link", &long], &lab[..]].concat()));
+    assert!(link.ends_with("&us=0&given=0\n"), "{link}");
+    assert_eq!(drawn(&[link.trim()]), at_caption);
+    assert_eq!(drawn(&[&link.trim().replace("given=0", "given=1")]), at_end);
+    assert!(out(&recraft(&[&["embed", &long], &lab[..]].concat())).contains("given=1\""));
+}
+
+#[test]
+fn a_link_with_two_branches_gives_the_open_one() {
+    let link = "https://lab.example/#r=AQAEAwEBBQECAwQFAQAAAJBOoJwBAADwkwngpxLQhgPwkwkAAUAAAAEAAAAAAAAAAAIBAAAAAAABoPc2AAHgxlsCAQZTaW4gbjIBAcDPJAABAAIBAAEAAAEBwM8kAAKAn0kB4NwqAa8Kw3foegA";
+    assert_eq!(recraft(&["check", link]).status.code(), Some(0));
+    let output = recraft(&["run", "--json", link]);
+    let run: serde_json::Value = serde_json::from_str(&out(&output)).expect("it is JSON");
+    assert_eq!((&run["nodes"][0]["up"], &run["nodes"][1]["up"]), (&true.into(), &false.into()));
+    let said = err(&output);
+    assert!(said.contains("compares two branches") && !said.contains("not the same"), "{said}");
+}

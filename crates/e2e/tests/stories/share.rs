@@ -168,3 +168,16 @@ fn a_link_of_the_first_release_to_a_library_scenario_opens() {
         page.wait_for("the crash", || Ok(outline(page)?.contains("n1, down").then_some(())))
     });
 }
+
+#[test]
+fn a_link_with_the_time_of_a_caption_opens_before_the_commands_after_it() {
+    let text = "recraft scenario 1\nnodes 3\nsay \"All are up.\"\ncrash n1\nafter 5ms\nsay \"Not n1.\"\n";
+    let code = recraft_share::text::write(recraft_share::Packing::Plain, text.as_bytes());
+    in_each_browser(|page| {
+        go_and_wait(page, &format!("{}#scenario={code}&us=0", page.url()))?;
+        page.wait_for_text("All are up.")?;
+        let n1: String = page.script("return document.querySelector('#outline-n1').textContent;")?;
+        assert!(!n1.contains("down"), "{n1}");
+        Ok(())
+    });
+}

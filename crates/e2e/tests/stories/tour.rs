@@ -219,3 +219,30 @@ fn the_key_e_shows_all_terms_and_hides_them_again() {
         page.wait_for("the terms", || Ok((picture()? == with_terms).then_some(())))
     });
 }
+
+#[test]
+fn a_finger_can_end_the_presenter_view() {
+    in_each_browser(|page| {
+        page.resize(Size::PHONE)?;
+        for query in ["preset=three&seed=1", "scenario=election", "lesson=stop-a-cluster"] {
+            page.open_as_is(&format!("{query}&present=1"))?;
+            page.find(".presenting .main:not(.awaiting)")?;
+            let [x, y, width, height] = page.find("#present")?.place()?;
+            page.tap_at(x + width / 2.0, y + height / 2.0)?;
+            page.find(".app:not(.presenting)")?;
+        }
+        page.expect_no_trouble()
+    });
+}
+
+#[test]
+fn a_story_that_the_keyboard_opens_continues_with_enter() {
+    in_each_browser(|page| {
+        first_visit(page)?;
+        page.find("#start-raft")?.focus()?;
+        page.press(key::ENTER)?;
+        page.wait_for("the focus on Next", || {
+            Ok((page.focused()?.attribute("id")?.as_deref() == Some("lesson-next")).then_some(()))
+        })
+    });
+}
