@@ -4,7 +4,7 @@ use recraft_history::{BRANCHES_MAX, NotDone};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::node::Node;
 use recraft_protocol::observation::Observation;
-use recraft_protocol::types::{ClientId, NodeId, NodeSet};
+use recraft_protocol::types::{ClientId, NodeId};
 use recraft_script::task::ActionKind;
 use recraft_sim::command::{Command, CommandError};
 use recraft_sim::event::What;
@@ -113,17 +113,7 @@ impl Session {
 
     /// Isolates a node from all others, or connects it again.
     pub fn isolation(&self, node: NodeId) -> Command {
-        let mut groups: Vec<NodeSet> = self.world().partition().unwrap_or_default().to_vec();
-        for group in &mut groups {
-            group.remove(node);
-        }
-        if !self.is_isolated(node) {
-            groups.push(NodeSet::from_iter([node]));
-        } else if let Some(largest) = groups.iter_mut().max_by_key(|group| group.len()) {
-            largest.insert(node);
-        }
-        groups.retain(|group| !group.is_empty());
-        Command::Partition { groups }
+        self.world().isolation(node)
     }
 
     /// The name of the next new node.

@@ -7,7 +7,7 @@ use recraft_sim::event::What;
 use recraft_sim::flight::Flight;
 use recraft_sim::server::Server;
 use recraft_telling::facts::Facts;
-use recraft_telling::waiting::waiting_for;
+use recraft_telling::waiting::{node_waits_for, waiting_for};
 use recraft_words::t;
 
 use super::Session;
@@ -49,8 +49,7 @@ impl Session {
 
     /// Whether a partition separates a node from all others.
     pub fn is_isolated(&self, node: NodeId) -> bool {
-        let groups = self.world().partition().unwrap_or_default();
-        groups.iter().any(|group| group.len() == 1 && group.contains(node))
+        self.world().is_isolated(node)
     }
 
     /// Whether there is a partition or a cut link.
@@ -63,16 +62,10 @@ impl Session {
         waiting_for(&Facts::of(self.world()), cluster).map(|waiting| waiting.text).into_iter().collect()
     }
 
-    /// What a node waits for: a pull, or whatever its cluster waits for if the node is leader or candidate.
+    /// What a node waits for: data, or whatever its cluster waits for if the node is leader or candidate.
     pub fn waits_of_node(&self, node: NodeId) -> Vec<String> {
         let Some(node) = self.world().server(node).and_then(Server::node) else { return Vec::new() };
-        let mut waits = Vec::new();
-        if let Some(pulling) = node.pulling() {
-            waits.push(t!(
-                "it has fallen behind and is waiting for the missing entries from {from}",
-                from = pulling.from
-            ));
-        }
+        let mut waits = node_waits_for(node);
         let leads = matches!(node.role(), Role::Leader(_) | Role::Candidate { .. });
         if let Some(cluster) = node.cluster().filter(|_| leads) {
             waits.extend(self.waits_of_cluster(cluster));

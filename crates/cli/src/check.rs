@@ -15,7 +15,7 @@ pub(crate) struct Options {
     /// The scenario files; - is the standard input
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
-    /// Print only errors
+    /// Print only errors and warnings
     #[arg(short, long)]
     quiet: bool,
 }
@@ -28,6 +28,9 @@ pub(crate) fn run(options: &Options) -> Verdict {
                 let (count, steps) =
                     (scenario.steps.len(), if scenario.steps.len() == 1 { "step" } else { "steps" });
                 print(&format!("{}: {title}, {count} {steps}\n", path.display()));
+            }
+            for warning in &scenario.warnings {
+                eprintln!("{}: line {}: warning: {}", path.display(), warning.line, warning.what);
             }
             if scenario.task.is_some() { check_task(path, &scenario, options.quiet) } else { Verdict::Held }
         }

@@ -7,6 +7,7 @@ use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::time::Instant;
 
 use clap::Args;
+use recraft_protocol::edition::Edition;
 use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::observation::Observation;
 use recraft_rules::{ChangedRules, Flaw};
@@ -50,6 +51,13 @@ pub(crate) struct Options {
     /// Leave out paused processes, slow links, and the check for progress
     #[arg(long, conflicts_with = "mistake")]
     no_pauses: bool,
+    /// End each run with a merge in which a member is dead and one kind of message is lost. Then replace the members,
+    /// or add the freed machines
+    #[arg(long, conflicts_with_all = ["mistake", "rules", "baseline", "no_pauses"])]
+    recovery: bool,
+    /// Let the nodes follow this earlier edition of the protocol
+    #[arg(long, value_name = "N", value_parser = crate::run::edition, conflicts_with_all = ["mistake", "rules"])]
+    edition: Option<Edition>,
     /// Make failing runs as short as possible: remove all commands and settings that the failure does not
     /// need
     #[arg(long)]
@@ -90,6 +98,7 @@ impl Options {
             None if self.baseline => Knobs::of_baseline(),
             None => Knobs::default(),
         };
+        let knobs = Knobs { recovery: self.recovery, edition: self.edition, ..knobs };
         Ok(if self.no_pauses { knobs.without_pauses() } else { knobs })
     }
 
@@ -99,7 +108,9 @@ impl Options {
         let baseline = if self.baseline { " --baseline" } else { "" };
         let pauses = if self.no_pauses { " --no-pauses" } else { "" };
         let rules = self.rules.as_ref().map(|file| format!(" --rules '{}'", file.display()));
-        mistake + baseline + pauses + &rules.unwrap_or_default()
+        let recovery = if self.recovery { " --recovery" } else { "" };
+        let edition = self.edition.map(|edition| format!(" --edition {edition}")).unwrap_or_default();
+        mistake + baseline + pauses + recovery + &edition + &rules.unwrap_or_default()
     }
 }
 

@@ -9,7 +9,7 @@ use recraft_figure::{Style, captioned, evenly, film, moment, moment_or_end, pict
 use recraft_history::Moment;
 use recraft_scene::palette::Theme;
 use recraft_scene::spacetime::{self, Diagram, Lives, Look};
-use recraft_script::{Report, play};
+use recraft_script::{Report, play_in_its_edition};
 
 use crate::files::{complain, load, print, save};
 use crate::link;
@@ -82,7 +82,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
             };
         }
     };
-    let report = play(&scenario);
+    let report = play_in_its_edition(&scenario);
     let end_us = report.world.now_us();
     let linked = link::moment(&options.file, &report).filter(|_| options.at.is_none());
     let at = linked.unwrap_or_else(|| moment_or_end(&report, options.at));

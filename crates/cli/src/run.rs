@@ -8,9 +8,10 @@ use std::time::Duration;
 use clap::Args;
 use recraft_checks::Property;
 use recraft_history::Moment;
+use recraft_protocol::edition::Edition;
 use recraft_script::model::Scenario;
-use recraft_script::player::{Player, Telling, Told};
-use recraft_script::{Report, kebab, time_text};
+use recraft_script::player::{Telling, Told};
+use recraft_script::{Report, edition_note, kebab, play_in_its_edition_until, time_text};
 use recraft_share::file::{self, RunFile};
 use recraft_telling::words::violations;
 
@@ -38,9 +39,21 @@ pub(crate) struct Options {
     /// Write the run to this file as JSON, for other programs
     #[arg(long, value_name = "FILE")]
     run_file: Option<PathBuf>,
+    /// Play only in this edition of the protocol: a number, or `latest`. Without it, a failing scenario that names no
+    /// edition is also tried in the earlier ones
+    #[arg(long, value_name = "N", value_parser = edition)]
+    edition: Option<Edition>,
     /// Print only failures, and one line for each file
     #[arg(short, long)]
     quiet: bool,
+}
+
+pub(crate) fn edition(text: &str) -> Result<Edition, String> {
+    if text == "latest" {
+        return Ok(Edition::LATEST);
+    }
+    let number: u32 = text.parse().map_err(|_| "write a number, or `latest`")?;
+    Edition::try_from(number).map_err(|unknown| unknown.to_string())
 }
 
 pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
@@ -70,7 +83,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
 fn tell(path: &Path, options: &Options) -> Result<Verdict, String> {
     let name = link::shown(path);
     let scenario = match load(path) {
-        Ok(scenario) => scenario,
+        Ok(scenario) => options.edition.map(|edition| scenario.in_edition(edition)).unwrap_or(scenario),
         Err(bad) => {
             if options.json {
                 print(&report::errors(&name, &bad));
@@ -78,9 +91,7 @@ fn tell(path: &Path, options: &Options) -> Result<Verdict, String> {
             return Ok(complain(path, &bad));
         }
     };
-    let mut player = Player::new(&scenario).stopped_by(interrupt::asked);
-    telling_if_slow(&name, || while !interrupt::asked() && player.step() {});
-    let report = player.finish();
+    let report = telling_if_slow(&name, || play_in_its_edition_until(&scenario, interrupt::asked));
     if options.json {
         print(&report::json(&name, &scenario, &report, !options.no_observations));
     } else {
@@ -102,7 +113,7 @@ fn tell(path: &Path, options: &Options) -> Result<Verdict, String> {
 }
 
 /// Plays a scenario. If this takes long, a line says so.
-fn telling_if_slow(name: &str, play: impl FnOnce()) {
+fn telling_if_slow(name: &str, play: impl FnOnce() -> Report) -> Report {
     let (playing, ended) = mpsc::channel::<()>();
     std::thread::scope(|scope| {
         scope.spawn(move || {
@@ -110,9 +121,10 @@ fn telling_if_slow(name: &str, play: impl FnOnce()) {
                 eprintln!("{name}: still playing. Ctrl-C stops it, and prints the results so far.");
             }
         });
-        play();
+        let report = play();
         drop(playing);
-    });
+        report
+    })
 }
 
 /// The steps and their results, as text for users.
@@ -143,6 +155,9 @@ fn words(name: &str, scenario: &Scenario, report: &Report, quiet: bool) -> Strin
     } else {
         format!(", {} violated as expected", foreseen.join(", "))
     };
+    if let Some(note) = edition_note(scenario, report) {
+        let _ = writeln!(out, "{name}: {note}");
+    }
     let verdict = if report.passed() { "passed" } else { "FAILED" };
     let end = time_text(report.world.now_us());
     let _ = writeln!(out, "{name}: {verdict} ({expectations} expectations, {end}{violated})");

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use recraft_figure::{fragment, moment_at};
 use recraft_scene::svg::escape;
-use recraft_script::play;
+use recraft_script::play_in_its_edition;
 use recraft_script::player::Telling;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
@@ -85,7 +85,7 @@ fn item(path: &Path, scenario: &recraft_script::model::Scenario) -> Result<Item,
     if let Some(name) = library::lesson(path) {
         return Ok(Item { address: format!("{LAB}/index.html?lesson={name}"), name: name.into(), title });
     }
-    let report = play(scenario);
+    let report = play_in_its_edition(scenario);
     let tells = report.told.iter().any(|told| matches!(told.what, Telling::Said { .. } | Telling::Asked(_)));
     if scenario.task.is_none() && !tells {
         return Err(format!(

@@ -4,7 +4,7 @@ use recraft_history::Moment;
 use recraft_scene::svg::escape;
 use recraft_script::model::Scenario;
 use recraft_script::player::Telling;
-use recraft_script::{Report, parse, play};
+use recraft_script::{Report, parse, play_in_its_edition};
 use recraft_share::{Shared, text};
 
 use crate::fences::{Block, Piece, pieces};
@@ -100,7 +100,7 @@ fn told<'a>(block: &'a Block<'_>) -> Result<Told<'a>, Vec<String>> {
             .map(|error| format!("{}:{}: {}", block.line + error.line, column(error.column), error.problem));
         wrong.collect::<Vec<_>>()
     })?;
-    let report = play(&scenario);
+    let report = play_in_its_edition(&scenario);
     let failures = report.told.iter().filter_map(|told| Some((told.line, told.failure()?)));
     let mut failures: Vec<String> =
         failures.map(|(line, why)| format!("{}:1: {why}", block.line + line)).collect();

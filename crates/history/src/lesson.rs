@@ -63,7 +63,8 @@ impl Script {
     #[must_use]
     pub fn shared_beats(&self, side: &Self, at: Moment) -> usize {
         let (own, other) = (&self.run, &side.run);
-        let same = own.setup == other.setup && own.commands.get(..at.given) == other.commands.get(..at.given);
+        let same =
+            own.setup.is_like(&other.setup) && own.commands.get(..at.given) == other.commands.get(..at.given);
         side.beats.iter().take_while(|beat| same && beat.at <= at).count()
     }
 }

@@ -3,7 +3,7 @@
 use recraft_history::lesson::Says;
 use recraft_script::lesson::script;
 use recraft_script::model::{Instruction, Scenario};
-use recraft_script::play;
+use recraft_script::play_in_its_edition;
 use recraft_script::task::Judge;
 use recraft_share::hand_in::Played;
 
@@ -58,7 +58,7 @@ impl Assignment {
 
 fn right_choices(scenario: &Scenario) -> Vec<Option<u32>> {
     let (mut right, mut asked) = (Vec::new(), Vec::new());
-    for beat in script(play(scenario)).beats {
+    for beat in script(play_in_its_edition(scenario)).beats {
         match beat.says {
             Says::Question { choices, .. } => {
                 right.push(None);
@@ -82,7 +82,7 @@ pub(crate) fn meant(course: &Course, of: &str, played: Option<&Played>) -> Optio
     let begins_so = |one: &Assignment| {
         one.judge.as_ref().zip(played).is_some_and(|(judge, Played { run, .. })| {
             let start = judge.start();
-            start.setup == run.setup && run.commands.starts_with(&start.commands)
+            start.setup.is_like(&run.setup) && run.commands.starts_with(&start.commands)
         })
     };
     course.iter().position(is_named).or_else(|| course.iter().position(begins_so))

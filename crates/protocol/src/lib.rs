@@ -236,6 +236,32 @@
 //!   start elections, and every leader that could commit its removal might have to step down.
 //! - **Adding and removing nodes in one request.** The order is the one whose largest quorum is smaller.
 //!
+//! # Who waits for what
+//!
+//! A node must not wait for a certain machine or a single message if the present members can help. *Retry* is
+//! [`retry_us`](settings::Timing::retry_us), and a *timeout* is an election timeout.
+//!
+//! | Who | Waits for | From whom | Who else can give it | How often it is asked for |
+//! | --- | --- | --- | --- | --- |
+//! | a follower or candidate | a leader, or votes | the members | any quorum. A node that has left names the members that stayed | each timeout |
+//! | a leader | acknowledgements | the members | any quorum | each heartbeat |
+//! | a leader with a read | a round of heartbeats | the members | any quorum | each heartbeat |
+//! | a leader that transfers its leadership | the new leader | one member | nobody: it gives the transfer up | each heartbeat, for one timeout |
+//! | a new or lagging member | a snapshot | the leader | the next leader | after 4 timeouts (a chunk: 1). The pause doubles, up to 32 timeouts |
+//! | a leader | the answer to a snapshot | its receiver | the answer to any later heartbeat says the same | each heartbeat |
+//! | a leader that wants to compact | a follower that needs the entries | this follower | nobody: it gives up a silent follower, and one whose snapshot is overdue and 800 entries old | each heartbeat |
+//! | a removed node | the news of its removal | the leader | any member, and any node that has left since | each timeout |
+//! | a node of an earlier epoch | the entries up to the epoch boundary | a node that has crossed | any member of its new cluster sends the present data | each retry, twice for each member. Then again after each message from a later epoch |
+//! | a coordinator | the votes for a merge | the leader of each cluster | any member names the leader. An administrator can cancel the merge | each retry, one member after the other |
+//! | a prepared cluster | the outcome | the coordinator's members at that time | any node that knows it. A later member that leads the coordinator announces aborts, and repeats this every 64 timeouts | each retry, one member after the other |
+//! | a coordinator | the acknowledgement of an abort | each cluster | any member that knows the abort. If nobody answers, the next abort has its turn | each retry, one member after the other |
+//! | a member of a merged cluster | the snapshots of the old clusters | their members | any member that has them. After it has asked each node twice, the leader sends the present data | each retry, one node after the other |
+//! | a node that a merge has freed | each member to have all snapshots | these members | nobody, but it can join a cluster meanwhile, and keeps its snapshot there | each retry |
+//! | a leader with data of an earlier epoch | the promise that nobody needs it | all nodes of that time | nobody. Only the deletion waits | every 4 heartbeats |
+//!
+//! Two things have no substitute: a quorum, and the last snapshot of each old cluster until a quorum of the merged
+//! cluster has all data.
+//!
 //! # Raft's extensions and deliberate mistakes
 //!
 //! Each of Raft's extensions is a setting in [`settings::Extensions`]. In [`node`], they are in these files:
@@ -263,7 +289,8 @@
 //!   Every member of the old cluster must first promise that it will never need the data. After a merge, the
 //!   members of the new cluster must promise it too. Nodes store this promise on disk.
 //!
-//! [`mistakes`] lists the deliberate mistakes. Each one is a small change next to the correct rule.
+//! [`mistakes`] lists the deliberate mistakes. Each one is a small change next to the correct rule. [`edition`] keeps
+//! what nodes did before a correction, for saved runs.
 #![no_std]
 #![warn(missing_docs)]
 #![deny(rustdoc::broken_intra_doc_links)]
@@ -273,6 +300,7 @@ extern crate alloc;
 pub mod config;
 mod containers;
 pub mod durable;
+pub mod edition;
 pub mod io;
 pub mod keys;
 pub mod log;

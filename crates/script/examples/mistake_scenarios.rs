@@ -59,7 +59,8 @@ fn scenario(mistake: Mistake, shrunk: &Shrunk) -> String {
     let mut text = format!("{version}\n");
     let _ = writeln!(text, "# Found by random runs and made small; `docs/exploring.md` says how.");
     let _ = writeln!(text, "title \"The mistake {mistake}\"");
-    text += story;
+    // The library is always played in the latest edition.
+    text.extend(story.split_inclusive('\n').filter(|line| !line.starts_with("edition ")));
     if matches!(shrunk.failure.kind(), Kind::Stuck | Kind::Late) {
         let _ = writeln!(text, "expect not everything is settled");
     }

@@ -131,11 +131,7 @@ fn is_met(world: &World, names: Scope<'_>, condition: &Condition) -> Met {
             equal(&live, &expected, |live| t!("the clusters are {clusters}", clusters = write::list(live)))
         }
         Condition::Key { key, value, cluster } => {
-            let found = speaker(world, *cluster)?.machine().data.get(key.as_str()).map(Value::text);
-            equal(&found, &value.as_deref().map(Text::from), |found| match found {
-                Some(found) => t!("in {cluster}, {key} = {found}", cluster, key, found),
-                None => t!("in {cluster}, {key} is absent", cluster, key),
-            })
+            check_key(speaker(world, *cluster)?, &cluster.to_string(), key, value.as_deref())
         }
         Condition::Client { client, fact } => check_client(world, *client, fact),
         Condition::Sends { from, kind, to } => check_sends(world, names, from, kind, to.as_ref()),
@@ -178,6 +174,15 @@ fn is_met(world: &World, names: Scope<'_>, condition: &Condition) -> Met {
             None => Err(t!("the run has no own text of the rule `{rule}`", rule = rule.name())),
         },
     }
+}
+
+/// Checks the data of a node. `place` is the node or its cluster, as the scenario names it.
+fn check_key(node: &Node, place: &str, key: &str, value: Option<&str>) -> Met {
+    let found = node.machine().data.get(key).map(Value::text);
+    equal(&found, &value.map(Text::from), |found| match found {
+        Some(found) => t!("in {cluster}, {key} = {found}", cluster = place, key, found),
+        None => t!("in {cluster}, {key} is absent", cluster = place, key),
+    })
 }
 
 /// Checks a goal of a task, or what must never happen. Two conditions mean more here than in the steps of a scenario,

@@ -21,6 +21,7 @@
 //! - [`play`] plays a scenario, and reports whether its expectations were met. [`Player`](player::Player)
 //!   does the same step by step. The result is a [`Run`](recraft_sim::run::Run), a setup and timed commands.
 //!   You can replay it without the scenario.
+//! - [`play_in_its_edition`] also plays scenarios that were written for an earlier edition of the protocol.
 //! - [`write`] turns any run into a scenario that gives the same run.
 //! - A scenario can end with a [`task`]: a goal and limits. Its [`Judge`](task::Judge) says whether a run solves it.
 //! - [`complete`] suggests the next word while you write a scenario.
@@ -38,6 +39,7 @@
 
 mod check;
 mod complete;
+mod edition;
 mod error;
 mod expected;
 mod grammar;
@@ -51,16 +53,19 @@ pub mod player;
 pub mod practice;
 pub mod task;
 mod typed;
+mod warning;
 mod words;
 mod write;
 
 pub use check::holds;
 pub use complete::{Completion, complete};
+pub use edition::{edition_note, play_in_its_edition, play_in_its_edition_until};
 pub use error::{Problem, ScenarioError};
 pub use expected::{Expected, Kind};
 pub use grammar::names::{kebab, kinds_of_messages};
 pub use grammar::{TEXT_MAX, VERSION, parse};
 pub use player::{Report, play};
 pub use typed::decode;
+pub use warning::Warning;
 pub use words::setup_error;
 pub use write::{command_lines, ranges as ranges_text, time as time_text, write};

@@ -161,7 +161,7 @@ impl Entry {
     #[must_use]
     pub fn plays(&self, run: &Run) -> bool {
         // Only a scenario with the same setup needs to be played for this.
-        self.scenario().setup == run.setup && self.run() == run
+        self.scenario().setup.is_like(&run.setup) && self.run().commands == run.commands
     }
 
     /// The part of the course to which it belongs, if any. The number at the beginning of a lesson's name decides.

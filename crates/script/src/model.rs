@@ -13,6 +13,7 @@ use recraft_sim::flight::FlightId;
 use recraft_sim::setup::{NetworkSetup, Setup};
 
 use crate::task::Task;
+use crate::warning::Warning;
 
 /// The nodes to which a scenario has given each name.
 pub type Names = Table<String, NodeSet>;
@@ -27,7 +28,13 @@ pub struct Scenario {
     /// What students know after the scenario, with one sentence in each string.
     pub learned: Vec<String>,
     pub setup: Setup,
+    /// Whether the edition in the setup comes from a line of the scenario. If not, it is the latest one.
+    pub names_edition: bool,
+    /// Whether each caption shows the terms of all nodes and entries.
+    pub shows_terms: bool,
     pub steps: Vec<Step>,
+    /// What is probably wrong, in the order of the lines.
+    pub warnings: Vec<Warning>,
     /// What people do after the steps, if the scenario sets a task.
     pub task: Option<Task>,
     /// The text of the scenario in its plain form: with the quotation marks, blanks and capitals of the
@@ -45,6 +52,9 @@ impl Scenario {
             after: None,
             learned,
             setup: Setup::one_cluster(1, 1),
+            names_edition: false,
+            shows_terms: false,
+            warnings: Vec::new(),
             steps,
             task: None,
             text: String::new(),
@@ -289,6 +299,16 @@ pub enum Order {
         node: Who,
     },
     Partition(Vec<Group>),
+    /// Separate each of these nodes from all others, or let it return to the largest group.
+    Isolate {
+        nodes: Group,
+        cut_off: bool,
+    },
+    /// Drop these messages, also those that are sent within this time. The scenario continues meanwhile.
+    DropFor {
+        which: Which,
+        for_us: u64,
+    },
     /// Cut or restore links.
     Links {
         cut: bool,
@@ -575,6 +595,11 @@ pub enum NodeFact {
     Reaches(Who),
     /// How many snapshots of a leader have arrived at it.
     Received(Amount<u64>),
+    /// A key has this value in its data. `None` means that the key is absent.
+    Key {
+        key: String,
+        value: Option<String>,
+    },
     /// It has deleted entries that conflicted with the log of a leader.
     HasDeletedEntries,
 }

@@ -21,7 +21,7 @@ use recraft_telling::words::outside::command_error;
 use recraft_words::t;
 
 use crate::check::{check, is_request, last_refusal};
-use crate::model::{Condition, Instruction, Names, Question, Scenario, Shown, Step, Who};
+use crate::model::{Condition, Instruction, Names, Question, Scenario, Shown, Step, Which, Who};
 use choosing::{Answer, Asked};
 
 /// A caption, a question or an answer, or the result of a step.
@@ -82,6 +82,8 @@ pub struct Player<'a> {
     asked: Option<Asked>,
     /// The commands that others will give while time passes, the next one last.
     expected: Vec<TimedCommand>,
+    /// The messages that are dropped when they are sent, and until when.
+    dropping: Vec<(Which, u64)>,
     /// What must never happen.
     never: Vec<Never<'a>>,
     stop: fn() -> bool,
@@ -108,6 +110,8 @@ pub struct Report {
     pub run: Run,
     pub world: World,
     pub told: Vec<Told>,
+    /// The names that the scenario has given to nodes.
+    pub names: Names,
     /// The safety properties that the scenario expects to be violated.
     pub foreseen: SmallSet<Property>,
 }
@@ -147,6 +151,7 @@ impl<'a> Player<'a> {
             told: Vec::new(),
             asked: None,
             expected: Vec::new(),
+            dropping: Vec::new(),
             never: Vec::new(),
             stop: || false,
         }
@@ -194,6 +199,7 @@ impl<'a> Player<'a> {
         if let Some(why) = failure {
             self.tell(*line, Telling::Failed(why));
         }
+        self.drop_as_ordered();
         self.look_for_never();
         true
     }
@@ -207,7 +213,8 @@ impl<'a> Player<'a> {
             Instruction::Expect(condition) => condition.violated(),
             _ => Vec::new(),
         });
-        Report { foreseen: foreseen.collect(), run: self.run, world: self.world, told: self.told }
+        let Self { run, world, told, names, .. } = self;
+        Report { foreseen: foreseen.collect(), run, world, told, names }
     }
 
     fn tell(&mut self, line: usize, what: Telling) {
@@ -248,7 +255,7 @@ impl<'a> Player<'a> {
             Instruction::Say(caption) => {
                 let showing = caption.showing.iter().filter_map(|shown| self.target(shown));
                 let showing = showing.collect::<Result<_, _>>()?;
-                let terms = caption.showing.contains(&Shown::Terms);
+                let terms = self.scenario.shows_terms || caption.showing.contains(&Shown::Terms);
                 let (text, see) = (self.with_names(&caption.text), caption.see.clone());
                 self.tell(line, Telling::Said { text, showing, terms, see });
             }
@@ -371,6 +378,7 @@ impl<'a> Player<'a> {
                 return Ok(false);
             }
             self.world.step();
+            self.drop_as_ordered();
             self.look_for_never();
             happened += 1;
             if happened.is_multiple_of(LOOK_EVERY) && (self.stop)() {

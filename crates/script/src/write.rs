@@ -55,7 +55,7 @@ pub fn command_lines(run: &Run) -> Vec<String> {
 }
 
 fn setup(text: &mut String, setup: &Setup) {
-    let _ = writeln!(text, "seed {}", setup.seed);
+    let _ = writeln!(text, "edition {}\nseed {}", setup.edition, setup.seed);
     for cluster in &setup.clusters {
         let _ = writeln!(
             text,

@@ -3,11 +3,12 @@
 
 use std::hash::Hasher;
 
+use recraft_protocol::edition::Edition;
 use recraft_sim::code::{Code, Reader, Unreadable, write_number, write_run};
 use recraft_sim::hash::StableHasher;
 use recraft_sim::presets::Preset;
 use recraft_sim::run::Run;
-use recraft_sim::setup::Setup;
+use recraft_sim::setup::{Setup, UNRECORDED_EDITION};
 
 use crate::Bad;
 use crate::library::LibraryRun;
@@ -32,12 +33,21 @@ const PRESETS: [Preset; 7] = [
     Preset::Hundred,
 ];
 
+/// The number of the origin that is a preset with an edition. 3 and 4 are forms of links, which stand in the same place.
+const PRESET_IN_EDITION: u8 = 5;
+
+fn run_of(preset: Preset, seed: u64, edition: Edition) -> Run {
+    let mut run = preset.run(seed);
+    run.setup.edition = edition;
+    run
+}
+
 impl Origin {
     /// Finds the preset with which this run begins. Returns it with its own run.
     #[must_use]
     pub fn of(run: &Run) -> (Self, Run) {
-        let seed = run.setup.seed;
-        let mut presets = PRESETS.into_iter().map(|preset| (preset, preset.run(seed)));
+        let Setup { seed, edition, .. } = run.setup;
+        let mut presets = PRESETS.into_iter().map(|preset| (preset, run_of(preset, seed, edition)));
         match presets.find(|(_, begun)| begun.setup == run.setup) {
             Some((preset, begun)) => (Self::Preset(preset), begun),
             None => (Self::Setup, Run::new(run.setup.clone())),
@@ -52,7 +62,13 @@ impl Origin {
                 begun.setup.write(out);
             }
             Self::Preset(preset) => {
-                out.push(1);
+                match begun.setup.edition {
+                    UNRECORDED_EDITION => out.push(1),
+                    edition => {
+                        out.push(PRESET_IN_EDITION);
+                        edition.write(out);
+                    }
+                }
                 write_number(PRESETS.iter().position(|of| of == preset).unwrap_or(0) as u64, out);
                 begun.setup.seed.write(out);
             }
@@ -67,11 +83,12 @@ impl Origin {
                 setup.check().map_err(Unreadable::Setup)?;
                 Ok((Self::Setup, Run::new(setup)))
             }
-            1 => {
+            kind if kind == 1 || kind == u64::from(PRESET_IN_EDITION) => {
+                let edition = if kind == 1 { UNRECORDED_EDITION } else { Edition::read(from)? };
                 let number = from.number()?;
                 let preset = usize::try_from(number).ok().and_then(|place| PRESETS.get(place));
                 let preset = *preset.ok_or(Unreadable::Kind(number))?;
-                Ok((Self::Preset(preset), preset.run(from.number()?)))
+                Ok((Self::Preset(preset), run_of(preset, from.number()?, edition)))
             }
             2 => {
                 let name = String::read(from)?;

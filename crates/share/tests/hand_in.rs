@@ -1,6 +1,7 @@
 //! Hand-ins survive the ways in which students send them, and damaged ones get a clear message.
 
 use recraft_history::Moment;
+use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
 use recraft_share::hand_in::{Answer, Bad, CODE_MAX, HandIn, MARK, NAME_MAX, Played, Practised, Work, read};
 use recraft_sim::command::{Command, TimedCommand};
@@ -34,6 +35,7 @@ fn hand_in() -> HandIn {
 fn first_version() -> HandIn {
     let mut hand_in = HandIn { id: String::new(), ..hand_in() };
     hand_in.works.pop();
+    hand_in.works[1].played.as_mut().expect("it is a task").run.setup.edition = Edition::PROGRESS;
     hand_in
 }
 

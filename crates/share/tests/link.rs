@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use recraft_history::{History, Moment};
+use recraft_protocol::edition::Edition;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_share::library;
@@ -186,9 +187,20 @@ fn line_breaks_and_extra_characters_in_a_link_are_ignored() {
 
 #[test]
 fn the_numbers_of_presets_never_change() {
-    let begins: Vec<Vec<u8>> =
-        Preset::ALL.map(|preset| shared(preset.run(1), 0).write().unwrap()[..3].to_vec()).into();
-    assert_eq!(begins, (0..7).map(|number| vec![3, 1, number]).collect::<Vec<_>>());
+    for (preset, number) in Preset::ALL.into_iter().zip(0..) {
+        for (edition, begin) in
+            [(Edition::PROGRESS, vec![3, 1, number]), (Edition::RECOVERY, vec![3, 5, 3, number])]
+        {
+            let shared = shared(in_edition(preset.run(1), edition), 0);
+            assert!(shared.write().unwrap().starts_with(&begin), "{preset:?}");
+            assert_eq!(open(&link(&shared)), Ok(shared));
+        }
+    }
+}
+
+fn in_edition(mut run: Run, edition: Edition) -> Run {
+    run.setup.edition = edition;
+    run
 }
 
 /// `links.txt` contains links of every released version, each with the hash of its run.
@@ -252,7 +264,11 @@ const TWO_BRANCHES: &str = "AQAEAwEBBQECAwQFAQAAAJBOoJwBAADwkwngpxLQhgPwkwkAAUAA
 
 /// The open branch crashes n2. The other one has this command, after the shared moment.
 fn two_branches(command: Command) -> Shared {
-    let mut history = History::new(Preset::Five.run(3));
+    two_branches_in(Edition::LATEST, command)
+}
+
+fn two_branches_in(edition: Edition, command: Command) -> Shared {
+    let mut history = History::new(in_edition(Preset::Five.run(3), edition));
     let first = history.branch().id();
     history.play_to(900_000);
     history.act(command).unwrap();
@@ -269,9 +285,11 @@ fn two_branches(command: Command) -> Shared {
 fn a_link_contains_two_branches_and_notices_a_difference_in_either() {
     let shared = two_branches(Command::Crash { node: NodeId(1) });
     let text = link(&shared);
-    for text in [text.as_str(), TWO_BRANCHES] {
-        assert_eq!(open(text).as_ref(), Ok(&shared), "{}", link(&shared));
-    }
+    assert_eq!(open(&text).as_ref(), Ok(&shared), "{text}");
+    assert_eq!(
+        open(TWO_BRANCHES),
+        Ok(two_branches_in(Edition::PROGRESS, Command::Crash { node: NodeId(1) }))
+    );
     let history = shared.restoring().finish();
     let heads: Vec<_> = history.branches().map(|branch| (branch.name(), branch.head().at_us)).collect();
     assert_eq!(heads, [(None, 1_500_000), (Some("Sin n2"), 1_200_000)]);

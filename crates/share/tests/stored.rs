@@ -1,6 +1,7 @@
 //! A stored history is read back whole, and a damaged one is refused.
 
 use recraft_history::{History, Restoring};
+use recraft_protocol::edition::Edition;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, NodeId};
 use recraft_share::stored::{Bad, TEXT_MAX, read, write};
@@ -11,7 +12,13 @@ use recraft_sim::presets::Preset;
 const VERSION_1: &str = "AWHX_ysBAQEDAQIDAQAAAJBOoJwBAADwkwngpxLQhgPwkwkAAUAAAAEAAAAAAAAAAAIBAAAAAAABwM8kAAHAzyQCAQZTaW4gbjIBAYC1GAABAAIBAAEAAAEBgLUYAAKg9zYBoMIeAQ";
 
 fn two_branches() -> History {
-    let mut history = History::new(Preset::Three.run(1));
+    two_branches_in(Edition::LATEST)
+}
+
+fn two_branches_in(edition: Edition) -> History {
+    let mut run = Preset::Three.run(1);
+    run.setup.edition = edition;
+    let mut history = History::new(run);
     history.play_to(600_000);
     history.act(Command::Crash { node: NodeId(1) }).unwrap();
     history.seek_us(400_000);
@@ -26,9 +33,8 @@ fn two_branches() -> History {
 fn a_history_is_read_back_with_its_branches_and_its_moment() {
     let history = two_branches();
     let text = write(&history).unwrap();
-    for stored in [text.as_str(), VERSION_1] {
-        assert_eq!(read(stored), Ok(history.save()), "{text}");
-    }
+    assert_eq!(read(&text), Ok(history.save()), "{text}");
+    assert_eq!(read(VERSION_1), Ok(two_branches_in(Edition::PROGRESS).save()));
     let again = Restoring::new(read(&text).unwrap(), None).finish();
     assert_eq!((again.branches().count(), again.branch().name()), (2, Some("Sin n2")));
     assert_eq!(again.world().full_hash(), history.world().full_hash());

@@ -1,6 +1,7 @@
 //! The start of a run: the seed, the clusters and nodes, and the network. Together with the list of timed
 //! commands, this is the whole run.
 
+use recraft_protocol::edition::Edition;
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::settings::{Delay, Settings, Timing};
 use recraft_protocol::table::Table;
@@ -15,11 +16,17 @@ use crate::world::MAX_NODES;
 /// the clock.
 pub const LONGEST_US: u64 = 3_600_000_000;
 
+/// The edition of a saved run that does not name one: the last edition before runs did.
+pub const UNRECORDED_EDITION: Edition = Edition::PROGRESS;
+
 /// The start of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Setup {
     /// The seed for all random decisions.
     pub seed: u64,
+    /// The edition of the protocol that all nodes follow.
+    #[serde(default = "unrecorded_edition")]
+    pub edition: Edition,
     pub clusters: Vec<ClusterSetup>,
     /// Nodes that do not belong to any cluster.
     pub spares: NodeSet,
@@ -32,6 +39,10 @@ pub struct Setup {
     /// How long the baseline's manager needs for its work.
     #[serde(default, skip_serializing_if = "is_default")]
     pub manager: ManagerSetup,
+}
+
+const fn unrecorded_edition() -> Edition {
+    UNRECORDED_EDITION
 }
 
 fn is_default(manager: &ManagerSetup) -> bool {
@@ -145,11 +156,18 @@ impl Setup {
         bad_timing(&self.settings.timing).map_or(Ok(()), |time| Err(SetupError::BadTiming(time)))
     }
 
+    /// Whether both are the same, except perhaps for the edition. So a saved run still belongs to its scenario or task.
+    #[must_use]
+    pub fn is_like(&self, other: &Self) -> bool {
+        self.seed == other.seed && *self == Self { edition: self.edition, ..other.clone() }
+    }
+
     /// One cluster of `size` nodes that owns every key.
     #[must_use]
     pub fn one_cluster(size: u32, seed: u64) -> Self {
         Self {
             seed,
+            edition: Edition::LATEST,
             clusters: vec![ClusterSetup {
                 cluster: ClusterId(1),
                 members: (1..=size).map(NodeId).collect(),

@@ -6,6 +6,7 @@
 //! votes. The quorums come from the protocol code.
 
 use recraft_protocol::config::{ConfigEntry, MergePlan, Stage};
+use recraft_protocol::edition::Edition;
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::quorum::Quorum;
 use recraft_protocol::table::SmallSet;
@@ -368,4 +369,27 @@ fn overcome(facts: &Facts, obstacle: &Obstacle) -> String {
 
 fn are_down(nodes: &NodeSet) -> String {
     tn!(nodes.len(), "{nodes} is down", "{nodes} are down", nodes = all_of(nodes.iter()))
+}
+
+/// The data that a node waits for, and who can give it. The documentation of `recraft_protocol` lists all such waits.
+#[must_use]
+pub fn node_waits_for(node: &Node) -> Vec<String> {
+    let pull = node.pulling().map(|pulling| {
+        t!("it has fallen behind and is waiting for the missing entries from {from}", from = pulling.from)
+    });
+    let exchange = node.exchange().map(|exchange| {
+        let (held, of) = (exchange.held, exchange.of);
+        if node.edition() < Edition::RECOVERY {
+            return t!("it has {held} of {of} merge snapshots, and asks the nodes of the old clusters in turn", held, of);
+        }
+        t!(
+            "it has {held} of {of} merge snapshots, and asks the nodes of the old clusters in turn. If none answers, a leader sends it the data",
+            held,
+            of
+        )
+    });
+    let members = node.keeps_snapshot_for();
+    let keeps = (!members.is_empty())
+        .then(|| t!("it keeps the snapshot of its old cluster, and asks {members} again and again whether it is still needed", members));
+    [pull, exchange, keeps].into_iter().flatten().collect()
 }

@@ -15,7 +15,7 @@ use crate::marking::{Marked, Marking};
 pub enum Request {
     /// Run a search. The worker answers with [`Answer::Report`]s.
     SearchJob(SearchJob),
-    /// Check a scenario for errors: [`Answer::Checked`].
+    /// Check a scenario for errors: [`Answer::Checked`], or [`Answer::Warned`] if it has only warnings.
     Check { text: String },
     /// Play a scenario: [`Answer::Played`], or [`Answer::Checked`] if it has errors.
     Play { text: String },
@@ -53,6 +53,8 @@ pub enum Answer {
     Report(Report),
     /// The errors in a scenario. The list is empty if there are none.
     Checked(Vec<Flaw>),
+    /// The scenario has no errors, but these warnings.
+    Warned(Vec<Flaw>),
     Played(PlayedScenario),
     Written(String),
     Commands(Vec<Command>),
@@ -128,6 +130,7 @@ code_of_choice!(Answer {
     12 => Reached(at_us),
     13 => LogRead(read),
     14 => Marked(marked),
+    15 => Warned(warnings),
 });
 code_of_record!(Flaw { line, column, width, what });
 code_of_record!(PlayedScenario { text, title, about, learned, script, failings });

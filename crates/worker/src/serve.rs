@@ -4,7 +4,7 @@ use recraft_script::lesson::script;
 use recraft_script::model::Scenario;
 use recraft_script::player::Told;
 use recraft_script::task::solve;
-use recraft_script::{ScenarioError, complete, parse, play, write};
+use recraft_script::{ScenarioError, Warning, complete, edition_note, parse, play_in_its_edition, write};
 use recraft_search::search_job::{Report, SearchJob};
 use recraft_sim::code;
 use recraft_words::t;
@@ -23,9 +23,7 @@ pub fn serve(request: &[u8], now_ms: &dyn Fn() -> f64, answer: &mut dyn FnMut(&[
     let mut answer = |said: Answer| answer(&code::write(&said));
     match code::read_own(request) {
         Ok(Request::SearchJob(search_job)) => go(&search_job, now_ms, &mut answer),
-        Ok(Request::Check { text }) => {
-            answer(Answer::Checked(flaws(parse(&text).err().unwrap_or_default())));
-        }
+        Ok(Request::Check { text }) => answer(check(&text)),
         Ok(Request::Play { text }) => answer(tell(&text)),
         Ok(Request::Write { run, until_us }) => answer(Answer::Written(write(&run, until_us))),
         Ok(Request::Line { run, at, text }) => answer(line(&run, at, &text)),
@@ -48,23 +46,38 @@ fn go(search_job: &SearchJob, now_ms: &dyn Fn() -> f64, answer: &mut dyn FnMut(A
     });
 }
 
+fn check(text: &str) -> Answer {
+    let flaw = |Warning { line, what }| Flaw {
+        line: line as u32,
+        column: 1,
+        width: 1,
+        what: t!("warning: {what}", what),
+    };
+    match parse(text).map(|scenario| scenario.warnings) {
+        Ok(warnings) if warnings.is_empty() => Answer::Checked(Vec::new()),
+        Ok(warnings) => Answer::Warned(warnings.into_iter().map(flaw).collect()),
+        Err(errors) => Answer::Checked(flaws(errors)),
+    }
+}
+
 fn tell(text: &str) -> Answer {
     let scenario = match parse(text) {
         Ok(scenario) => scenario,
         Err(errors) => return Answer::Checked(flaws(errors)),
     };
-    let report = play(&scenario);
+    let report = play_in_its_edition(&scenario);
     let failing = |told: &Told| {
         Some(Flaw { line: told.line as u32, column: 1, width: 1, what: told.failure()?.to_owned() })
     };
     let mut failings: Vec<Flaw> = report.told.iter().filter_map(failing).collect();
     failings.extend(wrong_solution(&scenario));
+    let note = edition_note(&scenario, &report).filter(|_| !scenario.names_edition);
     Answer::Played(PlayedScenario {
         text: text.to_owned(),
         failings,
         script: script(report),
         title: scenario.title,
-        about: scenario.about,
+        about: scenario.about.into_iter().chain(note).collect(),
         learned: scenario.learned,
     })
 }

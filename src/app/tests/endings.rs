@@ -12,7 +12,7 @@ use crate::session::{Action, Hold, LessonStep, Preset, Session, Speed, Travel};
 const RESPONSE_LIMIT_US: u64 = 20_000_000;
 
 /// The deliberate mistakes after which the cluster cannot commit. These scenarios show exactly that.
-const UNABLE_TO_COMMIT: [&str; 2] = ["commit-old-term-by-counting", "drop-boundary-early"];
+const UNABLE_TO_COMMIT: [&str; 1] = ["commit-old-term-by-counting"];
 
 fn play_until(session: &mut Session, us: u64) {
     session.act(Action::SetSpeed(Speed::nearest(5.0)));

@@ -178,8 +178,12 @@ impl Editor {
 
     fn handle_report(&mut self, news: News, page: &mut Page) {
         match news {
-            Ok(Answer::Checked(flaws)) => {
-                self.writing.verdict = if flaws.is_empty() { Verdict::Fine } else { Verdict::Flawed(flaws) };
+            Ok(answer @ (Answer::Checked(_) | Answer::Warned(_))) => {
+                self.writing.verdict = match answer {
+                    Answer::Warned(warnings) => Verdict::Warned(warnings),
+                    Answer::Checked(flaws) if !flaws.is_empty() => Verdict::Flawed(flaws),
+                    _ => Verdict::Fine,
+                };
                 if let Some((text, caret)) = browser::text_and_caret(WRITING) {
                     self.ask(&Request::Complete { before: before(&text, caret).to_owned() }, page);
                     return;

@@ -86,6 +86,8 @@ pub enum Verdict {
     #[default]
     Unknown,
     Fine,
+    /// The scenario can be played, but something in it is probably wrong.
+    Warned(Vec<Flaw>),
     /// The text contains errors, or an expectation of the scenario was not met.
     Flawed(Vec<Flaw>),
     /// The text could not be checked, for this reason.

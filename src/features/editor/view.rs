@@ -202,7 +202,9 @@ fn verdict(verdict: &Verdict, on: &Callback<Msg>) -> Html {
         Verdict::Unknown => Html::default(),
         Verdict::Fine => p("good").child(Icon::Check.draw()).child(t!(" No errors.")).into(),
         Verdict::Unseen(why) => p("note warn").child(why).into(),
-        Verdict::Flawed(flaws) => el("ul").children(flaws.iter().map(|flaw| one(flaw, on))).into(),
+        Verdict::Warned(flaws) | Verdict::Flawed(flaws) => {
+            el("ul").children(flaws.iter().map(|flaw| one(flaw, on))).into()
+        }
     }
 }
 

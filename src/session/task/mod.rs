@@ -149,7 +149,7 @@ impl Session {
     pub fn continue_attempt(&mut self, Solution { run, end }: Solution) {
         let Some(task) = &self.task else { return };
         let (start, begins) = (task.judge.start(), task.judge.begins());
-        if run.setup != start.setup || !run.commands.starts_with(&start.commands) || end <= begins {
+        if !run.setup.is_like(&start.setup) || !run.commands.starts_with(&start.commands) || end <= begins {
             return;
         }
         self.open_attempt(|_| run);

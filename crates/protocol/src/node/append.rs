@@ -24,8 +24,7 @@ impl Node {
     /// Steps 2 to 5 of Figure 2. Step 1 is done: the leader is in the same term.
     pub(super) fn on_append(&mut self, from: NodeId, message: Append<'_>, echo: Echo, out: &mut Output) {
         self.follow_leader(from, out);
-        if let Some(exchange) = self.exchange() {
-            let reason = AppendRefusal::MissingParts { held: exchange.held, of: exchange.of };
+        if let Some(reason) = self.refusal_during_exchange() {
             return self.refuse_append(from, reason, out);
         }
         if self.is_leader() || !is_contiguous(message.previous, message.entries) {
@@ -36,7 +35,8 @@ impl Node {
             return self.refuse_append(from, AppendRefusal::Mismatch { at, try_after }, out);
         }
         self.append_new_entries(from, message, out);
-        let matched = self.index_to_acknowledge(message, out);
+        let matched =
+            self.installed_snapshot(message).unwrap_or_else(|| self.index_to_acknowledge(message, out));
         self.acknowledge(from, message.previous.index, matched, echo, out);
         self.learn_commit(from, message, out);
     }

@@ -135,7 +135,7 @@ impl Node {
 
     /// What the cluster remembers of its past.
     pub(super) fn past(&self) -> Option<&Past> {
-        (!self.settings.makes(Mistake::ForgetPast)).then_some(&*self.volatile.machine.past)
+        (!self.makes(Mistake::ForgetPast)).then_some(&*self.volatile.machine.past)
     }
 
     /// Replaces conflicting entries by the pulled ones, commits them, and crosses the epoch boundary in the

@@ -155,7 +155,7 @@ impl Node {
         }
         let would_depose = message.at > self.durable.at && self.is_leader();
         let is_refusal = matches!(message.body, Body::AppendRefused { .. });
-        if !would_depose || !is_refusal || self.settings.makes(Mistake::FollowRemovedNode) {
+        if !would_depose || !is_refusal || self.makes(Mistake::FollowRemovedNode) {
             return false;
         }
         let Some(left) = self.has_removed(from, LogId::NONE) else { return false };
@@ -216,7 +216,7 @@ impl Node {
         if let Body::RequestVote { last, how } = message.body {
             return self.vote_as_spare(message, last, how, out);
         }
-        if self.durable.keeping.is_some() {
+        if self.durable.keeping.is_some() && !self.recovers() {
             return; // It still keeps data for a merge. The leader will ask again.
         }
         let back = self.durable.base.as_ref().is_some_and(|base| Some(base.cluster) == message.cluster);

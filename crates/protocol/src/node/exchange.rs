@@ -4,6 +4,8 @@
 //! only when it has all snapshots. So each leader has all data, and a quorum has all data when an entry
 //! commits. This is our choice; see the crate's documentation.
 //!
+//! The nodes with the snapshots may all be gone. Then the member gets the present data from the leader.
+//!
 //! A node that is not a member of the merged cluster keeps its snapshot until no member needs it any more.
 
 use alloc::sync::Arc;
@@ -12,14 +14,28 @@ use crate::config::{ConfigEntry, MergeDecision, Outcome};
 use crate::io::{Output, Timer};
 use crate::log::Payload;
 use crate::machine::Machine;
-use crate::message::Body;
+use crate::message::{AppendRefusal, Body};
 use crate::mistakes::Mistake;
 use crate::node::{Exchange, Node, Role};
 use crate::observation::{Crossing, Observation};
 use crate::snapshot::Snapshot;
 use crate::types::{ClusterId, NodeId, TxId};
 
+/// How often a member asks each node for a snapshot of the merge, before it asks the leader for the present data.
+const TRIES_FOR_EACH_NODE: usize = 2;
+
 impl Node {
+    /// Why the node refuses entries, if it still collects the snapshots of a merge.
+    pub(super) fn refusal_during_exchange(&self) -> Option<AppendRefusal> {
+        let Exchange { decision, held, of } = self.exchange()?;
+        let has_asked_all = self.volatile.rounds as usize > TRIES_FOR_EACH_NODE * decision.everyone().len();
+        Some(if has_asked_all && self.recovers() {
+            AppendRefusal::NeedsSnapshot
+        } else {
+            AppendRefusal::MissingParts { held, of }
+        })
+    }
+
     pub(super) fn holds_part(&self, cluster: ClusterId) -> bool {
         self.kept_part(cluster).is_some()
     }
@@ -126,7 +142,7 @@ impl Node {
     /// member has all snapshots.
     pub(super) fn offer_kept_part(&mut self, out: &mut Output) {
         let Some(decision) = self.durable.keeping.clone() else { return };
-        let waiting = decision.members.without(&self.volatile.served);
+        let waiting = self.keeps_snapshot_for();
         let body = Body::Commit2PC { txid: decision.txid, outcome: Outcome::Committed(decision) };
         self.send_to_all(&waiting, &body, out);
         self.set_retry_timer(Timer::Merge, out);

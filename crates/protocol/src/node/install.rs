@@ -5,7 +5,8 @@
 //! needs it.
 //!
 //! A snapshot can take longer than an election timeout. Until it arrives, the follower gets heartbeats, and the leader
-//! keeps the entries after it.
+//! keeps the entries after it. Both have limits: the pause before the leader repeats the snapshot, and the number of
+//! entries that it keeps.
 
 use alloc::sync::Arc;
 
@@ -17,11 +18,16 @@ use crate::mistakes::Mistake;
 use crate::node::append::Echo;
 use crate::node::{Leading, Node, Progress, Role, Sending};
 use crate::observation::Observation;
+use crate::rules::Append;
 use crate::snapshot::Snapshot;
 use crate::types::{Index, LogId, NodeId};
 
 /// How many election timeouts a leader waits before it sends a whole snapshot again.
 const ELECTIONS_PER_SNAPSHOT: u32 = 4;
+/// The longest pause before a leader repeats a snapshot or a chunk, in election timeouts.
+const ELECTIONS_PER_SNAPSHOT_MAX: u32 = 32;
+/// How many entries a leader keeps for a follower whose snapshot is overdue: its pause has reached the limit.
+const KEPT_ENTRIES_MAX: Index = 800;
 
 /// The part of a snapshot that one message contains, as in [`Body::InstallSnapshot`].
 #[derive(Clone, Copy)]
@@ -38,12 +44,18 @@ impl Node {
             // committed, it gets heartbeats. Otherwise it would start elections, which could prevent this commit.
             let removed = self.has_removed(peer, LogId::NONE).map(Body::Removed);
             let echo = Echo { round: NO_ROUND, membership: Index::default() };
-            return self.send(peer, removed.unwrap_or_else(|| heartbeat(self.durable.log.base(), echo)), out);
+            return self.send(
+                peer,
+                removed.unwrap_or_else(|| heartbeat(self.durable.log.base(), 0, echo)),
+                out,
+            );
         }
         let Some(membership) = self.progress(peer).map(|progress| progress.membership) else { return };
         if self.waits_for_snapshot(peer) {
             let round = self.leading().map_or(NO_ROUND, |leading| leading.reads.round);
-            return self.send(peer, heartbeat(LogId::NONE, Echo { round, membership }), out);
+            let sending = self.leading().and_then(|leading| leading.sending(peer));
+            let last = sending.filter(|_| self.recovers()).map_or(0, |sending| sending.last);
+            return self.send(peer, heartbeat(LogId::NONE, last, Echo { round, membership }), out);
         }
         let kept = self.leading().and_then(|leading| leading.snapshots.get(&peer)).cloned();
         let Some((snapshot, offset)) = kept.or_else(|| Some((Arc::new(self.snapshot()?), 0))) else { return };
@@ -61,12 +73,20 @@ impl Node {
         self.send(peer, Body::InstallSnapshot { snapshot: slice, offset, done, membership }, out);
     }
 
+    /// The heartbeats beside a snapshot name its last entry as committed. If this follower has committed it too, it
+    /// acknowledges it again, because its answer to the snapshot may be lost. Committed entries are the same in all logs.
+    pub(super) fn installed_snapshot(&self, message: Append<'_>) -> Option<Index> {
+        let is_beside_snapshot = message.previous == LogId::NONE && message.entries.is_empty();
+        let is_installed = (1..=self.durable.log.base().index).contains(&message.commit);
+        (is_beside_snapshot && is_installed && self.recovers()).then_some(message.commit)
+    }
+
     /// Whether `peer` gets heartbeats for now, because a snapshot is on its way to it, or because it does not answer.
     fn waits_for_snapshot(&self, peer: NodeId) -> bool {
         let Role::Leader(leading) = &self.volatile.role else { return false };
         let is_silent = leading.progress.get(&peer).is_some_and(|progress| self.is_silent(progress));
         let waits = is_silent || leading.sending(peer).is_some_and(|sending| sending.beats_left > 0);
-        waits && !self.settings.makes(Mistake::SnapshotsForHeartbeats)
+        waits && !self.makes(Mistake::SnapshotsForHeartbeats)
     }
 
     /// Whether a node has not answered for an election timeout. Then it has probably crashed.
@@ -78,10 +98,23 @@ impl Node {
     fn note_sending(&mut self, peer: NodeId, last: Index) {
         let elections = if self.settings.extensions.chunk.is_some() { 1 } else { ELECTIONS_PER_SNAPSHOT };
         let patience = self.beats_in_an_election_timeout().saturating_mul(elections);
+        let longest = self.longest_pause();
         let Some(leading) = self.leading() else { return };
         let sending = leading.rare.sending.or_insert_with(peer, || Sending { last, beats_left: 0, patience });
         sending.beats_left = sending.patience;
-        sending.patience = sending.patience.saturating_mul(2);
+        sending.patience = sending.patience.saturating_mul(2).min(longest);
+    }
+
+    /// The longest pause before a snapshot is repeated, in heartbeats.
+    fn longest_pause(&self) -> u32 {
+        let elections = if self.recovers() { ELECTIONS_PER_SNAPSHOT_MAX } else { u32::MAX };
+        self.beats_in_an_election_timeout().saturating_mul(elections)
+    }
+
+    /// Whether the leader no longer keeps the entries after this snapshot. If it still arrives, another one follows.
+    fn is_given_up(&self, sending: Sending) -> bool {
+        let kept = self.volatile.applied.saturating_sub(sending.last);
+        sending.patience >= self.longest_pause() && kept > KEPT_ENTRIES_MAX
     }
 
     /// Counts a heartbeat for each snapshot on its way. A node that has crashed has lost its snapshot.
@@ -97,10 +130,13 @@ impl Node {
     /// The last index that the leader may compact on its own. The followers that answer still need the entries after it.
     pub(super) fn not_needed_by_followers(&self) -> Index {
         let Role::Leader(leading) = &self.volatile.role else { return Index::MAX };
-        if self.settings.makes(Mistake::CompactWithoutFollowers) {
+        if self.makes(Mistake::CompactWithoutFollowers) {
             return Index::MAX;
         }
-        let answering = leading.progress.iter().filter(|(_, progress)| !self.is_silent(progress));
+        let answering = leading.progress.iter().filter(|(peer, progress)| {
+            !self.is_silent(progress)
+                && !leading.sending(**peer).is_some_and(|sending| self.is_given_up(sending))
+        });
         let has = |(peer, progress): (&NodeId, &Progress)| {
             leading.rare.sending.get(peer).map_or(0, |sending| sending.last).max(progress.matched)
         };
@@ -233,7 +269,7 @@ impl Node {
     }
 }
 
-/// A message without entries, which does not tell the follower of any commit.
-fn heartbeat(previous: LogId, Echo { round, membership }: Echo) -> Body {
-    Body::Append { previous, entries: Entries::default(), commit: 0, round, membership }
+/// A message without entries.
+fn heartbeat(previous: LogId, commit: Index, Echo { round, membership }: Echo) -> Body {
+    Body::Append { previous, entries: Entries::default(), commit, round, membership }
 }

@@ -3,6 +3,7 @@
 use alloc::sync::Arc;
 
 use crate::durable::Left;
+use crate::edition::Edition;
 use crate::io::{Output, Timer};
 use crate::log::Log;
 use crate::message::{AppendRefusal, Body, Candidacy, Message, VoteRefusal};
@@ -33,6 +34,8 @@ impl Node {
         self.restore_vote(snapshot.cluster);
         self.volatile.role = Role::Follower { leader: Some(from) };
         self.durable.spare = false;
+        // If a merge has freed it, it stops offering its snapshot. It still has it, and sends it to whoever asks.
+        self.durable.keeping.take_if(|_| self.edition >= Edition::RECOVERY);
         out.observations.push(Observation::Joined { cluster: snapshot.cluster, last, from });
         if !keeps {
             self.volatile.commit = 0;

@@ -21,7 +21,17 @@ use crate::observation::Observation;
 use crate::table::{SmallSet, Table};
 use crate::types::{ClusterId, NodeId, NodeSet, TxId};
 
+/// After this number of election timeouts, a leader announces the aborts of earlier leaders again.
+const ELECTIONS_BETWEEN_REMINDERS: u32 = 64;
+
 impl Coordination {
+    /// Whether each node that may answer has been asked twice.
+    fn has_asked_all(&self) -> bool {
+        let planned = self.plan.participants.iter().map(|participant| participant.members.len()).max();
+        let stayed = self.stayed.values().map(|left| left.members.len()).max();
+        self.rounds as usize >= 2 * (planned.unwrap_or(0) + stayed.unwrap_or(0))
+    }
+
     /// A merge for which no cluster has answered yet.
     fn new(plan: Arc<MergePlan>) -> Self {
         let others = plan.participants.iter().filter(|participant| participant.cluster != plan.coordinator);
@@ -235,23 +245,55 @@ impl Node {
     ///
     /// They ask the members that the coordinator had at that time. So only a leader that is not one of them does this.
     pub(super) fn announce_earlier_aborts(&mut self, out: &mut Output) {
-        let Role::Leader(leading) = &self.volatile.role else { return };
-        let aborted = self.past().map(|past| past.aborted.values());
+        if self.leading().is_some_and(|leading| leading.coordination.is_none()) {
+            self.announce_next_abort(None, out);
+        }
+    }
+
+    /// A late request to prepare can reach a cluster after it has acknowledged the abort. Its leader may not remember
+    /// this, and the members that it asks may be gone. So the aborts are announced again from time to time.
+    pub(super) fn remind_of_earlier_aborts(&mut self, out: &mut Output) {
+        let (beats, recovers) = (self.beats_in_an_election_timeout(), self.recovers());
+        let Some(leading) = self.leading().filter(|_| recovers) else { return };
+        if leading.beats.is_multiple_of(beats.saturating_mul(ELECTIONS_BETWEEN_REMINDERS))
+            && !core::mem::take(&mut leading.rare.acknowledged).is_empty()
+        {
+            self.announce_earlier_aborts(out);
+        }
+    }
+
+    /// Begins to announce an earlier abort that is not acknowledged: the next one after `present`. Returns whether there
+    /// is one.
+    fn announce_next_abort(&mut self, present: Option<TxId>, out: &mut Output) -> bool {
+        let Role::Leader(leading) = &self.volatile.role else { return false };
         let untold = |plan: &&Arc<MergePlan>| {
             let coordinator = plan.participant(plan.coordinator);
             coordinator.is_some_and(|coordinator| !coordinator.members.contains(self.id))
                 && !leading.rare.acknowledged.contains(&plan.txid)
+                && Some(plan.txid) != present
         };
-        let (None, Some(plan)) = (&leading.coordination, aborted.into_iter().flatten().find(untold)) else {
-            return;
+        let aborted = self.past().into_iter().flat_map(|past| past.aborted.values());
+        let Some(plan) = aborted.filter(untold).min_by_key(|plan| (Some(plan.txid) < present, plan.txid))
+        else {
+            return false;
         };
-        let Some(&Outcome::Aborted(reason)) = self.outcome_of(plan.txid) else { return };
+        let Some(&Outcome::Aborted(reason)) = self.outcome_of(plan.txid) else { return false };
         let coordination = Coordination { aborted: Some(reason), ..Coordination::new(plan.clone()) };
         if let Some(leading) = self.leading() {
             leading.coordination = Some(coordination);
         }
         self.announce_abort(out);
         self.set_retry_timer(Timer::Merge, out);
+        true
+    }
+
+    /// A cluster that does not acknowledge an abort may be switched off. So the aborts take turns. Returns whether another
+    /// one has its turn now.
+    fn turn_to_next_abort(&mut self, out: &mut Output) -> bool {
+        let present = self.leading().and_then(|leading| leading.coordination.as_ref());
+        let stuck = present.filter(|present| present.aborted.is_some() && present.has_asked_all());
+        let txid = stuck.map(|stuck| stuck.plan.txid);
+        txid.is_some() && self.recovers() && self.announce_next_abort(txid, out)
     }
 
     fn announce_abort(&self, out: &mut Output) {
@@ -344,6 +386,9 @@ impl Node {
     /// The coordinator has not received an answer in time. For each cluster that still has to answer, it asks
     /// the next member.
     pub(super) fn resend_as_coordinator(&mut self, out: &mut Output) {
+        if self.turn_to_next_abort(out) {
+            return;
+        }
         let Some(coordination) = self.leading().and_then(|leading| leading.coordination.as_mut()) else {
             return;
         };

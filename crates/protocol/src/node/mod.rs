@@ -37,6 +37,7 @@ use serde::Serialize;
 
 use crate::config::{Configuration, MergeDecision};
 use crate::durable::Durable;
+use crate::edition::Edition;
 use crate::io::{Output, Timer};
 use crate::log::Log;
 use crate::machine::Machine;
@@ -45,15 +46,22 @@ use crate::observation::{Crossing, Observation};
 use crate::rules::{Fact, Me, Rule};
 use crate::settings::Settings;
 use crate::snapshot::Snapshot;
-use crate::types::{ClusterId, EpochTerm, Index, LogId, NodeId, NodeSet};
+use crate::table::SmallSet;
+use crate::types::{ClusterId, EpochTerm, Index, LogId, NodeId, NodeSet, TxId};
 
 /// One server, with its data on disk and in memory.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 pub struct Node {
     id: NodeId,
     settings: Settings,
+    #[serde(skip)]
+    edition: Edition,
     durable: Durable,
     volatile: Volatile,
+    /// The merges whose abort this node has acknowledged, although its cluster has not prepared for them. A late request
+    /// to prepare is refused. This is only in memory: after a crash, the coordinator announces the abort again.
+    #[serde(skip_serializing_if = "SmallSet::is_empty")]
+    heard_aborts: SmallSet<TxId>,
 }
 
 /// How many snapshots of a merge a node has collected.
@@ -93,7 +101,30 @@ impl Node {
     #[must_use]
     pub fn from_disk(id: NodeId, durable: Durable, settings: Settings) -> Self {
         let volatile = Volatile::recover(&durable);
-        Self { id, settings, durable, volatile }
+        Self { id, settings, edition: Edition::LATEST, durable, volatile, heard_aborts: SmallSet::new() }
+    }
+
+    /// Lets the node follow an earlier edition of the protocol. Call [`Node::start`] next.
+    #[must_use]
+    pub const fn in_edition(mut self, edition: Edition) -> Self {
+        self.edition = edition;
+        self
+    }
+
+    /// The edition of the protocol that the node follows.
+    #[must_use]
+    pub const fn edition(&self) -> Edition {
+        self.edition
+    }
+
+    /// Whether the node makes this mistake, deliberately or because its edition does.
+    const fn makes(&self, mistake: Mistake) -> bool {
+        self.settings.makes(mistake) || self.edition.makes(mistake)
+    }
+
+    /// Whether the node has the corrections of [`Edition::RECOVERY`].
+    fn recovers(&self) -> bool {
+        self.edition >= Edition::RECOVERY
     }
 
     /// Sets the commit index to `commit`, but not beyond the end of the log. Call [`Node::start`] next.
@@ -286,6 +317,13 @@ impl Node {
         let decision = self.durable.exchange.as_ref()?;
         let held = decision.participants.iter().filter(|part| self.holds_part(part.cluster)).count();
         Some(Exchange { decision, held, of: decision.participants.len() })
+    }
+
+    /// After a merge that has freed this node: the members of the new cluster that may still need its snapshot.
+    #[must_use]
+    pub fn keeps_snapshot_for(&self) -> NodeSet {
+        let members = self.durable.keeping.as_ref().map(|decision| &decision.members);
+        members.map_or_else(NodeSet::new, |members| members.without(&self.volatile.served))
     }
 
     /// What a rule can know about this node.

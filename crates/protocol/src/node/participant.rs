@@ -68,7 +68,7 @@ impl Node {
     }
 
     fn may_prepare(&self, plan: &MergePlan, cluster: ClusterId, out: &mut Output) -> Result<(), Refusal> {
-        if self.outcome_of(plan.txid).is_some() {
+        if self.outcome_of(plan.txid).is_some() || self.heard_aborts.contains(&plan.txid) {
             return Err(Refusal::TransactionOver(plan.txid));
         }
         let expected = plan.participant(cluster).map(|participant| participant.epoch);
@@ -218,7 +218,12 @@ impl Node {
                 self.log_outcome(from, txid, outcome, out);
             }
             // The abort has committed here, or is about a merge which this cluster never prepared for.
-            (_, Outcome::Aborted(_)) => self.send(from, Body::Commit2PCAck { txid, cluster }, out),
+            (_, Outcome::Aborted(_)) => {
+                if self.recovers() && self.outcome_of(txid).is_none() {
+                    self.heard_aborts.insert(txid);
+                }
+                self.send(from, Body::Commit2PCAck { txid, cluster }, out);
+            }
             _ => {}
         }
     }

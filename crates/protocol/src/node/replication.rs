@@ -91,6 +91,7 @@ impl Node {
         self.send_to_peers(|_| true, out);
         self.confirm_reads(out);
         self.ask_who_has_passed(out);
+        self.remind_of_earlier_aborts(out);
         self.set_heartbeat_timer(out);
     }
 

@@ -122,7 +122,7 @@ pub struct Sending {
     pub last: Index,
     /// The number of heartbeats until the leader sends it again.
     pub beats_left: u32,
-    /// The number of heartbeats to wait after that. It doubles each time.
+    /// The number of heartbeats to wait after that. It doubles each time, up to a limit.
     pub patience: u32,
 }
 

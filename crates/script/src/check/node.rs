@@ -15,7 +15,7 @@ use crate::write;
 
 use super::chance::check_chance;
 use super::cluster::check_agreement;
-use super::{Met, Scope, equal, includes, the_node};
+use super::{Met, Scope, check_key, equal, includes, the_node};
 
 pub(super) fn check_node(world: &World, names: Scope<'_>, server: &Server, fact: &NodeFact) -> Met {
     let (id, node) = (server.id(), server.node_or_disk());
@@ -98,6 +98,7 @@ pub(super) fn check_node(world: &World, names: Scope<'_>, server: &Server, fact:
         NodeFact::LogLength(length) => includes(&node.log().iter().len(), length, |found| {
             tn!(*found, "the log of {id} has {count} entry", "the log of {id} has {count} entries", id)
         }),
+        NodeFact::Key { key, value } => check_key(node, &id.to_string(), key, value.as_deref()),
         NodeFact::HasDeletedEntries if world.has_deleted_entries(id) => Ok(()),
         NodeFact::HasDeletedEntries => Err(t!("{id} has not deleted any entries", id)),
     }

@@ -140,7 +140,7 @@ fn of_rule(line: &mut Line<'_>) -> Read<Condition> {
     Ok(Condition::Rule(rule))
 }
 
-/// `key x = 1 in c2`, `key x is absent in c2`
+/// `key x = 1 in c2`, `key x is absent in n3`
 fn of_key(line: &mut Line<'_>) -> Read<Condition> {
     words(line, "key")?;
     let key = text(line, Kind::Key)?;
@@ -151,7 +151,10 @@ fn of_key(line: &mut Line<'_>) -> Read<Condition> {
         Some(text(line, Kind::Value)?)
     };
     words(line, "in")?;
-    Ok(Condition::Key { key, value, cluster: cluster(line)? })
+    if let Some(cluster) = maybe(line, cluster) {
+        return Ok(Condition::Key { key, value, cluster });
+    }
+    Ok(Condition::Node { node: who(line)?, fact: NodeFact::Key { key, value } })
 }
 
 /// `merge tx1 committed in c2`

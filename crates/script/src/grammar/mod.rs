@@ -12,6 +12,7 @@ mod telling;
 
 use std::borrow::Cow;
 
+use recraft_protocol::edition::Edition;
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet, Term};
@@ -35,6 +36,7 @@ use crate::lex::{
 use crate::model::{Instruction, Order, Present, Says, Scenario, Step};
 use crate::plausible;
 use crate::typed::{self, Plain, is_blank};
+use crate::warning::{self, Warning};
 
 pub const VERSION: u32 = 1;
 /// The longest scenario that is read, in bytes.
@@ -54,6 +56,8 @@ enum Statement {
     After(String),
     Learned(String),
     Seed(u64),
+    Edition(Edition),
+    ShowingTerms,
     Cluster(ClusterSetup),
     /// Cluster c1, with as many nodes as the seed chooses between these numbers.
     Nodes(u32, u32),
@@ -283,6 +287,12 @@ fn beginning(line: &mut Line<'_>) -> Read<Statement> {
     if has(line, "seed") {
         return number(line, Kind::Number).map(Statement::Seed);
     }
+    if let Some(edition) = maybe(line, edition) {
+        return Ok(edition);
+    }
+    if has(line, "showing terms") {
+        return Ok(Statement::ShowingTerms);
+    }
     if has(line, "spares") {
         return nodes::node_set(line).map(Statement::Spares);
     }
@@ -290,6 +300,23 @@ fn beginning(line: &mut Line<'_>) -> Read<Statement> {
         return time(line).map(|start_us| Statement::Manager(ManagerSetup { start_us }));
     }
     first_of(line, &[cluster, nodes, stage])
+}
+
+/// `edition 2`
+fn edition(line: &mut Line<'_>) -> Read<Statement> {
+    words(line, "edition")?;
+    let from = line.current_token_start();
+    match Edition::try_from(number::<u32>(line, Kind::Number)?) {
+        Ok(edition) => Ok(Statement::Edition(edition)),
+        Err(_) => wrong(
+            line,
+            from,
+            t!(
+                "this version of the lab has the editions 1 to {latest} of the protocol",
+                latest = Edition::LATEST
+            ),
+        ),
+    }
 }
 
 /// `cluster c1 of n1 n2 n3 with keys up to m`
@@ -485,7 +512,8 @@ impl Book {
     /// Adds what a line says to the scenario.
     fn take(&mut self, number: usize, text: &str, statement: Statement) {
         self.last_line = (number, text.to_owned());
-        let Scenario { title, about, after, learned, setup, steps, task, .. } = &mut self.scenario;
+        let Scenario { title, about, after, learned, setup, names_edition, shows_terms, steps, task, .. } =
+            &mut self.scenario;
         if let [first, ..] = &steps[..]
             && !matches!(statement, Statement::Story(_) | Statement::Task(_))
         {
@@ -499,6 +527,8 @@ impl Book {
             Statement::After(lesson) => *after = Some(lesson),
             Statement::Learned(says) => learned.push(says),
             Statement::Seed(seed) => setup.seed = seed,
+            Statement::Edition(edition) => (setup.edition, *names_edition) = (edition, true),
+            Statement::ShowingTerms => *shows_terms = true,
             Statement::Cluster(cluster) => setup.clusters.push(cluster),
             Statement::Nodes(least, most) => {
                 setup.clusters.push(first_cluster(most.max(least)));
@@ -578,6 +608,22 @@ impl Book {
             let what = t!("this task has no goal; add a line such as `goal c1 has no leader`").into();
             self.errors.push(whole_line(task.line, lines.get(task.line - 1).unwrap_or(&""), what));
         }
-        if self.errors.is_empty() { Ok(self.scenario) } else { Err(self.errors) }
+        if !self.errors.is_empty() {
+            return Err(self.errors);
+        }
+        self.scenario.warnings = self.warnings();
+        Ok(self.scenario)
+    }
+
+    fn warnings(&self) -> Vec<Warning> {
+        let at_its_line = |(node, what)| {
+            let place = self.stage_lines.get(&node).or_else(|| self.stage_lines.values().next());
+            Warning { line: place.map_or(1, |(line, _)| *line), what }
+        };
+        let mut warnings: Vec<_> =
+            warning::of_start(&self.scenario.setup).into_iter().map(at_its_line).collect();
+        warnings.extend(warning::of_names(&self.scenario.steps));
+        warnings.sort_by_key(|warning| warning.line);
+        warnings
     }
 }

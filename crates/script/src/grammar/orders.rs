@@ -31,6 +31,7 @@ pub(super) fn order(line: &mut Line<'_>) -> Read<Order> {
             manager,
             rules,
             partition,
+            isolate,
             link,
             clock,
             by_hand,
@@ -106,6 +107,12 @@ fn partition(line: &mut Line<'_>) -> Read<Order> {
     separated(line, "|", group).map(Order::Partition)
 }
 
+/// `cut off n1`, `reconnect n1`
+fn isolate(line: &mut Line<'_>) -> Read<Order> {
+    let cut_off = one_word(line, &[("cut off", true), ("reconnect", false)])?;
+    Ok(Order::Isolate { nodes: group(line)?, cut_off })
+}
+
 fn link(line: &mut Line<'_>) -> Read<Order> {
     let cut = has(line, "cut");
     if !cut && !has_or_had(line, "restore", "mend") {
@@ -155,6 +162,9 @@ fn messages(line: &mut Line<'_>) -> Read<Order> {
     let handling = one_word(line, &handlings)?;
     let which = which(line)?;
     let handling = match handling {
+        Handling::Drop if matches!(which, Which::All { place: None, .. }) && has(line, "for") => {
+            return Ok(Order::DropFor { which, for_us: time(line)? });
+        }
         Handling::Delay(_) => {
             words(line, "by")?;
             Handling::Delay(time(line)?)

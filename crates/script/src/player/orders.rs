@@ -35,6 +35,10 @@ impl Player<'_> {
                 let sets = groups.iter().map(|group| self.set(group)).collect::<Result<_, _>>()?;
                 self.give(Command::Partition { groups: sets })
             }
+            Order::Isolate { nodes, cut_off } => {
+                self.nodes(nodes)?.into_iter().try_for_each(|node| self.isolate(node, *cut_off))
+            }
+            Order::DropFor { which, for_us } => self.drop_for(which, *for_us),
             Order::Links { cut, links } => links.iter().try_for_each(|link| self.link(*cut, link)),
             Order::Clock { nodes, speed_ppm } => {
                 self.each(nodes, |node| Command::SetClock { node, speed_ppm: *speed_ppm })
@@ -116,6 +120,44 @@ impl Player<'_> {
             }
         }
         Ok(())
+    }
+
+    fn isolate(&mut self, node: NodeId, cut_off: bool) -> Result<(), String> {
+        match (cut_off, self.world.is_isolated(node)) {
+            (true, true) => Err(t!("{node} is already cut off", node)),
+            (false, false) => Err(t!("{node} is not cut off", node)),
+            _ => self.give(self.world.isolation(node)),
+        }
+    }
+
+    /// A role such as `the leader of c1` means the node that has it now.
+    fn drop_for(&mut self, which: &Which, for_us: u64) -> Result<(), String> {
+        let mut which = which.clone();
+        if let Which::All { from, to, .. } = &mut which {
+            for who in [from, to].into_iter().flatten() {
+                *who = Who::Node(self.node(who)?);
+            }
+        }
+        self.dropping.push((which, self.world.now_us().saturating_add(for_us)));
+        Ok(())
+    }
+
+    /// Drops the messages that a line `drop … for` still means.
+    pub(super) fn drop_as_ordered(&mut self) {
+        let now_us = self.world.now_us();
+        self.dropping.retain(|(_, until_us)| now_us <= *until_us);
+        let meant = |player: &Self| {
+            player
+                .dropping
+                .iter()
+                .find_map(|(which, _)| player.meant(Handling::Drop, which).ok()?.first().copied())
+        };
+        // A command first lets all other events of this moment happen, and they can send more messages.
+        while let Some(flight) = meant(self) {
+            if self.try_to(Command::Drop { flight }).is_err() {
+                return;
+            }
+        }
     }
 
     fn handle(&mut self, handling: Handling, which: &Which) -> Result<(), String> {

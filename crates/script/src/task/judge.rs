@@ -5,20 +5,23 @@ use std::sync::Arc;
 use recraft_history::{After, History, Moment, Watch};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::run::Run;
-use recraft_sim::setup::Setup;
+use recraft_sim::setup::{Setup, UNRECORDED_EDITION};
 use recraft_sim::world::World;
 use recraft_words::t;
 
 use super::{ActionKind, Fault, Goal, Missing, Task, Verdict};
 use crate::check::check_goal;
 use crate::model::{Names, Scenario};
-use crate::player::{Player, Report, Told};
+use crate::play_in_its_edition;
+use crate::player::{Report, Told};
 
 /// Says whether a run solves a task. The same run always gets the same verdict.
 #[derive(Clone, Debug)]
 pub struct Judge {
     rules: Arc<Rules>,
     start: Run,
+    /// For work that was done in another edition of the protocol.
+    scenario: Arc<Scenario>,
 }
 
 #[derive(Debug)]
@@ -37,15 +40,13 @@ impl Judge {
     /// If the scenario contains no task, or does not go as it expects. The text says why.
     pub fn new(scenario: &Scenario) -> Result<Self, String> {
         let task = scenario.task.clone().ok_or_else(|| t!("this scenario has no task").to_owned())?;
-        let mut player = Player::new(scenario);
-        while player.step() {}
-        let names = player.names().clone();
-        let report = player.finish();
+        let report = play_in_its_edition(scenario);
         if let Some((line, why)) = failure(&report) {
             return Err(t!("line {line}: {why}", line, why));
         }
         let begins = Moment { at_us: report.world.now_us(), given: report.run.commands.len() };
-        Ok(Self { rules: Arc::new(Rules { task, names, begins }), start: report.run })
+        let rules = Arc::new(Rules { task, names: report.names, begins });
+        Ok(Self { rules, start: report.run, scenario: Arc::new(scenario.clone()) })
     }
 
     #[must_use]
@@ -106,6 +107,13 @@ impl Judge {
     /// Judges a run up to this moment.
     #[must_use]
     pub fn judge(&self, run: &Run, to: Moment) -> Verdict {
+        // The start of the task can go differently in the edition of the run.
+        if run.setup.edition != self.start.setup.edition
+            && self.accepts_edition(&run.setup)
+            && let Ok(judge) = Self::new(&self.scenario.in_edition(run.setup.edition))
+        {
+            return judge.judge(run, to);
+        }
         let commands = &run.commands[..to.given.min(run.commands.len())];
         let commands = &commands[..commands.partition_point(|timed| timed.at_us <= to.at_us)];
         let mut history = self.watch(Run { setup: run.setup.clone(), commands: commands.to_vec() });
@@ -113,11 +121,16 @@ impl Judge {
         self.verdict(&history)
     }
 
+    /// Work from before a correction of the protocol still counts. No saved work has an edition before runs had one.
+    fn accepts_edition(&self, setup: &Setup) -> bool {
+        setup.edition >= UNRECORDED_EDITION.min(self.start.setup.edition)
+    }
+
     /// What is different if a run does not begin as the task does.
     fn other_start(&self, setup: &Setup, commands: &[TimedCommand]) -> Option<Fault> {
-        if *setup != self.start.setup {
+        if !setup.is_like(&self.start.setup) || !self.accepts_edition(setup) {
             let same_seed = Setup { seed: self.start.setup.seed, ..setup.clone() };
-            let is_only_seed = same_seed == self.start.setup;
+            let is_only_seed = same_seed.is_like(&self.start.setup) && self.accepts_edition(setup);
             return Some(if is_only_seed { Fault::OtherSeed } else { Fault::OtherSetup });
         }
         let own = commands.strip_prefix(&self.start.commands[..]);
@@ -255,7 +268,7 @@ pub fn solve(scenario: &Scenario) -> Result<Option<(Report, Verdict)>, String> {
     }
     let mut whole = scenario.clone();
     whole.steps.extend(judge.task().solution.iter().cloned());
-    let report = crate::play(&whole);
+    let report = play_in_its_edition(&whole);
     if let Some((line, why)) = failure(&report) {
         return Err(t!("line {line}: {why}", line, why));
     }

@@ -4,6 +4,7 @@
 //! Every number has its unit in its name. A [`Span`] is the minimum and the maximum of a number that is drawn
 //! for each run.
 
+use recraft_protocol::edition::Edition;
 use recraft_protocol::mistakes::Mistakes;
 use recraft_protocol::settings::Extensions;
 use recraft_protocol::table::Table;
@@ -65,6 +66,12 @@ pub struct Knobs {
     pub bytes_per_second: Span,
     /// The percentage of runs in which the clusters must keep going while nodes are away or gone.
     pub keep_going_percent: u64,
+    /// Whether each run ends with merges in which nodes are dead, members are replaced, and one kind of message is lost.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub recovery: bool,
+    /// The edition of the protocol, if it is not the latest one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub edition: Option<Edition>,
     pub clients: Span,
     /// How long each client waits between a response and its next request, in microseconds.
     pub client_pause_us: Span,
@@ -103,6 +110,8 @@ impl Default for Knobs {
             slow_percent: 15,
             bytes_per_second: Span::new(2_000, 50_000),
             keep_going_percent: 10,
+            recovery: false,
+            edition: None,
             clients: Span::new(1, 5),
             client_pause_us: Span::new(10_000, 120_000),
             down_percent: Span::new(20, 70),

@@ -4,7 +4,7 @@
 //! restart, or are paused, links fail, and clusters split, merge and change their members, while clients
 //! write and read. The safety checks look at every step. In the *quiet* phase, all faults end. The run must
 //! then settle in a limited time: see [`settle`]. In some runs, a third phase checks that the clusters keep going while
-//! nodes are away or gone: see `progress`.
+//! nodes are away or gone: see `progress`. On request, a phase with merges takes its place: see `recovery`.
 //!
 //! Each run switches a random part of the faults on (swarm testing), because some faults can hide the effects
 //! of a mistake. The explorer only uses [commands](recraft_sim::command::Command). So a failing run is a
@@ -20,6 +20,7 @@ pub mod mistakes;
 mod plan;
 mod progress;
 mod random_action;
+mod recovery;
 mod report;
 pub mod settle;
 pub mod shrink;
@@ -72,6 +73,8 @@ pub struct Outcome {
     pub actions: Table<RandomAction, u64>,
     /// Why the run failed, if it did.
     pub failure: Option<Failure>,
+    /// Whether the phase of `recovery` belongs to the run.
+    recovers: bool,
 }
 
 #[must_use]
@@ -94,6 +97,8 @@ struct Explorer {
     watch: Option<Watch>,
     /// Whether the phase of [`progress`] follows when the run has settled.
     keeps_going: bool,
+    /// Whether the phase of `recovery` follows instead.
+    recovers: bool,
     /// In that phase, the last request of each client that went to a node which was away.
     searching: Table<ClientId, u64>,
 }
@@ -118,6 +123,7 @@ impl Explorer {
             goal,
             watch,
             keeps_going: false,
+            recovers: false,
             searching: Table::new(),
         }
     }
@@ -135,8 +141,8 @@ impl Explorer {
     fn after_storm(knobs: &Knobs, seed: u64, goal: Goal) -> Self {
         let mut rng = Rng::new(seed);
         let plan = Plan::draw(knobs, &mut rng);
-        let keeps_going = plan.keeps_going;
-        let mut explorer = Self { rng, keeps_going, ..Self::replaying(plan.setup.clone(), goal) };
+        let (keeps_going, recovers) = (plan.keeps_going, knobs.recovery);
+        let mut explorer = Self { rng, keeps_going, recovers, ..Self::replaying(plan.setup.clone(), goal) };
         if !knobs.rules.is_empty() {
             explorer.command(Command::SetRules { text: knobs.rules.clone() });
         }
@@ -229,7 +235,7 @@ fn explore_with(knobs: &Knobs, seed: u64, goal: Goal) -> Outcome {
         failure = explorer.violation().cloned().map(Failure::Unsafe).or(failure);
     }
     let Explorer { world, run, actions, .. } = explorer;
-    Outcome { seed, run, world, storm_ended_us, actions, failure }
+    Outcome { seed, run, world, storm_ended_us, actions, failure, recovers: knobs.recovery }
 }
 
 impl Explorer {
@@ -237,10 +243,11 @@ impl Explorer {
     /// the run does not settle, or if its data is wrong.
     fn quiet(&mut self) -> Option<Failure> {
         let failure = self.settle();
-        if failure.is_some() || !self.keeps_going {
+        if failure.is_some() || !(self.keeps_going || self.recovers) {
             return failure;
         }
-        self.keep_going().err().or_else(|| self.settle())
+        let progress = if self.recovers { self.recover() } else { self.keep_going() };
+        progress.err().or_else(|| self.settle())
     }
 
     fn settle(&mut self) -> Option<Failure> {

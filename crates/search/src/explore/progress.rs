@@ -31,11 +31,11 @@ const BEHIND_MAX: Index = 8;
 const SALT: u64 = 0x7072_6f67_7265_7373;
 
 /// What must be true while this phase goes on.
-type Progress = Result<(), Failure>;
+pub(super) type Progress = Result<(), Failure>;
 
 /// How long clients may wait.
 #[derive(Clone, Copy)]
-struct Patience {
+pub(super) struct Patience {
     wait_us: u64,
     /// Time before this moment does not count.
     since_us: u64,
@@ -45,6 +45,9 @@ struct Patience {
 
 /// While a cluster needs an election.
 const ELECTION: Patience = Patience { wait_us: ELECTED_WITHIN_US, since_us: 0, away: None };
+
+/// While clients may know only machines that are gone.
+pub(super) const ENDLESS: Patience = Patience { wait_us: u64::MAX, since_us: 0, away: None };
 
 impl Explorer {
     /// Plays this phase. The run must have settled before.
@@ -74,7 +77,7 @@ impl Explorer {
     }
 
     /// Plays on, as long as no client waits too long.
-    fn go_on_for(&mut self, us: u64, patience: Patience) -> Progress {
+    pub(super) fn go_on_for(&mut self, us: u64, patience: Patience) -> Progress {
         let until_us = self.world.now_us() + us;
         while self.world.now_us() < until_us && self.goes_on() {
             self.go_on_to(until_us.min(self.world.now_us() + LOOK_EVERY_US / 5));
@@ -86,7 +89,8 @@ impl Explorer {
                 }
                 let searches = self.searching.get(&client.client) == Some(&request.seq);
                 let waited_us = now_us.saturating_sub(request.since_us.max(patience.since_us));
-                let wait_us = if searches { ELECTION.wait_us } else { patience.wait_us };
+                let wait_us =
+                    if searches { ELECTION.wait_us.max(patience.wait_us) } else { patience.wait_us };
                 (waited_us > wait_us).then_some((client.client, waited_us))
             });
             if let Some((client, waited_us)) = late {
@@ -101,7 +105,7 @@ impl Explorer {
     }
 
     /// Plays on until every node that is up has caught up.
-    fn catch_up(&mut self, patience: Patience) -> Progress {
+    pub(super) fn catch_up(&mut self, patience: Patience) -> Progress {
         let began_us = self.world.now_us();
         while let Some(what) = behind(&self.world).filter(|_| self.goes_on()) {
             if self.world.now_us() - began_us > CATCH_UP_WITHIN_US {
@@ -113,7 +117,7 @@ impl Explorer {
     }
 
     /// A cluster with at least this number of members, which are all up, and one of its followers.
-    fn some_follower(&mut self, members: usize) -> Option<(ClusterView, NodeId)> {
+    pub(super) fn some_follower(&mut self, members: usize) -> Option<(ClusterView, NodeId)> {
         let is_up = |node: NodeId| self.world.server(node).is_some_and(Server::is_up);
         let is_whole = |view: &ClusterView| {
             !view.ended && view.leader.is_some() && view.configuration.members.iter().all(is_up)
@@ -147,7 +151,7 @@ impl Explorer {
         self.catch_up(patience)?;
         if cut_off {
             // It still has its higher term, so the cluster needs an election.
-            self.change(cluster, this, none)?;
+            self.change(cluster, this, none, ELECTION)?;
             self.go_on_for(1_000_000, ELECTION)?;
         }
         Ok(())
@@ -169,8 +173,8 @@ impl Explorer {
         self.command(Command::Split { cluster: view.cluster, into: into.collect() });
         self.go_on_for(LOOK_EVERY_US, ELECTION)?;
         self.catch_up(ELECTION)?;
-        self.replace(with_it, &[*first, *second])?;
-        self.replace(apart, &[*third])?;
+        self.replace(with_it, &[*first, *second], ELECTION)?;
+        self.replace(apart, &[*third], ELECTION)?;
         // If a request was refused, the old members are still necessary.
         let views = self.world.clusters();
         let needs = |node| views.iter().any(|view| !view.ended && view.configuration.members.contains(node));
@@ -186,26 +190,32 @@ impl Explorer {
     }
 
     /// Adds the new nodes to the cluster of the old ones. If this succeeds, it removes the old ones.
-    fn replace(&mut self, old: &[NodeId], new: &[NodeId]) -> Progress {
+    pub(super) fn replace(&mut self, old: &[NodeId], new: &[NodeId], patience: Patience) -> Progress {
         let home = |node: &NodeId| self.world.server(*node)?.node()?.cluster();
         let Some(cluster) = old.first().and_then(home) else { return Ok(()) };
         for &node in new {
-            self.change(cluster, [node].into_iter().collect(), NodeSet::new())?;
+            self.change(cluster, [node].into_iter().collect(), NodeSet::new(), patience)?;
         }
         let members = self.world.cluster(cluster).map(|view| view.configuration.members);
         if members.is_none_or(|members| !new.iter().all(|&node| members.contains(node))) {
             return Ok(());
         }
         for &node in old {
-            self.change(cluster, NodeSet::new(), [node].into_iter().collect())?;
+            self.change(cluster, NodeSet::new(), [node].into_iter().collect(), patience)?;
         }
         Ok(())
     }
 
-    fn change(&mut self, cluster: ClusterId, add: NodeSet, remove: NodeSet) -> Progress {
+    pub(super) fn change(
+        &mut self,
+        cluster: ClusterId,
+        add: NodeSet,
+        remove: NodeSet,
+        patience: Patience,
+    ) -> Progress {
         self.command(Command::ChangeMembers { cluster, add, remove });
-        self.go_on_for(LOOK_EVERY_US, ELECTION)?;
-        self.catch_up(ELECTION)
+        self.go_on_for(LOOK_EVERY_US, patience)?;
+        self.catch_up(patience)
     }
 }
 

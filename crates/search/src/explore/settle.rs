@@ -2,17 +2,20 @@
 //! to clients.
 
 use recraft_protocol::config::Stage;
+use recraft_protocol::edition::Edition;
 use recraft_protocol::io::ClientResult;
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::machine::Operation;
+use recraft_protocol::node::Node;
 use recraft_protocol::quorum::majority;
 use recraft_protocol::table::{SmallSet, Table};
 use recraft_protocol::text::Text;
-use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_protocol::value::Value;
 use recraft_sim::baseline::{JobId, Phase};
 use recraft_sim::client::{ClientView, Outstanding};
 use recraft_sim::event::What;
+use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
 use recraft_words::{t, tn};
@@ -20,15 +23,18 @@ use recraft_words::{t, tn};
 /// The first reason why the run has not settled, or `None` if it has.
 ///
 /// A settled run has these properties:
-/// - Every node is up. It is spare, or it belongs to a cluster that has not ended.
+/// - Every node is spare, or it belongs to a cluster that has not ended.
 /// - Every cluster has a leader, which has committed its whole log, up to an entry of its present term.
 /// - No reconfiguration is in progress.
 /// - The members of a cluster have equal logs and equal data.
 /// - Every key belongs to exactly one cluster.
 /// - Every client has its response.
+///
+/// Nodes that are down are ignored.
 #[must_use]
 pub fn restless(world: &World) -> Option<String> {
-    let views = world.clusters();
+    let mut views = world.clusters();
+    views.retain(|view| !view.ended || !counted(world, &view.nodes).is_empty());
     let paused = world.servers().find(|server| world.is_paused(server.id()));
     let ended = || views.iter().find(|view| view.ended);
     let left = |view: &ClusterView| {
@@ -44,10 +50,19 @@ pub fn restless(world: &World) -> Option<String> {
         .map(|server| t!("{node} is paused", node = server.id()))
         .or_else(|| ended().map(left))
         .or_else(|| views.iter().find_map(|view| restless_cluster(world, view)))
-        .or_else(|| world.servers().find_map(|server| restless_node(server.node_or_disk())))
+        .or_else(|| world.servers().find_map(|server| restless_node(world, server.node_or_disk())))
         .or_else(|| restless_ranges(world, &views))
         .or_else(|| world.manager().unfinished().map(unfinished))
         .or_else(|| world.clients().find_map(unanswered))
+}
+
+/// Whether the run waits for this node. Before [`Edition::RECOVERY`], the disk of a node that is down counts too.
+fn counts(world: &World, node: NodeId) -> bool {
+    world.setup().edition < Edition::RECOVERY || world.server(node).is_some_and(Server::is_up)
+}
+
+fn counted(world: &World, nodes: &NodeSet) -> NodeSet {
+    nodes.iter().filter(|&node| counts(world, node)).collect()
 }
 
 fn unfinished((job, phase): (JobId, Phase)) -> String {
@@ -72,7 +87,7 @@ fn restless_cluster(world: &World, view: &ClusterView) -> Option<String> {
     if config.stage != Stage::Stable || config.quorum != majority(config.members.len()) {
         return Some(t!("a reconfiguration of {cluster} is in progress", cluster));
     }
-    if config.everyone() != view.nodes {
+    if counted(world, &config.everyone()) != counted(world, &view.nodes) {
         return Some(t!(
             "the members and learners of {cluster} are {nodes}, but {others} are in it",
             cluster,
@@ -127,7 +142,10 @@ fn restless_cluster(world: &World, view: &ClusterView) -> Option<String> {
     None
 }
 
-fn restless_node(node: &recraft_protocol::node::Node) -> Option<String> {
+fn restless_node(world: &World, node: &Node) -> Option<String> {
+    if !counts(world, node.id()) {
+        return None;
+    }
     if let Some(exchange) = node.exchange() {
         return Some(t!(
             "{node} has {held} of {of} merge snapshots",
@@ -136,7 +154,7 @@ fn restless_node(node: &recraft_protocol::node::Node) -> Option<String> {
             of = exchange.of
         ));
     }
-    if node.durable().keeping.is_some() {
+    if !counted(world, &node.keeps_snapshot_for()).is_empty() {
         return Some(t!("{node} still keeps its snapshot for a merge", node = node.id()));
     }
     node.pulling().map(|pulling| {

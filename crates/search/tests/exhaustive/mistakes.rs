@@ -159,13 +159,19 @@ fn a_deposed_leader_answers_reads_with_old_values() {
 /// have deleted. So the simulated world does not settle.
 #[test]
 fn deleting_boundary_data_early_leaves_a_node_behind_forever() {
-    let scope = worlds::with_mistake(worlds::quiet_merge_of_two(), Mistake::DropBoundaryEarly);
+    let scope = worlds::with_mistake(worlds::split_of_two(), Mistake::DropBoundaryEarly);
     let trace = search(scope.clone(), STATES_MAX).expect("it is found");
     let property = trace.breach.property;
-    assert_eq!((property, trace.actions.len()), (Property::NothingLost, 6), "{trace}");
+    assert_eq!((property, trace.actions.len()), (Property::NothingLost, 10), "{trace}");
     let mut run = trace.run(&scope).expect("the simulated world can be led along this way");
     let end_us = run.last_command_us() + QUIET_US;
     assert!(restless(&run.play(end_us)).is_some(), "everybody has come across after\n{trace}");
     run.setup.settings.mistakes = Mistakes::NONE;
     assert_eq!(restless(&run.play(end_us)), None, "somebody is left behind without the mistake\n{trace}");
+}
+
+#[test]
+fn after_a_merge_the_leader_replaces_boundary_data_that_was_deleted_early() {
+    let scope = worlds::with_mistake(worlds::quiet_merge_of_two(), Mistake::DropBoundaryEarly);
+    assert!(search(scope, STATES_MAX).is_none());
 }

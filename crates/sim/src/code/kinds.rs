@@ -2,6 +2,7 @@
 //! the code. So a new variant gets a new number, and a number is never used again.
 
 use recraft_checks::Property;
+use recraft_protocol::edition::Edition;
 use recraft_protocol::io::Timer;
 use recraft_protocol::keys::KeyRange;
 use recraft_protocol::machine::Operation;
@@ -10,7 +11,7 @@ use recraft_protocol::settings::{Delay, Extensions, MembershipScheme, Reads, Set
 use crate::baseline::ManagerSetup;
 use crate::command::{Command, Part};
 use crate::run::Moment;
-use crate::setup::{ClusterSetup, NetworkSetup, Setup};
+use crate::setup::{ClusterSetup, NetworkSetup, Setup, UNRECORDED_EDITION};
 use crate::stage::{NodeStage, StagedEntry};
 
 use super::{Code, Reader, Unreadable, write_number};
@@ -40,63 +41,87 @@ crate::code_of_record!(ClusterSetup { cluster, members, ranges });
 crate::code_of_record!(NodeStage { term, vote, log, commit });
 crate::code_of_record!(StagedEntry { term, operation });
 
-/// Flags in the number of duplicated messages, which needs only the lower 32 bits. They say that a bandwidth
-/// or a manager setup follows. Most runs have neither, so old codes can still be read.
+/// Flags in the number of duplicated messages, which needs only the lower 32 bits. They say that a bandwidth, a manager
+/// setup or an edition follows. Old codes have none of them, so they can still be read.
 const HAS_BANDWIDTH: u64 = 1 << 32;
 const HAS_MANAGER: u64 = 1 << 33;
+const HAS_EDITION: u64 = 1 << 34;
 
-fn write_network(network: &NetworkSetup, manager: Option<ManagerSetup>, out: &mut Vec<u8>) {
+/// The parts of a setup that are written with its network.
+#[derive(Clone, Copy, Default, PartialEq)]
+struct Extras {
+    manager: Option<ManagerSetup>,
+    edition: Option<Edition>,
+}
+
+fn write_network(network: &NetworkSetup, Extras { manager, edition }: Extras, out: &mut Vec<u8>) {
     let NetworkSetup { latency, loss_ppm, duplication_ppm, bytes_per_second } = network;
     latency.write(out);
     loss_ppm.write(out);
     let said = |is: bool, flag: u64| if is { flag } else { 0 };
-    let more = said(bytes_per_second.is_some(), HAS_BANDWIDTH) | said(manager.is_some(), HAS_MANAGER);
+    let more = said(bytes_per_second.is_some(), HAS_BANDWIDTH)
+        | said(manager.is_some(), HAS_MANAGER)
+        | said(edition.is_some(), HAS_EDITION);
     write_number(u64::from(*duplication_ppm) | more, out);
     bytes_per_second.iter().for_each(|rate| rate.write(out));
     manager.iter().for_each(|manager| manager.write(out));
+    edition.iter().for_each(|edition| edition.write(out));
 }
 
-fn read_network(from: &mut Reader<'_>) -> Result<(NetworkSetup, Option<ManagerSetup>), Unreadable> {
+fn read_network(from: &mut Reader<'_>) -> Result<(NetworkSetup, Extras), Unreadable> {
     let (latency, loss_ppm) = (Code::read(from)?, Code::read(from)?);
     let number = from.number()?;
-    if number >= 2 * HAS_MANAGER {
+    if number >= 2 * HAS_EDITION {
         return Err(Unreadable::Number);
     }
     let bytes_per_second = if number & HAS_BANDWIDTH == 0 { None } else { Some(Code::read(from)?) };
     let manager = if number & HAS_MANAGER == 0 { None } else { Some(Code::read(from)?) };
+    let edition = if number & HAS_EDITION == 0 { None } else { Some(Code::read(from)?) };
     let duplication_ppm = number as u32;
-    Ok((NetworkSetup { latency, loss_ppm, duplication_ppm, bytes_per_second }, manager))
+    Ok((NetworkSetup { latency, loss_ppm, duplication_ppm, bytes_per_second }, Extras { manager, edition }))
+}
+
+impl Code for Edition {
+    fn write(&self, out: &mut Vec<u8>) {
+        u32::from(*self).write(out);
+    }
+
+    fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        let number = u32::read(from)?;
+        Self::try_from(number).map_err(|_| Unreadable::Kind(number.into()))
+    }
 }
 
 impl Code for NetworkSetup {
     fn write(&self, out: &mut Vec<u8>) {
-        write_network(self, None, out);
+        write_network(self, Extras::default(), out);
     }
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
-        match read_network(from)? {
-            (network, None) => Ok(network),
-            (_, Some(_)) => Err(Unreadable::Number),
-        }
+        let (network, extras) = read_network(from)?;
+        if extras == Extras::default() { Ok(network) } else { Err(Unreadable::Number) }
     }
 }
 
 impl Code for Setup {
     fn write(&self, out: &mut Vec<u8>) {
-        let Self { seed, clusters, spares, network, settings, stage, manager } = self;
+        let Self { seed, edition, clusters, spares, network, settings, stage, manager } = self;
         seed.write(out);
         clusters.write(out);
         spares.write(out);
-        write_network(network, Some(*manager).filter(|manager| *manager != ManagerSetup::default()), out);
+        let manager = Some(*manager).filter(|manager| *manager != ManagerSetup::default());
+        let edition = Some(*edition).filter(|edition| *edition != UNRECORDED_EDITION);
+        write_network(network, Extras { manager, edition }, out);
         settings.write(out);
         stage.write(out);
     }
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         let (seed, clusters, spares) = (Code::read(from)?, Code::read(from)?, Code::read(from)?);
-        let (network, manager) = read_network(from)?;
+        let (network, Extras { manager, edition }) = read_network(from)?;
+        let (manager, edition) = (manager.unwrap_or_default(), edition.unwrap_or(UNRECORDED_EDITION));
         let (settings, stage) = (Code::read(from)?, Code::read(from)?);
-        Ok(Self { seed, clusters, spares, network, settings, stage, manager: manager.unwrap_or_default() })
+        Ok(Self { seed, edition, clusters, spares, network, settings, stage, manager })
     }
 }
 

@@ -151,7 +151,7 @@ impl World {
         }
         let settings = self.settings_of(node);
         if let Some(server) = self.servers.get_mut(&node) {
-            server.node = Node::spare(node, settings);
+            server.node = Node::spare(node, settings).in_edition(self.setup.edition);
             self.checker.forget_node(node);
         }
         Ok(())

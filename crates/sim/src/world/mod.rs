@@ -37,6 +37,7 @@ use recraft_rules::ChangedRules;
 use crate::ballot::Ballots;
 use crate::baseline::Manager;
 use crate::client::{Client, ClientView, Directory, Proposed};
+use crate::command::Command;
 use crate::event::{Event, What};
 use crate::flight::{Endpoint, Fate, Flight, FlightId};
 use crate::network::{Flights, Network};
@@ -182,7 +183,7 @@ impl World {
 
     fn add_server(&mut self, node: Node) {
         if self.servers.len() < MAX_NODES as usize {
-            self.servers.or_insert_with(node.id(), || Server::new(node));
+            self.servers.or_insert_with(node.id(), || Server::new(node.in_edition(self.setup.edition)));
         }
     }
 
@@ -382,6 +383,28 @@ impl World {
     #[must_use]
     pub fn partition(&self) -> Option<&[NodeSet]> {
         self.network.groups()
+    }
+
+    /// Whether a partition separates a node from all others.
+    #[must_use]
+    pub fn is_isolated(&self, node: NodeId) -> bool {
+        self.partition().unwrap_or_default().iter().any(|group| group.len() == 1 && group.contains(node))
+    }
+
+    /// The command that cuts a node off. If it is cut off, the command lets it return to the largest group.
+    #[must_use]
+    pub fn isolation(&self, node: NodeId) -> Command {
+        let mut groups: Vec<NodeSet> = self.partition().unwrap_or_default().to_vec();
+        for group in &mut groups {
+            group.remove(node);
+        }
+        if !self.is_isolated(node) {
+            groups.push(NodeSet::from_iter([node]));
+        } else if let Some(largest) = groups.iter_mut().max_by_key(|group| group.len()) {
+            largest.insert(node);
+        }
+        groups.retain(|group| !group.is_empty());
+        Command::Partition { groups }
     }
 
     /// The links that were cut one by one, as (from, to).

@@ -1,5 +1,6 @@
 //! Some random runs, as many as the tests have time for. `recraft explore` plays many more.
 
+use recraft_protocol::edition::Edition;
 use recraft_search::explore::summary::Summary;
 use recraft_search::explore::{Campaign, Knobs, explore, seed_of};
 
@@ -58,4 +59,30 @@ fn the_checks_accept_entries_compacted_in_a_clusters_first_step() {
         let outcome = campaign.explore(nth);
         assert_eq!(outcome.world.checks().violations().count(), 0, "{:?}", outcome.failure);
     }
+}
+
+#[test]
+fn clusters_recover_after_merges_but_not_in_edition_2() {
+    let campaign = |edition| Campaign {
+        seed: 1,
+        runs: 100,
+        knobs: Knobs { recovery: true, edition, ..Knobs::default() },
+    };
+    let (latest, earlier) = (campaign(None), campaign(Some(Edition::PROGRESS)));
+    for nth in 0..latest.runs {
+        assert_eq!(latest.explore(nth).failure, None, "explore --recovery --only {nth} --verbose");
+    }
+    let failed: Vec<_> =
+        (0..30).map(|nth| earlier.explore(nth)).filter(|outcome| outcome.failure.is_some()).collect();
+    let (mut collects, mut is_freed) = (false, false);
+    for world in failed.iter().map(|outcome| &outcome.world) {
+        for node in world.servers().filter_map(|server| server.node()) {
+            let is_added =
+                world.clusters().iter().any(|view| !view.ended && view.configuration.includes(node.id()));
+            collects |= node.exchange().is_some();
+            is_freed |= is_added && !node.keeps_snapshot_for().is_empty();
+        }
+    }
+    assert!(collects, "no member waits for the snapshots of a merge");
+    assert!(is_freed, "no freed machine waits to join");
 }

@@ -148,6 +148,10 @@ fn committed(node: NodeId, index: Index, how: &CommitEvidence) -> Sentence {
 /// The response to a client, in words.
 pub(crate) fn client_result(result: &ClientResult) -> String {
     match result {
+        // A read does not always add an entry.
+        ClientResult::Applied { response: response @ Response::Value(_), entry } => {
+            t!("{response}, as of entry {index}", response = response_words(response), index = entry.index)
+        }
         ClientResult::Applied { response, entry } => {
             t!(
                 "{response}, committed as entry {index}",

@@ -94,7 +94,7 @@ pub fn append_refusal(reason: &AppendRefusal, leader: NodeId) -> String {
                 of
             )
         }
-        AppendRefusal::NeedsSnapshot => t!("it is new and needs a snapshot first").to_owned(),
+        AppendRefusal::NeedsSnapshot => t!("it needs a snapshot first").to_owned(),
     }
 }
 

@@ -24,6 +24,10 @@ pub(super) fn left_behind(hosts: &[&Host]) -> Option<Breach> {
             !nodes().any(|other| keeps(other, cluster) || other.cluster() == Some(cluster))
         };
         if let Some(exchange) = node.exchange() {
+            // A member that has all data can become leader, and then sends it.
+            if nodes().any(|other| other.cluster() == node.cluster() && other.exchange().is_none()) {
+                return None;
+            }
             let mut parts = exchange.decision.participants.iter().map(|part| part.cluster);
             return parts.find(|&part| lacks(part)).map(|part| breach(node, part, "the state of"));
         }

@@ -59,6 +59,8 @@ pub(super) struct Aim {
     pub(super) goal: Goal,
     /// How the run fails. `None` if the goal is a situation.
     pub(super) kind: Option<Kind>,
+    /// Whether the phase of recovery follows the quiet phase.
+    pub(super) recovers: bool,
 }
 
 impl Aim {
@@ -84,7 +86,8 @@ pub(super) struct Showing {
 /// same way.
 #[must_use]
 pub fn shrink(outcome: &Outcome, limits: Limits) -> Option<Shrunk> {
-    let aim = Aim { goal: Goal::AnythingWrong, kind: Some(outcome.failure.as_ref()?.kind()) };
+    let kind = Some(outcome.failure.as_ref()?.kind());
+    let aim = Aim { goal: Goal::AnythingWrong, kind, recovers: outcome.recovers };
     let (part, mut ignore) = (outcome.failing_part(), |_| {});
     let small = shrink_to(&part, aim, outcome.world.now_us(), limits, &mut ignore)?;
     let Showing { run, failure, ended_us, .. } = small.best;
@@ -231,6 +234,7 @@ fn judge(run: &Run, aim: Aim, until_us: u64) -> Option<Showing> {
     run.setup.check().ok()?;
     let mut explorer = Explorer::replaying(run.setup.clone(), aim.goal);
     explorer.keeps_going = aim.kind == Some(Kind::Late);
+    explorer.recovers = aim.recovers;
     explorer.replay(&run.commands);
     let stormy = explorer.run.commands.len();
     let failure = if aim.shows_at_once() {
