@@ -6,9 +6,9 @@
 //! loop. It stops while time is paused and nothing on the stage moves.
 
 mod dialogs;
-mod discard;
 mod dock;
 mod embedding;
+mod events;
 mod follow;
 mod frame;
 mod header;
@@ -80,13 +80,12 @@ pub struct App {
     legend: Legend,
     reader: LogReader,
     embedding: Embedding,
-    /// The message to handle after the user has agreed to discard the run.
-    put_off: Option<Box<Msg>>,
     followed: Followed,
     /// Whether the page shows the latest changes, but [`App::after_rendering`] has not run for them.
     is_new: Cell<bool>,
     focus: Option<FocusKeeper>,
     _keys: Option<[Listener; 2]>,
+    _leaving: Option<[Listener; 2]>,
 }
 
 impl Component for App {
@@ -117,10 +116,9 @@ impl Component for App {
         if first {
             self.page.frames.request();
             // Without this condition, the page would be rendered twice for every address.
-            if crate::features::sharing::is_expected() {
+            if crate::features::sharing::is_expected() && !self.page.knows_address() {
                 self.page.on.emit(Msg::Sharing(SharingMsg::Address));
             }
-            self.lessons.fetch_wanted(&self.page);
             browser::mark_ready();
             self.embedding.report(&mut self.page);
             self.embedding.ready();
@@ -142,7 +140,7 @@ impl App {
             self.timeline = Scrubbing::default();
             self.timeline.place_thumb(&self.page);
         }
-        let has_diagram = match &self.page.log {
+        let has_diagram = match self.page.log() {
             Some(_) => self.page.embedded.is_none(),
             None => self.open_tab() == Tab::SpaceTime,
         };
@@ -157,7 +155,8 @@ impl App {
 
     /// Handles a message. Returns whether the page must be rendered.
     fn handle(&mut self, msg: Msg) -> bool {
-        self.ask_first(msg).is_none_or(|msg| self.pass_on(msg))
+        let changed = !matches!(msg, Msg::Frame(_)) && self.hear_events();
+        self.pass_on(msg) | changed
     }
 
     /// Passes a message to the feature that it belongs to. Returns whether the page must be rendered.
@@ -183,7 +182,7 @@ impl App {
             Msg::CutHere => self.stage.cut_here(page),
             Msg::Stage(look) => return self.stage.look_at(look, page),
             Msg::Narrate => return page.narrator.speak(&page.on),
-            Msg::Act(Action::OpenOwnRun) => page.open_own_run(),
+            Msg::Act(Action::OpenOwnRun) => self.go_to_own_run(),
             Msg::Act(action) if self.lessons.is_hasty(&action) => {}
             Msg::Act(Action::Lesson(LessonStep::Next)) if self.lessons.practice.insists(page) => {}
             Msg::Act(action) => page.act(action),
@@ -228,14 +227,19 @@ impl App {
                 }
             }
             Msg::Editor(msg) => self.editor.update(msg, page),
-            Msg::HandIn(msg) => self.hand_in.update(msg),
+            Msg::HandIn(msg) => self.hand_in.update(msg, page),
             Msg::Marks(msg) => self.marks.update(msg, page, &self.lessons),
-            Msg::Lessons(msg) => self.lessons.update(msg, page),
+            Msg::Lessons(msg) => self.lessons.update(msg, page, self.hand_in.works()),
             Msg::Log(msg) => self.reader.update(msg, page, &self.stage),
             Msg::Present(presenting) => self.present(presenting),
             Msg::Tour(msg) => self.tour.update(msg, page),
             Msg::Legend => self.legend.toggle(page),
-            Msg::DiscardRun => self.discard_run(),
+            Msg::GoBack(number) => self.go_back(number),
+            Msg::Entry(entry) => self.go_to_entry(&entry),
+            Msg::Leave => {
+                page.store();
+                return false;
+            }
             Msg::Open(dialog) => _ = self.open_dialog(dialog),
             Msg::OpenAt(dialog, control) => {
                 if self.open_dialog(Some(dialog)) {
@@ -269,6 +273,7 @@ impl App {
     fn dismiss(&mut self) {
         self.page.notice = None;
         self.sharing.stop();
+        self.page.stop_returning();
     }
 
     /// Opens a dialog, or closes the open one. Returns whether the dialog has opened: a task may not allow its settings.

@@ -4,6 +4,7 @@
     reason = "a program has no outside; `pub` says what a module offers its neighbours"
 )]
 
+mod activity;
 mod app;
 mod browser;
 mod features;

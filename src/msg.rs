@@ -12,9 +12,10 @@ use crate::session::link::Theme;
 use crate::session::{Action, Preset};
 use crate::work::Sent;
 
+pub use crate::activity::StartAt;
 pub use features::{
     ComparisonMsg, DiagramMsg, EditorMsg, ExplorerMsg, HandInMsg, LessonsMsg, Linked, LogMsg, MarksMsg,
-    RulesMsg, SharingMsg, Sheet, StageMsg, StartAt, TourMsg, Waits,
+    RulesMsg, SharingMsg, Sheet, StageMsg, TourMsg, Waits,
 };
 pub use places::{Dialog, Tab};
 
@@ -71,8 +72,12 @@ pub enum Msg {
     Legend,
     /// Open the library scenario with this name.
     OpenScenario(String),
-    /// Discard the run on the stage, and continue with the message that waited for this.
-    DiscardRun,
+    /// Bring back the visit with this number.
+    GoBack(u32),
+    /// The browser's Back or Forward button has led to the entry of its history with this name.
+    Entry(String),
+    /// The page is hidden or closed.
+    Leave,
     /// Open a dialog, or close the open one.
     Open(Option<Dialog>),
     /// Open a dialog, and move the keyboard focus to the control with this id.

@@ -4,38 +4,39 @@
 //! A feature gets the page together with each of its messages. It does not know the other features. If it
 //! needs one of them, it sends a message.
 
+pub mod browser_tab;
 pub mod device;
 pub mod embed;
 pub mod library;
 pub mod narrator;
 pub mod opening;
 pub mod places;
-mod runs;
 
 use recraft_worker::{Flaw, Request};
 use yew::prelude::*;
 
+use crate::activity::{Activities, Activity, Setting};
 use crate::browser::FrameLoop;
 use crate::msg::{Msg, Tab};
-use crate::session::{Action, LessonStep, LogSession, Playback, Session, TaskStep};
+use crate::session::{Action, LogSession, Playback, Session};
 use crate::work::{Job, Jobs, Sent};
 
+use browser_tab::BrowserTab;
 use device::{Device, Width};
 use embed::Embed;
 use narrator::Narrator;
 use places::Places;
 
-pub use runs::lesson_closed;
+pub use opening::lesson_closed;
 
 pub struct Page {
-    /// The run.
+    /// The run of the activity on the stage. Only [`Page::open`] and [`Page::go_back`] replace it.
     pub session: Session,
-    /// The log of another cluster that is on the stage in place of the run.
-    pub log: Option<LogSession>,
-    /// The last log that was closed.
-    pub closed_log: Option<LogSession>,
-    /// How many runs have been on the stage. The features start again with each one.
-    pub runs: u32,
+    pub activities: Activities,
+    /// `None` in an embedded lab.
+    tab: Option<BrowserTab>,
+    /// Whether another activity than the first run has been on the stage.
+    has_opened: bool,
     /// Whether the page waits for the run that its address asks for. Until then, it shows no other run.
     pub awaits_run: bool,
     pub places: Places,
@@ -58,11 +59,12 @@ pub struct Page {
 impl Page {
     pub fn new(session: Session, places: Places, embedded: Option<Embed>, on: Callback<Msg>) -> Self {
         let frame = on.clone();
+        let setting = embedded.as_ref().map(|embed| Setting::Embedded { captions: embed.shows("caption") });
         Self {
             session,
-            log: None,
-            closed_log: None,
-            runs: 0,
+            activities: Activities::new(setting.unwrap_or(Setting::Page)),
+            tab: None,
+            has_opened: false,
             awaits_run: false,
             places,
             device: Device::new(&on),
@@ -78,31 +80,35 @@ impl Page {
         }
     }
 
+    pub const fn activity(&self) -> &Activity {
+        &self.activities.now().activity
+    }
+
+    /// The log of another cluster, if it is on the stage.
+    pub fn log(&self) -> Option<&LogSession> {
+        self.activity().log()
+    }
+
     /// The player of what is on the stage.
     pub fn playback(&self) -> &Playback {
-        self.log.as_ref().map_or_else(|| self.session.playback(), LogSession::playback)
+        self.log().map_or_else(|| self.session.playback(), LogSession::playback)
     }
 
     /// Carries out an action of the user on what is on the stage: the log, or else the run. If it fails, a notice
     /// says why.
     pub fn act(&mut self, action: Action) {
-        if let Some(log) = &mut self.log {
-            log.act(&action);
-            self.notice = log.complaint().map(|text| AttrValue::from(text.to_owned()));
-            return self.frames.request();
-        }
-        let selects = matches!(action, Action::Select(Some(_)) | Action::Edit(Some(_)));
-        let closes = matches!(action, Action::Lesson(LessonStep::Close) | Action::Task(TaskStep::Close));
-        self.has_travelled |= matches!(action, Action::NextEvent | Action::Travel(_));
+        let is_run = self.log().is_none();
+        let selects = is_run && matches!(action, Action::Select(Some(_)) | Action::Edit(Some(_)));
+        self.has_travelled |= is_run && matches!(action, Action::NextEvent | Action::Travel(_));
         let side = self.session.side_road_of(&action).and_then(|name| library::scenario(&name));
-        if !side.is_some_and(|side| self.session.take_side_road(&side.lesson().script)) {
-            self.session.act(action);
-        }
+        let is_done = side.is_some_and(|side| self.session.take_side_road(&side.lesson().script));
+        let closes = !is_done && self.activities.act(action, &mut self.session);
         if self.device.is_still() {
             self.session.skip_rewinding();
         }
         self.pass_on_complaint();
         if closes {
+            self.rename_address();
             self.offer_own_run();
         }
         if selects && self.device.width() == Width::Narrow {
@@ -113,11 +119,11 @@ impl Page {
 
     /// Why the last action failed, if it did.
     pub fn complaint(&self) -> Option<&str> {
-        self.log.as_ref().map_or_else(|| self.session.complaint(), LogSession::complaint)
+        self.log().map_or_else(|| self.session.complaint(), LogSession::complaint)
     }
 
     pub fn pass_on_complaint(&mut self) {
-        self.notice = self.session.complaint().map(|text| AttrValue::from(text.to_string()));
+        self.notice = self.complaint().map(|text| AttrValue::from(text.to_string()));
     }
 
     pub fn complain(&mut self, text: impl Into<AttrValue>) {
@@ -127,7 +133,7 @@ impl Page {
     /// Says why something cannot be opened. If an embedded lab has not shown any run yet, it shows none.
     pub fn refuse(&mut self, text: impl Into<AttrValue>) {
         self.awaits_run = false;
-        if self.embedded.is_some() && self.runs == 0 {
+        if self.embedded.is_some() && !self.has_opened {
             self.refused = Some(text.into());
         } else {
             self.complain(text);

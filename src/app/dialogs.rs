@@ -13,7 +13,7 @@ use crate::features::settings::view as settings;
 use crate::features::sharing::view::share;
 use crate::features::tasks::hand_in::hand_in;
 use crate::msg::Dialog;
-use crate::ui::dialog::{dialog, give_up};
+use crate::ui::dialog::dialog;
 use crate::ui::element::component;
 use crate::ui::memo::memo;
 
@@ -26,8 +26,15 @@ impl App {
         let on = &self.page.on;
         let switches = || settings::Props { settings: *self.page.session.world().settings(), on: on.clone() };
         let body = match open {
-            Dialog::Menu => menu(&self.header_props(), &self.panels.playback, &self.panels.timeline),
-            Dialog::Trace => asking(&self.reader, self.page.closed_log.is_some(), &self.page.on),
+            Dialog::Menu => menu(
+                &self.header_props(),
+                &self.panels.playback,
+                &self.panels.timeline,
+                &self.page.activities,
+            ),
+            Dialog::Trace => {
+                asking(&self.reader, self.page.activities.last_log().map(|kept| kept.visit.number), on)
+            }
             Dialog::Search => component::<Search>(search::Props { entries: self.entries(), on: on.clone() }),
             Dialog::Help => {
                 memo(help::help, help::Props { theme: self.page.device.palette(), on: on.clone() })
@@ -38,7 +45,6 @@ impl App {
             Dialog::Course => course(&self.lessons, on),
             Dialog::HandIn => hand_in(&self.hand_in, on),
             Dialog::Marks => marks(&self.marks, on),
-            Dialog::GiveUp => give_up(on),
             Dialog::Share => share(&self.sharing.form, on),
             Dialog::Library => memo(scenarios::list, on.clone()),
         };

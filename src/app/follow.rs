@@ -27,24 +27,21 @@ impl App {
     /// Updates everything that depends on the run and on the open places. Returns whether the panels have
     /// changed.
     pub fn refresh(&mut self) -> bool {
-        self.follow_dialog();
-        self.stage.follow_run(&self.page);
         self.follow_link();
-        if self.page.log.is_some() {
+        self.hear_events();
+        self.follow_dialog();
+        if self.page.log().is_some() {
             return self.refresh_log();
         }
         self.stage.follow_line(&mut self.page);
         let moved = self.uncover_selected();
         self.timeline.place_thumb(&self.page);
-        self.hand_in.follow(&mut self.page);
         let tab = self.open_tab();
-        let next = Panels::of(&mut self.page.session, tab);
+        let next = Panels::of(&mut self.page.session, &self.page.activities, tab);
         let changed = self.panels != next;
         self.panels = next;
         self.embedding.report(&mut self.page);
-        self.lessons.follow(self.panels.lesson.as_ref(), self.panels.task.as_deref(), &mut self.page);
-        self.hand_in.follow_quiz(self.lessons.practice.work());
-        self.stage.follow_story(self.panels.lesson.as_ref());
+        self.stage.follow_story(self.panels.lesson.as_ref(), &self.page);
         self.tour.follow(&mut self.page, self.panels.offers.as_ref());
         self.narrate();
         self.legend.follow(&self.stage.scene) | changed | moved

@@ -26,7 +26,7 @@ impl App {
     pub fn frame(&mut self, time_ms: f64) -> bool {
         self.clock.stopwatch.start();
         self.after_rendering(Rendering::Begun);
-        let arrived = self.sharing.arrive(&mut self.page);
+        let arrived = self.let_runs_arrive();
         let real_ms = self.clock.frame_at_ms.map_or(0.0, |before| time_ms - before);
         let pointed = self.timeline.follow_pointer(&mut self.page);
         let moved = pointed | self.pass_time(real_ms);
@@ -39,7 +39,7 @@ impl App {
         let recorded = recording && !self.sharing.is_busy();
         let moving = self.page.playback().is_moving();
         let unmeasured =
-            self.page.log.is_none() && self.open_tab() == Tab::Charts && !self.page.session.is_measured();
+            self.page.log().is_none() && self.open_tab() == Tab::Charts && !self.page.session.is_measured();
         let measuring = unmeasured && self.page.session.measure_on();
         if moving || measuring || self.sharing.is_busy() || !self.stage.is_settled() {
             self.clock.frame_at_ms = Some(time_ms);
@@ -57,12 +57,25 @@ impl App {
         if !self.stage.is_settled() {
             self.page.frames.request();
         }
-        changed | arrived | recorded | self.sharing.is_busy()
+        changed | arrived | recorded | self.sharing.is_busy() | self.page.activities.is_returning()
+    }
+
+    /// Plays a shared run or a kept one on, up to its moment. Returns whether the page has changed.
+    fn let_runs_arrive(&mut self) -> bool {
+        if !self.sharing.is_coming() && !self.page.activities.is_returning() {
+            return false;
+        }
+        let changed = self.hear_events();
+        let arrived = self.sharing.arrive(&mut self.page) | self.page.come_back();
+        if arrived {
+            self.refresh();
+        }
+        changed | arrived
     }
 
     /// Lets time pass in the log or in the run, as long as there is memory. Returns whether it has moved.
     fn pass_time(&mut self, real_ms: f64) -> bool {
-        if let Some(log) = &mut self.page.log {
+        if let Some(log) = self.page.activities.log_mut() {
             return log.advance(real_ms);
         }
         let session = &mut self.page.session;

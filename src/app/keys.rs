@@ -43,7 +43,7 @@ impl App {
         if self.page.places.dialog.is_none() && self.press_in_lesson(&key) {
             return;
         }
-        if self.page.log.is_some() && !is_for_logs(&key) {
+        if self.page.log().is_some() && !is_for_logs(&key) {
             return;
         }
         let speed = self.page.playback().speed;
@@ -70,7 +70,7 @@ impl App {
                 let closes = self.page.places.dialog.is_some();
                 self.page.places.open((!closes).then_some(Dialog::Help));
             }
-            "o" if self.page.log.is_some() => _ = focus("outline-n0"),
+            "o" if self.page.log().is_some() => _ = focus("outline-n0"),
             "o" => {
                 if let Some(stop) = first_stop(&self.panels.outline, self.page.session.selection()) {
                     focus(&stop);
@@ -150,6 +150,6 @@ impl App {
             return true;
         }
         let card = self.panels.lesson.as_ref();
-        card.is_some_and(|card| self.lessons.press(key, card, &mut self.page))
+        card.is_some_and(|card| self.lessons.press(key, card, &mut self.page, self.hand_in.works()))
     }
 }

@@ -1,8 +1,9 @@
 //! Changes the language: the page is loaded again in the new language, at the same place.
 
+use crate::activity::Activity;
 use crate::browser;
 use crate::features::sharing::model::NewLink;
-use crate::session::LessonCard;
+use crate::page::browser_tab::{options, without};
 
 use super::App;
 
@@ -10,22 +11,33 @@ use super::App;
 const LINK_MAX: usize = 30_000;
 
 impl App {
-    /// Loads the page again in this language, with the same lesson or run.
+    /// Loads the page again in this language, with everything that was on the stage.
     pub fn speak(&mut self, name: &str) {
         self.page.session.pause();
+        // The language in an old address would override the chosen one.
+        for address in self.page.activities.visits_mut().filter_map(|visit| visit.address.as_mut()) {
+            *address = without(address, "lang=");
+        }
+        self.page.enter_address(true);
+        if self.page.knows_address() && self.page.store() {
+            let place = without(&browser::place(), "lang=");
+            return browser::choose_language(
+                name,
+                &options(&place).collect::<Vec<_>>().join("&"),
+                &browser::fragment(),
+            );
+        }
+        // Without the tab's storage, only the address can carry the lesson or the present branch.
         let query = browser::query();
-        // The language in the old address would override the chosen one, and its lesson may have ended.
-        let keeps = |pair: &&str| !["lang=", "lesson="].iter().any(|start| pair.starts_with(start));
-        let mut kept: Vec<String> = query.split('&').filter(keeps).map(str::to_owned).collect();
-        kept.retain(|pair| !pair.is_empty());
-        let lesson = self.panels.lesson.as_ref().and_then(LessonCard::name_in_course);
-        let link = match lesson {
+        let keeps = |option: &&str| !["lang=", "lesson="].iter().any(|start| option.starts_with(start));
+        let mut kept: Vec<String> = options(&query).filter(keeps).map(str::to_owned).collect();
+        let link = match self.page.activity() {
             // The reader's progress in the lesson is stored.
-            Some(lesson) => {
-                kept.push(format!("lesson={lesson}"));
+            lesson @ Activity::Course(_) => {
+                kept.extend(lesson.option());
                 None
             }
-            None => NewLink::of(&self.page.session, false, self.page.places.tab).ok(),
+            _ => NewLink::of(&self.page.session, false, self.page.places.tab).ok(),
         };
         let link = link.map(|link| link.text(None)).filter(|link| link.len() <= LINK_MAX).unwrap_or_default();
         browser::choose_language(name, &kept.join("&"), &link);

@@ -27,7 +27,7 @@ use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
 use crate::page::device::Width;
 use crate::page::embed::Embed;
 use crate::page::lesson_closed;
-use crate::session::{LessonCard, TaskCard};
+use crate::session::TaskCard;
 use crate::ui::element::{Element, button, component, div, el, fragment, p, section, text};
 use crate::ui::memo::memo;
 use crate::ui::notice::notice;
@@ -38,7 +38,7 @@ use super::{App, header};
 
 impl App {
     pub fn layout(&self) -> Html {
-        if let Some(shown) = &self.page.log {
+        if let Some(shown) = self.page.log() {
             return self.log_page(shown);
         }
         if let Some(options) = &self.page.embedded {
@@ -117,7 +117,7 @@ impl App {
             theme: self.page.device.theme,
             dark: self.page.device.is_dark(),
             panels: self.page.places.panels,
-            log: self.page.log.is_some(),
+            log: self.page.log().is_some(),
             on: self.page.on.clone(),
         }
     }
@@ -132,7 +132,7 @@ impl App {
 
     /// The line that says what is happening now, and why.
     pub fn now(&self) -> Html {
-        if self.page.session.asks_in_practice() {
+        if self.page.activity().hides_the_answer(&self.page.session) {
             return Html::default();
         }
         now(&self.panels.now, self.tour.hint(), self.stage.tip_for_tool(&self.page), &self.page.on)
@@ -151,7 +151,7 @@ impl App {
     pub fn app(&self) -> Element {
         let lesson = self.panels.lesson.as_ref();
         // The card of a lesson or task has its own button for the presenter view.
-        let has_card = self.page.log.is_none() && (lesson.is_some() || self.panels.task.is_some());
+        let has_card = self.page.log().is_none() && (lesson.is_some() || self.panels.task.is_some());
         div("app")
             .class_if("presenting", self.page.places.presenting)
             .class_if("telling", lesson.is_some())
@@ -192,26 +192,28 @@ impl App {
         if let Some(card) = &self.panels.task {
             return self.task(card);
         }
+        let activity = self.page.activity();
         let around = Around {
+            activity,
             presenting: self.page.places.presenting,
-            kept: self.page.session.has_aside(),
-            way_back: self.lessons.way_back(),
+            kept: self.page.activities.own_run().is_some(),
+            way_back: self.page.activities.came_from(),
         };
         let stairs = |card| {
             let stairs =
                 Stairs::of(card, &self.page.session).map(|stairs| stairs.draw(self.page.device.palette()));
             let waits = || self.stage.waits.as_ref().map(|bars| bars.words(&self.page.on));
-            stairs.or_else(waits).or_else(|| below(&self.lessons.practice, card, &self.page.on))
+            stairs.or_else(waits).or_else(|| below(&self.lessons.practice, card, activity, &self.page.on))
         };
         let show = |card| {
-            let (links, task) = (self.lessons.links(card), self.lessons.task_after(card));
-            lesson(card, self.after(card), &links, stairs(card), task, around, &self.page.on)
+            let (links, task) = (self.lessons.links(card, activity), self.lessons.task_after(card, activity));
+            lesson(card, self.after(), &links, stairs(card), task, around, &self.page.on)
         };
         self.panels.lesson.as_ref().map_or_else(Html::default, show)
     }
 
     fn task(&self, card: &TaskCard) -> Html {
-        let next = self.lessons.next_after_task(card);
+        let next = self.lessons.next_after_task(self.page.activity());
         let (name, leads) = match next {
             Some(next) => (
                 t!("Next: {lesson}", lesson = next.title()),
@@ -228,19 +230,27 @@ impl App {
             self.page.embedded.is_some().then(|| all_tools(card, &self.panels.inspected, &self.page.on));
         let title = self.page.session.title();
         fragment()
-            .child(task(card, &title, self.page.places.presenting, text(after), &self.page.on))
+            .child(task(
+                card,
+                self.page.activity(),
+                &title,
+                self.page.places.presenting,
+                text(after),
+                &self.page.on,
+            ))
             .child(tools)
             .into()
     }
 
-    fn after(&self, card: &LessonCard) -> After<'_> {
-        match self.lessons.next(card) {
-            _ if card.is_practice() => After::Question,
+    fn after(&self) -> After<'_> {
+        let activity = self.page.activity();
+        match self.lessons.next(activity) {
+            _ if activity.question().is_some() => After::Question,
             Some(next) => After::Next(next),
-            None if self.page.embedded.is_some() && card.is_scenario() => After::Again,
-            None if introductions::is(card, introductions::RAFT) => After::Split,
-            None if introductions::is(card, introductions::SPLIT) => After::TryIt,
-            None if !card.is_scenario() => After::Lessons,
+            None if self.page.embedded.is_some() && activity.is_scenario() => After::Again,
+            None if introductions::is(activity, introductions::RAFT) => After::Split,
+            None if introductions::is(activity, introductions::SPLIT) => After::TryIt,
+            None if !activity.is_scenario() => After::Lessons,
             None => After::Scenarios,
         }
     }
@@ -248,7 +258,8 @@ impl App {
     /// Replaces the inspector during a lesson while nothing is selected.
     fn beside_lesson(&self) -> Option<Html> {
         let card = self.panels.lesson.as_ref()?;
-        let follows = !card.left && (card.asks() || !card.is_scenario() || introductions::has(card));
+        let activity = self.page.activity();
+        let follows = !card.left && (card.asks() || !activity.is_scenario() || introductions::has(activity));
         if !follows || self.page.session.selection().is_some() {
             return None;
         }
@@ -265,7 +276,7 @@ impl App {
             transport::Props {
                 playback: panels.playback.clone(),
                 full: self.page.places.panels
-                    || (self.page.log.is_some() && self.page.embedded.is_none())
+                    || (self.page.log().is_some() && self.page.embedded.is_none())
                     || self.page.embedded.as_ref().is_some_and(|options| !options.bare),
                 lab: self.link_in_row(),
                 open: self.shows_views(self.page.device.width()).then_some(self.page.places.tab),
@@ -322,7 +333,7 @@ impl App {
                     rules: self.rules.rules.clone(),
                     is_changed: self.page.session.world().changed_rules().is_some(),
                     is_task: self.panels.task.as_ref().is_some_and(|task| task.rule.is_some()),
-                    has_own: self.page.session.has_aside(),
+                    has_own: self.page.activities.own_run().is_some(),
                     on: self.page.on.clone(),
                 },
             ),
@@ -401,7 +412,7 @@ impl App {
     /// The address of the whole lab, if the link to it is in the row of controls.
     fn link_in_row(&self) -> Option<AttrValue> {
         let is_bare = self.page.embedded.as_ref().is_some_and(|options| options.bare);
-        let exists = self.page.log.is_none() || self.whole_link_of_log().is_some();
+        let exists = self.page.log().is_none() || self.whole_link_of_log().is_some();
         (is_bare && exists).then(|| self.whole_link())
     }
 

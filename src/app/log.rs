@@ -24,7 +24,7 @@ use super::{App, header};
 impl App {
     /// Updates the timeline. Returns whether it has changed.
     pub fn refresh_log(&mut self) -> bool {
-        let Some(shown) = &self.page.log else { return false };
+        let Some(shown) = self.page.log() else { return false };
         let (timeline, playback) = (Rc::new(Timeline::of_log(shown)), shown.playback().clone());
         let changed = self.panels.timeline != timeline || self.panels.playback != playback;
         (self.panels.timeline, self.panels.playback, self.panels.lesson) = (timeline, playback, None);
@@ -92,7 +92,7 @@ impl App {
 
     /// The address of the whole lab with what is on the stage.
     pub fn whole_link(&self) -> AttrValue {
-        let of_log = self.page.log.as_ref().and_then(|_| self.whole_link_of_log());
+        let of_log = self.page.log().and_then(|_| self.whole_link_of_log());
         of_log.unwrap_or_else(|| self.embedding.whole.clone())
     }
 

@@ -1,8 +1,10 @@
 //! The menu: commands for the page and the whole run that are not always needed.
 
-use recraft_words::t;
+use recraft_telling::words::lists::duration;
+use recraft_words::{t, tn};
 use yew::prelude::*;
 
+use crate::activity::{Activities, Kept};
 use crate::app::header::{self, presets, seed, theme_button, verdict};
 use crate::features::introductions;
 use crate::features::timeline::model::Timeline;
@@ -16,7 +18,12 @@ use crate::ui::memo::memo;
 use crate::ui::press::{act, press};
 
 /// Also contains the controls of time that are hidden while not all panels are shown.
-pub fn menu(header: &header::Props, playback: &Playback, timeline: &Timeline) -> Html {
+pub fn menu(
+    header: &header::Props,
+    playback: &Playback,
+    timeline: &Timeline,
+    activities: &Activities,
+) -> Html {
     let on = &header.on;
     let open = |dialog| Msg::Open(Some(dialog));
     let choose = |msg| Msg::Choose(Box::new(msg));
@@ -54,7 +61,37 @@ pub fn menu(header: &header::Props, playback: &Playback, timeline: &Timeline) ->
                     .child(crate::features::help::language_menu(on)),
             ),
         )
+        .child(earlier_runs(activities, on))
         .into()
+}
+
+/// All runs that the user has made in this tab, besides the one on the stage.
+fn earlier_runs(activities: &Activities, on: &Callback<Msg>) -> Option<Element> {
+    let one = |kept: &Kept| {
+        button("entry")
+            .on_click(press(on, Msg::GoBack(kept.visit.number)))
+            .child(Icon::Backward.draw())
+            .child(
+                span("word")
+                    .child(kept.run.title().to_owned())
+                    .child(" ")
+                    .child(span("dim small").child(about(kept))),
+            )
+    };
+    activities.runs().next()?;
+    Some(part(t!("Your earlier runs")).id("earlier-runs").children(activities.runs().map(one)))
+}
+
+/// What tells a kept run from others with the same title.
+pub fn about(kept: &Kept) -> String {
+    let (run, at) = (kept.run.history().run(), kept.run.history().at);
+    tn!(
+        run.commands.len(),
+        "Seed {seed}, {count} command, at {time}",
+        "Seed {seed}, {count} commands, at {time}",
+        seed = run.setup.seed,
+        time = duration(at.at_us)
+    )
 }
 
 /// The controls that are in the header and below the stage while all panels are shown.

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use recraft_telling::now::Now;
 
+use crate::activity::Activities;
 use crate::app::views::View;
 use crate::features::inspector::cards::Inspected;
 use crate::features::inspector::suggest::suggestions;
@@ -36,7 +37,7 @@ pub struct Panels {
 
 impl Panels {
     /// The content of the panels. Of the views below the stage, only the open one is made.
-    pub fn of(session: &mut Session, tab: Tab) -> Self {
+    pub fn of(session: &mut Session, activities: &Activities, tab: Tab) -> Self {
         session.refresh();
         let session = &*session;
         let offers = Offers::of(session);
@@ -47,7 +48,7 @@ impl Panels {
             view: View::of(tab, session),
             violations: session.world().checks().violations().count(),
             outline: Rc::new(Outline::of(session)),
-            suggestions: Rc::new(suggestions(session, offers.as_ref())),
+            suggestions: Rc::new(suggestions(session, offers.as_ref(), activities)),
             offers,
             inspected: Inspected::of(session),
             planned: session.planned(),

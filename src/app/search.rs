@@ -10,6 +10,7 @@ use recraft_telling::words::settings::{mistake_meaning, mistake_title};
 use recraft_words::t;
 
 use crate::app::App;
+use crate::app::menu::about;
 use crate::features::offers::model::running;
 use crate::features::search::Entry;
 use crate::features::settings::model::extensions;
@@ -41,7 +42,16 @@ impl App {
         let terms = t!("Show or hide all terms on the stage");
         entries.push(named(terms, t!("View"), Msg::Stage(crate::msg::StageMsg::Terms)));
         entries.extend(Tab::ALL.iter().skip(1).map(|&tab| named(tab.name(), t!("View"), Msg::Show(tab))));
-        entries.extend(DIALOGS.map(|dialog| named(dialog.title(), t!("Page"), Msg::Open(Some(dialog)))));
+        // A log has its own link.
+        let dialogs =
+            DIALOGS.into_iter().filter(|&dialog| dialog != Dialog::Share || self.page.log().is_none());
+        entries.extend(dialogs.map(|dialog| named(dialog.title(), t!("Page"), Msg::Open(Some(dialog)))));
+        entries.extend(self.page.activities.runs().map(|kept| Entry {
+            title: kept.run.title().into(),
+            about: about(kept),
+            kind: t!("Earlier run"),
+            does: Msg::GoBack(kept.visit.number),
+        }));
         entries.extend(self.lessons.all().iter().map(|lesson| Entry {
             title: lesson.title().into(),
             about: lesson.about(),

@@ -8,10 +8,11 @@ use yew::Callback;
 use crate::app::embedding::Embedding;
 use crate::browser::{self, Listener, Stopwatch, on_key};
 use crate::features::lessons::Lessons;
+use crate::features::rules::RuleBook;
 use crate::features::sharing::{self, Sharing};
 use crate::features::tasks::hand_in::HandIn;
 use crate::features::tour;
-use crate::msg::{Msg, Tab};
+use crate::msg::{LessonsMsg, Msg, Tab};
 use crate::page::device::Device;
 use crate::page::places::Places;
 use crate::page::{Page, embed};
@@ -45,11 +46,13 @@ pub fn app(on: &Callback<Msg>) -> App {
     session.origin.awaits_client = embedded.is_none() && is_first_screen(&start, &query);
     let embedding = embedded.as_ref().map(|options| Embedding::new(options, on)).unwrap_or_default();
     let places = Places::new(start.panels, start.present, tour::was_shown());
-    let panels = Panels::of(&mut session, Tab::Inspector);
     let mut page = Page::new(session, places, embedded, on.clone());
-    page.awaits_run = sharing::is_expected()
+    let panels = Panels::of(&mut page.session, &page.activities, Tab::Inspector);
+    let stored = if page.embedded.is_none() { page.join_tab() } else { None };
+    page.awaits_run = stored.is_some()
+        || sharing::is_expected()
         || (page.embedded.is_some() && query.split('&').any(|pair| pair.starts_with("code")))
-        || (page.embedded.is_none() && start.lesson.is_some());
+        || (page.embedded.is_none() && (start.lesson.is_some() || start.practice.is_some()));
     // An embedded lab ignores the theme that the reader has chosen for the whole page.
     let remembered = if page.embedded.is_some() { None } else { Device::remembered_theme() };
     page.device.show_theme(start.theme.or(remembered));
@@ -64,27 +67,37 @@ pub fn app(on: &Callback<Msg>) -> App {
         stage: Default::default(),
         diagram: Default::default(),
         timeline: Default::default(),
-        lessons: Lessons::new(start.lesson.clone(), start.practice.clone()),
+        lessons: Lessons::stored(),
         editor: Default::default(),
         hand_in: HandIn::stored(start.asks),
         marks: Default::default(),
         explorer: Default::default(),
-        rules: Default::default(),
+        rules: RuleBook::stored(),
         comparison: Default::default(),
-        sharing: Sharing::new(on, plays_on),
+        sharing: Sharing::new(on, plays_on && stored.is_none()),
         tour: Default::default(),
         legend: Default::default(),
         reader: Default::default(),
         embedding,
-        put_off: None,
         followed: Default::default(),
         is_new: Default::default(),
         focus: browser::FocusKeeper::new(),
         _keys: listen_to_keys(on),
+        _leaving: browser::on_leave({
+            let on = on.clone();
+            move || on.emit(Msg::Leave)
+        }),
         page,
     };
-    app.lessons.practice.resume(app.hand_in.works());
-    app.open_scenario_of(&start);
+    match stored {
+        Some(visit) => {
+            // The address has had its effect before the reload. Its clients must not make a second run.
+            app.page.session = app.page.session.blank();
+            app.go_back(visit);
+            app.refresh();
+        }
+        None => app.open_address(&start),
+    }
     if app.page.embedded.is_none() && is_first_visit(&start) {
         app.tour.begin();
         app.refresh();
@@ -133,6 +146,18 @@ fn is_first_visit(start: &Start) -> bool {
 }
 
 impl App {
+    /// Opens what the options of the address ask for.
+    fn open_address(&mut self, start: &Start) {
+        self.open_scenario_of(start);
+        let question = start.practice.clone().map(|question| LessonsMsg::Practise(Some(question)));
+        if let Some(wanted) = question.or_else(|| start.lesson.clone().map(LessonsMsg::Begin)) {
+            self.lessons.update(wanted, &mut self.page, self.hand_in.works());
+        } else if start.story.is_none() && !self.page.awaits_run {
+            self.page.activities.set_address(browser::place());
+            self.page.enter_address(true);
+        }
+    }
+
     /// Opens the scenario that a link asks for.
     fn open_scenario_of(&mut self, start: &Start) {
         let Some(name) = &start.story else { return };

@@ -4,15 +4,21 @@ mod actions;
 mod endings;
 mod lessons;
 mod outline;
-mod own_run;
 mod tasks;
 mod time_travel;
 
+use crate::activity::{Activities, Setting};
+use crate::app::panels::Panels;
 use crate::features::inspector::suggest;
 use crate::features::offers::model::Offers;
+use crate::msg::Tab;
 use crate::session::Session;
 use crate::session::acts::Act;
 
 fn suggestions(session: &Session) -> Vec<Act> {
-    suggest::suggestions(session, Offers::of(session).as_ref())
+    suggest::suggestions(session, Offers::of(session).as_ref(), &Activities::new(Setting::Page))
+}
+
+fn panels_of(session: &mut Session, tab: Tab) -> Panels {
+    Panels::of(session, &Activities::new(Setting::Page), tab)
 }

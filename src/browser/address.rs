@@ -1,8 +1,8 @@
 //! The address of the page.
 
 use wasm_bindgen::JsValue;
-use web_sys::Location;
 use web_sys::js_sys::decode_uri_component;
+use web_sys::{History, Location};
 
 use super::listen::Listener;
 
@@ -72,13 +72,53 @@ pub fn place() -> String {
     href.find(['?', '#']).map_or_else(String::new, |from| href[from..].to_owned())
 }
 
-/// Replaces the part of the address from `?` or `#` on. The page is not loaded again, and the browser's Back
-/// button works as before.
-pub fn replace_address(place: &str) {
-    let Some(history) = web_sys::window().and_then(|window| window.history().ok()) else { return };
-    let address = format!("{}{place}", address());
-    // Some browsers do not allow this for pages from the disk. Then the address stays the same.
-    _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&address));
+fn history() -> Option<History> {
+    web_sys::window()?.history().ok()
+}
+
+/// The name that the page has given to the present entry of the browser's history.
+pub fn entry() -> Option<String> {
+    history()?.state().ok()?.as_string()
+}
+
+/// Gives the present entry this name, and this part of the address from `?` or `#` on. The page is not loaded again.
+pub fn replace_entry(name: Option<&str>, place: &str) {
+    write_entry(History::replace_state_with_url, name, place);
+}
+
+/// The same for a new entry, so that the browser's Back button leads to the present one.
+pub fn push_entry(name: &str, place: &str) {
+    write_entry(History::push_state_with_url, Some(name), place);
+}
+
+type Write = fn(&History, &JsValue, &str, Option<&str>) -> Result<(), JsValue>;
+
+fn write_entry(write: Write, name: Option<&str>, place: &str) {
+    let Some(history) = history() else { return };
+    let (name, address) = (name.map_or(JsValue::NULL, JsValue::from), format!("{}{place}", address()));
+    // Some browsers do not allow another address for pages from the disk. Then the address stays the same.
+    _ = write(&history, &name, "", Some(&address)).or_else(|_| write(&history, &name, "", None));
+}
+
+/// Calls `on_entry` with the name of the entry to which Back or Forward has led, if it has one.
+pub fn on_entry(on_entry: impl Fn(String) + 'static) -> Option<Listener> {
+    let window = web_sys::window()?;
+    Some(Listener::new(&window, "popstate", move |_| entry().into_iter().for_each(&on_entry)))
+}
+
+/// Calls `on_leave` when the page is hidden or closed. It may not get another chance to store anything.
+pub fn on_leave(on_leave: impl Fn() + Clone + 'static) -> Option<[Listener; 2]> {
+    let window = web_sys::window()?;
+    let listen = |kind| {
+        let on_leave = on_leave.clone();
+        Listener::new(&window, kind, move |_| on_leave())
+    };
+    Some(["pagehide", "visibilitychange"].map(listen))
+}
+
+/// Whether the page is in a frame of another page.
+pub fn is_framed() -> bool {
+    web_sys::window().is_some_and(|own| own.parent().ok().flatten().is_some_and(|parent| parent != own))
 }
 
 /// Calls `on_change` after each change of the part after `#`.

@@ -32,7 +32,10 @@ mod worker;
 
 pub use gloo_timers::callback::Timeout;
 
-pub use address::{Home, address, fragment, home, on_fragment, place, query, replace_address, whole_lab};
+pub use address::{
+    Home, address, entry, fragment, home, is_framed, on_entry, on_fragment, on_leave, place, push_entry,
+    query, replace_entry, whole_lab,
+};
 pub use clipboard::{copy, copy_from};
 pub use compression::{Way, pack};
 pub use dom::{
@@ -56,7 +59,7 @@ pub use random::fresh_seed;
 pub use result::tell_result;
 pub use save::save;
 pub use stage::Stage;
-pub use storage::{forget, recall, remember};
+pub use storage::{forget, forget_in_tab, recall, recall_in_tab, remember, remember_in_tab};
 pub use text_area::{put_before_caret, replace_text, select_in, text_and_caret};
 pub use words::{choose_language, languages, lessons, load_words, reload, scenarios};
-pub use worker::{WorkFailure, Worker, cores, now_ms, serve_page, today};
+pub use worker::{WorkFailure, Worker, cores, now_ms, opened_at_us, serve_page, today};

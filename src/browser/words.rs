@@ -58,7 +58,9 @@ pub fn choose_language(name: &str, query: &str, fragment: &str) {
     let Some(window) = web_sys::window() else { return };
     let location = window.location();
     // These calls fail only for invalid addresses. Then the new language is used at the next visit.
-    let _ = location.set_hash(fragment);
+    if super::fragment() != fragment {
+        let _ = location.set_hash(fragment);
+    }
     if is_blob() {
         let _ = window.set_name(query);
         let _ = location.reload();

@@ -198,6 +198,11 @@ fn post(page: &DedicatedWorkerGlobalScope, bytes: &[u8]) {
     let _ = page.post_message(&Uint8Array::from(bytes));
 }
 
+/// When the page was opened, in microseconds since 1970.
+pub fn opened_at_us() -> u64 {
+    performance().map_or(0, |clock| (clock.time_origin() * 1000.0) as u64)
+}
+
 /// The present day, counted from 1970 (UTC).
 pub fn today() -> u32 {
     performance().map_or(0, |clock| ((clock.time_origin() + clock.now()) / 86_400_000.0) as u32)

@@ -3,6 +3,7 @@
 use recraft_words::t;
 use yew::prelude::*;
 
+use crate::activity::Activity;
 use crate::msg::Msg;
 use crate::session::LessonCard;
 use crate::ui::element::{Element, button, span};
@@ -13,20 +14,20 @@ pub const RAFT: &str = "raft-in-five-minutes";
 /// The scenario with a split. It ends with the times that clients waited.
 pub const SPLIT: &str = "watch-a-split";
 
-/// Whether the card belongs to the scenario with this name.
-pub fn is(card: &LessonCard, name: &str) -> bool {
-    card.is_scenario() && card.lesson.name == name
+/// Whether the scenario with this name is on the stage.
+pub fn is(activity: &Activity, name: &str) -> bool {
+    matches!(activity, Activity::Library(own) if own == name)
 }
 
-/// Whether the card belongs to one of the two.
-pub fn has(card: &LessonCard) -> bool {
-    is(card, RAFT) || is(card, SPLIT)
+/// Whether one of the two is on the stage.
+pub fn has(activity: &Activity) -> bool {
+    is(activity, RAFT) || is(activity, SPLIT)
 }
 
 /// Whether the scenario with a split is at its last caption, so that the stage compares how long clients waited.
-pub fn shows_waits(card: &LessonCard) -> bool {
+pub fn shows_waits(card: &LessonCard, activity: &Activity) -> bool {
     let stands = !card.left && !card.moving && card.fork.is_none();
-    is(card, SPLIT) && stands && card.place + 1 == card.lesson.script.beats.len()
+    is(activity, SPLIT) && stands && card.place + 1 == card.lesson.script.beats.len()
 }
 
 /// The links to both, for the first screen.

@@ -8,6 +8,7 @@ use recraft_share::Bad;
 use recraft_worker::Flaw;
 use yew::AttrValue;
 
+use crate::activity::StartAt;
 use crate::browser::{Given, Peer, Recorded, Value};
 use crate::work::Sent;
 
@@ -21,8 +22,8 @@ pub enum LessonsMsg {
     Recognise,
     /// Start the lesson with this name, at the beat where the reader stopped.
     Begin(String),
-    /// Go back to the lesson or scenario whose caption led to this one.
-    Return,
+    /// Bring back the visit with this number, which needs the lessons.
+    GoBack(u32),
     /// Ask a practice question: the next one, the next one of a kind, or the one that a link names.
     Practise(Option<String>),
     /// Show what a student has handed in. The text contains the code.
@@ -185,10 +186,8 @@ pub enum LogMsg {
     Linked(Option<AttrValue>),
     /// Save the stage as SVG.
     Save,
-    /// Go back to the run.
+    /// Go back to what was on the stage before.
     Close,
-    /// Open the log again that was closed last.
-    Reopen,
 }
 
 #[derive(Clone, Debug)]
@@ -230,17 +229,6 @@ pub enum SharingMsg {
     /// The runs of the library have arrived, for the link with this number and its content. `None` if they could not be
     /// loaded.
     LibraryRuns(u32, Vec<u8>, Option<String>),
-}
-
-/// The moment that a scenario shows first.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum StartAt {
-    /// The first caption, or the beginning if there are no captions.
-    #[default]
-    Beginning,
-    /// A simulated time in microseconds, and how many commands have been given by then. Without this number, it is
-    /// the moment after all commands of that time.
-    Time { us: u64, given: Option<usize> },
 }
 
 /// What a link contains.

@@ -94,8 +94,6 @@ pub enum Dialog {
     HandIn,
     /// The marks for what students have handed in.
     Marks,
-    /// The question whether to discard a run that is too long to be kept.
-    GiveUp,
 }
 
 impl Dialog {
@@ -113,7 +111,6 @@ impl Dialog {
             Self::Writing => t!("Write a lesson"),
             Self::HandIn => t!("Hand in your work"),
             Self::Marks => t!("Mark hand-ins"),
-            Self::GiveUp => t!("Discard this run?"),
         }
     }
 }

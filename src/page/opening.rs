@@ -1,225 +1,157 @@
-//! Opens scenarios: those of the library and of the course, and those from links, files, the editor and embedding
-//! pages. All of them get onto the stage by [`Page::open_run`].
+//! What the page does when another activity comes onto the stage: the keyboard focus, the dialog, and what it says. The
+//! activity itself is in [`crate::activity`].
 
-use std::rc::Rc;
-
-use recraft_history::Moment;
-use recraft_history::lesson::{Beat, Lesson, Says};
 use recraft_script::library::Entry;
-use recraft_script::parse;
-use recraft_script::task::Judge;
 use recraft_words::t;
 use recraft_worker::PlayedScenario;
 
-use crate::msg::StartAt;
-use crate::session::{Session, TaskOrigin, TaskPlayer};
+use crate::activity::{Activity, Asker, Opened, Opening, Returned, Shelves, StartAt, Written};
+use crate::browser;
+use crate::session::Preset;
+use crate::ui::notice::HOME;
 
 use super::Page;
-use super::library::scenario;
+use super::library::{scenario, scenarios};
+use super::narrator::Narrator;
 
 /// The button of a lesson that goes on.
 pub const FORWARD: &str = "lesson-next";
-/// A moment can be this much later than the end of its scenario, in microseconds.
-const AHEAD_US: u64 = 60_000_000;
 
-/// Who has asked for a scenario.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Asker {
-    /// A reader, with a link or a file.
-    Reader,
-    /// The author, from the editor. A button leads back to it.
-    Author,
-    /// The page that embeds the lab.
-    Host,
+/// The notice when a lesson ends while the user's own run is kept.
+pub fn lesson_closed() -> &'static str {
+    t!("You closed the lesson. Its run stays here. Your own run is kept as you left it.")
 }
 
 impl Page {
+    /// Opens another activity. If it cannot begin, the page says why.
+    pub fn open(&mut self, opening: Opening) {
+        let Opened { renews, problem } = match self.activities.open(opening, &mut self.session) {
+            Ok(opened) => opened,
+            Err(why) => return self.refuse(why),
+        };
+        let was_in_dialog = self.places.dialog.is_some();
+        self.begin_again();
+        self.enter_address(renews);
+        // The controls for these are in the menu and in the views, and the user may want to press them again.
+        if !matches!(self.activity(), Activity::Free | Activity::Example) {
+            self.places.open(None);
+        }
+        let is_page = self.embedded.is_none();
+        match self.activity() {
+            Activity::Course(_) | Activity::Practice(_) => self.focus_forward(),
+            // An embedded lab must not take the keyboard focus from the page around it.
+            Activity::Log(_) if is_page => self.focus_forward(),
+            Activity::Written(_) if is_page && was_in_dialog && self.session.has_lesson() => {
+                self.focus_forward()
+            }
+            _ => {}
+        }
+        problem.into_iter().for_each(|problem| self.complain(problem));
+    }
+
+    /// `None` means a random seed.
+    pub fn start(&mut self, preset: Preset, seed: Option<u64>) {
+        self.open(Opening::Preset { preset, seed: seed.unwrap_or_else(browser::fresh_seed) });
+    }
+
     /// Opens a scenario of the library at its beginning. Returns whether there is one with this name.
     pub fn open_library(&mut self, name: &str) -> bool {
-        let Some(entry) = scenario(name) else { return false };
-        let captions = self.captions_of(&entry);
-        self.open_run(Some(entry.title().into()), |session| {
-            session.load(entry.run().clone(), 0);
-            captions.into_iter().for_each(|captions| session.add_captions(captions));
-        });
-        self.places.open(None);
-        true
-    }
-
-    /// The captions of a library scenario, if it has any and the page shows them.
-    pub fn captions_of(&self, entry: &Entry) -> Option<Rc<Lesson>> {
-        let lesson = (entry.beats() > 0 && self.shows_captions()).then(|| entry.lesson().clone());
-        if self.embedded.is_some() { lesson.map(with_opening) } else { lesson }
-    }
-
-    fn shows_captions(&self) -> bool {
-        self.embedded.as_ref().is_none_or(|embed| embed.shows("caption"))
-    }
-
-    /// Opens a lesson of the course at this beat, or a task of the course.
-    pub fn open_lesson(&mut self, entry: &Entry, place: usize) {
-        let has_task = entry.scenario().task.is_some();
-        let Ok(task) = has_task.then(|| TaskPlayer::of_course(entry)).transpose() else {
-            return self.refuse(t!("This task cannot begin. Reload the page, and try again."));
-        };
-        let has_captions = entry.beats() > 0;
-        self.open_run(Some(entry.title().into()), |session| match task {
-            Some(task) if !has_captions => session.play_task(task),
-            task => {
-                session.play_lesson(entry.lesson().clone(), place);
-                session.origin.task = task.map(Box::new);
-            }
-        });
-        self.places.open(None);
-        self.places.focus(if has_captions { FORWARD } else { "play" });
-    }
-
-    /// Whether students can hand in their work on what is on the stage.
-    pub fn sets_work(&self) -> bool {
-        let session = &self.session;
-        session.has_task()
-            || session.origin.task.is_some()
-            || session.lesson().is_some_and(|card| card.can_be_handed_in())
-    }
-
-    /// Opens a practice question at this beat. `text` is its scenario.
-    pub fn open_question(&mut self, question: Lesson, text: String, place: usize) {
-        self.open_run(Some(question.title.as_str().into()), |session| {
-            session.play_lesson(Rc::new(question), place);
-            session.origin.text = Some(text.into());
-        });
-        self.places.open(None);
-        self.places.focus(FORWARD);
+        scenario(name).map(|entry| self.open(Opening::Library(entry))).is_some()
     }
 
     /// Opens a scenario with everything that its author has written.
-    pub fn open_scenario(&mut self, played: PlayedScenario, asker: Asker, start: StartAt) {
-        let mut lesson = lesson(&played, asker);
-        let end_us = lesson.script.end.at_us;
-        let start = at_first_caption(start, &lesson);
-        let is_embedded = self.embedded.is_some();
-        // Authors always get the card, because it has the way back to the editor.
-        let shows_captions =
-            (asker == Asker::Author || !lesson.script.beats.is_empty()) && self.shows_captions();
-        let title = Some(Rc::from(lesson.title.as_str()));
-        if is_embedded && played.title.is_none() && played.about.is_empty() {
-            Rc::make_mut(&mut lesson).title.clear();
-        } else if is_embedded {
-            lesson = with_opening(lesson);
-        }
-        let TaskOf { mut task, text, problem } = TaskOf::scenario(&played.text, asker);
-        let has_captions = shows_captions && !lesson.script.beats.is_empty();
-        let open = |session: &mut Session| {
-            match task.take_if(|_| !has_captions) {
-                Some(task) => session.play_task(task),
-                None if !shows_captions => session.load(lesson.script.run.clone(), 0),
-                None if !is_embedded => session.play_lesson(lesson, 0),
-                // The embedding page has chosen the speed.
-                None => {
-                    session.load(lesson.script.run.clone(), 0);
-                    session.add_captions(lesson);
-                }
-            }
-            session.origin.text = Some(text.into());
-            session.origin.task = task.map(Box::new);
-            // A task begins where its start ends, and a lesson at its first caption: this is the present moment. A link
-            // to an earlier one means the beginning.
-            let begins_us =
-                if session.has_task() || session.has_lesson() { session.world().now_us() } else { 0 };
-            if let StartAt::Time { us, given } = start
-                && (begins_us..=end_us.max(begins_us) + AHEAD_US).contains(&us)
-            {
-                session.reach(us);
-                given.into_iter().for_each(|given| session.before_commands(given));
-            }
-        };
-        if asker == Asker::Reader {
-            self.make_way(title, open);
-        } else {
-            self.open_run(title, open);
-        }
-        let was_in_dialog = self.places.dialog.is_some();
-        self.places.open(None);
-        if was_in_dialog && has_captions && !is_embedded {
-            self.places.focus(FORWARD);
-        }
-        problem.into_iter().for_each(|problem| self.complain(problem));
-        if let Some(first) = played.failings.first().filter(|_| !is_embedded) {
+    pub fn open_scenario(&mut self, mut played: PlayedScenario, asker: Asker, start: StartAt) {
+        let flaws = std::mem::take(&mut played.failings);
+        self.open(Opening::Written(Box::new(Written { played, asker }), start));
+        if let Some(first) = flaws.first().filter(|_| self.embedded.is_none()) {
             self.complain(t!(
                 "The run did not go as the lesson expects. Line {line}: {what}.",
                 line = first.line,
                 what = first.what
             ));
         }
-        self.flaws = played.failings;
+        self.flaws = flaws;
     }
-}
 
-/// The time of a caption means the state at that caption, without the commands that follow it at the same time. The time of
-/// the end means the end.
-fn at_first_caption(start: StartAt, lesson: &Lesson) -> StartAt {
-    match start {
-        StartAt::Time { us, given: None } if us == 0 || us < lesson.script.end.at_us => {
-            let first = lesson.script.beats.iter().find(|beat| beat.at.at_us == us);
-            StartAt::Time { us, given: first.map(|beat| beat.at.given) }
+    /// Adds the captions of this lesson or scenario to the run of a link.
+    pub fn recognise(&mut self, entry: &Entry) {
+        // The link to a moment of a scenario says more than its name.
+        if self.activities.recognise(entry, &mut self.session) && entry.part().is_some() {
+            self.rename_address();
         }
-        other => other,
     }
-}
 
-/// The task at the end of a scenario.
-struct TaskOf {
-    /// `None` if the scenario has no task, or if its start fails.
-    task: Option<TaskPlayer>,
-    /// The scenario without the solution of the task.
-    text: String,
-    problem: Option<String>,
-}
+    /// Brings the visit with this number back. `shelves` need no library.
+    pub fn go_back(&mut self, number: u32, shelves: Shelves<'_>) {
+        self.activities.go_back(number, Shelves { library: &scenarios(), ..shelves }, &self.session);
+        self.come_back();
+    }
 
-impl TaskOf {
-    fn scenario(text: &str, asker: Asker) -> Self {
-        let none = Self { task: None, text: text.to_owned(), problem: None };
-        let Ok(scenario) = parse(text) else { return none };
-        if scenario.task.is_none() {
-            return none;
-        }
-        let origin = if asker == Asker::Author { TaskOrigin::Author } else { TaskOrigin::Shared };
-        let text = scenario.without_solution();
-        match Judge::new(&scenario) {
-            Ok(judge) => Self { task: Some(TaskPlayer::new(origin, judge)), text, problem: None },
-            Err(why) => {
-                let problem = t!("The task cannot begin, because its start fails: {why}.", why);
-                Self { task: None, text, problem: Some(problem) }
+    /// Continues to bring a visit back. Returns whether it has arrived.
+    pub fn come_back(&mut self) -> bool {
+        let (closes_log, starts) = (self.log().is_some(), self.awaits_run);
+        match self.activities.go_on(&mut self.session) {
+            None => return false,
+            Some(Returned::Partly(share)) => {
+                self.complain(t!(
+                    "Playing your run up to where you left it: {share} %. Close this message to stop.",
+                    share
+                ));
+                self.frames.request();
+                return false;
             }
+            Some(Returned::Whole) => {}
+        }
+        self.begin_again();
+        self.enter_address(false);
+        let says = if self.log().is_some() || self.session.has_lesson() || self.session.has_task() {
+            None
+        } else if closes_log {
+            Some(t!("The log is closed. The run is as you left it."))
+        } else {
+            Some(t!("Your own run is back, as you left it. It is paused."))
+        };
+        if let Some(text) = says.filter(|_| !starts || self.activities.has_work(&self.session)) {
+            self.narrator = Narrator::saying(self.session.world().last_seq(), text);
+        }
+        self.places.open(None);
+        if !starts || self.session.has_lesson() {
+            self.focus_forward();
+        }
+        true
+    }
+
+    /// The user does not want to wait for the visit that is coming back.
+    pub fn stop_returning(&mut self) {
+        if self.activities.is_returning() {
+            self.activities.stop_returning();
+            self.awaits_run = false;
+            self.enter_address(false);
         }
     }
-}
 
-/// The lesson of a played scenario. Only lessons of their author have no name.
-pub fn lesson(played: &PlayedScenario, asker: Asker) -> Rc<Lesson> {
-    let (name, untitled) = match asker {
-        Asker::Reader => ("shared", t!("A scenario")),
-        Asker::Author => ("", t!("Untitled lesson")),
-        Asker::Host => ("embedded", t!("A scenario")),
-    };
-    Rc::new(Lesson {
-        name: name.into(),
-        part: None,
-        title: played.title.clone().unwrap_or_else(|| untitled.into()),
-        about: played.about.join(" "),
-        learned: played.learned.clone(),
-        script: played.script.clone(),
-    })
-}
-
-/// If the first caption comes later, adds one with the title at the beginning. So the reader also sees what
-/// happens before the first caption.
-fn with_opening(mut lesson: Rc<Lesson>) -> Rc<Lesson> {
-    if lesson.script.beats.first().is_some_and(|beat| beat.at.at_us > 0) {
-        let lesson = Rc::make_mut(&mut lesson);
-        let text = if lesson.about.is_empty() { lesson.title.clone() } else { lesson.about.clone() };
-        let says = Says::Caption { text, shows: Vec::new(), see: Vec::new() };
-        lesson.script.beats.insert(0, Beat { at: Moment { at_us: 0, given: 0 }, says });
+    fn focus_forward(&mut self) {
+        self.places.focus(if self.session.has_lesson() { FORWARD } else { "play" });
     }
-    lesson
+
+    fn begin_again(&mut self) {
+        (self.has_opened, self.awaits_run) = (true, false);
+        (self.notice, self.refused) = (None, None);
+        self.flaws.clear();
+        // A task is read out when it opens.
+        let heard = self.session.world().last_seq();
+        self.narrator =
+            self.session.task().map(|task| Narrator::saying(heard, task.text)).unwrap_or_default();
+        self.frames.request();
+    }
+
+    /// After a lesson, says where the user's own run is.
+    pub(super) fn offer_own_run(&mut self) {
+        if self.activities.own_run().is_some() {
+            self.complain(lesson_closed());
+            self.places.focus(HOME);
+        } else {
+            self.places.focus("play");
+        }
+    }
 }

@@ -135,6 +135,6 @@ pub enum Action {
     Lesson(LessonStep),
     /// Control the task.
     Task(TaskStep),
-    /// Go back to the user's own run, which was kept aside.
+    /// Go back to the user's own run, which the activities have kept.
     OpenOwnRun,
 }

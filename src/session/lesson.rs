@@ -12,11 +12,13 @@ use std::rc::Rc;
 use recraft_history::lesson::{Beat, Lesson, Link, Says, Shown};
 use recraft_history::{BranchId, Moment};
 use recraft_protocol::table::Table;
+use recraft_sim::code_of_record;
 use recraft_sim::command::Command;
 use recraft_sim::flight::Fate;
 
 use super::Session;
 use super::action::{LessonStep, Selection};
+use super::event::{Event, Outbox};
 use super::side_road::{Fork, Home};
 use super::speed::Speed;
 
@@ -37,17 +39,9 @@ const FILM_REST: f64 = 0.5;
 #[derive(Clone, Debug, PartialEq)]
 pub struct LessonPlayer {
     pub(super) lesson: Rc<Lesson>,
-    /// The branch with the run of the lesson.
-    pub(super) branch: BranchId,
-    /// The number of the shown beat. The number of beats means the end.
-    pub(super) place: usize,
-    /// The last beat that the reader has seen.
-    reached: usize,
-    /// The chosen answers, by the number of the question's beat.
-    answers: Table<usize, usize>,
-    /// The answer with which the reader first went past each question. Only this one counts, because the reader can go
-    /// back after the reason.
-    first: Table<usize, usize>,
+    pub(super) reading: Reading,
+    /// At the last [`Event::BeatReached`]: the beat, and whether the reader was on the script.
+    told: Option<(usize, bool)>,
     /// The times between which the run is playing to the next beat.
     stretch: Option<(u64, u64)>,
     /// A film continues after each beat by itself. This is for how many more real milliseconds it stands still.
@@ -58,19 +52,57 @@ pub struct LessonPlayer {
     pub(super) home: Option<Box<Home>>,
 }
 
+/// What the reader has done in a lesson.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Reading {
+    /// The branch with the run of the lesson.
+    pub(super) branch: BranchId,
+    /// The number of the shown beat. The number of beats means the end.
+    pub(super) place: usize,
+    /// The last beat that the reader has seen.
+    reached: usize,
+    /// The reader has gone on after all questions before this beat.
+    answered: usize,
+    /// The chosen answers, by the number of the question's beat.
+    answers: Table<usize, usize>,
+    /// The answer with which the reader first went past each question. Only this one counts, because the reader can go
+    /// back after the reason.
+    first: Table<usize, usize>,
+}
+
+code_of_record!(Reading { branch, place, reached, answered, answers, first });
+
 impl LessonPlayer {
     pub(super) const fn new(lesson: Rc<Lesson>, branch: BranchId, place: usize) -> Self {
-        Self {
-            lesson,
+        let reading = Reading {
             branch,
             place,
             reached: place,
+            answered: place,
             answers: Table::new(),
             first: Table::new(),
-            stretch: None,
-            film_rests_ms: None,
-            passes: false,
-            home: None,
+        };
+        Self { lesson, reading, told: None, stretch: None, film_rests_ms: None, passes: false, home: None }
+    }
+
+    /// The same lesson after the reader has done this.
+    pub(super) fn at(self, reading: Reading) -> Self {
+        Self { reading: Reading { place: reading.place.min(self.last()), ..reading }, ..self }
+    }
+
+    /// Tells what the reader has done since the last call. `goes_on` says whether the run plays to the next beat.
+    fn report(&mut self, on_script: bool, goes_on: bool, outbox: &mut Outbox) {
+        let Reading { place, reached, answered, first, .. } = &mut self.reading;
+        // The run begins to show the answer, so the choice must not change any more.
+        let passed = *place + usize::from(goes_on && first.get(place).is_some());
+        for (question, beat) in self.lesson.script.beats.iter().enumerate().take(passed).skip(*answered) {
+            if matches!(beat.says, Says::Question { .. }) {
+                outbox.push(Event::Answered { chosen: first.get(&question).copied() });
+            }
+        }
+        (*reached, *answered) = ((*place).max(*reached), passed.max(*answered));
+        if self.told.replace((*place, on_script)) != Some((*place, on_script)) {
+            outbox.push(Event::BeatReached);
         }
     }
 
@@ -94,14 +126,14 @@ impl LessonPlayer {
 
     /// The next moment of a beat that is later than the shown beat.
     fn later(&self) -> Option<Moment> {
-        let now = self.moment_of(self.place);
-        (self.place..=self.last()).map(|place| self.moment_of(place)).find(|moment| *moment > now)
+        let now = self.moment_of(self.reading.place);
+        (self.reading.place..=self.last()).map(|place| self.moment_of(place)).find(|moment| *moment > now)
     }
 
     /// The beat with the question that is open or was answered last.
     fn question(&self) -> Option<usize> {
         let beats = &self.lesson.script.beats;
-        (0..beats.len().min(self.place + 1))
+        (0..beats.len().min(self.reading.place + 1))
             .rev()
             .find(|&place| matches!(beats[place].says, Says::Question { .. }))
     }
@@ -119,23 +151,20 @@ impl LessonPlayer {
             });
             answer.is_some() && choices.get(chosen) == answer
         };
-        self.first.iter().filter(|answer| is_right(*answer)).count()
+        self.reading.first.iter().filter(|answer| is_right(*answer)).count()
     }
 
     /// Shows the beat at the cursor.
     fn follow(&mut self, now: Moment) {
-        let told = self.moment_of(self.place) <= now && self.later().is_none_or(|later| now < later);
+        let told = self.moment_of(self.reading.place) <= now && self.later().is_none_or(|later| now < later);
         if told {
             return;
         }
         let at = (0..=self.last()).map(|place| self.moment_of(place)).filter(|&moment| moment <= now).max();
         let at = at.unwrap_or_else(|| self.moment_of(0));
-        self.place = (0..=self.last()).find(|&place| self.moment_of(place) == at).unwrap_or(0);
+        self.reading.place = (0..=self.last()).find(|&place| self.moment_of(place) == at).unwrap_or(0);
     }
 }
-
-/// The name of a lesson that is a practice question.
-pub const PRACTICE: &str = "practice";
 
 /// What the page shows of a lesson.
 #[derive(Clone, Debug, PartialEq)]
@@ -158,26 +187,11 @@ pub struct LessonCard {
 }
 
 impl LessonCard {
-    /// Whether it is a scenario from the library with its captions.
-    pub fn is_scenario(&self) -> bool {
-        self.lesson.part.is_none() && !self.lesson.name.is_empty()
-    }
-
-    /// Whether it is a practice question.
-    pub fn is_practice(&self) -> bool {
-        self.lesson.name == PRACTICE
-    }
-
     /// Whether the run has played before the shown answer.
     pub fn has_shown_why(&self) -> bool {
         let beats = &self.lesson.script.beats;
         let before = self.place.checked_sub(1).and_then(|before| beats.get(before));
         before.zip(beats.get(self.place)).is_some_and(|(asks, answers)| asks.at.at_us < answers.at.at_us)
-    }
-
-    /// The name of the lesson, if it belongs to the course.
-    pub fn name_in_course(&self) -> Option<&str> {
-        self.lesson.part.map(|_| self.lesson.name.as_str())
     }
 
     /// Whether the reader has reached the end.
@@ -236,7 +250,7 @@ impl LessonCard {
         let shown = match beats.get(self.place) {
             _ if self.left || self.fork.is_some() => &[],
             Some(beat) => std::slice::from_ref(beat),
-            None if self.is_scenario() => beats.as_slice(),
+            None if self.lesson.part.is_none() => beats.as_slice(),
             None => &[],
         };
         let mut links: Vec<&Link> = Vec::new();
@@ -250,12 +264,6 @@ impl LessonCard {
             }
         }
         links
-    }
-
-    /// Whether it is a lesson with questions, and not a scenario of the library.
-    pub fn can_be_handed_in(&self) -> bool {
-        let is_lesson = self.lesson.part.is_some() || self.lesson.name == "shared";
-        is_lesson && self.questions() > 0
     }
 
     /// How many questions of the lesson have choices.
@@ -325,11 +333,11 @@ impl Session {
         self.follow_run();
     }
 
-    /// Adds the captions to the scenario on the stage, from the present moment on. Does nothing if another
+    /// Adds the captions to the scenario on the stage, from the present moment on. Returns `false` if another
     /// run is open, or if the user has changed this one.
-    pub fn add_captions(&mut self, lesson: Rc<Lesson>) {
+    pub fn add_captions(&mut self, lesson: Rc<Lesson>) -> bool {
         if self.player.is_some() || self.is_changed() || self.history.run() != lesson.script.run {
-            return;
+            return false;
         }
         let mut now = self.history.moment();
         self.history.play_to(lesson.script.end.at_us);
@@ -343,11 +351,12 @@ impl Session {
         self.player = Some(player);
         self.history.seek(now);
         self.follow_run();
+        true
     }
 
     /// Whether the current branch is the script of the lesson.
     pub(super) fn on_script(&self) -> bool {
-        self.player.as_ref().is_some_and(|player| player.branch == self.history.branch().id())
+        self.player.as_ref().is_some_and(|player| player.reading.branch == self.history.branch().id())
     }
 
     /// Lets the captions of a library scenario change while the run plays. A page that plays one waits for what
@@ -381,7 +390,7 @@ impl Session {
                 player.stretch = None;
                 player.home.iter_mut().for_each(|home| home.rewinds = None);
             }
-            player.reached = player.reached.max(player.place);
+            player.report(on_script, on_script && moving, &mut self.outbox);
         }
         if !self.has_more_beats() {
             self.end_film();
@@ -410,7 +419,7 @@ impl Session {
     /// answer it. `None` if no question comes.
     pub fn hidden_from_us(&self) -> Option<u64> {
         let player = self.player.as_ref().filter(|_| self.on_script())?;
-        let next = player.lesson.script.beats.get(player.reached..)?.iter();
+        let next = player.lesson.script.beats.get(player.reading.reached..)?.iter();
         let asks = next.into_iter().find(|beat| matches!(beat.says, Says::Question { .. }))?;
         Some(asks.at.at_us.max(self.history.moment().at_us))
     }
@@ -441,11 +450,13 @@ impl Session {
         match step {
             LessonStep::Close => self.player = None,
             LessonStep::Choose(choice) => {
-                if let Some(question) = player.question().filter(|&question| question == player.place) {
-                    player.answers.insert(question, choice);
-                    if player.reached <= question {
-                        player.first.insert(question, choice);
+                if let Some(question) = player.question().filter(|&question| question == player.reading.place)
+                {
+                    player.reading.answers.insert(question, choice);
+                    if player.reading.answered <= question {
+                        player.reading.first.insert(question, choice);
                     }
+                    self.outbox.push(Event::Chosen);
                 }
             }
             _ if !on_script => self.come_back(),
@@ -462,7 +473,7 @@ impl Session {
             }
             LessonStep::Next => self.play_to_next_beat(),
             LessonStep::Back => {
-                let back = if moving { player.place } else { player.place.saturating_sub(1) };
+                let back = if moving { player.reading.place } else { player.reading.place.saturating_sub(1) };
                 self.go_to_place(back);
             }
             LessonStep::Again => self.go_to_place(0),
@@ -476,7 +487,7 @@ impl Session {
 
     /// Whether the lesson has more beats after the cursor.
     pub fn has_more_beats(&self) -> bool {
-        self.on_script() && self.player.as_ref().is_some_and(|player| player.place < player.last())
+        self.on_script() && self.player.as_ref().is_some_and(|player| player.reading.place < player.last())
     }
 
     /// Plays on to the next beat.
@@ -486,14 +497,14 @@ impl Session {
         if player.ends_side_road() {
             return self.begin_rewinding();
         }
-        let next = (player.place + 1).min(player.last());
+        let next = (player.reading.place + 1).min(player.last());
         let to = player.moment_of(next);
         if to.at_us > now.at_us {
             player.stretch = Some((now.at_us, to.at_us));
             self.playback.glide_within(now.at_us, to.at_us, STRETCH_MS);
             return;
         }
-        player.place = next;
+        player.reading.place = next;
         self.stand_at(to);
     }
 
@@ -505,7 +516,7 @@ impl Session {
 
     pub(super) fn go_to_place(&mut self, place: usize) {
         let Some(player) = &mut self.player else { return };
-        player.place = place;
+        player.reading.place = place;
         let to = player.moment_of(place);
         self.stand_at(to);
     }
@@ -513,7 +524,7 @@ impl Session {
     /// Goes back to the place where the user left the script.
     fn come_back(&mut self) {
         let Some(player) = &self.player else { return };
-        let (branch, place) = (player.branch, player.place);
+        let (branch, place) = (player.reading.branch, player.reading.place);
         self.playback.pause();
         if self.history.switch(branch) {
             self.go_to_place(place);
@@ -525,23 +536,20 @@ impl Session {
     /// Opens the run of a lesson again, with everything that the reader has done in it.
     pub(super) fn resume(&mut self, player: LessonPlayer) {
         let speed = self.playback.speed;
-        self.reopen(|session| session.play_lesson(player.lesson.clone(), player.place));
+        self.reopen(|session| session.play_lesson(player.lesson.clone(), player.reading.place));
         self.playback.speed = speed;
-        self.player = Some(LessonPlayer { branch: self.history.branch().id(), stretch: None, ..player });
+        let reading = Reading { branch: self.history.branch().id(), ..player.reading };
+        self.player = Some(LessonPlayer { reading, told: None, stretch: None, ..player });
     }
 
-    /// The chosen answer to each question of the lesson, in order.
+    /// The answer to each question of the lesson, in order. A choice counts when the reader has gone on.
     pub fn answers(&self) -> Vec<Option<usize>> {
         let Some(player) = &self.player else { return Vec::new() };
         let player = player.home.as_ref().map_or(player, |home| &home.player);
         let beats = player.lesson.script.beats.iter().enumerate();
         let questions = beats.filter(|(_, beat)| matches!(beat.says, Says::Question { .. }));
-        questions.map(|(place, _)| player.first.get(&place).copied()).collect()
-    }
-
-    /// Whether a practice question is open. Then the page must not say what follows from the state of the nodes.
-    pub fn asks_in_practice(&self) -> bool {
-        self.lesson().is_some_and(|card| card.is_practice() && card.is_open())
+        let Reading { first, answered, .. } = &player.reading;
+        questions.map(|(place, _)| first.get(&place).copied().filter(|_| place < *answered)).collect()
     }
 
     pub fn has_lesson(&self) -> bool {
@@ -554,10 +562,10 @@ impl Session {
         let left = !self.on_script();
         Some(LessonCard {
             lesson: player.lesson.clone(),
-            place: player.place,
+            place: player.reading.place,
             left,
             moving: !left && self.playback.is_moving(),
-            chosen: player.question().and_then(|question| player.answers.get(&question)).copied(),
+            chosen: player.question().and_then(|question| player.reading.answers.get(&question)).copied(),
             right: player.right(),
             task: self.origin.task.as_ref().map(|task| task.text().into()),
             fork: player.home.as_ref().map(|home| home.fork()),

@@ -12,6 +12,7 @@ use recraft_sim::world::World;
 use super::action::{Action, Editor, Selection};
 use super::compare::Compared;
 use super::draft::Draft;
+use super::event::Outbox;
 use super::feed::Feed;
 use super::lesson::LessonPlayer;
 use super::pace::pace;
@@ -40,21 +41,18 @@ pub struct Session {
     pub(super) requests: Requests,
     /// Why the last action failed, if it did.
     pub(super) complaint: Option<String>,
-    /// The user's own run, while another one is on the stage.
-    pub(super) aside: Option<Box<Self>>,
+    pub(super) outbox: Outbox,
 }
 
 /// Where the run comes from.
 pub struct Origin {
-    preset: Preset,
+    pub(super) preset: Preset,
     /// The title of the run, if it did not start with a preset.
     pub title: Option<Rc<str>>,
     /// The scenario of the run, as its author has written it.
     pub text: Option<Rc<str>>,
     /// The task that follows the captions of the scenario.
     pub task: Option<Box<TaskPlayer>>,
-    /// Whether the run comes from a lesson, a scenario or a search.
-    pub(super) is_guest: bool,
     /// How many commands the run had when it was opened.
     pub(super) commands: usize,
     /// Whether this is the first screen, to which a client will come by itself.
@@ -74,6 +72,20 @@ impl Session {
         Self::of(preset, History::new(preset.run(seed)))
     }
 
+    /// A session without a run of its own, which has the speed of this one.
+    pub fn blank(&self) -> Self {
+        let mut blank = Self::new(Preset::Five, 1);
+        (blank.playback.speed, blank.playback.auto) = (self.playback.speed, self.playback.auto);
+        blank
+    }
+
+    /// Replaces the run, but keeps the speed.
+    fn replace(&mut self, other: Self) {
+        let left = std::mem::replace(self, other);
+        (self.playback.speed, self.playback.auto) = (left.playback.speed, left.playback.auto);
+        self.outbox = left.outbox;
+    }
+
     /// Replaces the current run with `run`, paused at `cursor_us`. Its later commands are still to come.
     pub fn load(&mut self, run: Run, cursor_us: u64) {
         self.load_history(History::new(run), cursor_us);
@@ -82,13 +94,16 @@ impl Session {
     pub(super) fn load_history(&mut self, history: History, cursor_us: u64) {
         // This preset has no suggestions of its own, so the suggestions fit any run.
         self.replace(Self::of(Preset::Five, history));
-        self.origin.is_guest = true;
         self.history.play_to(cursor_us);
         self.follow_run();
     }
 
     /// Opens another run of the same scenario, which keeps its title, its text and its task.
     pub(super) fn reopen(&mut self, open: impl FnOnce(&mut Self)) {
+        if self.is_changed() {
+            let left = self.save().alone();
+            self.outbox.displaced.push(left);
+        }
         let Origin { title, text, task, .. } = &mut self.origin;
         let (title, text, task) = (title.take(), text.take(), task.take());
         open(self);
@@ -120,18 +135,10 @@ impl Session {
             task: None,
             record,
             past: Past::default(),
-            origin: Origin {
-                preset,
-                title: None,
-                text: None,
-                task: None,
-                is_guest: false,
-                commands,
-                awaits_client: false,
-            },
+            origin: Origin { preset, title: None, text: None, task: None, commands, awaits_client: false },
             requests: Requests::default(),
             complaint: None,
-            aside: None,
+            outbox: Outbox::default(),
         };
         session.follow_run();
         session
@@ -169,12 +176,14 @@ impl Session {
             Action::Read { key, at } => self.ask(Operation::Get { key: key.into() }, at),
             Action::Lesson(step) => self.step_lesson(step),
             Action::Task(step) => self.step_task(step),
-            Action::OpenOwnRun => _ = self.open_own_run(),
+            // The page does this, because the run is not in this session.
+            Action::OpenOwnRun => {}
         }
         if self.playback.is_moving() && !was_moving || self.world().now_us() != before_us {
             self.follow_time();
         }
         self.follow_script();
+        self.report_position();
     }
 
     /// Updates everything that depends on the run. Call this when time has passed, and after a jump.
@@ -188,6 +197,7 @@ impl Session {
         }
         self.selected.follow(self.history.world());
         self.follow_draft();
+        self.report_position();
     }
 
     /// Updates what only the panels need.
@@ -257,6 +267,16 @@ impl Session {
         let is_whole = self.history.branch().commands().count() == self.origin.commands;
         let is_same = is_whole && if self.has_lesson() { self.on_script() } else { !self.is_changed() };
         self.origin.text.as_deref().filter(|_| is_same && !self.is_on_side_road())
+    }
+
+    /// Whether time has passed in the run.
+    pub fn is_played(&self) -> bool {
+        self.history.branch().head().at_us > 0
+    }
+
+    /// Whether the user has changed the run since it was opened.
+    pub fn is_changed(&self) -> bool {
+        self.history.branches().count() > 1 || self.history.branch().commands().count() > self.origin.commands
     }
 
     /// The number that decides everything random in the run.

@@ -1,8 +1,8 @@
 //! The selected item, and what belongs to it.
 
 use recraft_checks::lineage::Lineage;
-use recraft_protocol::types::ClusterId;
-use recraft_sim::flight::Flight;
+use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, LogId, NodeId};
+use recraft_sim::flight::{Flight, FlightId};
 use recraft_sim::world::World;
 
 use super::past;
@@ -70,4 +70,37 @@ fn heir(lineage: &Lineage, ended: ClusterId) -> Option<ClusterId> {
     let mut children = lineage.children(ended);
     let heir = children.next()?.cluster;
     children.next().is_none().then_some(heir)
+}
+
+/// A selection as links and the browser's storage have it.
+pub fn selection_numbers(selection: Option<Selection>) -> Vec<u32> {
+    let long = |kind, number: u64| vec![kind, number as u32, (number >> 32) as u32];
+    match selection {
+        None => Vec::new(),
+        Some(Selection::Node(node)) => vec![1, node.0],
+        Some(Selection::Cluster(cluster)) => vec![2, cluster.0],
+        Some(Selection::Client(client)) => vec![3, client.0],
+        Some(Selection::Flight(flight)) => long(4, flight.0),
+        Some(Selection::Event(seq)) => long(5, seq),
+        Some(Selection::Entry(cluster, id)) => {
+            [long(6, id.index), vec![cluster.0, id.at.epoch, id.at.term]].concat()
+        }
+    }
+}
+
+/// Reads these numbers. Unknown ones select nothing.
+pub fn selection_of(numbers: &[u32]) -> Option<Selection> {
+    let long = |low: u32, high: u32| u64::from(low) | u64::from(high) << 32;
+    match *numbers {
+        [1, node] => Some(Selection::Node(NodeId(node))),
+        [2, cluster] => Some(Selection::Cluster(ClusterId(cluster))),
+        [3, client] => Some(Selection::Client(ClientId(client))),
+        [4, low, high] => Some(Selection::Flight(FlightId(long(low, high)))),
+        [5, low, high] => Some(Selection::Event(long(low, high))),
+        [6, low, high, cluster, epoch, term] => {
+            let id = LogId { at: EpochTerm::new(epoch, term), index: long(low, high) };
+            Some(Selection::Entry(ClusterId(cluster), id))
+        }
+        _ => None,
+    }
 }

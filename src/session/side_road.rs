@@ -34,22 +34,33 @@ pub struct Fork {
 
 impl Home {
     pub(super) fn fork(&self) -> Fork {
-        Fork { lesson: self.player.lesson.clone(), place: self.player.place, shared: self.shared }
+        Fork { lesson: self.player.lesson.clone(), place: self.player.reading.place, shared: self.shared }
     }
 }
 
 impl LessonPlayer {
+    /// The player of the side road that begins at the shown beat. `None` if it has no beat that is new.
+    pub(super) fn onto_side_road(&self, side: &Script) -> Option<Self> {
+        let shared = self.lesson.script.shared_beats(side, self.moment_of(self.reading.place));
+        let last = side.beats.get(shared..)?.last()?;
+        // For the reader, it is a part of the lesson.
+        let lesson = Lesson { script: Script { end: last.at, ..side.clone() }, ..(*self.lesson).clone() };
+        let mut aside = Self::new(Rc::new(lesson), self.reading.branch, shared.saturating_sub(1));
+        aside.home = Some(Box::new(Home { player: self.clone(), shared, rewinds: None }));
+        Some(aside)
+    }
+
     pub(super) fn is_rewinding(&self) -> bool {
         self.home.as_ref().is_some_and(|home| home.rewinds.is_some())
     }
 
     /// Whether the previous beat is one of the lesson.
     pub(super) fn begins_side_road(&self, moving: bool) -> bool {
-        self.home.as_ref().is_some_and(|home| self.place + usize::from(moving) <= home.shared)
+        self.home.as_ref().is_some_and(|home| self.reading.place + usize::from(moving) <= home.shared)
     }
 
     pub(super) fn ends_side_road(&self) -> bool {
-        self.home.is_some() && self.place + 1 >= self.lesson.script.beats.len()
+        self.home.is_some() && self.reading.place + 1 >= self.lesson.script.beats.len()
     }
 }
 
@@ -80,15 +91,12 @@ impl Session {
 
     /// Goes on with this script. Returns `false` if it has no beat that is new.
     pub fn take_side_road(&mut self, side: &Script) -> bool {
-        let Some(player) = self.player.clone() else { return false };
-        let shared = player.lesson.script.shared_beats(side, self.history.moment());
-        let Some(last) = side.beats.get(shared..).and_then(<[_]>::last) else { return false };
-        // For the reader, it is a part of the lesson.
-        let lesson = Lesson { script: Script { end: last.at, ..side.clone() }, ..(*player.lesson).clone() };
-        let mut aside = LessonPlayer::new(Rc::new(lesson), player.branch, shared.saturating_sub(1));
-        aside.home = Some(Box::new(Home { player, shared, rewinds: None }));
+        let Some(aside) = self.player.as_ref().and_then(|player| player.onto_side_road(side)) else {
+            return false;
+        };
+        let is_shared = aside.home.as_ref().is_some_and(|home| home.shared > 0);
         self.resume(aside);
-        if shared > 0 {
+        if is_shared {
             self.play_to_next_beat();
         }
         true
@@ -127,7 +135,7 @@ impl Session {
             self.go_home();
             self.play_to_next_beat();
         } else {
-            let way_us = from_us.saturating_sub(home.player.moment_of(home.player.place).at_us);
+            let way_us = from_us.saturating_sub(home.player.moment_of(home.player.reading.place).at_us);
             let at_us = *from_us - (way_us as f64 * *passed_ms / REWIND_MS) as u64;
             self.go_back(Moment::after(at_us));
         }

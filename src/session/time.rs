@@ -151,6 +151,7 @@ impl Session {
 
     pub fn pause(&mut self) {
         self.playback.pause();
+        self.report_position();
     }
 
     pub(super) fn travel(&mut self, travel: Travel) {

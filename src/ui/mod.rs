@@ -5,6 +5,7 @@ pub mod colour;
 pub mod copy_field;
 pub mod dialog;
 pub mod draw;
+pub mod earlier;
 pub mod element;
 pub mod fact;
 pub mod gloss;

@@ -87,7 +87,12 @@ impl Page {
     /// Opens the page with exactly this query.
     pub fn open_as_is(&self, query: &str) -> Outcome {
         let mark = if query.is_empty() { "" } else { "?" };
-        self.go_to(&format!("{}{mark}{query}", self.served.url()))?;
+        let address = format!("{}{mark}{query}", self.served.url());
+        // A browser can take the same address for a reload, after which the page shows its run again.
+        if self.script::<String>("return location.href;")? == address {
+            self.go_to("about:blank")?;
+        }
+        self.go_to(&address)?;
         self.wait_for("the page to be ready (data-ready on its root)", || {
             let ready: bool = self.script("return document.documentElement.dataset.ready === 'true';")?;
             Ok(ready.then_some(()))

@@ -57,6 +57,21 @@ pub struct Script {
     pub end: Moment,
 }
 
+impl Lesson {
+    /// A lesson that belongs neither to the course nor to the library. It has no name and no title.
+    #[must_use]
+    pub const fn of(script: Script) -> Self {
+        Self {
+            name: String::new(),
+            part: None,
+            title: String::new(),
+            about: String::new(),
+            learned: Vec::new(),
+            script,
+        }
+    }
+}
+
 impl Script {
     /// How many beats of a side road the reader has behind them at this moment of this script. If both runs are the same
     /// up to there, the side road goes on from that moment. Otherwise, it begins at its first beat.

@@ -4,13 +4,13 @@ use recraft_sim::command::Command;
 use recraft_words::t;
 use recraft_worker::{Answer, Request};
 
+use crate::activity::Asker;
 use crate::app::App;
 use crate::browser::{self, Fields, Peer, Value};
 use crate::features::sharing::Outcome;
 use crate::features::sharing::model::NewLink;
 use crate::msg::{Msg, StartAt, Waits};
 use crate::page::embed::Embed;
-use crate::page::opening::Asker;
 use crate::session::{Action, Travel};
 use crate::work::{News, Sent, WorkFailure};
 
@@ -20,7 +20,7 @@ impl App {
     /// Called just before the reader opens the whole lab. Adds this run and this moment to the link, which
     /// does not need them before.
     pub fn update_whole_link(&mut self) {
-        if self.page.log.is_some() {
+        if self.page.log().is_some() {
             return;
         }
         let Ok(sent) = NewLink::of(&self.page.session, false, self.page.places.tab) else { return };
@@ -132,7 +132,7 @@ impl App {
             Asked::Load { what, at_us, play } => {
                 return self.load(what, Waits { then: (at_us, play), ..waits.clone() });
             }
-            Asked::Command(text) if self.page.log.is_some() => self.command_log(&text)?,
+            Asked::Command(text) if self.page.log().is_some() => self.command_log(&text)?,
             Asked::Command(text) => {
                 let history = self.page.session.history();
                 let (run, at) = (history.run(), history.moment());
@@ -144,7 +144,7 @@ impl App {
             }
             Asked::Pause => self.play(false)?,
             Asked::Seek(us) => self.seek(us)?,
-            Asked::Act(Action::Lesson(_)) if self.page.log.is_some() => {
+            Asked::Act(Action::Lesson(_)) if self.page.log().is_some() => {
                 return Err(Refusal::impossible(t!("A log has no captions.")));
             }
             Asked::Act(Action::Lesson(_)) if !self.page.session.has_lesson() => {
@@ -160,7 +160,7 @@ impl App {
 
     /// Carries out a line on the log that is shown. Only a condition makes sense there.
     fn command_log(&mut self, line: &str) -> Result<(), Refusal> {
-        let Some(shown) = &mut self.page.log else { return Ok(()) };
+        let Some(shown) = self.page.activities.log_mut() else { return Ok(()) };
         let Some(condition) = line.trim().strip_prefix("until ") else {
             return self.attempt(Action::Do(Command::Heal));
         };
@@ -218,7 +218,7 @@ impl App {
     }
 
     fn seek(&mut self, us: u64) -> Result<(), Refusal> {
-        if let Some(shown) = &self.page.log {
+        if let Some(shown) = self.page.log() {
             let end_us = shown.end_us();
             if us > end_us {
                 let text = t!("That is too far. This log ends at {ms} ms.", ms = end_us / 1000);

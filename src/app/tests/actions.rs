@@ -5,8 +5,7 @@ use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::command::{Command, Part};
 use recraft_sim::presets::Preset;
 
-use super::suggestions;
-use crate::app::panels::Panels;
+use super::{panels_of, suggestions};
 use crate::features::inspector::cards::Inspected;
 use crate::msg::Tab;
 use crate::session::{Action, Editor, Selection, Session, Speed};
@@ -171,7 +170,7 @@ fn suggestions_split_and_merge_a_cluster_as_in_figure_3() {
         let logs: Vec<&str> = cluster.nodes.iter().map(|node| node.log.as_str()).collect();
         assert!(logs.iter().all(|log| *log == logs[0]), "{lines:?}: {logs:?}");
     }
-    assert!(Panels::of(&mut session, Tab::Logs).violations == 0);
+    assert!(panels_of(&mut session, Tab::Logs).violations == 0);
 }
 
 fn halves() -> Vec<Part> {
@@ -229,10 +228,10 @@ fn panels_do_not_change_while_nothing_happens() {
     let mut session = session(Preset::Five);
     play_for_ms(&mut session, 2000);
     session.act(Action::TogglePlay);
-    let panels = Panels::of(&mut session, Tab::Logs);
-    assert!(panels == Panels::of(&mut session, Tab::Logs));
+    let panels = panels_of(&mut session, Tab::Logs);
+    assert!(panels == panels_of(&mut session, Tab::Logs));
     session.act(Action::Select(Some(Selection::Node(NodeId(1)))));
-    assert!(panels != Panels::of(&mut session, Tab::Logs));
+    assert!(panels != panels_of(&mut session, Tab::Logs));
 }
 
 #[test]

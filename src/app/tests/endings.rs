@@ -102,7 +102,7 @@ fn the_release_after_a_scenario_is_recorded_as_a_command() {
     assert_eq!(reached.world().full_hash(), played.world().full_hash());
     let replayed = played.run().play(played.world().now_us());
     assert_eq!(replayed.full_hash(), played.world().full_hash());
-    assert_eq!(played.end(), crate::session::Aside::Gone, "the reader has not changed anything");
+    assert!(!played.is_changed(), "the reader has not changed anything");
     played.act(Action::Travel(Travel::Undo));
     assert_eq!(played.hold(), Some(Hold::Everything));
     let until_us = played.world().now_us() + 1_000_000;

@@ -292,7 +292,7 @@ fn a_library_scenario_has_captions_and_links_to_its_lesson() {
     let mut session = Session::new(Preset::Five, 1);
     session.load(figure_8.run().clone(), 0);
     session.add_captions(captions.clone());
-    assert!(card(&session).is_scenario() && card(&session).name_in_course().is_none());
+    assert!(card(&session).lesson == captions);
     assert_eq!((card(&session).place, session.history().moment()), (0, captions.script.beats[0].at));
     while card(&session).place < captions.script.beats.len() {
         next(&mut session);

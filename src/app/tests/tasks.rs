@@ -11,7 +11,7 @@ use super::suggestions;
 
 use crate::features::offers::model::Offers;
 use crate::session::acts::Act;
-use crate::session::{Action, Preset, Session, Speed, TaskCard, TaskOrigin, TaskPlayer, TaskStep, Travel};
+use crate::session::{Action, Preset, Session, Speed, TaskCard, TaskPlayer, TaskStep, Travel};
 
 const TASK: &str = r#"recraft scenario 1
 nodes 5
@@ -30,7 +30,7 @@ hint "Three."
 fn begin() -> Session {
     let judge = Judge::new(&parse(TASK).expect("a scenario")).expect("a task");
     let mut session = Session::new(Preset::Five, 1);
-    session.play_task(TaskPlayer::new(TaskOrigin::Shared, judge));
+    session.play_task(TaskPlayer::new(judge));
     session
 }
 
@@ -180,7 +180,7 @@ fn the_next_write_is_offered_with_the_first_value_after_start_again() {
     let text = TASK.replace("allow crash, restart\n", "");
     let judge = Judge::new(&parse(&text).expect("a scenario")).expect("a task");
     let mut session = Session::new(Preset::Five, 1);
-    session.play_task(TaskPlayer::new(TaskOrigin::Shared, judge));
+    session.play_task(TaskPlayer::new(judge));
     let write = |session: &Session| Offers::of(session).expect("there is a leader").write;
     let first = write(&session);
     session.act(first.does.clone().expect("it is allowed"));
@@ -215,7 +215,7 @@ fn every_task_of_the_course_can_begin_and_is_not_solved() {
     tasks.retain(|entry| entry.part() == Some(Part::Tasks));
     assert!(!tasks.is_empty());
     for entry in tasks {
-        let task = TaskPlayer::of_course(&entry).expect("it can begin");
+        let task = TaskPlayer::new(Judge::new(entry.scenario()).expect("it can begin"));
         let mut session = Session::new(Preset::Five, 1);
         session.play_task(task);
         assert!(!card(&session).is_solved, "{} is solved at its start", entry.name());

@@ -7,6 +7,7 @@ use recraft_sim::command::Command;
 use recraft_sim::presets::figure_3_script;
 use recraft_telling::words::{Importance, sentence};
 
+use super::panels_of;
 use crate::app::panels::Panels;
 use crate::features::timeline::model::{Band, Timeline};
 use crate::msg::Tab;
@@ -44,7 +45,7 @@ fn after_a_seek_the_panels_match_a_run_without_seeks() {
         for session in [&mut session, &mut straight] {
             session.act(Action::Select(Some(Selection::Node(NodeId(4)))));
         }
-        let (there, expected) = (Panels::of(&mut session, tab), Panels::of(&mut straight, tab));
+        let (there, expected) = (panels_of(&mut session, tab), panels_of(&mut straight, tab));
         let last = |panels: &Panels, steps: bool| -> Vec<String> {
             let of = panels.feed.lines.iter().rev().filter(|line| line.is_major() == steps);
             of.map(|line| format!("{} {}", line.event.seq, line.sentence.text))

@@ -9,6 +9,7 @@ use recraft_search::compare::{CHANGE_US, Means};
 use recraft_words::t;
 use recraft_worker::{Answer, Request};
 
+use crate::activity::Opening;
 use crate::msg::{ComparisonMsg, Msg};
 use crate::page::Page;
 use crate::work::{Job, News, WorkFailure};
@@ -46,8 +47,8 @@ impl Comparison {
                 }
             }
             ComparisonMsg::Load(means) => {
-                let (run, title) = (trials.trial.run(means), title(means));
-                page.open_run(Some(title.into()), |session| session.load(run, CHANGE_US - BEFORE_US));
+                let (run, title) = (Box::new(trials.trial.run(means)), title(means));
+                page.open(Opening::Example { title, run, at_us: CHANGE_US - BEFORE_US, selection: None });
             }
         }
     }

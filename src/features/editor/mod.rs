@@ -6,11 +6,11 @@ pub mod view;
 use recraft_words::t;
 use recraft_worker::{Answer, Request};
 
+use crate::activity::Asker;
 use crate::browser::{self, Timeout};
 use crate::features::sharing::model::NewLink;
 use crate::msg::{Dialog, EditorMsg, Msg, StartAt};
 use crate::page::Page;
-use crate::page::opening::Asker;
 use crate::page::opening::FORWARD;
 use crate::work::{Job, News};
 
@@ -109,7 +109,8 @@ impl Editor {
     /// Prepares the editor: loads the stored text, or a blank lesson.
     pub fn open(&mut self, page: &Page) {
         if !std::mem::replace(&mut self.opened, true) {
-            self.writing = Writing::stored(browser::recall(TEXT_KEY), browser::recall(REPLACED_KEY));
+            self.writing =
+                Writing::stored(browser::recall(TEXT_KEY), browser::recall(REPLACED_KEY).as_deref());
             self.changed(page);
         }
     }
@@ -124,7 +125,7 @@ impl Editor {
 
     fn show_replaced(&mut self, page: &Page) {
         browser::replace_text(WRITING, &self.writing.text);
-        browser::remember(REPLACED_KEY, self.writing.replaced.as_deref());
+        browser::remember(REPLACED_KEY, self.writing.replaced.write().as_deref());
         self.changed(page);
     }
 

@@ -5,6 +5,7 @@
 
 use std::fmt::Write as _;
 
+use crate::ui::earlier::EarlierTexts;
 use recraft_script::parse;
 use recraft_words::t;
 use recraft_worker::{Completion, Flaw};
@@ -98,8 +99,8 @@ pub struct Writing {
     pub text: String,
     /// The text as the page last put it there. If it is still the same, the user has written nothing.
     put: String,
-    /// What the user had written when the page last put another text there.
-    pub replaced: Option<String>,
+    /// What the user had written when the page put another text there.
+    pub replaced: EarlierTexts,
     pub verdict: Verdict,
     /// Whether a link to this text was just copied.
     pub is_copied: bool,
@@ -109,7 +110,8 @@ pub struct Writing {
 
 impl Writing {
     /// The stored texts, or else a new lesson.
-    pub fn stored(text: Option<String>, replaced: Option<String>) -> Self {
+    pub fn stored(text: Option<String>, replaced: Option<&str>) -> Self {
+        let replaced = EarlierTexts::read(replaced);
         Self { text: text.unwrap_or_else(blank), put: blank(), replaced, ..Self::default() }
     }
 
@@ -117,19 +119,14 @@ impl Writing {
     pub fn replace(&mut self, text: String) {
         let before = std::mem::replace(&mut self.text, text);
         if before != std::mem::replace(&mut self.put, self.text.clone()) && before != self.text {
-            self.replaced = Some(before);
+            self.replaced.keep(before);
         }
-    }
-
-    /// What the user had written, unless it is there again.
-    pub fn earlier(&self) -> Option<&str> {
-        self.replaced.as_deref().filter(|earlier| *earlier != self.text)
     }
 
     /// Puts back what the user had written. What the user has written since then is kept in turn.
     pub fn bring_back(&mut self) {
-        if let Some(own) = self.replaced.take() {
-            self.replace(own);
+        if let Some(own) = self.replaced.bring_back(&self.text, self.text != self.put) {
+            self.text = own;
             self.put.clear();
         }
     }
@@ -176,7 +173,7 @@ mod tests {
     use recraft_worker::{Answer, PlayedScenario, Request, serve};
 
     use super::*;
-    use crate::page::opening::{Asker, lesson};
+    use crate::activity::{Asker, Written};
     use crate::session::{Action, LessonStep, Preset, Session};
 
     fn ask(request: &Request) -> Answer {
@@ -198,7 +195,7 @@ mod tests {
     fn the_lesson_template_can_be_played_to_its_end() {
         let played = tale_of(&blank());
         assert!(played.failings.is_empty(), "{:?}", played.failings);
-        let lesson = lesson(&played, Asker::Author);
+        let lesson = std::rc::Rc::new(Written { played, asker: Asker::Author }.lesson());
         let mut session = Session::new(Preset::Five, 1);
         session.play_lesson(lesson.clone(), 0);
         for _ in 0..lesson.script.beats.len() {
@@ -253,22 +250,54 @@ mod tests {
     fn what_the_user_wrote_is_kept_when_the_page_replaces_it() {
         let mut writing = Writing::stored(None, None);
         writing.replace("a lesson".into());
-        assert_eq!(writing.replaced, None, "the user has written nothing yet");
+        assert_eq!(writing.replaced.write(), None, "the user has written nothing yet");
         writing.text.push_str(" of my own");
         writing.replace("the record".into());
         writing.replace("another lesson".into());
-        assert_eq!(writing.replaced.as_deref(), Some("a lesson of my own"));
+        assert_eq!(writing.replaced.write().as_deref(), Some("a lesson of my own"));
         writing.bring_back();
-        assert_eq!((writing.text.as_str(), writing.replaced.as_deref()), ("a lesson of my own", None));
+        assert_eq!(
+            (writing.text.as_str(), writing.replaced.write().as_deref()),
+            ("a lesson of my own", None)
+        );
         writing.replace("once more".into());
-        assert_eq!(writing.replaced.as_deref(), Some("a lesson of my own"), "it is still the user's text");
+        assert_eq!(
+            writing.replaced.write().as_deref(),
+            Some("a lesson of my own"),
+            "it is still the user's text"
+        );
         writing.text.push('!');
         writing.bring_back();
-        assert_eq!(writing.replaced.as_deref(), Some("once more!"));
+        assert_eq!(writing.replaced.write().as_deref(), Some("once more!"));
 
         let mut stored = Writing::stored(Some("mine".into()), None);
         stored.replace("a lesson".into());
-        assert_eq!(stored.replaced.as_deref(), Some("mine"), "written before the page was loaded");
+        assert_eq!(stored.replaced.write().as_deref(), Some("mine"), "written before the page was loaded");
+    }
+
+    #[test]
+    fn no_sequence_of_replacements_and_reloads_loses_a_text() {
+        for seed in 0..50 {
+            let (mut rng, mut writing) = (recraft_sim::rng::Rng::new(seed), Writing::stored(None, None));
+            let mut own = std::collections::BTreeSet::new();
+            for step in 0..30 {
+                match rng.next_u64() % 4 {
+                    0 => {
+                        own.remove(&writing.text);
+                        writing.text += &format!(" {step}");
+                        own.insert(writing.text.clone());
+                    }
+                    1 => writing.replace(format!("template {}", step % 3)),
+                    2 => writing.bring_back(),
+                    _ => writing = Writing::stored(Some(writing.text), writing.replaced.write().as_deref()),
+                }
+            }
+            for _ in 0..30 {
+                own.remove(&writing.text);
+                writing.bring_back();
+            }
+            assert!(own.is_empty(), "seed {seed}: {own:?}");
+        }
     }
 
     #[test]

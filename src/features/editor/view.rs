@@ -59,7 +59,7 @@ pub fn writing(writing: &Writing, course: &Lessons, on: &Callback<Msg>) -> Html 
                         .child(t!("Play this")),
                 ),
         )
-        .child(writing.earlier().map(|_| replaced(on)))
+        .child(writing.replaced.has_other_than(&writing.text).then(|| replaced(on)))
         .child(text(writing, on))
         .child(offers(writing, on))
         .child(div("flaws").id("writing-verdict").role("status").child(verdict(&writing.verdict, on)))

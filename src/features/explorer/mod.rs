@@ -10,10 +10,11 @@ use recraft_search::explore::hunt::Goal;
 use recraft_words::t;
 use recraft_worker::{Answer, Request};
 
+use crate::activity::Opening;
 use crate::browser;
 use crate::msg::{ExplorerMsg, Msg, Tab};
 use crate::page::Page;
-use crate::session::{Action, Selection};
+use crate::session::Selection;
 use crate::work::{Job, News, WorkFailure};
 
 use model::Search;
@@ -62,9 +63,11 @@ impl Explorer {
     /// Opens the found run, just before its result happens.
     fn open_found_run(&self, page: &mut Page) {
         let Some(card) = &self.search.find else { return };
-        page.open_run(Some(t!("Run found by the search").into()), |session| {
-            session.load(card.find.run.clone(), card.before_us());
-            session.act(Action::Select(card.node.map(Selection::Node)));
+        page.open(Opening::Example {
+            title: t!("Run found by the search"),
+            run: Box::new(card.find.run.clone()),
+            at_us: card.before_us(),
+            selection: card.node.map(Selection::Node),
         });
     }
 }

@@ -8,6 +8,7 @@ use recraft_sim::view::ClusterView;
 use recraft_telling::facts::Facts;
 use recraft_words::t;
 
+use crate::activity::{Activities, Activity};
 use crate::features::offers::model::{Offers, led, running};
 use crate::session::acts::{Act, cluster};
 use crate::session::{Action, Editor, Selection, Session};
@@ -16,16 +17,16 @@ use crate::session::{Action, Editor, Selection, Session};
 const SHOWN_MAX: usize = 5;
 
 /// While a lesson asks a question, there are none: they would lead away from it, or give the answer.
-pub fn suggestions(session: &Session, offers: Option<&Offers>) -> Vec<Act> {
+pub fn suggestions(session: &Session, offers: Option<&Offers>, activities: &Activities) -> Vec<Act> {
     if session.lesson().is_some_and(|card| card.asks()) {
         return Vec::new();
     }
     let facts = Facts::of(session.world());
     let clusters = running(session);
     let mut all = Vec::new();
-    // In a guest's run, the way back to the user's own run is the first suggestion. In another run of the
-    // user, it is the last.
-    all.extend(home(session).filter(|_| session.is_guest()));
+    // The way back to the user's own run is the first suggestion. In another run of the user, it is the last.
+    let is_own = matches!(activities.now().activity, Activity::Free);
+    all.extend(home(activities).filter(|_| !is_own));
     all.extend(release(session).or_else(|| play(session, &facts, &clusters)));
     let changes = changes(session, &facts, &clusters);
     let mut faults = Vec::new();
@@ -41,16 +42,16 @@ pub fn suggestions(session: &Session, offers: Option<&Offers>) -> Vec<Act> {
     all.extend(last.into_iter().flatten());
     all.retain(Act::is_possible);
     all.truncate(SHOWN_MAX);
-    if let Some(home) = home(session).filter(|_| !session.is_guest()) {
+    if let Some(home) = home(activities).filter(|_| is_own) {
         all.truncate(SHOWN_MAX - 1);
         all.push(home);
     }
     all
 }
 
-fn home(session: &Session) -> Option<Act> {
+fn home(activities: &Activities) -> Option<Act> {
     let why = t!("It is still as you left it, with all its branches.");
-    session.has_aside().then(|| Act::new(t!("Back to your run"), why, Action::OpenOwnRun))
+    activities.own_run().map(|_| Act::new(t!("Back to your run"), why, Action::OpenOwnRun))
 }
 
 /// Messages that a scenario holds continue by themselves, so this suggestion is only for what the user holds.

@@ -18,6 +18,7 @@ use recraft_sim::command::Command;
 use recraft_words::t;
 use yew::prelude::*;
 
+use crate::activity::{Activity, Asker, Kept};
 use crate::features::introductions;
 use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
 use crate::page::library::scenario;
@@ -55,11 +56,12 @@ pub struct NowYou {
 /// What is around the player.
 #[derive(Clone, Copy)]
 pub struct Around<'a> {
+    pub activity: &'a Activity,
     pub presenting: bool,
-    /// Whether the user's own run is kept aside.
+    /// Whether the user's own run is kept.
     pub kept: bool,
-    /// The title of the lesson or scenario whose caption led here.
-    pub way_back: Option<&'a str>,
+    /// The lesson or scenario whose caption led here.
+    pub way_back: Option<&'a Kept>,
 }
 
 /// The player. `links` are the targets of the shown caption with their titles. `stairs` are below the caption.
@@ -69,14 +71,14 @@ pub fn lesson(
     links: &[(Link, String)],
     stairs: Option<Html>,
     task: Option<NowYou>,
-    Around { presenting, kept, way_back }: Around<'_>,
+    Around { activity, presenting, kept, way_back }: Around<'_>,
     on: &Callback<Msg>,
 ) -> Html {
     let (beats, has_task) = (card.lesson.script.beats.len(), task.is_some());
     let (page, pages) = pages(card);
-    let (name, close, close_title) = if card.is_practice() {
+    let (name, close, close_title) = if activity.question().is_some() {
         (t!("Practice"), t!("Stop practising"), t!("Stop practising; the run stays open"))
-    } else if card.is_scenario() {
+    } else if activity.is_scenario() {
         (t!("Scenario"), t!("Close the captions"), t!("Close the captions; the run stays open"))
     } else {
         (t!("Lesson"), t!("Close the lesson"), t!("Close the lesson; its run stays open"))
@@ -99,7 +101,7 @@ pub fn lesson(
                         .child(el("span").attr("aria-hidden", "true").child("/"))
                         .child(pages),
                 )
-                .child(card.lesson.name.is_empty().then(|| {
+                .child((activity.asker() == Some(Asker::Author)).then(|| {
                     icon_button(Icon::Pen, t!("Edit this lesson"), t!("Edit this lesson"))
                         .id("lesson-edit")
                         .on_click(press(on, Msg::Open(Some(Dialog::Writing))))
@@ -122,29 +124,31 @@ pub fn lesson(
                 .id("lesson-says")
                 .attr("aria-live", "polite")
                 .attr("aria-atomic", "true")
-                .child(says(card, after, has_task))
+                .child(says(card, activity, after, has_task))
                 .child(stairs),
         )
         .child(task.filter(|_| card.is_over()).map(|task| now_you(task, on)))
         .child((!links.is_empty()).then(|| see(links, on)))
-        .child(way_back.map(|title| {
+        .child(way_back.map(|kept| {
             button("button return")
                 .id("lesson-return")
-                .on_click(press(on, Msg::Lessons(LessonsMsg::Return)))
+                .on_click(press(on, Msg::GoBack(kept.visit.number)))
                 .child(Icon::Backward.draw())
-                .child(t!("Back to “{title}”", title))
+                .child(t!("Back to “{title}”", title = kept.run.title()))
         }))
         .child(choices(card, on))
         .child((matches!(after, After::Split) && card.is_over()).then(|| try_it("button", on)))
-        .child((card.is_over() && card.can_be_handed_in() && !matches!(after, After::Again)).then(|| {
-            button("button")
-                .id("lesson-hand-in")
-                .title(t!("Get a code with your answers for your teacher"))
-                .on_click(press(on, Msg::Open(Some(Dialog::HandIn))))
-                .child(t!("Hand in…"))
-        }))
+        .child((card.is_over() && activity.takes_answers(card) && !matches!(after, After::Again)).then(
+            || {
+                button("button")
+                    .id("lesson-hand-in")
+                    .title(t!("Get a code with your answers for your teacher"))
+                    .on_click(press(on, Msg::Open(Some(Dialog::HandIn))))
+                    .child(t!("Hand in…"))
+            },
+        ))
         .child((kept && card.is_over()).then(|| way_home(on)))
-        .child(ways(card, after, has_task, on))
+        .child(ways(card, activity, after, has_task, on))
         .into()
 }
 
@@ -199,7 +203,7 @@ fn now_you(task: NowYou, on: &Callback<Msg>) -> Html {
         .into()
 }
 
-fn says(card: &LessonCard, after: After<'_>, has_task: bool) -> Html {
+fn says(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool) -> Html {
     if card.left {
         return fragment()
             .child(p("caption-text").child(t!("You are exploring on your own.")))
@@ -208,7 +212,7 @@ fn says(card: &LessonCard, after: After<'_>, has_task: bool) -> Html {
             )))
             .into();
     }
-    let Some(says) = card.says() else { return over(card, after, has_task) };
+    let Some(says) = card.says() else { return over(card, activity, after, has_task) };
     match says {
         Says::Caption { text, .. } => fragment()
             .child(title(card, after).filter(|title| *title != text).map(|title| p("asks").child(title)))
@@ -276,7 +280,7 @@ fn verdict(card: &LessonCard, right: &str) -> Html {
     }
 }
 
-fn over(card: &LessonCard, after: After<'_>, has_task: bool) -> Html {
+fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool) -> Html {
     let lesson = &card.lesson;
     let last = match lesson.script.beats.last().map(|beat| &beat.says) {
         Some(Says::Caption { text, .. } | Says::Answer { because: Some(text), .. }) => Some(text),
@@ -285,7 +289,7 @@ fn over(card: &LessonCard, after: After<'_>, has_task: bool) -> Html {
     let end = match last.filter(|_| matches!(after, After::Again)) {
         // In another page, the author's last sentence stays.
         Some(last) => p("caption-text").child(last),
-        None if card.is_scenario() => p("asks").child(t!("This is the end of the scenario.")),
+        None if activity.is_scenario() => p("asks").child(t!("This is the end of the scenario.")),
         None => p("asks").child(t!("You have finished this lesson.")),
     };
     fragment()
@@ -356,11 +360,17 @@ fn try_it(class: &'static str, on: &Callback<Msg>) -> Element {
         .child(t!("Try it yourself"))
 }
 
-fn ways(card: &LessonCard, after: After<'_>, has_task: bool, on: &Callback<Msg>) -> Html {
+fn ways(
+    card: &LessonCard,
+    activity: &Activity,
+    after: After<'_>,
+    has_task: bool,
+    on: &Callback<Msg>,
+) -> Html {
     let over = card.is_over();
     let undecided = card.asks() && !card.choices().is_empty() && card.chosen.is_none();
     let (word, title) = if card.left {
-        let back = if card.is_scenario() { t!("Back to the scenario") } else { t!("Back to the lesson") };
+        let back = if activity.is_scenario() { t!("Back to the scenario") } else { t!("Back to the lesson") };
         (back, t!("Go back to where you stopped (Enter)"))
     } else if card.moving && !over {
         (t!("Skip"), t!("Skip to the end of this step (N)"))

@@ -96,6 +96,15 @@ impl Progress {
         Self(pairs.filter_map(|(name, text)| Some((name.to_owned(), reached(text)?))).collect())
     }
 
+    /// Takes the progress in a stored text. A finished lesson stays finished.
+    pub fn add(&mut self, kept: &str) {
+        for (name, reached) in Self::read(kept).0.iter() {
+            if self.of(name) != Some(Reached::End) {
+                self.0.insert(name.clone(), *reached);
+            }
+        }
+    }
+
     pub fn write(&self) -> String {
         let pairs = self.0.iter().map(|(name, reached)| match reached {
             Reached::Beat(beat) => format!("{name}={beat}"),

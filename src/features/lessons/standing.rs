@@ -1,6 +1,7 @@
 //! How far the reader has come in the open lesson or task. A script for a learning platform gets this: see
 //! [`tell_result`](crate::browser::tell_result).
 
+use crate::activity::Activity;
 use crate::browser::Value;
 use crate::session::{LessonCard, TaskCard};
 
@@ -16,7 +17,7 @@ pub struct Standing {
 }
 
 impl Standing {
-    pub fn of_lesson(card: &LessonCard) -> Self {
+    pub fn of_lesson(card: &LessonCard, activity: &Activity) -> Self {
         let completed = card.place >= card.lesson.script.beats.len();
         let score = match card.questions() {
             0 => f64::from(u8::from(completed)),
@@ -24,17 +25,17 @@ impl Standing {
         };
         Self {
             kind: "lesson",
-            name: card.name_in_course().unwrap_or_default().into(),
+            name: activity.name_in_course().unwrap_or_default().into(),
             title: card.lesson.title.clone(),
             completed,
             score,
         }
     }
 
-    pub fn of_task(card: &TaskCard, title: &str) -> Self {
+    pub fn of_task(card: &TaskCard, title: &str, activity: &Activity) -> Self {
         Self {
             kind: "task",
-            name: card.name_in_course().unwrap_or_default().into(),
+            name: activity.name_in_course().unwrap_or_default().into(),
             title: title.into(),
             completed: card.has_solution,
             score: f64::from(u8::from(card.has_solution)),
@@ -72,7 +73,8 @@ mod tests {
         let lesson = english().swap_remove(1);
         let mut session = Session::new(Preset::Five, 1);
         session.play_lesson(lesson.clone(), 0);
-        let mut standing = Standing::of_lesson(&session.lesson().unwrap());
+        let activity = Activity::Course(lesson.name.clone());
+        let mut standing = Standing::of_lesson(&session.lesson().unwrap(), &activity);
         assert_eq!(
             (standing.name.as_str(), standing.completed, standing.score),
             (lesson.name.as_str(), false, 0.0)
@@ -89,12 +91,12 @@ mod tests {
                 session.act(Action::Lesson(LessonStep::Choose(chosen)));
                 questions += 1;
             }
-            standing = Standing::of_lesson(&session.lesson().unwrap()).after(Some(&standing));
+            standing = Standing::of_lesson(&session.lesson().unwrap(), &activity).after(Some(&standing));
         }
         assert!(questions >= 4);
         assert_eq!((standing.completed, standing.score), (true, (questions - 1) as f64 / questions as f64));
         session.act(Action::Lesson(LessonStep::Again));
-        let again = Standing::of_lesson(&session.lesson().unwrap());
+        let again = Standing::of_lesson(&session.lesson().unwrap(), &activity);
         assert!(!again.completed && again.after(Some(&standing)).completed);
     }
 }

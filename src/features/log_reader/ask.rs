@@ -10,8 +10,8 @@ use crate::ui::press::press;
 
 use super::{FILE_MAX, LogReader, phrases};
 
-/// `has_closed` says whether the user can go back to a log.
-pub fn asking(reader: &LogReader, has_closed: bool, on: &Callback<Msg>) -> Html {
+/// `last_log` is the visit with the log that has left the stage last.
+pub fn asking(reader: &LogReader, last_log: Option<u32>, on: &Callback<Msg>) -> Html {
     let given = on.reform(|files| Msg::Log(LogMsg::Open(files)));
     let chosen = move |event: Event| {
         let given = given.clone();
@@ -31,8 +31,8 @@ pub fn asking(reader: &LogReader, has_closed: bool, on: &Callback<Msg>) -> Html 
                 button("button").id("trace-stop").on_click(press(on, Msg::Log(LogMsg::Stop))).child(t!("Cancel")),
             )
         }))
-        .child(has_closed.then(|| {
-            button("button").id("trace-reopen").on_click(press(on, Msg::Log(LogMsg::Reopen))).child(t!("Open the last log"))
+        .child(last_log.map(|number| {
+            button("button").id("trace-reopen").on_click(press(on, Msg::GoBack(number))).child(t!("Open the last log"))
         }))
         .child(
             el("label").class("field").child(el("span").child(t!("Choose one or more files, or drop them anywhere on the page"))).child(

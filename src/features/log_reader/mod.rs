@@ -14,6 +14,7 @@ use recraft_words::t;
 use recraft_worker::{Answer, LogFile, Request, read_log};
 use yew::AttrValue;
 
+use crate::activity::Opening;
 use crate::browser::{Given, Way, address, pack, save, show_within};
 use crate::features::stage::Stage;
 use crate::msg::{LogMsg, Msg};
@@ -68,7 +69,7 @@ impl LogReader {
                 }
             }
             LogMsg::Line(line) => {
-                let log = page.log.as_ref();
+                let log = page.log();
                 let event = log.and_then(|shown| shown.log.event_at(shown.event(), line));
                 if let Some(event) = event {
                     page.act(Action::Travel(Travel::ToEvent(event as u64)));
@@ -79,11 +80,11 @@ impl LogReader {
             LogMsg::UsePhrases => self.use_phrases(page),
             LogMsg::Linked(link) => self.link = link,
             LogMsg::Save => _ = save("log.svg", "image/svg+xml", &svg(&stage.scene)),
-            LogMsg::Close => page.close_log(),
-            LogMsg::Reopen => {
-                if let Some(log) = page.closed_log.take() {
-                    self.show(log, page);
-                }
+            LogMsg::Close => {
+                page.activities
+                    .came_from()
+                    .iter()
+                    .for_each(|kept| page.on.emit(Msg::GoBack(kept.visit.number)));
             }
         }
     }
@@ -131,7 +132,7 @@ impl LogReader {
         match answer {
             Ok(Answer::LogRead(read)) => match Log::read(files, &read, &phrases::remembered()) {
                 Some(log) => {
-                    self.show(LogSession::new(log), page);
+                    page.open(Opening::Log(Box::new(LogSession::new(log))));
                     self.outcome = Some(Ok(()));
                 }
                 None => self.refuse(WorkFailure::BrokeDown.words().into()),
@@ -145,16 +146,11 @@ impl LogReader {
         }
     }
 
-    fn show(&mut self, log: LogSession, page: &mut Page) {
-        self.make_link(&log.log, page);
-        self.scrolled_to = None;
-        page.show_log(log);
-    }
-
-    /// Creates a link that contains the whole log, if the log is short enough.
-    fn make_link(&mut self, log: &Log, page: &Page) {
-        self.link = None;
-        let Some(text) = log.text().filter(|text| text.len() <= LINKED_MAX) else { return };
+    /// Another activity is on the stage. If it is a log that is short enough, this makes a link with all of it.
+    pub fn begin_again(&mut self, page: &Page) {
+        (self.link, self.scrolled_to) = (None, None);
+        let text = page.log().and_then(|shown| shown.log.text());
+        let Some(text) = text.filter(|text| text.len() <= LINKED_MAX) else { return };
         let on = page.on.clone();
         pack(Way::Pack, text.into(), recraft_share::TEXT_MAX / 2, move |packed| {
             let text = packed.ok().map(|packed| text::write(Packing::Deflated, &packed));
@@ -165,7 +161,7 @@ impl LogReader {
 
     /// Scrolls to the line of the event. Only when the event has changed, so that the user can read other lines.
     pub fn scroll(&mut self, page: &Page) {
-        let event = page.log.as_ref().map(LogSession::event);
+        let event = page.log().map(LogSession::event);
         if std::mem::replace(&mut self.scrolled_to, event) != event && event.is_some() {
             show_within(CURRENT);
         }

@@ -50,7 +50,7 @@ impl Found {
 impl LogReader {
     /// Shows which lines these phrases fit.
     pub fn try_phrases(&mut self, text: String, page: &Page) {
-        let shown = page.log.as_ref().and_then(|shown| shown.log.files().next());
+        let shown = page.log().and_then(|shown| shown.log.files().next());
         let log = self.refused_files.first().or(shown).map_or("", |file| &file.text);
         let phrases = text.lines().map(str::trim).filter(|phrase| !phrase.is_empty());
         let found = phrases.map(|phrase| (phrase.to_owned(), Found::of(phrase, log))).collect();
@@ -62,7 +62,7 @@ impl LogReader {
         let Some(Writing { text, .. }) = &self.writing else { return };
         remember(KEY, Some(&**text).filter(|phrases| !phrases.trim().is_empty()));
         let read = |file: &recraft_worker::LogFile| (file.name.clone(), Some(write(&file.text, text)));
-        let files = match &page.log {
+        let files = match page.log() {
             Some(shown) if self.refused_files.is_empty() => shown.log.files().map(read).collect(),
             _ => self.refused_files.iter().map(read).collect(),
         };

@@ -7,6 +7,7 @@ pub mod view;
 use recraft_words::t;
 use recraft_worker::{Answer, Marked, Marking, Piece, Request, Subject};
 
+use crate::activity::Handout;
 use crate::browser;
 use crate::features::lessons::Lessons;
 use crate::msg::{Dialog, MarksMsg, Msg, Sheet};
@@ -100,14 +101,13 @@ impl Marks {
 
 /// What students can hand in of that which is on the stage, with its name in their hand-ins.
 fn subject(page: &Page, lessons: &Lessons) -> Option<(String, Subject)> {
-    if let Some(quiz) = lessons.practice.quiz_on_stage() {
+    if let Some(quiz) = lessons.practice.quiz_on_stage(page.activity()) {
         return Some(quiz);
     }
-    let (session, task, lesson) = (&page.session, page.session.task(), page.session.lesson());
-    let name = task.as_ref().map_or_else(|| lesson.as_ref()?.name_in_course(), |task| task.name_in_course());
+    let (session, name) = (&page.session, page.activity().name_in_course());
     if let Some(entry) = lessons.all().iter().find(|entry| Some(entry.name()) == name) {
         return Some((entry.name().to_owned(), Subject::Scenario(entry.text())));
     }
-    let text = session.origin.text.as_deref().filter(|_| page.sets_work())?;
+    let Handout::Scenario(text) = page.activity().handout(session)? else { return None };
     Some((session.title().to_string(), Subject::Scenario(text.to_owned())))
 }

@@ -4,18 +4,16 @@ pub mod boxes;
 mod quiz;
 pub mod view;
 
-use recraft_history::lesson::Lesson;
-use recraft_script::lesson::script;
 use recraft_script::library::Entry;
 use recraft_script::practice::quiz::{NAME, Quiz};
 use recraft_script::practice::{Question, new_question, question};
-use recraft_share::hand_in::{Practised, Work};
+use recraft_share::hand_in::Work;
 use recraft_words::t;
 use recraft_worker::Subject;
 
+use crate::activity::{self, Activity, Event, Opening};
 use crate::browser;
 use crate::page::Page;
-use crate::session::{LessonCard, PRACTICE};
 
 use boxes::Boxes;
 use quiz::Taking;
@@ -26,28 +24,12 @@ const KEY: &str = "recraft-practice";
 #[derive(Default)]
 pub struct Practice {
     /// The templates, in the order of the course.
-    kinds: Vec<Entry>,
+    pub kinds: Vec<Entry>,
     boxes: Boxes,
-    /// The question on the stage.
-    open: Option<Asked>,
     /// What the questions of this visit looked like.
     seen: Vec<u64>,
     /// The quiz that a teacher's link asks for.
     quiz: Option<Taking>,
-    /// The answers to quizzes from earlier visits.
-    earlier: Vec<Work>,
-}
-
-struct Asked {
-    /// How a link names it: `03-winner-4711`, or `10` in a quiz.
-    link: String,
-    /// The question as a hand-in has it.
-    practised: Practised,
-    /// The place of the right choice.
-    right: usize,
-    is_in_quiz: bool,
-    /// Whether the reader has gone on to the answer. Later choices do not count.
-    is_closed: bool,
 }
 
 impl Practice {
@@ -56,58 +38,46 @@ impl Practice {
         Self { boxes, ..Self::default() }
     }
 
-    /// A quiz goes on after the answers in these works.
-    pub fn resume(&mut self, works: &[Work]) {
-        self.earlier = works.iter().filter(|work| !work.practised.is_empty()).cloned().collect();
-    }
-
-    pub fn set_kinds(&mut self, kinds: Vec<Entry>) {
-        self.kinds = kinds;
-    }
-
     fn names(&self) -> Vec<&str> {
         self.kinds.iter().map(Entry::name).collect()
     }
 
-    /// Opens a question: the next one, the next one of a kind, or what a link names.
-    pub fn ask(&mut self, wanted: Option<&str>, page: &mut Page) {
-        let quiz = wanted.and_then(|wanted| Some((format!("{NAME}{wanted}"), Quiz::read(wanted)?)));
-        let begins = quiz.is_some();
-        if let Some((of, quiz)) = quiz {
-            let earlier = self.earlier.iter().find(|work| work.of == of).cloned();
-            match Taking::new(quiz, earlier.unwrap_or(Work { of, ..Work::default() }), &self.kinds) {
-                Ok(taking) => self.quiz = Some(taking),
-                Err(why) => return page.refuse(why),
-            }
+    /// Takes the quiz that a link names like this, if it is one. It goes on after its answers in `works`.
+    fn take_quiz(&mut self, link: &str, works: &[Work]) -> Result<bool, String> {
+        let (of, Some(quiz)) = (format!("{NAME}{link}"), Quiz::read(link)) else { return Ok(false) };
+        if self.quiz.as_ref().is_none_or(|taking| taking.work.of != of) {
+            let earlier = works.iter().find(|work| work.of == of).cloned();
+            self.quiz =
+                Some(Taking::new(quiz, earlier.unwrap_or(Work { of, ..Work::default() }), &self.kinds)?);
         }
+        Ok(true)
+    }
+
+    /// Opens a question: the next one, the next one of a kind, or what a link names.
+    pub fn ask(&mut self, wanted: Option<&str>, page: &mut Page, works: &[Work]) {
+        let begins = match wanted.map_or(Ok(false), |wanted| self.take_quiz(wanted, works)) {
+            Ok(begins) => begins,
+            Err(why) => return page.refuse(why),
+        };
         let quiz = self.quiz.as_ref().filter(|quiz| begins || wanted.is_none() && !quiz.is_over());
         let found = match quiz {
             Some(quiz) => quiz.question(&self.kinds, &self.seen, browser::fresh_seed()),
             None => self.question(wanted),
         };
-        let Some((entry, link, question)) = found else {
+        let Some((entry, link, made)) = found else {
             return page.refuse(t!("There is no such question. Choose “Practice” again."));
         };
-        let practised = Practised {
+        let question = activity::Question {
+            link,
             template: entry.name().into(),
-            seed: question.seed(),
-            fingerprint: question.fingerprint(),
-            answer: None,
+            seed: made.seed(),
+            fingerprint: made.fingerprint(),
+            right: made.right,
+            in_quiz: quiz.map(|quiz| quiz.work.practised.len()),
         };
-        let (is_in_quiz, is_closed) = (quiz.is_some(), quiz.is_some_and(Taking::is_over));
-        let title = entry.title().into();
-        self.open = Some(Asked { link, practised, right: question.right, is_in_quiz, is_closed });
-        self.seen.push(question.looks());
-        let lesson = Lesson {
-            name: PRACTICE.into(),
-            part: None,
-            title,
-            about: String::new(),
-            learned: Vec::new(),
-            script: script(question.report),
-        };
-        page.open_question(lesson, question.text, usize::from(is_closed));
-        quiz.into_iter().for_each(Taking::tell);
+        let (title, is_answered) = (entry.title().into(), quiz.is_some_and(Taking::is_over));
+        self.seen.push(made.looks());
+        page.open(Opening::Practice { title, made: Box::new(made), question, is_answered });
     }
 
     fn kind(&self, name: &str) -> Option<&Entry> {
@@ -131,27 +101,38 @@ impl Practice {
         Some((entry, format!("{}-{seed}", entry.name()), question))
     }
 
-    /// Notes the answer as soon as the run begins to show whether it is right.
-    pub fn follow(&mut self, card: Option<&LessonCard>) {
-        let Some(card) = card.filter(|card| card.is_practice()) else { return self.open = None };
-        let closes = !card.left && (card.place > 0 || card.moving && card.chosen.is_some());
-        let Some(asked) = self.open.as_mut().filter(|asked| closes && !asked.is_closed) else { return };
-        asked.is_closed = true;
-        asked.practised.answer = card.chosen.map(|place| place as u32);
-        let is_right = card.chosen == Some(asked.right);
-        if card.chosen.is_some() {
-            self.boxes.note(&asked.practised.template, is_right, browser::today());
+    /// Notes an answer. Returns all answers of the quiz, if it has a new one.
+    pub fn hear(&mut self, event: Event, page: &Page, works: &[Work]) -> Option<&Work> {
+        let question = page.activity().question()?;
+        match event {
+            // The question can come from before a reload, or from another quiz than the latest.
+            Event::Opened if self.take_quiz(&question.link, works) == Ok(true) => {
+                self.quiz.iter().for_each(Taking::tell);
+                None
+            }
+            Event::Answered { chosen } => self.note(question, chosen),
+            _ => None,
+        }
+    }
+
+    fn note(&mut self, question: &activity::Question, chosen: Option<usize>) -> Option<&Work> {
+        let is_right = chosen == Some(question.right);
+        if chosen.is_some() {
+            // Another tab can have stored more.
+            browser::recall(KEY).iter().for_each(|stored| self.boxes = Boxes::read(stored));
+            self.boxes.note(&question.template, is_right, browser::today());
             browser::remember(KEY, Some(&self.boxes.write()));
         }
-        if let Some(quiz) = self.quiz.as_mut().filter(|_| asked.is_in_quiz) {
-            quiz.note(asked.practised.clone(), is_right);
-            quiz.tell();
-        }
+        let quiz = self.quiz.as_mut().filter(|quiz| quiz.waits_for(question))?;
+        quiz.note(question.answered(chosen), is_right);
+        quiz.tell();
+        Some(&quiz.work)
     }
 
     /// Whether the run must wait for a choice. If so, a notice says it. In a quiz, one press too many would cost a point.
     pub fn insists(&self, page: &mut Page) -> bool {
-        let counts = self.open.as_ref().is_some_and(|asked| asked.is_in_quiz && !asked.is_closed);
+        let asked = self.quiz.as_ref().zip(page.activity().question());
+        let counts = asked.is_some_and(|(quiz, question)| quiz.waits_for(question));
         let waits =
             counts && page.session.lesson().is_some_and(|card| card.is_open() && card.chosen.is_none());
         if waits {
@@ -166,24 +147,17 @@ impl Practice {
     }
 
     /// The quiz with its name, if one of its questions is on the stage.
-    pub fn quiz_on_stage(&self) -> Option<(String, Subject)> {
-        let Taking { quiz, work, .. } =
-            self.quiz.as_ref().filter(|_| self.open.as_ref().is_some_and(|asked| asked.is_in_quiz))?;
+    pub fn quiz_on_stage(&self, activity: &Activity) -> Option<(String, Subject)> {
+        let Taking { quiz, work, .. } = activity.question()?.in_quiz.and(self.quiz.as_ref())?;
         Some((
             work.of.clone(),
             Subject::Quiz { title: quiz.title(), templates: quiz.texts(&self.kinds).ok()? },
         ))
     }
 
-    /// The question on the stage, as links name it.
-    pub fn open(&self) -> Option<String> {
-        self.open.as_ref().map(|asked| asked.link.clone())
-    }
-
     /// The lesson that explains the question on the stage.
-    pub fn lesson(&self) -> Option<&str> {
-        let asked = self.open.as_ref()?;
-        self.kind(&asked.practised.template)?.scenario().after.as_deref()
+    pub fn lesson_for(&self, activity: &Activity) -> Option<&str> {
+        self.kind(&activity.question()?.template)?.scenario().after.as_deref()
     }
 
     /// A kind of question for this lesson: the one that was asked longest ago.

@@ -5,6 +5,7 @@ use recraft_script::practice::quiz::{NAME, Quiz};
 use recraft_script::practice::{Question, new_question, with_seed};
 use recraft_share::hand_in::{Practised, Work};
 
+use crate::activity;
 use crate::browser::{self, Value};
 
 pub struct Taking {
@@ -40,6 +41,12 @@ impl Taking {
 
     pub const fn is_over(&self) -> bool {
         self.work.practised.len() >= self.questions()
+    }
+
+    /// Whether the answer to this question would count. The browser's Back button can lead to one that has been replaced.
+    pub fn waits_for(&self, question: &activity::Question) -> bool {
+        let is_next = question.in_quiz == Some(self.work.practised.len()) && !self.is_over();
+        is_next && self.work.of.strip_prefix(NAME) == Some(&question.link)
     }
 
     /// The open question, or else the last one, with its template and the name of the quiz in links. Only the first question

@@ -3,6 +3,7 @@
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
+use crate::activity::{Activity, Question};
 use crate::msg::{Dialog, LessonsMsg, Msg};
 use crate::session::{Action, LessonCard, LessonStep};
 use crate::ui::element::{Element, button, div, fragment, p};
@@ -35,8 +36,13 @@ pub fn start(practice: &Practice, on: &Callback<Msg>) -> Html {
 }
 
 /// Below the text of the card: the assumptions of a question, a way to see the run again, and questions after a lesson.
-pub fn below(practice: &Practice, card: &LessonCard, on: &Callback<Msg>) -> Option<Html> {
-    if card.is_practice() {
+pub fn below(
+    practice: &Practice,
+    card: &LessonCard,
+    activity: &Activity,
+    on: &Callback<Msg>,
+) -> Option<Html> {
+    if let Some(question) = activity.question() {
         let again = card.has_shown_why().then(|| {
             button("button")
                 .id("watch-again")
@@ -47,11 +53,11 @@ pub fn below(practice: &Practice, card: &LessonCard, on: &Callback<Msg>) -> Opti
             p("dim small")
                 .child(t!("Crashed nodes stay down. This is plain Raft, without Pre-Vote and CheckQuorum."))
         });
-        return card
-            .says()
-            .map(|_| fragment().child(assumes).child(again).child(quiz(practice, card, on)).into());
+        return card.says().map(|_| {
+            fragment().child(assumes).child(again).child(quiz(practice, question, card, on)).into()
+        });
     }
-    let kind = practice.kind_after(card.name_in_course().filter(|_| card.is_over())?)?;
+    let kind = practice.kind_after(activity.name_in_course().filter(|_| card.is_over())?)?;
     Some(
         button("button")
             .id("practise-this")
@@ -62,17 +68,15 @@ pub fn below(practice: &Practice, card: &LessonCard, on: &Callback<Msg>) -> Opti
 }
 
 /// How far the quiz has come. After its last question, it can be handed in.
-fn quiz(practice: &Practice, card: &LessonCard, on: &Callback<Msg>) -> Option<Element> {
-    let (quiz, asked) = (practice.quiz.as_ref()?, practice.open.as_ref()?);
-    let (answered, all) = (quiz.work.practised.len(), quiz.questions());
+fn quiz(practice: &Practice, question: &Question, card: &LessonCard, on: &Callback<Msg>) -> Option<Element> {
+    let quiz = practice.quiz.as_ref()?;
+    let all = quiz.questions();
     // The result of the last answer is a secret until the run has shown it.
-    let is_told = quiz.is_over() && !(asked.is_in_quiz && card.asks());
+    let is_told = quiz.is_over() && !(question.in_quiz.is_some() && card.asks());
     let says = if is_told {
         t!("You have finished the quiz. Right answers: {right} of {all}.", right = quiz.right, all)
-    } else if asked.is_in_quiz {
-        t!("Question {number} of {all} in your quiz.", number = answered + usize::from(!asked.is_closed), all)
     } else {
-        return None;
+        t!("Question {number} of {all} in your quiz.", number = all.min(question.in_quiz? + 1), all)
     };
     let hand_in = is_told.then(|| {
         button("button primary")

@@ -13,10 +13,12 @@ use recraft_telling::words::sentence;
 use recraft_words::t;
 use recraft_worker::{Answer, Request};
 
+use crate::activity::Opening;
 use crate::browser;
 use crate::msg::{Msg, RulesMsg, Tab};
 use crate::page::Page;
 use crate::session::{Action, Selection};
+use crate::ui::earlier::EarlierTexts;
 use crate::ui::place::place_of;
 use crate::work::{Job, News};
 
@@ -26,15 +28,17 @@ use view::{CHANGE, CODE};
 /// The least height of the panel in which a rule can be read, in CSS pixels.
 const HEIGHT_PX: f64 = 380.0;
 
-#[derive(Default)]
 pub struct RuleBook {
     pub rules: Rc<Rules>,
-    /// Whether `rules` has what the browser has stored.
-    is_open: bool,
     job: Option<Job>,
 }
 
 impl RuleBook {
+    /// The view can be opened without a message, and must not show another text than the stored one then.
+    pub fn stored() -> Self {
+        Self { rules: Rc::new(stored(Rule::Vote)), job: None }
+    }
+
     pub fn update(&mut self, msg: RulesMsg, page: &mut Page) {
         match msg {
             RulesMsg::Open(rule) => self.open(rule, None, page),
@@ -71,8 +75,8 @@ impl RuleBook {
                 page.places.focus(CHANGE);
             }
             RulesMsg::TakeBack => {
-                let before = self.rules.before.clone().unwrap_or_default();
-                self.replace(before);
+                Rc::make_mut(&mut self.rules).bring_back();
+                self.replace(self.rules.text.clone());
                 Rc::make_mut(&mut self.rules).edits = true;
                 page.places.focus(CODE);
             }
@@ -80,11 +84,9 @@ impl RuleBook {
                 self.replace(self.rules.without_body());
                 let rules = Rc::make_mut(&mut self.rules);
                 (rules.edits, rules.hints) = (true, 0);
-                let run = rules.run_from_the_start();
-                page.open_run(Some(t!("A cluster without this rule").into()), |session| {
-                    session.load(run, 0);
-                    session.act(Action::TogglePlay);
-                });
+                let (title, run) = (t!("A cluster without this rule"), Box::new(rules.run_from_the_start()));
+                page.open(Opening::Example { title, run, at_us: 0, selection: None });
+                page.act(Action::TogglePlay);
                 page.places.focus(CODE);
             }
             RulesMsg::Hint => Rc::make_mut(&mut self.rules).hints += 1,
@@ -121,17 +123,16 @@ impl RuleBook {
         // In a task, the text of the papers is the solution.
         let is_asked = page.session.task().is_some_and(|task| task.rule == Some(rule));
         let decided = decided.filter(|decided| !is_asked || *decided.asked.text != *text_of(rule));
-        let is_shown = std::mem::replace(&mut self.is_open, true) && rule == self.rules.rule;
-        if !is_shown || decided.is_some() || self.rules.decided.is_some() || is_asked {
+        if rule != self.rules.rule || decided.is_some() || self.rules.decided.is_some() || is_asked {
             self.job = None;
-            let mut rules = Rules::of(rule, browser::recall(&key(rule)));
-            rules.before = browser::recall(&key_before(rule));
+            let mut rules = stored(rule);
             if is_asked && !rules.is_changed() {
                 let changed = page.session.world().changed_rules().map(|changed| changed.text().to_owned());
                 rules.text = changed.unwrap_or_else(|| rules.without_body());
             }
             if let Some(decided) = &decided {
-                (rules.text, rules.edits) = (decided.asked.text.to_string(), false);
+                rules.replace(decided.asked.text.to_string());
+                rules.edits = false;
             }
             self.rules = Rc::new(Rules { decided, ..rules });
         }
@@ -158,7 +159,6 @@ impl RuleBook {
     fn replace(&mut self, text: String) {
         self.job = None;
         Rc::make_mut(&mut self.rules).replace(text.clone());
-        browser::remember(&key_before(self.rules.rule), self.rules.before.as_deref());
         self.write(text);
     }
 
@@ -167,6 +167,7 @@ impl RuleBook {
         rules.write(text);
         let kept = rules.is_changed().then_some(rules.text.as_str());
         browser::remember(&key(rules.rule), kept);
+        browser::remember(&key_before(rules.rule), rules.before.write().as_deref());
         if !rules.is_checking() {
             self.job = None;
         }
@@ -206,12 +207,14 @@ fn is_task(rules: &Rules, page: &Page) -> bool {
 
 /// Puts a found run on the stage, just before the promise is broken.
 fn show(broken: &Broken, page: &mut Page) {
-    let find = broken.find.clone();
-    page.open_run(Some(t!("A run that breaks your rule").into()), |session| {
-        let world = find.run.play(find.at_us);
-        let node = world.checks().first_violation().and_then(|violation| violation.nodes.first().copied());
-        session.load(find.run.clone(), find.at_us.saturating_sub(1));
-        session.act(Action::Select(node.map(Selection::Node)));
+    let find = &broken.find;
+    let world = find.run.play(find.at_us);
+    let node = world.checks().first_violation().and_then(|violation| violation.nodes.first().copied());
+    page.open(Opening::Example {
+        title: t!("A run that breaks your rule"),
+        run: Box::new(find.run.clone()),
+        at_us: find.at_us.saturating_sub(1),
+        selection: node.map(Selection::Node),
     });
 }
 
@@ -221,6 +224,12 @@ pub const fn rule_behind(event: &Event) -> Option<Rule> {
         What::Observed { observation, .. } => Rule::behind(observation),
         _ => None,
     }
+}
+
+/// A rule with what the reader has written for it.
+fn stored(rule: Rule) -> Rules {
+    let before = EarlierTexts::read(browser::recall(&key_before(rule)).as_deref());
+    Rules { before, ..Rules::of(rule, browser::recall(&key(rule))) }
 }
 
 /// The storage key of the reader's text for a rule.

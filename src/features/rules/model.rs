@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::ui::earlier::EarlierTexts;
 use recraft_protocol::mistakes::Mistakes;
 use recraft_protocol::rules::Rule;
 use recraft_rules::{Asked, ChangedRules, Flaw, likeness, text_of};
@@ -60,7 +61,7 @@ pub struct Rules {
     /// The text as the reader has changed it.
     pub text: String,
     /// The text of the reader that another one has replaced.
-    pub before: Option<String>,
+    pub before: EarlierTexts,
     /// Whether the reader changes the text, or only reads it.
     pub edits: bool,
     pub decided: Option<Decided>,
@@ -71,18 +72,12 @@ pub struct Rules {
     pub tried: u64,
 }
 
-impl Default for Rules {
-    fn default() -> Self {
-        Self::of(Rule::Vote, None)
-    }
-}
-
 impl Rules {
     /// A rule, with the text that the reader has written earlier.
     pub fn of(rule: Rule, written: Option<String>) -> Self {
         Self {
             rule,
-            before: None,
+            before: EarlierTexts::default(),
             edits: written.is_some(),
             text: written.unwrap_or_else(|| text_of(rule).to_owned()),
             decided: None,
@@ -101,13 +96,22 @@ impl Rules {
 
     /// Puts another text there, and keeps what the reader has written.
     pub fn replace(&mut self, text: String) {
-        let is_own = self.is_changed() && self.text != self.without_body();
-        if text != self.text && is_own {
-            self.before = Some(self.text.clone());
-        } else if self.before.as_ref() == Some(&text) {
-            self.before = None;
+        if text != self.text && self.is_own() {
+            self.before.keep(self.text.clone());
         }
         self.write(text);
+    }
+
+    /// Puts back what the reader had written.
+    pub fn bring_back(&mut self) {
+        let is_own = self.is_own();
+        if let Some(text) = self.before.bring_back(&self.text, is_own) {
+            self.write(text);
+        }
+    }
+
+    fn is_own(&self) -> bool {
+        self.is_changed() && self.text != self.without_body()
     }
 
     pub fn is_changed(&self) -> bool {

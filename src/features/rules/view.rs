@@ -90,7 +90,7 @@ fn reading(rules: &Rules, on: &Callback<Msg>) -> Html {
 
 fn take_back(rules: &Rules, on: &Callback<Msg>) -> Option<Element> {
     let button = || does("button", "rule-take-back", on, RulesMsg::TakeBack).child(t!("Back to your text"));
-    rules.before.is_some().then(button)
+    rules.before.has_other_than(&rules.text).then(button)
 }
 
 fn line(line: &Line) -> Element {

@@ -4,10 +4,10 @@ use recraft_share::hand_in::MARK;
 use recraft_words::t;
 use recraft_worker::{Answer, Flaw, Piece, Request};
 
+use crate::activity::Asker;
 use crate::browser::{self, Given, Timeout};
 use crate::msg::{LogMsg, MarksMsg, Msg, SharingMsg, StartAt};
 use crate::page::Page;
-use crate::page::opening::Asker;
 use crate::ui::words::file_part;
 use crate::work::News;
 

@@ -2,6 +2,7 @@
 
 use recraft_scene::svg::escape;
 
+use crate::activity::Activity;
 use crate::browser::Home;
 use crate::session::Session;
 
@@ -15,15 +16,13 @@ pub struct Named {
 }
 
 impl Named {
-    pub fn of(session: &Session) -> Self {
-        let card = session.lesson().filter(|card| !card.left);
-        let option = card.and_then(|card| match card.name_in_course() {
-            Some(name) => Some(format!("lesson={name}")),
-            None if card.place == 0 && session.text().is_none() => {
-                Some(format!("scenario={}", card.lesson.name))
-            }
-            None => None,
+    pub fn of(activity: &Activity, session: &Session) -> Self {
+        let shows_the_same = session.lesson().is_some_and(|card| match activity {
+            Activity::Course(_) => !card.left,
+            Activity::Library(_) => !card.left && card.place == 0,
+            _ => false,
         });
+        let option = activity.option().filter(|_| shows_the_same);
         Self { title: session.title().to_string(), option }
     }
 }

@@ -15,6 +15,7 @@ use recraft_share::{BODY_MAX, Bad, Packing, Shared, TEXT_MAX, WORTH_PACKING, lib
 use recraft_words::t;
 use yew::Callback;
 
+use crate::activity::Opening;
 use crate::browser::{self, Home, Listener, Timeout, Way, on_drop, on_fragment, pack};
 use crate::features::log_reader::{FILE_MAX as LOG_MAX, LINK as LOG_LINK, LINKED_MAX};
 use crate::features::marks;
@@ -104,6 +105,11 @@ impl Sharing {
         }
     }
 
+    /// Whether a shared run is being played up to its moment.
+    pub const fn is_coming(&self) -> bool {
+        self.coming.is_some()
+    }
+
     /// Whether a shared run or a recording needs more frames.
     pub const fn is_busy(&self) -> bool {
         self.coming.is_some() || self.recording.is_some()
@@ -138,6 +144,8 @@ impl Sharing {
                 }
             }
             SharingMsg::Slow => self.say_slow(page),
+            // The browser's Back button has changed the address, and the page brings its run back.
+            SharingMsg::Address if page.knows_address() => {}
             SharingMsg::Address if browser::fragment().starts_with(WORK_LINK) => {
                 page.on.emit(Msg::Lessons(LessonsMsg::ShowWork(browser::fragment())));
             }
@@ -161,7 +169,8 @@ impl Sharing {
     }
 
     fn show_link(&mut self, link: &str, page: &Page) {
-        let html = html::of(browser::home(), &browser::address(), link, &Named::of(&page.session));
+        let html =
+            html::of(browser::home(), &browser::address(), link, &Named::of(page.activity(), &page.session));
         self.form_mut().html = html.into();
         self.form_mut().link = if link.len() > TEXT_MAX {
             Link::TooLong
@@ -267,16 +276,18 @@ impl Sharing {
             return false;
         }
         let Some(coming) = self.coming.take() else { return false };
-        let mut same = true;
         let (title, tab) = (coming.title.clone(), coming.looks.tab);
-        page.make_way(title.map(Rc::from), |session| same = coming.open_in(session));
+        let mut session = page.session.blank();
+        let same = coming.open_in(&mut session);
+        session.origin.title = title.map(Rc::from);
+        page.open(Opening::Shared(Box::new(session)));
         if let Some(tab) = tab {
             page.places.show(tab);
         }
         if page.embedded.is_none() {
             page.on.emit(Msg::Lessons(LessonsMsg::Recognise));
         } else if let Some(entry) = scenario_with(&page.session.history().run()) {
-            page.captions_of(&entry).into_iter().for_each(|captions| page.session.add_captions(captions));
+            page.recognise(&entry);
         }
         self.recording = None;
         page.places.open(None);

@@ -2,11 +2,9 @@
 //! tab and the selection.
 
 use recraft_history::{History, Moment, Restoring};
-use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, LogId, NodeId};
 use recraft_share::library::LibraryRun;
 use recraft_share::origin::{Origin, in_common};
 use recraft_share::{BODY_MAX, Bad, Packing, Shared, text};
-use recraft_sim::flight::FlightId;
 use recraft_sim::presets::Preset;
 use recraft_sim::run::Run;
 use recraft_words::t;
@@ -14,7 +12,7 @@ use recraft_words::t;
 use crate::browser::{Way, pack};
 use crate::msg::{StartAt, Tab};
 use crate::page::library::{scenario, scenarios};
-use crate::session::{Action, Selection, Session, Speed, Travel};
+use crate::session::{Action, Selection, Session, Speed, Travel, selection_numbers, selection_of};
 
 use super::{RUN_LINK, SCENARIO_LINK};
 
@@ -34,19 +32,7 @@ pub struct Looks {
 impl Looks {
     fn numbers(self) -> Vec<u32> {
         let mut numbers = vec![self.speed.place() as u32, self.tab.map_or(0, Tab::number)];
-        let mut long = |kind, number: u64| numbers.extend([kind, number as u32, (number >> 32) as u32]);
-        match self.selection {
-            None => {}
-            Some(Selection::Node(node)) => numbers.extend([1, node.0]),
-            Some(Selection::Cluster(cluster)) => numbers.extend([2, cluster.0]),
-            Some(Selection::Client(client)) => numbers.extend([3, client.0]),
-            Some(Selection::Flight(flight)) => long(4, flight.0),
-            Some(Selection::Event(seq)) => long(5, seq),
-            Some(Selection::Entry(cluster, id)) => {
-                long(6, id.index);
-                numbers.extend([cluster.0, id.at.epoch, id.at.term]);
-            }
-        }
+        numbers.extend(selection_numbers(self.selection));
         numbers
     }
 
@@ -55,20 +41,7 @@ impl Looks {
         let (seen, selected) = numbers.split_at(numbers.len().min(2));
         let speed = seen.first().map_or_else(Speed::default, |&place| Speed::rung(place as usize));
         let tab = seen.get(1).and_then(|&number| Tab::ALL.iter().copied().find(|tab| tab.number() == number));
-        let long = |low: u32, high: u32| u64::from(low) | u64::from(high) << 32;
-        let selection = match *selected {
-            [1, node] => Some(Selection::Node(NodeId(node))),
-            [2, cluster] => Some(Selection::Cluster(ClusterId(cluster))),
-            [3, client] => Some(Selection::Client(ClientId(client))),
-            [4, low, high] => Some(Selection::Flight(FlightId(long(low, high)))),
-            [5, low, high] => Some(Selection::Event(long(low, high))),
-            [6, low, high, cluster, epoch, term] => {
-                let id = LogId { at: EpochTerm::new(epoch, term), index: long(low, high) };
-                Some(Selection::Entry(ClusterId(cluster), id))
-            }
-            _ => None,
-        };
-        Self { speed, tab, selection }
+        Self { speed, tab, selection: selection_of(selected) }
     }
 }
 
@@ -218,8 +191,10 @@ pub fn start_of(link: &str) -> (&str, StartAt) {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, LogId, NodeId};
     use recraft_share::text::read;
     use recraft_sim::command::Command;
+    use recraft_sim::flight::FlightId;
 
     /// Shares a session's run as a link, and opens the link in another session.
     fn open_shared_link(session: &Session, from_the_beginning: bool) -> Session {

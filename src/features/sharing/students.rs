@@ -4,6 +4,7 @@ use qrcodegen::{QrCode, QrCodeEcc};
 use recraft_words::t;
 use yew::prelude::*;
 
+use crate::activity::Handout;
 use crate::browser::{self, Home};
 use crate::msg::{Dialog, Msg, SharingMsg};
 use crate::page::Page;
@@ -18,16 +19,18 @@ const MARGIN: i32 = 4;
 
 /// Makes the link, if there is something for students on the stage. `number` is that of the link to the run.
 pub(super) fn make_link(page: &Page, number: u32) {
-    let (session, on, query) = (&page.session, page.on.clone(), browser::query());
-    let pair = |name: &str| query.split('&').find(|pair| pair.starts_with(name));
-    let named = pair("lesson=").or(pair("practice="));
-    let query = [named, pair("ask=")].into_iter().flatten().collect::<Vec<_>>().join("&");
-    let address = format!("{}{}{query}", browser::address(), if query.is_empty() { "" } else { "?" });
+    let (on, address, query) = (page.on.clone(), browser::address(), browser::query());
+    let asks = query.split('&').find(|option| option.starts_with("ask="));
     let made = move |link| on.emit(Msg::Sharing(SharingMsg::ForStudents(number, link)));
-    if named.is_some() {
-        made(address);
-    } else if let Some(text) = session.origin.text.as_deref().filter(|_| page.sets_work()) {
-        NewLink::scenario(text).pack(move |link| made(format!("{address}#{link}")));
+    match page.activity().handout(&page.session) {
+        Some(Handout::Option(option)) => {
+            made(format!("{address}?{option}{}", asks.map(|asks| format!("&{asks}")).unwrap_or_default()));
+        }
+        Some(Handout::Scenario(text)) => {
+            let address = address + &asks.map(|asks| format!("?{asks}")).unwrap_or_default();
+            NewLink::scenario(text).pack(move |link| made(format!("{address}#{link}")));
+        }
+        None => {}
     }
 }
 

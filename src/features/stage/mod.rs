@@ -81,8 +81,6 @@ pub struct Stage {
     pub tools: NodeRef,
     pub canvas: NodeRef,
     surface: Option<browser::Stage>,
-    /// The number of the run to which the motion belongs.
-    run: u32,
     /// Whether the reader wants all terms. `None` leaves this to the lesson or task.
     terms: Option<bool>,
     /// The waiting times, while they are in the place of the clusters.
@@ -116,22 +114,20 @@ impl Stage {
         }
     }
 
-    /// Starts again if another run has been opened.
-    pub fn follow_run(&mut self, page: &Page) {
-        if self.run != page.runs {
-            (self.run, self.motion, self.hand) = (page.runs, Motion::new(), Hand::default());
-            (self.drawn, self.terms, self.waits) = (None, None, None);
-        }
+    /// Another activity is on the stage.
+    pub fn begin_again(&mut self) {
+        (self.motion, self.hand) = (Motion::new(), Hand::default());
+        (self.drawn, self.terms, self.waits) = (None, None, None);
     }
 
     /// Measures the waiting times when the story needs them.
-    pub fn follow_story(&mut self, card: Option<&LessonCard>) {
-        let card = card.filter(|card| shows_waits(card));
+    pub fn follow_story(&mut self, card: Option<&LessonCard>, page: &Page) {
+        let card = card.filter(|card| shows_waits(card, page.activity()));
         self.waits = card.and_then(|card| self.waits.take().or_else(|| Bars::of(card)));
     }
 
     fn shows_terms(&self, page: &Page) -> bool {
-        self.terms.unwrap_or_else(|| page.session.needs_terms())
+        self.terms.unwrap_or_else(|| page.activity().needs_terms(&page.session))
     }
 
     pub fn show_whole(&mut self) {
@@ -144,9 +140,8 @@ impl Stage {
 
     /// Draws the stage after this much real time.
     pub fn draw(&mut self, real_ms: f64, page: &Page) {
-        self.follow_run(page);
         let view = self.view(page);
-        if let Some(log) = &page.log {
+        if let Some(log) = page.log() {
             self.scene = logged(&log.moment(), &view);
             if let Some(stage) = &mut self.surface {
                 stage.draw(&self.scene);
@@ -201,7 +196,7 @@ impl Stage {
                 top: self.covered_above(page),
             },
             captions: false,
-            asks: page.session.asks_in_practice(),
+            asks: page.activity().hides_the_answer(&page.session),
             terms: self.shows_terms(page),
             is_puzzle: page.session.lesson().is_some_and(|card| card.lesson.part == Some(Part::Puzzles)),
             runs: playback.is_moving(),
@@ -250,7 +245,7 @@ impl Stage {
 
     /// Explains the badge under the pointer, unless the user is dragging.
     pub fn tip(&self, page: &Page) -> Option<String> {
-        if page.log.is_some() {
+        if page.log().is_some() {
             return None;
         }
         let world = page.session.world();
@@ -293,7 +288,7 @@ impl Stage {
         }
         let Some(gesture) = self.hand.point(phase, pointer, &self.scene) else { return Change::Nothing };
         page.frames.request();
-        if page.log.is_some() {
+        if page.log().is_some() {
             // In a log, nothing can be moved or cut.
             return match gesture {
                 Gesture::Select(target) => {
@@ -507,7 +502,7 @@ fn select(target: Option<Target>, page: &mut Page) {
 
 /// The selected item on the stage.
 fn selected(page: &Page) -> Option<Target> {
-    page.log.as_ref().map_or_else(|| page.session.selected_on_stage(), LogSession::selection)
+    page.log().map_or_else(|| page.session.selected_on_stage(), LogSession::selection)
 }
 
 /// The selected message, if the user can drag it now: it is on hold, or time is paused.
@@ -532,7 +527,7 @@ fn covered(size: (f32, f32), page: &Page) -> (f32, f32) {
         return (0.0, 0.0);
     }
     let touch = usize::from(page.device.has_touch());
-    if page.log.is_some() {
+    if page.log().is_some() {
         let [across, along, ..] = TOOLS[touch];
         return if page.embedded.is_some() { (0.0, 0.0) } else { (across, along) };
     }

@@ -24,7 +24,7 @@ use super::{Stage, within_reach};
 /// `above` is shown on top of the canvas.
 pub fn stage(stage: &Stage, page: &Page, above: Html) -> Html {
     let (on, session) = (&page.on, &page.session);
-    if page.log.is_some() {
+    if page.log().is_some() {
         return div("stage")
             .id("stage")
             .child(picture(stage, page))
@@ -63,7 +63,7 @@ fn picture(stage: &Stage, page: &Page) -> Element {
         (event.button() == 0).then(|| Msg::Point(Phase::Down, pressed(&event)))
     });
     // In an embedded lab and beside a log, the wheel scrolls the page, and zooms only with Ctrl.
-    let scrolls = page.embedded.is_some() || page.log.is_some();
+    let scrolls = page.embedded.is_some() || page.log().is_some();
     let turn = send(on, move |event: WheelEvent| {
         if scrolls && !event.ctrl_key() {
             return None;
@@ -211,7 +211,7 @@ fn planned(draft: Option<&Draft>, only_cuts: Option<&str>, session: &Session, on
 }
 
 fn tools(hand: &Hand, page: &Page) -> Html {
-    let (on, whole, is_run) = (&page.on, hand.camera.is_whole(), page.log.is_none());
+    let (on, whole, is_run) = (&page.on, hand.camera.is_whole(), page.log().is_none());
     let look = |look: StageMsg| press(on, Msg::Stage(look));
     let heal = (is_run && page.session.is_cut()).then(|| page.session.act_on(None, "heal")).flatten();
     div("tools view-tools")

@@ -14,8 +14,9 @@ use recraft_telling::words::lists::{all_of, duration};
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
+use crate::activity::{Activity, Asker};
 use crate::msg::{Dialog, Msg, RulesMsg};
-use crate::session::{Action, TaskCard, TaskGoal, TaskOrigin, TaskStep, Travel};
+use crate::session::{Action, TaskCard, TaskGoal, TaskStep, Travel};
 use crate::ui::element::{button, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, icon_button, presenter_button, press, unless};
@@ -24,14 +25,21 @@ use crate::ui::press::{act, icon_button, presenter_button, press, unless};
 const PIPS_MAX: u32 = 12;
 
 /// `after` leads on when the task is solved.
-pub fn task(card: &TaskCard, title: &str, presenting: bool, after: Html, on: &Callback<Msg>) -> Html {
+pub fn task(
+    card: &TaskCard,
+    activity: &Activity,
+    title: &str,
+    presenting: bool,
+    after: Html,
+    on: &Callback<Msg>,
+) -> Html {
     section("lesson task")
         .id("task")
         .label(t!("Task"))
         .attr("data-state", state(card))
         .attr("data-used", card.actions.len().to_string())
         .attr("data-left", card.left().map(|left| left.to_string()))
-        .child(header(card, title, presenting, on))
+        .child(header(activity, title, presenting, on))
         .child(p("caption-text").id("task-text").child(&card.text))
         .child(
             (card.goals.len() > 1 || card.goals.iter().any(|goal| goal.text != card.text))
@@ -44,9 +52,9 @@ pub fn task(card: &TaskCard, title: &str, presenting: bool, after: Html, on: &Ca
                 .id("task-news")
                 .attr("aria-live", "polite")
                 .attr("aria-atomic", "true")
-                .child(news(card)),
+                .child(news(card, activity)),
         )
-        .child(ways(card, after, on))
+        .child(ways(card, activity, after, on))
         .into()
 }
 
@@ -62,13 +70,13 @@ const fn state(card: &TaskCard) -> &'static str {
     }
 }
 
-fn header(card: &TaskCard, title: &str, presenting: bool, on: &Callback<Msg>) -> Html {
+fn header(activity: &Activity, title: &str, presenting: bool, on: &Callback<Msg>) -> Html {
     el("header")
-        .child(el("h2").child(match card.origin {
-            TaskOrigin::Work(_) => title.to_owned(),
+        .child(el("h2").child(match activity {
+            Activity::Work { .. } => title.to_owned(),
             _ => t!("Task: {title}", title),
         }))
-        .child((card.origin == TaskOrigin::Author).then(|| {
+        .child((activity.asker() == Some(Asker::Author)).then(|| {
             icon_button(Icon::Pen, t!("Edit this task"), t!("Edit this task"))
                 .id("lesson-edit")
                 .on_click(press(on, Msg::Open(Some(Dialog::Writing))))
@@ -144,16 +152,16 @@ fn actions(left: usize, limit: u32) -> Html {
 }
 
 /// What the user must know now. Screen readers read it when it changes.
-fn news(card: &TaskCard) -> Html {
+fn news(card: &TaskCard, activity: &Activity) -> Html {
     if card.shows_film {
         return p("asks")
-            .child(match &card.origin {
-                TaskOrigin::Work(name) => t!("This is the solution of {name}.", name),
-                _ => t!("This is your solution.").to_owned(),
+            .child(match activity.student() {
+                Some(name) => t!("This is the solution of {name}.", name),
+                None => t!("This is your solution.").to_owned(),
             })
             .into();
     }
-    if let TaskOrigin::Work(name) = &card.origin {
+    if let Some(name) = activity.student() {
         let text = if card.is_solved {
             t!("{name} has reached the goal.", name)
         } else {
@@ -201,7 +209,7 @@ fn hints(card: &TaskCard) -> Html {
         .into()
 }
 
-fn ways(card: &TaskCard, after: Html, on: &Callback<Msg>) -> Html {
+fn ways(card: &TaskCard, activity: &Activity, after: Html, on: &Callback<Msg>) -> Html {
     let way =
         |id: &'static str, step: TaskStep| button("button").id(id).on_click(act(on, Action::Task(step)));
     let again = || way("task-again", TaskStep::Again).child(t!("Start again"));
@@ -212,7 +220,7 @@ fn ways(card: &TaskCard, after: Html, on: &Callback<Msg>) -> Html {
             .on_click(press(on, Msg::Open(Some(Dialog::HandIn))))
             .child(t!("Hand in…"))
     };
-    let is_own = !matches!(card.origin, TaskOrigin::Work(_));
+    let is_own = activity.student().is_none();
     if card.is_solved || card.shows_film {
         return div("task-ways")
             .child(div("ways").child(watch()).child(is_own.then(|| hand_in().class("primary"))))

@@ -10,6 +10,7 @@ use recraft_telling::words::outside::command_words;
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
+use crate::activity::Event;
 use crate::browser::{self, value_of};
 use crate::features::sharing::WORK_LINK;
 use crate::msg::{HandInMsg, Msg};
@@ -38,10 +39,8 @@ const CODE: &str = "hand-in-code";
 #[derive(Default)]
 pub struct HandIn {
     works: Works,
-    /// The run on the stage, and whether it is a task, when the stored work was last looked up.
-    looked_up: (u32, bool),
-    /// How many actions the kept attempt has.
-    actions: usize,
+    /// What the storage had when this page last read or wrote it.
+    stored: Option<String>,
     title: String,
     is_solved: Option<bool>,
     work: Option<Work>,
@@ -65,70 +64,76 @@ pub struct HandIn {
 
 impl HandIn {
     pub fn stored(asks: Option<Asks>) -> Self {
-        let mut works = browser::recall(WORK_KEY).as_deref().map(Works::stored).unwrap_or_default();
+        let stored = browser::recall(WORK_KEY);
+        let mut works = stored.as_deref().map(Works::stored).unwrap_or_default();
         let student = browser::recall(STUDENT_KEY);
         let student = student.as_deref().and_then(|student| student.split_once('\n'));
         if let Some((id, name)) = student {
             works.belong_to(id, name);
         }
-        Self { works, asks, is_known: student.is_some(), ..Self::default() }
+        Self { works, stored, asks, is_known: student.is_some(), ..Self::default() }
     }
 
-    /// Keeps the answers, or the latest attempt, of the lesson or task on the stage. If it has just been opened, gets
-    /// the solution or the unfinished attempt of an earlier visit.
-    pub fn follow(&mut self, page: &mut Page) {
-        let session = &mut page.session;
-        if !session.has_task() && !session.has_lesson() {
-            return;
-        }
-        let now = (page.runs, session.has_task());
-        if std::mem::replace(&mut self.looked_up, now) != now {
-            let earlier = on_stage(session).and_then(|work| self.works.of(&work.of)?.played.clone());
-            if let Some(played) = earlier {
+    /// Keeps the answers, or the latest attempt, of the lesson or task on the stage.
+    pub fn hear(&mut self, event: Event, page: &mut Page) {
+        let Some(work) = on_stage(page.activity(), &page.session) else { return };
+        let is_figure = page.embedded.is_some() && page.activity().is_scenario();
+        let (session, earlier) = (&mut page.session, self.works.of(&work.of));
+        match event {
+            Event::Opened | Event::TaskBegun => {
+                let Some(played) = earlier.and_then(|work| work.played.clone()) else { return };
                 let attempt = Solution { run: played.run, end: played.at };
                 session.restore_solution(attempt.clone());
-                if session.task().is_some_and(|card| !card.has_solution) {
+                if event == Event::TaskBegun && session.task().is_some_and(|card| !card.has_solution) {
                     session.continue_attempt(attempt);
                 }
             }
-        }
-        let Some(work) = on_stage(session) else { return };
-        // An attempt changes with each moment, so it is kept only after an action, and when the run stands still.
-        let is_worth_keeping = session.task().is_none_or(|card| {
-            let actions = card.actions.len();
-            let has_acted = std::mem::replace(&mut self.actions, actions) != actions;
-            let is_begun = actions > 0 || self.works.of(&work.of).is_some();
-            card.has_solution || (is_begun && (has_acted || !session.playback().is_moving()))
-        });
-        if is_worth_keeping && self.works.note(work) {
-            self.store();
+            // Nobody hands in the answers to a figure.
+            Event::Answered { .. } if is_figure => {}
+            Event::Answered { .. } | Event::Solved => self.keep(work),
+            Event::Changed
+                if session.task().is_some_and(|card| !card.actions.is_empty() || earlier.is_some()) =>
+            {
+                self.keep(work);
+            }
+            Event::Changed | Event::BeatReached | Event::Chosen | Event::Closed => {}
         }
     }
 
-    /// The work of earlier visits.
+    /// All work of the user, also that of earlier visits.
     pub fn works(&self) -> &[Work] {
         &self.works.0.works
     }
 
-    /// Keeps the answers to a quiz.
-    pub fn follow_quiz(&mut self, quiz: Option<&Work>) {
-        if let Some(work) = quiz
-            && self.works.note(work.clone())
-        {
+    pub fn keep(&mut self, work: Work) {
+        self.take_stored();
+        if self.works.note(work) {
             self.store();
         }
     }
 
-    fn store(&self) {
+    /// Takes what the user has done in another tab since, so that this one does not overwrite it.
+    fn take_stored(&mut self) {
+        let stored = browser::recall(WORK_KEY);
+        if stored != self.stored {
+            stored.iter().for_each(|text| self.works.add(Works::stored(text)));
+            self.stored = stored;
+        }
+    }
+
+    fn store(&mut self) {
+        self.take_stored();
         if let Some(text) = self.works.write() {
             browser::remember(WORK_KEY, Some(&text));
+            self.stored = browser::recall(WORK_KEY);
         }
     }
 
     /// Prepares the dialog for the lesson or task on the stage, or else for the quiz.
     pub fn open(&mut self, page: &Page, quiz: Option<&Work>) {
-        self.work =
-            on_stage(&page.session).map(|work| self.works.with_earlier(work)).or_else(|| quiz.cloned());
+        self.work = on_stage(page.activity(), &page.session)
+            .map(|work| self.works.with_earlier(work))
+            .or_else(|| quiz.cloned());
         let begins = page.session.task_begins().map_or(0, |begins| begins.given);
         let played = self.work.as_ref().and_then(|work| work.played.as_ref());
         let commands = played.map_or(&[][..], |played| &played.run.commands).iter().skip(begins);
@@ -141,7 +146,7 @@ impl HandIn {
         self.write();
     }
 
-    pub fn update(&mut self, msg: HandInMsg) {
+    pub fn update(&mut self, msg: HandInMsg, page: &mut Page) {
         match msg {
             HandInMsg::Name(name) => {
                 self.works.0.name = name.chars().take(NAME_MAX).collect();
@@ -157,6 +162,7 @@ impl HandIn {
             HandInMsg::NotYou(asks) => self.not_you = asks,
             HandInMsg::Afresh => {
                 browser::forget(&OWN_KEYS);
+                page.leave_tab();
                 browser::reload();
             }
             HandInMsg::Everything(everything) => {
@@ -232,7 +238,7 @@ pub fn hand_in(state: &HandIn, on: &Callback<Msg>) -> Html {
         .child(state.asks.map(|asks| id_field(state, asks, on)))
         .child((others > 0).then(|| {
             let everything = !state.everything;
-            let change = on.reform(move |_: Event| Msg::HandIn(HandInMsg::Everything(everything)));
+            let change = on.reform(move |_: yew::Event| Msg::HandIn(HandInMsg::Everything(everything)));
             checkbox("hand-in-everything", state.everything, change).child(tn!(
                 others,
                 "Add {count} other lesson or task that you have worked on",

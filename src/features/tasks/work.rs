@@ -4,20 +4,15 @@
 
 use recraft_share::hand_in::{Answer, HandIn, Played, Work, read};
 
-use crate::session::{Session, Solution, TaskOrigin};
+use crate::activity::Activity;
+use crate::session::{Session, Solution};
 
-/// The work on the stage. `None` if there is neither a lesson nor a task.
-pub fn on_stage(session: &Session) -> Option<Work> {
-    if let Some(card) = session.task() {
-        if matches!(card.origin, TaskOrigin::Work(_)) {
-            return None;
-        }
-        let of = card.name_in_course().map_or_else(|| session.title().to_string(), str::to_owned);
-        let Solution { run, end } = session.attempt()?;
+/// The user's work on the stage. `None` if there is neither a lesson nor a task.
+pub fn on_stage(activity: &Activity, session: &Session) -> Option<Work> {
+    let of = activity.counts_as(session).filter(|_| session.has_task() || session.has_lesson())?;
+    if let Some(Solution { run, end }) = session.attempt() {
         return Some(Work { of, played: Some(Played { run, at: end }), ..Work::default() });
     }
-    let card = session.lesson().filter(|card| !card.is_practice())?;
-    let of = card.name_in_course().unwrap_or(&card.lesson.title).to_owned();
     let answer = |chosen: Option<usize>| chosen.map_or(Answer::Nothing, |place| Answer::Choice(place as u32));
     Some(Work { of, answers: session.answers().into_iter().map(answer).collect(), ..Work::default() })
 }
@@ -39,6 +34,16 @@ impl Works {
             self.0.works.clear();
         }
         (self.0.id, self.0.name) = (id.to_owned(), name.to_owned());
+    }
+
+    /// Takes the later work of another tab, unless it belongs to another student.
+    pub fn add(&mut self, other: Self) {
+        if other.0.id == self.0.id || other.0.id.is_empty() || self.0.id.is_empty() {
+            other.0.works.into_iter().for_each(|work| _ = self.note(work));
+            if self.0.name.is_empty() {
+                self.0.name = other.0.name;
+            }
+        }
     }
 
     /// `None` if it is too long to be stored.

@@ -35,7 +35,7 @@ impl Scrubbing {
     pub fn follow_pointer(&mut self, page: &mut Page) -> bool {
         let Some(us) = self.to_us.take() else { return false };
         let travel = Action::Travel(Travel::To(us));
-        match &mut page.log {
+        match page.activities.log_mut() {
             Some(log) => log.act(&travel),
             None => page.session.act(travel),
         }
@@ -44,7 +44,7 @@ impl Scrubbing {
 
     /// Moves the thumb to the present moment.
     pub fn place_thumb(&mut self, page: &Page) {
-        let (now_us, span_us) = if let Some(log) = &page.log {
+        let (now_us, span_us) = if let Some(log) = page.log() {
             (log.now_us(), log.end_us().max(1))
         } else {
             let history = page.session.history();

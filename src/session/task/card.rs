@@ -6,12 +6,10 @@ use recraft_script::task::ActionKind;
 use recraft_telling::words::lists::sentence;
 use recraft_telling::words::outside::command_words;
 
-use super::TaskOrigin;
 use crate::session::Session;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct TaskCard {
-    pub origin: TaskOrigin,
     /// What to do.
     pub text: String,
     /// What the user may do. If it is empty, everything except changes of the settings.
@@ -48,10 +46,6 @@ pub struct Goal {
 }
 
 impl TaskCard {
-    pub fn name_in_course(&self) -> Option<&str> {
-        if let TaskOrigin::Course(name) = &self.origin { Some(name) } else { None }
-    }
-
     /// How many actions are left, if there is a limit.
     pub fn left(&self) -> Option<usize> {
         self.actions_max.map(|limit| (limit as usize).saturating_sub(self.actions.len()))
@@ -81,9 +75,8 @@ impl Session {
         let now = self.history.moment();
         let done = self.history.branch().commands().enumerate().take(now.given).skip(begins.given);
         let done = done.take(if verdict.is_solved() { verdict.actions as usize } else { usize::MAX });
-        let shown = player.hints.min(task.hints.len());
+        let shown = player.trying.hints.min(task.hints.len());
         Some(TaskCard {
-            origin: player.origin.clone(),
             text: task.text.clone(),
             allowed: task.allowed.clone(),
             actions: done
@@ -108,7 +101,7 @@ impl Session {
             rule: task.goals.iter().find_map(|goal| goal.condition.rule()),
             more_hints: task.hints.len() - shown,
             is_solved: verdict.is_solved(),
-            has_solution: player.solution.is_some(),
+            has_solution: player.trying.solution.is_some(),
             shows_film: self.shows_film(),
             is_early: now < begins,
         })

@@ -14,7 +14,7 @@ impl Session {
     /// Shows the latest solution from its start.
     pub(super) fn watch_solution(&mut self) {
         let Some(task) = &self.task else { return };
-        let Some(Solution { run, end }) = task.solution.clone() else { return };
+        let Some(Solution { run, end }) = task.trying.solution.clone() else { return };
         let begins = task.judge.begins();
         let has_it = |branch: &&Branch| {
             branch.head() >= end && branch.commands().take(end.given).eq(run.commands.iter())
@@ -41,14 +41,7 @@ impl Session {
         }
         let says = || Says::Caption { text: String::new(), shows: Vec::new(), see: Vec::new() };
         let beats = steps.into_iter().map(|at| Beat { at, says: says() }).collect();
-        let lesson = Lesson {
-            name: String::new(),
-            part: None,
-            title: String::new(),
-            about: String::new(),
-            learned: Vec::new(),
-            script: Script { run, beats, end },
-        };
+        let lesson = Lesson::of(Script { run, beats, end });
         self.player = Some(LessonPlayer::film(Rc::new(lesson), self.history.branch().id()));
         self.playback.speed = Speed::default();
         self.history.seek(begins);

@@ -10,44 +10,38 @@
 mod card;
 mod film;
 
-use std::rc::Rc;
-
 use recraft_history::{BranchId, Moment};
-use recraft_script::library::Entry;
 use recraft_script::model::{ClusterFact, Condition};
 use recraft_script::task::{ActionKind, Judge, Task, Verdict};
+use recraft_sim::code_of_record;
 use recraft_sim::run::Run;
 use recraft_words::t;
 
 use super::Session;
 use super::action::TaskStep;
+use super::event::Event;
 
 pub use card::{Goal, TaskCard};
 
-/// Where a task comes from.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum TaskOrigin {
-    /// The course has a task with this name.
-    Course(Rc<str>),
-    /// The author is trying it.
-    Author,
-    /// A link, a file or the embedding page.
-    Shared,
-    /// It shows what this student has handed in.
-    Work(Rc<str>),
-}
-
 /// A task, and how far the user has come.
 pub struct TaskPlayer {
-    origin: TaskOrigin,
-    judge: Judge,
+    pub(super) judge: Judge,
     verdict: Verdict,
     /// The moment of the verdict, and its branch.
-    judged: Option<(BranchId, Moment)>,
+    pub(super) judged: Option<(BranchId, Moment)>,
+    pub(super) trying: Trying,
+}
+
+/// What the user has done in a task, besides the run.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Trying {
     /// How many hints the user has seen.
     hints: usize,
     solution: Option<Solution>,
 }
+
+code_of_record!(Trying { hints, solution });
+code_of_record!(Solution { run, end });
 
 /// A run that solves the task, up to the moment at which the last goal was reached.
 #[derive(Clone, Debug, PartialEq)]
@@ -57,28 +51,12 @@ pub struct Solution {
 }
 
 impl TaskPlayer {
-    pub fn new(origin: TaskOrigin, judge: Judge) -> Self {
-        Self { origin, judge, verdict: Verdict::default(), judged: None, hints: 0, solution: None }
-    }
-
-    /// A task of the course.
-    ///
-    /// # Errors
-    /// Says why the task cannot begin. A test makes sure that the tasks of the course can.
-    pub fn of_course(entry: &Entry) -> Result<Self, String> {
-        Judge::new(entry.scenario()).map(|judge| Self::new(TaskOrigin::Course(entry.name().into()), judge))
+    pub fn new(judge: Judge) -> Self {
+        Self { judge, verdict: Verdict::default(), judged: None, trying: Trying::default() }
     }
 
     fn task(&self) -> &Task {
         self.judge.task()
-    }
-
-    pub const fn has_solution(&self) -> bool {
-        self.solution.is_some()
-    }
-
-    pub fn with_origin(self, origin: TaskOrigin) -> Self {
-        Self { origin, ..self }
     }
 
     /// Whether its goals are about rules or logs. Then the terms say more than the data.
@@ -101,12 +79,15 @@ impl Session {
         let history = task.judge.watch(task.judge.start().clone());
         self.load_history(history, task.judge.begins().at_us);
         self.task = Some(task);
+        // The start is no attempt: it would replace the one of an earlier visit.
+        self.outbox.events.retain(|event| *event != Event::Changed);
+        self.outbox.push(Event::TaskBegun);
         self.follow_run();
     }
 
     /// Whether the lesson or the task needs the terms of all nodes and entries on the stage.
     pub fn needs_terms(&self) -> bool {
-        self.lesson().is_some_and(|card| card.shows_terms() || card.is_practice())
+        self.lesson().is_some_and(|card| card.shows_terms())
             || self.task.as_ref().is_some_and(TaskPlayer::needs_terms)
     }
 
@@ -117,7 +98,7 @@ impl Session {
     /// The latest solution of the user for the task on the stage. Without one, it is the present attempt.
     pub fn attempt(&self) -> Option<Solution> {
         let task = self.task.as_ref()?;
-        task.solution.clone().or_else(|| {
+        task.trying.solution.clone().or_else(|| {
             let (mut run, end) = (self.history.run(), self.history.moment().max(task.judge.begins()));
             run.commands.truncate(end.given);
             Some(Solution { run, end })
@@ -128,7 +109,7 @@ impl Session {
     pub fn show_attempt(&mut self, attempt: Solution) {
         let end = attempt.end;
         self.restore_solution(attempt.clone());
-        if self.task.as_ref().is_some_and(|task| task.solution.is_some()) {
+        if self.task.as_ref().is_some_and(|task| task.trying.solution.is_some()) {
             return self.watch_solution();
         }
         self.open_attempt(|_| attempt.run);
@@ -138,10 +119,11 @@ impl Session {
 
     /// Takes a solution from an earlier visit, if it still solves the task.
     pub fn restore_solution(&mut self, Solution { run, end }: Solution) {
-        if let Some(task) = self.task.as_mut().filter(|task| task.solution.is_none())
+        if let Some(task) = self.task.as_mut().filter(|task| task.trying.solution.is_none())
             && task.judge.judge(&run, end).is_solved()
         {
-            task.solution = Some(Solution { run, end });
+            task.trying.solution = Some(Solution { run, end });
+            self.outbox.push(Event::Solved);
         }
     }
 
@@ -174,7 +156,8 @@ impl Session {
         let end = Moment { at_us, given: begins.given + task.verdict.actions as usize };
         let mut run = self.history.run();
         run.commands.truncate(end.given);
-        task.solution = Some(Solution { run, end });
+        task.trying.solution = Some(Solution { run, end });
+        self.outbox.push(Event::Solved);
         if self.playback.is_moving() {
             self.playback.pause();
             self.history.seek(end);
@@ -216,7 +199,7 @@ impl Session {
             }
             TaskStep::Hint => {
                 if let Some(task) = &mut self.task {
-                    task.hints = (task.hints + 1).min(task.task().hints.len());
+                    task.trying.hints = (task.trying.hints + 1).min(task.task().hints.len());
                 }
             }
             TaskStep::Again => self.start_task_again(),

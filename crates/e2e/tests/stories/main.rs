@@ -18,6 +18,7 @@ mod hold;
 mod host;
 mod inspector;
 mod introductions;
+mod keeping;
 mod keyboard;
 mod lessons;
 mod loading;

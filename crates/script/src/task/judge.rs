@@ -68,8 +68,14 @@ impl Judge {
     /// A history of this run that the judge watches. It stops where the run solves the task.
     #[must_use]
     pub fn watch(&self, run: Run) -> History {
+        History::watched(run, self.watcher())
+    }
+
+    /// The watcher for a history that is made in another way.
+    #[must_use]
+    pub fn watcher(&self) -> Box<dyn Watch> {
         let (never, rules) = (self.task().never.len(), self.rules.clone());
-        let begun = Progress {
+        Box::new(Progress {
             rules,
             given: 0,
             has_begun: false,
@@ -77,8 +83,7 @@ impl Judge {
             goal_since_us: None,
             never_since_us: vec![None; never],
             next_us: None,
-        };
-        History::watched(run, Box::new(begun))
+        })
     }
 
     /// The verdict on a [watched](Self::watch) history, up to its cursor.

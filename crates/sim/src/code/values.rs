@@ -33,6 +33,17 @@ impl Code for u32 {
     }
 }
 
+impl Code for usize {
+    fn write(&self, out: &mut Vec<u8>) {
+        (*self as u64).write(out);
+    }
+
+    /// The same numbers are valid in each program, also in the page.
+    fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        u32::read(from).map(|number| number as Self)
+    }
+}
+
 impl Code for bool {
     fn write(&self, out: &mut Vec<u8>) {
         out.push(u8::from(*self));

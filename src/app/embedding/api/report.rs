@@ -19,7 +19,7 @@ pub(super) const EVENTS_MAX: usize = 200;
 /// The whole state of what is on the stage: the clock, clusters, nodes, violations, and a hash.
 pub fn state(page: &Page) -> Value {
     let Value::Record(mut fields) = clock(page) else { return Value::Nothing };
-    fields.extend(match &page.log {
+    fields.extend(match page.log() {
         Some(shown) => log::fields(shown),
         None => of_run(&page.session),
     });
@@ -42,7 +42,7 @@ fn of_run(session: &Session) -> Vec<(&'static str, Value)> {
 /// The clock: the present time, the end of the played part, and the speed.
 pub fn clock(page: &Page) -> Value {
     let (session, playback) = (&page.session, page.playback());
-    let (now_us, head_us) = page.log.as_ref().map_or_else(
+    let (now_us, head_us) = page.log().map_or_else(
         || (session.world().now_us(), session.history().branch().head().at_us),
         |shown| (shown.now_us(), shown.end_us()),
     );
@@ -50,19 +50,19 @@ pub fn clock(page: &Page) -> Value {
         ("ms", Value::ms(now_us)),
         ("headMs", Value::ms(head_us)),
         ("playing", Value::Flag(playback.is_playing())),
-        ("held", Value::Flag(page.log.is_none() && session.world().is_held())),
+        ("held", Value::Flag(page.log().is_none() && session.world().is_held())),
         ("speed", Value::Number(playback.speed.factor())),
     ])
 }
 
 /// The number of the last event that has happened.
 pub fn last_seq(page: &Page) -> u64 {
-    page.log.as_ref().map_or_else(|| page.session.world().last_seq(), |shown| shown.event() as u64 + 1)
+    page.log().map_or_else(|| page.session.world().last_seq(), |shown| shown.event() as u64 + 1)
 }
 
 /// The events of this level after the event number `after`, oldest first.
 pub fn happenings(page: &Page, after: u64, level: Level) -> Vec<Value> {
-    match &page.log {
+    match page.log() {
         Some(shown) => log::happenings(shown, after, level),
         None => of_lines(&page.session.feed().lines, after, level),
     }

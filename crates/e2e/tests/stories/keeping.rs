@@ -1,0 +1,262 @@
+//! Nobody loses work: reloads, the browser's Back and Forward, other tabs, other languages, and storage that fails.
+
+use recraft_e2e::{Outcome, Page, in_each_browser, key};
+use recraft_share::hand_in::{Answer, read};
+
+const LESSON: &str = "02-leader-election";
+
+fn wait_until(page: &Page, condition: &str) -> Outcome {
+    page.wait_for(condition, || Ok(page.script::<bool>(&format!("return {condition};"))?.then_some(())))
+}
+
+/// Runs a script that loads the page again, and waits for the new page.
+fn load_again(page: &Page, with: impl FnOnce() -> Outcome) -> Outcome {
+    page.script::<()>("window.isOld = true;")?;
+    with()?;
+    wait_until(page, "!window.isOld && document.documentElement.dataset.ready === 'true'")
+}
+
+fn reload(page: &Page) -> Outcome {
+    load_again(page, || page.script("location.reload();"))
+}
+
+fn crash(page: &Page, node: u32) -> Outcome {
+    page.press(&format!("{node}c"))?;
+    page.find(&format!("#outline-n{node}[data-role=down]")).map(drop)
+}
+
+/// Makes a run in which n3 is down, and n2 on another branch. Returns its time.
+fn work(page: &Page) -> Outcome<String> {
+    page.open("preset=five&seed=7&speed=1")?;
+    page.find("#play")?.click()?;
+    page.leader("c1")?;
+    page.find("#play")?.click()?;
+    page.find("#outline[data-playing=false]")?;
+    crash(page, 2)?;
+    page.press_holding(key::CONTROL, "z")?;
+    crash(page, 3)?;
+    page.find("#tab-lineage")?.click()?;
+    page.find("#clock")?.text()
+}
+
+fn expect_work(page: &Page, time: &str) -> Outcome {
+    page.find("#outline-n3[data-role=down]")?;
+    page.find("#outline-n2:not([data-role=down])")?;
+    page.find(".card[data-inspecting=n3]")?;
+    page.find("#tab-lineage[aria-selected=true]")?;
+    assert!(page.find("#branches")?.text()?.contains('2'), "it has both branches");
+    assert_eq!(page.find("#clock")?.text()?, time);
+    Ok(())
+}
+
+fn open_lesson(page: &Page, name: &str) -> Outcome {
+    page.find("#lessons-button")?.click()?;
+    page.find(&format!("#lesson-{name}"))?.click()?;
+    wait_until(page, &format!("location.search === '?lesson={name}'"))
+}
+
+#[test]
+fn a_run_outlasts_a_reload_another_page_and_another_language() {
+    in_each_browser(|page| {
+        let time = work(page)?;
+        reload(page)?;
+        expect_work(page, &time)?;
+        // Another address shows what it asks for.
+        page.open("preset=three&seed=1&load=2")?;
+        assert!(page.all("#outline-n5, [data-role=down]")?.is_empty());
+        reload(page)?;
+        page.find("#menu-button")?.click()?;
+        page.find("#menu-help")?;
+        assert!(page.all("#earlier-runs")?.is_empty(), "a reload makes no second run");
+        page.script::<()>("history.back();")?;
+        page.find("#outline-n5")?;
+        expect_work(page, &time)?;
+        for language in ["Español", "English"] {
+            page.find("#help-button")?.click()?;
+            load_again(page, || page.find("#language")?.choose(language))?;
+            page.wait_for_text(if language == "English" { "Seed" } else { "Semilla" })?;
+        }
+        expect_work(page, &time)
+    });
+}
+
+#[test]
+fn back_leaves_a_lesson_and_forward_returns_to_it() {
+    in_each_browser(|page| {
+        let time = work(page)?;
+        open_lesson(page, LESSON)?;
+        page.press("n")?;
+        page.find("#lesson[data-place='1']")?;
+        crash(page, 5)?;
+        for reloads in [false, true] {
+            page.script::<()>("history.back();")?;
+            wait_until(page, "!document.querySelector('#lesson') && !document.title.includes('Electing')")?;
+            expect_work(page, &time)?;
+            if reloads {
+                reload(page)?;
+            }
+            page.script::<()>("history.forward();")?;
+            page.find("#lesson[data-place='1'][data-left=true]")?;
+            page.find("#outline-n5[data-role=down]")?;
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn the_menu_lists_all_earlier_runs() {
+    in_each_browser(|page| {
+        let time = work(page)?;
+        page.find("#preset")?.choose("Three nodes")?;
+        wait_until(page, "!document.querySelector('#outline-n5')")?;
+        crash(page, 1)?;
+        page.find("#lessons-button")?.click()?;
+        page.find("#practise")?.click()?;
+        page.find("#lesson")?;
+        page.find("#menu-button")?.click()?;
+        page.find("#earlier-runs")?;
+        page.expect_accessible("the earlier runs")?;
+        let runs = page.all("#earlier-runs button")?;
+        assert!(runs.len() == 2 && runs[1].text()?.contains("Five nodes Seed 7, 1 command"));
+        runs[1].click()?;
+        expect_work(page, &time)
+    });
+}
+
+#[test]
+fn two_tabs_keep_two_runs_and_all_work() {
+    in_each_browser(|page| {
+        let time = work(page)?;
+        // This copy of the tab goes its own way, and stores an attempt.
+        page.script::<()>("window.other = open('?lesson=stop-a-cluster');")?;
+        wait_until(page, "!!other.document.querySelector('#task')")?;
+        page.script::<()>(
+            "for (const key of '1c') other.document.body.dispatchEvent(new other.KeyboardEvent('keydown', { key, bubbles: true }));",
+        )?;
+        wait_until(page, "other.document.querySelector('#task').dataset.used === '1'")?;
+        page.script::<()>("other.close();")?;
+        open_lesson(page, "two-leaders")?;
+        page.press("1i")?;
+        page.find("#task[data-used='1']")?;
+        let stored: String = page.script("return localStorage['recraft-work'];")?;
+        let works = read(&stored).remove(0).expect("a hand-in").works;
+        assert_eq!(
+            works.iter().map(|work| work.of.as_str()).collect::<Vec<_>>(),
+            ["stop-a-cluster", "two-leaders"]
+        );
+        assert!(page.script::<String>("return localStorage['recraft-lessons'];")?.contains("stop-a-cluster"));
+        reload(page)?;
+        page.find("#task[data-used='1']")?;
+        page.script::<()>("history.back();")?;
+        expect_work(page, &time)
+    });
+}
+
+#[test]
+fn storage_that_is_damaged_full_or_forbidden_costs_only_the_reload() {
+    for spoil in [
+        "for (const key of Object.keys(sessionStorage)) sessionStorage[key] = sessionStorage[key].slice(0, -9) + 'x';",
+        "sessionStorage.clear(); Storage.prototype.setItem = () => { throw new DOMException('', 'QuotaExceededError'); };",
+        "Object.defineProperty(window, 'sessionStorage', { get() { throw new DOMException('', 'SecurityError'); } });",
+    ] {
+        in_each_browser(|page| {
+            page.before_documents(&format!("() => {{ {spoil} }}"))?;
+            let time = work(page)?;
+            open_lesson(page, LESSON)?;
+            page.script::<()>("history.back();")?;
+            expect_work(page, &time)?;
+            reload(page)?;
+            page.find("#outline-n3:not([data-role=down])")?;
+            assert_eq!(page.find("#seed")?.value()?, "7");
+            page.script::<()>("history.forward();")?;
+            page.find("#lesson").map(drop)
+        });
+    }
+}
+
+#[test]
+fn an_embedded_figure_stores_nothing() {
+    in_each_browser(|page| {
+        page.open_as_is("embed=1&scenario=figure-8")?;
+        let entries: u32 = page.script("return history.length;")?;
+        page.find("#lesson-next")?.click()?;
+        page.find("#lesson[data-place='1']")?;
+        reload(page)?;
+        page.find("#lesson[data-place='0']")?;
+        let stored: (u32, Option<String>, u32) = page
+            .script("return [sessionStorage.length + localStorage.length, history.state, history.length];")?;
+        assert_eq!(stored, (0, None, entries));
+        Ok(())
+    });
+}
+
+#[test]
+fn students_get_the_link_to_what_is_on_the_stage() {
+    in_each_browser(|page| {
+        page.open(&format!("lesson={LESSON}&ask=number"))?;
+        page.find("#lesson")?;
+        page.find("#lessons-button")?.click()?;
+        page.find("#write-lesson")?.click()?;
+        page.wait_for_text("No errors")?;
+        page.find("#writing-play")?.click()?;
+        page.find("#lesson-edit")?;
+        page.find("#share-button")?.click()?;
+        let link = page.find("#students-link")?.value()?;
+        assert!(link.starts_with(&format!("{}?ask=number#scenario=", page.url())), "{link}");
+        Ok(())
+    });
+}
+
+#[test]
+fn the_next_student_gets_no_run_of_the_one_before() {
+    in_each_browser(|page| {
+        page.open("lesson=stop-a-cluster")?;
+        page.find("#task")?;
+        crash(page, 1)?;
+        page.find("#task-hand-in")?.click()?;
+        page.find("#hand-in-not-you")?.click()?;
+        load_again(page, || page.find("#hand-in-afresh")?.click())?;
+        page.find("#task[data-used='0']").map(drop)
+    });
+}
+
+/// The file has what the page of commit 1012e1e8 stored for a student.
+#[test]
+fn what_an_earlier_release_has_stored_opens_whole() {
+    in_each_browser(|page| {
+        page.open("preset=three&seed=1")?;
+        page.script::<()>(&format!(
+            "Object.assign(localStorage, {});",
+            include_str!("storage-1012e1e8.json")
+        ))?;
+        page.open(&format!("lesson={LESSON}"))?;
+        page.find("#lesson[data-place='4']")?;
+        open_lesson(page, "two-leaders")?;
+        page.find("#task[data-used='1']")?;
+        open_lesson(page, "stop-a-cluster")?;
+        page.find("#task-watch")?;
+        page.find("#task-hand-in")?.click()?;
+        page.find("#hand-in-everything")?.click()?;
+        let hand_in = page.wait_for("all work", || {
+            let code = page.find("#hand-in-code")?.value()?;
+            Ok(read(&code).remove(0).ok().filter(|hand_in| hand_in.works.len() == 4))
+        })?;
+        let of = |name: &str| hand_in.works.iter().find(|work| work.of == name).expect(name);
+        assert_eq!((hand_in.name.as_str(), &of(LESSON).answers[0]), ("Zoë", &Answer::Choice(1)));
+        assert_eq!(of("stop-a-cluster").played.as_ref().map(|played| played.run.commands.len()), Some(3));
+        assert_eq!(of("practice-2:1,3").practised[0].answer, Some(0));
+
+        page.open("practice=2:1,3")?;
+        page.wait_for_text("Question 2 of 2 in your quiz.")?;
+        page.find("#tab-rules")?.click()?;
+        page.wait_for("the own rule", || {
+            Ok(page.find("#rule-code")?.value()?.contains("My own words").then_some(()))
+        })?;
+        page.find("#lessons-button")?.click()?;
+        assert_eq!(page.find("#lesson-stop-a-cluster .reached")?.text()?, "Solved");
+        page.find("#write-lesson")?.click()?;
+        assert!(page.find("#writing")?.value()?.ends_with("crash n2\n"));
+        page.find("#writing-back")?.click()?;
+        wait_until(page, "document.querySelector('#writing').value.endsWith('crash n1\\n')")
+    });
+}

@@ -1,0 +1,195 @@
+//! The activity: what is on the stage, and why. This folder does not use the browser or the page.
+//!
+//! - [`Activity`] says what is open. Whatever differs between a lesson, a question and a log is a `match` on it.
+//! - [`Activities::open`] is the only door. An [`Opening`] has everything that it needs.
+//! - What leaves the stage is [`Kept`], in one stack. All ways back lead into it: “Back to your run”, the way back from
+//!   a caption's link or from a log, the browser's Back button, and a reload.
+//! - [`Activities::take_events`] says what has happened. Progress, marks, the address and the storage listen to it.
+
+mod open;
+mod opening;
+mod stored;
+#[cfg(test)]
+mod tests;
+mod way_back;
+
+use recraft_share::hand_in::Practised;
+use recraft_worker::PlayedScenario;
+
+use crate::session::{LessonCard, LogSession, Session};
+
+pub use crate::session::Event;
+pub use open::{Activities, Opened, Visit};
+pub use opening::{Opening, Setting, StartAt};
+pub use way_back::{Kept, Returned, Shelves};
+
+pub enum Activity {
+    /// The user's own run: from a preset, or from a link.
+    Free,
+    /// A run that the lab has made or found, or that is left after its captions or its task were closed.
+    Example,
+    /// The lesson or task of the course with this name.
+    Course(String),
+    /// The scenario of the library with this name.
+    Library(String),
+    /// A scenario from a link, a file, the editor or an embedding page.
+    Written(Box<Written>),
+    Practice(Question),
+    /// What a student has handed in for the task with the name `of`.
+    Work {
+        student: String,
+        of: String,
+    },
+    /// The log of another cluster. The session behind it is blank.
+    Log(Box<LogSession>),
+}
+
+#[derive(Clone)]
+pub struct Written {
+    pub played: PlayedScenario,
+    pub asker: Asker,
+}
+
+/// Who has asked for a written scenario.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Asker {
+    /// A reader, with a link or a file.
+    Reader,
+    /// The author, from the editor. A button leads back to it.
+    Author,
+    /// The page that embeds the lab.
+    Host,
+}
+
+/// A practice question.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Question {
+    /// How a link names it: `03-winner-4711`, or `10` in a quiz.
+    pub link: String,
+    pub template: String,
+    pub seed: u64,
+    pub fingerprint: u32,
+    /// The place of the right choice.
+    pub right: usize,
+    /// In a quiz: how many questions come before it.
+    pub in_quiz: Option<usize>,
+}
+
+impl Question {
+    /// The question with an answer, as a hand-in has it.
+    pub fn answered(&self, chosen: Option<usize>) -> Practised {
+        let Self { template, seed, fingerprint, .. } = self.clone();
+        Practised { template, seed, fingerprint, answer: chosen.map(|place| place as u32) }
+    }
+}
+
+/// What a teacher gives to the students, so that each begins at the start.
+#[derive(Debug, PartialEq, Eq)]
+pub enum Handout<'a> {
+    /// An option of the address, such as `lesson=02-leader-election`.
+    Option(String),
+    /// The text of a scenario, without the solution of its task.
+    Scenario(&'a str),
+}
+
+impl Activity {
+    /// The option of an address that opens it, if there is one.
+    pub fn option(&self) -> Option<String> {
+        match self {
+            Self::Course(name) => Some(format!("lesson={name}")),
+            Self::Library(name) => Some(format!("scenario={name}")),
+            Self::Practice(question) => Some(format!("practice={}", question.link)),
+            Self::Free | Self::Example | Self::Written(_) | Self::Work { .. } | Self::Log(_) => None,
+        }
+    }
+
+    pub fn handout<'a>(&self, session: &'a Session) -> Option<Handout<'a>> {
+        match self {
+            Self::Course(_) | Self::Practice(_) => self.option().map(Handout::Option),
+            Self::Written(_) if session.has_lesson() || session.has_task() => {
+                session.origin.text.as_deref().map(Handout::Scenario)
+            }
+            Self::Free
+            | Self::Example
+            | Self::Library(_)
+            | Self::Written(_)
+            | Self::Work { .. }
+            | Self::Log(_) => None,
+        }
+    }
+
+    /// The name under which the user's progress and answers count: the name in the course, or else the title. The answers
+    /// to a quiz count together, under its own name.
+    pub fn counts_as(&self, session: &Session) -> Option<String> {
+        match self {
+            Self::Course(name) => Some(name.clone()),
+            Self::Library(_) | Self::Written(_) => Some(session.title().to_string()),
+            Self::Free | Self::Example | Self::Practice(_) | Self::Work { .. } | Self::Log(_) => None,
+        }
+    }
+
+    /// Whether the reader can hand in the answers to the lesson on this card.
+    pub fn takes_answers(&self, card: &LessonCard) -> bool {
+        (self.name_in_course().is_some() || self.asker() == Some(Asker::Reader)) && card.questions() > 0
+    }
+
+    /// Whether the page calls it a scenario, and not a lesson.
+    pub fn is_scenario(&self) -> bool {
+        matches!(self, Self::Library(_) | Self::Practice(_))
+            || self.asker().is_some_and(|asker| asker != Asker::Author)
+    }
+
+    /// Whether the stage shows the terms of all nodes and entries.
+    pub fn needs_terms(&self, session: &Session) -> bool {
+        self.question().is_some() || session.needs_terms()
+    }
+
+    /// Whether a practice question is open. Then the page must not say what follows from the state of the nodes.
+    pub fn hides_the_answer(&self, session: &Session) -> bool {
+        self.question().is_some() && session.lesson().is_some_and(|card| card.is_open())
+    }
+
+    pub fn name_in_course(&self) -> Option<&str> {
+        if let Self::Course(name) = self { Some(name) } else { None }
+    }
+
+    pub const fn question(&self) -> Option<&Question> {
+        if let Self::Practice(question) = self { Some(question) } else { None }
+    }
+
+    pub fn asker(&self) -> Option<Asker> {
+        if let Self::Written(written) = self { Some(written.asker) } else { None }
+    }
+
+    /// The student whose work this is.
+    pub fn student(&self) -> Option<&str> {
+        if let Self::Work { student, .. } = self { Some(student) } else { None }
+    }
+
+    pub fn log(&self) -> Option<&LogSession> {
+        if let Self::Log(log) = self { Some(log) } else { None }
+    }
+
+    /// Whether it needs the lessons, tasks and questions, which the page loads on request.
+    pub const fn needs_course(&self) -> bool {
+        matches!(self, Self::Course(_) | Self::Practice(_) | Self::Work { .. })
+    }
+
+    /// Whether the user would miss this run. Only their own run has a seed that they may never find again.
+    fn has_work(&self, session: &Session) -> bool {
+        session.is_changed() || (matches!(self, Self::Free) && session.is_played())
+    }
+
+    /// Whether `next` is only another one of the same: the next question, or the next version of a text. Then it is no step
+    /// for the browser's Back button.
+    fn is_renewed_by(&self, next: &Self) -> bool {
+        match (self, next) {
+            (Self::Free, Self::Free)
+            | (Self::Example, Self::Example)
+            | (Self::Practice(_), Self::Practice(_)) => true,
+            (Self::Written(old), Self::Written(new)) => [old.asker, new.asker] == [Asker::Author; 2],
+            (Self::Course(old), Self::Course(new)) | (Self::Library(old), Self::Library(new)) => old == new,
+            _ => false,
+        }
+    }
+}

@@ -1,0 +1,162 @@
+//! The only door to the stage. It never has to ask, because it keeps what it replaces.
+
+use recraft_history::lesson::{Beat, Link, Says};
+use recraft_script::library::Entry;
+
+use crate::session::{Action, LogSession, Session};
+
+use super::opening::Begun;
+use super::way_back::Returning;
+use super::{Activity, Event, Kept, Opening, Setting};
+
+/// The activity on the stage, and those that were there before. The run of the present one is the page's [`Session`].
+pub struct Activities {
+    pub(super) setting: Setting,
+    pub(super) now: Visit,
+    /// The last one has left the stage last.
+    pub(super) kept: Vec<Kept>,
+    /// The highest number of a visit.
+    pub(super) visits: u32,
+    pub(super) returning: Option<Returning>,
+    pub(super) events: Vec<Event>,
+}
+
+/// An activity, from the moment at which the user opens it.
+pub struct Visit {
+    /// It stays the same if the user leaves and comes back.
+    pub number: u32,
+    pub activity: Activity,
+    /// The part of the page's address from `?` or `#` on. `None` until the page has chosen it.
+    pub address: Option<String>,
+    /// The visit to which a button leads back: from a log, or from what a caption has linked to.
+    pub(super) from: Option<u32>,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct Opened {
+    /// Whether it has taken the place of another one of the same kind, in which the user had done nothing.
+    pub renews: bool,
+    /// What is missing of the activity, and why.
+    pub problem: Option<String>,
+}
+
+impl Activities {
+    /// The page begins with a run of the user's own.
+    pub const fn new(setting: Setting) -> Self {
+        let now = Visit { number: 1, activity: Activity::Free, address: None, from: None };
+        Self { setting, now, kept: Vec::new(), visits: 1, returning: None, events: Vec::new() }
+    }
+
+    pub const fn now(&self) -> &Visit {
+        &self.now
+    }
+
+    /// All visits, the present one first.
+    pub fn visits_mut(&mut self) -> impl Iterator<Item = &mut Visit> {
+        std::iter::once(&mut self.now).chain(self.kept.iter_mut().map(|kept| &mut kept.visit))
+    }
+
+    pub fn set_address(&mut self, address: String) {
+        self.now.address = Some(address);
+    }
+
+    pub fn log_mut(&mut self) -> Option<&mut LogSession> {
+        if let Activity::Log(log) = &mut self.now.activity { Some(log) } else { None }
+    }
+
+    /// Whether the user would miss the run on the stage.
+    pub fn has_work(&self, session: &Session) -> bool {
+        self.now.activity.has_work(session)
+    }
+
+    /// Puts another activity on the stage, and keeps the present one.
+    ///
+    /// # Errors
+    /// Says why it cannot begin. Nothing has changed then.
+    pub fn open(&mut self, opening: Opening, session: &mut Session) -> Result<Opened, String> {
+        let Begun { activity, session: begun, problem } = opening.begin(session, self.setting)?;
+        let renews = self.now.activity.is_renewed_by(&activity) && !self.has_work(session);
+        let from = if leads_to(session, &activity) { Some(self.now.number) } else { None };
+        self.visits += 1;
+        self.exchange(Visit { number: self.visits, activity, address: None, from }, begun, session);
+        if renews {
+            self.kept.pop();
+        }
+        self.tidy_up();
+        Ok(Opened { renews, problem })
+    }
+
+    /// Puts a visit with its session on the stage, and the present one on the stack.
+    pub(super) fn exchange(&mut self, mut visit: Visit, next: Session, session: &mut Session) {
+        self.keep_displaced(session);
+        if visit.activity.log().is_some() {
+            visit.from =
+                if self.now.activity.log().is_some() { self.now.from } else { Some(self.now.number) };
+        }
+        let left = std::mem::replace(&mut self.now, visit);
+        self.kept.push(Kept::new(left, &std::mem::replace(session, next)));
+        self.returning = None;
+        self.events = vec![Event::Opened];
+    }
+
+    /// A link contains only the run of a lesson or scenario. This adds its captions, if the user has not changed the run.
+    /// Returns whether it has.
+    pub fn recognise(&mut self, entry: &Entry, session: &mut Session) -> bool {
+        let captions =
+            self.setting.captions_of(entry).filter(|_| matches!(self.now.activity, Activity::Free));
+        let is_added = captions.is_some_and(|captions| session.add_captions(captions));
+        if is_added {
+            let name = entry.name().to_owned();
+            self.now.activity =
+                if entry.part().is_some() { Activity::Course(name) } else { Activity::Library(name) };
+            session.origin.title = Some(entry.title().into());
+        }
+        is_added
+    }
+
+    /// Carries out an action of the user on what is on the stage. Returns whether it has closed the captions or the task.
+    pub fn act(&mut self, action: Action, session: &mut Session) -> bool {
+        if let Some(log) = self.log_mut() {
+            log.act(&action);
+            return false;
+        }
+        let was_guided = session.has_lesson() || session.has_task();
+        session.act(action);
+        let closes = was_guided && !session.has_lesson() && !session.has_task();
+        if closes {
+            (self.now.activity, self.now.address, self.now.from) = (Activity::Example, None, None);
+            self.events.push(Event::Closed);
+        }
+        closes
+    }
+
+    /// What has happened since the last call, in its order. Call this before you open anything: the events are about the
+    /// activity on the stage.
+    pub fn take_events(&mut self, session: &mut Session) -> Vec<Event> {
+        self.keep_displaced(session);
+        let mut events = std::mem::take(&mut self.events);
+        events.extend(session.take_events());
+        events
+    }
+
+    /// A side road or a task has replaced a run that the user had changed.
+    fn keep_displaced(&mut self, session: &mut Session) {
+        for run in session.take_displaced() {
+            self.visits += 1;
+            let visit = Visit { number: self.visits, activity: Activity::Example, address: None, from: None };
+            self.kept.insert(0, Kept { visit, has_work: true, run });
+        }
+    }
+}
+
+/// Whether the shown caption links to this activity. After the last beat, there is nothing to go back to.
+fn leads_to(session: &Session, to: &Activity) -> bool {
+    let Some(card) = session.lesson().filter(|card| card.fork.is_none()) else { return false };
+    let link = match to {
+        Activity::Course(name) => Link::Lesson(name.clone()),
+        Activity::Library(name) => Link::Scenario(name.clone()),
+        _ => return false,
+    };
+    let later = card.lesson.script.beats.get(card.place..);
+    matches!(later, Some([Beat { says: Says::Caption { see, .. }, .. }, _, ..]) if see.contains(&link))
+}

@@ -1,0 +1,262 @@
+//! How each activity begins.
+
+use std::rc::Rc;
+
+use recraft_history::Moment;
+use recraft_history::lesson::{Beat, Lesson, Says, Script};
+use recraft_protocol::settings::Settings;
+use recraft_script::lesson::script;
+use recraft_script::library::Entry;
+use recraft_script::task::Judge;
+use recraft_script::{parse, practice};
+use recraft_share::hand_in::Played;
+use recraft_sim::command::Command;
+use recraft_sim::run::Run;
+use recraft_words::t;
+
+use crate::session::{Action, LogSession, Preset, Selection, Session, Solution, TaskPlayer};
+
+use super::{Activity, Asker, Question, Written};
+
+/// A moment can be this much later than the end of its scenario, in microseconds.
+const AHEAD_US: u64 = 60_000_000;
+
+/// A request to open an activity, with everything that this needs.
+pub enum Opening {
+    Preset {
+        preset: Preset,
+        seed: u64,
+    },
+    /// The run of a link, which has been played up to its moment.
+    Shared(Box<Session>),
+    Example {
+        title: &'static str,
+        run: Box<Run>,
+        at_us: u64,
+        selection: Option<Selection>,
+    },
+    /// A lesson at this beat, or a task.
+    Course {
+        entry: Rc<Entry>,
+        place: usize,
+    },
+    Library(Rc<Entry>),
+    Written(Box<Written>, StartAt),
+    Practice {
+        title: String,
+        made: Box<practice::Question>,
+        question: Question,
+        /// Whether it opens at its answer, because the reader has answered it in an earlier visit.
+        is_answered: bool,
+    },
+    Work {
+        student: String,
+        of: String,
+        /// The task, if it belongs to the course.
+        entry: Option<Rc<Entry>>,
+        attempt: Option<Box<Played>>,
+    },
+    Log(Box<LogSession>),
+}
+
+/// The moment that a scenario shows first.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum StartAt {
+    /// The first caption, or the beginning if there are no captions.
+    #[default]
+    Beginning,
+    /// A simulated time in microseconds, and how many commands have been given by then. Without this number, it is
+    /// the moment after all commands of that time.
+    Time { us: u64, given: Option<usize> },
+}
+
+/// Where the lab is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Setting {
+    Page,
+    /// Inside another page, which can hide the captions.
+    Embedded {
+        captions: bool,
+    },
+}
+
+/// An activity at its beginning.
+pub(super) struct Begun {
+    pub activity: Activity,
+    pub session: Session,
+    /// What is missing of it, and why.
+    pub problem: Option<String>,
+}
+
+impl Opening {
+    /// `before` is the session on the stage, whose speed stays.
+    ///
+    /// # Errors
+    /// Says why the activity cannot begin.
+    pub(super) fn begin(self, before: &Session, setting: Setting) -> Result<Begun, String> {
+        let (mut session, mut problem) = (before.blank(), None);
+        let (activity, title) = match self {
+            Self::Preset { preset, seed } => {
+                session.start(preset, seed);
+                // The protocol settings stay for the next run, unless they came from a scenario.
+                let settings = *before.world().settings();
+                if before.origin.title.is_none() && settings != Settings::default() {
+                    session.act(Action::Do(Command::SetSettings { settings }));
+                }
+                (Activity::Free, None)
+            }
+            Self::Shared(shared) => {
+                session = *shared;
+                (Activity::Free, session.origin.title.clone())
+            }
+            Self::Example { title, run, at_us, selection } => {
+                session.load(*run, at_us);
+                session.act(Action::Select(selection));
+                (Activity::Example, Some(title.into()))
+            }
+            Self::Course { entry, place } => {
+                begin_course(&entry, place, &mut session)?;
+                (Activity::Course(entry.name().into()), Some(entry.title().into()))
+            }
+            Self::Library(entry) => {
+                session.load(entry.run().clone(), 0);
+                setting
+                    .captions_of(&entry)
+                    .into_iter()
+                    .for_each(|captions| _ = session.add_captions(captions));
+                (Activity::Library(entry.name().into()), Some(entry.title().into()))
+            }
+            Self::Written(written, start) => {
+                problem = written.begin(setting, &mut session);
+                start.go_there(&written.played.script, &mut session);
+                let title = written.title().into();
+                (Activity::Written(written), Some(title))
+            }
+            Self::Practice { title, made, question, is_answered } => {
+                let lesson = Lesson { title: title.clone(), ..Lesson::of(script(made.report)) };
+                session.play_lesson(Rc::new(lesson), usize::from(is_answered));
+                session.origin.text = Some(made.text.into());
+                (Activity::Practice(question), Some(title.into()))
+            }
+            Self::Work { student, of, entry, attempt } => {
+                begin_work(entry.as_deref(), attempt.map(|attempt| *attempt), &mut session);
+                let title = entry.as_ref().map_or(of.as_str(), |entry| entry.title());
+                let title = t!("{name}: {title}", name = student, title).into();
+                (Activity::Work { student, of }, Some(title))
+            }
+            Self::Log(log) => (Activity::Log(log), None),
+        };
+        session.origin.title = title;
+        Ok(Begun { activity, session, problem })
+    }
+}
+
+fn begin_course(entry: &Entry, place: usize, session: &mut Session) -> Result<(), String> {
+    let judge = entry.scenario().task.is_some().then(|| Judge::new(entry.scenario())).transpose();
+    let judge = judge.map_err(|_| t!("This task cannot begin. Reload the page, and try again."))?;
+    match judge.map(TaskPlayer::new) {
+        Some(task) if entry.beats() == 0 => session.play_task(task),
+        task => {
+            session.play_lesson(entry.lesson().clone(), place);
+            session.origin.task = task.map(Box::new);
+        }
+    }
+    Ok(())
+}
+
+fn begin_work(entry: Option<&Entry>, attempt: Option<Played>, session: &mut Session) {
+    let judge = entry.and_then(|entry| Judge::new(entry.scenario()).ok());
+    judge.into_iter().for_each(|judge| session.play_task(TaskPlayer::new(judge)));
+    match attempt {
+        Some(Played { run, at }) if session.has_task() => session.show_attempt(Solution { run, end: at }),
+        Some(Played { run, at }) => session.load(run, at.at_us),
+        None => {}
+    }
+}
+
+impl Setting {
+    /// The captions of a lesson or scenario, if it has any and the page shows them.
+    pub(super) fn captions_of(self, entry: &Entry) -> Option<Rc<Lesson>> {
+        match self {
+            _ if entry.beats() == 0 => None,
+            Self::Page => Some(entry.lesson().clone()),
+            Self::Embedded { captions } => captions.then(|| with_opening(entry.lesson().clone())),
+        }
+    }
+}
+
+impl Written {
+    fn title(&self) -> &str {
+        let untitled = if self.asker == Asker::Author { t!("Untitled lesson") } else { t!("A scenario") };
+        self.played.title.as_deref().unwrap_or(untitled)
+    }
+
+    pub fn lesson(&self) -> Lesson {
+        Lesson {
+            title: self.title().into(),
+            about: self.played.about.join(" "),
+            learned: self.played.learned.clone(),
+            ..Lesson::of(self.played.script.clone())
+        }
+    }
+
+    /// Opens everything that the author has written. Returns why the task is missing, if its start fails.
+    fn begin(&self, setting: Setting, session: &mut Session) -> Option<String> {
+        let (mut lesson, is_embedded) = (Rc::new(self.lesson()), setting != Setting::Page);
+        // Authors always get the card, because it has the way back to the editor.
+        let shows_card = (self.asker == Asker::Author || !lesson.script.beats.is_empty())
+            && setting != Setting::Embedded { captions: false };
+        if is_embedded && self.played.title.is_none() && self.played.about.is_empty() {
+            Rc::make_mut(&mut lesson).title.clear();
+        } else if is_embedded {
+            lesson = with_opening(lesson);
+        }
+        let with_task = parse(&self.played.text).ok().filter(|scenario| scenario.task.is_some());
+        let judge = with_task.as_ref().map(Judge::new).transpose();
+        let problem = judge.as_ref().err();
+        let problem = problem.map(|why| t!("The task cannot begin, because its start fails: {why}.", why));
+        let mut task = judge.ok().flatten().map(TaskPlayer::new);
+        match task.take_if(|_| !shows_card || lesson.script.beats.is_empty()) {
+            Some(task) => session.play_task(task),
+            None if !shows_card => session.load(lesson.script.run.clone(), 0),
+            None if !is_embedded => session.play_lesson(lesson, 0),
+            // The embedding page has chosen the speed.
+            None => {
+                session.load(lesson.script.run.clone(), 0);
+                session.add_captions(lesson);
+            }
+        }
+        let text = with_task.map_or_else(|| self.played.text.clone(), |scenario| scenario.without_solution());
+        (session.origin.text, session.origin.task) = (Some(text.into()), task.map(Box::new));
+        problem
+    }
+}
+
+impl StartAt {
+    fn go_there(self, script: &Script, session: &mut Session) {
+        let (Self::Time { us, given }, end_us) = (self, script.end.at_us) else { return };
+        // The time of a caption means the state at that caption, without the commands that follow it at the same time. The
+        // time of the end means the end.
+        let caption = script.beats.iter().find(|beat| beat.at.at_us == us).filter(|_| us == 0 || us < end_us);
+        let given = given.or(caption.map(|beat| beat.at.given));
+        // A task begins where its start ends, and a lesson at its first caption: this is the present moment. A link
+        // to an earlier one means the beginning.
+        let begins_us = if session.has_task() || session.has_lesson() { session.world().now_us() } else { 0 };
+        if (begins_us..=end_us.max(begins_us) + AHEAD_US).contains(&us) {
+            session.reach(us);
+            given.into_iter().for_each(|given| session.before_commands(given));
+        }
+    }
+}
+
+/// If the first caption comes later, adds one with the title at the beginning. So the reader also sees what
+/// happens before the first caption.
+fn with_opening(mut lesson: Rc<Lesson>) -> Rc<Lesson> {
+    if lesson.script.beats.first().is_some_and(|beat| beat.at.at_us > 0) {
+        let lesson = Rc::make_mut(&mut lesson);
+        let text = if lesson.about.is_empty() { lesson.title.clone() } else { lesson.about.clone() };
+        let says = Says::Caption { text, shows: Vec::new(), see: Vec::new() };
+        lesson.script.beats.insert(0, Beat { at: Moment { at_us: 0, given: 0 }, says });
+    }
+    lesson
+}

@@ -1,0 +1,98 @@
+//! All visits as one text, which outlasts a reload. Logs are left out: they can have many megabytes.
+
+use std::hash::Hasher;
+
+use recraft_sim::code::{Code, Reader, Unreadable, write_number};
+use recraft_sim::hash::StableHasher;
+use recraft_sim::{code_of_choice, code_of_record};
+
+use crate::session::{LogSession, Saved, Session};
+
+use super::{Activities, Activity, Asker, Kept, Question, Visit, Written};
+
+/// It must go up with each change of the code below, and of that of [`Saved`].
+const VERSION: u64 = 1;
+
+impl Activities {
+    /// The texts to store, from the best to the shortest: everything, what the user would miss, and only the stage.
+    pub fn texts<'a>(&'a self, session: &'a Session) -> impl Iterator<Item = String> + 'a {
+        let choices: [fn(&Kept) -> bool; 3] = [|_| true, |kept| kept.has_work, |_| false];
+        let (has_work, run) = (self.has_work(session), session.save());
+        choices.into_iter().map(move |is_chosen| {
+            let kept = self.kept.iter().filter(|kept| is_chosen(kept));
+            let all = kept.map(|kept| (&kept.visit, kept.has_work, &kept.run));
+            let mut bytes = Vec::new();
+            write_number(VERSION, &mut bytes);
+            self.visits.write(&mut bytes);
+            for (visit, has_work, run) in all.chain([(&self.now, has_work, &run)]) {
+                if visit.activity.log().is_none() {
+                    visit.write(&mut bytes);
+                    has_work.write(&mut bytes);
+                    run.write(&mut bytes);
+                }
+            }
+            bytes.extend(checksum(&bytes));
+            // A browser stores two bytes for each character anyway.
+            bytes.into_iter().map(char::from).collect()
+        })
+    }
+
+    /// Takes the visits of an earlier page as kept ones. Returns `false` if the text is damaged, or from another version.
+    pub fn read(&mut self, text: &str) -> bool {
+        let Some((visits, kept)) = read(text) else { return false };
+        (self.visits, self.now.number, self.kept) = (visits + 1, visits + 1, kept);
+        true
+    }
+}
+
+fn read(text: &str) -> Option<(u32, Vec<Kept>)> {
+    let bytes: Vec<u8> = text.chars().map(u8::try_from).collect::<Result<_, _>>().ok()?;
+    let (bytes, _) = bytes.split_last_chunk().filter(|(bytes, sum)| checksum(bytes) == **sum)?;
+    let mut from = Reader::of_own(bytes);
+    from.number().ok().filter(|version| *version == VERSION)?;
+    let (visits, mut kept) = (u32::read(&mut from).ok()?, Vec::new());
+    while from.end().is_err() {
+        let (visit, has_work) = <(Visit, bool)>::read(&mut from).ok()?;
+        kept.push(Kept { visit, has_work, run: Saved::read(&mut from).ok()? });
+    }
+    Some((visits, kept))
+}
+
+fn checksum(bytes: &[u8]) -> [u8; 8] {
+    let mut hasher = StableHasher::default();
+    hasher.write(bytes);
+    hasher.finish().to_le_bytes()
+}
+
+impl Code for Box<LogSession> {
+    fn write(&self, _: &mut Vec<u8>) {}
+
+    fn read(_: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        Err(Unreadable::Ends)
+    }
+}
+
+impl Code for Box<Written> {
+    fn write(&self, out: &mut Vec<u8>) {
+        self.played.write(out);
+        self.asker.write(out);
+    }
+
+    fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        Code::read(from).map(|(played, asker)| Self::new(Written { played, asker }))
+    }
+}
+
+code_of_record!(Visit { number, activity, address, from });
+code_of_record!(Question { link, template, seed, fingerprint, right, in_quiz });
+code_of_choice!(Asker { 0 => Reader, 1 => Author, 2 => Host });
+code_of_choice!(Activity {
+    0 => Free,
+    1 => Example,
+    2 => Course(name),
+    3 => Library(name),
+    4 => Written(written),
+    5 => Practice(question),
+    6 => Work { student, of },
+    7 => Log(log),
+});

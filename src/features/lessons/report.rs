@@ -1,0 +1,83 @@
+//! What follows from the reader's position in a lesson or task: the progress, the result for a learning platform, and the
+//! view that a caption opens.
+
+use recraft_history::lesson::Link;
+
+use crate::activity::{Activity, Asker};
+use crate::browser;
+use crate::msg::Tab;
+use crate::page::Page;
+use crate::session::{Action, LessonCard, LessonStep};
+
+use super::standing::Standing;
+use super::{Lessons, PROGRESS_KEY, Shelf};
+
+/// For this long after the card has changed, clicks on an answer are ignored. They were meant for the Next
+/// button, which was there before.
+const HASTE_MS: f64 = 400.0;
+
+impl Lessons {
+    /// Call this after the events of the activity.
+    pub fn report(&mut self, page: &mut Page) {
+        let (card, task) = (page.session.lesson(), page.session.task());
+        // The beats of a side road are not those of the lesson.
+        if card.as_ref().is_some_and(|card| card.fork.is_some()) {
+            return;
+        }
+        if let Some(card) = card.as_ref().filter(|card| !card.left) {
+            if self.shown.0 != card.place {
+                self.shown = (card.place, browser::now_ms());
+            }
+            self.note(card.place, card.lesson.script.beats.len(), page);
+        }
+        if let Some(task) = task.as_ref().filter(|_| page.activity().asker() != Some(Asker::Author)) {
+            self.note(usize::from(task.has_solution), 1, page);
+        }
+        // Its captions lead to lessons, whose titles are shown.
+        if card.is_some() && page.activity().is_scenario() && matches!(self.shelf, Shelf::Closed) {
+            self.fetch(page);
+        }
+        self.tell_standing(match &task {
+            Some(task) => Some(Standing::of_task(task, &page.session.title(), page.activity())),
+            None => card.as_ref().map(|card| Standing::of_lesson(card, page.activity())),
+        });
+        self.open_view_of_caption(card.as_ref(), page);
+    }
+
+    /// The page around a SCORM module reads what this stores.
+    fn note(&mut self, place: usize, end: usize, page: &Page) {
+        let counts = page.embedded.is_none() || matches!(page.activity(), Activity::Course(_));
+        let Some(name) = page.activity().counts_as(&page.session).filter(|_| counts) else { return };
+        // Another tab can have stored more.
+        browser::recall(PROGRESS_KEY).iter().for_each(|stored| self.progress.add(stored));
+        if self.progress.note(&name.replace(['=', ';'], " "), place, end) {
+            browser::remember(PROGRESS_KEY, Some(&self.progress.write()));
+        }
+    }
+
+    fn tell_standing(&mut self, now: Option<Standing>) {
+        let now = now.map(|now| now.after(self.told.as_ref()));
+        if self.told != now {
+            now.iter().for_each(|now| browser::tell_result(&now.value()));
+            self.told = now;
+        }
+    }
+
+    /// Opens the view to which a caption refers, once for each caption.
+    fn open_view_of_caption(&mut self, card: Option<&LessonCard>, page: &mut Page) {
+        let view = |link: &Link| if let Link::View(name) = link { Tab::named(name) } else { None };
+        let view = card.into_iter().flat_map(LessonCard::links).find_map(view);
+        if view != self.view {
+            self.view = view;
+            if let Some(tab) = view {
+                page.places.show(tab);
+                page.frames.request();
+            }
+        }
+    }
+
+    /// Whether a click comes so soon after the card has changed that it was meant for the previous card.
+    pub fn is_hasty(&self, action: &Action) -> bool {
+        matches!(action, Action::Lesson(LessonStep::Choose(_))) && browser::now_ms() - self.shown.1 < HASTE_MS
+    }
+}

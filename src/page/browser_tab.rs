@@ -1,0 +1,204 @@
+//! The page in its browser tab: the address, the title, the Back button, and what outlasts a reload.
+//!
+//! Each entry of the browser's history names a [visit](crate::activity::Visit), and the tab's own storage has the visits. So
+//! two tabs keep two runs. An address that the user opens gets a new entry without a name: it shows what it asks for, and
+//! never a stored run. An embedded lab has none of all this.
+
+use crate::activity::Activity;
+use crate::browser::{self, Listener};
+use crate::msg::{Msg, Tab};
+
+use super::Page;
+
+/// How the storage keys begin. Each address that the user opens in a tab has its own.
+const KEYS: &str = "recraft-visits-";
+/// The options of an address that stay when another activity opens.
+const LASTING: [&str; 3] = ["lang=", "theme=", "ask="];
+
+pub struct BrowserTab {
+    key: String,
+    /// The title of the page without that of a lesson.
+    title: String,
+    _back: Option<Listener>,
+}
+
+impl BrowserTab {
+    /// The visit that an entry of the history names, if it is one of this page.
+    fn visit_of(&self, entry: &str) -> Option<u32> {
+        entry.strip_prefix(&self.key)?.strip_prefix(' ')?.parse().ok()
+    }
+}
+
+impl Page {
+    /// Connects the page with its tab. After a reload, returns the visit that was on the stage.
+    pub fn join_tab(&mut self) -> Option<u32> {
+        let entry = browser::entry().unwrap_or_default();
+        let key = entry.split(' ').next().filter(|key| key.starts_with(KEYS));
+        let stored = key.filter(|key| self.read_stored(key).is_some());
+        let fresh = || format!("{KEYS}{}", browser::opened_at_us());
+        let on = self.on.clone();
+        let tab = BrowserTab {
+            key: stored.map_or_else(fresh, str::to_owned),
+            title: browser::title(),
+            _back: browser::on_entry(move |entry| on.emit(Msg::Entry(entry))),
+        };
+        let visit = tab.visit_of(&entry).filter(|&number| self.activities.kept(number).is_some());
+        if visit.is_none() && !entry.is_empty() {
+            browser::replace_entry(None, &browser::place());
+        }
+        self.tab = Some(tab);
+        visit
+    }
+
+    /// The first line has the view, and the rest the visits.
+    fn read_stored(&mut self, key: &str) -> Option<()> {
+        let stored = browser::recall_in_tab(key)?;
+        let (view, visits) = stored.split_once('\n')?;
+        self.activities.read(visits).then_some(())?;
+        let (places, has) = (&mut self.places, |word| view.split(' ').any(|own| own == word));
+        places.tab = Tab::ALL.iter().copied().find(|tab| has(tab.id())).unwrap_or_default();
+        (places.panels, places.collapsed, places.presenting) =
+            (has("panels"), has("collapsed"), has("presenting"));
+        Some(())
+    }
+
+    /// Stores the visits and the view. Returns whether the browser has taken at least the visit on the stage.
+    pub fn store(&self) -> bool {
+        let Some(tab) = &self.tab else { return false };
+        let places = &self.places;
+        let flags =
+            [(places.panels, "panels"), (places.collapsed, "collapsed"), (places.presenting, "presenting")];
+        let view = flags
+            .iter()
+            .filter(|(is, _)| *is)
+            .fold(places.tab.id().to_owned(), |view, (_, word)| view + " " + word);
+        let mut texts = self.activities.texts(&self.session);
+        let is_stored = texts.any(|visits| browser::remember_in_tab(&tab.key, &format!("{view}\n{visits}")));
+        if !is_stored {
+            // An older state must not come back as if it were the latest.
+            browser::forget_in_tab(&tab.key);
+        }
+        is_stored
+    }
+
+    /// The same after the user has done something. If the address could not be opened, a reload tries it again, until the user
+    /// has worked on the run that the page shows instead.
+    pub fn store_work(&mut self) {
+        if browser::entry().is_none() && !self.awaits_run && self.activities.has_work(&self.session) {
+            self.enter_address(true);
+        }
+        self.store();
+    }
+
+    /// Deletes all visits from the tab, and stores no more.
+    pub fn leave_tab(&mut self) {
+        self.tab = None;
+        browser::forget_in_tab(KEYS);
+    }
+
+    /// Whether the address is one that this page has made or opened already.
+    pub fn knows_address(&self) -> bool {
+        self.tab
+            .as_ref()
+            .is_some_and(|tab| browser::entry().is_some_and(|entry| tab.visit_of(&entry).is_some()))
+    }
+
+    /// The user has pressed Back or Forward, and has come to this entry. Returns the visit to bring back.
+    pub fn visit_at(&mut self, entry: &str) -> Option<u32> {
+        let number = self.tab.as_ref()?.visit_of(entry);
+        self.activities.stop_returning();
+        if number == Some(self.activities.now().number) {
+            self.notice = None;
+            self.enter_address(true);
+        } else if number.is_some_and(|number| self.activities.kept(number).is_some()) {
+            return number;
+        } else if self.store()
+            || !(self.activities.has_work(&self.session) || self.activities.runs().count() > 0)
+        {
+            // Only its address is left.
+            browser::reload();
+        } else {
+            self.enter_address(true);
+        }
+        None
+    }
+
+    /// The activity has changed, but the user has not gone anywhere.
+    pub(super) fn rename_address(&mut self) {
+        self.activities.set_address(address_of(self.activity(), &browser::place()));
+        self.enter_address(true);
+    }
+
+    /// Gives the visit on the stage an entry in the history, with its address and its title. `replaces` says whether it
+    /// takes the present entry.
+    pub fn enter_address(&mut self, replaces: bool) {
+        let Some(tab) = &self.tab else { return };
+        let (visit, place, before) = (self.activities.now(), browser::place(), browser::entry());
+        let address = match &visit.address {
+            Some(address) => address.clone(),
+            None if before.is_none() && names(&place, &visit.activity) => place,
+            None => address_of(&visit.activity, &place),
+        };
+        let entry = format!("{} {}", tab.key, visit.number);
+        // In a frame, the Back button belongs to the page around it, such as a learning platform.
+        if replaces || before.is_none_or(|before| before == entry) || browser::is_framed() {
+            browser::replace_entry(Some(&entry), &address);
+        } else {
+            browser::push_entry(&entry, &address);
+        }
+        let is_named = matches!(visit.activity, Activity::Course(_) | Activity::Practice(_));
+        let title =
+            if is_named { format!("{} – {}", self.session.title(), tab.title) } else { tab.title.clone() };
+        browser::set_title(&title);
+        self.activities.set_address(address);
+    }
+}
+
+/// The options in the part of an address from `?` or `#` on.
+pub fn options(place: &str) -> impl Iterator<Item = &str> {
+    let query = place.split('#').next().unwrap_or_default();
+    query.trim_start_matches('?').split('&').filter(|option| !option.is_empty())
+}
+
+/// The same part without the options that begin like this.
+pub fn without(place: &str, beginning: &str) -> String {
+    let fragment = place.find('#').map_or("", |from| &place[from..]);
+    query(options(place).filter(|option| !option.starts_with(beginning))) + fragment
+}
+
+fn query<'a>(options: impl Iterator<Item = &'a str>) -> String {
+    options.zip(0..).map(|(option, nth)| format!("{}{option}", if nth == 0 { '?' } else { '&' })).collect()
+}
+
+/// Whether the address asks for this activity.
+fn names(place: &str, activity: &Activity) -> bool {
+    match activity.option() {
+        Some(own) => options(place).any(|option| option.replace("story=", "scenario=") == own),
+        None => place.contains('#'),
+    }
+}
+
+/// The address of an activity that is opened at the address `before`.
+fn address_of(activity: &Activity, before: &str) -> String {
+    let own = activity.option();
+    let lasting = options(before).filter(|option| LASTING.iter().any(|name| option.starts_with(name)));
+    query(own.as_deref().into_iter().chain(lasting))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_address_never_names_the_activity_before() {
+        let before = "?lesson=02-a&lang=es&seed=4&ask=number#r=AQ";
+        assert_eq!(address_of(&Activity::Course("03-b".into()), before), "?lesson=03-b&lang=es&ask=number");
+        assert_eq!(address_of(&Activity::Example, before), "?lang=es&ask=number");
+        assert_eq!(address_of(&Activity::Free, "?lesson=02-a"), "");
+        assert_eq!(without(before, "lang="), "?lesson=02-a&seed=4&ask=number#r=AQ");
+        assert!(
+            names(before, &Activity::Course("02-a".into())) && !names(before, &Activity::Course("02".into()))
+        );
+        assert!(names("?story=merge", &Activity::Library("merge".into())));
+    }
+}

@@ -1,0 +1,154 @@
+//! A session as plain data: what the user has done in it, without the states that follow from this.
+//!
+//! The texts of a lesson or task are not a part of it. They are opened again, perhaps in another language, and the saved
+//! session is put on top of them.
+
+use std::hash::Hasher;
+use std::rc::Rc;
+
+use recraft_history::lesson::Script;
+use recraft_history::{BranchId, History, Restoring, SavedHistory};
+use recraft_sim::code::write_run;
+use recraft_sim::code_of_record;
+use recraft_sim::hash::StableHasher;
+
+use super::lesson::Reading;
+use super::pace::pace;
+use super::preset::{Preset, named, title};
+use super::record::Record;
+use super::task::Trying;
+use super::{Playback, Session, Speed, TaskStep, Travel, selection_numbers, selection_of};
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Saved {
+    history: SavedHistory,
+    preset: String,
+    title: Option<String>,
+    text: Option<String>,
+    /// How many commands the run had when it was opened.
+    commands: usize,
+    awaits_client: bool,
+    speed: usize,
+    has_auto_speed: bool,
+    selection: Vec<u32>,
+    compared: Option<BranchId>,
+    lesson: Option<Reading>,
+    side_road: Option<Reading>,
+    task: Option<Trying>,
+    /// See [`Session::script_hash`].
+    script_hash: u64,
+}
+
+code_of_record!(Saved {
+    history,
+    preset,
+    title,
+    text,
+    commands,
+    awaits_client,
+    speed,
+    has_auto_speed,
+    selection,
+    compared,
+    lesson,
+    side_road,
+    task,
+    script_hash,
+});
+
+impl Saved {
+    fn preset(&self) -> Preset {
+        named(&self.preset).unwrap_or_default()
+    }
+
+    pub fn title(&self) -> &str {
+        self.title.as_deref().unwrap_or_else(|| title(self.preset()))
+    }
+
+    pub const fn history(&self) -> &SavedHistory {
+        &self.history
+    }
+
+    /// Begins to play the run again. `prepared` has its lesson or task.
+    pub fn replay(&self, prepared: Option<&Session>) -> Restoring {
+        let watcher = prepared.and_then(|session| Some(session.task.as_ref()?.judge.watcher()));
+        Restoring::new(self.history.clone(), watcher)
+    }
+
+    /// The same run without its lesson or task, which the user can no longer reach.
+    pub(super) fn alone(self) -> Self {
+        Self { text: None, lesson: None, side_road: None, task: None, ..self }
+    }
+}
+
+impl Session {
+    /// This plays nothing, so it is cheap.
+    pub fn save(&self) -> Saved {
+        let player = self.player.as_ref().filter(|_| self.has_lesson());
+        let home = player.and_then(|player| player.home.as_ref()).map(|home| &home.player);
+        Saved {
+            history: self.history.save(),
+            preset: self.preset().name().into(),
+            title: self.origin.title.as_deref().map(str::to_owned),
+            text: self.origin.text.as_deref().map(str::to_owned),
+            commands: self.origin.commands,
+            awaits_client: self.origin.awaits_client,
+            speed: self.playback.speed.place(),
+            has_auto_speed: self.playback.auto.is_some(),
+            selection: selection_numbers(self.selection()),
+            compared: self.compared_branch(),
+            lesson: home.or(player).map(|player| player.reading.clone()),
+            side_road: home.and(player).map(|player| player.reading.clone()),
+            task: self.task.as_ref().map(|task| task.trying.clone()),
+            script_hash: self.script_hash(),
+        }
+    }
+
+    /// Tells the run of this lesson, or the start of this task, from that of another version.
+    fn script_hash(&self) -> u64 {
+        let start = self.task.as_ref().map(|task| task.judge.start());
+        let run = start.or_else(|| Some(&self.player.as_ref()?.lesson.script.run));
+        let mut hasher = StableHasher::default();
+        hasher.write(&run.map(write_run).unwrap_or_default());
+        hasher.finish()
+    }
+
+    /// Takes a lesson or task that has just been opened to where the user was in it. `side_road` finds the script with a
+    /// name. Returns `false` if the saved run does not belong to this script.
+    pub fn prepare_for(&mut self, saved: &Saved, side_road: impl Fn(&str) -> Option<Script>) -> bool {
+        if saved.task.is_some() {
+            self.step_task(TaskStep::Begin);
+        }
+        if let (Some(task), Some(trying)) = (&mut self.task, &saved.task) {
+            task.trying = trying.clone();
+        }
+        let player = self.player.take().zip(saved.lesson.clone()).map(|(player, reading)| player.at(reading));
+        self.player = match saved.side_road.clone() {
+            None => player,
+            Some(reading) => player.and_then(|home| {
+                let (name, _) = home.lesson.script.beats.get(home.reading.place)?.side_road()?;
+                Some(home.onto_side_road(&side_road(name)?)?.at(reading))
+            }),
+        };
+        self.script_hash() == saved.script_hash
+    }
+
+    /// Takes the saved run, paused. `history` is its [replay](Saved::replay).
+    pub fn restore(&mut self, saved: Saved, history: History) {
+        (self.record, self.history) = (Record::new(&history), history);
+        self.playback = Playback::with(Speed::rung(saved.speed));
+        self.playback.auto = saved.has_auto_speed.then(|| pace(self.world()));
+        let origin = &mut self.origin;
+        (origin.preset, origin.commands) = (saved.preset(), saved.commands);
+        origin.awaits_client = saved.awaits_client;
+        origin.title = origin.title.take().or(saved.title.map(Rc::from));
+        origin.text = origin.text.take().or(saved.text.map(Rc::from));
+        self.task.iter_mut().for_each(|task| task.judged = None);
+        self.follow_run();
+        self.select(selection_of(&saved.selection));
+        self.selected.leap(self.history.world());
+        self.travel(Travel::Compare(saved.compared));
+        // All this has happened before.
+        self.outbox.events.clear();
+    }
+}
