@@ -264,6 +264,8 @@ impl App {
             Msg::HostAnswer(heard) => self.handle_answer(&heard.0, heard.1),
         }
         self.refresh();
+        // A busy page may not get to handle `Msg::Leave`.
+        self.page.store();
         // Nearly everything that a message changes can be seen on the stage.
         self.page.frames.request();
         true

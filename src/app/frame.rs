@@ -7,17 +7,27 @@ use crate::session::memory::Memory;
 
 use super::{App, PANELS_EVERY_MS};
 
+/// While time passes, the run is stored this often. So even a tab that crashes loses only a moment.
+const STORE_EVERY_MS: f64 = 1_000.0;
+
 pub struct Clock {
     /// The time of the last frame, while there is one frame after the other.
     frame_at_ms: Option<f64>,
     panels_at_ms: f64,
+    stored_at_ms: f64,
     pub stopwatch: Stopwatch,
     memory: Memory,
 }
 
 impl Clock {
     pub fn new(stopwatch: Stopwatch) -> Self {
-        Self { frame_at_ms: None, panels_at_ms: f64::NEG_INFINITY, stopwatch, memory: Memory::default() }
+        Self {
+            frame_at_ms: None,
+            panels_at_ms: f64::NEG_INFINITY,
+            stored_at_ms: 0.0,
+            stopwatch,
+            memory: Memory::default(),
+        }
     }
 }
 
@@ -54,6 +64,10 @@ impl App {
         self.clock.panels_at_ms = time_ms;
         // While a run is being loaded or recorded, the page shows the progress.
         let changed = self.refresh();
+        if moving && time_ms - self.clock.stored_at_ms >= STORE_EVERY_MS {
+            self.clock.stored_at_ms = time_ms;
+            self.page.store_work();
+        }
         if !self.stage.is_settled() {
             self.page.frames.request();
         }

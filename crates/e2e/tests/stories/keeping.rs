@@ -36,6 +36,7 @@ fn work(page: &Page) -> Outcome<String> {
     page.press_holding(key::CONTROL, "z")?;
     crash(page, 3)?;
     page.find("#tab-lineage")?.click()?;
+    page.find("#tab-lineage[aria-selected=true]")?;
     page.find("#clock")?.text()
 }
 
