@@ -204,13 +204,7 @@ impl App {
             Msg::SaveDiagram => self.diagram.save(page),
             Msg::Show(tab) => page.places.show(tab),
             Msg::Panels(panels) => page.places.show_panels(panels),
-            Msg::More(more) => {
-                if more {
-                    page.session.act(Action::Select(None));
-                    page.places.tab = Tab::Inspector;
-                }
-                page.places.more = more;
-            }
+            Msg::More(more) => self.show_more(more),
             Msg::Choose(msg) => {
                 page.places.open(None);
                 return self.handle(*msg);
@@ -236,10 +230,7 @@ impl App {
             Msg::Legend => self.legend.toggle(page),
             Msg::GoBack(number) => self.go_back(number),
             Msg::Entry(entry) => self.go_to_entry(&entry),
-            Msg::Leave => {
-                page.store();
-                return false;
-            }
+            Msg::Leave => _ = page.store(),
             Msg::Open(dialog) => _ = self.open_dialog(dialog),
             Msg::OpenAt(dialog, control) => {
                 if self.open_dialog(Some(dialog)) {
@@ -298,6 +289,14 @@ impl App {
         if !presenting {
             self.page.places.focus(FORWARD);
         }
+    }
+
+    fn show_more(&mut self, more: bool) {
+        if more {
+            self.page.session.act(Action::Select(None));
+            self.page.places.tab = Tab::Inspector;
+        }
+        self.page.places.more = more;
     }
 
     fn collapse(&mut self, collapsed: bool) {

@@ -112,7 +112,9 @@ setInterval(() => {
   view.isHeard = true;
   view.addEventListener("recraft-result", hear);
 }, 50);
-addEventListener("storage", () => {
+addEventListener("storage", ({ storageArea }) => {
+  // The lab keeps its run in the storage of the tab. That says nothing about the progress.
+  if (storageArea !== localStorage) return;
   const places = placesOfLab();
   links.forEach((link, place) => {
     const at = places.get(link.dataset.name);
