@@ -12,12 +12,18 @@ fn wait_until(page: &Page, condition: &str) -> Outcome {
 /// Runs a script that loads the page again, and waits for the new page.
 fn load_again(page: &Page, with: impl FnOnce() -> Outcome) -> Outcome {
     page.script::<()>("window.isOld = true;")?;
-    with()?;
+    // The page can be gone before the browser has answered.
+    _ = with();
     wait_until(page, "!window.isOld && document.documentElement.dataset.ready === 'true'")
 }
 
 fn reload(page: &Page) -> Outcome {
     load_again(page, || page.script("location.reload();"))
+}
+
+/// Presses Back or Forward. This can load another page, so it happens after the script has ended.
+fn go(page: &Page, steps: i32) -> Outcome {
+    page.script(&format!("setTimeout(() => history.go({steps}), 50);"))
 }
 
 fn crash(page: &Page, node: u32) -> Outcome {
@@ -69,7 +75,7 @@ fn a_run_outlasts_a_reload_another_page_and_another_language() {
         page.find("#menu-button")?.click()?;
         page.find("#menu-help")?;
         assert!(page.all("#earlier-runs")?.is_empty(), "a reload makes no second run");
-        page.script::<()>("history.back();")?;
+        go(page, -1)?;
         page.find("#outline-n5")?;
         expect_work(page, &time)?;
         for language in ["Español", "English"] {
@@ -90,13 +96,13 @@ fn back_leaves_a_lesson_and_forward_returns_to_it() {
         page.find("#lesson[data-place='1']")?;
         crash(page, 5)?;
         for reloads in [false, true] {
-            page.script::<()>("history.back();")?;
+            go(page, -1)?;
             wait_until(page, "!document.querySelector('#lesson') && !document.title.includes('Electing')")?;
             expect_work(page, &time)?;
             if reloads {
                 reload(page)?;
             }
-            page.script::<()>("history.forward();")?;
+            go(page, 1)?;
             page.find("#lesson[data-place='1'][data-left=true]")?;
             page.find("#outline-n5[data-role=down]")?;
         }
@@ -148,7 +154,7 @@ fn two_tabs_keep_two_runs_and_all_work() {
         assert!(page.script::<String>("return localStorage['recraft-lessons'];")?.contains("stop-a-cluster"));
         reload(page)?;
         page.find("#task[data-used='1']")?;
-        page.script::<()>("history.back();")?;
+        go(page, -1)?;
         expect_work(page, &time)
     });
 }
@@ -164,12 +170,12 @@ fn storage_that_is_damaged_full_or_forbidden_costs_only_the_reload() {
             page.before_documents(&format!("() => {{ {spoil} }}"))?;
             let time = work(page)?;
             open_lesson(page, LESSON)?;
-            page.script::<()>("history.back();")?;
+            go(page, -1)?;
             expect_work(page, &time)?;
             reload(page)?;
             page.find("#outline-n3:not([data-role=down])")?;
             assert_eq!(page.find("#seed")?.value()?, "7");
-            page.script::<()>("history.forward();")?;
+            go(page, 1)?;
             page.find("#lesson").map(drop)
         });
     }
