@@ -7,17 +7,27 @@ use crate::session::memory::Memory;
 
 use super::{App, PANELS_EVERY_MS};
 
+/// While time passes, the run is stored this often. So even a tab that crashes loses only a moment.
+const STORE_EVERY_MS: f64 = 1_000.0;
+
 pub struct Clock {
     /// The time of the last frame, while there is one frame after the other.
     frame_at_ms: Option<f64>,
     panels_at_ms: f64,
+    stored_at_ms: f64,
     pub stopwatch: Stopwatch,
     memory: Memory,
 }
 
 impl Clock {
     pub fn new(stopwatch: Stopwatch) -> Self {
-        Self { frame_at_ms: None, panels_at_ms: f64::NEG_INFINITY, stopwatch, memory: Memory::default() }
+        Self {
+            frame_at_ms: None,
+            panels_at_ms: f64::NEG_INFINITY,
+            stored_at_ms: 0.0,
+            stopwatch,
+            memory: Memory::default(),
+        }
     }
 }
 
@@ -26,7 +36,7 @@ impl App {
     pub fn frame(&mut self, time_ms: f64) -> bool {
         self.clock.stopwatch.start();
         self.after_rendering(Rendering::Begun);
-        let arrived = self.sharing.arrive(&mut self.page);
+        let arrived = self.let_runs_arrive();
         let real_ms = self.clock.frame_at_ms.map_or(0.0, |before| time_ms - before);
         let pointed = self.timeline.follow_pointer(&mut self.page);
         let moved = pointed | self.pass_time(real_ms);
@@ -39,7 +49,7 @@ impl App {
         let recorded = recording && !self.sharing.is_busy();
         let moving = self.page.playback().is_moving();
         let unmeasured =
-            self.page.log.is_none() && self.open_tab() == Tab::Charts && !self.page.session.is_measured();
+            self.page.log().is_none() && self.open_tab() == Tab::Charts && !self.page.session.is_measured();
         let measuring = unmeasured && self.page.session.measure_on();
         if moving || measuring || self.sharing.is_busy() || !self.stage.is_settled() {
             self.clock.frame_at_ms = Some(time_ms);
@@ -54,15 +64,32 @@ impl App {
         self.clock.panels_at_ms = time_ms;
         // While a run is being loaded or recorded, the page shows the progress.
         let changed = self.refresh();
+        if moving && time_ms - self.clock.stored_at_ms >= STORE_EVERY_MS {
+            self.clock.stored_at_ms = time_ms;
+            self.page.store_work();
+        }
         if !self.stage.is_settled() {
             self.page.frames.request();
         }
-        changed | arrived | recorded | self.sharing.is_busy()
+        changed | arrived | recorded | self.sharing.is_busy() | self.page.activities.is_returning()
+    }
+
+    /// Plays a shared run or a kept one on, up to its moment. Returns whether the page has changed.
+    fn let_runs_arrive(&mut self) -> bool {
+        if !self.sharing.is_coming() && !self.page.activities.is_returning() {
+            return false;
+        }
+        let changed = self.hear_events();
+        let arrived = self.sharing.arrive(&mut self.page) | self.page.come_back();
+        if arrived {
+            self.refresh();
+        }
+        changed | arrived
     }
 
     /// Lets time pass in the log or in the run, as long as there is memory. Returns whether it has moved.
     fn pass_time(&mut self, real_ms: f64) -> bool {
-        if let Some(log) = &mut self.page.log {
+        if let Some(log) = self.page.activities.log_mut() {
             return log.advance(real_ms);
         }
         let session = &mut self.page.session;
