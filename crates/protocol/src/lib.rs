@@ -120,7 +120,7 @@
 //! | 1. The leader appends `C_joint` | [`plan_split`][reconfigure] |
 //! | 2. From now on, an election needs a majority of every subcluster | [`election_quorum`][quorums], [`wins_during_split`][election] |
 //! | 3. A quorum of the old cluster commits `C_joint`. The leader appends `C_new` | [`append_split_new`][reconfigure] |
-//! | 4. A majority of the leader's subcluster commits `C_new` | [`commit_quorum`][quorums] |
+//! | 4. A majority of the leader's subcluster commits `C_new` | [`commit_quorum`][quorums], [`commits_during_split`][commit] |
 //! | 5. The leader enters the next epoch, and stays leader if it has appended `C_new` | [`cross_split`][boundary], [`stay_leader`][boundary] |
 //! | 6. It tells all nodes of the old cluster, which then cross, too | [`notify_all`][boundary], [`on_notify_commit`][catch_up] |
 //!
@@ -128,11 +128,11 @@
 //! | --- | --- |
 //! | 1. The coordinator commits `C_TX`, and asks the other clusters | [`plan_merge`][merge], [`continue_merge`][merge] |
 //! | 2. Each of them commits `C_TX` and votes yes, or it votes no | [`on_prepare`][participant], [`vote_yes`][participant], [`vote_no`][participant] |
-//! | 3. The coordinator commits the outcome: `C_new` or `C_abort` | [`on_merge_vote`][merge], [`decide_merge`][merge], [`abort`][merge] |
+//! | 3. The coordinator commits the outcome: `C_new` or `C_abort` | [`on_merge_vote`][merge], [`decides_merge`][merge], [`decide_merge`][merge], [`abort`][merge] |
 //! | 4. It tells the others, which commit the outcome, too | [`announce_merge`][merge], [`announce_abort`][merge], [`on_outcome`][participant] |
 //! | 5. A prepared cluster that hears nothing asks, and never decides alone | [`ask_for_outcome`][participant] |
 //! | 6. Each node seals a last snapshot of its cluster, and enters the new epoch | [`cross_merge`][boundary], [`seal`][boundary] |
-//! | 7. The nodes exchange these snapshots. A node with all of them can become leader | [`request_missing_parts`][exchange], [`on_pull_part`][exchange], [`complete_merge`][exchange] |
+//! | 7. The nodes exchange these snapshots. A node with all of them can become leader | [`request_missing_parts`][exchange], [`on_pull_part`][exchange], [`starts_merged`][exchange], [`complete_merge`][exchange] |
 //!
 //! | Pull | Function |
 //! | --- | --- |

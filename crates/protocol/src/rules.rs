@@ -59,11 +59,19 @@ pub enum Rule {
     QuorumAfterAdding,
     /// Whether a leader starts a reconfiguration (ReCraft §III, P1 and P3).
     MayReconfigure,
+    /// Whether the nodes that have an entry are enough to commit it, after `C_joint` and after `C_new` (ReCraft §III).
+    CommitsDuringSplit,
+    /// The last entry that a lagging node gets when it pulls (ReCraft §III).
+    PullsUpTo,
+    /// Whether a cluster decides the outcome of a merge (ReCraft §III).
+    DecidesMerge,
+    /// Whether a member of a merged cluster has enough snapshots to start (ReCraft §III).
+    StartsMerged,
 }
 
 impl Rule {
     /// All rules, in the order of their declaration.
-    pub const ALL: [Self; 17] = [
+    pub const ALL: [Self; 21] = [
         Self::Vote,
         Self::Wins,
         Self::ForgetsVote,
@@ -81,6 +89,10 @@ impl Rule {
         Self::WinsDuringSplit,
         Self::QuorumAfterAdding,
         Self::MayReconfigure,
+        Self::CommitsDuringSplit,
+        Self::PullsUpTo,
+        Self::DecidesMerge,
+        Self::StartsMerged,
     ];
 
     /// The name of the function that replaces it.
@@ -104,6 +116,10 @@ impl Rule {
             Self::WinsDuringSplit => "winsDuringSplit",
             Self::QuorumAfterAdding => "quorumAfterAdding",
             Self::MayReconfigure => "mayReconfigure",
+            Self::CommitsDuringSplit => "commitsDuringSplit",
+            Self::PullsUpTo => "pullsUpTo",
+            Self::DecidesMerge => "decidesMerge",
+            Self::StartsMerged => "startsMerged",
         }
     }
 
@@ -142,6 +158,9 @@ impl Rule {
                     | Refusal::ChangedRule,
                 ..
             } => Self::MayReconfigure,
+            O::PullServed { .. } => Self::PullsUpTo,
+            O::MergeVoteReceived { .. } => Self::DecidesMerge,
+            O::PartReceived { .. } | O::MergeCompleted { .. } => Self::StartsMerged,
             _ => return None,
         })
     }

@@ -32,13 +32,19 @@ pub const fn text_of(rule: Rule) -> &'static str {
         Rule::WinsDuringSplit => include_str!("../text/winsDuringSplit.js"),
         Rule::QuorumAfterAdding => include_str!("../text/quorumAfterAdding.js"),
         Rule::MayReconfigure => include_str!("../text/mayReconfigure.js"),
+        Rule::CommitsDuringSplit => include_str!("../text/commitsDuringSplit.js"),
+        Rule::PullsUpTo => include_str!("../text/pullsUpTo.js"),
+        Rule::DecidesMerge => include_str!("../text/decidesMerge.js"),
+        Rule::StartsMerged => include_str!("../text/startsMerged.js"),
     }
 }
 
-/// The words that rules get as arguments: of `restartsTimer`, and of `survives`.
-pub(crate) const WORDS: [&[&str]; 2] = [
+/// The words that rules get as arguments: of `restartsTimer`, `survives`, `commitsDuringSplit` and `decidesMerge`.
+pub(crate) const WORDS: [&[&str]; 4] = [
     &["heard from leader", "granted vote", "refused vote", "heard from old leader", "client request"],
     &["term", "votedFor", "log"],
+    &["C_joint", "C_new"],
+    &["coordinator", "participant"],
 ];
 
 const FIELDS: [&str; 12] = [

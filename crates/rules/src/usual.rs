@@ -31,7 +31,7 @@ const fn slow(rule: Rule, text: &'static str, says: fn() -> &'static str) -> Usu
 }
 
 /// All of them, by rule.
-pub const ALL: [Usual; 44] = [
+pub const ALL: [Usual; 52] = [
     found(Rule::Vote, "function vote(me, candidate) { return true; }", || {
         t!("This node votes for every candidate that asks. How many votes may it give in one term?")
     }),
@@ -206,5 +206,37 @@ pub const ALL: [Usual; 44] = [
     ),
     found(Rule::MayReconfigure, "function mayReconfigure(me) { return me.configuration <= me.commit; }", || {
         t!("This leader checks P1, but not P3. It may not know yet what the leader before it has changed.")
+    }),
+    found(
+        Rule::CommitsDuringSplit,
+        "function commitsDuringSplit(step, have, members, subcluster) {
+           return have.filter((node) => subcluster.includes(node)).length > subcluster.length / 2;
+         }",
+        || t!("One subcluster commits C_joint alone. The other nodes may not know of the split, and elect a leader that overwrites it."),
+    ),
+    found(
+        Rule::CommitsDuringSplit,
+        "function commitsDuringSplit(step, have, members, subcluster) { return false; }",
+        || t!("This leader never commits during a split. So the split never ends."),
+    ),
+    found(Rule::PullsUpTo, "function pullsUpTo(boundary, commit) { return commit; }", || {
+        t!("The entries after the epoch boundary belong to this node's new cluster. The lagging node can be in another one.")
+    }),
+    found(Rule::PullsUpTo, "function pullsUpTo(boundary, commit) { return boundary - 1; }", || {
+        t!("The lagging node never gets the entry that ends its epoch. So it cannot enter the next one.")
+    }),
+    found(
+        Rule::DecidesMerge,
+        "function decidesMerge(role, yes, no, clusters) { return role === \"participant\" || no > 0 || yes === clusters; }",
+        || t!("A prepared cluster stops waiting, and aborts. But the coordinator may already have decided to merge."),
+    ),
+    found(Rule::DecidesMerge, "function decidesMerge(role, yes, no, clusters) { return false; }", || {
+        t!("No cluster ever decides. So all of them stay prepared for ever.")
+    }),
+    found(Rule::StartsMerged, "function startsMerged(snapshots, clusters) { return true; }", || {
+        t!("This node starts with only the data of its own old cluster. The keys of the other clusters are lost.")
+    }),
+    found(Rule::StartsMerged, "function startsMerged(snapshots, clusters) { return false; }", || {
+        t!("This node never starts, although it has all data. So the merged cluster gets no leader.")
     }),
 ];

@@ -16,6 +16,7 @@ use crate::node::append::is_contiguous;
 use crate::node::{Node, Pulling, Role};
 use crate::observation::{Crossing, Observation, StepDown};
 use crate::past::Past;
+use crate::rules::{Fact, Rule};
 use crate::snapshot::{Passed, Snapshot};
 use crate::types::{ClusterId, EpochTerm, Index, LogId, NodeId, NodeSet};
 
@@ -79,7 +80,7 @@ impl Node {
         let (boundary, body) = if let Some(passed) = passed {
             let boundary = passed.snapshot.last;
             if has_state && first <= boundary.index && passed.log.get(first).is_some() {
-                (boundary, Body::PulledLog { cluster, entries: self.entries_to_pull(passed, first) })
+                (boundary, Body::PulledLog { cluster, entries: self.entries_to_pull(passed, first, out) })
             } else {
                 (boundary, Body::PulledSnapshot { snapshot: passed.snapshot.clone() })
             }
@@ -93,11 +94,14 @@ impl Node {
     }
 
     /// The entries from `first` up to the epoch boundary. Later entries belong to another cluster.
-    fn entries_to_pull(&self, passed: &Passed, first: Index) -> Entries {
+    fn entries_to_pull(&self, passed: &Passed, first: Index, out: &mut Output) -> Entries {
         let boundary = passed.snapshot.last.index;
-        let goes_on = self.settings.makes(Mistake::PullPastBoundary) && self.epoch_start() == boundary;
-        let beyond = self.durable.log.slice(boundary + 1, self.volatile.commit).filter(|_| goes_on);
-        passed.log.slice(first, boundary).chain(beyond).cloned().collect()
+        // The log continues only after a split.
+        let commit = if self.epoch_start() == boundary { self.volatile.commit } else { boundary };
+        let last = if self.settings.makes(Mistake::PullPastBoundary) { commit } else { boundary };
+        let last = out.number(Rule::PullsUpTo, last, || [boundary, commit].map(Fact::Number)).min(commit);
+        let beyond = self.durable.log.slice(boundary + 1, last);
+        passed.log.slice(first, last.min(boundary)).chain(beyond).cloned().collect()
     }
 
     fn cannot_serve_pull(&self, to: NodeId, cluster: ClusterId, out: &mut Output) {
@@ -167,12 +171,13 @@ impl Node {
         self.truncate(entries.get(known).map_or(boundary + 1, |new| new.id.index), out);
         entries[known..].iter().for_each(|entry| self.append(entry.clone(), out));
         self.commit_to(boundary, Crossing::Pulled(from), out);
-        if self.settings.makes(Mistake::PullPastBoundary) && self.epoch_start() == boundary {
+        let takes_all = self.settings.makes(Mistake::PullPastBoundary) || out.asks(Rule::PullsUpTo);
+        if takes_all && self.epoch_start() == boundary {
             self.append_past_boundary(from, beyond, out);
         }
     }
 
-    /// The deliberate mistake: the entries after the boundary belong to the sender's new cluster, which can
+    /// With the deliberate mistake, or a wrong rule: the entries after the boundary belong to the sender's new cluster, which can
     /// be a different one.
     fn append_past_boundary(&mut self, from: NodeId, beyond: &[Arc<Entry>], out: &mut Output) {
         let last = self.durable.log.last();

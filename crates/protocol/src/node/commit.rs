@@ -16,6 +16,7 @@ use crate::node::Node;
 use crate::observation::{CommitEvidence, Crossing, Observation, StepDown};
 use crate::quorum::{Count, reached};
 use crate::rules::{Append, Fact, Rule};
+use crate::table::SmallSet;
 use crate::types::{Index, LogId, NodeId, NodeSet, TxId};
 
 impl Node {
@@ -25,6 +26,7 @@ impl Node {
             return;
         }
         let reached = self.reached(out).min(self.durable.log.last().index);
+        let reached = self.commits_during_split(reached, out);
         if reached > self.volatile.commit && self.commits(reached, out) {
             self.commit_to(reached, Crossing::Counted, out);
         }
@@ -43,6 +45,30 @@ impl Node {
             if count.is_majority() { out.number(Rule::Reached, own, facts) } else { own }
         };
         self.commit_quorum().0.iter().map(of_group).min().unwrap_or(0)
+    }
+
+    /// During a split, a quorum of the old cluster commits until the leader appends `C_new`. From then on, a majority of
+    /// its own subcluster does. `reached` is what this quorum has. A changed rule is asked for the last entry of each
+    /// node, and the highest one that it accepts counts.
+    fn commits_during_split(&self, reached: Index, out: &mut Output) -> Index {
+        let config = self.configuration();
+        let (step, plan) = match &config.stage {
+            Stage::SplitEntering(plan) => ("C_joint", plan),
+            Stage::SplitLeaving(plan) => ("C_new", plan),
+            _ => return reached,
+        };
+        let Some(sub) = plan.sub_of(self.id).filter(|_| out.asks(Rule::CommitsDuringSplit)) else {
+            return reached;
+        };
+        let open = self.volatile.commit + 1..=self.durable.log.last().index;
+        let indexes: SmallSet<Index> =
+            config.members.iter().map(|node| self.matched(node)).chain([reached]).collect();
+        let is_enough = |&index: &Index| {
+            let have = config.members.iter().filter(|&node| self.matched(node) >= index).collect();
+            let [have, members, sub] = [have, config.members.clone(), sub.members.clone()].map(Fact::Nodes);
+            out.decide(Rule::CommitsDuringSplit, index <= reached, || [Fact::Word(step), have, members, sub])
+        };
+        indexes.iter().rev().copied().filter(|index| open.contains(index)).find(is_enough).unwrap_or(0)
     }
 
     /// A leader counts only for an entry of its own term. A later leader can still replace an older entry, even

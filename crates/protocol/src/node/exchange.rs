@@ -18,6 +18,7 @@ use crate::message::{AppendRefusal, Body};
 use crate::mistakes::Mistake;
 use crate::node::{Exchange, Node, Role};
 use crate::observation::{Crossing, Observation};
+use crate::rules::{Fact, Rule};
 use crate::snapshot::Snapshot;
 use crate::types::{ClusterId, NodeId, TxId};
 
@@ -62,7 +63,9 @@ impl Node {
         let start = decision.members.iter().position(|node| node == self.id).unwrap_or(0);
         let round = self.volatile.rounds as usize;
         self.volatile.rounds = (self.volatile.rounds + 1) % (1 << 16);
-        let mut asked = false;
+        if self.starts_merged(out) {
+            return self.complete_merge(&decision, out);
+        }
         for participant in decision.participants.iter().filter(|part| !self.holds_part(part.cluster)) {
             let (own, others) = (&participant.members, decision.members.without(&participant.members));
             let count = if round < own.len() { own.len() } else { own.len() + others.len() };
@@ -70,13 +73,14 @@ impl Node {
                 let body = Body::PullSnapshot { part: participant.cluster, decision: decision.clone() };
                 self.send(whom, body, out);
             }
-            asked = true;
         }
-        if asked {
-            self.set_retry_timer(Timer::Pull, out);
-        } else {
-            self.complete_merge(&decision, out);
-        }
+        self.set_retry_timer(Timer::Pull, out);
+    }
+
+    /// A member of a merged cluster starts only when it has the snapshots of all clusters.
+    fn starts_merged(&self, out: &mut Output) -> bool {
+        let Some(Exchange { held, of, .. }) = self.exchange() else { return false };
+        out.decide(Rule::StartsMerged, held == of, || [held, of].map(|count| Fact::Number(count as u64)))
     }
 
     /// Sends the requested snapshot. If the node did not know of the decision to merge, it learns it from
@@ -107,19 +111,22 @@ impl Node {
         self.durable.parts.insert(cluster, snapshot);
         let Some(Exchange { held, of, .. }) = self.exchange() else { return };
         out.observations.push(Observation::PartReceived { cluster, held, of });
-        if held == of {
+        if self.starts_merged(out) {
             self.complete_merge(&decision, out);
         }
     }
 
-    /// The node has all snapshots. It combines their data, and can now start elections and acknowledge
+    /// The node has its snapshots. It combines their data, and can now start elections and acknowledge
     /// entries.
     fn complete_merge(&mut self, decision: &Arc<MergeDecision>, out: &mut Output) {
         let Some(base) = self.durable.base.as_deref().cloned() else { return };
         let mut machine = Machine::default();
         for participant in &decision.participants {
-            let Some(part) = self.kept_part(participant.cluster) else { return };
-            machine.unite(&part.machine);
+            match self.kept_part(participant.cluster) {
+                Some(part) => machine.unite(&part.machine),
+                // Only a wrong rule starts without it. Its keys are then empty.
+                None => machine.unite(&Machine::new(participant.ranges.clone())),
+            }
             Arc::make_mut(&mut machine.past).ancestors.insert(participant.cluster);
         }
         self.volatile.machine = machine.clone();

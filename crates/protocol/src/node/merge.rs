@@ -16,13 +16,30 @@ use crate::io::{Output, Refusal, Timer};
 use crate::keys::KeyRanges;
 use crate::log::Payload;
 use crate::message::{Body, MergeVote};
+use crate::mistakes::Mistake;
 use crate::node::{Coordination, Node, Role};
 use crate::observation::Observation;
+use crate::rules::{Fact, Rule};
 use crate::table::{SmallSet, Table};
 use crate::types::{ClusterId, NodeId, NodeSet, TxId};
 
 /// After this number of election timeouts, a leader announces the aborts of earlier leaders again.
 const ELECTIONS_BETWEEN_REMINDERS: u32 = 64;
+
+#[derive(Clone, Copy)]
+pub(super) enum MergeRole {
+    Coordinator,
+    Participant,
+}
+
+/// The votes that a cluster knows, with its own.
+#[derive(Clone, Copy)]
+pub(super) struct MergeVotes {
+    pub(super) yes: usize,
+    pub(super) no: usize,
+    /// The number of clusters that merge.
+    pub(super) of: usize,
+}
 
 impl Coordination {
     /// Whether each node that may answer has been asked twice.
@@ -169,13 +186,34 @@ impl Node {
                 if participant.cluster == cluster && Some(participant.epoch) == expected =>
             {
                 coordination.yes.insert(cluster, participant);
-                if coordination.yes.len() == coordination.plan.participants.len() {
-                    self.decide_merge(txid, out);
-                }
             }
-            MergeVote::Yes(_) => {}
-            MergeVote::No(_) => self.abort(txid, AbortReason::VotedNo(cluster), out),
+            MergeVote::Yes(_) => return,
+            MergeVote::No(_) => {}
         }
+        let votes = MergeVotes {
+            yes: coordination.yes.len(),
+            no: usize::from(!yes),
+            of: coordination.plan.participants.len(),
+        };
+        if !self.decides_merge(MergeRole::Coordinator, votes, out) {
+            return;
+        }
+        match votes {
+            MergeVotes { no: 1.., .. } => self.abort(txid, AbortReason::VotedNo(cluster), out),
+            MergeVotes { yes, of, .. } if yes == of => self.decide_merge(txid, out),
+            _ => self.abort(txid, AbortReason::Cancelled, out),
+        }
+    }
+
+    /// Only the coordinator decides: after a no, or when all have voted yes. A cluster that decides without all of
+    /// these votes aborts the merge.
+    pub(super) fn decides_merge(&self, role: MergeRole, votes: MergeVotes, out: &mut Output) -> bool {
+        let (role, decides) = match role {
+            MergeRole::Coordinator => ("coordinator", votes.no > 0 || votes.yes == votes.of),
+            MergeRole::Participant => ("participant", self.settings.makes(Mistake::DecideAlone)),
+        };
+        let [yes, no, of] = [votes.yes, votes.no, votes.of].map(|count| Fact::Number(count as u64));
+        out.decide(Rule::DecidesMerge, decides, || [Fact::Word(role), yes, no, of])
     }
 
     /// All clusters are prepared, so the merge can take place. It is aborted if the request names a member

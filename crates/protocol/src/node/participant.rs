@@ -11,7 +11,7 @@ use crate::config::{AbortReason, ConfigEntry, MergePlan, Outcome, Stage};
 use crate::io::{Output, Refusal, Timer};
 use crate::log::Payload;
 use crate::message::{Body, MergeVote};
-use crate::mistakes::Mistake;
+use crate::node::merge::{MergeRole, MergeVotes};
 use crate::node::{Node, Prepared, Role};
 use crate::observation::Observation;
 use crate::types::{ClusterId, NodeId, NodeSet, TxId};
@@ -123,7 +123,11 @@ impl Node {
     pub(super) fn ask_for_outcome(&mut self, out: &mut Output) {
         let Stage::MergePrepared(plan) = self.configuration().stage.clone() else { return };
         let Some(coordinator) = plan.participant(plan.coordinator) else { return };
-        let decides_alone = self.settings.makes(Mistake::DecideAlone);
+        let decides_alone = self.decides_merge(
+            MergeRole::Participant,
+            MergeVotes { yes: 1, no: 0, of: plan.participants.len() },
+            out,
+        );
         let Some(prepared) = self.leading().and_then(|leading| leading.prepared.as_mut()) else { return };
         if decides_alone {
             let (from, outcome) = (prepared.coordinator, Outcome::Aborted(AbortReason::Cancelled));

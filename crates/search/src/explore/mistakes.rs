@@ -62,6 +62,8 @@ fn knobs_for_rule(rule: Rule) -> Knobs {
         Rule::MayReconfigure => hasty_changes(),
         Rule::QuorumAfterAdding => growing_clusters(),
         Rule::WinsDuringSplit => severed_splits(),
+        Rule::CommitsDuringSplit => struck_splits(),
+        Rule::PullsUpTo | Rule::DecidesMerge | Rule::StartsMerged => frequent_merges(),
         Rule::MayRead => Knobs {
             extensions: Some(Extensions { reads: Reads::ReadIndex, ..Extensions::default() }),
             ..deposed_readers()
@@ -76,7 +78,7 @@ pub fn runs_for_rules(text: &str) -> u64 {
     let rules = ChangedRules::read(text).map(|rules| rules.rules().collect::<Vec<_>>()).unwrap_or_default();
     let runs = |rule: &Rule| match rule {
         Rule::MayReconfigure => 1_500,
-        Rule::Commits | Rule::Acknowledges | Rule::LearnsCommit => 800,
+        Rule::Commits | Rule::Acknowledges | Rule::LearnsCommit | Rule::PullsUpTo => 800,
         _ => 500,
     };
     rules.iter().map(runs).max().unwrap_or_default()
@@ -206,6 +208,19 @@ fn struck_splits() -> Knobs {
         (RandomAction::Strike, 40),
     ];
     Knobs { pause_us: Span::new(5_000, 60_000), ..Knobs::plain(Span::new(5, 7), &actions) }
+}
+
+/// Clusters split and merge again and again. Some nodes and clusters learn of it late.
+fn frequent_merges() -> Knobs {
+    let actions = [
+        (RandomAction::Restart, 12),
+        (RandomAction::Heal, 20),
+        (RandomAction::Partition, 8),
+        (RandomAction::Split, 20),
+        (RandomAction::Merge, 30),
+        (RandomAction::Strike, 8),
+    ];
+    Knobs::plain(Span::new(4, 7), &actions)
 }
 
 /// Splits during which a partition separates the subclusters. So each subcluster must continue without the

@@ -23,8 +23,8 @@ struct Compared {
 
 impl Rules for Compared {
     fn decide(&self, rule: Rule, own: Decision, facts: &[Fact<'_>]) -> Result<Decision, NoAnswer> {
-        // In a split, the own answer depends on those of `wins`, which can be wrong here.
-        if rule != Rule::WinsDuringSplit || self.wrong_permille == 0 {
+        // In a split, the own answer depends on those of `wins` and `reached`, which can be wrong here.
+        if !matches!(rule, Rule::WinsDuringSplit | Rule::CommitsDuringSplit) || self.wrong_permille == 0 {
             assert_eq!(self.texts.decide(rule, own, facts), Ok(own), "{} of {facts:?}", rule.name());
         }
         let (rng, asked) = &mut *self.asked.lock().unwrap();

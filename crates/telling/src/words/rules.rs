@@ -20,7 +20,9 @@ pub const fn rule_subject(rule: Rule) -> Kind {
         | Rule::Commits => Kind::Log,
         Rule::Applies | Rule::MayRead => Kind::Client,
         Rule::QuorumAfterAdding | Rule::MayReconfigure => Kind::Config,
-        Rule::WinsDuringSplit => Kind::Split,
+        Rule::WinsDuringSplit | Rule::CommitsDuringSplit => Kind::Split,
+        Rule::DecidesMerge | Rule::StartsMerged => Kind::Merge,
+        Rule::PullsUpTo => Kind::CatchUp,
     }
 }
 
@@ -49,6 +51,10 @@ pub fn rule_question(rule: Rule) -> &'static str {
         Rule::WinsDuringSplit => t!("The cluster splits. Are these votes enough to become leader?"),
         Rule::QuorumAfterAdding => t!("Nodes were just added. How many of the members must agree now?"),
         Rule::MayReconfigure => t!("Does the leader start another change of its cluster now?"),
+        Rule::CommitsDuringSplit => t!("The cluster splits. Are these nodes enough to commit an entry?"),
+        Rule::PullsUpTo => t!("A lagging node pulls. Up to which entry does it get the log?"),
+        Rule::DecidesMerge => t!("Does this cluster decide the outcome of the merge now?"),
+        Rule::StartsMerged => t!("Clusters have merged. Does this node have enough snapshots to start?"),
     }
 }
 
@@ -69,7 +75,12 @@ pub fn rule_source(rule: Rule) -> &'static str {
         Rule::Survives => t!("Raft, Figure 2"),
         Rule::Applies => t!("Raft, section 8"),
         Rule::MayRead => t!("Ongaro's dissertation, section 6.4"),
-        Rule::WinsDuringSplit | Rule::MayReconfigure => t!("ReCraft, section III"),
+        Rule::WinsDuringSplit
+        | Rule::MayReconfigure
+        | Rule::CommitsDuringSplit
+        | Rule::PullsUpTo
+        | Rule::DecidesMerge
+        | Rule::StartsMerged => t!("ReCraft, section III"),
         Rule::QuorumAfterAdding => t!("ReCraft, section IV"),
     }
 }
@@ -117,6 +128,18 @@ pub const fn rule_values(rule: Rule) -> &'static [&'static str] {
         Rule::WinsDuringSplit => &["votes", "subclusters", "members.includes(node)", "members.length"],
         Rule::QuorumAfterAdding => &["members.length", "oldQuorum"],
         Rule::MayReconfigure => &["me.configuration", "me.commit", "me.log[me.commit]?.term", "me.term"],
+        Rule::CommitsDuringSplit => &[
+            "step",
+            "\"C_joint\"",
+            "\"C_new\"",
+            "have",
+            "members",
+            "subcluster",
+            "subcluster.includes(node)",
+        ],
+        Rule::PullsUpTo => &["boundary", "commit"],
+        Rule::DecidesMerge => &["role", "\"coordinator\"", "\"participant\"", "yes", "no", "clusters"],
+        Rule::StartsMerged => &["snapshots", "clusters"],
     }
 }
 
@@ -216,6 +239,30 @@ pub fn rule_hints(rule: Rule) -> Vec<&'static str> {
         Rule::MayReconfigure => vec![
             t!("P1: the last configuration must be committed. me.configuration is its index."),
             t!("P3: the leader must have committed an entry of its own term."),
+        ],
+        Rule::CommitsDuringSplit => vec![
+            t!(
+                "step is the last entry of the split in the leader's log. have lists the nodes that have the entry to commit."
+            ),
+            t!(
+                "After C_joint, the old cluster still decides. After C_new, the leader's own subcluster decides alone."
+            ),
+        ],
+        Rule::PullsUpTo => vec![
+            t!(
+                "boundary is the entry that ends the epoch. commit is the commit index of the node that answers."
+            ),
+            t!("Only the entries up to the epoch boundary are the same in all subclusters."),
+        ],
+        Rule::DecidesMerge => vec![
+            t!(
+                "yes and no count the votes that this cluster knows. Without a yes from all clusters, the decision is to abort."
+            ),
+            t!("Only the coordinator decides. One no is enough to abort."),
+        ],
+        Rule::StartsMerged => vec![
+            t!("Each old cluster has left one snapshot with its keys."),
+            t!("This node can become leader. Then it must have the keys of all clusters."),
         ],
     }
 }

@@ -1,0 +1,3 @@
+function pullsUpTo(boundary, commit) {
+  return Math.min(boundary, commit);
+}

@@ -1,0 +1,3 @@
+function startsMerged(snapshots, clusters) {
+  return snapshots === clusters;
+}
