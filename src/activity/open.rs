@@ -36,7 +36,7 @@ pub struct Visit {
 pub struct Opened {
     /// Whether it has taken the place of another one of the same kind, in which the user had done nothing.
     pub renews: bool,
-    /// What is missing of the activity, and why.
+    /// What is missing of the activity or different in it, and why.
     pub problem: Option<String>,
 }
 

@@ -84,7 +84,7 @@ pub enum Setting {
 pub(super) struct Begun {
     pub activity: Activity,
     pub session: Session,
-    /// What is missing of it, and why.
+    /// What is missing of it or different in it, and why.
     pub problem: Option<String>,
 }
 
@@ -127,7 +127,9 @@ impl Opening {
                 (Activity::Library(entry.name().into()), Some(entry.title().into()))
             }
             Self::Written(written, start) => {
-                problem = written.begin(setting, &mut session);
+                // The reader of a figure has no use for this note. Its author gets it from `recraft run`.
+                let note = written.played.edition_note.clone().filter(|_| setting == Setting::Page);
+                problem = written.begin(setting, &mut session).or(note);
                 start.go_there(&written.played.script, &mut session);
                 let title = written.title().into();
                 (Activity::Written(written), Some(title))

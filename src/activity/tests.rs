@@ -94,8 +94,12 @@ const WAYS: [fn(&Lab) -> Opening; 12] = [
 ];
 
 fn written(asker: Asker) -> Opening {
+    of_text(OWN_LESSON, asker)
+}
+
+fn of_text(text: &str, asker: Asker) -> Opening {
     let mut answer = None;
-    let request = code::write(&Request::Play { text: OWN_LESSON.into() });
+    let request = code::write(&Request::Play { text: text.into() });
     serve(&request, &|| 0.0, &mut |bytes| answer = code::read_own(bytes).ok());
     let Some(Answer::Played(played)) = answer else { panic!("{answer:?}") };
     Opening::Written(Box::new(Written { played, asker }), StartAt::Beginning)
@@ -469,4 +473,18 @@ fn a_damaged_text_is_refused_and_a_full_storage_gets_shorter_ones() {
             "{place}"
         );
     }
+}
+
+#[test]
+fn the_page_says_that_it_plays_an_earlier_edition() {
+    // Only edition 1 repeats a snapshot so soon.
+    let old = "recraft scenario 1\nnodes 3\nn1 starts with log 1(x = 1), committed 1\n\
+               n2 starts with log 1(x = 1), committed 1\ncompact n1\nn1 times out\nuntil n1 sends install-snapshot\n\
+               drop install-snapshot\nuntil n3 has a snapshot within 200ms\n";
+    let said = |text: &str| {
+        let mut lab = Lab::new(Setting::Page);
+        lab.activities.open(of_text(text, Asker::Reader), &mut lab.session).unwrap().problem
+    };
+    assert!(said(old).is_some_and(|note| note.contains("uses edition 1")));
+    assert_eq!(said(OWN_LESSON), None);
 }

@@ -76,7 +76,13 @@ fn check_task(path: &Path, scenario: &Scenario, quiet: bool) -> Verdict {
     let path = path.display();
     scenario.task.iter().for_each(|task| warn_of_nodes(&path.to_string(), task));
     match solve(scenario) {
-        Ok(Some((_, verdict))) if verdict.is_solved() => {
+        Ok(Some((report, verdict))) if verdict.is_solved() => {
+            let edition = report.run.setup.edition;
+            if edition != scenario.setup.edition {
+                eprintln!(
+                    "{path}: the solution works only in edition {edition} of the protocol. Add the line `edition {edition}`, so that your students get this edition."
+                );
+            }
             if !quiet {
                 print(&format!("{path}: the solution works. {verdict}\n"));
             }

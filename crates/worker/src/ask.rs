@@ -95,6 +95,8 @@ pub struct PlayedScenario {
     pub script: Script,
     /// The expectations that were not met and the steps that failed, each at the beginning of its line.
     pub failings: Vec<Flaw>,
+    /// Says so if the scenario passes only in an earlier edition of the protocol, which it does not name.
+    pub edition_note: Option<String>,
 }
 
 impl Answer {
@@ -133,4 +135,4 @@ code_of_choice!(Answer {
     15 => Warned(warnings),
 });
 code_of_record!(Flaw { line, column, width, what });
-code_of_record!(PlayedScenario { text, title, about, learned, script, failings });
+code_of_record!(PlayedScenario { text, title, about, learned, script, failings, edition_note });

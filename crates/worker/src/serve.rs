@@ -71,13 +71,13 @@ fn tell(text: &str) -> Answer {
     };
     let mut failings: Vec<Flaw> = report.told.iter().filter_map(failing).collect();
     failings.extend(wrong_solution(&scenario));
-    let note = edition_note(&scenario, &report).filter(|_| !scenario.names_edition);
     Answer::Played(PlayedScenario {
         text: text.to_owned(),
         failings,
+        edition_note: edition_note(&scenario, &report).filter(|_| !scenario.names_edition),
         script: script(report),
         title: scenario.title,
-        about: scenario.about.into_iter().chain(note).collect(),
+        about: scenario.about,
         learned: scenario.learned,
     })
 }

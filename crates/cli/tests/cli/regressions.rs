@@ -36,3 +36,26 @@ fn the_faults_that_edition_3_corrects_are_still_in_edition_2() {
         assert!(out(&output).contains("uses edition 2 of the protocol"), "{}", out(&output));
     }
 }
+
+/// `recraft check` would accept an earlier edition.
+#[test]
+fn the_tasks_of_the_course_work_in_the_latest_edition() {
+    for file in crate::scenarios_in("tasks").into_iter().chain(crate::scenarios_in("lessons")) {
+        let output = recraft(&["check", file.to_str().expect("a path")]);
+        assert!(output.status.success() && !err(&output).contains("edition"), "{}", err(&output));
+    }
+}
+
+#[test]
+fn a_solution_that_needs_an_earlier_edition_is_reported() {
+    // Only edition 1 repeats a snapshot so soon.
+    let old = "recraft scenario 1\nnodes 3\nn1 starts with log 1(x = 1), committed 1\n\
+               n2 starts with log 1(x = 1), committed 1\ncompact n1\nn1 times out\nuntil n1 sends install-snapshot\n\
+               task \"Lose it.\"\nallow drop\ngoal n3 has a snapshot\nsolution\n\
+               drop install-snapshot\nuntil n3 has a snapshot within 200ms\n";
+    let output = recraft(&["check", &crate::file("old-solution", old)]);
+    assert!(output.status.success() && err(&output).contains("only in edition 1"), "{}", err(&output));
+    let output =
+        recraft(&["check", &crate::file("named-solution", &old.replace("nodes 3", "edition 1\nnodes 3"))]);
+    assert!(output.status.success() && !err(&output).contains("edition"), "{}", err(&output));
+}

@@ -12,8 +12,8 @@ use recraft_words::t;
 use super::{ActionKind, Fault, Goal, Missing, Task, Verdict};
 use crate::check::check_goal;
 use crate::model::{Names, Scenario};
-use crate::play_in_its_edition;
 use crate::player::{Report, Told};
+use crate::{play, play_in_its_edition};
 
 /// Says whether a run solves a task. The same run always gets the same verdict.
 #[derive(Clone, Debug)]
@@ -262,18 +262,30 @@ fn failure(report: &Report) -> Option<(usize, String)> {
     report.told.iter().find_map(|told: &Told| Some((told.line, told.failure()?.to_owned())))
 }
 
-/// Plays the solution of a task, and judges it. `None` if the task has no solution.
+/// Plays the solution of a task, and judges it. `None` if the task has no solution. If the solution fails and the scenario
+/// names no edition of the protocol, the latest edition in which it works counts. The report's setup names it.
 ///
 /// # Errors
 /// If the start does not go as the scenario expects, or a step of the solution fails. The text says where and why.
 pub fn solve(scenario: &Scenario) -> Result<Option<(Report, Verdict)>, String> {
+    let solve_in = |edition| solve_once(&scenario.in_edition(edition));
+    let first = solve_in(scenario.setup.edition);
+    let is_solved =
+        |solved: &Result<_, _>| matches!(solved, Ok(Some((_, verdict))) if Verdict::is_solved(verdict));
+    if scenario.names_edition || is_solved(&first) || matches!(first, Ok(None)) {
+        return first;
+    }
+    scenario.setup.edition.earlier().map(solve_in).find(is_solved).unwrap_or(first)
+}
+
+fn solve_once(scenario: &Scenario) -> Result<Option<(Report, Verdict)>, String> {
     let judge = Judge::new(scenario)?;
     if judge.task().solution_line.is_none() {
         return Ok(None);
     }
     let mut whole = scenario.clone();
     whole.steps.extend(judge.task().solution.iter().cloned());
-    let report = play_in_its_edition(&whole);
+    let report = play(&whole);
     if let Some((line, why)) = failure(&report) {
         return Err(t!("line {line}: {why}", line, why));
     }
