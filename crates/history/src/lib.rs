@@ -254,12 +254,6 @@ impl History {
         self.kept_max = happenings;
     }
 
-    /// How many steps can be played in total, including the steps so far.
-    #[must_use]
-    pub const fn room(&self) -> u64 {
-        self.kept_max
-    }
-
     /// Plays to the time `us`, but stops at the first moment with an event of the kinds `stop`, where the watcher says so, and after
     /// about `happenings_max` steps. If the history is full, it does not play beyond the head.
     pub fn play(&mut self, us: u64, happenings_max: u64, stop: Kinds) -> Played {
