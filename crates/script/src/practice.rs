@@ -14,6 +14,7 @@ use recraft_sim::command::Command;
 use recraft_sim::hash::StableHasher;
 use recraft_sim::rng::{Rng, split_mix};
 use recraft_sim::run::Run;
+use recraft_sim::setup::UNRECORDED_EDITION;
 
 use crate::model::{Choice, Instruction, Scenario, Step};
 use crate::player::Telling;
@@ -67,8 +68,11 @@ impl Question {
 }
 
 fn hash(run: &Run, more: &[u8]) -> u64 {
+    // The same question must keep its points in a later edition of the protocol.
+    let mut run = run.clone();
+    run.setup.edition = UNRECORDED_EDITION;
     let mut hasher = StableHasher::default();
-    hasher.write(&write_run(run));
+    hasher.write(&write_run(&run));
     hasher.write(more);
     hasher.finish()
 }

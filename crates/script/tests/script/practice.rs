@@ -157,3 +157,36 @@ fn conditions_can_be_about_what_happens_next() {
         "n2 can get 1 vote, and needs 2. n1 refuses, because its last entry has a later term."
     );
 }
+
+/// A hand-in names each question by its template, its seed and its fingerprint. These are from commit 1012e1e8.
+#[test]
+fn the_questions_in_old_hand_ins_keep_their_fingerprints() {
+    let old = [
+        ("01-majority", 406_463_420, 1_636_805_251),
+        ("02-partition", 406_463_420, 4_274_903_721),
+        ("03-winner", 406_463_420, 2_966_682_314),
+        ("04-votes", 370_643_763, 2_038_852_635),
+        ("05-split-vote", 561_512_408, 3_088_856_403),
+        ("06-overwrite", 4_083_292_336, 982_371_066),
+        ("07-fate", 370_643_763, 2_272_935_840),
+        ("08-repair", 4_083_292_336, 2_990_726_771),
+        ("09-reads", 1_359_740_194, 2_537_759_172),
+        ("10-snapshot", 406_463_420, 1_507_299_908),
+        ("11-disk", 406_463_420, 3_948_872_385),
+        ("12-joint", 1_730_679_539, 157_356_364),
+        ("13-resize", 406_463_420, 2_263_167_304),
+        ("14-split-cut", 1_359_740_194, 1_152_803_738),
+        ("15-merge-gone", 1_359_740_194, 2_482_699_144),
+        ("16-laggard", 4_083_292_336, 860_250_872),
+        ("17-forgotten-vote", 406_463_420, 54_683_304),
+    ];
+    let templates = Entry::all_practice();
+    for (name, seed, fingerprint) in old {
+        let template = templates.iter().find(|entry| entry.name() == name).expect(name);
+        assert_eq!(
+            with_seed(&template.text(), seed).map(|made| made.fingerprint()),
+            Some(fingerprint),
+            "{name}"
+        );
+    }
+}
