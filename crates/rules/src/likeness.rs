@@ -94,7 +94,8 @@ const fn kind(rule: Rule) -> Decision {
         | Rule::Acknowledges
         | Rule::LearnsCommit
         | Rule::Reached
-        | Rule::QuorumAfterAdding => Decision::Number(0),
+        | Rule::QuorumAfterAdding
+        | Rule::PullsUpTo => Decision::Number(0),
         _ => Decision::Is(false),
     }
 }

@@ -190,30 +190,36 @@ pub(crate) fn in_situation<T>(rule: Rule, nth: u64, ask: impl FnOnce(&[Fact<'_>]
             let (commit, configuration) = (dice.up_to(last), dice.up_to(last));
             ask(&[Fact::Me(Me { configuration, ..me(&theirs, now, commit) })])
         }
-        Rule::CommitsDuringSplit => {
-            let (own, other) = (dice.members(1), dice.members(10));
-            let have = dice.votes(&own).union(&dice.nodes(&other));
-            let step = Fact::Word(WORDS[2][nth as usize % 2]);
-            ask(&[step, Fact::Nodes(have), Fact::Nodes(own.union(&other)), Fact::Nodes(own)])
-        }
-        Rule::PullsUpTo => {
-            let boundary = 2 + dice.up_to(2_000);
-            let later = if dice.is() { dice.up_to(2) } else { dice.up_to(2_000) };
-            ask(&[boundary, boundary + later].map(Fact::Number))
-        }
-        Rule::DecidesMerge => {
-            let (clusters, is_coordinator) = (2 + dice.up_to(6), dice.up_to(3) > 0);
-            let no = u64::from(is_coordinator && dice.is());
-            // Each cluster knows its own yes. The coordinator is asked when another vote has arrived.
-            let yes = if is_coordinator { 2 - no + dice.up_to(clusters - 2) } else { 1 };
-            let [yes, no, clusters] = [yes, no, clusters].map(Fact::Number);
-            ask(&[Fact::Word(WORDS[3][usize::from(!is_coordinator)]), yes, no, clusters])
-        }
+        Rule::CommitsDuringSplit => ask(&entry_in_a_split(&mut dice)),
+        Rule::PullsUpTo => ask(&pull(&mut dice)),
+        Rule::DecidesMerge => ask(&votes_on_a_merge(&mut dice)),
         Rule::StartsMerged => {
             let clusters = 2 + dice.up_to(6);
             ask(&[1 + dice.up_to(clusters - 1), clusters].map(Fact::Number))
         }
     }
+}
+
+fn entry_in_a_split(dice: &mut Dice) -> [Fact<'static>; 4] {
+    let (own, other) = (dice.members(1), dice.members(10));
+    let have = dice.votes(&own).union(&dice.nodes(&other));
+    let step = Fact::Word(WORDS[2][usize::from(dice.is())]);
+    [step, Fact::Nodes(have), Fact::Nodes(own.union(&other)), Fact::Nodes(own)]
+}
+
+fn pull(dice: &mut Dice) -> [Fact<'static>; 2] {
+    let boundary = 2 + dice.up_to(2_000);
+    let later = if dice.is() { dice.up_to(2) } else { dice.up_to(2_000) };
+    [boundary, boundary + later].map(Fact::Number)
+}
+
+fn votes_on_a_merge(dice: &mut Dice) -> [Fact<'static>; 4] {
+    let (clusters, is_coordinator) = (2 + dice.up_to(6), dice.up_to(3) > 0);
+    let no = u64::from(is_coordinator && dice.is());
+    // Each cluster knows its own yes. The coordinator is asked when another vote has arrived.
+    let yes = if is_coordinator { 2 - no + dice.up_to(clusters - 2) } else { 1 };
+    let [yes, no, clusters] = [yes, no, clusters].map(Fact::Number);
+    [Fact::Word(WORDS[3][usize::from(!is_coordinator)]), yes, no, clusters]
 }
 
 /// What the answer does in a situation.

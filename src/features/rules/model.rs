@@ -199,7 +199,7 @@ impl Rules {
             Rule::Keep => "me.last.index",
             Rule::Acknowledges => "message.previous.index",
             Rule::RetryAfter | Rule::LearnsCommit => "me.commit",
-            Rule::Reached | Rule::QuorumAfterAdding => "1",
+            Rule::Reached | Rule::QuorumAfterAdding | Rule::PullsUpTo => "1",
             _ => "false",
         };
         format!("{head}\n  return {answer};\n}}\n")
