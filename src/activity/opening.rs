@@ -70,7 +70,7 @@ pub enum StartAt {
     Time { us: u64, given: Option<usize> },
 }
 
-/// Where the lab is.
+/// Whether the lab has the whole page. An embedded lab keeps no runs, and can hide captions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Setting {
     Page,

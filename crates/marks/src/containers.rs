@@ -23,7 +23,7 @@ const MEDIA: [&str; 16] = [
     "mp3", "m4a",
 ];
 
-/// Turns files into [`Piece`]s.
+/// Turns files into [`Piece`]s. It looks for no codes, so that the page can load it as a small program of its own.
 pub struct Unpacker<'a> {
     take: &'a mut dyn FnMut(Piece),
     stops: fn() -> bool,

@@ -56,7 +56,7 @@
 //! | on disk: `currentTerm`, `votedFor`, `log[]` | [`at`](durable::Durable::at), [`voted_for`](durable::Durable::voted_for), [`log`](durable::Durable::log) |
 //! | in memory: `commitIndex`, `lastApplied` | [`commit`](node::Volatile::commit), [`applied`](node::Volatile::applied) |
 //! | on a leader: `nextIndex[]`, `matchIndex[]` | [`next`](node::Progress::next), [`matched`](node::Progress::matched) |
-//! | what a restart keeps, and what begins anew | [`survive_restart`][mod], [`recover`][state] |
+//! | what a restart keeps, and what begins again | [`survive_restart`][mod], [`recover`][state] |
 //!
 //! ## AppendEntries
 //!
@@ -246,18 +246,18 @@
 //! | a follower or candidate | a leader, or votes | the members | any quorum. A node that has left names the members that stayed | each timeout |
 //! | a leader | acknowledgements | the members | any quorum | each heartbeat |
 //! | a leader with a read | a round of heartbeats | the members | any quorum | each heartbeat |
-//! | a leader that transfers its leadership | the new leader | one member | nobody: it gives the transfer up | each heartbeat, for one timeout |
+//! | a leader that transfers its leadership | the new leader | one member | no other node: it gives the transfer up | each heartbeat, for one timeout |
 //! | a new or lagging member | a snapshot | the leader | the next leader | after 4 timeouts (a chunk: 1). The pause doubles, up to 32 timeouts |
 //! | a leader | the answer to a snapshot | its receiver | the answer to any later heartbeat says the same | each heartbeat |
-//! | a leader that wants to compact | a follower that needs the entries | this follower | nobody: it gives up a silent follower, and one whose snapshot is overdue and 800 entries old | each heartbeat |
+//! | a leader that wants to compact | a follower that needs the entries | this follower | no other node: it gives up a silent follower, and one whose snapshot is overdue and 800 entries old | each heartbeat |
 //! | a removed node | the news of its removal | the leader | any member, and any node that has left since | each timeout |
 //! | a node of an earlier epoch | the entries up to the epoch boundary | a node that has crossed | any member of its new cluster sends the present data | each retry, twice for each member. Then again after each message from a later epoch |
 //! | a coordinator | the votes for a merge | the leader of each cluster | any member names the leader. An administrator can cancel the merge | each retry, one member after the other |
 //! | a prepared cluster | the outcome | the coordinator's members at that time | any node that knows it. A later member that leads the coordinator announces aborts, and repeats this every 64 timeouts | each retry, one member after the other |
-//! | a coordinator | the acknowledgement of an abort | each cluster | any member that knows the abort. If nobody answers, the next abort has its turn | each retry, one member after the other |
+//! | a coordinator | the acknowledgement of an abort | each cluster | any member that knows the abort. If no member answers, the next abort has its turn | each retry, one member after the other |
 //! | a member of a merged cluster | the snapshots of the old clusters | their members | any member that has them. After it has asked each node twice, the leader sends the present data | each retry, one node after the other |
-//! | a node that a merge has freed | each member to have all snapshots | these members | nobody, but it can join a cluster meanwhile, and keeps its snapshot there | each retry |
-//! | a leader with data of an earlier epoch | the promise that nobody needs it | all nodes of that time | nobody. Only the deletion waits | every 4 heartbeats |
+//! | a node that a merge has freed | each member to have all snapshots | these members | no other node, but it can join a cluster meanwhile, and keeps its snapshot there | each retry |
+//! | a leader with data of an earlier epoch | the promise that no node needs it | all nodes of that time | no other node. Only the deletion waits | every 4 heartbeats |
 //!
 //! Two things have no substitute: a quorum, and the last snapshot of each old cluster until a quorum of the merged
 //! cluster has all data.

@@ -1,4 +1,4 @@
-//! Nobody loses work: reloads, the browser's Back and Forward, other tabs, other languages, and storage that fails.
+//! No work gets lost: reloads, the browser's Back and Forward, other tabs, other languages, and storage that fails.
 
 use recraft_e2e::{Outcome, Page, in_each_browser, key};
 use recraft_share::hand_in::{Answer, read};
