@@ -30,7 +30,6 @@ use recraft_sim::command::Command;
 use yew::prelude::*;
 
 use crate::browser::{self, FocusKeeper, Listener};
-use crate::features::comparison::Comparison;
 use crate::features::editor::Editor;
 use crate::features::explorer::Explorer;
 use crate::features::legend::Legend;
@@ -44,6 +43,7 @@ use crate::features::stage::{Change, Stage};
 use crate::features::tasks::hand_in::HandIn;
 use crate::features::timeline::Scrubbing;
 use crate::features::tour::Tour;
+use crate::features::what_if::WhatIf;
 use crate::msg::{Dialog, Msg, SharingMsg, Tab};
 use crate::page::Page;
 use crate::page::device::Width;
@@ -74,7 +74,7 @@ pub struct App {
     marks: Marks,
     explorer: Explorer,
     rules: RuleBook,
-    comparison: Comparison,
+    what_if: WhatIf,
     sharing: Sharing,
     tour: Tour,
     legend: Legend,
@@ -186,6 +186,7 @@ impl App {
             Msg::Act(action) if self.lessons.is_hasty(&action) => {}
             Msg::Act(Action::Lesson(LessonStep::Next)) if self.lessons.practice.insists(page) => {}
             Msg::Act(action) => page.act(action),
+            Msg::Acts(actions) => actions.into_iter().for_each(|action| page.act(action)),
             Msg::Begin => {
                 page.act(Action::TogglePlay);
                 page.places.focus("play");
@@ -214,7 +215,7 @@ impl App {
             Msg::Sharing(msg) => self.sharing.update(msg, page, &self.stage.view(page)),
             Msg::Explorer(msg) => self.explorer.update(msg, page),
             Msg::Rules(msg) => self.rules.update(msg, page),
-            Msg::Comparison(msg) => self.comparison.update(msg, page),
+            Msg::WhatIf(msg) => self.what_if.update(msg, page),
             Msg::OpenScenario(name) => {
                 if page.open_library(&name) && page.session.has_lesson() {
                     page.places.focus(FORWARD);
@@ -272,10 +273,11 @@ impl App {
     /// Opens a dialog, or closes the open one. Returns whether the dialog has opened: a task may not allow its settings.
     fn open_dialog(&mut self, dialog: Option<Dialog>) -> bool {
         let page = &mut self.page;
-        let refusal = matches!(dialog, Some(Dialog::Protocol | Dialog::Mistakes)).then(|| {
-            let settings = *page.session.world().settings();
-            page.session.refusal(&Action::Do(Command::SetSettings { settings }))
-        });
+        let refusal =
+            matches!(dialog, Some(Dialog::Protocol | Dialog::Mistakes | Dialog::Environment)).then(|| {
+                let settings = *page.session.world().settings();
+                page.session.refusal(&Action::Do(Command::SetSettings { settings }))
+            });
         let refusal = refusal.flatten();
         page.places.open(dialog.filter(|_| refusal.is_none()));
         let opens = refusal.is_none();

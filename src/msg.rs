@@ -14,8 +14,8 @@ use crate::work::Sent;
 
 pub use crate::activity::StartAt;
 pub use features::{
-    ComparisonMsg, DiagramMsg, EditorMsg, ExplorerMsg, HandInMsg, LessonsMsg, Linked, LogMsg, MarksMsg,
-    RulesMsg, SharingMsg, Sheet, StageMsg, TourMsg, Waits,
+    DiagramMsg, EditorMsg, ExplorerMsg, HandInMsg, LessonsMsg, Linked, LogMsg, MarksMsg, Pane, RulesMsg,
+    RunOfCase, SharingMsg, Sheet, StageMsg, TourMsg, Waits, WhatIfMsg,
 };
 pub use places::{Dialog, Tab};
 
@@ -24,6 +24,8 @@ pub enum Msg {
     /// It is time to draw a frame. The time is in milliseconds.
     Frame(f64),
     Act(Action),
+    /// Several actions that one choice stands for.
+    Acts(Vec<Action>),
     Key(KeyPress),
     /// A pointer event on the stage.
     Point(Phase, Pointer),
@@ -61,7 +63,7 @@ pub enum Msg {
     Sharing(SharingMsg),
     Explorer(ExplorerMsg),
     Rules(RulesMsg),
-    Comparison(ComparisonMsg),
+    WhatIf(WhatIfMsg),
     Editor(EditorMsg),
     HandIn(HandInMsg),
     Lessons(LessonsMsg),

@@ -11,6 +11,7 @@ const FOLDERS: [&str; 6] =
 
 fn main() -> Result<(), Box<dyn Error>> {
     write("scenarios.rs", &FOLDERS)?;
+    write("experiments.rs", &["experiments"])?;
     write("practice.rs", &["practice"])
 }
 

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::features::editor::view::writing;
+use crate::features::environment::environment;
 use crate::features::help;
 use crate::features::lessons::list::course;
 use crate::features::log_reader::asking;
@@ -12,6 +13,7 @@ use crate::features::search::{self, Search};
 use crate::features::settings::view as settings;
 use crate::features::sharing::view::share;
 use crate::features::tasks::hand_in::hand_in;
+use crate::features::what_if::view::what_if;
 use crate::msg::Dialog;
 use crate::ui::dialog::dialog;
 use crate::ui::element::component;
@@ -42,6 +44,8 @@ impl App {
             Dialog::Protocol => memo(settings::protocol, switches()),
             Dialog::Mistakes => memo(settings::mistakes, switches()),
             Dialog::Writing => writing(&self.editor.writing, &self.lessons, on),
+            Dialog::WhatIf => what_if(&self.what_if, on),
+            Dialog::Environment => environment(&self.page.session, on),
             Dialog::Course => course(&self.lessons, on),
             Dialog::HandIn => hand_in(&self.hand_in, on),
             Dialog::Marks => marks(&self.marks, on),

@@ -29,6 +29,7 @@ impl App {
     pub fn refresh(&mut self) -> bool {
         self.follow_link();
         self.hear_events();
+        self.what_if.follow(&mut self.page);
         self.follow_dialog();
         if self.page.log().is_some() {
             return self.refresh_log();

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::browser::{show_choice, value_of};
 use crate::features::help::help_button;
-use crate::msg::{Dialog, Msg, Tab};
+use crate::msg::{Dialog, Msg, Tab, WhatIfMsg};
 use crate::session::Preset;
 use crate::session::link::Theme;
 use crate::session::preset::{named, title};
@@ -54,6 +54,7 @@ pub fn header(props: &Props) -> Html {
             .child((props.violations > 0 && !props.log).then(|| verdict(props)))
             .child(log)
             .child(lessons(props))
+            .child((!props.log).then(|| what_if(props)))
             .child((!props.log).then_some(panels))
             .child(menu)
             .into();
@@ -61,6 +62,7 @@ pub fn header(props: &Props) -> Html {
     bar.child(presets(props))
         .child(seed(props))
         .child(lessons(props))
+        .child(what_if(props))
         .child(span("gap"))
         .child(verdict(props))
         .child(
@@ -77,6 +79,15 @@ pub fn header(props: &Props) -> Html {
         .child(help_button(&props.on))
         .child(panels)
         .child(menu)
+        .into()
+}
+
+fn what_if(props: &Props) -> Html {
+    button("button")
+        .id("what-if-button")
+        .title(t!("Play this run with hundreds of seeds, and compare settings, victims and moments"))
+        .on_click(press(&props.on, Msg::WhatIf(WhatIfMsg::OfRun)))
+        .child(t!("What if?"))
         .into()
 }
 

@@ -23,6 +23,7 @@ use crate::features::tasks::card::task;
 use crate::features::tasks::tools::{all_tools, tools};
 use crate::features::timeline::branches::later_note;
 use crate::features::timeline::transport;
+use crate::features::what_if::view::watched;
 use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
 use crate::page::device::Width;
 use crate::page::embed::Embed;
@@ -67,7 +68,7 @@ impl App {
                     .attr("data-hint", self.tour.hint().map(|hint| hint.at))
                     .attr("inert", self.page.places.dialog.is_some())
                     .child(memo(header::header, self.header_props()))
-                    .child(self.broken_rules())
+                    .child(self.notes())
                     .child(
                         el("main")
                             .class("main")
@@ -374,7 +375,7 @@ impl App {
                     } else {
                         embed_bar(&title, self.panels.violations, &self.embedding.whole, &self.page.on)
                     })
-                    .child(self.broken_rules())
+                    .child(self.notes())
                     .child(
                         self.work("main")
                             .child(self.panels.lesson.is_none().then(|| self.title_or_now()))
@@ -425,6 +426,14 @@ impl App {
     fn shows_inspector(&self) -> bool {
         let places = &self.page.places;
         places.panels || places.more || self.legend.is_open() || self.page.session.selection().is_some()
+    }
+
+    /// What the reader must know about the run on the stage, above it.
+    fn notes(&self) -> Html {
+        match watched(&self.what_if, &self.page) {
+            Some(run) => div("").child(run).child(self.broken_rules()).into(),
+            None => self.broken_rules(),
+        }
     }
 
     /// Names the rules of the protocol that are switched off.

@@ -10,7 +10,7 @@ use crate::features::introductions;
 use crate::features::timeline::model::Timeline;
 use crate::features::timeline::transport::speed_menu;
 use crate::features::timeline::travel::{menu as go_to, redoing, undoing};
-use crate::msg::{Dialog, Msg, TourMsg};
+use crate::msg::{Dialog, Msg, TourMsg, WhatIfMsg};
 use crate::session::{Action, Playback};
 use crate::ui::element::{Element, button, div, el, section, span};
 use crate::ui::icon::Icon;
@@ -33,6 +33,7 @@ pub fn menu(
         ("menu-trace", Icon::Legend, t!("Open a Raft log…"), "", open(Dialog::Trace)),
         ("menu-panels", Icon::Compare, panels, "V", choose(Msg::Panels(!header.panels))),
         ("menu-library", Icon::NodeLog, t!("Scenarios…"), "", open(Dialog::Library)),
+        ("menu-what-if", Icon::Dice, t!("What if?"), "", Msg::WhatIf(WhatIfMsg::OfRun)),
         ("menu-share", Icon::Share, t!("Share…"), "", open(Dialog::Share)),
         ("menu-present", Icon::Whole, t!("Present"), "P", choose(Msg::Present(true))),
         (
@@ -46,7 +47,7 @@ pub fn menu(
         ("menu-help", Icon::Help, t!("Help and shortcuts"), "?", open(Dialog::Help)),
     ];
     // These are about the run.
-    let of_run = ["menu-panels", "menu-share", "menu-present"];
+    let of_run = ["menu-panels", "menu-what-if", "menu-share", "menu-present"];
     let find_and_show = entries
         .into_iter()
         .filter(|(id, ..)| !header.log || !of_run.contains(id))

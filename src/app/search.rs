@@ -5,17 +5,19 @@ use std::rc::Rc;
 use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::rules::Rule;
 use recraft_protocol::settings::Extensions;
+use recraft_sim::like::Like;
 use recraft_telling::words::rules::{rule_question, rule_source};
 use recraft_telling::words::settings::{mistake_meaning, mistake_title};
 use recraft_words::t;
 
 use crate::app::App;
 use crate::app::menu::about;
+use crate::features::environment::controls;
 use crate::features::offers::model::running;
 use crate::features::search::Entry;
 use crate::features::settings::model::extensions;
-use crate::features::settings::view::{extension_id, mistake_id};
-use crate::msg::{Dialog, LessonsMsg, Msg, RulesMsg, Tab};
+use crate::features::settings::view::{extension_id, like_id, mistake_id};
+use crate::msg::{Dialog, LessonsMsg, Msg, Pane, RulesMsg, Tab, WhatIfMsg};
 use crate::page::library::scenarios;
 use crate::session::acts::{Act, client};
 use crate::session::preset::title;
@@ -46,6 +48,7 @@ impl App {
         let dialogs =
             DIALOGS.into_iter().filter(|&dialog| dialog != Dialog::Share || self.page.log().is_none());
         entries.extend(dialogs.map(|dialog| named(dialog.title(), t!("Page"), Msg::Open(Some(dialog)))));
+        entries.extend(experiments());
         entries.extend(self.page.activities.runs().map(|kept| Entry {
             title: kept.run.title().into(),
             about: about(kept),
@@ -95,7 +98,12 @@ impl App {
         );
         for server in session.world().servers() {
             let node = Selection::Node(server.id());
-            all.extend(session.acts(Some(node)).into_iter().map(entry));
+            // The nodes of a region have the same acts for it.
+            let acts = session
+                .acts(Some(node))
+                .into_iter()
+                .filter(|act| all.iter().all(|known| known.title != act.title));
+            all.extend(acts.map(entry).collect::<Vec<_>>());
             all.push(act(t!("Inspect {node}", node = server.id()), "", Action::Select(Some(node))));
         }
         let items = clusters.iter().map(|view| Some(Selection::Cluster(view.cluster))).chain([None]);
@@ -115,6 +123,27 @@ fn entry(act: Act) -> Entry {
         Err(why_not) => (why_not.clone(), Msg::Complain(why_not)),
     };
     Entry { title: act.title, about, kind: t!("Action"), does }
+}
+
+fn experiments() -> [Entry; 2] {
+    let entry = |title: &str, about: &str, msg| Entry {
+        title: title.into(),
+        about: about.into(),
+        kind: t!("Page"),
+        does: Msg::WhatIf(msg),
+    };
+    [
+        entry(
+            t!("What if?"),
+            t!("Play this run with hundreds of seeds, and compare settings, victims and moments"),
+            WhatIfMsg::OfRun,
+        ),
+        entry(
+            t!("Ready experiments…"),
+            t!("Figure 16, ReCraft against a manager, a region fails, a slow disk, a partial outage"),
+            WhatIfMsg::Pane(Pane::Shelf),
+        ),
+    ]
 }
 
 /// The settings of the protocol, and the rules that the user can break. Each one opens at its own control.
@@ -137,5 +166,9 @@ fn settings(now: Extensions) -> Vec<Entry> {
     let mistakes = Mistake::ALL.into_iter().map(|mistake| {
         at(Dialog::Mistakes, mistake_id(mistake), mistake_title(mistake), mistake_meaning(mistake))
     });
-    timing.into_iter().chain(extensions).chain(mistakes).collect()
+    let environment = controls().map(|(id, title, about)| at(Dialog::Environment, id.into(), title, about));
+    let programs = Like::ALL.map(|like| {
+        at(Dialog::Protocol, like_id(like), &t!("Settings like {program}", program = like.name()), "")
+    });
+    timing.into_iter().chain(environment).chain(programs).chain(extensions).chain(mistakes).collect()
 }

@@ -73,7 +73,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         marks: Default::default(),
         explorer: Default::default(),
         rules: RuleBook::stored(),
-        comparison: Default::default(),
+        what_if: Default::default(),
         sharing: Sharing::new(on, plays_on && stored.is_none()),
         tour: Default::default(),
         legend: Default::default(),

@@ -14,12 +14,11 @@ use crate::features::lineage::model::Lineage;
 use crate::features::logs::model::Logs;
 use crate::features::quorums::model::Quorums;
 use crate::features::space_time::model::SpaceTime;
-use crate::features::{ViewProps, charts, checks, comparison, data, lineage, logs, quorums, space_time};
-use crate::msg::{ComparisonMsg, Msg, Tab};
+use crate::features::{ViewProps, charts, checks, data, lineage, logs, quorums, space_time};
+use crate::msg::Tab;
 use crate::session::Session;
-use crate::ui::element::{button, div};
+use crate::ui::element::div;
 use crate::ui::memo::memo;
-use crate::ui::press::press;
 
 use super::App;
 
@@ -81,31 +80,14 @@ impl App {
         memo(draw, ViewProps { shown, selection, theme, on: self.page.on.clone() })
     }
 
-    /// Shows either the charts of the run, or the comparison of ReCraft with stop-and-coordinate.
     fn charts_pane(&self, charts: &Charts) -> Html {
-        let (timeline, trials) = (&self.panels.timeline, &self.comparison.trials);
-        let (theme, on) = (self.page.device.palette(), &self.page.on);
-        let choice = |id: &'static str, name: &'static str, shown: bool| {
-            button("button quiet")
-                .id(id)
-                .truth("aria-pressed", trials.shown == shown)
-                .on_click(press(on, Msg::Comparison(ComparisonMsg::Show(shown))))
-                .child(name)
-        };
+        let (timeline, on) = (&self.panels.timeline, &self.page.on);
         div("charts-pane")
             .role("region")
             .label(t!("Charts"))
             .attr("tabindex", "0")
-            .child(div("viewbar").child(choice("charts-run", t!("This run"), false)).child(choice(
-                "charts-trial",
-                t!("ReCraft vs. stop-and-coordinate"),
-                true,
-            )))
-            .child(if trials.shown {
-                comparison::view::trial(trials, theme, on)
-            } else {
-                charts::view::charts(charts, timeline, timeline.now_us, theme, on)
-            })
+            .child(charts::view::charts(charts, timeline, timeline.now_us, self.page.device.palette(), on))
+            .child(charts::table::more(on))
             .into()
     }
 }

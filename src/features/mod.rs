@@ -3,9 +3,10 @@
 
 pub mod charts;
 pub mod checks;
-pub mod comparison;
+
 pub mod data;
 pub mod editor;
+pub mod environment;
 pub mod events;
 pub mod explorer;
 pub mod help;
@@ -32,6 +33,7 @@ pub mod stage;
 pub mod tasks;
 pub mod timeline;
 pub mod tour;
+pub mod what_if;
 
 use std::rc::Rc;
 

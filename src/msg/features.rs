@@ -2,7 +2,8 @@
 
 use recraft_protocol::rules::Rule;
 use recraft_scene::hand::Pointer;
-use recraft_search::compare::{Means, Trial};
+use recraft_script::experiment::Quantity;
+use recraft_script::experiment::export::Format;
 use recraft_search::form::Form;
 use recraft_share::Bad;
 use recraft_worker::Flaw;
@@ -77,13 +78,55 @@ pub enum RulesMsg {
 }
 
 #[derive(Clone, Debug)]
-pub enum ComparisonMsg {
-    /// Show the comparison, or the charts of the run.
-    Show(bool),
-    Play(Trial),
+pub enum WhatIfMsg {
+    /// Turn the run on the stage into an experiment.
+    OfRun,
+    /// Open the experiment with this text.
+    Open(String),
+    /// The user has changed the text of the open one.
+    Change(String),
+    Undo,
+    Play,
+    Stop,
+    /// The workers have read the text, or played some runs.
     Answered(Box<Sent>),
-    /// Open the run of this way to change clusters.
-    Load(Means),
+    /// A worker has opened a run, or written a file.
+    Done(Box<Sent>),
+    Measure(Quantity),
+    Select(RunOfCase),
+    /// Put this run on the stage.
+    Watch(RunOfCase),
+    /// Go back from this run to the experiment.
+    Back,
+    /// Whether a table replaces the chart.
+    Table(bool),
+    Pane(Pane),
+    /// The file with the ready experiments has arrived. `None` if it could not be loaded.
+    Fetched(Option<String>),
+    /// Save the results, or without a format the experiment itself.
+    Save(Option<Format>),
+    /// Copy a link that contains the text.
+    Link,
+    /// Whether the link was copied.
+    Linked(bool),
+}
+
+/// A run of an experiment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RunOfCase {
+    pub case: usize,
+    /// The place of its seed.
+    pub nth: u32,
+}
+
+/// What is beside the chart of an experiment.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Pane {
+    #[default]
+    Sentences,
+    Text,
+    /// The ready experiments.
+    Shelf,
 }
 
 #[derive(Clone, Debug)]

@@ -85,6 +85,10 @@ pub enum Dialog {
     Help,
     Protocol,
     Mistakes,
+    /// Regions, single links, disks and clients.
+    Environment,
+    /// An experiment. It covers the whole page.
+    WhatIf,
     /// The scenarios with which a run can start.
     Library,
     Share,
@@ -105,6 +109,8 @@ impl Dialog {
             Self::Help => t!("Symbols, terms and shortcuts"),
             Self::Protocol => t!("Protocol settings"),
             Self::Mistakes => t!("Break a rule"),
+            Self::Environment => t!("Regions, links and disks"),
+            Self::WhatIf => t!("What if?"),
             Self::Library => t!("Example scenarios"),
             Self::Share => t!("Share this run"),
             Self::Course => t!("Lessons"),

@@ -7,6 +7,7 @@ use recraft_worker::PlayedScenario;
 
 use crate::activity::{Activity, Asker, Opened, Opening, Returned, Shelves, StartAt, Written};
 use crate::browser;
+use crate::msg::{Msg, WhatIfMsg};
 use crate::session::Preset;
 use crate::ui::notice::HOME;
 
@@ -61,6 +62,15 @@ impl Page {
 
     /// Opens a scenario with everything that its author has written.
     pub fn open_scenario(&mut self, mut played: PlayedScenario, asker: Asker, start: StartAt) {
+        if played.is_experiment {
+            self.on.emit(Msg::WhatIf(WhatIfMsg::Open(played.text.clone())));
+            // On the whole page, the run on the stage stays. An embedded lab has none yet, and shows the first run.
+            if self.embedded.is_none() {
+                self.awaits_run = false;
+                return;
+            }
+            played.failings.clear();
+        }
         let flaws = std::mem::take(&mut played.failings);
         self.open(Opening::Written(Box::new(Written { played, asker }), start));
         if let Some(first) = flaws.first().filter(|_| self.embedded.is_none()) {

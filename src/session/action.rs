@@ -106,6 +106,11 @@ pub enum Action {
     LookAt(LookAt),
     /// Show the logs up to an index, or the latest entries.
     LogTo(Option<Index>),
+    /// Let the charts sum up this part of the run.
+    SumUp {
+        from_us: u64,
+        until_us: u64,
+    },
     /// Select the previous or next event that belongs to the same item.
     Walk {
         onward: bool,

@@ -1,6 +1,7 @@
 //! Compares two branches in words: where they first differ, and how each one ends.
 
 use recraft_history::BranchId;
+use recraft_history::measure::Figures;
 use recraft_protocol::table::{SmallSet, Table};
 use recraft_protocol::types::EpochTerm;
 use recraft_protocol::value::Value;
@@ -40,6 +41,8 @@ pub struct Side {
     /// How many keys its data has.
     pub keys: usize,
     pub violations: usize,
+    /// From where the branches differ to its end.
+    pub figures: Figures,
 }
 
 const KEYS_MAX: usize = 6;
@@ -74,6 +77,7 @@ impl Compared {
                 clusters: clusters(end),
                 keys: end.checks().must_hold().count(),
                 violations: end.checks().violations().count(),
+                figures: comparison.figures[nth],
             }
         };
         Some(Self { ids, same_until_us: comparison.same_until.at_us, sides: [side(0), side(1)], keys, more })

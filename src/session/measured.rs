@@ -15,6 +15,11 @@ impl Session {
         self.record.follower.as_deref().filter(|follower| follower.branch() == self.history.branch().id())
     }
 
+    /// The start and the end of the range that the user has chosen in the charts, in microseconds.
+    pub const fn summed_up(&self) -> Option<(u64, u64)> {
+        self.record.summed_up
+    }
+
     /// Whether the current branch has been measured completely.
     pub fn is_measured(&self) -> bool {
         self.record.follower.as_ref().is_some_and(|follower| follower.has_arrived(&self.history))

@@ -25,6 +25,8 @@ pub struct Record {
     pub node_changes: NodeChanges,
     /// The comparison of two branches.
     pub compared: Option<Rc<Compared>>,
+    /// See [`super::Session::summed_up`].
+    pub summed_up: Option<(u64, u64)>,
     /// What has become of the later commands that the user wanted to keep.
     pub kept: Option<Rc<Later>>,
     /// Measures the run for the charts. `None` until the user opens them.

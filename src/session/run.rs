@@ -163,6 +163,7 @@ impl Session {
             Action::LookAt(change) => self.look_at(change),
             Action::LogTo(to) => self.show_logs(to),
             Action::Walk { onward } => self.walk(onward),
+            Action::SumUp { from_us, until_us } => self.record.summed_up = Some((from_us, until_us)),
             Action::Edit(editor) => self.edit(editor),
             Action::Plan(draft) => {
                 self.edit(None);

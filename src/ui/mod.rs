@@ -8,6 +8,7 @@ pub mod draw;
 pub mod earlier;
 pub mod element;
 pub mod fact;
+pub mod figures;
 pub mod gloss;
 pub mod icon;
 pub mod memo;

@@ -29,6 +29,7 @@ pub const SOURCES: &[&str] = &[
     "crates/trace",
     "crates/words",
     "crates/worker",
+    "experiments",
     "index.html",
     "lessons",
     "practice",

@@ -7,6 +7,7 @@
 //! - `cargo run --profile native -p recraft-bench` prints ratios. Both numbers of a ratio are measured in the
 //!   same run on the same machine. [`replication`] compares the protocol with TiKV's `raft`. [`simulator`]
 //!   compares the simulator with and without its checks. [`searching`] compares the search with `stateright`.
+//!   [`what_if`] compares an experiment with the random search.
 
 pub mod actors;
 pub mod checked;
@@ -14,3 +15,4 @@ pub mod raft_actor;
 pub mod replication;
 pub mod searching;
 pub mod simulator;
+pub mod what_if;

@@ -9,7 +9,7 @@ use std::process::{Command, ExitCode};
 
 use cpu_time::ProcessTime;
 use recraft_bench::replication::{self, Done, Load};
-use recraft_bench::{searching, simulator};
+use recraft_bench::{searching, simulator, what_if};
 
 /// How often each measurement is repeated.
 const ROUNDS: usize = 3;
@@ -75,6 +75,9 @@ fn measure(part: &str) -> Option<Measured> {
         "simulator-full" => timed(|| simulator::run(VIRTUAL_US, true)),
         "search-ours" => timed(|| searching::ours(STEPS) as u64),
         "search-theirs" => timed(|| searching::theirs(STEPS) as u64),
+        "what-if" => timed(|| what_if::experiment(200)),
+        "what-if-tenfold" => timed(|| what_if::experiment(2_000)),
+        "explore" => timed(|| what_if::explore(300)),
         _ => return None,
     })
 }
@@ -117,6 +120,7 @@ fn report() -> ExitCode {
         ),
         ("simulator, checks and record on", "deliveries", "both off", "simulator-full", "simulator-bare"),
         ("exhaustive search", "states", "stateright", "search-ours", "search-theirs"),
+        ("an experiment of 600 runs", "events", "explore", "what-if", "explore"),
     ];
     for (what, unit, rival, one, other) in pairs {
         let Some((ours, theirs)) = best(one, other) else {
@@ -136,6 +140,9 @@ fn report() -> ExitCode {
             ours.rate() / theirs.rate(),
             ours.bytes_each() / theirs.bytes_each()
         );
+    }
+    if let Some((few, many)) = in_a_process("what-if").zip(in_a_process("what-if-tenfold")) {
+        println!("memory of an experiment: {} bytes for 600 runs, {} for 6,000", few.bytes, many.bytes);
     }
     println!("load on the machine at the end: {}", load());
     ExitCode::SUCCESS

@@ -96,7 +96,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
                 if interrupt::asked() {
                     return Ok(verdict.max(Verdict::Interrupted));
                 }
-                outcomes.push(Trial { seed, ..trial }.play(means).outcome);
+                outcomes.push(Trial { seed, ..trial }.play(means));
             }
         }
         let sound = outcomes.iter().all(|outcome| outcome.violations == 0 && outcome.took_us.is_some());

@@ -103,11 +103,13 @@ pub(crate) fn print_link(options: &LinkOptions) -> Result<Verdict, String> {
 
 pub(crate) fn print_html(options: &EmbedOptions) -> Result<Verdict, String> {
     let Some((scenario, report)) = run(&options.file) else { return Ok(Verdict::BadInput) };
-    let title = scenario.title.unwrap_or_else(|| "A scenario".into());
+    let title = scenario.title.clone().unwrap_or_else(|| "A scenario".into());
     let style = Style::default();
     let end_us = report.world.now_us();
     let at = moment_or_end(&report, if options.animate { Some(0) } else { options.at });
-    let svg = if options.animate {
+    let svg = if let Some(chart) = recraft_figure::experiment(&scenario) {
+        chart
+    } else if options.animate {
         film(&report, (0, end_us), &title, style)
     } else {
         picture(&report.run, at, &title, style)

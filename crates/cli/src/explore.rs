@@ -48,13 +48,16 @@ pub(crate) struct Options {
     /// Use plain Raft clusters that a stop-and-coordinate manager reconfigures, instead of ReCraft
     #[arg(long, conflicts_with = "mistake")]
     baseline: bool,
-    /// Leave out paused processes, slow links, and the check for progress
+    /// Leave out paused processes, regions, slow links and disks, and the check for progress
     #[arg(long, conflicts_with = "mistake")]
     no_pauses: bool,
     /// End each run with a merge in which a member is dead and one kind of message is lost. Then replace the members,
     /// or add the freed machines
     #[arg(long, conflicts_with_all = ["mistake", "rules", "baseline", "no_pauses"])]
     recovery: bool,
+    /// Give all runs disks that take time, regions and bad links, and let leaders read with a lease
+    #[arg(long, conflicts_with_all = ["mistake", "rules", "no_pauses"])]
+    disks: bool,
     /// Let the nodes follow this earlier edition of the protocol
     #[arg(long, value_name = "N", value_parser = crate::run::edition, conflicts_with_all = ["mistake", "rules"])]
     edition: Option<Edition>,
@@ -98,7 +101,8 @@ impl Options {
             None if self.baseline => Knobs::of_baseline(),
             None => Knobs::default(),
         };
-        let knobs = Knobs { recovery: self.recovery, edition: self.edition, ..knobs };
+        let knobs =
+            Knobs { recovery: self.recovery, disks_and_leases: self.disks, edition: self.edition, ..knobs };
         Ok(if self.no_pauses { knobs.without_pauses() } else { knobs })
     }
 
@@ -110,7 +114,8 @@ impl Options {
         let rules = self.rules.as_ref().map(|file| format!(" --rules '{}'", file.display()));
         let recovery = if self.recovery { " --recovery" } else { "" };
         let edition = self.edition.map(|edition| format!(" --edition {edition}")).unwrap_or_default();
-        mistake + baseline + pauses + recovery + &edition + &rules.unwrap_or_default()
+        let disks = if self.disks { " --disks" } else { "" };
+        mistake + baseline + pauses + recovery + disks + &edition + &rules.unwrap_or_default()
     }
 }
 

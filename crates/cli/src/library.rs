@@ -4,7 +4,7 @@ use std::path::Path;
 
 use clap::Args;
 use recraft_marks::Assignment;
-use recraft_script::library::{Entry, PRACTICE, SCENARIOS};
+use recraft_script::library::{EXPERIMENTS, Entry, PRACTICE, SCENARIOS};
 use recraft_script::parse;
 use recraft_script::practice::quiz::{self, Quiz};
 
@@ -19,7 +19,7 @@ pub(crate) struct Options {}
 pub(crate) fn text(path: &Path) -> Option<&'static str> {
     let asked = path.to_str()?.replace('\\', "/");
     let is_asked = |(path, _): &&(&str, &str)| *path == asked || name(path) == asked || title(path) == asked;
-    SCENARIOS.iter().find(is_asked).map(|(_, text)| *text)
+    SCENARIOS.iter().chain(EXPERIMENTS).find(is_asked).map(|(_, text)| *text)
 }
 
 /// The name of a lesson of the course, if this names one.
@@ -61,7 +61,7 @@ fn title(path: &str) -> &str {
 /// Prints the names and titles of all scenarios and lessons.
 pub(crate) fn list(_: &Options) -> Verdict {
     let mut folder = "";
-    for (path, text) in SCENARIOS.iter().chain(PRACTICE) {
+    for (path, text) in SCENARIOS.iter().chain(EXPERIMENTS).chain(PRACTICE) {
         let own = path.rsplit_once('/').map_or("", |(folder, _)| folder);
         if own != folder {
             print(&format!("{}{own}:\n", if folder.is_empty() { "" } else { "\n" }));

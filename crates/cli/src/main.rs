@@ -22,6 +22,7 @@ mod run;
 mod scorm;
 mod trace;
 mod verdict;
+mod what_if;
 
 use std::process::ExitCode;
 
@@ -68,6 +69,8 @@ enum Command {
     Scorm(scorm::Options),
     /// Write an exam to print, with a key that the simulator has computed
     Exam(exam::Options),
+    /// Play an experiment with many seeds, and compare its cases
+    WhatIf(what_if::Options),
     /// Search for bugs with random runs that are full of faults and reconfigurations
     Explore(explore::Options),
     /// Add up the reports of a search that ran on several machines
@@ -92,6 +95,7 @@ fn main() -> ExitCode {
         Command::Markdown(options) => Ok(markdown::run(&options)),
         Command::Scorm(options) => scorm::run(&options),
         Command::Exam(options) => exam::run(&options),
+        Command::WhatIf(options) => what_if::run(&options),
         Command::Explore(options) => explore::run(&options),
         Command::Combine(options) => combine::run(&options),
         Command::Compare(options) => compare::run(&options),

@@ -7,7 +7,9 @@ mod state;
 use std::collections::BTreeMap;
 
 use recraft_checks::{Property, Violation};
+use recraft_history::measure::{Figures, Meter};
 use recraft_protocol::types::NodeId;
+use recraft_script::experiment::Quantity;
 use recraft_script::model::Scenario;
 use recraft_script::player::{Telling, Told};
 use recraft_script::{Report, ScenarioError, command_lines};
@@ -21,6 +23,8 @@ use crate::files::Bad;
 /// version. New fields do not.
 const FORMAT: &str = "recraft-run";
 const VERSION: u32 = 1;
+/// The figures are given for at most this many faults, the last ones.
+const FAULTS_MAX: usize = 1_000;
 
 #[derive(Serialize)]
 struct Document<'a> {
@@ -42,8 +46,33 @@ struct Document<'a> {
     commands: Vec<CommandJson>,
     /// The counts have the same names as in `recraft explore --json`.
     statistics: BTreeMap<&'static str, u64>,
+    measures: Measures,
     #[serde(skip_serializing_if = "Option::is_none")]
     observations: Option<Vec<EventJson>>,
+}
+
+/// `docs/what-if.md` defines these figures.
+#[derive(Serialize)]
+struct Measures {
+    /// For the whole run.
+    run: FiguresJson,
+    after_faults: Vec<FiguresJson>,
+    /// For the line `measure`.
+    window: Option<FiguresJson>,
+}
+
+#[derive(Serialize)]
+struct FiguresJson {
+    from_us: u64,
+    until_us: u64,
+    longest_gap_us: Option<u64>,
+    without_leader_us: u64,
+    elections: u64,
+    requests: u64,
+    latency_50_us: Option<u64>,
+    latency_99_us: Option<u64>,
+    /// The names of the times that are not over yet.
+    open: Vec<&'static str>,
 }
 
 /// A step of the scenario with its result.
@@ -156,8 +185,51 @@ pub(crate) fn json(file: &str, scenario: &Scenario, report: &Report, observation
         clients: world.clients().map(state::client).collect(),
         commands: commands.map(|(timed, text)| CommandJson { at_us: timed.at_us, text }).collect(),
         statistics: BTreeMap::from(world.statistics().counts()),
+        measures: measures(report),
         observations: observations.then(|| world.events().map(event_json).collect()),
     })
+}
+
+fn measures(report: &Report) -> Measures {
+    let end_us = report.world.now_us();
+    let meter = Meter::of(&report.run, end_us);
+    let after_faults = meter.after_faults(report.run.commands.iter(), FAULTS_MAX);
+    Measures {
+        run: figures_json(meter.so_far(0, end_us)),
+        after_faults: after_faults.into_iter().map(|fault| figures_json(fault.figures)).collect(),
+        window: report.measured.map(|measured| figures_json(measured.figures)),
+    }
+}
+
+fn figures_json(figures: Figures) -> FiguresJson {
+    let Figures {
+        from_us,
+        until_us,
+        longest_gap,
+        without_leader,
+        elections,
+        requests,
+        latency_50,
+        latency_99,
+    } = figures;
+    let times = [
+        (Quantity::LongestGap, longest_gap),
+        (Quantity::WithoutLeader, Some(without_leader)),
+        (Quantity::Latency50, latency_50),
+        (Quantity::Latency99, latency_99),
+    ];
+    let open = times.into_iter().filter(|(_, time)| time.is_some_and(|time| time.is_open));
+    FiguresJson {
+        from_us,
+        until_us,
+        longest_gap_us: longest_gap.map(|time| time.us),
+        without_leader_us: without_leader.us,
+        elections,
+        requests,
+        latency_50_us: latency_50.map(|time| time.us),
+        latency_99_us: latency_99.map(|time| time.us),
+        open: open.map(|(quantity, _)| quantity.key()).collect(),
+    }
 }
 
 /// The errors in a file, as one line of JSON.

@@ -113,7 +113,7 @@ fn told<'a>(block: &'a Block<'_>) -> Result<Told<'a>, Vec<String>> {
 }
 
 /// The part of a link after the `#`, which opens the run of a scenario at a moment. If the scenario has captions or a
-/// task, the link contains its text, so that the lab shows them. The solution of a task is left out.
+/// task, or is an experiment, the link contains its text, so that the lab shows them. The solution of a task is left out.
 ///
 /// # Errors
 /// If the run is too long for a link.
@@ -122,7 +122,9 @@ pub fn fragment(scenario: &str, report: &Report, at: Moment) -> Result<String, S
     let given = report.run.commands.iter().take(given).filter(|timed| timed.at_us <= at_us).count();
     let task = parse(scenario).ok().filter(|scenario| scenario.task.is_some());
     let tells = report.told.iter().any(|told| matches!(told.what, Telling::Said { .. } | Telling::Asked(_)));
-    if let Some(written) = task.map(|task| task.without_solution()).or_else(|| tells.then(|| scenario.into()))
+    if let Some(written) = task
+        .map(|task| task.without_solution())
+        .or_else(|| (tells || report.measured.is_some()).then(|| scenario.into()))
     {
         let (packing, packed) = text::pack(written.into());
         // The time is enough, unless commands follow a caption at this time.

@@ -18,6 +18,8 @@ use recraft_scene::animate::Animation;
 use recraft_scene::compose::still;
 use recraft_scene::palette::Theme;
 use recraft_scene::view::View;
+use recraft_script::experiment::{Experiment, Host, export};
+use recraft_script::model::Scenario;
 use recraft_sim::run::{Moment, Run};
 
 pub use address::{data_address, path_address};
@@ -55,6 +57,19 @@ impl Style {
 pub fn question(run: &Run, at: Moment, title: &str, style: Style) -> String {
     let view = View { captions: false, asks: true, ..style.view() };
     Animation::still(&still(&run.world_at(at), &view)).svg(1, title, style.theme)
+}
+
+/// The chart of all runs, if the scenario is an experiment. This plays them on all cores.
+#[must_use]
+pub fn experiment(scenario: &Scenario) -> Option<String> {
+    let experiment = scenario.is_experiment().then(|| Experiment::read(&scenario.text).ok())??;
+    let design = experiment.design();
+    Some(export::write(
+        &design,
+        &experiment.play_all(&design, Host::default()),
+        design.quantity,
+        export::Format::Svg,
+    ))
 }
 
 /// A picture of one moment of a run. Screen readers read its title.

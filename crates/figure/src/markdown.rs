@@ -42,7 +42,9 @@ impl Document {
         }
         let title = told.scenario.title.as_deref().unwrap_or("A scenario");
         let end_us = report.world.now_us();
-        let (svg, at) = if options.animate {
+        let (svg, at) = if let Some(chart) = crate::experiment(&told.scenario) {
+            (chart, moment_at(report, 0))
+        } else if options.animate {
             let from_us = options.from_us.unwrap_or(0);
             (
                 film(report, (from_us, options.to_us.unwrap_or(end_us)), title, settings.style),

@@ -4,7 +4,10 @@ use std::collections::VecDeque;
 
 use recraft_sim::command::TimedCommand;
 use recraft_sim::event::{Event, What};
+use recraft_sim::run::Run;
 use recraft_sim::world::World;
+
+use crate::measure::{Figures, Meter};
 
 use super::branch::{Branch, BranchId};
 use super::cursor::Cursor;
@@ -24,6 +27,8 @@ pub struct Comparison {
     pub events: [Option<Event>; 2],
     /// The world at the end of each branch, as far as it has been played.
     pub ends: [World; 2],
+    /// The figures of each branch, from where they differ to its end.
+    pub figures: [Figures; 2],
 }
 
 impl History {
@@ -37,6 +42,13 @@ impl History {
             commands: branches.map(|branch| branch.done(same_until.given).cloned()),
             events: first_difference(branches, same_until),
             ends: branches.map(|branch| branch.cursor_at(branch.head).world),
+            figures: branches.map(|branch| {
+                let run = Run {
+                    setup: self.setup.clone(),
+                    commands: branch.commands.iter().take(branch.head.given).cloned().collect(),
+                };
+                Meter::of(&run, branch.head.at_us).so_far(same_until.at_us, branch.head.at_us)
+            }),
         })
     }
 }

@@ -5,7 +5,7 @@
 
 use recraft_sim::world::World;
 
-use crate::measure::Measure;
+use crate::measure::{Measure, Meter};
 
 use super::cursor::Cursor;
 use super::{BranchId, History};
@@ -19,6 +19,7 @@ pub struct Follower {
     branch: BranchId,
     cursor: Cursor,
     measure: Measure,
+    meter: Meter,
 }
 
 impl Follower {
@@ -26,7 +27,12 @@ impl Follower {
     #[must_use]
     pub fn new(history: &History, bucket_us: u64) -> Self {
         let world = World::new(history.setup.clone()).without_checks();
-        Self { branch: history.branch().id(), cursor: Cursor::new(world), measure: Measure::new(bucket_us) }
+        Self {
+            branch: history.branch().id(),
+            cursor: Cursor::new(world),
+            measure: Measure::new(bucket_us),
+            meter: Meter::default(),
+        }
     }
 
     #[must_use]
@@ -37,6 +43,11 @@ impl Follower {
     #[must_use]
     pub const fn measure(&self) -> &Measure {
         &self.measure
+    }
+
+    #[must_use]
+    pub const fn meter(&self) -> &Meter {
+        &self.meter
     }
 
     /// The world at the moment that the replay has reached.
@@ -63,6 +74,7 @@ impl Follower {
             if arrived {
                 self.cursor.world.run_until(branch.head.at_us);
             }
+            self.meter.look(&self.cursor.world);
             if arrived || self.cursor.happenings() >= read_at.min(end) {
                 read_at = self.cursor.happenings() + READ_EVERY;
                 self.measure.read(&self.cursor.world);

@@ -6,22 +6,26 @@
 //! are joined. Latencies are stored in a histogram, from which a quantile is exact to 5 %. A request counts
 //! for the cluster that owns its key at the time of the response. Its latency starts when the client first
 //! sends the request.
+//!
+//! The buckets are for curves. Figures that people quote come from the [`Meter`], which is exact.
 
+mod faults;
 mod latencies;
-mod service;
+mod meter;
 
-use recraft_checks::lineage::Lineage;
+use recraft_checks::lineage::{ClusterRecord, Lineage};
 use recraft_protocol::io::ClientResult;
+use recraft_protocol::keys::Key;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::table::{SmallSet, Table};
-use recraft_protocol::types::ClusterId;
+use recraft_protocol::types::{ClientId, ClusterId};
 use recraft_sim::event::{Event, What};
 use recraft_sim::world::World;
 use serde::Serialize;
 
-use service::{Service, owner_of};
-
+pub use faults::AfterFault;
 pub use latencies::Latencies;
+pub use meter::{Figures, Lasted, Meter, rank};
 
 pub const BUCKETS_MAX: usize = 600;
 
@@ -103,7 +107,8 @@ impl Eq for Summary {}
 pub struct Measure {
     bucket_us: u64,
     buckets: Vec<Bucket>,
-    service: Service,
+    /// The waiting clients, each with the key of its request.
+    waiting: Table<ClientId, Key>,
     seq: u64,
     now_us: u64,
 }
@@ -115,7 +120,7 @@ impl Measure {
         Self {
             bucket_us: if bucket_us == 0 { 1 } else { bucket_us },
             buckets: Vec::new(),
-            service: Service::default(),
+            waiting: Table::new(),
             seq: 0,
             now_us: 0,
         }
@@ -144,13 +149,6 @@ impl Measure {
         self.seq
     }
 
-    /// The longest time in which this cluster sent no response although a client was waiting. It may still
-    /// continue.
-    #[must_use]
-    pub fn longest_wait(&self, cluster: ClusterId, lineage: &Lineage) -> Gap {
-        self.service.longest(cluster, self.now_us, lineage)
-    }
-
     /// Reads all events since the last call. Call it before the world forgets events
     /// ([`EVENTS_KEPT`](recraft_sim::world::EVENTS_KEPT)).
     pub fn read(&mut self, world: &World) {
@@ -166,11 +164,11 @@ impl Measure {
         self.pass(at_us, lineage);
         match &event.what {
             What::ClientAsked { client, operation, .. } => {
-                self.service.asked(*client, operation.key(), at_us, lineage);
+                self.waiting.or_insert_with(*client, || operation.key().clone());
             }
             What::ClientAnswered { client, operation, result, took_us, .. } => {
                 let served = matches!(result, ClientResult::Applied { .. });
-                self.service.answered(*client, served, at_us, lineage);
+                self.waiting.remove(client);
                 if served {
                     self.answered(operation, *took_us, at_us, lineage);
                 }
@@ -202,7 +200,11 @@ impl Measure {
         self.now_us = self.now_us.max(us);
         while (self.now_us / self.bucket_us) as usize >= self.buckets.len().max(1) {
             let over_us = self.buckets.len().max(1) as u64 * self.bucket_us;
-            let owners: Vec<ClusterId> = self.service.waited_for(lineage, over_us).collect();
+            let owners: Vec<ClusterId> = self
+                .waiting
+                .values()
+                .filter_map(|key| Some(owner_of(lineage, key, over_us)?.cluster))
+                .collect();
             let bucket = self.bucket();
             for owner in owners {
                 if !bucket.answered.contains_key(&owner) {
@@ -249,9 +251,11 @@ impl Measure {
     }
 }
 
-recraft_sim::code_of_record!(Column { rates, latency_us });
-recraft_sim::code_of_record!(Gap { from_us, us });
-recraft_sim::code_of_record!(Summary { answered, per_second, median_us, p99_us });
+/// The cluster that owned the key at this time. If there are several, it is the latest one.
+fn owner_of<'a>(lineage: &'a Lineage, key: &str, at_us: u64) -> Option<&'a ClusterRecord> {
+    let records = lineage.iter().filter(|record| record.born_us <= at_us && record.ranges.contains(key));
+    records.max_by_key(|record| (record.epoch, record.cluster))
+}
 
 #[cfg(test)]
 mod tests {
@@ -318,8 +322,6 @@ mod tests {
         }
         world.run_until(5_000_000);
         measure.read(&world);
-        let gap = measure.longest_wait(ClusterId(1), world.lineage());
-        assert!(gap.us > 1_800_000 && gap.from_us >= 3_000_000, "{gap:?}");
         let starved = measure.buckets().iter().filter(|bucket| !bucket.starved.is_empty()).count();
         assert!((17..=21).contains(&starved), "{starved}");
     }

@@ -1,6 +1,6 @@
 //! Turns a block of the book into a lab. It contains a picture for print, and for browsers without scripts.
 
-use recraft_figure::{Told, fragment, moment_at};
+use recraft_figure::{Told, data_address, experiment, fragment, moment_at};
 use recraft_scene::compose::still;
 use recraft_scene::svg::{escape, svg};
 use recraft_scene::view::View;
@@ -18,10 +18,13 @@ pub(crate) fn element(told: &Told<'_>) -> Result<String, String> {
         .collect();
     let title = escape(told.scenario.title.as_deref().unwrap_or("A scenario"));
     // The picture is in light colours, because it is also for print.
-    let picture = still(&told.report.run.world_at(at), &View::sized(PICTURE.0, PICTURE.1));
+    let stage = || svg(&still(&told.report.run.world_at(at), &View::sized(PICTURE.0, PICTURE.1)));
+    // The styles of a chart must not reach the book, so it is a picture of its own.
+    let chart = |chart: String| format!("<img src=\"{}\" alt=\"{title}\">", data_address(&chart));
+    let picture = experiment(&told.scenario).map_or_else(stage, chart);
     Ok(format!(
         "<div><recraft-lab{attributes} title=\"{title}\" link=\"{}\"><figure>{}<figcaption>{title}</figcaption></figure></recraft-lab></div>\n",
         escape(&fragment(&told.scenario.text, &told.report, at)?),
-        svg(&picture),
+        picture,
     ))
 }

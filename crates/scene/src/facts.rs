@@ -7,6 +7,7 @@ use recraft_protocol::config::{SplitPlan, Stage};
 use recraft_protocol::keys::Key;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeSet, Term};
+use recraft_sim::environment::Environment;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_telling::facts as truth;
@@ -23,6 +24,7 @@ pub struct Facts<'a> {
     pub kin: Table<ClusterId, Kin>,
     /// The keys that clients asked for, the latest first.
     pub asked: Vec<&'a Key>,
+    pub(crate) environment: &'a Environment,
     /// What the user is planning.
     pub(crate) proposal: Option<&'a Proposal>,
     /// Whether the reader must find out which nodes have a quorum.
@@ -50,7 +52,14 @@ impl<'a> Facts<'a> {
         let mut ancestries = ancestries(world.lineage());
         ancestries.extend(planned(world, proposal));
         let truth = truth::Facts::of(world);
-        Self { asked: truth.asked_keys(), truth, kin: kinship(&ancestries), proposal, asks: false }
+        Self {
+            asked: truth.asked_keys(),
+            truth,
+            kin: kinship(&ancestries),
+            environment: world.environment(),
+            proposal,
+            asks: false,
+        }
     }
 
     /// Shows this key before those that clients asked for, if a node has it.

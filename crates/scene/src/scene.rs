@@ -39,6 +39,8 @@ pub enum Mark {
     /// The outline of a cluster.
     Hull(Hull),
     Seam(Seam),
+    /// The column of a region, and whether all its nodes are down.
+    Region(Rect, bool),
     Cut(Cut),
     Link(Link),
     Strip(Strip),

@@ -165,6 +165,10 @@ fn is_met(world: &World, names: Scope<'_>, condition: &Condition) -> Met {
         }
         // The player looks at the other choices.
         Condition::Otherwise => Err(t!("another choice is right").into()),
+        Condition::NewClustersServe if world.new_clusters_serve() => Ok(()),
+        Condition::NewClustersServe => {
+            Err(t!("not every new cluster has a leader that has committed an entry").into())
+        }
         Condition::Settled => restless(world).map_or(Ok(()), Err),
         Condition::Rule(rule) => match world.changed_rules().and_then(|rules| rules.likeness(*rule)) {
             // Like all reasons here, it has no full stop at the end.

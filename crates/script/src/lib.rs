@@ -24,6 +24,7 @@
 //! - [`play_in_its_edition`] also plays scenarios that were written for an earlier edition of the protocol.
 //! - [`write`] turns any run into a scenario that gives the same run.
 //! - A scenario can end with a [`task`]: a goal and limits. Its [`Judge`](task::Judge) says whether a run solves it.
+//! - A scenario that measures something is an [`experiment`]: it is played with many seeds, in a few cases.
 //! - [`complete`] suggests the next word while you write a scenario.
 //!
 //! # How it is made
@@ -42,6 +43,7 @@ mod complete;
 mod edition;
 mod error;
 mod expected;
+pub mod experiment;
 mod grammar;
 mod hint;
 pub mod lesson;

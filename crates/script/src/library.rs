@@ -22,6 +22,9 @@ pub const SCENARIOS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/scena
 /// The templates of the practice questions, in the same form.
 pub const PRACTICE: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/practice.rs"));
 
+/// The ready experiments, in the same form.
+pub const EXPERIMENTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/experiments.rs"));
+
 /// Ends each scenario in the files that the page loads. `cargo xtask` writes them.
 const ENDS: char = '\u{c}';
 
@@ -99,6 +102,13 @@ pub fn course(mut entries: Vec<Entry>) -> Vec<Entry> {
 #[must_use]
 pub fn practice(mut entries: Vec<Entry>) -> Vec<Entry> {
     entries.retain(|entry| entry.file().0 == "practice");
+    entries
+}
+
+/// The ready experiments.
+#[must_use]
+pub fn experiments(mut entries: Vec<Entry>) -> Vec<Entry> {
+    entries.retain(|entry| entry.file().0 == "experiments");
     entries
 }
 
@@ -190,6 +200,12 @@ impl Entry {
             let lines: Vec<&str> = self.text.lines().filter(is_head).chain(["nodes 1"]).collect();
             read(&lines.join("\n"))
         })
+    }
+
+    /// The text of its file.
+    #[must_use]
+    pub fn source(&self) -> &str {
+        &self.text
     }
 
     /// The text that people may see: without the solution of a task.

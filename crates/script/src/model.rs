@@ -9,9 +9,11 @@ use recraft_protocol::settings::{Delay, Settings};
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, ClusterId, Epoch, EpochTerm, Index, NodeId, NodeSet, Term, TxId};
 use recraft_sim::command::Command;
+use recraft_sim::environment::LinkSetup;
 use recraft_sim::flight::FlightId;
 use recraft_sim::setup::{NetworkSetup, Setup};
 
+use crate::experiment::Quantity;
 use crate::task::Task;
 use crate::warning::Warning;
 
@@ -33,6 +35,12 @@ pub struct Scenario {
     /// Whether each caption shows the terms of all nodes and entries.
     pub shows_terms: bool,
     pub steps: Vec<Step>,
+    /// The line `seeds` of an experiment, and its number.
+    pub seeds: Option<(usize, u32)>,
+    /// Medians that others have published for this case of an experiment: who, and the time in microseconds.
+    pub published: Vec<(String, u64)>,
+    /// Whether the seed has chosen a part of the setup.
+    pub has_drawn_setup: bool,
     /// What is probably wrong, in the order of the lines.
     pub warnings: Vec<Warning>,
     /// What people do after the steps, if the scenario sets a task.
@@ -55,6 +63,9 @@ impl Scenario {
             names_edition: false,
             shows_terms: false,
             warnings: Vec::new(),
+            seeds: None,
+            published: Vec::new(),
+            has_drawn_setup: false,
             steps,
             task: None,
             text: String::new(),
@@ -119,6 +130,12 @@ pub enum Instruction {
     Name {
         name: String,
         nodes: Group,
+    },
+    /// From now on, measure for this long, in microseconds. `until` is the condition of [`Quantity::TimeUntil`].
+    Measure {
+        quantity: Quantity,
+        until: Option<Condition>,
+        within_us: u64,
     },
     Say(Caption),
     Ask(Question),
@@ -324,6 +341,18 @@ pub enum Order {
         nodes: Group,
         timeout: Option<Delay>,
     },
+    /// Change a link. A name can be that of a region.
+    SetLink {
+        from: Who,
+        to: Who,
+        both: bool,
+        setup: LinkSetup,
+    },
+    /// Give the disks of these nodes a time of their own. `None` is the time of the others.
+    Disk {
+        nodes: Group,
+        write: Option<Delay>,
+    },
     Messages {
         handling: Handling,
         which: Which,
@@ -425,6 +454,8 @@ pub enum Condition {
     /// The leader accepted the last request of an administrator.
     Accepted,
     Settled,
+    /// See [`World::new_clusters_serve`](recraft_sim::world::World::new_clusters_serve).
+    NewClustersServe,
     /// The run has an own text of this rule, and it answers like the rule of the papers.
     Rule(Rule),
     /// A node without this entry can win an election, or one that has it.

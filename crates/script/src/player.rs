@@ -3,6 +3,7 @@
 
 mod by_hand;
 mod choosing;
+mod measuring;
 mod orders;
 
 use std::cell::RefCell;
@@ -10,6 +11,7 @@ use std::cell::RefCell;
 use recraft_checks::{Property, Violation};
 use recraft_history::Moment;
 use recraft_history::lesson::Link;
+use recraft_history::measure::Meter;
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::{Command, CommandError, TimedCommand};
@@ -23,6 +25,7 @@ use recraft_words::t;
 use crate::check::{check, is_request, last_refusal};
 use crate::model::{Condition, Instruction, Names, Question, Scenario, Shown, Step, Which, Who};
 use choosing::{Answer, Asked};
+pub use measuring::{Measured, Until};
 
 /// A caption, a question or an answer, or the result of a step.
 #[derive(Clone, Debug, PartialEq)]
@@ -87,6 +90,9 @@ pub struct Player<'a> {
     /// What must never happen.
     never: Vec<Never<'a>>,
     stop: fn() -> bool,
+    /// Only an experiment has one.
+    meter: Option<Box<Meter>>,
+    window: Option<measuring::Window<'a>>,
 }
 
 /// A condition that must never be met for so long.
@@ -114,6 +120,8 @@ pub struct Report {
     pub names: Names,
     /// The safety properties that the scenario expects to be violated.
     pub foreseen: SmallSet<Property>,
+    /// The figures for the line `measure`, if there is one.
+    pub measured: Option<Measured>,
 }
 
 impl Report {
@@ -154,6 +162,8 @@ impl<'a> Player<'a> {
             dropping: Vec::new(),
             never: Vec::new(),
             stop: || false,
+            meter: scenario.is_experiment().then(Box::default),
+            window: None,
         }
     }
 
@@ -204,8 +214,16 @@ impl<'a> Player<'a> {
         true
     }
 
+    /// Ends the run. In an experiment, this first plays the rest of the time that it measures.
     #[must_use]
     pub fn finish(mut self) -> Report {
+        let measured = self.close_window();
+        Report { measured, ..self.give_up() }
+    }
+
+    /// Ends the run where it is.
+    #[must_use]
+    pub fn give_up(mut self) -> Report {
         for never in std::mem::take(&mut self.never) {
             self.tell(never.line, Telling::Expected(Ok(())));
         }
@@ -214,7 +232,7 @@ impl<'a> Player<'a> {
             _ => Vec::new(),
         });
         let Self { run, world, told, names, .. } = self;
-        Report { foreseen: foreseen.collect(), run, world, told, names }
+        Report { foreseen: foreseen.collect(), run, world, told, names, measured: None }
     }
 
     fn tell(&mut self, line: usize, what: Telling) {
@@ -248,6 +266,7 @@ impl<'a> Player<'a> {
                     done?;
                 }
             }
+            Instruction::Measure { until, within_us, .. } => self.open_window(until.as_ref(), *within_us),
             Instruction::Name { name, nodes } => {
                 let nodes = self.nodes(nodes)?;
                 self.names.insert(name.clone(), nodes.into_iter().collect());
@@ -374,12 +393,16 @@ impl<'a> Player<'a> {
             }
             if due_us.is_none() {
                 self.world.run_until(until_us);
+                self.measure();
                 self.look_for_never();
                 return Ok(false);
             }
             self.world.step();
-            self.drop_as_ordered();
-            self.look_for_never();
+            self.measure();
+            if !self.dropping.is_empty() || !self.never.is_empty() {
+                self.drop_as_ordered();
+                self.look_for_never();
+            }
             happened += 1;
             if happened.is_multiple_of(LOOK_EVERY) && (self.stop)() {
                 return Err(t!("it was stopped").into());
@@ -432,6 +455,18 @@ impl<'a> Player<'a> {
     fn try_to(&mut self, command: Command) -> Result<(), CommandError> {
         let at_us = self.world.now_us();
         self.run.commands.push(TimedCommand { at_us, command: command.clone() });
-        self.world.command(command)
+        let result = self.world.command(command);
+        self.measure();
+        // A region is also a name for its nodes.
+        if let Some(TimedCommand { command: Command::SetEnvironment { .. }, .. }) = self.run.commands.last() {
+            self.names.extend(
+                self.world
+                    .environment()
+                    .regions
+                    .iter()
+                    .map(|region| (region.name.clone(), region.nodes.clone())),
+            );
+        }
+        result
     }
 }

@@ -1,11 +1,13 @@
 //! Writes a run as a scenario. When you read it again, you get the same run.
 
 mod commands;
+mod environment;
 mod pieces;
 mod settings;
 
 use std::fmt::Write as _;
 
+use recraft_protocol::edition::Edition;
 use recraft_sim::baseline::ManagerSetup;
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
@@ -15,8 +17,10 @@ use crate::check::{is_request, last_refusal};
 use crate::grammar::VERSION;
 use crate::model::Present;
 
-pub(crate) use pieces::{list, log, set};
+pub(crate) use commands::command;
+pub(crate) use pieces::{list, log, quoted, set};
 pub use pieces::{ranges, time};
+pub(crate) use settings::delay;
 
 /// Writes a run as a scenario. If you play it, you get the same setup, and the same commands at the same
 /// times. At `until_us` or at the last command, whichever is later, you also get the same state.
@@ -39,7 +43,7 @@ pub fn write(run: &Run, until_us: u64) -> String {
         let fails = world.command(timed.command.clone()).is_err()
             || (is_request(&timed.command) && last_refusal(&world).is_some());
         let trying = if fails { "try " } else { "" };
-        let _ = writeln!(text, "{trying}{}", commands::command(&timed.command, &mut present));
+        let _ = writeln!(text, "{trying}{}", command(&timed.command, &mut present));
     }
     if until_us > run.last_command_us() || last_us.is_none() {
         let _ = writeln!(text, "\nat {}", time(until_us));
@@ -51,7 +55,22 @@ pub fn write(run: &Run, until_us: u64) -> String {
 #[must_use]
 pub fn command_lines(run: &Run) -> Vec<String> {
     let mut present = Present { settings: run.setup.settings, network: run.setup.network };
-    run.commands.iter().map(|timed| commands::command(&timed.command, &mut present)).collect()
+    run.commands.iter().map(|timed| command(&timed.command, &mut present)).collect()
+}
+
+/// The lines of a setup, without its seed and without what is as usual.
+pub(crate) fn short_setup(start: &Setup) -> Vec<String> {
+    let mut text = String::new();
+    setup(&mut text, start);
+    let count = start.clusters.first().map_or(0, |cluster| cluster.members.len() as u32);
+    let is_plain = start.clusters == Setup::one_cluster(count, 0).clusters;
+    let shorter = |line: &str| match line.split(' ').next()? {
+        "seed" => None,
+        "edition" if start.edition == Edition::LATEST => None,
+        "cluster" if is_plain => Some(format!("nodes {count}")),
+        _ => Some(line.replace(", loss 0%", "").replace(", duplication 0%", "")),
+    };
+    text.lines().filter_map(shorter).collect()
 }
 
 fn setup(text: &mut String, setup: &Setup) {

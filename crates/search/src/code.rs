@@ -3,7 +3,6 @@
 
 use recraft_sim::{code_of_choice, code_of_record};
 
-use crate::compare::{Change, Means, Outcome, Played, Trial};
 use crate::explore::Shard;
 use crate::explore::goals::Wish;
 use crate::explore::hunt::{Faults, Find, Found, Goal, Hunt};
@@ -25,7 +24,7 @@ code_of_choice!(Wish {
     6 => MergeAborted,
     7 => MergeWithoutItsLeader,
 });
-code_of_choice!(SearchJob { 0 => Hunt(hunt), 1 => Search { world, mistakes, states_max, property }, 2 => Compare(trial) });
+code_of_choice!(SearchJob { 0 => Hunt(hunt), 1 => Search { world, mistakes, states_max, property } });
 code_of_choice!(Report {
     0 => Looked(runs),
     1 => Shrinking { replays, commands },
@@ -33,11 +32,5 @@ code_of_choice!(Report {
     3 => Found { find, last },
     4 => Untold { steps },
     5 => Nothing { all },
-    6 => Compared(played),
-});
 
-code_of_choice!(Change { 0 => Split, 1 => Merge });
-code_of_choice!(Means { 0 => Recraft, 1 => StopAndCoordinate });
-code_of_record!(Trial { change, nodes, clients, pause_us, data_bytes, network, manager, seed });
-code_of_record!(Outcome { means, seed, took_us, gaps, before, during, after, violations });
-code_of_record!(Played { outcome, columns, marks });
+});

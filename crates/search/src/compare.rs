@@ -10,10 +10,8 @@
 //!
 //! Both transfer data with the same bandwidth. The manager also needs time to start nodes ([`ManagerSetup`]).
 
-mod curve;
-
-use recraft_history::MarkKind;
-use recraft_history::measure::{Column, Gap, Measure, Summary};
+use recraft_history::measure::{Gap, Measure, Summary};
+use recraft_protocol::io::ClientResult;
 use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::table::Table;
@@ -21,15 +19,15 @@ use recraft_protocol::text::Text;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::baseline::ManagerSetup;
 use recraft_sim::command::{Command, Part, TimedCommand};
+use recraft_sim::event::What;
 use recraft_sim::run::Run;
 use recraft_sim::setup::{ClusterSetup, NetworkSetup, Setup};
 use recraft_sim::stage::{NodeStage, STAGED_ENTRIES_MAX, StagedEntry};
 use recraft_sim::world::World;
 use serde::{Deserialize, Serialize};
 
-use curve::Notes;
-
-pub use curve::COLUMN_US;
+/// The length of the intervals in which throughput and latency are measured, in microseconds.
+const BUCKET_US: u64 = 50_000;
 
 /// When the change is requested, in microseconds.
 pub const CHANGE_US: u64 = 5_000_000;
@@ -119,26 +117,6 @@ pub struct Outcome {
     pub violations: u64,
 }
 
-/// The results of one run, with what happened during the run.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Played {
-    pub outcome: Outcome,
-    /// Throughput and latency from the start of the run to the last response, in columns of [`COLUMN_US`]. The
-    /// rates are for the two halves of the keys.
-    pub columns: Vec<Column>,
-    /// The moments that explain a change in the columns, with their simulated times in microseconds: elections,
-    /// the split or the merge, and for the manager, when it stops the nodes and when it informs the clients.
-    pub marks: Vec<(u64, MarkKind)>,
-}
-
-impl Outcome {
-    /// The longer of the two times without a response, in microseconds.
-    #[must_use]
-    pub fn longest_gap_us(&self) -> u64 {
-        self.gaps.iter().map(|gap| gap.us).max().unwrap_or(0)
-    }
-}
-
 /// Microseconds as whole milliseconds.
 #[must_use]
 pub const fn rounded_ms(us: u64) -> u64 {
@@ -195,13 +173,13 @@ impl Trial {
     }
 
     #[must_use]
-    pub fn play(&self, means: Means) -> Played {
+    pub fn play(&self, means: Means) -> Outcome {
         let run = self.run(means);
         let mut world = World::new(run.setup.clone());
-        let mut measure = Measure::new(COLUMN_US);
-        let mut notes = Notes::default();
+        let mut measure = Measure::new(BUCKET_US);
+        let mut answered_us = [Vec::new(), Vec::new()];
         let mut done = run.play_on(&mut world, 0, CHANGE_US - 1);
-        notes.read(&world, 0);
+
         measure.read(&world);
         let before: Vec<ClusterId> = world.lineage().live().map(|record| record.cluster).collect();
         let mut took_us = None;
@@ -209,24 +187,44 @@ impl Trial {
         while world.now_us() < end_us {
             let next_us = (world.now_us() / LOOK_EVERY_US + 1) * LOOK_EVERY_US;
             done = run.play_on(&mut world, done, next_us.min(end_us));
-            notes.read(&world, measure.seq());
+            note_answers(&world, measure.seq(), &mut answered_us);
             measure.read(&world);
             if took_us.is_none() && serves_anew(&world, &before) {
                 took_us = Some(world.now_us() - CHANGE_US);
             }
         }
-        let outcome = Outcome {
+        Outcome {
             means,
             seed: self.seed,
             took_us,
-            gaps: notes.gaps(end_us),
+            gaps: answered_us.iter().map(|times| longest_gap(times, end_us)).collect(),
             before: measure.between(CHANGE_US - PHASE_US, CHANGE_US),
             during: measure.between(CHANGE_US, CHANGE_US + DURING_US),
             after: measure.between(end_us - PHASE_US, end_us),
             violations: world.checks().violations().count() as u64,
-        };
-        Played { outcome, columns: notes.columns(&measure), marks: notes.marks }
+        }
     }
+}
+
+/// Notes when requests got a response after the event with the number `seq`, for each half of the keys.
+fn note_answers(world: &World, seq: u64, answered_us: &mut [Vec<u64>; 2]) {
+    for event in world.events_since(seq) {
+        if let What::ClientAnswered { operation, result: ClientResult::Applied { .. }, .. } = &event.what {
+            answered_us[usize::from(operation.key().as_str() >= BORDER)].push(event.at_us);
+        }
+    }
+}
+
+fn longest_gap(answered_us: &[u64], until_us: u64) -> Gap {
+    let mut longest = Gap { from_us: CHANGE_US, us: 0 };
+    let mut last_us = CHANGE_US;
+    for &at_us in answered_us.iter().filter(|&&at_us| at_us > CHANGE_US).chain([&until_us]) {
+        if at_us - last_us > longest.us {
+            longest = Gap { from_us: last_us, us: at_us - last_us };
+        }
+        last_us = at_us;
+    }
+    longest
 }
 
 /// Whether new clusters have replaced all old ones, and each of them has committed an entry.
@@ -239,7 +237,8 @@ fn serves_anew(world: &World, before: &[ClusterId]) -> bool {
 }
 
 /// Logs with this much data, spread over the keys.
-fn data(clusters: &[ClusterSetup], bytes: u64) -> Table<NodeId, NodeStage> {
+#[must_use]
+pub fn data(clusters: &[ClusterSetup], bytes: u64) -> Table<NodeId, NodeStage> {
     const LETTERS: &[u8] = b"abcdefghijklmnopqrstuvwxyz0123456789";
     let value = Text::from("d".repeat(VALUE_BYTES as usize));
     let entry = |nth: usize| {
@@ -271,7 +270,7 @@ mod tests {
 
     #[test]
     fn recraft_answers_more_requests_during_a_split_than_the_baseline() {
-        let outcomes = Means::ALL.map(|means| trial(Change::Split).play(means).outcome);
+        let outcomes = Means::ALL.map(|means| trial(Change::Split).play(means));
         let [recraft, manager] = &outcomes;
         assert!(outcomes.iter().all(|outcome| outcome.violations == 0 && outcome.took_us.is_some()));
         assert!(recraft.longest_gap_us() < manager.longest_gap_us(), "{outcomes:?}");
@@ -288,7 +287,7 @@ mod tests {
     #[test]
     fn a_merge_with_more_data_has_a_longer_gap() {
         let gap = |means, data_bytes| {
-            let outcome = Trial { data_bytes, ..trial(Change::Merge) }.play(means).outcome;
+            let outcome = Trial { data_bytes, ..trial(Change::Merge) }.play(means);
             assert_eq!((outcome.violations, outcome.took_us.is_some()), (0, true), "{outcome:?}");
             outcome.longest_gap_us()
         };
@@ -299,33 +298,12 @@ mod tests {
     }
 
     #[test]
-    fn the_curve_shows_that_the_manager_stops_both_halves() {
-        let both = Means::ALL.map(|means| trial(Change::Split).play(means));
-        let change = (CHANGE_US / COLUMN_US) as usize;
-        assert_eq!(both[0].columns[..change], both[1].columns[..change]);
-        let silent = |played: &Played, half: usize| {
-            let columns = &played.columns[change..change + 20];
-            columns.iter().filter(|column| column.rates[half] == 0).count()
-        };
-        let [recraft, manager] = &both;
-        // The half with the old leader continues almost without a break. The manager stops both halves.
-        let silences = both.each_ref().map(|played| [silent(played, 0), silent(played, 1)]);
-        assert!(silences[0].iter().any(|&columns| columns <= 1), "{silences:?}");
-        assert!(silences[1].iter().all(|&columns| columns > 10), "{silences:?}");
-        for Played { columns, .. } in &both {
-            let rates = |half: usize| columns.iter().map(|column| column.rates[half]).sum::<u64>();
-            let answered = |half: usize| rates(half) * COLUMN_US / 1_000_000;
-            assert!(answered(0) > 500 && answered(1) > 500 && columns.len() == 300, "{columns:?}");
-            assert!(columns.iter().all(|column| (column.rate() > 0) == column.latency_us.is_some()));
-        }
-        let marks =
-            |played: &Played, of: MarkKind| played.marks.iter().filter(|&&(_, kind)| kind == of).count();
-        assert_eq!(
-            (marks(manager, MarkKind::Fault), marks(manager, MarkKind::Command)),
-            (1, 1),
-            "{manager:?}"
-        );
-        assert_eq!((marks(recraft, MarkKind::Split), marks(recraft, MarkKind::Fault)), (1, 0), "{recraft:?}");
+    fn a_gap_is_measured_even_before_it_ends() {
+        let after = |us: u64| CHANGE_US + us;
+        let answered_us = [1_000, after(100), after(400), after(500)];
+        assert_eq!(longest_gap(&answered_us, after(600)), Gap { from_us: after(100), us: 300 });
+        assert_eq!(longest_gap(&answered_us, after(900)), Gap { from_us: after(500), us: 400 });
+        assert_eq!(longest_gap(&[], after(900)), Gap { from_us: CHANGE_US, us: 900 });
     }
 
     #[test]

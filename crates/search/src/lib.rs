@@ -4,7 +4,7 @@
 //!   the run settles after the faults end. `recraft explore` (`crates/cli`) does this on all cores.
 //! - The [exhaustive] search visits every state of a small world.
 //! - A [comparison](compare) plays the same change with ReCraft and with an external manager.
-//! - A [search job](search_job) is one of these, in the background of the page.
+//! - A [search job](search_job) is one of the two searches, in the background of the page.
 
 mod code;
 pub mod compare;

@@ -1,8 +1,7 @@
 //! A search that runs in the background, in a worker of the page or in its own thread.
 //!
-//! A [`SearchJob`] is a [hunt](crate::explore::hunt) through random runs, an [exhaustive
-//! search](crate::exhaustive) of a small world, or a [comparison](crate::compare) of two ways to change
-//! clusters. All searches and their reports have a [code](recraft_sim::code), so that they can be sent as
+//! A [`SearchJob`] is a [hunt](crate::explore::hunt) through random runs, or an [exhaustive search](crate::exhaustive) of
+//! a small world. All searches and their reports have a [code](recraft_sim::code), so that they can be sent as
 //! bytes. This module does not use a clock. [`SearchJob::play`] reports its progress after each small piece
 //! of work, and the caller chooses how often to display it. To stop a search, end its worker.
 
@@ -10,7 +9,6 @@ use recraft_checks::Property;
 use recraft_protocol::mistakes::Mistakes;
 use recraft_sim::run::Run;
 
-use crate::compare::{Means, Played, Trial};
 use crate::exhaustive::recraft::{Recraft, worlds};
 use crate::exhaustive::search::Search;
 use crate::explore::hunt::{Find, Found, Hunt};
@@ -36,12 +34,11 @@ pub enum SearchJob {
         /// first violation, which may be of another property.
         property: Option<Property>,
     },
-    /// A comparison of ReCraft with an external manager.
-    Compare(Trial),
 }
 
 /// A progress report or a result of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(clippy::large_enum_variant, reason = "a report is sent at once, and never kept in a list")]
 pub enum Report {
     /// How many random runs have been played so far, without a result.
     Looked(u64),
@@ -73,8 +70,6 @@ pub enum Report {
         /// Whether the search has seen every state, so that there is nothing to find.
         all: bool,
     },
-    /// The result of one of the two compared runs.
-    Compared(Played),
 }
 
 impl Report {
@@ -83,7 +78,7 @@ impl Report {
     pub const fn is_last(&self) -> bool {
         match self {
             Self::Found { last, .. } => *last,
-            Self::Compared(played) => matches!(played.outcome.means, Means::StopAndCoordinate),
+
             Self::Untold { .. } | Self::Nothing { .. } => true,
             Self::Looked(_) | Self::Shrinking { .. } | Self::Searched { .. } => false,
         }
@@ -101,10 +96,6 @@ impl SearchJob {
             },
             Self::Search { world, mistakes, states_max, property } => {
                 search(world, mistakes, (states_max, property), tell)
-            }
-            Self::Compare(trial) => {
-                tell(Report::Compared(trial.play(Means::Recraft)));
-                Report::Compared(trial.play(Means::StopAndCoordinate))
             }
         };
         tell(last);

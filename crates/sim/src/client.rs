@@ -18,7 +18,7 @@ use crate::queue::Ticket;
 use crate::rng::Rng;
 use crate::server::Server;
 
-/// How long a client waits for a response before it sends the request again.
+/// How long a client usually waits for a response before it sends the request again.
 pub const PATIENCE_US: u64 = 400_000;
 /// How long a client waits after a response that did not help, before it sends the request again.
 pub const RETRY_PAUSE_US: u64 = 60_000;

@@ -8,6 +8,7 @@ use recraft_protocol::settings::{Delay, Settings};
 use recraft_protocol::types::{ClientId, ClusterId, Index, NodeId, NodeSet, TxId};
 use serde::{Deserialize, Serialize};
 
+use crate::environment::Change;
 use crate::flight::FlightId;
 use crate::setup::{NetworkSetup, TimeSetting};
 
@@ -206,6 +207,18 @@ pub enum Command {
         /// `None` is the timeout of the settings.
         timeout: Option<Delay>,
     },
+    /// Change regions, single links, disks or clients.
+    SetEnvironment {
+        change: Change,
+    },
+    /// Stop all nodes of a region at once.
+    CrashRegion {
+        region: String,
+    },
+    /// Start all stopped nodes of a region again.
+    RestartRegion {
+        region: String,
+    },
 }
 
 /// What a command is for.
@@ -240,6 +253,7 @@ impl Command {
             | Self::Arrive { .. }
             | Self::SetNetwork { .. }
             | Self::CrashManager
+            | Self::CrashRegion { .. }
             | Self::Hold
             | Self::Deliver { .. }
             | Self::FireTimer { .. } => CommandKind::Fault,
@@ -248,6 +262,7 @@ impl Command {
             | Self::Heal
             | Self::MendLink { .. }
             | Self::RestartManager
+            | Self::RestartRegion { .. }
             | Self::Release => CommandKind::Repair,
             Self::Request { .. } | Self::RequestAt { .. } => CommandKind::ClientRequest,
             Self::ChangeMembers { .. }
@@ -264,7 +279,20 @@ impl Command {
             | Self::SetSettings { .. }
             | Self::SetRules { .. }
             | Self::SetClock { .. }
+            | Self::SetEnvironment { .. }
             | Self::SetElectionTimeout { .. } => CommandKind::Change,
+        }
+    }
+
+    /// Whether clients may have to wait because of it: it is a fault, a reconfiguration, or a change of one node or link.
+    /// Settings for the whole run are not, and neither is a timer that you let run out.
+    #[must_use]
+    pub fn disturbs(&self) -> bool {
+        match self {
+            Self::SetNetwork { .. } | Self::Timeout { .. } | Self::FireTimer { .. } => false,
+            Self::ManagedSplit { .. } | Self::ManagedMerge { .. } | Self::SetClock { .. } => true,
+            Self::SetEnvironment { change } => !change.nodes().is_empty(),
+            _ => matches!(self.kind(), CommandKind::Fault | CommandKind::AdminRequest),
         }
     }
 
@@ -295,6 +323,7 @@ impl Command {
         match self {
             Self::CutLink { from, to } | Self::MendLink { from, to } => vec![*from, *to],
             Self::TransferLeadership { to, .. } => vec![*to],
+            Self::SetEnvironment { change } => change.nodes(),
             Self::ChangeMembers { add, remove, .. } | Self::ChangeLearners { add, remove, .. } => {
                 add.union(remove).iter().collect()
             }
@@ -326,6 +355,10 @@ impl Command {
             | Self::ManagedMerge { members: Some(members), .. } => {
                 forget(members);
                 !members.is_empty()
+            }
+            Self::SetEnvironment { change: Change::Regions { regions } } => {
+                regions.iter_mut().for_each(|region| forget(&mut region.nodes));
+                true
             }
             _ => !self.nodes().contains(&node),
         }
@@ -395,6 +428,11 @@ pub enum CommandError {
     BadTiming(TimeSetting),
     /// The speed of a clock is less than a hundredth of the usual one, or more than a hundred times as fast.
     BadClock,
+    UnknownRegion(String),
+    /// The region has no nodes.
+    EmptyRegion(String),
+    /// There are too many regions, or a name is not valid.
+    BadRegions,
     TooManyNodes {
         limit: u32,
     },

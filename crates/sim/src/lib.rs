@@ -21,6 +21,7 @@
 //!   You can also [hold](command::Command::Hold) the world, and play a scenario by hand, message by message.
 //! - [`Clients`](client) have a session and one open request. They find the cluster that owns a key with
 //!   hints or by trying. If they get no response, they send the request again.
+//! - The [environment] has regions, links with their own latency, and disks that take time.
 //! - Runs have a compact [code] for links and for workers. It has a version and a maximum length.
 //! - An [`Event`](event::Event) is an entry in the record of the run, with the reasons of the nodes. A
 //!   [`ClusterView`](view::ClusterView) is the present state of a cluster, as its nodes show it. The
@@ -35,8 +36,8 @@
 //!
 //! # What is simplified
 //!
-//! - A node handles an input and writes to its disk in one step that takes no time. A crash can happen only
-//!   between two inputs.
+//! - A node handles an input and writes to its disk in one step. A disk that takes time is a pause before this step. A
+//!   crash can happen only between two inputs.
 //! - Disks do not lose any stored data, unless you delete it. Nodes do not lie.
 //! - An administrator's request reaches the leader at once and is never lost. The [`World`](world::World)
 //!   knows the leader, and chooses the ids of new clusters and transactions. (A client's request travels like
@@ -48,9 +49,11 @@ pub mod baseline;
 pub mod client;
 pub mod code;
 pub mod command;
+pub mod environment;
 pub mod event;
 pub mod flight;
 pub mod hash;
+pub mod like;
 mod network;
 pub mod presets;
 mod queue;

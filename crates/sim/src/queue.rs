@@ -28,6 +28,10 @@ pub(crate) enum Happening {
     Flight(FlightId),
     /// A client stops waiting for a response, or its pause ends.
     Client(ClientId),
+    /// The disk of a node has finished a write.
+    Written(NodeId),
+    /// A leader that waits for its disk sends heartbeats.
+    Beat(NodeId),
     /// The manager of the baseline looks through its jobs.
     Manager,
 }

@@ -114,6 +114,8 @@ pub enum TimeSetting {
     ElectionTimeout,
     Heartbeat,
     Retry,
+    Disk,
+    Patience,
 }
 
 impl Setup {

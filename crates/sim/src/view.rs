@@ -87,6 +87,21 @@ impl World {
         })
     }
 
+    /// Whether the latest split or merge has created its clusters, and each cluster that came from another one has a leader
+    /// that has committed an entry of its own term.
+    #[must_use]
+    pub fn new_clusters_serve(&self) -> bool {
+        let serves = |cluster| {
+            let mut nodes = self.servers().filter_map(Server::node);
+            nodes.any(|node| {
+                node.is_leader() && node.cluster() == Some(cluster) && node.has_committed_in_term()
+            })
+        };
+        let latest = self.lineage().get(ClusterId(self.next_cluster().0 - 1));
+        latest.is_some_and(|record| !record.parents.is_empty())
+            && self.lineage().live().all(|record| record.parents.is_empty() || serves(record.cluster))
+    }
+
     /// The running node that shows the data of a cluster: its leader, or else the node that has applied the
     /// most entries. `None` if all its nodes are down.
     #[must_use]

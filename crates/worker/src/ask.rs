@@ -10,11 +10,14 @@ use recraft_sim::{code_of_choice, code_of_record};
 
 use crate::log::{LogFile, ReadLog};
 use crate::marking::{Marked, Marking};
+use crate::what_if::{Finding, WhatIf};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Request {
     /// Run a search. The worker answers with [`Answer::Report`]s.
     SearchJob(SearchJob),
+    /// Read or play an experiment.
+    WhatIf(WhatIf),
     /// Check a scenario for errors: [`Answer::Checked`], or [`Answer::Warned`] if it has only warnings.
     Check { text: String },
     /// Play a scenario: [`Answer::Played`], or [`Answer::Checked`] if it has errors.
@@ -51,6 +54,7 @@ pub enum Request {
 pub enum Answer {
     /// The progress or the result of a search.
     Report(Report),
+    WhatIf(Finding),
     /// The errors in a scenario. The list is empty if there are none.
     Checked(Vec<Flaw>),
     /// The scenario has no errors, but these warnings.
@@ -97,6 +101,8 @@ pub struct PlayedScenario {
     pub failings: Vec<Flaw>,
     /// Says so if the scenario passes only in an earlier edition of the protocol, which it does not name.
     pub edition_note: Option<String>,
+    /// Whether it is an experiment. Then the run is its first one.
+    pub is_experiment: bool,
 }
 
 impl Answer {
@@ -105,6 +111,7 @@ impl Answer {
     pub const fn is_last(&self) -> bool {
         match self {
             Self::Report(report) => report.is_last(),
+            Self::WhatIf(Finding::Dots { last, .. }) => *last,
             _ => true,
         }
     }
@@ -112,6 +119,7 @@ impl Answer {
 
 code_of_choice!(Request {
     0 => SearchJob(search_job),
+    20 => WhatIf(what_if),
     1 => Check { text },
     2 => Play { text },
     3 => Write { run, until_us },
@@ -122,6 +130,7 @@ code_of_choice!(Request {
 });
 code_of_choice!(Answer {
     0 => Report(report),
+    20 => WhatIf(finding),
     1 => Checked(flaws),
     2 => Played(played),
     3 => Written(text),
@@ -135,4 +144,13 @@ code_of_choice!(Answer {
     15 => Warned(warnings),
 });
 code_of_record!(Flaw { line, column, width, what });
-code_of_record!(PlayedScenario { text, title, about, learned, script, failings, edition_note });
+code_of_record!(PlayedScenario {
+    text,
+    title,
+    about,
+    learned,
+    script,
+    failings,
+    edition_note,
+    is_experiment
+});

@@ -7,7 +7,7 @@
 //! one [`Request`]. The worker sends [`Answer`]s, of which the last [says so](Answer::is_last). Then the next
 //! request may come. A worker that is busy does not read messages: to stop it, the page ends it.
 //!
-//! Several workers can share a search through random runs: see [`Team`].
+//! Several workers can share a search through random runs, or the runs of an experiment: see [`Team`].
 //!
 //! This crate does not name the browser, and is tested natively.
 
@@ -18,6 +18,7 @@ mod marking;
 mod report;
 mod serve;
 mod team;
+mod what_if;
 
 pub use ask::{Answer, Flaw, PlayedScenario, Request};
 pub use log::{LogFile, ReadLog, read_log};
@@ -26,3 +27,4 @@ pub use recraft_marks::Piece;
 pub use recraft_script::Completion;
 pub use serve::serve;
 pub use team::Team;
+pub use what_if::{Finding, WhatIf};

@@ -15,7 +15,7 @@ use crate::log::read_log;
 use crate::marking::mark;
 
 /// The shortest time between two messages about the progress of a search.
-const EVERY_MS: f64 = 150.0;
+pub(crate) const EVERY_MS: f64 = 150.0;
 
 /// Carries out a request, and calls `answer` for each answer. `now_ms` is a clock in milliseconds. It only
 /// decides how often the worker reports the progress.
@@ -23,6 +23,7 @@ pub fn serve(request: &[u8], now_ms: &dyn Fn() -> f64, answer: &mut dyn FnMut(&[
     let mut answer = |said: Answer| answer(&code::write(&said));
     match code::read_own(request) {
         Ok(Request::SearchJob(search_job)) => go(&search_job, now_ms, &mut answer),
+        Ok(Request::WhatIf(what_if)) => crate::what_if::serve(what_if, now_ms, &mut answer),
         Ok(Request::Check { text }) => answer(check(&text)),
         Ok(Request::Play { text }) => answer(tell(&text)),
         Ok(Request::Write { run, until_us }) => answer(Answer::Written(write(&run, until_us))),
@@ -75,6 +76,7 @@ fn tell(text: &str) -> Answer {
         text: text.to_owned(),
         failings,
         edition_note: edition_note(&scenario, &report).filter(|_| !scenario.names_edition),
+        is_experiment: scenario.is_experiment(),
         script: script(report),
         title: scenario.title,
         about: scenario.about,

@@ -1,6 +1,6 @@
 //! Several workers share a search through random runs.
 //!
-//! Each worker plays a part of the series, and stops at the first run that reaches the goal. The result is the
+//! They share the seeds of an experiment, too, and all their dots count. In a search, each worker plays a part of the series, and stops at the first run that reaches the goal. The result is the
 //! run with the lowest number. So it is the same for any number of workers. A worker that has found a run makes
 //! it shorter at once. The page learns of the run when no other worker can find an earlier one.
 
@@ -8,7 +8,7 @@ use recraft_search::explore::Shard;
 use recraft_search::explore::hunt::Hunt;
 use recraft_search::search_job::{Report, SearchJob};
 
-use crate::{Answer, Request};
+use crate::{Answer, Finding, Request, WhatIf};
 
 /// What the workers of one request have reported so far.
 #[derive(Clone, Debug)]
@@ -30,7 +30,7 @@ struct Member {
 
 impl Team {
     /// Divides a request among at most this many workers. Returns their requests. Only searches through random
-    /// runs have several parts.
+    /// runs and experiments have several parts.
     #[must_use]
     pub fn divide(request: &Request, workers: u64) -> (Self, Vec<Request>) {
         let parts = match request {
@@ -39,6 +39,11 @@ impl Team {
                 let part = |index| Hunt { shard: Shard { index, of }, ..hunt.clone() };
                 (0..of).map(part).map(SearchJob::Hunt).map(Request::SearchJob).collect()
             }
+            Request::WhatIf(WhatIf::Play { text, .. }) => {
+                let part =
+                    |index| WhatIf::Play { text: text.clone(), shard: Shard { index, of: workers.max(1) } };
+                (0..workers.max(1)).map(part).map(Request::WhatIf).collect()
+            }
             _ => vec![request.clone()],
         };
         (Self { members: vec![Member::default(); parts.len()], told: false }, parts)
@@ -46,6 +51,13 @@ impl Team {
 
     /// Takes an answer of a worker. Returns what the workers together answer now, if there is something new.
     pub fn hear(&mut self, place: usize, answer: Answer) -> Option<Answer> {
+        if let Answer::WhatIf(Finding::Dots { dots, last }) = answer {
+            self.members.get_mut(place)?.is_done = last;
+            return Some(Answer::WhatIf(Finding::Dots {
+                dots,
+                last: self.members.iter().all(|member| member.is_done),
+            }));
+        }
         let Answer::Report(report) = answer else { return Some(answer) };
         if self.members.len() == 1 {
             return Some(Answer::Report(report));

@@ -2,8 +2,10 @@
 //! in each frame. This happens only while the charts are open.
 
 use recraft_checks::lineage::Lineage;
-use recraft_history::measure::{Bucket, Column, Gap, Latencies, Measure};
+use recraft_history::measure::{AfterFault, Bucket, Column, Figures, Latencies, Measure};
 use recraft_protocol::types::ClusterId;
+use recraft_telling::words::environment::simulated;
+use recraft_telling::words::outside::command_words;
 
 use crate::features::timeline::model::span;
 use crate::session::Session;
@@ -14,6 +16,8 @@ const COLUMN_US_MIN: u64 = 100_000;
 const STARVES_US_MIN: u64 = 150_000;
 /// How many columns the timeline has at most.
 const COLUMNS_MAX: u64 = 120;
+/// The table has the figures for this many faults, the last ones.
+const FAULTS_MAX: usize = 12;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Charts {
@@ -30,6 +34,13 @@ pub struct Charts {
     pub now: Option<usize>,
     /// How many requests got a response in total.
     pub answered: u64,
+    pub whole: Figures,
+    /// The figures after the last faults, each with its words.
+    pub faults: Vec<(String, Figures)>,
+    /// The figures for the range that the user has chosen.
+    pub range: Figures,
+    /// The sentence that names latency, disks and patience.
+    pub simulated: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,8 +49,6 @@ pub struct Served {
     pub hue: u16,
     /// How it served its clients: start, end and kind of each time range, in order.
     pub stretches: Vec<(u64, u64, Service)>,
-    /// The longest time without a response while a client was waiting.
-    pub longest: Gap,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,7 +73,17 @@ impl Charts {
         let buckets = measure.buckets().chunks(group as usize).take(over);
         let columns: Vec<Column> = buckets.map(|buckets| column(buckets, &asked, column_us)).collect();
         let place = (history.moment().at_us / column_us) as usize;
+        let (meter, commands) = (follower.meter(), history.run().commands);
+        let fault = |fault: AfterFault| {
+            let more = if fault.commands.len() > 1 { ", …" } else { "" };
+            (command_words(&commands[fault.commands[0]].command) + more, fault.figures)
+        };
+        let (from_us, until_us) = session.summed_up().unwrap_or((0, 1_000_000));
         Self {
+            whole: meter.so_far(0, meter.now_us()),
+            faults: meter.after_faults(commands.iter(), FAULTS_MAX).into_iter().map(fault).collect(),
+            range: meter.so_far(from_us, until_us),
+            simulated: simulated(session.world()),
             read: measure.now_us() * 100 / history.branch().head().at_us.max(1),
             span_us,
             column_us,
@@ -129,8 +148,8 @@ fn served(cluster: ClusterId, measure: &Measure, lineage: &Lineage, session: &Se
     };
     let mut lasting = Vec::new();
     stretches.iter().map(told).for_each(|stretch| put(&mut lasting, stretch));
-    let longest = measure.longest_wait(cluster, lineage);
-    Served { cluster, hue: session.hue_of(cluster), stretches: lasting, longest }
+
+    Served { cluster, hue: session.hue_of(cluster), stretches: lasting }
 }
 
 /// Adds a time range. If it has the same kind as the last one, the two become one.
@@ -189,7 +208,18 @@ mod tests {
         let &(from_us, until_us, last) = served.stretches.last().unwrap();
         assert_eq!((last, until_us), (Service::Starves, 6_000_000));
         assert!((3_900_000..=4_300_000).contains(&from_us), "{from_us}");
-        assert!(served.longest.us > 1_800_000 && served.longest.from_us + served.longest.us == 6_000_000);
+        let [(words, after)] = &charts.faults[..] else { panic!("both crashes are one fault") };
+        assert_eq!(
+            (words.as_str(), after.from_us, after.without_leader.us),
+            ("crash n1, …", 4_000_000, 2_000_000)
+        );
+        assert!(after.longest_gap.is_some_and(|gap| gap.is_open && gap.us > 1_800_000));
+        session.act(Action::SumUp { from_us: 0, until_us: 3_000_000 });
+        let healthy = Charts::of(&session).range;
+        assert!(
+            healthy.longest_gap.is_some_and(|gap| gap.us < 150_000),
+            "the first election is no gap: {healthy:?}"
+        );
         assert!(charts.columns[55].latency_us.is_none() && charts.columns[55].rate() == 0);
     }
 

@@ -19,12 +19,15 @@ use crate::session::Action;
 use crate::ui::colour::css;
 use crate::ui::draw::{Block, HIGH, area, edge, parts, percent, round_up, tick};
 use crate::ui::element::{button, div, el, fragment, p, span};
+use crate::ui::figures;
 use crate::ui::press::{act, cluster_link};
 
 use super::model::{Charts, Served, Service};
 
 /// The load that the page offers if there have been no requests yet.
 const LOAD: Command = Command::Load { clients: 8, pause_us: 20_000 };
+/// The words about a cluster name this many interruptions, the last ones.
+const WAITS_MAX: usize = 8;
 /// The kinds of marks that explain changes in the curves.
 const EXPLAIN: [MarkKind; 7] = [
     MarkKind::Election,
@@ -54,6 +57,7 @@ pub fn charts(charts: &Charts, line: &Rc<Timeline>, now_us: u64, theme: Theme, o
                 .child(service(charts, theme, on))
                 .child(time_axis((0..=parts).map(|nth| tick(charts.span_us * nth / parts)).collect())),
         )
+        .child(super::table::figures(charts, on))
         .child(words(charts, on))
         .into()
 }
@@ -109,7 +113,7 @@ fn explained(line: &Timeline) -> impl Iterator<Item = (u64, MarkKind)> {
 }
 
 /// A row of marks. Their times are in microseconds, like the length of the time axis.
-pub fn marks(marks: impl Iterator<Item = (u64, MarkKind)>, span_us: u64) -> Html {
+fn marks(marks: impl Iterator<Item = (u64, MarkKind)>, span_us: u64) -> Html {
     div("marks")
         .attr("aria-hidden", "true")
         .children(marks.map(|(at_us, kind)| {
@@ -119,14 +123,7 @@ pub fn marks(marks: impl Iterator<Item = (u64, MarkKind)>, span_us: u64) -> Html
 }
 
 /// A chart: its name, the value at the cursor, the two ends of its axis, and the picture.
-pub fn chart(
-    name: &str,
-    reading: Html,
-    label: String,
-    ends: &[String; 2],
-    span_ms: u64,
-    picture: Html,
-) -> Html {
+fn chart(name: &str, reading: Html, label: String, ends: &[String; 2], span_ms: u64, picture: Html) -> Html {
     el("figure")
         .child(el("figcaption").child(name.to_owned()).child(reading))
         .child(
@@ -163,7 +160,7 @@ fn path(
 }
 
 /// The responses per second, each cluster on top of the ones before it. `top` is the upper end of the axis.
-pub fn rate_layers(
+fn rate_layers(
     columns: &[Column],
     column_us: u64,
     top: u64,
@@ -182,7 +179,9 @@ pub fn rate_layers(
 fn rates(charts: &Charts, theme: Theme) -> Html {
     let top = round_up(charts.columns.iter().map(Column::rate).max().unwrap_or(0));
     let now = charts.now.and_then(|place| charts.columns.get(place));
-    let reading = now.map_or_else(Html::default, |now| el("b").child(now.rate()).into());
+    let reading = now.map_or_else(Html::default, |now| {
+        fragment().child(el("b").child(now.rate())).child(span("dim").child(t!("at the cursor"))).into()
+    });
     let label = t!("Responses per second, from 0 to {top}", top);
     let colours = charts.clusters.iter().map(|served| css(served.hue, 2, Tone::Solid, theme));
     let picture = rate_layers(&charts.columns, charts.column_us, top, colours);
@@ -198,11 +197,11 @@ fn rates(charts: &Charts, theme: Theme) -> Html {
 
 /// A logarithmic axis for latencies. It starts and ends at a power of ten, in microseconds.
 #[derive(Clone, Copy)]
-pub struct Decades(pub u64, pub u64);
+struct Decades(u64, u64);
 
 impl Decades {
     /// The axis that fits the latencies of these columns.
-    pub fn of<'a>(columns: impl IntoIterator<Item = &'a Column>) -> Self {
+    fn of<'a>(columns: impl IntoIterator<Item = &'a Column>) -> Self {
         let latencies = columns.into_iter().filter_map(|column| column.latency_us);
         let (least, most) =
             latencies.fold((u64::MAX, 0), |(least, most), (a, b)| (least.min(a), most.max(b)));
@@ -217,20 +216,20 @@ impl Decades {
     }
 
     /// The height of a latency on the axis.
-    pub fn high(self, us: u64) -> u64 {
+    fn high(self, us: u64) -> u64 {
         let log = |us: u64| (us.max(1) as f64).log2();
         let share = (log(us) - log(self.0)) / (log(self.1) - log(self.0));
         (share.clamp(0.0, 1.0) * HIGH as f64) as u64
     }
 
     /// The labels at its two ends.
-    pub fn ends(self) -> [String; 2] {
+    fn ends(self) -> [String; 2] {
         [tick(self.0), tick(self.1)]
     }
 }
 
 /// The latency curves: a line for the median, and an area up to the 99th percentile.
-pub fn latency_curves(columns: &[Column], column_us: u64, axis: Decades) -> Html {
+fn latency_curves(columns: &[Column], column_us: u64, axis: Decades) -> Html {
     let spread =
         |column: &Column| column.latency_us.map(|(median, most)| (axis.high(median), axis.high(most)));
     let median = |column: &Column| column.latency_us.map(|(median, _)| (0, axis.high(median)));
@@ -244,12 +243,12 @@ fn latencies(charts: &Charts) -> Html {
     let axis = Decades::of(&charts.columns);
     let reading = match charts.now.map(|place| charts.columns[place].latency_us) {
         None => Html::default(),
-        Some(None) => el("b").child(t!("no response")).into(),
+        Some(None) => span("dim").child(t!("no response at the cursor")).into(),
         Some(Some((median, most))) => fragment()
             .child(el("b").child(duration(median)))
             .child(span("dim").child(t!("median")))
             .child(el("b").child(duration(most)))
-            .child(span("dim").child(t!("99th percentile")))
+            .child(span("dim").child(t!("99th percentile, at the cursor")))
             .into(),
     };
     let [low, high] = axis.ends();
@@ -265,15 +264,14 @@ fn latencies(charts: &Charts) -> Html {
 /// A strip for each cluster. It is filled while the cluster responds, and hollow while clients wait without a
 /// response. While there are no requests, it is a thin line.
 fn service(charts: &Charts, theme: Theme, on: &Callback<Msg>) -> Html {
-    let worst = charts.clusters.iter().max_by_key(|served| served.longest.us);
     el("figure")
         .class("service")
-        .child(el("figcaption").child(t!("Availability")).children(worst.map(|served| {
-            fragment().child(el("b").child(duration(served.longest.us))).child(
-                span("dim")
-                    .child(t!("longest time without a response ({cluster})", cluster = served.cluster)),
-            )
-        })))
+        .child(
+            el("figcaption")
+                .child(t!("Availability"))
+                .child(el("b").child(figures::time(charts.whole.longest_gap)))
+                .child(span("dim").child(t!("longest gap"))),
+        )
         .children(charts.clusters.iter().map(|served| {
             div("plot-of strip-of")
                 .style(format!("--hue:{}", css(served.hue, 2, Tone::Solid, theme)))
@@ -309,21 +307,17 @@ fn strip(span_us: u64, stretches: &[(u64, u64, Service)], label: String) -> Html
 
 /// The availability of a cluster in words.
 fn told(served: &Served) -> String {
-    if served.longest.us == 0 {
-        return t!("no client had to wait").to_owned();
+    let waits = served.stretches.iter().filter(|(.., service)| *service == Service::Starves);
+    let waits: Vec<String> =
+        waits.map(|(from, until, _)| format!("{}–{}", from / 1_000, until / 1_000)).collect();
+    match &waits[waits.len().saturating_sub(WAITS_MAX)..] {
+        [] => t!("no client had to wait long").to_owned(),
+        last => t!("clients waited without a response at about {times} ms", times = last.join(", ")),
     }
-    let (from, until) =
-        (served.longest.from_us / 1_000, (served.longest.from_us + served.longest.us) / 1_000);
-    t!(
-        "at most {duration} without a response while a client was waiting, from {from} to {until} ms",
-        duration = duration(served.longest.us),
-        from,
-        until
-    )
 }
 
 /// The time axis below the charts, with labels at equal distances.
-pub fn time_axis(labels: Vec<String>) -> Html {
+fn time_axis(labels: Vec<String>) -> Html {
     let parts = labels.len() as u64 - 1;
     div("time-axis")
         .attr("aria-hidden", "true")

@@ -112,7 +112,7 @@ fn words(report: &Report, seconds: f64) -> String {
         Report::Nothing { all: false } => {
             t!("Nothing found. Try a higher limit or other protocol settings.").into()
         }
-        Report::Found { .. } | Report::Compared(_) => String::new(),
+        Report::Found { .. } => String::new(),
     }
 }
 

@@ -8,6 +8,7 @@ use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
 use recraft_telling::data::Says;
 use recraft_telling::facts::{Facts, NodeFacts, Standing};
+use recraft_telling::words::environment::span;
 use recraft_telling::words::lists::{all_of, duration, missing};
 use recraft_telling::words::reconfiguration::{config_short, stage};
 use recraft_telling::words::{messages, roles};
@@ -67,6 +68,15 @@ impl Outline {
             let lost = facts.lost_writes(node).into_iter().map(|(operation, _)| operation);
             details.extend(lost.map(|operation| t!("its log no longer has “{operation}”", operation)));
             details.extend(connections(&facts, node));
+            details.extend(
+                world
+                    .environment()
+                    .region_of(id)
+                    .map(|region| t!("in the region {name}", name = region.name)),
+            );
+            details.extend(
+                world.environment().disks.get(&id).map(|write| t!("disk: {time}", time = span(*write))),
+            );
             details.extend(waits(&facts, node, is_moving));
             if !logs_race {
                 details.extend(log(&facts, node));

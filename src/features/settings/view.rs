@@ -5,6 +5,7 @@ use recraft_protocol::mistakes::{Mistake, Mistakes};
 use recraft_protocol::rules::Rule;
 use recraft_protocol::settings::{Settings, Timing};
 use recraft_sim::command::Command;
+use recraft_sim::like::Like;
 use recraft_telling::words::Kind;
 use recraft_telling::words::rules::rule_question;
 use recraft_telling::words::settings::{mistake_meaning, mistake_title, mistakes_words, subject};
@@ -40,8 +41,25 @@ pub fn protocol(props: &Props) -> Html {
     .child((now != plain).then(|| el("p").child(back_to_plain(on))))
     .child(el("h3").child(t!("Timing")))
     .child(timing(now, on))
+        .child(programs(now, on))
     .child(el("h3").child(t!("Raft extensions")))
     .children(Kind::ALL.map(|subject| group(subject, switches(subject)))).into()
+}
+
+/// The id of the button for the settings of a program.
+pub fn like_id(like: Like) -> String {
+    format!("like-{}", like.name().to_lowercase())
+}
+
+fn programs(now: Settings, on: &Callback<Msg>) -> Html {
+    let like = |like: Like| {
+        button("button")
+            .id(like_id(like))
+            .truth("aria-pressed", like.settings(now) == now)
+            .on_click(act(on, set(like.settings(now))))
+            .child(t!("Settings like {program}", program = like.name()))
+    };
+    div("row").children(Like::ALL.map(like)).into()
 }
 
 /// The deliberate mistakes that the user can switch on.
@@ -199,7 +217,7 @@ fn timing(now: Settings, on: &Callback<Msg>) -> Html {
             t!("Election timeout"),
             timing.election.min_us / 1_000,
             20,
-            1_000,
+            (timing.election.min_us / 1_000).max(2_000),
             &election,
             change(with_election_ms),
         ))
@@ -208,7 +226,7 @@ fn timing(now: Settings, on: &Callback<Msg>) -> Html {
             t!("Heartbeat every"),
             timing.heartbeat_us / 1_000,
             5,
-            500,
+            (timing.heartbeat_us / 1_000).max(500),
             &ms(timing.heartbeat_us),
             change(|timing, ms| Timing { heartbeat_us: ms * 1_000, ..timing }),
         ))

@@ -12,6 +12,7 @@ use crate::session::compare::{Compared, Side};
 use crate::session::later::Later;
 use crate::session::{Action, Travel};
 use crate::ui::element::{SLOT, button, div, el, fragment, p, section, span, text};
+use crate::ui::figures;
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, icon_button};
 use crate::ui::words::milliseconds;
@@ -176,6 +177,7 @@ pub struct CompareProps {
 pub fn comparison(props: &CompareProps) -> Html {
     let compared = &*props.compared;
     let [one, other] = &compared.sides;
+    let measured = [one, other].map(|side| figures::values(&side.figures));
     let row = |title: &'static str, value: fn(&Side) -> Html| {
         el("tr")
             .child(el("th").attr("scope", "row").child(title))
@@ -192,7 +194,12 @@ pub fn comparison(props: &CompareProps) -> Html {
                     .on_click(act(&props.on, Action::Travel(Travel::Compare(None)))),
             ),
         )
-        .child(el("p").child(t!("Identical until {until} ms.", until = milliseconds(compared.same_until_us))))
+        .child(
+            el("p")
+                .child(t!("Identical until {until} ms.", until = milliseconds(compared.same_until_us)))
+                .child(" ")
+                .child(t!("Gaps, elections and latency count from there.")),
+        )
         .child(
             el("table")
                 .child(
@@ -209,6 +216,11 @@ pub fn comparison(props: &CompareProps) -> Html {
                         .child(row(t!("First different event"), |side| timed(side.event.as_ref())))
                         .child(row(t!("Ends at"), |side| {
                             fragment().child(milliseconds(side.until_us)).child(" ms").into()
+                        }))
+                        .children(figures::names().into_iter().enumerate().map(|(nth, name)| {
+                            el("tr")
+                                .child(el("th").attr("scope", "row").child(name))
+                                .children(measured.iter().map(|side| el("td").child(&side[nth])))
                         }))
                         .child(row(t!("Clusters"), |side| {
                             side.clusters.iter().map(|text| el("p").child(text)).collect()

@@ -7,6 +7,7 @@ pub mod client;
 pub mod cluster;
 mod message;
 pub mod node;
+pub mod region;
 mod run;
 #[cfg(test)]
 mod tests;

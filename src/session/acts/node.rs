@@ -5,16 +5,18 @@ use recraft_protocol::node::{Node, Role};
 use recraft_protocol::settings::Delay;
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::command::Command;
+use recraft_sim::environment::Change;
 use recraft_sim::server::Server;
 use recraft_sim::world::USUAL_PPM;
 use recraft_words::t;
 
-use super::{Act, Entry, entry};
+use super::{Act, Entry, entry, region};
 use crate::session::{Action, Session};
 
 const SECOND_US: u64 = 1_000_000;
+const SLOW_WRITE_US: u64 = 100_000;
 
-pub(super) const ACTS: [Entry<NodeId>; 9] = [
+pub(super) const ACTS: [Entry<NodeId>; 12] = [
     entry("crash", Some(('c', || t!("Crash or restart the selected node"))), |session, node| {
         Some(crash(session, node))
     }),
@@ -41,6 +43,33 @@ pub(super) const ACTS: [Entry<NodeId>; 9] = [
         let about = t!("It loses its log, its term and its vote. When it restarts, it is a new node.");
         let lose = Action::Do(Command::LoseDisk { node });
         Some(Act::new(t!("Delete the disk of {node}", node), about, lose).named(t!("Delete disk")).rare())
+    }),
+    entry("own-disk", None, |session, node| {
+        let set =
+            |write| Action::Do(Command::SetEnvironment { change: Change::Disk { node: Some(node), write } });
+        let act = if session.world().environment().disks.contains_key(&node) {
+            Act::new(
+                t!("Make the disk of {node} like the others", node),
+                t!("Its writes take as long as theirs."),
+                set(None),
+            )
+            .named(t!("Usual disk"))
+        } else {
+            let about = t!("Each write (fsync) takes 100 ms, and the node waits for it.");
+            Act::new(
+                t!("Slow the disk of {node} down", node),
+                about,
+                set(Some(Delay::exactly(SLOW_WRITE_US))),
+            )
+            .named(t!("Slow disk"))
+        };
+        Some(act.rare())
+    }),
+    entry("crash-region", None, |session, node| {
+        Some(region::crash(session, session.world().environment().region_of(node)?))
+    }),
+    entry("cut-region", None, |session, node| {
+        Some(region::cut_off(session, session.world().environment().region_of(node)?))
     }),
     entry("own-clock", None, |session, node| {
         let set = |speed_ppm| Action::Do(Command::SetClock { node, speed_ppm });

@@ -65,6 +65,9 @@ places! {
     SetElectionTimeout => ById("own-timeout"),
     SetSettings => Form("the dialog with the protocol"),
     SetRules => Form("the rules"),
+    SetEnvironment => ById("own-disk"),
+    CrashRegion => ById("crash-region"),
+    RestartRegion => ById("crash-region"),
 }
 
 #[test]

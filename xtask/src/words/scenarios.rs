@@ -11,14 +11,14 @@ use crate::project;
 
 /// The folders of each text.
 pub const LIBRARY: [&str; 3] = ["scenarios", "scenarios/earlier", "scenarios/mistakes"];
-pub const COURSE: [&str; 3] = ["lessons", "tasks", "practice"];
+pub const COURSE: [&str; 4] = ["lessons", "tasks", "practice", "experiments"];
 
 /// Ends each scenario. `crates/script/src/library.rs` looks for the same character.
 const ENDS: char = '\u{c}';
 
 /// The first words of the lines whose quoted texts are for readers.
-const FOR_READERS: [&str; 10] =
-    ["title", "about", "learned", "say", "ask", "reveal", "task", "goal", "never", "hint"];
+const FOR_READERS: [&str; 12] =
+    ["title", "about", "learned", "say", "ask", "reveal", "task", "goal", "never", "hint", "vary", "case"];
 
 /// The English texts and their translations.
 pub type Translations = BTreeMap<String, String>;

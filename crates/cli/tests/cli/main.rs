@@ -14,6 +14,7 @@ mod regressions;
 mod run_file;
 mod scenarios;
 mod trace;
+mod what_if;
 
 use std::path::PathBuf;
 use std::process::{Command, Output};

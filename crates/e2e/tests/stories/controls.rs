@@ -224,22 +224,8 @@ fn all_settings_of_searches_and_comparisons_can_be_changed() {
         page.find("#tab-charts")?.click()?;
         page.find("#chart-load")?.click()?;
         page.wait_for_text("Command: let 8 clients")?;
-        page.find("#charts-trial")?.click()?;
-        let says = || page.find("#trial-state")?.text();
-        let wait_for_result = |before: &str| {
-            page.wait_for("another result", || {
-                Ok(Some(says()?).filter(|now| now.contains("Seed ") && now != before))
-            })
-        };
-        let first = wait_for_result("")?;
-        page.find("#trial-clients")?.choose("20 clients")?;
-        let second = wait_for_result(&first)?;
-        page.find("#trial-data")?.choose("no data")?;
-        let third = wait_for_result(&second)?;
-        page.find("#trial-next")?.click()?;
-        wait_for_result(&third)?;
-        page.find("#charts-run")?.click()?;
-        page.find("#charts-run[aria-pressed='true']").map(drop)
+        page.find("#charts-shelf")?.click()?;
+        page.find("#experiment-2-split-or-manager").map(drop)
     });
 }
 

@@ -156,10 +156,6 @@ fn check_tabs(page: &Page) -> Outcome {
         audit(page, tab)?;
     }
     click(page, "#tab-charts")?;
-    click(page, "#charts-trial")?;
-    page.find(".numbers")?;
-    audit(page, "ReCraft vs. stop-and-coordinate")?;
-    click(page, "#charts-run")?;
     page.find("#charts").map(drop)
 }
 

@@ -39,6 +39,7 @@ mod time;
 mod tour;
 mod trace;
 mod views;
+mod what_if;
 mod why;
 mod words;
 mod worker;

@@ -1,7 +1,7 @@
 //! Views that explain a run: long logs, the past and future of an item, charts, and membership changes in the
 //! lineage. Also tests speeds and settings.
 
-use recraft_e2e::{Element, Look, Outcome, Page, in_each_browser, in_each_browser_as, key};
+use recraft_e2e::{Look, Outcome, Page, in_each_browser, in_each_browser_as, key};
 
 fn show(page: &Page, view: &str) -> Outcome {
     page.find(&format!("#tab-{view}"))?.click()?;
@@ -134,7 +134,7 @@ fn use_the_charts(page: &Page, head: f64) -> Outcome {
         "rates, latencies, and the one cluster's service"
     );
     page.find(".charts-pane .in-words summary")?.click()?;
-    let words = page.find(".told-words")?.text()?;
+    let words = page.find(".in-words .told-words")?.text()?;
     let answered: u64 = words.split(' ').next().and_then(|count| count.parse().ok()).unwrap_or(0);
     assert!(answered > 200 && words.contains("99th percentile"), "{words}");
     let [x, y, width, height] = page.find(".plots .over")?.place()?;
@@ -148,36 +148,6 @@ fn use_the_charts(page: &Page, head: f64) -> Outcome {
     wait_for_clock(page, "the newest moment", |now| now == head).map(drop)
 }
 
-/// Compares ReCraft with the baseline, with the same seed and load.
-fn compare_with_baseline(page: &Page) -> Outcome {
-    page.find("#charts-trial")?.click()?;
-    let row = |name: &str| -> Outcome<Vec<u64>> {
-        let rows = page.all(".numbers tbody tr")?;
-        let texts: Vec<String> = rows.iter().map(Element::text).collect::<Outcome<_>>()?;
-        let row = texts.iter().find(|text| text.starts_with(name)).cloned().unwrap_or_default();
-        let numbers = row[name.len().min(row.len())..].split(|c: char| !c.is_ascii_digit());
-        Ok(numbers.filter_map(|number| number.parse().ok()).collect())
-    };
-    let wait_for_result = || {
-        page.wait_for("the comparison to be over", || Ok((!page.all(".numbers")?.is_empty()).then_some(())))
-    };
-    wait_for_result()?;
-    let before = row("Responses per second, before")?;
-    assert!(before.len() == 2 && before[0] == before[1] && before[0] > 50, "the same load: {before:?}");
-    let during = row("Responses per second, first 2 s")?;
-    assert!(during[0] > during[1], "{during:?}");
-    let said = page.find("#trial-state")?.text()?;
-    page.find("#trial-change")?.choose("Merge two clusters")?;
-    page.wait_for("a merge to be compared", || {
-        let says = page.find("#trial-state")?.text()?;
-        Ok((says != said && says.contains("the merged cluster answered")).then_some(()))
-    })?;
-    assert_eq!(row("Violations")?, [0, 0]);
-    page.find("[data-means='ReCraft'] h3 button")?.click()?;
-    page.find("#outline section[data-cluster='c2']")?;
-    wait_for_clock(page, "just before the change", |now| (4_000.0..5_000.0).contains(&now)).map(drop)
-}
-
 #[test]
 fn logs_events_and_charts_work_for_a_long_run() {
     in_each_browser(|page| {
@@ -185,8 +155,7 @@ fn logs_events_and_charts_work_for_a_long_run() {
         check_long_logs(page)?;
         step_through_node_events(page)?;
         save_the_diagram(page)?;
-        use_the_charts(page, head)?;
-        compare_with_baseline(page)
+        use_the_charts(page, head)
     });
 }
 

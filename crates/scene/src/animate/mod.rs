@@ -230,6 +230,7 @@ fn identity(mark: &Mark) -> (String, Point) {
         Mark::Broken(broken) => ("broken".to_owned(), broken.at),
         Mark::Loose(loose) => (format!("loose {}", loose.thing.value), loose.at),
         Mark::Changed(..) | Mark::Wait(_) => (format!("{:?}", discriminant(mark)), Point::default()),
+        Mark::Region(..) => ("region".to_owned(), Point::default()),
         Mark::Words(words) => (format!("words {}", words.text), words.at),
         Mark::Seam(_) | Mark::Cut(_) | Mark::Trace(_) | Mark::Spot(_) | Mark::Switch(..) => {
             (format!("{:?}", discriminant(mark)), Point::default())

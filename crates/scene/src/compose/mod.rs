@@ -20,6 +20,7 @@ mod logs;
 mod lost;
 mod nodes;
 mod parting;
+mod regions;
 mod traces;
 
 pub(crate) use logged::glyph as glyph_of;
@@ -62,6 +63,7 @@ pub fn frame_with(
     let mut scene = Scene::new(view, motion.seen().radius);
     let division = cut::Division::of(facts, motion, scene.unit);
     hulls::hulls(facts, view, motion, division.as_ref(), &mut scene);
+    regions::columns(facts, motion, &mut scene);
     cut::cut(facts, motion, division.as_ref(), &mut scene);
     lines::lines(facts, motion, &mut scene);
     clients::answers(facts, motion, &mut scene);
@@ -76,6 +78,7 @@ pub fn frame_with(
     // In columns, a bridge stands between the titles. In rows, it stands on the key line of the lower cluster.
     bridge::bridges(facts, motion, &mut scene);
     headers::title_of_spares(facts, view, motion, &mut scene);
+    regions::names(facts, motion, &mut scene);
     broken::broken(facts, motion, &mut scene);
     lost::lost(facts, &mut scene);
     motion.show_changes(facts.now_us, view, dt_s, &mut scene);

@@ -12,12 +12,13 @@ mod columns;
 mod doors;
 mod groups;
 mod pack;
+pub(crate) mod regions;
 mod ring;
 
 use std::cmp::Reverse;
 
 use recraft_protocol::keys::KeyRanges;
-use recraft_protocol::types::{ClientId, ClusterId, NodeId};
+use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 
 use crate::contour::Contour;
 use crate::facts::Facts;
@@ -223,6 +224,8 @@ pub fn is_wide((width, height): (f32, f32)) -> bool {
 pub struct Plan {
     pub(crate) groups: Vec<NodeGroup>,
     spares: Vec<NodeId>,
+    /// The nodes of each column, if there are regions.
+    regions: Vec<NodeSet>,
     /// The user's clients, each with the number of the group that it asks. The latest request comes first.
     clients: Vec<(ClientId, usize)>,
     /// Those of them that have no answer yet.
@@ -240,7 +243,7 @@ pub struct Plan {
 impl Plan {
     /// Whether there is only one cluster, which did not come from a merge. Then its nodes are in a ring.
     fn is_ring(&self) -> bool {
-        matches!(&self.groups[..], [group] if group.blocks.len() == 1)
+        self.regions.is_empty() && matches!(&self.groups[..], [group] if group.blocks.len() == 1)
     }
 
     /// Clusters, and nodes that do not belong to any cluster.
@@ -265,7 +268,17 @@ pub(crate) fn plan(facts: &Facts, captions: bool, parted: bool) -> Plan {
     let clients = requests.into_iter().map(|(client, request)| (client, door(request.operation.key())));
     let (clients, loaded) = (clients.collect(), facts.clients.iter().any(|client| client.under_load));
     let titled = facts.is_titled() || groups.len() > 1;
-    Plan { groups, spares, clients, waiting, loaded, headed: true, titled, captions }
+    Plan {
+        regions: regions::of(facts, &groups),
+        groups,
+        spares,
+        clients,
+        waiting,
+        loaded,
+        headed: true,
+        titled,
+        captions,
+    }
 }
 
 /// The places of everything on a stage.
@@ -292,6 +305,9 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
         let low = packed(1.2 * head.key);
         let is_free = low.homes.iter().all(|home| doors::has_free_corners(home, &low));
         if (is_free && !plan.titled) || !plan.headed { low } else { packed(head.total()) }
+    } else if !plan.regions.is_empty() {
+        let bands = regions::Bands { area, head: head.total(), below, word: scale.word, most, reach };
+        whole(bands.places(&plan.groups, &plan.regions))
     } else {
         let (gap, margin) = if size.0 < SMALL { (8.0, 3.0) } else { (18.0, 10.0) };
         let stacks = size.0 < SMALL && size.1 >= STACKS;

@@ -11,6 +11,7 @@ mod hulls;
 mod lines;
 mod logs;
 mod nodes;
+mod regions;
 mod things;
 mod words;
 
@@ -250,6 +251,7 @@ fn draw(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {
         match &marks[0] {
             Mark::Hull(_) => hulls::hulls(marks, scene.unit, brush),
             Mark::Seam(seam) => hulls::seam(seam, scene.unit, brush),
+            Mark::Region(frame, is_down) => regions::region(*frame, *is_down, brush),
             Mark::Cut(cut) => lines::cut(cut, brush),
             Mark::Link(link) => lines::link(link, scene.unit, brush),
             Mark::Strip(strip) => logs::strip(strip, brush),

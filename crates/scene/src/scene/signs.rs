@@ -51,6 +51,7 @@ fn add(signs: &mut SmallSet<Sign>, mark: &Mark) {
         | Mark::Spot(_)
         | Mark::Title(_)
         | Mark::Words(_)
+        | Mark::Region(..)
         | Mark::Switch(..)
         | Mark::Loose(_)
         | Mark::Changed(..)

@@ -82,6 +82,9 @@ fn committed(line: &mut Line<'_>) -> Read<Condition> {
 }
 
 fn of_all(line: &mut Line<'_>) -> Read<Condition> {
+    if maybe(line, |line| words(line, "the new clusters serve")).is_some() {
+        return Ok(Condition::NewClustersServe);
+    }
     if has(line, "clusters") {
         return clusters(line).map(Condition::Clusters);
     }

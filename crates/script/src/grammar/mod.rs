@@ -3,6 +3,8 @@
 //! After an error, reading continues with the next line, so that authors see all errors at once.
 
 mod conditions;
+mod environment;
+pub(crate) mod experiment;
 pub(crate) mod names;
 pub(crate) mod nodes;
 mod orders;
@@ -16,6 +18,7 @@ use recraft_protocol::edition::Edition;
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet, Term};
+use recraft_search::compare::{DATA_MAX, data};
 use recraft_sim::baseline::ManagerSetup;
 use recraft_sim::code::LASTS_US_MAX;
 use recraft_sim::command::Command;
@@ -66,7 +69,12 @@ enum Statement {
     Spares(NodeSet),
     Manager(ManagerSetup),
     Stage(NodeId, NodeStage),
-    Set(Present),
+    /// Settings, and changes of the environment, before the first command.
+    Set(Present, Vec<Order>),
+    /// The clusters start with this many bytes of data.
+    Data(u64),
+    Seeds(u32),
+    Published(String, u64),
     Story(Vec<Instruction>),
     Task(task::Line),
     /// Read the lines up to `end` this many times.
@@ -74,7 +82,7 @@ enum Statement {
     End,
 }
 
-/// Reads a scenario.
+/// Reads a scenario. Of an experiment, it checks all cases, and returns the first.
 ///
 /// # Errors
 /// Returns all errors in the order of their lines, but at most 20.
@@ -87,6 +95,22 @@ pub fn parse(text: &str) -> Result<Scenario, Vec<ScenarioError>> {
         );
         return Err(vec![whole_line(1, "", what)]);
     }
+    if !experiment::Outline::is_needed(text) {
+        return parse_plain(text, None);
+    }
+    let outline = experiment::Outline::of(text).map_err(|error| vec![error])?;
+    if outline.blocks.is_empty() {
+        return parse_plain(text, None);
+    }
+    let first = crate::experiment::cases_of(&outline)?.swap_remove(0);
+    Ok(Scenario {
+        text: outline.lines.iter().flat_map(|line| [line.trim_end_matches('\r'), "\n"]).collect(),
+        ..first
+    })
+}
+
+/// Reads a scenario without `vary`. `seed` replaces the one in the text.
+pub(crate) fn parse_plain(text: &str, seed: Option<u64>) -> Result<Scenario, Vec<ScenarioError>> {
     let notes = Notes::default();
     let lines = typed::lines(text);
     let mut plain: Vec<Cow<'_, str>> = lines.iter().map(|&line| line.into()).collect();
@@ -153,6 +177,7 @@ pub fn parse(text: &str) -> Result<Scenario, Vec<ScenarioError>> {
         book.errors.push(whole_line(number, line, t!("this `repeat` has no `end`").into()));
     }
     book.scenario.text = plain.iter().flat_map(|line| [line.trim_end_matches('\r'), "\n"]).collect();
+    book.scenario.setup.seed = seed.unwrap_or(book.scenario.setup.seed);
     book.finish(&lines)
 }
 
@@ -164,7 +189,7 @@ struct Repeat {
     left: u32,
 }
 
-fn whole_line(line: usize, text: &str, what: String) -> ScenarioError {
+pub(crate) fn whole_line(line: usize, text: &str, what: String) -> ScenarioError {
     let lead = text.chars().take_while(|c| c.is_whitespace()).count();
     let width = text.trim().chars().count().max(1);
     ScenarioError { line, column: lead + 1, width, problem: Problem::Wrong(what), text: text.into() }
@@ -235,12 +260,17 @@ fn statement(line: &mut Line<'_>, book: &Book) -> Read<Statement> {
         Some(task) if task.solution_line.is_none() => return task::line(line).map(Statement::Task),
         Some(_) => return story(line, book.present).map(Statement::Story),
     }
-    if let Some(statement) = maybe(line, beginning) {
+    if let Some(statement) = maybe(line, beginning).or_else(|| maybe(line, experiment::statement)) {
         return Ok(statement);
     }
     let mut present = book.present;
-    if !book.began() && maybe(line, |line| settings::set(line, &mut present)).is_some() {
-        return Ok(Statement::Set(present));
+    if !book.began() {
+        if let Some(named) = maybe(line, |line| settings::set(line, &mut present)) {
+            return Ok(Statement::Set(present, named.of_environment));
+        }
+        if let Some(regions) = maybe(line, environment::regions) {
+            return Ok(Statement::Set(book.present, vec![regions]));
+        }
     }
     story(line, book.present).map(Statement::Story)
 }
@@ -299,7 +329,18 @@ fn beginning(line: &mut Line<'_>) -> Read<Statement> {
     if has(line, "manager starts nodes in") {
         return time(line).map(|start_us| Statement::Manager(ManagerSetup { start_us }));
     }
-    first_of(line, &[cluster, nodes, stage])
+    first_of(line, &[cluster, nodes, stage, initial_data])
+}
+
+/// `data 1000000 bytes`
+fn initial_data(line: &mut Line<'_>) -> Read<Statement> {
+    words(line, "data")?;
+    let from = line.current_token_start();
+    let bytes = number(line, Kind::Bytes)?;
+    if bytes > DATA_MAX {
+        return wrong(line, from, t!("the data can have at most {limit} bytes", limit = DATA_MAX));
+    }
+    words(line, "bytes").map(|()| Statement::Data(bytes))
 }
 
 /// `edition 2`
@@ -411,15 +452,19 @@ fn story(line: &mut Line<'_>, mut present: Present) -> Read<Vec<Instruction>> {
         return Ok(instructions);
     }
     let trying = has(line, "try");
-    let order = match maybe(line, |line| settings::set(line, &mut present)) {
-        None => orders::order(line)?,
-        Some((true, false)) => Order::Plain(Command::SetSettings { settings: present.settings }),
-        Some((false, _)) => Order::Plain(Command::SetNetwork { network: present.network }),
-        Some((true, true)) => {
+    let orders = match maybe(line, |line| settings::set(line, &mut present)) {
+        None => maybe(line, orders::start_load)
+            .map_or_else(|| orders::order(line).map(|order| vec![order]), Ok)?,
+        Some(settings::Named { of_nodes: true, of_network: true, .. }) => {
             return wrong(line, 0, t!("put the network settings on a line of their own").into());
         }
+        Some(settings::Named { of_nodes, of_network, of_environment }) => {
+            let settings = of_nodes.then_some(Command::SetSettings { settings: present.settings });
+            let network = of_network.then_some(Command::SetNetwork { network: present.network });
+            settings.or(network).map(Order::Plain).into_iter().chain(of_environment).collect()
+        }
     };
-    instructions.push(Instruction::Do { order, trying });
+    instructions.extend(orders.into_iter().map(|order| Instruction::Do { order, trying }));
     Ok(instructions)
 }
 
@@ -451,7 +496,7 @@ fn time_of_run(line: &mut Line<'_>) -> Read<u64> {
 }
 
 fn telling(line: &mut Line<'_>) -> Read<Instruction> {
-    first_of(line, &[telling::say, telling::ask, telling::reveal, expect, name])
+    first_of(line, &[telling::say, telling::ask, telling::reveal, expect, name, experiment::measure])
 }
 
 /// `expect n1 leads`, `expect c1 has a leader for 5s`, `expect never c1 has no leader for 2s`
@@ -488,6 +533,9 @@ struct Book {
     /// What the seed chooses: the number of nodes of c1, and the number of terms in its past.
     size: Option<(u32, u32)>,
     terms: Option<(Term, Term)>,
+    data_bytes: u64,
+    /// The changes of the environment in the setup. They become the first steps, but the setup can continue after them.
+    arranged: Vec<Step>,
 }
 
 impl Book {
@@ -502,6 +550,8 @@ impl Book {
             last_line: (1, String::new()),
             size: None,
             terms: None,
+            data_bytes: 0,
+            arranged: Vec::new(),
         }
     }
 
@@ -515,7 +565,10 @@ impl Book {
         let Scenario { title, about, after, learned, setup, names_edition, shows_terms, steps, task, .. } =
             &mut self.scenario;
         if let [first, ..] = &steps[..]
-            && !matches!(statement, Statement::Story(_) | Statement::Task(_))
+            && !matches!(
+                statement,
+                Statement::Story(_) | Statement::Task(_) | Statement::Seeds(_) | Statement::Published(..)
+            )
         {
             let first = first.line;
             let what = t!("the setup must come before the first command, which is on line {first}", first);
@@ -544,7 +597,13 @@ impl Book {
                     self.errors.push(whole_line(number, text, what));
                 }
             }
-            Statement::Set(present) => {
+            Statement::Data(bytes) => self.data_bytes = bytes,
+            Statement::Seeds(seeds) => self.scenario.seeds = Some((number, seeds)),
+            Statement::Published(who, us) => self.scenario.published.push((who, us)),
+            Statement::Set(present, orders) => {
+                let step =
+                    |order| Step { line: number, instruction: Instruction::Do { order, trying: false } };
+                self.arranged.extend(orders.into_iter().map(step));
                 self.present = present;
                 (setup.settings, setup.network) = (present.settings, present.network);
             }
@@ -589,6 +648,18 @@ impl Book {
 
     fn finish(mut self, lines: &[&str]) -> Result<Scenario, Vec<ScenarioError>> {
         self.choose();
+        let Scenario { setup, steps, has_drawn_setup, .. } = &mut self.scenario;
+        *has_drawn_setup = self.size.is_some() || self.terms.is_some();
+        steps.splice(..0, std::mem::take(&mut self.arranged));
+        for (node, stage) in data(&setup.clusters, self.data_bytes) {
+            setup.stage.or_insert_with(node, || stage);
+        }
+        if let Some(second) =
+            steps.iter().filter(|step| matches!(step.instruction, Instruction::Measure { .. })).nth(1)
+        {
+            let what = t!("a scenario can have only one `measure`").into();
+            self.errors.push(whole_line(second.line, lines.get(second.line - 1).unwrap_or(&""), what));
+        }
         if self.errors.is_empty()
             && let Err(error) = self.scenario.setup.check()
         {

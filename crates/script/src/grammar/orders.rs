@@ -3,6 +3,7 @@
 use recraft_protocol::io::Timer;
 use recraft_rules::ChangedRules;
 use recraft_sim::command::{Command, Part};
+use recraft_sim::environment::Change;
 use recraft_sim::flight::FlightId;
 use recraft_words::t;
 use winnow::stream::Location;
@@ -14,6 +15,7 @@ use crate::lex::{
 };
 use crate::model::{Group, Handling, Link, Order, Place, Which};
 
+use super::environment;
 use super::names::message_kind;
 use super::nodes::{
     chosen, client, cluster, clusters, group, node_id, node_set, nothing, operation, ranges, separated,
@@ -26,6 +28,8 @@ pub(super) fn order(line: &mut Line<'_>) -> Read<Order> {
     first_of(
         line,
         &[
+            environment::of_region,
+            environment::regions,
             of_group,
             compact,
             manager,
@@ -223,15 +227,24 @@ fn by_hand(line: &mut Line<'_>) -> Read<Order> {
 }
 
 fn load(line: &mut Line<'_>) -> Read<Order> {
+    words(line, "load off")?;
+    Ok(Order::Plain(Command::Load { clients: 0, pause_us: 10_000 }))
+}
+
+/// `load 3 clients in west, pausing 30ms`. With a region, these are two commands.
+pub(super) fn start_load(line: &mut Line<'_>) -> Read<Vec<Order>> {
     words(line, "load")?;
-    if has(line, "off") {
-        return Ok(Order::Plain(Command::Load { clients: 0, pause_us: 10_000 }));
-    }
     let clients = number(line, Kind::Clients)?;
     words(line, "clients")?;
+    let region = maybe(line, environment::place_of_clients);
     let _ = has_sign(line, ",");
     words(line, "pausing")?;
-    Ok(Order::Plain(Command::Load { clients, pause_us: time(line)? }))
+    let load = Order::Plain(Command::Load { clients, pause_us: time(line)? });
+    Ok(region
+        .map(|name| environment::change(Change::Clients { region: Some(name) }))
+        .into_iter()
+        .chain([load])
+        .collect())
 }
 
 fn request(line: &mut Line<'_>) -> Read<Order> {

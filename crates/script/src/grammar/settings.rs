@@ -2,33 +2,46 @@
 
 use recraft_protocol::mistakes::{Mistake, Mistakes};
 use recraft_protocol::settings::{Delay, Extensions, MembershipScheme, Reads, Timing};
+use recraft_sim::like::Like;
 use recraft_sim::setup::NetworkSetup;
 
 use crate::expected::Kind;
 use crate::lex::{Line, Read, has, has_or_had, has_sign, maybe, number, one_word, percent, time, words};
-use crate::model::Present;
+use crate::model::{Order, Present};
 
+use super::environment;
 use super::names::named;
 
-/// Reads `set` and settings with commas between them, and changes them in `present`. Returns whether the line
-/// names settings of the nodes, and whether it names settings of the network.
-pub(super) fn set(line: &mut Line<'_>, present: &mut Present) -> Read<(bool, bool)> {
+/// What a line `set` names.
+#[derive(Default)]
+pub(super) struct Named {
+    pub(super) of_nodes: bool,
+    pub(super) of_network: bool,
+    pub(super) of_environment: Vec<Order>,
+}
+
+/// Reads `set` and settings with commas between them. It changes those of the nodes and of the network in `present`.
+pub(super) fn set(line: &mut Line<'_>, present: &mut Present) -> Read<Named> {
     words(line, "set")?;
     let Present { settings, network } = present;
-    let (mut of_nodes, mut of_network) = (false, false);
+    let mut named = Named::default();
     loop {
         if maybe(line, |line| timing(line, &mut settings.timing)).is_some() {
-            of_nodes = true;
+            named.of_nodes = true;
         } else if maybe(line, |line| self::network(line, network)).is_some() {
-            of_network = true;
+            named.of_network = true;
+        } else if let Some(order) = maybe(line, environment::setting) {
+            named.of_environment.push(order);
         } else {
-            if maybe(line, |line| extension(line, &mut settings.extensions)).is_none() {
+            if has(line, "like") {
+                *settings = one_word(line, &Like::ALL.map(|like| (like.name(), like)))?.settings(*settings);
+            } else if maybe(line, |line| extension(line, &mut settings.extensions)).is_none() {
                 mistake(line, &mut settings.mistakes)?;
             }
-            of_nodes = true;
+            named.of_nodes = true;
         }
         if !has_sign(line, ",") {
-            return Ok((of_nodes, of_network));
+            return Ok(named);
         }
     }
 }
@@ -39,7 +52,7 @@ pub(super) fn delay(line: &mut Line<'_>) -> Read<Delay> {
     Ok(Delay { min_us, max_us })
 }
 
-fn on_off(line: &mut Line<'_>) -> Read<bool> {
+pub(super) fn on_off(line: &mut Line<'_>) -> Read<bool> {
     one_word(line, &[("on", true), ("off", false)])
 }
 

@@ -3,6 +3,7 @@
 use recraft_protocol::config::Stage;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::command::Command;
+use recraft_sim::environment::{Change, Site};
 use recraft_sim::flight::{Cargo, Endpoint, Flight, FlightId};
 use recraft_words::t;
 
@@ -46,6 +47,14 @@ impl Player<'_> {
             Order::ElectionTimeout { nodes, timeout } => {
                 self.each(nodes, |node| Command::SetElectionTimeout { node, timeout: *timeout })
             }
+            Order::SetLink { from, to, both, setup } => {
+                let change =
+                    Change::Link { from: self.site(from)?, to: self.site(to)?, both: *both, setup: *setup };
+                self.give(Command::SetEnvironment { change })
+            }
+            Order::Disk { nodes, write } => self.each(nodes, |node| Command::SetEnvironment {
+                change: Change::Disk { node: Some(node), write: *write },
+            }),
             Order::Messages { handling, which } => self.handle(*handling, which),
             Order::AskAt { client, node, operation } => {
                 let node = self.node(node)?;
@@ -102,6 +111,18 @@ impl Player<'_> {
 
     fn each(&mut self, group: &[Who], command: impl Fn(NodeId) -> Command) -> Result<(), String> {
         self.nodes(group)?.into_iter().try_for_each(|node| self.give(command(node)))
+    }
+
+    /// A name that the scenario has not given to a node is that of a region.
+    fn site(&self, who: &Who) -> Result<Site, String> {
+        match who {
+            Who::Named(name)
+                if self.world.environment().region(name).is_some() || !self.names.contains_key(name) =>
+            {
+                Ok(Site::Region(name.clone()))
+            }
+            who => self.node(who).map(Site::Node),
+        }
     }
 
     fn set(&self, group: &[Who]) -> Result<NodeSet, String> {

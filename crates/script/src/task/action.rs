@@ -109,6 +109,9 @@ impl ActionKind {
             | Command::RestartManager => Self::Manager,
             Command::SetSettings { .. }
             | Command::SetNetwork { .. }
+            | Command::SetEnvironment { .. }
+            | Command::CrashRegion { .. }
+            | Command::RestartRegion { .. }
             | Command::SetClock { .. }
             | Command::SetElectionTimeout { .. } => Self::Settings,
             Command::SetRules { .. } => Self::Rules,

@@ -10,7 +10,7 @@ use super::pieces::{list, operation, quoted, ranges, set, time};
 use super::settings;
 
 /// A command as a line of a scenario. `present` has the settings before the command.
-pub(super) fn command(command: &Command, present: &mut Present) -> String {
+pub(crate) fn command(command: &Command, present: &mut Present) -> String {
     let before = *present;
     present.note(command);
     match command {
@@ -66,6 +66,9 @@ pub(super) fn command(command: &Command, present: &mut Present) -> String {
             let timeout = timeout.map_or_else(|| "like the others".into(), settings::delay);
             format!("set {node} election timeout {timeout}")
         }
+        Command::SetEnvironment { change } => super::environment::change(change),
+        Command::CrashRegion { region } => format!("crash region {region}"),
+        Command::RestartRegion { region } => format!("restart region {region}"),
         Command::SetSettings { settings } => {
             let mut said = settings::settings(&before.settings, settings);
             if said.is_empty() {

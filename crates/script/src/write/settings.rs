@@ -25,7 +25,7 @@ pub(super) fn percentage(ppm: u32) -> String {
     decimal(u64::from(ppm), 4)
 }
 
-pub(super) fn delay(delay: Delay) -> String {
+pub(crate) fn delay(delay: Delay) -> String {
     format!("{} to {}", time(delay.min_us), time(delay.max_us))
 }
 

@@ -145,6 +145,10 @@ impl Hunt {
             (_, None) => Knobs::default(),
         };
         knobs.mistakes = self.mistakes;
+        // Regions and links fail in several of these ways at once.
+        if self.faults != Faults::ALL || matches!(self.goal, Goal::Wish(_)) {
+            knobs.environment_percent = 0;
+        }
         knobs.rules.clone_from(&self.rules);
         knobs.extensions = self.extensions.or(knobs.extensions);
         if !self.faults.messages {

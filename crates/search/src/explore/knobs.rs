@@ -66,6 +66,11 @@ pub struct Knobs {
     pub bytes_per_second: Span,
     /// The percentage of runs in which the clusters must keep going while nodes are away or gone.
     pub keep_going_percent: u64,
+    /// The percentage of runs with regions, bad links, disks that take time, and impatient clients.
+    pub environment_percent: u64,
+    /// Whether all runs have disks that take time, and read with a lease.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub disks_and_leases: bool,
     /// Whether each run ends with merges in which nodes are dead, members are replaced, and one kind of message is lost.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub recovery: bool,
@@ -110,6 +115,8 @@ impl Default for Knobs {
             slow_percent: 15,
             bytes_per_second: Span::new(2_000, 50_000),
             keep_going_percent: 10,
+            environment_percent: 15,
+            disks_and_leases: false,
             recovery: false,
             edition: None,
             clients: Span::new(1, 5),
@@ -137,6 +144,7 @@ impl Knobs {
             lossy_percent: 0,
             slow_percent: 0,
             keep_going_percent: 0,
+            environment_percent: 0,
             clients: Span::new(1, 3),
             action_percent: 100,
             extensions: Some(Extensions::default()),
@@ -147,11 +155,11 @@ impl Knobs {
         knobs
     }
 
-    /// These runs without pauses of processes, slow links, and nodes that are gone. A seed then gives the same run as
+    /// These runs without pauses of processes, slow links and disks, regions, and nodes that are gone. A seed then gives the same run as
     /// before the explorer had these faults.
     #[must_use]
     pub fn without_pauses(mut self) -> Self {
-        (self.slow_percent, self.keep_going_percent) = (0, 0);
+        (self.slow_percent, self.keep_going_percent, self.environment_percent) = (0, 0, 0);
         self.weights.remove(&RandomAction::Pause);
         self.weights.remove(&RandomAction::ReadFromOldLeader);
         self

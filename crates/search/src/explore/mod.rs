@@ -26,11 +26,13 @@ pub mod settle;
 pub mod shrink;
 mod storm;
 pub mod summary;
+mod surroundings;
 
 use recraft_checks::Violation;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, NodeId};
 use recraft_sim::command::{Command, TimedCommand};
+use recraft_sim::environment::{Change, Environment};
 use recraft_sim::rng::{Rng, split_mix};
 use recraft_sim::run::Run;
 use recraft_sim::setup::{NetworkSetup, Setup};
@@ -282,6 +284,9 @@ impl Explorer {
     /// why there is none.
     fn calm_down(&mut self) -> bool {
         self.command(Command::Heal);
+        if *self.world.environment() != Environment::default() {
+            self.command(Command::SetEnvironment { change: Change::Usual });
+        }
         let network = NetworkSetup { loss_ppm: 0, duplication_ppm: 0, ..self.world.network() };
         self.command(Command::SetNetwork { network });
         if !self.world.manager().is_up() {

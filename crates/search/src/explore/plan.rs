@@ -9,6 +9,7 @@ use recraft_sim::world::Load;
 
 use crate::explore::knobs::Knobs;
 use crate::explore::random_action::RandomAction;
+use crate::explore::surroundings::Surroundings;
 
 #[derive(Clone, Debug)]
 pub(super) struct Plan {
@@ -23,6 +24,8 @@ pub(super) struct Plan {
     actions: Vec<(RandomAction, u64)>,
     /// Whether the clusters must keep going while nodes are away or gone.
     pub(super) keeps_going: bool,
+    /// The generator for regions, links and disks, if the run has them.
+    pub(super) surroundings: Option<Surroundings>,
 }
 
 impl Plan {
@@ -45,7 +48,11 @@ impl Plan {
         if lasting.percent(knobs.slow_percent) {
             setup.network.bytes_per_second = Some(knobs.bytes_per_second.draw(&mut lasting));
         }
+        if knobs.disks_and_leases {
+            setup.settings.extensions.reads = Reads::Lease;
+        }
         Self {
+            surroundings: Surroundings::draw(knobs, setup.seed),
             keeps_going: lasting.percent(knobs.keep_going_percent),
             setup,
             load: Load { clients, pause_us: knobs.client_pause_us.draw(rng) },

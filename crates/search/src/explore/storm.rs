@@ -21,6 +21,8 @@ const READERS: u64 = 4;
 
 impl Explorer {
     pub(super) fn storm(&mut self, plan: &Plan) {
+        let mut surroundings = plan.surroundings.clone();
+        surroundings.iter_mut().for_each(|surroundings| surroundings.arrange(self));
         let Load { clients, pause_us } = plan.load;
         self.command(Command::Load { clients, pause_us });
         if self.rng.percent(80) {
@@ -31,6 +33,7 @@ impl Explorer {
             if let Some(action) = plan.next_deed(&mut self.rng) {
                 self.act(action, plan);
             }
+            surroundings.iter_mut().for_each(|surroundings| surroundings.disturb(self));
             let pause_us = if self.rng.percent(20) { 1_000 } else { plan.pause_us };
             let pause_us = self.rng.between(100, pause_us);
             self.go_on_to(self.world.now_us() + pause_us);

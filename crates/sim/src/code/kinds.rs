@@ -10,6 +10,7 @@ use recraft_protocol::settings::{Delay, Extensions, MembershipScheme, Reads, Set
 
 use crate::baseline::ManagerSetup;
 use crate::command::{Command, Part};
+use crate::environment::{Change, LinkSetup, Region, Site};
 use crate::run::Moment;
 use crate::setup::{ClusterSetup, NetworkSetup, Setup, UNRECORDED_EDITION};
 use crate::stage::{NodeStage, StagedEntry};
@@ -183,6 +184,24 @@ crate::code_of_choice!(Command {
     36 => SetRules { text },
     37 => SetClock { node, speed_ppm },
     38 => SetElectionTimeout { node, timeout },
+    39 => SetEnvironment { change },
+    40 => CrashRegion { region },
+    41 => RestartRegion { region },
+});
+
+crate::code_of_record!(Region { name, nodes });
+crate::code_of_record!(LinkSetup { latency, loss_ppm, bytes_per_second });
+crate::code_of_choice!(Site { 0 => Node(node), 1 => Region(name) });
+crate::code_of_choice!(Change {
+    0 => Regions { regions },
+    1 => Link { from, to, both, setup },
+    2 => BetweenRegions { setup },
+    3 => Disk { node, write },
+    4 => HeartbeatsSkipDisk { on },
+    5 => Clients { region },
+    6 => Patience { us },
+    7 => FirstElectionAtOnce { on },
+    8 => Usual,
 });
 
 crate::code_of_choice!(Property {

@@ -6,8 +6,7 @@ use recraft_protocol::machine::{Command, Operation};
 use recraft_protocol::types::{ClientId, LogId, NodeId, NodeSet};
 
 use crate::client::{
-    Client, FIRST_LOAD_CLIENT, MAX_CLIENTS, Outstanding, PATIENCE_US, Proposed, RETRY_PAUSE_US,
-    random_operation,
+    Client, FIRST_LOAD_CLIENT, MAX_CLIENTS, Outstanding, Proposed, RETRY_PAUSE_US, random_operation,
 };
 use crate::command::CommandError;
 use crate::event::What;
@@ -141,7 +140,7 @@ impl World {
         }
         let cargo = Cargo::Request(Command { client: id, seq, operation });
         self.send(Endpoint::Client(id), Endpoint::Node(node), cargo);
-        self.wake(id, PATIENCE_US);
+        self.wake(id, self.environment.patience_us);
     }
 
     /// A response has arrived. If the request was not applied, the response counts only if it is from the

@@ -30,6 +30,10 @@ impl World {
         let seq = self.last_seq;
         self.record(|| What::Commanded { command: command.clone() });
         let result = self.carry_out(&command);
+        self.changes += 1;
+        if result.is_ok() && self.first_disturbed_us.is_none() && command.disturbs() {
+            self.first_disturbed_us = Some(self.now_us);
+        }
         if let Err(error) = &result {
             debug_assert_eq!(self.last_seq, seq + 1, "a failed command does nothing");
             self.events.pop();
@@ -102,6 +106,9 @@ impl World {
             Command::SetRules { text } => self.set_rules(text),
             Command::SetClock { node, speed_ppm } => self.set_clock(*node, *speed_ppm),
             Command::SetElectionTimeout { node, timeout } => self.set_election_timeout(*node, *timeout),
+            Command::SetEnvironment { change } => self.set_environment(change),
+            Command::CrashRegion { region } => self.switch_region(region, false),
+            Command::RestartRegion { region } => self.switch_region(region, true),
         }
     }
 
@@ -109,7 +116,7 @@ impl World {
         self.servers.get(&node).ok_or(CommandError::UnknownNode(node))
     }
 
-    fn crash(&mut self, node: NodeId) -> Result<(), CommandError> {
+    pub(super) fn crash(&mut self, node: NodeId) -> Result<(), CommandError> {
         if !self.existing(node)?.is_up() {
             return Err(CommandError::NodeDown(node));
         }
@@ -123,12 +130,14 @@ impl World {
     pub(super) fn take_down(&mut self, node: NodeId) {
         self.stop_timers(node);
         self.paused.remove(&node);
+        self.abandon_write(node);
+        self.changes += 1;
         if let Some(server) = self.servers.get_mut(&node) {
             server.go_down();
         }
     }
 
-    fn restart(&mut self, node: NodeId) -> Result<(), CommandError> {
+    pub(super) fn restart(&mut self, node: NodeId) -> Result<(), CommandError> {
         if self.existing(node)?.is_up() {
             return Err(CommandError::NodeUp(node));
         }

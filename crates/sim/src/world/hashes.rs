@@ -61,7 +61,15 @@ impl World {
         let time = (self.now_us, &self.rng, &self.queue, &self.held, &self.paused, &self.clocks);
         let parts = (&self.servers, &self.network, &self.flights, &self.clients, &self.manager, self.load);
         let names = (&self.directory, &self.lineage, self.clusters_named, self.transactions_named);
-        stable_hash(&(time, parts, names, self.settings, self.changed_rules().map(|rules| rules.text())))
+        let around = (&self.environment, &self.disks);
+        stable_hash(&(
+            time,
+            parts,
+            names,
+            around,
+            self.settings,
+            self.changed_rules().map(|rules| rules.text()),
+        ))
     }
 }
 

@@ -162,6 +162,7 @@ impl World {
         let record = |sub| ClusterRecord::new(sub, job.epoch(), &parents, self.now_us);
         let (born, before) = (job.into.iter().map(record).collect(), self.lineage.clone());
         self.lineage.replace(&parents, born, self.now_us);
+        self.changes += 1;
         self.record(|| What::Managed { step: Step::Ended { clusters: parents } });
         if !self.checking {
             return;
@@ -179,15 +180,15 @@ impl World {
     fn send_orders(&mut self, job: &mut Job) {
         for (node, order) in job.orders(self.now_us) {
             let cargo = Cargo::Order(job.id, Box::new(order));
-            job.note_told(node, self.now_us, self.extra_us(&cargo));
+            job.note_told(node, self.now_us, self.extra_us(&cargo, self.network.behaviour.bytes_per_second));
             self.send(Endpoint::Manager, Endpoint::Node(node), cargo);
         }
     }
 
     /// How much longer a message takes than an ordinary one: the time to send its data, and the time to carry
     /// it out.
-    pub(super) fn extra_us(&self, cargo: &Cargo) -> u64 {
-        let way_us = match self.network.behaviour.bytes_per_second {
+    pub(super) fn extra_us(&self, cargo: &Cargo, bytes_per_second: Option<u64>) -> u64 {
+        let way_us = match bytes_per_second {
             Some(rate) => cargo.state_bytes().saturating_mul(1_000_000) / rate.max(1),
             None => 0,
         };

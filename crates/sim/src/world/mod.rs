@@ -13,6 +13,8 @@ mod admin;
 mod clients;
 mod clock;
 mod commands;
+mod disk;
+mod environment;
 mod hashes;
 mod hold;
 mod manager;
@@ -38,6 +40,7 @@ use crate::ballot::Ballots;
 use crate::baseline::Manager;
 use crate::client::{Client, ClientView, Directory, Proposed};
 use crate::command::Command;
+use crate::environment::Environment;
 use crate::event::{Event, What};
 use crate::flight::{Endpoint, Fate, Flight, FlightId};
 use crate::network::{Flights, Network};
@@ -85,6 +88,11 @@ pub struct World {
     paused: Table<NodeId, Vec<Input>>,
     /// The clocks that a command has changed.
     clocks: Table<NodeId, clock::Clock>,
+    environment: Arc<Environment>,
+    disks: disk::Disks,
+    /// See [`World::changes`].
+    changes: u64,
+    first_disturbed_us: Option<u64>,
     lineage: Lineage,
     clusters_named: u32,
     transactions_named: u32,
@@ -136,6 +144,10 @@ impl World {
             held: None,
             paused: Table::new(),
             clocks: Table::new(),
+            environment: Arc::default(),
+            disks: disk::Disks::default(),
+            changes: 0,
+            first_disturbed_us: None,
             clusters_named: setup.clusters.iter().map(|cluster| cluster.cluster.0).max().unwrap_or(0),
             transactions_named: 0,
             events: SharedVec::default(),
@@ -277,6 +289,8 @@ impl World {
                 self.feed(node, Input::Timer(timer));
             }
             Happening::Client(client) => self.client_turn(client),
+            Happening::Written(node) => self.finish_write(node),
+            Happening::Beat(node) => self.beat_while_writing(node),
             Happening::Manager => {
                 self.manager.ticket = None;
                 self.manager_turn();
@@ -364,6 +378,19 @@ impl World {
     #[must_use]
     pub const fn last_seq(&self) -> u64 {
         self.last_seq
+    }
+
+    /// A number that goes up whenever roles, terms, configurations, links or running nodes may have changed. What depends
+    /// only on them need not be computed again after each step.
+    #[must_use]
+    pub const fn changes(&self) -> u64 {
+        self.changes
+    }
+
+    /// The time of the first command that [disturbs](Command::disturbs) the run.
+    #[must_use]
+    pub const fn first_disturbed_us(&self) -> Option<u64> {
+        self.first_disturbed_us
     }
 
     /// Every cluster of the run so far.

@@ -22,9 +22,9 @@ impl World {
         self.paused.contains_key(&node)
     }
 
-    /// Whether so many inputs wait for a paused process that further messages are lost.
+    /// Whether so many inputs wait for a paused process or for its disk that further messages are lost.
     pub(super) fn is_clogged(&self, node: NodeId) -> bool {
-        self.paused.get(&node).is_some_and(|waiting| waiting.len() >= WAITING_MAX)
+        self.paused.get(&node).map_or(0, Vec::len) + self.disks.waiting(node) >= WAITING_MAX
     }
 
     pub(super) fn pause(&mut self, node: NodeId) -> Result<(), CommandError> {

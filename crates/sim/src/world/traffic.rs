@@ -13,28 +13,39 @@ use crate::flight::{Cargo, Endpoint, Fate, Flight, FlightId, Loss};
 use crate::network::{Aloft, Flights};
 use crate::queue::Happening;
 use crate::server::{Server, TIMERS};
-use crate::setup::LONGEST_US;
+use crate::setup::{LONGEST_US, NetworkSetup};
 use crate::traffic::{End, Moment};
 use crate::world::World;
+use crate::world::environment::ready_in;
 use crate::world::hold::is_between_nodes;
 
 impl World {
     /// Starts a new node, or a node that was down.
     pub(super) fn start(&mut self, node: NodeId, restarted: bool) {
+        self.changes += 1;
         self.run_node(node, |server, _, out| server.start(restarted, out));
     }
 
-    /// Gives a node an input, if it is up. If its process is paused, the input waits.
+    /// Gives a node an input, if it is up. If its process is paused, or its disk takes time, the input may wait.
     pub(super) fn feed(&mut self, node: NodeId, input: Input) {
         if let Some(waiting) = self.paused.get_mut(&node) {
             return waiting.push(input);
         }
+        if self.has_slow_disk(node) {
+            self.feed_through_disk(node, input);
+        } else {
+            self.handle_now(node, input);
+        }
+    }
+
+    pub(super) fn handle_now(&mut self, node: NodeId, input: Input) {
         self.run_node(node, |server, _, out| server.handle(input, out));
     }
 
     fn run_node(&mut self, id: NodeId, run: impl FnOnce(&mut Node, &Flights, &mut Output)) {
         let Some(server) = self.servers.get_mut(&id).filter(|server| server.is_up()) else { return };
         let cluster = server.node.cluster();
+        let ready = self.environment.first_election_at_once.then(|| ready_in(&server.node));
         let mut out = self.out.take().unwrap_or_default();
         out.terse = !self.recording;
         let applied = server.node.applied();
@@ -46,6 +57,9 @@ impl World {
         }
         self.pass_on(id, &mut out);
         self.out = Some(out);
+        if let Some(before) = ready {
+            self.hurry_first_election(id, before);
+        }
     }
 
     /// Sets the timers of a node, and sends its messages and responses.
@@ -56,6 +70,7 @@ impl World {
             self.set_timer(id, timer, delay);
         }
         out.timers.clear();
+        self.keep_appends(id, &out.messages);
         for message in out.messages.drain(..) {
             let (from, to) = (Endpoint::Node(message.from), Endpoint::Node(message.to));
             self.send(from, to, Cargo::Message(message));
@@ -76,6 +91,7 @@ impl World {
         overruled: &[Rule],
     ) {
         for observation in &*observations {
+            self.changes += u64::from(!matches!(observation, Observation::Proposed { .. }));
             self.note(id, &mut cluster, observation);
         }
         let violations = self.check(id, observations);
@@ -170,20 +186,21 @@ impl World {
     /// Sends a message without a duplicate. It is inlined, so that the large cargo is written straight to its place.
     #[inline(always)]
     pub(super) fn dispatch(&mut self, from: Endpoint, to: Endpoint, cargo: Cargo) {
-        let extra_us = self.extra_us(&cargo);
+        let way = self.environment.way(from, to, self.network.behaviour);
+        let extra_us = self.extra_us(&cargo, way.bytes_per_second);
         let id = self.flights.insert(from, to, self.now_us, cargo);
-        self.launch(id, extra_us);
+        self.launch(id, &way, extra_us);
     }
 
     /// Draws how long a new message takes, and whether it is lost.
-    fn launch(&mut self, id: FlightId, extra_us: u64) {
-        let way_us = self.draw(self.network.behaviour.latency).saturating_add(extra_us);
+    fn launch(&mut self, id: FlightId, way: &NetworkSetup, extra_us: u64) {
+        let way_us = self.draw(way.latency).saturating_add(extra_us);
         let Some(Aloft { flight, ticket, held }) = self.flights.unsettled(id) else { return };
         flight.due_us = self.now_us.saturating_add(way_us);
         if self.held.is_some() && is_between_nodes(flight) {
             flight.stand(self.now_us);
         } else {
-            if self.held.is_none() && self.rng.chance_ppm(self.network.behaviour.loss_ppm) {
+            if self.held.is_none() && self.rng.chance_ppm(way.loss_ppm) {
                 let at_us = self.now_us + self.rng.between(way_us / 4, way_us - way_us / 4);
                 flight.fate = Fate::Lost { at_us, why: Loss::Chance };
             }
@@ -238,7 +255,7 @@ impl World {
         }
         if let (Endpoint::Node(node), Cargo::Message(message)) = (flight.to, &flight.cargo) {
             self.counted.note_arrival(node, message);
-            if !self.paused.contains_key(&node) {
+            if !self.paused.contains_key(&node) && !self.has_slow_disk(node) {
                 // This is nearly every step. A message is large, so the node reads it where it is.
                 self.run_node(node, |node, flights, out| {
                     if let Some(Flight { cargo: Cargo::Message(message), .. }) = flights.get(id) {

@@ -13,6 +13,7 @@
 pub mod catch_up;
 pub mod checks;
 pub mod election;
+pub mod environment;
 mod extensions;
 pub mod legend;
 pub mod lists;

@@ -4,8 +4,9 @@ use recraft_protocol::io::{ClientResult, Timer};
 use recraft_protocol::settings::{Delay, Settings};
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_sim::command::{Command, CommandError, CommandKind};
+use recraft_sim::environment::{NAME_MAX, REGIONS_MAX};
 use recraft_sim::event::What;
-use recraft_sim::setup::TimeSetting;
+use recraft_sim::setup::{NetworkSetup, TimeSetting};
 use recraft_words::t;
 
 use super::lists::{all_of, attempt, duration, nodes};
@@ -13,7 +14,7 @@ use super::log::client_result;
 use super::messages::{end, loss, nodes_of};
 use super::reconfiguration::change_words;
 use super::settings::mistakes_words;
-use super::{Importance, Kind, Sentence, checks, election, manager, violations};
+use super::{Importance, Kind, Sentence, checks, election, environment, manager, violations};
 
 /// The sentence for an event that is not a node's observation.
 pub(super) fn sentence(what: &What) -> Sentence {
@@ -124,13 +125,7 @@ pub fn command_words(command: &Command) -> String {
         Command::Duplicate { flight } => t!("duplicate message {flight}", flight),
         Command::Catch { flight } => t!("hold message {flight}", flight),
         Command::Arrive { flight } => t!("deliver message {flight} now", flight),
-        Command::SetNetwork { network } => t!(
-            "set the latency to {least} – {most}, message loss to {loss} %, duplication to {duplication} %",
-            least = duration(network.latency.min_us),
-            most = duration(network.latency.max_us),
-            loss = f64::from(network.loss_ppm) / 1e4,
-            duplication = f64::from(network.duplication_ppm) / 1e4
-        ),
+        Command::SetNetwork { network } => network_words(network),
         Command::Hold => t!("hold all messages and timers").to_owned(),
         Command::Release => t!("release all messages and timers").to_owned(),
         Command::Deliver { flight, up_to: None } => t!("release message {flight}", flight),
@@ -201,7 +196,20 @@ pub fn command_words(command: &Command) -> String {
         Command::SetRules { text } => rules_words(text),
         Command::SetClock { node, speed_ppm } => clock_words(*node, *speed_ppm),
         Command::SetElectionTimeout { node, timeout } => timeout_words(*node, *timeout),
+        Command::SetEnvironment { change } => environment::change_words(change),
+        Command::CrashRegion { region } => t!("crash the region {region}", region),
+        Command::RestartRegion { region } => t!("restart the region {region}", region),
     }
+}
+
+fn network_words(network: &NetworkSetup) -> String {
+    t!(
+        "set the latency to {least} – {most}, message loss to {loss} %, duplication to {duplication} %",
+        least = duration(network.latency.min_us),
+        most = duration(network.latency.max_us),
+        loss = f64::from(network.loss_ppm) / 1e4,
+        duplication = f64::from(network.duplication_ppm) / 1e4
+    )
 }
 
 fn rules_words(text: &str) -> String {
@@ -302,6 +310,15 @@ pub fn command_error(error: &CommandError) -> String {
         CommandError::BadClock => {
             t!("the speed of a clock must be between 1 % and 10000 % of the usual one").to_owned()
         }
+        CommandError::UnknownRegion(region) => {
+            t!("there is no region {region}; put nodes into it first", region)
+        }
+        CommandError::EmptyRegion(region) => t!("the region {region} has no nodes", region),
+        CommandError::BadRegions => t!(
+            "there can be at most {limit} regions, and a name has at most {length} letters and digits",
+            limit = REGIONS_MAX,
+            length = NAME_MAX
+        ),
         CommandError::TooManyNodes { limit } => t!("there can be at most {limit} nodes", limit),
         CommandError::TooManyClients { limit } => t!("there can be at most {limit} clients", limit),
         CommandError::BadRules { what, .. } => t!("the rules are not valid: {what}", what),
@@ -315,6 +332,8 @@ fn time_setting(time: TimeSetting) -> &'static str {
         TimeSetting::ElectionTimeout => t!(in "timing": "election timeout"),
         TimeSetting::Heartbeat => t!(in "timing": "heartbeat"),
         TimeSetting::Retry => t!(in "timing": "retry"),
+        TimeSetting::Disk => t!(in "timing": "time of a write"),
+        TimeSetting::Patience => t!(in "timing": "patience"),
     }
 }
 

@@ -61,6 +61,15 @@ pub fn start_card(card: &StartCard, suggestions: &[Act], closes: bool, on: &Call
         .child(
             titled(t!("Network"))
                 .child(network(card.network, on))
+                .child(
+                    open(
+                        "environment",
+                        t!("Regions, single links, disks that take time, and clients"),
+                        Dialog::Environment,
+                        t!("Regions, links and disks…"),
+                    )
+                    .class("wide"),
+                )
                 .child(actions(card.acts.iter().filter(|act| act.id != "load"), on))
                 .child((!card.cut).then(|| {
                     component::<Partition>(PartitionProps { nodes: card.nodes.clone(), on: on.clone() })

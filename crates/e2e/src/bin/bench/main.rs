@@ -8,6 +8,7 @@
 //!   (`measure=sim`);
 //! - `history`: the memory for the history of a run with a million events, and the time for going to any
 //!   moment (`measure=history`);
+//! - `what_if`: the time until the first and the last dots of an experiment;
 //! - `frames`: the script time of a frame, for clusters of several sizes under load (`measure=1`);
 //! - `loading`: the size of the page, and the time until the first picture and until the page is ready;
 //! - `idle`: what still happens while the run is paused;
@@ -24,6 +25,7 @@ mod loading;
 mod long;
 mod simulator;
 mod table;
+mod what_if;
 
 use std::process::ExitCode;
 
@@ -73,6 +75,7 @@ fn run(options: &Options) -> Outcome {
     idle::measure(&page, &mut table)?;
     simulator::measure(&page, &mut table)?;
     history::measure(&page, &mut table)?;
+    what_if::measure(&page, &mut table)?;
     frames::measure(&page, options.seconds, &mut table)?;
     if options.long {
         long::measure(&page, options.minutes, &mut table)?;

@@ -1,0 +1,81 @@
+//! What if? From the run on the stage to hundreds of runs, and back to one of them.
+
+use recraft_e2e::{Outcome, Page, in_each_browser, key};
+
+/// Waits until this many rows are complete, and returns the verdict.
+fn verdict(page: &Page, rows: usize) -> Outcome<String> {
+    page.wait_for("all runs of all rows", || {
+        let is_complete =
+            page.all("#dots [role=slider]")?.len() == rows && !page.all("[data-complete=true]")?.is_empty();
+        is_complete.then(|| page.find("#what-if-verdict")?.text()).transpose()
+    })
+}
+
+fn search(page: &Page, words: &str) -> Outcome {
+    page.press_holding(key::CONTROL, "k")?;
+    page.find("#search-field")?.type_text(words)?;
+    page.press(key::ENTER)
+}
+
+#[test]
+fn a_region_fails_in_hundreds_of_runs_and_the_worst_one_opens() {
+    in_each_browser(|page| {
+        page.open("preset=five&seed=3&speed=5&play=1")?;
+        page.leader("c1")?;
+        search(page, "fsync latency")?;
+        page.find("#disk")?.choose("1–2 ms")?;
+        page.find("#regions")?.choose("3 regions")?;
+        page.find("#crash-east")?.click()?;
+        page.by_role("button", "Restart the region east")?;
+        page.expect_accessible("regions, links and disks")?;
+        page.press(key::ESCAPE)?;
+        page.find("#what-if-button")?.click()?;
+        page.find("#what-if-seeds")?.choose("20 runs")?;
+        page.wait_for_text("20 of 20 runs")?;
+        page.find("#what-if-vary")?.choose("Election timeout")?;
+        verdict(page, 4)?;
+        page.wait_for_text("30–40 ms between regions, a write to disk takes 1–2 ms")?;
+        page.expect_accessible("an experiment")?;
+
+        page.find("#dots-3")?.focus()?;
+        page.press(key::END)?;
+        let selected = page.find("#what-if-selected")?.text()?;
+        let worst = page.find("[data-worst='3']")?.text()?;
+        assert!(selected.ends_with(&format!("Longest gap: {worst} ms")), "{selected}");
+        page.press(key::ENTER)?;
+        assert_eq!(page.find("#what-if-run p")?.text()?, selected);
+        page.script::<()>("history.back();")?;
+        assert_eq!(page.find("#what-if-selected")?.text()?, selected);
+        page.find("#what-if-watch")?.click()?;
+        page.find("#what-if-back")?.click()?;
+        page.find("#what-if-table")?.click()?;
+        assert!(page.find("#what-if-figures")?.text()?.contains(&worst));
+        Ok(())
+    });
+}
+
+#[test]
+fn a_ready_experiment_can_be_stopped_changed_and_brought_back() {
+    in_each_browser(|page| {
+        page.open("preset=three&seed=1")?;
+        search(page, "ready experiments")?;
+        page.find("#experiment-8-three-to-five")?.click()?;
+        let said = verdict(page, 2)?;
+        assert!(said.starts_with("“ReCraft”: "), "{said}");
+
+        page.find("#what-if-story .part")?.fill("many")?;
+        page.press(key::ENTER)?;
+        page.wait_for_text("“nodes many”: found `many`")?;
+        page.find("#what-if-undo")?.click()?;
+        page.wait_for("the error to go", || Ok(page.all("#what-if-problems p")?.is_empty().then_some(())))?;
+        assert_eq!(verdict(page, 2)?, said);
+
+        page.find("#what-if-edit")?.click()?;
+        let text = page.find("#what-if-text")?.value()?;
+        page.find("#what-if-text")?.fill(&text.replace("seeds 100", "seeds 50000"))?;
+        page.find("#what-if-apply")?.click()?;
+        page.wait_for_text("of 50000 runs")?;
+        page.find("#what-if-play")?.click()?;
+        page.wait_for_text("Stopped. A verdict needs all runs.")
+    });
+}

@@ -1,0 +1,99 @@
+//! Draws the regions as columns with their names, and names the disks that are slower or faster than the others.
+
+use recraft_protocol::types::NodeSet;
+use recraft_sim::environment::{Environment, Region, Site};
+use recraft_telling::words::environment::span;
+use recraft_words::t;
+
+use crate::facts::{Facts, Standing};
+use crate::geometry::{Rect, pt};
+use crate::layout::regions::{self, FOOT};
+use crate::motion::Motion;
+use crate::palette::Ink;
+use crate::scene::{Mark, Scene, Words};
+use crate::text::{clip, width};
+
+/// The distance between two columns.
+const APART: f32 = 8.0;
+
+fn is_down(facts: &Facts, nodes: &NodeSet) -> bool {
+    !nodes.is_empty()
+        && nodes.iter().all(|node| facts.node(node).is_none_or(|node| node.standing == Standing::Down))
+}
+
+/// The frame of each region.
+fn frames<'a>(facts: &'a Facts, motion: &Motion) -> impl Iterator<Item = (&'a Region, Rect)> {
+    let (places, count) = (motion.seen(), regions::of(facts, motion.groups()).len());
+    let all = places.homes.iter().map(|home| Rect {
+        y: home.cell.y + places.head.total(),
+        h: home.cell.h - places.head.total(),
+        ..home.cell
+    });
+    let all = all.reduce(|one, other| one.joined(&other)).unwrap_or_default();
+    let all = Rect { y: all.y - 4.0, h: all.h + 4.0 + FOOT * places.word_size, ..all };
+    facts.environment.regions.iter().enumerate().map(move |(place, region)| {
+        let frame = regions::column(all, place, count);
+        (region, Rect { x: frame.x + APART / 2.0, w: (frame.w - APART).max(0.0), ..frame })
+    })
+}
+
+/// The outlines. They are behind the nodes.
+pub(super) fn columns(facts: &Facts, motion: &Motion, scene: &mut Scene) {
+    if !facts.environment.regions.is_empty() {
+        scene.marks.extend(
+            frames(facts, motion).map(|(region, frame)| Mark::Region(frame, is_down(facts, &region.nodes))),
+        );
+    }
+}
+
+/// How long a message takes to each other region, if that was set.
+fn distances(around: &Environment, region: &Region) -> Vec<String> {
+    let site = |region: &Region| Site::Region(region.name.clone());
+    let to = |other: &Region| {
+        let latency = around.link(&site(region), &site(other)).or(around.between_regions).latency?;
+        Some((other.name.clone(), span(latency)))
+    };
+    let all: Vec<(String, String)> =
+        around.regions.iter().filter(|other| other.name != region.name).filter_map(to).collect();
+    match &all[..] {
+        [] => Vec::new(),
+        [(_, time), rest @ ..]
+            if all.len() + 1 == around.regions.len() && rest.iter().all(|other| other.1 == *time) =>
+        {
+            vec![t!("{time} to the others", time), time.clone()]
+        }
+        _ => vec![all.iter().map(|(name, time)| format!("→ {name} {time}")).collect::<Vec<_>>().join("  ")],
+    }
+}
+
+pub(super) fn names(facts: &Facts, motion: &Motion, scene: &mut Scene) {
+    let (around, size) = (facts.environment, motion.seen().word_size);
+    for (&node, write) in around.disks.iter() {
+        if let Some((at, radius)) = motion.at(node) {
+            let words = Words::new(
+                t!("disk: {time}", time = span(*write)),
+                pt(at.x, at.y + 1.6 * radius + 0.8 * size),
+                size,
+                Ink::Text,
+            );
+            scene.marks.push(Mark::Words(Words { ground: true, ..words }));
+        }
+    }
+    if around.regions.is_empty() {
+        return;
+    }
+    for (region, frame) in frames(facts, motion) {
+        let (name, is_down, room) = (&region.name, is_down(facts, &region.nodes), frame.w - 6.0);
+        let full = match () {
+            () if is_down => t!("{name} is down", name),
+            () if around.clients.as_ref() == Some(name) => t!("{name}, with the clients", name),
+            () => name.clone(),
+        };
+        let title = if 1.1 * width(&full, size) <= room { full } else { clip(name, size, room) };
+        let at = |lines: f32| pt(frame.centre().x, frame.bottom() - lines * size);
+        let title = Words::new(title, at(2.1), size, if is_down { Ink::Alarm } else { Ink::Text });
+        scene.marks.push(Mark::Words(Words { bold: true, ..title }));
+        let fitting = distances(around, region).into_iter().find(|text| width(text, size) <= room);
+        scene.marks.extend(fitting.map(|text| Mark::Words(Words::new(text, at(0.85), size, Ink::Muted))));
+    }
+}

@@ -1,0 +1,122 @@
+//! Places the nodes by their regions. Each region is a column, and each cluster is a band across all of them.
+
+use recraft_protocol::types::{NodeId, NodeSet};
+
+use crate::contour::Contour;
+use crate::facts::Facts;
+use crate::geometry::{Rect, pt};
+
+use super::groups::NodeGroup;
+use super::{Home, Joins, Places, Reach, Spot};
+
+/// The height of the names below the columns, in small words.
+pub(crate) const FOOT: f32 = 3.2;
+/// The distance between two bands, and between a hull and its nodes.
+const GAP: f32 = 8.0;
+
+/// The nodes of each column: those of each region, and then the members that are in none. Empty without regions.
+pub(crate) fn of(facts: &Facts, groups: &[NodeGroup]) -> Vec<NodeSet> {
+    let mut columns: Vec<NodeSet> =
+        facts.environment.regions.iter().map(|region| region.nodes.clone()).collect();
+    let members = groups.iter().flat_map(NodeGroup::nodes);
+    let rest: NodeSet = members.filter(|&node| facts.environment.region_of(node).is_none()).collect();
+    if !columns.is_empty() && !rest.is_empty() {
+        columns.push(rest);
+    }
+    columns
+}
+
+/// The part of a band that is in the column with this place.
+pub(crate) fn column(band: Rect, place: usize, count: usize) -> Rect {
+    let width = (band.w - 2.0 * GAP).max(0.0) / count as f32;
+    Rect::new(band.x + GAP + width * place as f32, band.y, width, band.h)
+}
+
+/// The room for bands, and the sizes that they need.
+pub(super) struct Bands {
+    pub(super) area: Rect,
+    /// The height of what is above and below each hull.
+    pub(super) head: f32,
+    pub(super) below: f32,
+    /// The size of small words.
+    pub(super) word: f32,
+    /// The largest radius of a node's ring.
+    pub(super) most: f32,
+    pub(super) reach: Reach,
+}
+
+impl Bands {
+    pub(super) fn places(&self, groups: &[NodeGroup], columns: &[NodeSet]) -> Places {
+        let height = ((self.area.h - FOOT * self.word + GAP) / groups.len().max(1) as f32 - GAP).max(0.0);
+        let mut places = Places { radius: self.most, ..Places::default() };
+        let mut cells: Vec<(Vec<NodeId>, Rect)> = Vec::new();
+        for (row, group) in groups.iter().enumerate() {
+            let cell = Rect { y: self.area.y + row as f32 * (height + GAP), h: height, ..self.area };
+            let band = Rect { y: cell.y + self.head, h: (cell.h - self.head - self.below).max(0.0), ..cell };
+            for (place, nodes) in columns.iter().enumerate() {
+                let field = column(band, place, columns.len());
+                let field = Rect::new(
+                    field.x + GAP,
+                    field.y + GAP / 2.0,
+                    (field.w - 2.0 * GAP).max(0.0),
+                    (field.h - GAP).max(0.0),
+                );
+                cells.push((group.nodes().filter(|&node| nodes.contains(node)).collect(), field));
+            }
+            let shares = |other: Option<usize>| {
+                other.and_then(|other| groups.get(other)).is_some_and(|other| other.shell == group.shell)
+            };
+            let joins =
+                Joins { up: shares(row.checked_sub(1)), down: shares(Some(row + 1)), ..Joins::default() };
+            places.homes.push(Home {
+                cluster: group.cluster,
+                shell: group.shell,
+                cell,
+                contour: self.contour(band, joins),
+                joins,
+            });
+        }
+        cells.retain(|(nodes, _)| !nodes.is_empty());
+        let radius =
+            cells.iter().map(|(nodes, field)| self.arranged(nodes.len(), *field).0).fold(self.most, f32::min);
+        for (nodes, field) in &cells {
+            let across = nodes.len().div_ceil(self.arranged(nodes.len(), *field).1);
+            let rows = nodes.len().div_ceil(across) as f32;
+            for (row, line) in nodes.chunks(across).enumerate() {
+                let y = field.y + field.h * (row as f32 + 0.5) / rows
+                    - (self.reach.down - self.reach.up) * radius / 2.0;
+                let x = |place: usize| field.x + field.w * (place as f32 + 0.5) / line.len() as f32;
+                places.spots.extend(line.iter().enumerate().map(|(place, &node)| Spot {
+                    node,
+                    at: pt(x(place), y),
+                    radius,
+                }));
+            }
+        }
+        Places { radius, ..places }
+    }
+
+    /// The largest radius at which this number of nodes fits, and the number of rows that it needs.
+    fn arranged(&self, count: usize, field: Rect) -> (f32, usize) {
+        let with = |rows: usize| {
+            let (wide, high) = (
+                2.4 * self.reach.side * count.div_ceil(rows) as f32,
+                (self.reach.up + self.reach.down) * rows as f32,
+            );
+            ((field.w / wide).min(field.h / high), rows)
+        };
+        (1..=count).map(with).fold((0.0, 1), |best, other| if other.0 > best.0 { other } else { best })
+    }
+
+    /// The subclusters of a split touch each other, until they have parted.
+    fn contour(&self, band: Rect, joins: Joins) -> Contour {
+        let up = if joins.up { GAP / 2.0 + self.head } else { 0.0 };
+        let down = if joins.down { GAP / 2.0 + self.below } else { 0.0 };
+        let [top, bottom] = [joins.up, joins.down].map(|is_square| if is_square { 0.0 } else { 1.0 });
+        Contour::plate(
+            Rect { y: band.y - up, h: band.h + up + down, ..band },
+            0.5 * self.most,
+            [bottom, bottom, top, top],
+        )
+    }
+}

@@ -1,0 +1,201 @@
+//! The results of an experiment as a table for people, and as CSV and JSON for programs.
+
+use std::fmt::Write as _;
+
+use recraft_sim::code_of_choice;
+use recraft_words::t;
+
+use super::{Chart, Design, Quantity, Results, Value, svg};
+
+/// The name of the JSON format, and its version.
+const FORMAT: &str = "recraft-what-if";
+const VERSION: u32 = 1;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Format {
+    Table,
+    Csv,
+    Json,
+    Svg,
+}
+
+code_of_choice!(Format { 0 => Table, 1 => Csv, 2 => Json, 3 => Svg });
+
+/// The table and the picture show one measure. CSV and JSON have all measures of all runs.
+#[must_use]
+pub fn write(design: &Design, results: &Results, quantity: Quantity, format: Format) -> String {
+    match format {
+        Format::Table => table(design, &Chart::of(design, results, quantity)),
+        Format::Csv => csv(design, results),
+        Format::Json => json(design, results),
+        Format::Svg => svg::svg(design, &Chart::of(design, results, quantity)),
+    }
+}
+
+/// The figures of a chart. The first row is the head.
+#[must_use]
+pub fn cells(design: &Design, chart: &Chart) -> Vec<Vec<String>> {
+    let head = [
+        t!("median"),
+        t!("95 % interval"),
+        t!("95 %"),
+        t!("worst"),
+        t!("never"),
+        t!("did not apply"),
+        t!("violations"),
+    ];
+    let has_published = chart.rows.iter().any(|row| !row.published.is_empty());
+    let head = head.into_iter().chain(has_published.then(|| t!("published medians"))).map(str::to_owned);
+    let mut cells = vec![[design.varied.join(" · ")].into_iter().chain(head).collect()];
+    for row in &chart.rows {
+        let number = |value: Option<Value>| chart.quantity.number(value.unwrap_or(Value::Missing));
+        let mut line = vec![
+            row.label.clone(),
+            number(row.figures.map(|figures| figures.median)),
+            row.figures.map(|figures| figures.interval_words(chart.quantity)).unwrap_or_default(),
+            number(row.figures.and_then(|figures| figures.p95)),
+            number(row.figures.map(|figures| figures.worst)),
+        ];
+        line.extend([row.never, row.unapplied.len(), row.violated.len()].map(|count| count.to_string()));
+        line.extend(has_published.then(|| row.published_words(chart.quantity)));
+        cells.push(line);
+    }
+    cells
+}
+
+/// The measure with its unit, and the number of runs.
+#[must_use]
+pub fn heading(design: &Design, chart: &Chart) -> String {
+    let unit = if chart.quantity == Quantity::Elections { "" } else { " (ms)" };
+    let measure = chart.quantity.title(design) + unit;
+    if chart.seeds == design.seeds {
+        t!("{measure}. Runs in each row: {runs}.", measure, runs = chart.seeds)
+    } else {
+        t!("{measure}. Runs in each row: {runs} of {all}.", measure, runs = chart.seeds, all = design.seeds)
+    }
+}
+
+fn table(design: &Design, chart: &Chart) -> String {
+    let cells = cells(design, chart);
+    let width = |column: usize| cells.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
+    let mut text = format!("{}\n{}\n\n", design.title, heading(design, chart));
+    for row in &cells {
+        let _ = write!(text, "{:<1$}", row[0], width(0));
+        for (column, cell) in row.iter().enumerate().skip(1) {
+            let _ = write!(text, "{cell:>0$}", width(column) + 3);
+        }
+        text.push('\n');
+    }
+    for part in [&chart.verdict, &chart.caption].into_iter().filter(|part| !part.is_empty()) {
+        let _ = write!(text, "\n{part}\n");
+    }
+    text
+}
+
+/// A text as a field. A spreadsheet must not take it for a formula.
+fn field(text: &str) -> String {
+    let guard = if text.starts_with(['=', '+', '-', '@', '\t', '\r']) { "'" } else { "" };
+    format!("\"{guard}{}\"", text.replace('"', "\"\""))
+}
+
+fn csv(design: &Design, results: &Results) -> String {
+    let mut head: Vec<String> = design.varied.iter().map(|title| field(title)).collect();
+    head.extend(
+        ["seed", "applied", "violated"]
+            .into_iter()
+            .chain(Quantity::ALL.map(Quantity::key))
+            .map(str::to_owned),
+    );
+    let mut text = head.join(",") + "\n";
+    for dot in results.dots() {
+        let mut line: Vec<String> = design.cases[dot.case].labels.iter().map(|label| field(label)).collect();
+        line.extend([
+            design.seed(dot.nth).to_string(),
+            (!dot.values.is_empty()).to_string(),
+            dot.is_violated.to_string(),
+        ]);
+        line.extend(Quantity::ALL.map(|quantity| match dot.value(quantity) {
+            Some(Value::Is(amount)) => amount.to_string(),
+            Some(Value::Never) => "never".into(),
+            Some(Value::Missing) | None => String::new(),
+        }));
+        text += &(line.join(",") + "\n");
+    }
+    text
+}
+
+// The page saves this format, too, and has no library for JSON.
+
+fn string(text: &str) -> String {
+    let escaped = text.chars().map(|c| match c {
+        '"' | '\\' => format!("\\{c}"),
+        '\0'..' ' => format!("\\u{:04x}", u32::from(c)),
+        _ => c.to_string(),
+    });
+    format!("\"{}\"", escaped.collect::<String>())
+}
+
+fn value(value: Option<Value>) -> String {
+    match value {
+        Some(Value::Is(amount)) => amount.to_string(),
+        Some(Value::Never) => string("never"),
+        Some(Value::Missing) | None => "null".into(),
+    }
+}
+
+fn list(items: &mut dyn Iterator<Item = String>) -> String {
+    format!("[{}]", items.collect::<Vec<_>>().join(","))
+}
+
+fn object(fields: &[(&str, String)]) -> String {
+    let fields: Vec<String> = fields.iter().map(|(name, value)| format!("\"{name}\":{value}")).collect();
+    format!("{{{}}}", fields.join(","))
+}
+
+fn json(design: &Design, results: &Results) -> String {
+    let charts = Quantity::ALL.map(|quantity| Chart::of(design, results, quantity));
+    let case = |(place, case): (usize, &super::Case)| {
+        let figures = charts.each_ref().map(|chart| {
+            let row = &chart.rows[place];
+            let of = |figures: super::Figures| {
+                object(&[
+                    ("median", value(Some(figures.median))),
+                    ("median_from", value(figures.interval.map(|interval| interval[0]))),
+                    ("median_to", value(figures.interval.map(|interval| interval[1]))),
+                    ("p95", value(figures.p95)),
+                    ("worst", value(Some(figures.worst))),
+                    ("never", row.never.to_string()),
+                ])
+            };
+            (chart.quantity.key(), row.figures.map_or_else(|| value(None), of))
+        });
+        let mut runs = results.dots().filter(|dot| dot.case == place).map(|dot| {
+            let mut fields = vec![
+                ("seed", design.seed(dot.nth).to_string()),
+                ("applied", (!dot.values.is_empty()).to_string()),
+                ("violated", dot.is_violated.to_string()),
+            ];
+            fields.extend(Quantity::ALL.map(|quantity| (quantity.key(), value(dot.value(quantity)))));
+            object(&fields)
+        });
+        object(&[
+            ("labels", list(&mut case.labels.iter().map(|label| string(label)))),
+            ("figures", object(&figures)),
+            ("runs", list(&mut runs)),
+        ])
+    };
+    object(&[
+        ("format", string(FORMAT)),
+        ("version", VERSION.to_string()),
+        ("title", string(&design.title)),
+        ("varied", list(&mut design.varied.iter().map(|title| string(title)))),
+        ("measure", string(design.quantity.key())),
+        ("until", if design.until.is_empty() { value(None) } else { string(&design.until) }),
+        ("within_us", design.within_us.to_string()),
+        ("simulated", string(&design.simulated)),
+        ("seeds", results.seeds().to_string()),
+        ("complete", results.is_complete().to_string()),
+        ("events", results.dots().map(|dot| dot.events).sum::<u64>().to_string()),
+        ("cases", list(&mut design.cases.iter().enumerate().map(case))),
+    ]) + "\n"
+}

@@ -1,0 +1,327 @@
+//! Experiments: one scenario, a few cases, and many seeds.
+//!
+//! A scenario with a line `measure` is an experiment. Its blocks `vary` give the cases, and each case is played with each
+//! seed. Each of these runs is one [`Dot`]. [`Results`] collects the dots in any order, and a [`Chart`] sums them up. So the
+//! figures are the same on any number of threads.
+//!
+//! - [`from_run`] turns a recorded run into an experiment that means the same with every seed.
+//! - A [`Form`] shows an experiment as sentences, with the changes that make sense.
+//! - [`export`] writes the results as a table, as CSV, as JSON and as SVG.
+
+mod chart;
+pub mod export;
+mod form;
+mod results;
+mod roles;
+mod svg;
+mod threads;
+mod variations;
+
+use recraft_history::Moment;
+use recraft_history::measure::Lasted;
+use recraft_sim::run::Run;
+use recraft_sim::{code_of_choice, code_of_record};
+use recraft_telling::words::violations;
+use recraft_words::t;
+
+use crate::error::ScenarioError;
+use crate::grammar::experiment::Outline;
+use crate::grammar::{parse, parse_plain, whole_line};
+use crate::model::{Instruction, Scenario};
+use crate::player::{Player, Report, Until};
+
+pub use chart::{Axis, Chart, Figures, Row, Stack};
+pub use form::{FIELD, Field, Form, Offer, Sentence, Variation, VariedCase};
+pub use results::{Dot, Quantity, Results, Value};
+pub use roles::from_run;
+pub use threads::Host;
+
+pub const CASES_MAX: usize = 24;
+/// The most runs of all cases together.
+pub const RUNS_MAX: u32 = 100_000;
+/// The number of seeds if the scenario does not say it.
+pub const SEEDS: u32 = 200;
+
+/// What an experiment compares and measures. This is all that a [`Chart`] needs besides the results.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Design {
+    pub title: String,
+    pub about: Vec<String>,
+    /// The title of each block `vary`.
+    pub varied: Vec<String>,
+    pub cases: Vec<Case>,
+    pub first_seed: u64,
+    pub seeds: u32,
+    /// What is shown first.
+    pub quantity: Quantity,
+    /// The condition of [`Quantity::TimeUntil`], as the scenario writes it. Empty if there is none.
+    pub until: String,
+    pub within_us: u64,
+    /// The sentence that names latency, disks and patience.
+    pub simulated: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Case {
+    /// One for each block `vary`.
+    pub labels: Vec<String>,
+    /// Medians that others have published: who, and the time in microseconds.
+    pub published: Vec<(String, u64)>,
+}
+
+impl Case {
+    #[must_use]
+    pub fn label(&self) -> String {
+        if self.labels.is_empty() { t!("all runs").into() } else { self.labels.join(" · ") }
+    }
+}
+
+impl Design {
+    #[must_use]
+    pub const fn seed(&self, nth: u32) -> u64 {
+        self.first_seed.wrapping_add(nth as u64)
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct Experiment {
+    outline: Outline,
+    /// The plain scenario of each case.
+    cases: Vec<Scenario>,
+    first_seed: u64,
+    seeds: u32,
+}
+
+/// One run of an experiment, to be watched.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Opened {
+    pub run: Run,
+    /// The moment just before the last fault.
+    pub at: Moment,
+    /// Why it did not apply, or the property that it violates. Empty otherwise.
+    pub problem: String,
+}
+
+impl Experiment {
+    /// Reads an experiment.
+    ///
+    /// # Errors
+    /// Returns the errors of all cases. It is also an error if the scenario measures nothing.
+    pub fn read(text: &str) -> Result<Self, Vec<ScenarioError>> {
+        if !parse(text)?.is_experiment() {
+            let last = text.trim_end().lines().count().max(1);
+            return Err(vec![whole_line(
+                last,
+                text.trim_end().lines().last().unwrap_or_default(),
+                no_measure(),
+            )]);
+        }
+        let outline = Outline::of(text).map_err(|error| vec![error])?;
+        let cases = cases_of(&outline)?;
+        let (first_seed, seeds) = (cases[0].setup.seed, cases[0].seeds.map_or(SEEDS, |(_, seeds)| seeds));
+        Ok(Self { outline, cases, first_seed, seeds })
+    }
+
+    #[must_use]
+    pub const fn case_count(&self) -> usize {
+        self.cases.len()
+    }
+
+    #[must_use]
+    pub const fn seeds(&self) -> u32 {
+        self.seeds
+    }
+
+    /// Plays other seeds than the text names.
+    ///
+    /// # Errors
+    /// If there would be too many runs.
+    pub fn set_seeds(&mut self, seeds: u32) -> Result<(), String> {
+        too_many(self.cases.len(), seeds).map_or(Ok(()), Err)?;
+        self.seeds = seeds;
+        Ok(())
+    }
+
+    #[must_use]
+    pub fn design(&self) -> Design {
+        let first = &self.cases[0];
+        let measure = first.steps.iter().find_map(|step| match &step.instruction {
+            Instruction::Measure { quantity, until, within_us } => {
+                Some((step.line, *quantity, until, *within_us))
+            }
+            _ => None,
+        });
+        let (line, quantity, until, within_us) = measure.unwrap_or((1, Quantity::LongestGap, &None, 0));
+        let written = || first.text.lines().nth(line - 1)?.split_once("until ")?.1.rsplit_once("within");
+        let until = match until {
+            Some(_) => written().map_or("…", |(condition, _)| condition.trim()),
+            None if self.cases.iter().any(Scenario::makes_clusters) => results::SERVE,
+            None => "",
+        };
+        let case = |(nth, scenario): (usize, &Scenario)| Case {
+            labels: self.outline.chosen(nth).iter().map(|case| case.label.clone()).collect(),
+            published: scenario.published.clone(),
+        };
+        Design {
+            title: first.title.clone().unwrap_or_else(|| t!("What if?").into()),
+            about: first.about.clone(),
+            varied: self.outline.blocks.iter().map(|block| block.title.clone()).collect(),
+            cases: self.cases.iter().enumerate().map(case).collect(),
+            first_seed: self.first_seed,
+            seeds: self.seeds,
+            quantity,
+            until: until.to_owned(),
+            within_us,
+            simulated: Player::new(first).simulated(),
+        }
+    }
+
+    /// The plain scenario of a run.
+    fn scenario(&mut self, case: usize, nth: u32) -> &Scenario {
+        let (seed, scenario) = (self.first_seed.wrapping_add(nth.into()), &mut self.cases[case]);
+        if scenario.has_drawn_setup {
+            // Only a setup that the seed chooses needs the text again. If that fails, the last setup stays.
+            parse_plain(&self.outline.text(case), Some(seed)).into_iter().for_each(|drawn| *scenario = drawn);
+        }
+        scenario.setup.seed = seed;
+        scenario
+    }
+
+    /// Plays the run of a case with the seed that has this place. Returns `None` if `stop` has ended it.
+    pub fn play(&mut self, case: usize, nth: u32, stop: fn() -> bool) -> Option<Dot> {
+        let scenario = self.scenario(case, nth);
+        let player = Player::new(scenario).stopped_by(stop);
+        let (report, applies) = play(if scenario.reads_events() { player } else { player.without_record() });
+        (!stop()).then(|| dot(&report, applies, case, nth))
+    }
+
+    /// The same run, with everything that is needed to watch it. `None` if there is no such case.
+    pub fn open(&mut self, case: usize, nth: u32) -> Option<Opened> {
+        self.cases.get(case)?;
+        let (report, _) = play(Player::new(self.scenario(case, nth)));
+        let failed = report.told.iter().find_map(|told| Some((told, told.failure()?)));
+        let problem = match (failed, report.unforeseen().next()) {
+            (_, Some(violation)) => violations::with_name(violation),
+            (Some((told, why)), _) => t!("line {line}: {why}", line = told.line, why),
+            (None, None) => String::new(),
+        };
+        let from = report.measured.map_or(Moment::default(), |measured| measured.from);
+        let commands = report.run.commands.iter().enumerate().skip(from.given);
+        let faults: Vec<_> = commands.filter(|(_, timed)| timed.command.disturbs()).collect();
+        // After a reconfiguration, the fault that strikes it is what the reader wants to see.
+        let strikes =
+            |(_, timed): &&(usize, &recraft_sim::command::TimedCommand)| !roles::reconfigures(&timed.command);
+        let fault = faults.iter().find(strikes).or(faults.first());
+        let at = fault.map(|(given, timed)| Moment { at_us: timed.at_us, given: *given });
+        let at = at.or(failed.map(|(told, _)| told.at)).unwrap_or(from);
+        Some(Opened { run: report.run, at, problem })
+    }
+}
+
+/// Plays a run up to its first impossible line. Returns whether there was none.
+fn play(mut player: Player<'_>) -> (Report, bool) {
+    while let Some(step) = player.next_step() {
+        let refused = player.world().statistics().requests_refused;
+        player.step();
+        // Without a record of events, the player cannot see a refusal.
+        let is_refused = matches!(step.instruction, Instruction::Do { trying: false, .. })
+            && player.world().statistics().requests_refused > refused
+            && player.world().events().next().is_none();
+        if is_refused || player.told().iter().any(|told| told.failure().is_some()) {
+            return (player.give_up(), false);
+        }
+    }
+    let report = player.finish();
+    let applies = report.told.iter().all(|told| told.failure().is_none());
+    (report, applies)
+}
+
+fn dot(report: &Report, applies: bool, case: usize, nth: u32) -> Dot {
+    let time = |lasted: Option<Lasted>| match lasted {
+        None => Value::Missing,
+        Some(Lasted { is_open: true, .. }) => Value::Never,
+        Some(Lasted { us, .. }) => Value::Is(us),
+    };
+    let values = report.measured.filter(|_| applies).map(|measured| {
+        let figures = measured.figures;
+        Quantity::ALL.map(|quantity| match (quantity, measured.until) {
+            (Quantity::LongestGap, _) => time(figures.longest_gap),
+            (Quantity::WithoutLeader, _) => time(Some(figures.without_leader)),
+            (Quantity::Elections, _) => Value::Is(figures.elections),
+            (Quantity::Latency50, _) => time(figures.latency_50),
+            (Quantity::Latency99, _) => time(figures.latency_99),
+            (Quantity::TimeUntil, Until::NotAsked) => Value::Missing,
+            (Quantity::TimeUntil, Until::After { us }) => Value::Is(us),
+            (Quantity::TimeUntil, Until::Never) => Value::Never,
+        })
+    });
+    Dot {
+        case,
+        nth,
+        values: values.map(Vec::from).unwrap_or_default(),
+        is_violated: report.unforeseen().next().is_some(),
+        events: report.world.statistics().events,
+    }
+}
+
+fn no_measure() -> String {
+    t!("an experiment must measure something; add a line such as `measure longest gap within 2s` before the fault").into()
+}
+
+fn too_many(cases: usize, seeds: u32) -> Option<String> {
+    let (runs, most) = (cases as u64 * u64::from(seeds), RUNS_MAX / cases as u32);
+    (runs > RUNS_MAX.into()).then(|| {
+        t!(
+            "an experiment can have at most {limit} runs, and this one has {runs}; use at most {most} seeds",
+            limit = RUNS_MAX,
+            runs,
+            most
+        )
+    })
+}
+
+/// Reads each case. Lines outside the blocks are in all cases, but their errors are told only once.
+pub(crate) fn cases_of(outline: &Outline) -> Result<Vec<Scenario>, Vec<ScenarioError>> {
+    let (mut cases, mut errors) = (Vec::new(), Vec::<ScenarioError>::new());
+    let at = |line: usize, what| whole_line(line, &outline.lines[line - 1], what);
+    for nth in 0..outline.count() {
+        let found = match (parse_plain(&outline.text(nth), None), outline.blocks.first()) {
+            (Err(found), _) => found,
+            (Ok(scenario), Some(block)) if !scenario.is_experiment() => {
+                vec![at(block.start + 1, no_measure())]
+            }
+            (Ok(scenario), _) => {
+                let too_many = scenario
+                    .seeds
+                    .and_then(|(line, seeds)| Some(at(line, too_many(outline.count(), seeds)?)));
+                cases.push(scenario);
+                too_many.into_iter().collect()
+            }
+        };
+        for mut error in found {
+            if let Err(place) = errors.binary_search_by_key(&error.line, |known| known.line) {
+                error.text = outline.lines.get(error.line - 1).cloned().unwrap_or(error.text);
+                errors.insert(place, error);
+            }
+        }
+    }
+    if errors.is_empty() { Ok(cases) } else { Err(errors) }
+}
+
+code_of_record!(Design {
+    title,
+    about,
+    varied,
+    cases,
+    first_seed,
+    seeds,
+    quantity,
+    until,
+    within_us,
+    simulated
+});
+code_of_record!(Case { labels, published });
+code_of_record!(Opened { run, at, problem });
+code_of_record!(Dot { case, nth, values, is_violated, events });
+code_of_choice!(Value { 0 => Is(amount), 1 => Never, 2 => Missing });
+code_of_choice!(Quantity { 0 => LongestGap, 1 => TimeUntil, 2 => WithoutLeader, 3 => Elections, 4 => Latency50, 5 => Latency99 });

@@ -1,0 +1,165 @@
+//! Draws a chart as an SVG file, in light or dark colours as the reader prefers.
+
+use std::fmt::Write as _;
+
+use recraft_words::{t, tn};
+
+use super::export::heading;
+use super::{Chart, Design, Row, Value};
+
+const WIDTH: f32 = 900.0;
+/// The left and the right end of the axis.
+const LEFT: f32 = 200.0;
+const RIGHT: f32 = 620.0;
+/// The middle of the column for runs that never recover.
+const NEVER: f32 = 670.0;
+/// The right ends of the columns for the median, 95 % and the worst run.
+const COLUMNS: [f32; 3] = [775.0, 830.0, 888.0];
+/// The room for the dots of a row, and the height of the whole row.
+const STACK: f32 = 46.0;
+const ROW: f32 = 72.0;
+const STACKS: u16 = 105;
+
+const STYLE: &str = "svg{--back:#fff;--text:#1b1f2a;--dim:#565d6d;--line:#d9dce3;--dot:#0b6fc2;--bad:#b80d1c}\
+@media(prefers-color-scheme:dark){svg{--back:#14171f;--text:#e9ebf1;--dim:#a5abba;--line:#363b49;--dot:#62b0f5;--bad:#ff8a8f}}\
+text{fill:#1b1f2a;fill:var(--text);font:13px system-ui,sans-serif}.title{font-size:18px;font-weight:600}.bold{font-weight:600}\
+.dim{fill:var(--dim);font-size:12px}text.bad,rect.bad{fill:#b80d1c;fill:var(--bad)}.back{fill:#fff;fill:var(--back)}\
+path{fill:none;stroke-linecap:round}.grid{stroke:#d9dce3;stroke:var(--line)}.dots{stroke:#0b6fc2;stroke:var(--dot);stroke-width:3.6}\
+.mark{stroke:#1b1f2a;stroke:var(--text);stroke-width:1.6}.median{fill:#1b1f2a;fill:var(--text)}path.bad{stroke:#b80d1c;stroke:var(--bad);stroke-width:2}";
+
+fn escape(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace(char::is_control, " ")
+}
+
+/// Breaks a text into lines of about this many characters.
+fn wrap(text: &str, width: usize) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split_whitespace() {
+        match lines.last_mut().filter(|line| line.chars().count() + word.chars().count() < width) {
+            Some(line) => *line += &format!(" {word}"),
+            None => lines.push(word.to_owned()),
+        }
+    }
+    lines
+}
+
+#[derive(Default)]
+struct Picture(String);
+
+impl Picture {
+    fn text(&mut self, class: &str, anchor: &str, [x, y]: [f32; 2], text: &str) {
+        let _ = write!(
+            self.0,
+            r#"<text class="{class}" text-anchor="{anchor}" x="{x:.0}" y="{y:.0}">{}</text>"#,
+            escape(text)
+        );
+    }
+
+    fn path(&mut self, class: &str, path: &str) {
+        let _ = write!(self.0, r#"<path class="{class}" d="{path}"/>"#);
+    }
+
+    /// Writes a paragraph below `y`, and returns where it ends.
+    fn paragraph(&mut self, class: &str, mut y: f32, text: &str) -> f32 {
+        for line in wrap(text, if class == "dim" { 132 } else { 120 }) {
+            y += 18.0;
+            self.text(class, "start", [12.0, y], &line);
+        }
+        y
+    }
+}
+
+pub(super) fn svg(design: &Design, chart: &Chart) -> String {
+    let mut picture = Picture::default();
+    picture.text("title", "start", [12.0, 28.0], &design.title);
+    let y = picture.paragraph("", 32.0, &chart.verdict);
+    let top = picture.paragraph("dim", y, &heading(design, chart)) + 26.0;
+    let bottom = top + ROW * chart.rows.len() as f32;
+    for &tick in &chart.axis.ticks {
+        let x = x_of(chart, Value::Is(tick));
+        picture.path("grid", &format!("M{x:.1} {top}V{bottom}"));
+        picture.text("dim", "middle", [x, bottom + 16.0], &chart.quantity.number(Value::Is(tick)));
+    }
+    if chart.rows.iter().any(|row| row.never > 0) {
+        let (x, y, height) = (NEVER - 34.0, top - 18.0, bottom - top + 18.0);
+        let _ = write!(
+            picture.0,
+            r#"<rect class="bad" opacity=".1" x="{x}" y="{y}" width="68" height="{height}" rx="5"/>"#
+        );
+        picture.text("bad bold", "middle", [NEVER, top - 4.0], t!("never"));
+    }
+    for (x, name) in COLUMNS.into_iter().zip([t!("median"), t!("95 %"), t!("worst")]) {
+        picture.text("dim", "end", [x, top - 4.0], name);
+    }
+    for (place, row) in chart.rows.iter().enumerate() {
+        let base = top + ROW * place as f32 + STACK + 6.0;
+        dots(&mut picture, chart, row, base);
+        figures(&mut picture, chart, row, base);
+    }
+    let caption = format!("{} {}", chart.legend(), chart.caption);
+    let height = picture.paragraph("dim", bottom + 24.0, &caption) + 14.0;
+    format!(
+        r#"<svg xmlns="http://www.w3.org/2000/svg" role="img" width="{WIDTH}" height="{height}" viewBox="0 0 {WIDTH} {height}"><title>{}</title><desc>{}</desc><style>{STYLE}</style><rect class="back" width="100%" height="100%"/>{}</svg>"#,
+        escape(&design.title),
+        escape(&chart.verdict),
+        picture.0
+    )
+}
+
+fn x_of(chart: &Chart, value: Value) -> f32 {
+    if value == Value::Never { NEVER } else { LEFT + (RIGHT - LEFT) * chart.axis.share(value) }
+}
+
+fn dots(picture: &mut Picture, chart: &Chart, row: &Row, base: f32) {
+    picture.path("grid", &format!("M{LEFT} {base}H{RIGHT}"));
+    let stacks = row.stacks(&chart.axis, STACKS);
+    picture.path("dots", &super::Stack::path(&stacks, [LEFT, RIGHT], [base - 3.0, base - STACK]));
+    for (value, _) in row.dots.iter().filter(|dot| row.violated.binary_search(&dot.1).is_ok()).take(500) {
+        picture.path("bad", &format!("M{:.1} {}l8 8m0 -8l-8 8", x_of(chart, *value) - 4.0, base - 8.0));
+    }
+    if row.never > 0 {
+        picture.text("bad", "middle", [NEVER, base], &tn!(row.never, "{count} run", "{count} runs"));
+    }
+    let y = base + 9.0;
+    for (_, us) in &row.published {
+        picture.path(
+            "mark",
+            &format!("M{:.1} {y}a4 4 0 1 0 8 0a4 4 0 1 0 -8 0", x_of(chart, Value::Is(*us)) - 4.0),
+        );
+    }
+    let Some(figures) = row.figures else { return };
+    if let Some([low, high]) = figures.interval.map(|ends| ends.map(|end| x_of(chart, end))) {
+        picture.path("mark", &format!("M{low:.1} {y}H{high:.1}"));
+    }
+    picture.path("median", &format!("M{:.1} {y}l5 -5l5 5l-5 5z", x_of(chart, figures.median) - 5.0));
+    if let Some(p95 @ Value::Is(_)) = figures.p95 {
+        picture.path("mark", &format!("M{:.1} {}v10", x_of(chart, p95), y - 5.0));
+    }
+}
+
+fn figures(picture: &mut Picture, chart: &Chart, row: &Row, base: f32) {
+    let lines = wrap(&row.label, 26);
+    for (place, line) in lines.iter().take(3).rev().enumerate() {
+        picture.text("", "start", [12.0, base - 15.0 * place as f32], line);
+    }
+    let mut notes = vec![row.published_words(chart.quantity)];
+    notes.extend(row.unapplied_words());
+    picture.text("dim", "start", [12.0, base + 15.0], notes.join(" ").trim());
+    let Some(figures) = row.figures else { return };
+    for (place, value) in [Some(figures.median), figures.p95, Some(figures.worst)].into_iter().enumerate() {
+        let class = if value == Some(Value::Never) {
+            "bad"
+        } else if place == 0 {
+            "bold"
+        } else {
+            ""
+        };
+        picture.text(
+            class,
+            "end",
+            [COLUMNS[place], base],
+            &chart.quantity.number(value.unwrap_or(Value::Missing)),
+        );
+    }
+    picture.text("dim", "end", [COLUMNS[0], base + 15.0], &figures.interval_words(chart.quantity));
+}

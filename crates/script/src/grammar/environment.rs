@@ -1,0 +1,117 @@
+//! Regions, single links, disks and clients.
+
+use recraft_sim::command::Command;
+use recraft_sim::environment::{Change, LinkSetup, Region};
+
+use crate::expected::Kind;
+use crate::lex::{Line, Read, has, has_sign, maybe, number, percent, sign, time, words};
+use crate::model::{Order, Who};
+
+use super::nodes::{group, new_name, node_set, separated, who};
+use super::settings::{delay, on_off};
+
+pub(super) const fn change(change: Change) -> Order {
+    Order::Plain(Command::SetEnvironment { change })
+}
+
+/// One item after `set`.
+pub(super) fn setting(line: &mut Line<'_>) -> Read<Order> {
+    maybe(line, general).map(change).or_else(|| maybe(line, link)).map_or_else(|| own_disk(line), Ok)
+}
+
+fn general(line: &mut Line<'_>) -> Read<Change> {
+    if has(line, "disk") {
+        let write = if has(line, "instant") { None } else { Some(delay(line)?) };
+        return Ok(Change::Disk { node: None, write });
+    }
+    if has(line, "heartbeats skip the disk") {
+        return on_off(line).map(|on| Change::HeartbeatsSkipDisk { on });
+    }
+    if has(line, "patience") {
+        return time(line).map(|us| Change::Patience { us });
+    }
+    if has(line, "clients") {
+        let region = if has(line, "anywhere") { None } else { Some(place_of_clients(line)?) };
+        return Ok(Change::Clients { region });
+    }
+    if has(line, "first election") {
+        let on = has(line, "at once");
+        return if on { Ok(()) } else { words(line, "by timer") }
+            .map(|()| Change::FirstElectionAtOnce { on });
+    }
+    if has(line, "links between regions") {
+        return link_setup(line).map(|setup| Change::BetweenRegions { setup });
+    }
+    words(line, "usual environment").map(|()| Change::Usual)
+}
+
+/// `in west`
+pub(super) fn place_of_clients(line: &mut Line<'_>) -> Read<String> {
+    words(line, "in").and_then(|()| new_name(line))
+}
+
+/// `link east <-> west latency 30ms to 40ms`
+fn link(line: &mut Line<'_>) -> Read<Order> {
+    words(line, "link")?;
+    let end = |line: &mut Line<'_>| maybe(line, who).map_or_else(|| new_name(line).map(Who::Named), Ok);
+    let from = end(line)?;
+    let both = has_sign(line, "<->");
+    if !both {
+        sign(line, "->")?;
+    }
+    Ok(Order::SetLink { from, to: end(line)?, both, setup: link_setup(line)? })
+}
+
+/// `latency 30ms to 40ms and loss 1%`, `like the others`
+fn link_setup(line: &mut Line<'_>) -> Read<LinkSetup> {
+    let mut setup = LinkSetup::default();
+    if has(line, "like the others") {
+        return Ok(setup);
+    }
+    loop {
+        if has(line, "latency") {
+            setup.latency = Some(delay(line)?);
+        } else if has(line, "loss") {
+            setup.loss_ppm = Some(percent(line)?);
+        } else {
+            words(line, "bandwidth")?;
+            setup.bytes_per_second = Some(number(line, Kind::Bytes)?);
+            words(line, "bytes per second")?;
+        }
+        if !has(line, "and") {
+            return Ok(setup);
+        }
+    }
+}
+
+/// `n1 disk 2s`
+fn own_disk(line: &mut Line<'_>) -> Read<Order> {
+    let nodes = group(line)?;
+    words(line, "disk")?;
+    let write = if has(line, "like the others") { None } else { Some(delay(line)?) };
+    Ok(Order::Disk { nodes, write })
+}
+
+/// `region east n1 n2 | west n3`, `regions off`
+pub(super) fn regions(line: &mut Line<'_>) -> Read<Order> {
+    if has(line, "regions off") {
+        return Ok(change(Change::Regions { regions: Vec::new() }));
+    }
+    words(line, "region")?;
+    let regions = separated(line, "|", |line| Ok(Region { name: new_name(line)?, nodes: node_set(line)? }))?;
+    line.state.names.borrow_mut().extend(regions.iter().map(|region| region.name.clone()));
+    Ok(change(Change::Regions { regions }))
+}
+
+/// `crash region east`, `restart region east`
+pub(super) fn of_region(line: &mut Line<'_>) -> Read<Order> {
+    // In an older scenario, `region` can be the name of a node.
+    if line.state.names.borrow().contains("region") {
+        return super::nodes::nothing();
+    }
+    if has(line, "crash region") {
+        return new_name(line).map(|region| Order::Plain(Command::CrashRegion { region }));
+    }
+    words(line, "restart region")?;
+    new_name(line).map(|region| Order::Plain(Command::RestartRegion { region }))
+}

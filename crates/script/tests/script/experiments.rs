@@ -1,0 +1,279 @@
+//! Experiments: their language, their statistics, their forms, and how a recorded run becomes one.
+
+use recraft_history::measure::Meter;
+use recraft_script::experiment::export::{Format, write};
+use recraft_script::experiment::{
+    Chart, Design, Dot, Experiment, Form, Host, Quantity, Results, Value, from_run,
+};
+use recraft_script::library::EXPERIMENTS;
+use recraft_script::{parse, play};
+use recraft_sim::command::Command;
+
+const SPLIT: &str = "recraft scenario 1
+nodes 6
+n1 times out
+until n1 leads
+load 8 clients, pausing 10ms
+after 400ms to 450ms
+measure longest gap within 2s
+split c1 into n1 n2 n3 with keys up to i | n4 n5 n6 with keys from i
+after 0ms to 100ms
+vary \"Who crashes\"
+  case \"nobody\"
+  case \"the leader\" crash n1
+  case \"any two nodes\" crash 2 to 2 of n1 to n6
+end
+";
+
+fn read(text: &str) -> Experiment {
+    Experiment::read(text).unwrap_or_else(|errors| panic!("{}\n{text}", errors[0]))
+}
+
+fn played(text: &str, seeds: u32) -> (Design, Results) {
+    let mut experiment = read(text);
+    experiment.set_seeds(seeds).unwrap();
+    let design = experiment.design();
+    let results = experiment.play_all(&design, Host { threads: 2, ..Host::default() });
+    (design, results)
+}
+
+fn chart(text: &str, seeds: u32) -> Chart {
+    let (design, results) = played(text, seeds);
+    Chart::of(&design, &results, design.quantity)
+}
+
+fn error(text: &str) -> String {
+    let errors = Experiment::read(text).expect_err("it is wrong");
+    assert_eq!(errors.len(), 1, "{errors:?}");
+    format!("{}:{}: {}", errors[0].line, errors[0].column, errors[0].problem)
+}
+
+#[test]
+fn crashes_in_a_split_cost_what_another_program_has_measured() {
+    // A script has computed these medians from the sentences of the events.
+    let chart = chart(SPLIT, 200);
+    for (row, expected_ms) in chart.rows.iter().zip([321, 631, 669]) {
+        let Value::Is(us) = row.figures.unwrap().median else { panic!("{}", row.label) };
+        assert!(us.abs_diff(expected_ms * 1_000) < expected_ms * 100, "{}: {us}", row.label);
+    }
+    assert_eq!(chart.rows.iter().map(|row| row.never).collect::<Vec<_>>(), [0, 0, 75]);
+    assert!(
+        chart
+            .verdict
+            .starts_with("“any two nodes”: 75 of 200 runs never recover. The median is lower for “nobody”")
+    );
+    assert!(
+        chart.caption.contains("messages take 10–20 ms") && chart.caption.contains("not within 4 s"),
+        "{}",
+        chart.caption
+    );
+}
+
+#[test]
+fn an_opened_run_has_the_value_of_its_dot() {
+    let mut experiment = read(SPLIT);
+    for nth in 0..4 {
+        let (dot, opened) = (experiment.play(1, nth, || false).unwrap(), experiment.open(1, nth).unwrap());
+        assert!(matches!(opened.run.commands[opened.at.given].command, Command::Crash { .. }));
+        let from_us = opened.run.commands[opened.at.given - 1].at_us;
+        let figures = Meter::of(&opened.run, from_us + 4_000_000).between(from_us, from_us + 2_000_000);
+        assert_eq!(dot.value(Quantity::LongestGap), Some(Value::Is(figures.longest_gap.unwrap().us)));
+        assert_eq!(dot.value(Quantity::WithoutLeader), Some(Value::Is(figures.without_leader.us)));
+    }
+}
+
+#[test]
+fn a_plain_player_plays_the_first_case() {
+    let scenario = parse(&SPLIT.replace("case \"nobody\"", "Case “n2” crash n2")).unwrap();
+    let report = play(&scenario);
+    assert!(report.passed() && report.world.statistics().crashes == 1 && report.measured.is_some());
+    assert!(scenario.text.contains("case \"n2\" crash n2\n  case \"the leader\""), "{}", scenario.text);
+}
+
+#[test]
+fn errors_have_their_place_in_any_case() {
+    assert!(
+        error(&SPLIT.replace("crash n1", "crush n1"))
+            .starts_with("12:21: found `crush`; did you mean `crash`?")
+    );
+    assert!(error(&SPLIT.replace("nodes 6", "nodes six")).starts_with("2:7: "));
+    assert_eq!(error(&SPLIT.replace("\nend", "")), "10:1: this `vary` has no `end`");
+    assert!(
+        error(&SPLIT.replace("measure longest gap within 2s", ""))
+            .starts_with("10:1: an experiment must measure")
+    );
+    assert!(error("recraft scenario 1\nnodes 3\ncase \"x\"").starts_with("3:1: there is no `vary`"));
+    assert!(error(&format!("{SPLIT}measure elections within 1s")).contains("only one `measure`"));
+}
+
+#[test]
+fn too_large_experiments_are_refused_with_the_reason() {
+    assert!(
+        error(&format!("{SPLIT}seeds 40000"))
+            .ends_with("at most 100000 runs, and this one has 120000; use at most 33333 seeds")
+    );
+    let three = "vary \"More\"\ncase \"a\"\ncase \"b\"\ncase \"c\"\nend\n";
+    assert!(error(&format!("{SPLIT}{three}{three}")).contains("at most 24 cases, and this one has 27"));
+}
+
+#[test]
+fn impossible_runs_are_counted_and_violations_are_marked() {
+    let text = "recraft scenario 1\nnodes 3\nwait 200ms\nmeasure elections within 1s\nvary \"Line\"\n\
+        case \"often impossible\" crash the leader of c1\n\
+        case \"refused\" wait 1s\nadd n1 to c1\nend";
+    let chart = chart(text, 20);
+    let [often, refused] = &chart.rows[..] else { panic!("two rows") };
+    assert!((2..20).contains(&often.unapplied.len()) && often.figures.is_none() && !often.dots.is_empty());
+    assert_eq!(refused.unapplied.len(), 20);
+    assert!(read(text).open(1, 0).unwrap().problem.starts_with("line 8: the leader refused this"));
+    let stale = "recraft scenario 1\nnodes 3\nset mistake read-from-deposed-leader\nn1 times out\nuntil n1 leads\nwait 200ms\n\
+        measure elections within 1s\ncut off n1\nuntil c1 has a leader other than n1\nk1 puts x = 1 at the leader of c1\nwait 1s\nk2 gets x at n1\nwait 100ms";
+    assert!(self::chart(stale, 3).verdict.starts_with("3 runs violate a safety property."));
+}
+
+#[test]
+fn figures_are_nearest_ranks_of_the_seeds_that_all_rows_have() {
+    let design = Design { seeds: 100, ..read(SPLIT).design() };
+    let dot = |case, nth: u32| {
+        let value = if nth >= 97 && case == 2 {
+            Value::Never
+        } else {
+            Value::Is(1_000 * (u64::from(nth) + 1 + case as u64))
+        };
+        Dot { case, nth, values: vec![value; 6], is_violated: false, events: 0 }
+    };
+    let mut results = Results::new(&design);
+    (0..300).rev().filter(|run| *run != 31).for_each(|run| results.add(dot(run as usize % 3, run / 3)));
+    let filling = Chart::of(&design, &results, Quantity::LongestGap);
+    assert_eq!(
+        (filling.seeds, filling.verdict.as_str(), filling.rows[0].figures.unwrap().p95),
+        (10, "", None)
+    );
+    results.add(dot(1, 10));
+    let chart = Chart::of(&design, &results, Quantity::LongestGap);
+    let (figures, ms) = (chart.rows[0].figures.unwrap(), |ms: u64| Value::Is(1_000 * ms));
+    assert_eq!(
+        (figures.median, figures.interval, figures.p95, figures.worst),
+        (ms(50), Some([ms(40), ms(61)]), Some(ms(95)), ms(100))
+    );
+    assert_eq!(chart.rows[2].figures.unwrap().worst, Value::Never);
+    assert!(
+        chart.verdict.ends_with("These runs do not show a difference between the medians."),
+        "{}",
+        chart.verdict
+    );
+    assert!(
+        write(&design, &results, Quantity::LongestGap, Format::Csv)
+            .ends_with("\"any two nodes\",100,true,false,never,never,never,never,never,never\n")
+    );
+}
+
+#[test]
+fn a_setup_that_the_seed_chooses_differs_from_run_to_run() {
+    let mut experiment = read("recraft scenario 1\nnodes 3 to 7\nmeasure elections within 1s");
+    let sizes: Vec<usize> =
+        (0..8).map(|nth| experiment.open(0, nth).unwrap().run.setup.clusters[0].members.len()).collect();
+    assert!(sizes.iter().any(|size| *size != sizes[0]), "{sizes:?}");
+}
+
+#[test]
+fn each_ready_experiment_applies_and_is_safe() {
+    assert_eq!(EXPERIMENTS.len(), 8);
+    for (path, text) in EXPERIMENTS {
+        let chart = chart(text, 2);
+        assert!(
+            chart.rows.iter().all(|row| row.figures.is_some() && row.violated.is_empty()),
+            "{path}: {chart:?}"
+        );
+    }
+}
+
+fn converted(recording: &str) -> String {
+    let report = play(&parse(&format!("recraft scenario 1\n{recording}")).unwrap());
+    assert!(report.passed(), "{:?}", report.told);
+    from_run(&report.run)
+}
+
+#[test]
+fn recorded_crashes_of_leaders_hit_leaders_with_every_seed() {
+    let text = converted(
+        "nodes 5\nseed 4\nat 1.2s\nlet old be the leader of c1\ncrash old\nuntil c1 has a leader\nwait 300ms\ncrash the leader of c1\nwait 50ms\nrestart old",
+    );
+    let mut experiment = read(&text);
+    for nth in 0..10 {
+        let run = experiment.open(0, nth).unwrap().run;
+        let mut crashed = Vec::new();
+        for (given, timed) in run.commands.iter().enumerate() {
+            let world = run.world_at(recraft_history::Moment { at_us: timed.at_us, given });
+            match timed.command {
+                Command::Crash { node } => crashed.push((node, world.clusters()[0].leader == Some(node))),
+                Command::Restart { node } => assert_eq!(node, crashed[0].0),
+                _ => {}
+            }
+        }
+        assert!(matches!(crashed[..], [(_, true), (_, true)]), "{text}");
+    }
+}
+
+#[test]
+fn a_recorded_follower_stands_for_its_equals() {
+    let text = converted(
+        "nodes 6\nn1 times out\nat 1s\nset pre-vote on\nsplit c1 into n1 n2 n3 with keys up to i | n4 n5 n6 with keys from i\nwait 5ms\ncrash n5\ndrop the first message",
+    );
+    assert!(
+        text.contains("set pre-vote on\nn1 times out\nuntil n1 leads\n")
+            && text.ends_with("after 5ms\ncrash any of n4 n5 n6\n"),
+        "{text}"
+    );
+    assert!(text.contains("This experiment leaves them out: 1."), "{text}");
+}
+
+/// Recordings of the usual questions, each with something that must be offered for it.
+const QUESTIONS: [(&str, &str); 6] = [
+    ("nodes 5", "Which node fails"),
+    (
+        "nodes 5\nregion east n1 n4 | middle n2 n5 | west n3\nset links between regions latency 30ms to 40ms\nat 1s\ncrash region east",
+        "Which region fails",
+    ),
+    ("nodes 3\nn1 times out\nat 1s\ncut n1 <-> n2", "Pre-Vote and CheckQuorum"),
+    ("nodes 3\nn1 times out\nat 1s\nset n1 disk 100ms", "One slow disk"),
+    (
+        "nodes 6\nn1 times out\nat 1s\nsplit c1 into n1 n2 n3 with keys up to i | n4 n5 n6 with keys from i\nwait 40ms\ncrash n1",
+        "When the second command comes",
+    ),
+    (
+        "nodes 3\nn1 times out\nat 1s\nadd spare n4\nadd spare n5\nadd n4 n5 to c1\ncrash n4 n5",
+        "Membership change",
+    ),
+];
+
+#[test]
+fn all_offers_for_the_usual_questions_can_be_played() {
+    for (recording, needed) in QUESTIONS {
+        let form = Form::of(&read(&converted(recording)));
+        assert!(form.more.iter().any(|offer| offer.label == needed), "{needed}: {}", form.text);
+        for offer in &form.more {
+            let chart = chart(&offer.text, 1);
+            assert!(
+                chart.rows.len() > 1 && chart.rows.iter().any(|row| row.figures.is_some()),
+                "{}",
+                offer.text
+            );
+            let next = Form::of(&read(&offer.text));
+            let [variation] = &next.variations[..] else { panic!("{}", offer.text) };
+            let texts =
+                variation.longer.iter().chain([&variation.without]).chain(&variation.cases[0].without);
+            texts.chain(next.more.first().map(|offer| &offer.text)).for_each(|text| _ = read(text));
+        }
+        form.faults.iter().chain(&form.seeds).chain(&form.windows).for_each(|offer| _ = read(&offer.text));
+    }
+}
+
+#[test]
+fn a_field_changes_its_part_of_the_text() {
+    let form = Form::of(&read(SPLIT));
+    let load = form.story.iter().find(|sentence| sentence.words.contains("clients read and write")).unwrap();
+    assert_eq!(form.with(load.fields[1], " 5ms "), SPLIT.replace("pausing 10ms", "pausing 5ms"));
+    let case = &form.variations[0].cases[1];
+    assert_eq!((form.value(case.label), form.value(case.story[0].fields[0])), ("the leader", "n1"));
+}

@@ -1,0 +1,40 @@
+//! Settings like the defaults of programs in production. Only the timers and the extensions are like theirs: the nodes
+//! still run the protocol of the lab.
+
+use recraft_protocol::settings::{Delay, Reads, Settings};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Like {
+    /// A heartbeat every 100 ms, and an election timeout of 1 s. It reads by ReadIndex.
+    Etcd,
+    /// A tick of 1 s, a heartbeat every 2 ticks, and an election timeout of 10 ticks. It reads with a lease.
+    Tikv,
+}
+
+impl Like {
+    pub const ALL: [Self; 2] = [Self::Etcd, Self::Tikv];
+
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Etcd => "etcd",
+            Self::Tikv => "TiKV",
+        }
+    }
+
+    /// These settings, with the defaults of the program. Both programs use Pre-Vote, CheckQuorum and pipelining, and
+    /// draw each election timeout between its setting and twice as much.
+    #[must_use]
+    pub const fn settings(self, mut settings: Settings) -> Settings {
+        let (heartbeat_us, election_us, reads) = match self {
+            Self::Etcd => (100_000, 1_000_000, Reads::ReadIndex),
+            Self::Tikv => (2_000_000, 10_000_000, Reads::Lease),
+        };
+        settings.timing.heartbeat_us = heartbeat_us;
+        settings.timing.election = Delay { min_us: election_us, max_us: 2 * election_us };
+        let extensions = &mut settings.extensions;
+        (extensions.pre_vote, extensions.check_quorum, extensions.fast_backup) = (true, true, true);
+        (extensions.reads, extensions.window) = (reads, 8);
+        settings
+    }
+}

@@ -1,0 +1,124 @@
+//! Reads and plays [experiments](recraft_script::experiment).
+
+use recraft_script::experiment::export::{self, Format};
+use recraft_script::experiment::{Design, Dot, Experiment, Form, Opened, Quantity, Results, from_run};
+use recraft_search::explore::Shard;
+use recraft_sim::code_of_choice;
+use recraft_sim::run::Run;
+
+use crate::ask::Answer;
+use crate::serve::{EVERY_MS, flaws};
+
+/// If a text has errors, the answer to each of these is [`Answer::Checked`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum WhatIf {
+    /// Turn a run into an experiment: [`Finding::Form`].
+    FromRun(Run),
+    /// Read an experiment: [`Finding::Form`].
+    Read { text: String },
+    /// Play this part of its runs: [`Finding::Dots`].
+    Play { text: String, shard: Shard },
+    /// Play one run, so that the user can watch it: [`Finding::Opened`].
+    Open { text: String, case: usize, nth: u32 },
+    /// Write these results as a file: [`Answer::Written`].
+    Export { design: Design, dots: Vec<Dot>, quantity: Quantity, format: Format },
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Finding {
+    Form(Form),
+    /// More runs are finished. `last` says whether these are the last ones.
+    Dots {
+        dots: Vec<Dot>,
+        last: bool,
+    },
+    Opened(Opened),
+}
+
+code_of_choice!(WhatIf {
+    0 => FromRun(run),
+    1 => Read { text },
+    2 => Play { text, shard },
+    3 => Open { text, case, nth },
+    4 => Export { design, dots, quantity, format },
+});
+code_of_choice!(Finding { 0 => Form(form), 1 => Dots { dots, last }, 2 => Opened(opened) });
+
+pub(crate) fn serve(request: WhatIf, now_ms: &dyn Fn() -> f64, answer: &mut dyn FnMut(Answer)) {
+    let last = match request {
+        WhatIf::FromRun(run) => return serve(WhatIf::Read { text: from_run(&run) }, now_ms, answer),
+        WhatIf::Read { text } => {
+            Experiment::read(&text).map(|experiment| Answer::WhatIf(Finding::Form(Form::of(&experiment))))
+        }
+        WhatIf::Play { text, shard } => {
+            Experiment::read(&text).map(|experiment| Answer::WhatIf(play(experiment, shard, now_ms, answer)))
+        }
+        WhatIf::Open { text, case, nth } => Experiment::read(&text).map(|mut experiment| {
+            experiment
+                .open(case, nth)
+                .map_or(Answer::Misunderstood, |opened| Answer::WhatIf(Finding::Opened(opened)))
+        }),
+        WhatIf::Export { design, dots, quantity, format } => {
+            let mut results = Results::new(&design);
+            dots.into_iter().for_each(|dot| results.add(dot));
+            Ok(Answer::Written(export::write(&design, &results, quantity, format)))
+        }
+    };
+    answer(last.unwrap_or_else(|errors| Answer::Checked(flaws(errors))));
+}
+
+/// Each worker plays all cases of its seeds, because cases can differ much in their length. Returns the last dots.
+fn play(
+    mut experiment: Experiment,
+    shard: Shard,
+    now_ms: &dyn Fn() -> f64,
+    answer: &mut dyn FnMut(Answer),
+) -> Finding {
+    let (mut dots, mut said_ms) = (Vec::new(), f64::NEG_INFINITY);
+    for nth in (0..experiment.seeds()).filter(|&nth| u64::from(nth) % shard.of.max(1) == shard.index) {
+        dots.extend((0..experiment.case_count()).filter_map(|case| experiment.play(case, nth, || false)));
+        if now_ms() - said_ms >= EVERY_MS {
+            said_ms = now_ms();
+            answer(Answer::WhatIf(Finding::Dots { dots: std::mem::take(&mut dots), last: false }));
+        }
+    }
+    Finding::Dots { dots, last: true }
+}
+
+#[cfg(test)]
+mod tests {
+    use recraft_script::experiment::Host;
+    use recraft_sim::code;
+
+    use super::*;
+    use crate::{Request, Team};
+
+    const TEXT: &str = "recraft scenario 1\nnodes 3\nseeds 7\nuntil c1 has a leader\nload 2 clients, pausing 30ms\nwait 300ms\n\
+        measure longest gap within 1s\nvary \"Fault\"\ncase \"none\"\ncase \"leader\" crash the leader of c1\nend\n";
+
+    #[test]
+    fn any_number_of_workers_gets_the_results_of_the_threads() {
+        let experiment = Experiment::read(TEXT).unwrap();
+        let design = experiment.design();
+        let native = experiment.play_all(&design, Host::default());
+        assert!(native.is_complete() && native.dots().count() == 14);
+        for workers in [1, 3, 8] {
+            let request = Request::WhatIf(WhatIf::Play { text: TEXT.into(), shard: Shard::WHOLE });
+            let (mut team, parts) = Team::divide(&request, workers);
+            let (mut results, mut lasts) = (Results::new(&design), Vec::new());
+            for (place, part) in parts.iter().enumerate().rev() {
+                crate::serve(&code::write(part), &|| 0.0, &mut |bytes| {
+                    let Some(Answer::WhatIf(Finding::Dots { dots, last })) =
+                        team.hear(place, code::read_own(bytes).unwrap())
+                    else {
+                        panic!("not dots");
+                    };
+                    dots.into_iter().for_each(|dot| results.add(dot));
+                    lasts.push(last);
+                });
+            }
+            assert_eq!(results, native, "{workers} workers");
+            assert_eq!(lasts.iter().position(|last| *last), Some(lasts.len() - 1));
+        }
+    }
+}

@@ -1,0 +1,191 @@
+//! The chart of an experiment: a row of dots for each case, with its figures. A row is a slider through its runs.
+
+use std::rc::Rc;
+
+use recraft_script::experiment::{Chart, Row, Stack, Value};
+use recraft_words::{t, tn};
+use yew::prelude::*;
+
+use crate::browser::part_of_width;
+use crate::msg::{Msg, RunOfCase, WhatIfMsg};
+use crate::ui::element::{Element, button, div, el, span};
+use crate::ui::press::{press, send};
+
+use super::message;
+use super::model::{beside, nearest, place_in};
+
+/// The size of a row's picture in its own units. The height is also that in pixels.
+const WIDE: f32 = 1_000.0;
+const HIGH: f32 = 52.0;
+const STACKS: u16 = 110;
+/// A row shows at most this many crosses. Its note has their number.
+const CROSSES_MAX: usize = 50;
+
+pub struct Props {
+    pub chart: Rc<Chart>,
+    pub selected: Option<RunOfCase>,
+    pub on: Callback<Msg>,
+}
+
+impl PartialEq for Props {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.chart, &other.chart) && self.selected == other.selected
+    }
+}
+
+pub fn strip_id(case: usize) -> String {
+    format!("dots-{case}")
+}
+
+fn at(share: f32) -> String {
+    format!("left:{:.2}%", 100.0 * share)
+}
+
+pub fn chart(props: &Props) -> Html {
+    let chart = &*props.chart;
+    let ticks = chart.axis.ticks.iter().map(|&tick| Value::Is(tick));
+    let last = chart.axis.ticks.last().map(|&tick| Value::Is(tick));
+    let tick = |tick: Value| {
+        let words = if Some(tick) == last { chart.quantity.words(tick) } else { chart.quantity.number(tick) };
+        el("span").style(at(chart.axis.share(tick))).child(words)
+    };
+    div("dots")
+        .id("dots")
+        .class_if("with-never", chart.rows.iter().any(|row| row.never > 0))
+        .class_if("many", chart.rows.len() > 6)
+        .style(format!("--parts:{}", chart.axis.ticks.len() - 1))
+        .child(
+            div("dots-row head").attr("aria-hidden", "true").child(span("never").child(t!("never"))).child(
+                div("figures")
+                    .children([t!("median"), t!("95 %"), t!("worst")].map(|name| el("span").child(name))),
+            ),
+        )
+        .children(chart.rows.iter().enumerate().map(|(case, own)| row(props, case, own)))
+        .child(div("dots-row foot").attr("aria-hidden", "true").child(div("axis").children(ticks.map(tick))))
+        .into()
+}
+
+fn row(props: &Props, case: usize, row: &Row) -> Element {
+    let quantity = props.chart.quantity;
+    let watch = |class: &'static str, nth: Option<u32>, words: String| {
+        nth.map(|nth| {
+            button(class)
+                .on_click(press(&props.on, message(WhatIfMsg::Watch(RunOfCase { case, nth }))))
+                .child(words)
+        })
+    };
+    let violations = tn!(row.violated.len(), "{count} violation", "{count} violations");
+    let first_never = row.dots.get(row.dots.len() - row.never).map(|dot| dot.1);
+    let never = watch("link", first_never, tn!(row.never, "{count} run", "{count} runs"));
+    let figure = |name: &'static str, value: Option<Value>| {
+        el("span").class_if("bad", value == Some(Value::Never)).child(span("name").child(name).child(" "))
+    };
+    let number = |value: Option<Value>| quantity.number(value.unwrap_or(Value::Missing));
+    let [median, p95, worst] =
+        row.figures.map_or([None; 3], |figures| [Some(figures.median), figures.p95, Some(figures.worst)]);
+    let open_worst = watch("link", worst.and(row.dots.last()).map(|dot| dot.1), number(worst));
+    div("dots-row")
+        .role("group")
+        .label(row.label.clone())
+        .child(
+            div("case")
+                .child(el("span").child(&row.label))
+                .child(el("small").child(row.published_words(quantity)))
+                .child(watch(
+                    "link small",
+                    row.unapplied.first().copied(),
+                    row.unapplied_words().unwrap_or_default(),
+                ))
+                .child(watch("link small bad", row.violated.first().copied(), violations)),
+        )
+        .child(strip(props, case, row))
+        .child(
+            div("never")
+                .style(format!("--share:{}%", 100 * row.never / row.dots.len().max(1)))
+                .child(never.map(|never| never.title(t!("Open a run that never recovers")))),
+        )
+        .child(
+            div("figures")
+                .child(
+                    figure(t!("median"), median).child(el("b").child(number(median))).child(
+                        el("small").child(row.figures.map(|figures| figures.interval_words(quantity))),
+                    ),
+                )
+                .child(figure(t!("95 %"), p95).child(number(p95)))
+                .child(figure(t!("worst"), worst).child(
+                    open_worst.map(|open| open.title(t!("Open the worst run")).attr("data-worst", case)),
+                )),
+        )
+}
+
+fn strip(props: &Props, case: usize, row: &Row) -> Element {
+    let (chart, selected) = (&props.chart, props.selected);
+    let stacks = row.stacks(&chart.axis, STACKS);
+    let mark = |class: &'static str, value: Value| {
+        (value != Value::Never).then(|| el("i").class(class).style(at(chart.axis.share(value))))
+    };
+    let place = place_in(chart, case, selected);
+    let ring = place.and_then(|place| {
+        let stack = stacks.iter().find(|stack| stack.dots.contains(&place))?;
+        let above = 3.0 + Stack::pitch(&stacks, HIGH - 6.0) * (place - stack.dots.start) as f32;
+        Some(el("i").class("ring").style(format!("{};--above:{:.3}", at(stack.share), above / HIGH)))
+    });
+    let interval = row.figures.and_then(|figures| figures.interval).map(|ends| {
+        let [low, high] = ends.map(|end| chart.axis.share(end));
+        el("i").class("interval").style(format!("{};width:{:.2}%", at(low), 100.0 * (high - low)))
+    });
+    let crosses = row.dots.iter().filter(|dot| row.violated.binary_search(&dot.1).is_ok()).take(CROSSES_MAX);
+    let shown = place.unwrap_or(row.dots.len().saturating_sub(1) / 2);
+    let dots = el("path").attr("d", Stack::path(&stacks, [0.0, WIDE], [HIGH - 3.0, 3.0]));
+    let picture = el("svg")
+        .attr("viewBox", format!("0 0 {WIDE} {HIGH}"))
+        .attr("preserveAspectRatio", "none")
+        .child(dots);
+    listening(div("strip-of-dots"), props, case)
+        .id(strip_id(case))
+        .role("slider")
+        .attr("tabindex", "0")
+        .label(t!("The runs of “{case}”, from the best to the worst. Enter opens one.", case = row.label))
+        .attr("aria-valuemin", "0")
+        .attr("aria-valuemax", row.dots.len().saturating_sub(1))
+        .attr("aria-valuenow", shown)
+        .attr("aria-valuetext", chart.quantity.words(row.dots.get(shown).map_or(Value::Missing, |dot| dot.0)))
+        .child(picture)
+        .child(interval)
+        .child(row.figures.and_then(|figures| mark("median", figures.median)))
+        .child(row.figures.and_then(|figures| mark("p95", figures.p95?)))
+        .children(row.published.iter().map(|(_, us)| mark("published", Value::Is(*us))))
+        .children(crosses.map(|dot| mark("cross", dot.0)))
+        .child(ring)
+}
+
+/// A mouse selects the dot that it points at, and a click opens it. A finger only selects, because it covers many dots.
+fn listening(strip: Element, props: &Props, case: usize) -> Element {
+    let (chart, selected) = (props.chart.clone(), props.selected);
+    let pointing = |is_pressed: bool| {
+        let chart = chart.clone();
+        send(&props.on, move |event: PointerEvent| {
+            let run = nearest(&chart, case, part_of_width(&event) as f32)?;
+            if is_pressed && event.pointer_type() == "mouse" && event.button() == 0 {
+                return Some(message(WhatIfMsg::Watch(run)));
+            }
+            (Some(run) != selected).then(|| message(WhatIfMsg::Select(run)))
+        })
+    };
+    let strip = strip.on_pointer_move(pointing(false)).on_pointer_up(pointing(true));
+    strip.on_key_down(send(&props.on, move |event: KeyboardEvent| {
+        let steps = match event.key().as_str() {
+            "Enter" => 0,
+            "ArrowLeft" | "ArrowDown" => -1,
+            "ArrowRight" | "ArrowUp" => 1,
+            "PageDown" => -10,
+            "PageUp" => 10,
+            "Home" => -isize::MAX,
+            "End" => isize::MAX,
+            _ => return None,
+        };
+        event.prevent_default();
+        let run = beside(&chart, case, selected, steps)?;
+        Some(message(if steps == 0 { WhatIfMsg::Watch(run) } else { WhatIfMsg::Select(run) }))
+    }))
+}

@@ -1,0 +1,294 @@
+//! What if? Plays an [experiment](recraft_script::experiment) in workers, shows its runs as dots, and opens each of them.
+//!
+//! The text of the experiment is the only thing that the user changes. A worker turns it into a form, and all workers
+//! play its runs.
+
+mod chart;
+mod form;
+pub mod model;
+pub mod view;
+
+use std::rc::Rc;
+
+use recraft_script::experiment::export::Format;
+use recraft_script::experiment::{Form, Opened};
+use recraft_script::library::{Entry, experiments};
+use recraft_search::explore::Shard;
+use recraft_sim::run::Run;
+use recraft_words::t;
+use recraft_worker::{Answer, Finding, Request, WhatIf as Ask};
+
+use crate::activity::Opening;
+use crate::browser;
+use crate::features::sharing::model::NewLink;
+use crate::msg::{Dialog, Msg, Pane, WhatIfMsg};
+use crate::page::Page;
+use crate::ui::words::file_part;
+use crate::work::{Job, News};
+
+use model::{Played, Texts};
+
+/// The storage key of the last experiment, so that a reload does not lose it.
+const TEXT_KEY: &str = "recraft-experiment";
+/// How long before its fault an opened run starts, in microseconds.
+const BEFORE_US: u64 = 50_000;
+
+#[derive(Default)]
+pub struct WhatIf {
+    texts: Texts,
+    /// The last experiment that could be read, with its results so far.
+    played: Option<Played>,
+    /// What is wrong with the text, or what has failed.
+    problems: Vec<String>,
+    /// How many texts had errors. A field that shows such a text is made again when this number changes.
+    mistakes: u32,
+    /// What the last button has done, if that cannot be seen.
+    said: &'static str,
+    pane: Pane,
+    as_table: bool,
+    /// `None` until the ready experiments have been loaded.
+    shelf: Option<Vec<Entry>>,
+    /// The run that the experiment was made from.
+    source: Option<Run>,
+    watched: Option<Watched>,
+    /// Reads the text, and then plays it.
+    job: Option<Job>,
+    /// Opens a run, or writes a file.
+    errand: Option<Job>,
+    saves: Option<Format>,
+}
+
+/// A run of the experiment that was opened on the stage.
+struct Watched {
+    /// The visit that it has replaced, and its own.
+    from: u32,
+    visit: u32,
+    /// Its row, its seed and its value.
+    words: String,
+    /// Whether the user has not come back from it yet.
+    is_away: bool,
+}
+
+fn message(msg: WhatIfMsg) -> Msg {
+    Msg::WhatIf(msg)
+}
+
+impl WhatIf {
+    pub fn update(&mut self, msg: WhatIfMsg, page: &mut Page) {
+        if !matches!(msg, WhatIfMsg::Answered(_) | WhatIfMsg::Select(_)) {
+            self.said = "";
+        }
+        match msg {
+            WhatIfMsg::OfRun => self.ask_about_run(page),
+            WhatIfMsg::Open(text) => {
+                (self.source, self.pane, self.played) = (None, Pane::Sentences, None);
+                show(page);
+                self.change(text, page);
+            }
+            WhatIfMsg::Change(text) => self.change(text, page),
+            WhatIfMsg::Undo => {
+                self.texts.undo();
+                self.read(page);
+            }
+            WhatIfMsg::Play => self.read(page),
+            WhatIfMsg::Stop => self.job = None,
+            WhatIfMsg::Answered(sent) => {
+                sent.to(&mut self.job).into_iter().for_each(|news| self.hear(news, page));
+            }
+            WhatIfMsg::Done(sent) => {
+                sent.to(&mut self.errand).into_iter().for_each(|news| self.hear(news, page));
+            }
+            WhatIfMsg::Measure(quantity) => {
+                self.played.iter_mut().for_each(|played| played.measure(quantity));
+            }
+            WhatIfMsg::Select(run) => self.played.iter_mut().for_each(|played| played.selected = Some(run)),
+            WhatIfMsg::Watch(run) => {
+                let Some(played) = &mut self.played else { return };
+                played.selected = Some(run);
+                let ask = Ask::Open { text: played.form.text.clone(), case: run.case, nth: run.nth };
+                self.send(ask, page);
+            }
+            WhatIfMsg::Back => self.go_back(page),
+            WhatIfMsg::Table(as_table) => self.as_table = as_table,
+            WhatIfMsg::Pane(pane) => self.open_pane(pane, page),
+            WhatIfMsg::Fetched(file) => match file {
+                Some(file) => self.shelf = Some(experiments(Entry::read(&file))),
+                None => self.problems = vec![browser::WorkFailure::NotLoaded.words().into()],
+            },
+            WhatIfMsg::Save(format) => self.save(format, page),
+            WhatIfMsg::Link => {
+                let (on, address) = (page.on.clone(), browser::address());
+                NewLink::scenario(self.texts.present()).pack(move |link| {
+                    browser::copy(&format!("{address}#{link}"), move |done| {
+                        on.emit(message(WhatIfMsg::Linked(done)));
+                    });
+                });
+            }
+            WhatIfMsg::Linked(true) => self.said = t!("Copied."),
+            WhatIfMsg::Linked(false) => {
+                self.said = t!("This browser does not allow the page to copy. Save the experiment instead.");
+            }
+        }
+    }
+
+    /// Turns the run on the stage into an experiment, unless that has happened before.
+    fn ask_about_run(&mut self, page: &mut Page) {
+        let history = page.session.history();
+        let mut run = history.run();
+        if self.watched(page).is_some() && !page.activities.has_work(&page.session) {
+            return self.go_back(page);
+        }
+        run.commands.truncate(history.moment().given);
+        show(page);
+        if self.source.as_ref() != Some(&run) || self.played.is_none() {
+            (self.source, self.pane, self.played) = (Some(run.clone()), Pane::Sentences, None);
+            self.start(Ask::FromRun(run), page);
+        }
+    }
+
+    fn change(&mut self, text: String, page: &Page) {
+        self.keep(text, page);
+        self.read(page);
+    }
+
+    /// Makes this the present text. The one before it stays for undo, also that of an earlier visit.
+    fn keep(&mut self, text: String, page: &Page) {
+        if page.embedded.is_none() {
+            self.texts.begin_with(|| browser::recall(TEXT_KEY));
+            browser::remember(TEXT_KEY, Some(&text));
+        }
+        self.texts.put(text);
+    }
+
+    fn read(&mut self, page: &Page) {
+        self.start(Ask::Read { text: self.texts.present().into() }, page);
+    }
+
+    fn start(&mut self, ask: Ask, page: &Page) {
+        self.problems.clear();
+        page.start_job(&mut self.job, &Request::WhatIf(ask), |sent| message(WhatIfMsg::Answered(sent)));
+    }
+
+    fn send(&mut self, ask: Ask, page: &Page) {
+        page.start_job(&mut self.errand, &Request::WhatIf(ask), |sent| message(WhatIfMsg::Done(sent)));
+    }
+
+    fn hear(&mut self, news: News, page: &mut Page) {
+        match news {
+            Ok(Answer::WhatIf(Finding::Form(form))) => self.play(form, page),
+            Ok(Answer::WhatIf(Finding::Dots { dots, .. })) => {
+                if let Some(played) = &mut self.played {
+                    played.add(dots);
+                }
+            }
+            Ok(Answer::WhatIf(Finding::Opened(opened))) => self.watch(opened, page),
+            Ok(Answer::Written(file)) => self.write(self.saves, &file),
+            Ok(Answer::Checked(flaws)) => {
+                self.problems = flaws.iter().map(|flaw| self.texts.problem(flaw)).collect();
+                self.mistakes += 1;
+                if self.played.is_none() {
+                    self.pane = Pane::Text;
+                }
+            }
+            Ok(_) => self.problems = vec![t!("Something went wrong.").into()],
+            Err(failure) => self.problems = vec![failure.words().into()],
+        }
+    }
+
+    fn play(&mut self, form: Form, page: &Page) {
+        self.texts.respell(&form.text);
+        self.keep(form.text.clone(), page);
+        self.start(Ask::Play { text: form.text.clone(), shard: Shard::WHOLE }, page);
+        self.played = Some(Played::new(Rc::new(form), self.played.as_ref(), self.mistakes));
+    }
+
+    fn watch(&mut self, Opened { run, at, problem }: Opened, page: &mut Page) {
+        let Some((played, selected)) =
+            self.played.as_ref().and_then(|played| Some((played, played.selected?)))
+        else {
+            return;
+        };
+        let words = played.words_of(selected);
+        let words = if problem.is_empty() { words } else { format!("{words} ({problem})") };
+        // From one run of the experiment to the next, the way back stays the same.
+        let from = self.watched(page).map_or(page.activities.now().number, |watched| watched.from);
+        let (title, at_us) = (t!("A run of the experiment"), at.at_us.saturating_sub(BEFORE_US));
+        page.open(Opening::Example { title, run: Box::new(run), at_us, selection: None });
+        page.places.open(None);
+        page.places.focus("play");
+        self.watched = Some(Watched { from, visit: page.activities.now().number, words, is_away: true });
+    }
+
+    /// The run of the experiment that is on the stage, if there is one.
+    fn watched(&self, page: &Page) -> Option<&Watched> {
+        self.watched.as_ref().filter(|watched| watched.visit == page.activities.now().number)
+    }
+
+    fn go_back(&mut self, page: &mut Page) {
+        match self.watched(page).filter(|watched| page.activities.kept(watched.from).is_some()) {
+            Some(watched) => page.on.emit(Msg::GoBack(watched.from)),
+            None => show(page),
+        }
+    }
+
+    /// Shows the experiment again when the user comes back from one of its runs, also with the browser's Back button.
+    pub fn follow(&mut self, page: &mut Page) {
+        let (Some(watched), now) = (&mut self.watched, page.activities.now().number) else { return };
+        if std::mem::replace(&mut watched.is_away, now == watched.visit) && now == watched.from {
+            show(page);
+            self.played
+                .iter()
+                .filter_map(|played| played.selected)
+                .for_each(|run| page.places.focus(chart::strip_id(run.case)));
+        }
+    }
+
+    fn open_pane(&mut self, pane: Pane, page: &mut Page) {
+        self.pane = pane;
+        if page.places.dialog != Some(Dialog::WhatIf) {
+            show(page);
+        }
+        page.places.focus(view::SIDE);
+        if pane == Pane::Shelf && self.shelf.is_none() {
+            let on = page.on.clone();
+            browser::fetch(&browser::lessons(), move |file| on.emit(message(WhatIfMsg::Fetched(file))));
+        }
+    }
+
+    /// Without a format, this saves the text of the experiment.
+    fn save(&mut self, format: Option<Format>, page: &Page) {
+        let (Some(format), Some(played)) = (format, &self.played) else {
+            let text = self.texts.present().to_owned();
+            return self.write(None, &text);
+        };
+        self.saves = Some(format);
+        let (design, dots) = (played.form.design.clone(), played.results.dots().cloned().collect());
+        self.send(Ask::Export { design, dots, quantity: played.chart.quantity, format }, page);
+    }
+
+    fn write(&mut self, format: Option<Format>, file: &str) {
+        let (ending, kind) = match format {
+            Some(Format::Csv) => ("csv", "text/csv"),
+            Some(Format::Json) => ("json", "application/json"),
+            Some(Format::Svg) => ("svg", "image/svg+xml"),
+            Some(Format::Table) | None => ("scenario", "text/plain"),
+        };
+        let title: String =
+            self.played.iter().flat_map(|played| played.form.design.title.chars()).take(60).collect();
+        self.said = if browser::save(&format!("recraft-{}.{ending}", file_part(&title)), kind, file) {
+            t!("Saved to your downloads.")
+        } else {
+            t!("This browser does not allow the page to save files.")
+        };
+    }
+}
+
+fn show(page: &mut Page) {
+    page.session.pause();
+    if page.embedded.is_some() {
+        // An embedded lab must not take the keyboard focus from the page around it.
+        page.places.dialog = Some(Dialog::WhatIf);
+    } else {
+        page.places.open(Some(Dialog::WhatIf));
+    }
+}

@@ -1,0 +1,177 @@
+//! The values of an experiment on the page: its texts, its results, and the selected run.
+
+use std::rc::Rc;
+
+use recraft_script::experiment::{Chart, Dot, Form, Quantity, Results, Value};
+use recraft_words::t;
+use recraft_worker::Flaw;
+
+use crate::msg::RunOfCase;
+
+/// How many earlier texts can be brought back.
+const EARLIER_MAX: usize = 100;
+
+/// The present text, and those before it.
+#[derive(Debug, Default)]
+pub struct Texts(Vec<String>);
+
+impl Texts {
+    pub fn present(&self) -> &str {
+        self.0.last().map_or("", String::as_str)
+    }
+
+    pub fn begin_with(&mut self, stored: impl FnOnce() -> Option<String>) {
+        if self.0.is_empty() {
+            self.0.extend(stored());
+        }
+    }
+
+    pub fn put(&mut self, text: String) {
+        if self.present() != text {
+            self.0.push(text);
+            self.0.drain(..self.0.len().saturating_sub(EARLIER_MAX));
+        }
+    }
+
+    /// If the present text differs from this one only in empty space, it is no step for undo.
+    pub fn respell(&mut self, text: &str) {
+        if let Some(present) =
+            self.0.last_mut().filter(|present| present.split_whitespace().eq(text.split_whitespace()))
+        {
+            text.clone_into(present);
+        }
+    }
+
+    pub const fn can_undo(&self) -> bool {
+        self.0.len() > 1
+    }
+
+    pub fn undo(&mut self) {
+        if self.can_undo() {
+            self.0.pop();
+        }
+    }
+
+    /// An error with its line, because the sentences have no numbers of lines.
+    pub fn problem(&self, flaw: &Flaw) -> String {
+        let text = self.present().lines().nth(flaw.line as usize - 1).unwrap_or_default().trim();
+        t!("Line {line}, “{text}”: {what}", line = flaw.line, text, what = flaw.what)
+    }
+}
+
+/// An experiment with its results so far.
+pub struct Played {
+    pub form: Rc<Form>,
+    pub results: Results,
+    pub chart: Rc<Chart>,
+    pub selected: Option<RunOfCase>,
+    /// How many texts had errors before this one.
+    pub mistakes: u32,
+}
+
+impl Played {
+    /// The measure that the user has chosen for the experiment `before` stays, unless the text names another one now.
+    pub fn new(form: Rc<Form>, before: Option<&Self>, mistakes: u32) -> Self {
+        let design = &form.design;
+        let is_same = |before: &&Self| {
+            (before.form.design.quantity, &before.form.design.until) == (design.quantity, &design.until)
+        };
+        let quantity = before.filter(is_same).map_or(design.quantity, |before| before.chart.quantity);
+        let results = Results::new(design);
+        Self {
+            chart: Rc::new(Chart::of(design, &results, quantity)),
+            form,
+            results,
+            selected: None,
+            mistakes,
+        }
+    }
+
+    pub fn add(&mut self, dots: Vec<Dot>) {
+        dots.into_iter().for_each(|dot| self.results.add(dot));
+        if self.results.seeds() != self.chart.seeds {
+            self.measure(self.chart.quantity);
+        }
+    }
+
+    pub fn measure(&mut self, quantity: Quantity) {
+        self.chart = Rc::new(Chart::of(&self.form.design, &self.results, quantity));
+    }
+
+    /// The row, the seed and the value of a run.
+    pub fn words_of(&self, RunOfCase { case, nth }: RunOfCase) -> String {
+        let (design, quantity) = (&self.form.design, self.chart.quantity);
+        let value = match self.results.get(case, nth).and_then(|dot| dot.value(quantity)) {
+            Some(value) => format!("{}: {}", quantity.title(design), quantity.words(value)),
+            None => t!("It did not apply").into(),
+        };
+        t!(
+            "“{case}”, seed {seed}. {value}",
+            case = design.cases[case].label(),
+            seed = design.seed(nth),
+            value
+        )
+    }
+}
+
+/// The place of the selected run among the dots of this row.
+pub fn place_in(chart: &Chart, case: usize, selected: Option<RunOfCase>) -> Option<usize> {
+    let selected = selected.filter(|selected| selected.case == case)?;
+    chart.rows[case].dots.iter().position(|dot| dot.1 == selected.nth)
+}
+
+/// The run of a row that is so many places after the selected one. Without a selection, it is the median.
+pub fn beside(chart: &Chart, case: usize, selected: Option<RunOfCase>, steps: isize) -> Option<RunOfCase> {
+    let dots = &chart.rows[case].dots;
+    let last = dots.len().checked_sub(1)?;
+    let from = place_in(chart, case, selected);
+    let steps = if from.is_none() && steps.abs() <= 1 { 0 } else { steps };
+    Some(RunOfCase { case, nth: dots[from.unwrap_or(last / 2).saturating_add_signed(steps).min(last)].1 })
+}
+
+/// The run of a row whose dot is nearest to this part of the axis.
+pub fn nearest(chart: &Chart, case: usize, share: f32) -> Option<RunOfCase> {
+    let dots = chart.rows[case].dots.iter().filter(|dot| dot.0 != Value::Never);
+    let nearest = dots.min_by_key(|dot| ((chart.axis.share(dot.0) - share).abs() * 1e6) as u32)?;
+    Some(RunOfCase { case, nth: nearest.1 })
+}
+
+#[cfg(test)]
+mod tests {
+    use recraft_script::experiment::{Experiment, Host};
+
+    use super::*;
+
+    #[test]
+    fn keys_and_the_pointer_reach_the_worst_run() {
+        let text = "recraft scenario 1\nnodes 3\nseeds 9\nuntil c1 has a leader\nmeasure time until c1 has a leader within 5s\ncrash the leader of c1\n";
+        let experiment = Experiment::read(text).unwrap();
+        let mut played = Played::new(Rc::new(Form::of(&experiment)), None, 0);
+        played.add(experiment.play_all(&played.form.design, Host::default()).dots().cloned().collect());
+        let (chart, dots) = (&played.chart, &played.chart.rows[0].dots);
+        let median = beside(chart, 0, None, 1);
+        assert_eq!(place_in(chart, 0, median), Some(4));
+        assert_eq!(place_in(chart, 0, beside(chart, 0, median, -1)), Some(3));
+        let worst = RunOfCase { case: 0, nth: dots[8].1 };
+        assert_eq!(
+            (beside(chart, 0, median, isize::MAX), nearest(chart, 0, 1.0)),
+            (Some(worst), Some(worst))
+        );
+        let value = Quantity::TimeUntil.words(dots[8].0);
+        assert_eq!(
+            played.words_of(worst),
+            format!("“all runs”, seed {}. Until c1 has a leader: {value}", worst.nth + 1)
+        );
+    }
+
+    #[test]
+    fn undo_brings_back_the_experiment_of_an_earlier_visit() {
+        let mut texts = Texts::default();
+        texts.begin_with(|| Some("stored".into()));
+        texts.put("new".into());
+        texts.respell("new\n");
+        texts.put("new\n".into());
+        texts.undo();
+        assert_eq!((texts.present(), texts.can_undo()), ("stored", false));
+    }
+}

@@ -1,0 +1,259 @@
+//! The sheet of an experiment: its chart with the verdict, and beside it the sentences, the text or the ready experiments.
+
+use recraft_script::experiment::Quantity;
+use recraft_script::experiment::export::{Format, cells, heading};
+use recraft_script::library::Entry;
+use recraft_words::t;
+use yew::prelude::*;
+
+use crate::browser::{take_choice, text_and_caret};
+use crate::msg::{Msg, Pane, WhatIfMsg};
+use crate::page::Page;
+use crate::ui::element::{Element, button, div, el, fragment, p, span};
+use crate::ui::icon::Icon;
+use crate::ui::memo::memo;
+use crate::ui::press::{icon_button, press, send};
+
+use super::model::{Played, beside};
+use super::{WhatIf, chart, form, message};
+
+/// The id of the part beside the chart.
+pub const SIDE: &str = "what-if-side";
+const TEXT: &str = "what-if-text";
+
+fn action(id: &'static str, name: &'static str, msg: WhatIfMsg, on: &Callback<Msg>) -> Element {
+    button("button").id(id).on_click(press(on, message(msg))).child(name)
+}
+
+pub fn what_if(state: &WhatIf, on: &Callback<Msg>) -> Html {
+    let problems = state.problems.iter().map(|problem| el("p").child(problem));
+    let waiting =
+        || p("empty").child(if state.job.is_some() { t!("Preparing the experiment…") } else { "" });
+    div("what-if")
+        .child(
+            div("findings")
+                .child(div("problems").id("what-if-problems").role("alert").children(problems))
+                .child(state.played.as_ref().map_or_else(waiting, |played| findings(state, played, on))),
+        )
+        .child(side(state, on))
+        .into()
+}
+
+/// The note above the stage while it shows a run of the experiment.
+pub fn watched(state: &WhatIf, page: &Page) -> Option<Element> {
+    let back = button("link").id("what-if-back").on_click(press(&page.on, message(WhatIfMsg::Back)));
+    state.watched(page).map(|watched| {
+        div("mistaken")
+            .id("what-if-run")
+            .role("region")
+            .label(t!("A run of the experiment"))
+            .child(el("p").child(&watched.words))
+            .child(back.child(t!("Back to the experiment")))
+    })
+}
+
+fn findings(state: &WhatIf, played: &Played, on: &Callback<Msg>) -> Element {
+    let (design, chart) = (&played.form.design, &played.chart);
+    let quantities = Quantity::ALL
+        .into_iter()
+        .filter(|&quantity| quantity != Quantity::TimeUntil || !design.until.is_empty());
+    let tab = |quantity: Quantity| {
+        button("button quiet")
+            .id(format!("measure-{}", quantity as usize))
+            .truth("aria-pressed", quantity == chart.quantity)
+            .on_click(press(on, message(WhatIfMsg::Measure(quantity))))
+            .child(quantity.title(design))
+    };
+    let verdict = match (played.results.is_complete(), state.job.is_some()) {
+        (true, _) => chart.verdict.clone(),
+        (false, true) => t!("The runs are being played. A verdict needs all of them.").into(),
+        (false, false) => t!("Stopped. A verdict needs all runs.").into(),
+    };
+    fragment()
+        .child((design.title != t!("What if?")).then(|| el("h3").child(&design.title)))
+        .child(
+            p("finding")
+                .id("what-if-verdict")
+                .role("status")
+                .truth("data-complete", played.results.is_complete())
+                .child(verdict),
+        )
+        .child(div("row measures").role("group").label(t!("What is measured")).children(quantities.map(tab)))
+        .child(if state.as_table {
+            table(played).into()
+        } else {
+            memo(
+                chart::chart,
+                chart::Props { chart: chart.clone(), selected: played.selected, on: on.clone() },
+            )
+        })
+        .child(
+            div("notes")
+                .child(
+                    p("dim small")
+                        .child((!state.as_table).then(|| chart.legend() + " "))
+                        .child(&chart.caption),
+                )
+                .children(design.about.iter().map(|paragraph| el("p").child(paragraph))),
+        )
+        .child(div("below").child(selection(played, on)).child(controls(state, played, on)))
+}
+
+fn table(played: &Played) -> Element {
+    let rows = cells(&played.form.design, &played.chart);
+    let row = |(place, cells): (usize, &Vec<String>)| {
+        el("tr").children(cells.iter().enumerate().map(|(column, cell)| match (place, column) {
+            (0, _) if !cell.is_empty() => el("th").attr("scope", "col").child(cell),
+            (1.., 0) => el("th").attr("scope", "row").child(cell),
+            _ => el("td").child(cell),
+        }))
+    };
+    let caption = heading(&played.form.design, &played.chart);
+    div("wide-table").role("group").label(caption.clone()).attr("tabindex", "0").child(
+        el("table")
+            .class("schemes numbers")
+            .id("what-if-figures")
+            .child(el("caption").child(caption))
+            .child(el("thead").children(rows.iter().enumerate().take(1).map(row)))
+            .child(el("tbody").children(rows.iter().enumerate().skip(1).map(row))),
+    )
+}
+
+/// The selected run, with buttons for a finger.
+fn selection(played: &Played, on: &Callback<Msg>) -> Element {
+    let Some(run) = played.selected else {
+        return div("selection dim").child(t!("Choose a dot to see its run."));
+    };
+    let step = |icon, title: &'static str, steps| {
+        let next = beside(&played.chart, run.case, Some(run), steps).unwrap_or(run);
+        icon_button(icon, title, title).on_click(press(on, message(WhatIfMsg::Select(next))))
+    };
+    div("selection")
+        .child(span("grow").id("what-if-selected").child(played.words_of(run)))
+        .child(step(Icon::Previous, t!("A better run"), -1))
+        .child(step(Icon::Following, t!("A worse run"), 1))
+        .child(action("what-if-watch", t!("Open this run"), WhatIfMsg::Watch(run), on).class("primary"))
+}
+
+fn controls(state: &WhatIf, played: &Played, on: &Callback<Msg>) -> Element {
+    let (done, all) = (played.chart.seeds, played.form.design.seeds);
+    let files = [
+        (None, t!("The experiment")),
+        (Some(Format::Svg), "SVG"),
+        (Some(Format::Csv), "CSV"),
+        (Some(Format::Json), "JSON"),
+    ];
+    let save = send(on, move |event: Event| {
+        Some(message(WhatIfMsg::Save(files.get(take_choice(&event).parse::<usize>().ok()?)?.0)))
+    });
+    let options = files
+        .into_iter()
+        .enumerate()
+        .map(|(place, (_, name))| el("option").value(place.to_string()).child(name));
+    let safety = match played.chart.violations() {
+        0 => span("verdict").child(Icon::Check.draw()).child(t!("All safe")),
+        count => span("verdict violated").child(Icon::Alarm.draw()).child(t!("Violations: {count}", count)),
+    };
+    div("row")
+        .child(
+            el("progress").label(t!("Runs in each row")).attr("max", u64::from(all)).value(done.to_string()),
+        )
+        .child(span("dim small").id("what-if-progress").child(t!(
+            "{done} of {all} runs in each row",
+            done,
+            all
+        )))
+        .child((done > 0).then_some(safety))
+        .child(span("grow small").role("status").child(state.said))
+        .child(
+            action("what-if-table", t!("As a table"), WhatIfMsg::Table(!state.as_table), on)
+                .class("quiet")
+                .truth("aria-pressed", state.as_table),
+        )
+        .child(action("what-if-link", t!("Copy link"), WhatIfMsg::Link, on).class("quiet"))
+        .child(
+            el("select")
+                .class("select")
+                .id("what-if-save")
+                .label(t!("Save…"))
+                .on_change(save)
+                .child(el("option").value("").attr("selected", true).child(t!("Save…")))
+                .children(options),
+        )
+        .child(if state.job.is_some() {
+            action("what-if-play", t!("Stop"), WhatIfMsg::Stop, on)
+        } else {
+            action("what-if-play", t!("Play again"), WhatIfMsg::Play, on)
+        })
+}
+
+fn side(state: &WhatIf, on: &Callback<Msg>) -> Element {
+    let pane = |id, name, pane| {
+        action(id, name, WhatIfMsg::Pane(pane), on).class("quiet").truth("aria-pressed", state.pane == pane)
+    };
+    let undo = icon_button(Icon::Undo, t!("Undo"), t!("Back to the experiment before this one"));
+    let content = match (state.pane, &state.played) {
+        (Pane::Sentences, Some(played)) => memo(
+            form::form,
+            form::Props { form: played.form.clone(), mistakes: played.mistakes, on: on.clone() },
+        ),
+        (Pane::Sentences, None) => Html::default(),
+        (Pane::Text, _) => memo(text, TextProps { text: state.texts.present().to_owned(), on: on.clone() }),
+        (Pane::Shelf, _) => shelf(state.shelf.as_deref(), on).into(),
+    };
+    div("questions")
+        .child(
+            div("row")
+                .child(pane("what-if-sentences", t!("Change"), Pane::Sentences))
+                .child(pane("what-if-edit", t!("As text"), Pane::Text))
+                .child(pane("what-if-shelf", t!("Examples"), Pane::Shelf))
+                .child(span("grow"))
+                .child(
+                    undo.id("what-if-undo")
+                        .attr("disabled", !state.texts.can_undo())
+                        .on_click(press(on, message(WhatIfMsg::Undo))),
+                ),
+        )
+        .child(div("pane-of").id(SIDE).attr("tabindex", "-1").child(content))
+}
+
+#[derive(PartialEq)]
+struct TextProps {
+    text: String,
+    on: Callback<Msg>,
+}
+
+/// It is rendered only when the text changes, so what the user types stays.
+fn text(props: &TextProps) -> Html {
+    let typed = || Some(message(WhatIfMsg::Change(text_and_caret(TEXT)?.0)));
+    let area = el("textarea")
+        .class("input mono")
+        .id(TEXT)
+        .label(t!("The experiment"))
+        .attr("spellcheck", "false")
+        .attr("wrap", "off");
+    fragment()
+        .child(area.value(props.text.clone()).on_change(send(&props.on, move |_: Event| typed())))
+        .child(
+            button("button primary")
+                .id("what-if-apply")
+                .on_click(send(&props.on, move |_: MouseEvent| typed()))
+                .child(t!("Play this")),
+        )
+        .into()
+}
+
+fn shelf(entries: Option<&[Entry]>, on: &Callback<Msg>) -> Element {
+    let Some(entries) = entries else { return p("empty").child(t!("Opening…")) };
+    el("ul").class("suggestions").children(entries.iter().map(|entry| {
+        let about = entry.about();
+        el("li").child(
+            el("button")
+                .id(format!("experiment-{}", entry.name()))
+                .on_click(press(on, message(WhatIfMsg::Open(entry.source().into()))))
+                .child(el("strong").child(entry.title().to_owned()))
+                .child(el("span").child(about.split_inclusive(". ").next().unwrap_or_default().to_owned()))
+                .child(Icon::Forward.draw()),
+        )
+    }))
+}
