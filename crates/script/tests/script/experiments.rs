@@ -3,7 +3,7 @@
 use recraft_history::measure::Meter;
 use recraft_script::experiment::export::{Format, write};
 use recraft_script::experiment::{
-    Chart, Design, Dot, Experiment, Form, Host, Quantity, Results, Value, from_run,
+    Chart, Design, Dot, Experiment, Form, Host, Quantity, Results, Row, Value, from_run,
 };
 use recraft_script::library::EXPERIMENTS;
 use recraft_script::{parse, play};
@@ -186,6 +186,37 @@ fn each_ready_experiment_applies_and_is_safe() {
             "{path}: {chart:?}"
         );
     }
+}
+
+/// The rows of a ready experiment, with a few seeds.
+fn ready(number: usize, seeds: u32, quantity: Option<Quantity>) -> Vec<Row> {
+    let (design, results) = played(EXPERIMENTS[number - 1].1, seeds);
+    Chart::of(&design, &results, quantity.unwrap_or(design.quantity)).rows
+}
+
+#[test]
+fn the_ready_experiments_show_what_they_say() {
+    let medians = |number, seeds, quantity| -> Vec<u64> {
+        let median =
+            |row: &Row| if let Value::Is(amount) = row.figures.unwrap().median { amount } else { u64::MAX };
+        ready(number, seeds, quantity).iter().map(median).collect()
+    };
+    let election = medians(1, 9, None);
+    assert!(election[0] > 5 * election[6] && election[3].abs_diff(171_000) < 40_000, "{election:?}");
+    let split = medians(2, 7, None);
+    assert!(2 * split[1] < split[0] && split[0] < split[2], "{split:?}");
+    assert!(split[6] == split[0] && split[8] > 2 * split[2], "{split:?}");
+    let merge = medians(3, 3, None);
+    assert!(merge[0] < merge[8] && merge[8] < merge[9], "{merge:?}");
+    let never: Vec<bool> = ready(4, 8, None).iter().map(|row| row.never > 0).collect();
+    assert_eq!(never, [false, false, false, false, true].repeat(2));
+    let switch = medians(5, 5, None);
+    assert!(switch[0] < 4 && switch[1] > 10 && switch[3] > 10 && switch[5] == 0, "{switch:?}");
+    let (gap, leaderless) = (medians(6, 20, None), medians(6, 20, Some(Quantity::WithoutLeader)));
+    assert!(3 * leaderless[0] < 2 * leaderless[2] && 5 * gap[0] > 4 * gap[2], "{gap:?} {leaderless:?}");
+    let disk = medians(7, 5, None);
+    assert!(disk[3] < disk[2] && disk[4] > 5 * disk[2], "{disk:?}");
+    assert_eq!(ready(8, 100, None).iter().map(|row| row.never).collect::<Vec<_>>(), [74, 23]);
 }
 
 fn converted(recording: &str) -> String {
