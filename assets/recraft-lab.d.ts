@@ -168,6 +168,7 @@ export interface LabAttributes {
   controls?: string;
   size?: "small" | "medium" | "large" | "fill";
   theme?: "light" | "dark" | "contrast" | "system";
+  layout?: "ring" | "logs";
   lang?: string;
   start?: "view" | "press";
   autoplay?: Flag;

@@ -13,7 +13,7 @@
   if (typeof document === "undefined") return;
   const VERSION = 1;
   const own = /** @type {HTMLScriptElement} */ (document.currentScript)?.src || "";
-  const OPTIONS = ["controls", "size", "start", "autoplay", "preset", "seed", "speed", "play", "load", "lesson", "lang"];
+  const OPTIONS = ["controls", "size", "start", "autoplay", "preset", "seed", "speed", "play", "load", "lesson", "lang", "layout"];
   // These attributes are on without a value. `false` turns them off, because frameworks such as React write it.
   const FLAGS = ["autoplay", "play", "sandbox"];
   const WATCHED = ["src", "scenario", "code", "href", "trace", "at", "link", "theme", "sandbox", "title", ...OPTIONS];

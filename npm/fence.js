@@ -1,5 +1,5 @@
 // A fenced block with the language `recraft` becomes a figure, as it does in mdBook: ```recraft size=small at=300ms
-const OPTIONS = ["size", "controls", "theme", "start", "autoplay", "speed", "play", "at", "title", "lang"];
+const OPTIONS = ["size", "controls", "theme", "layout", "start", "autoplay", "speed", "play", "at", "title", "lang"];
 
 /**
  * The attributes of the figure for a fenced block, or `null` if it is another block. With the option `text`, it stays text.

@@ -26,6 +26,7 @@ mod views;
 
 use std::cell::Cell;
 
+use recraft_history::lesson::Layout;
 use recraft_sim::command::Command;
 use yew::prelude::*;
 
@@ -33,6 +34,7 @@ use crate::browser::{self, FocusKeeper, Listener};
 use crate::features::comparison::Comparison;
 use crate::features::editor::Editor;
 use crate::features::explorer::Explorer;
+use crate::features::hall::hands::Hands;
 use crate::features::legend::Legend;
 use crate::features::lessons::Lessons;
 use crate::features::log_reader::LogReader;
@@ -41,10 +43,11 @@ use crate::features::rules::RuleBook;
 use crate::features::sharing::Sharing;
 use crate::features::space_time::Canvas;
 use crate::features::stage::{Change, Stage};
+use crate::features::start_logs::StartLogs;
 use crate::features::tasks::hand_in::HandIn;
 use crate::features::timeline::Scrubbing;
 use crate::features::tour::Tour;
-use crate::msg::{Dialog, Msg, SharingMsg, Tab};
+use crate::msg::{Dialog, Msg, SharingMsg, StageMsg, Tab};
 use crate::page::Page;
 use crate::page::device::Width;
 use crate::page::opening::FORWARD;
@@ -77,6 +80,8 @@ pub struct App {
     comparison: Comparison,
     sharing: Sharing,
     tour: Tour,
+    start_logs: StartLogs,
+    hands: Hands,
     legend: Legend,
     reader: LogReader,
     embedding: Embedding,
@@ -150,6 +155,7 @@ impl App {
         self.scroll_to_result();
         self.reader.scroll(&self.page);
         self.page.places.move_focus(rendering);
+        self.start_logs.select_text();
         self.focus.iter().for_each(FocusKeeper::keep);
     }
 
@@ -180,6 +186,7 @@ impl App {
                 Change::Run => {}
             },
             Msg::CutHere => self.stage.cut_here(page),
+            Msg::Stage(StageMsg::Cell(right, down)) => self.stage.select_cell((right, down), page),
             Msg::Stage(look) => return self.stage.look_at(look, page),
             Msg::Narrate => return page.narrator.speak(&page.on),
             Msg::Act(Action::OpenOwnRun) => self.go_to_own_run(),
@@ -195,11 +202,7 @@ impl App {
                 self.stage.measure();
                 self.diagram.measure();
             }
-            Msg::Print(prints) => {
-                page.device.prints = prints;
-                // The browser prints without waiting for the next frame.
-                self.draw(0.0);
-            }
+            Msg::Print(prints) => self.print(prints),
             Msg::Start { preset, seed } => page.start(preset, seed),
             Msg::SaveDiagram => self.diagram.save(page),
             Msg::Show(tab) => page.places.show(tab),
@@ -215,11 +218,7 @@ impl App {
             Msg::Explorer(msg) => self.explorer.update(msg, page),
             Msg::Rules(msg) => self.rules.update(msg, page),
             Msg::Comparison(msg) => self.comparison.update(msg, page),
-            Msg::OpenScenario(name) => {
-                if page.open_library(&name) && page.session.has_lesson() {
-                    page.places.focus(FORWARD);
-                }
-            }
+            Msg::OpenScenario(name) => self.open_scenario(&name),
             Msg::Editor(msg) => self.editor.update(msg, page),
             Msg::HandIn(msg) => self.hand_in.update(msg, page),
             Msg::Marks(msg) => self.marks.update(msg, page, &self.lessons),
@@ -227,6 +226,9 @@ impl App {
             Msg::Log(msg) => self.reader.update(msg, page, &self.stage),
             Msg::Present(presenting) => self.present(presenting),
             Msg::Tour(msg) => self.tour.update(msg, page),
+            Msg::OtherLayout => page.choose_layout(page.layout() == Layout::Ring),
+            Msg::StartLogs(msg) => self.start_logs.update(msg, page),
+            Msg::Hands(answer, hands) => self.hands.raise(page.session.lesson().as_ref(), answer, hands),
             Msg::Legend => self.legend.toggle(page),
             Msg::GoBack(number) => self.go_back(number),
             Msg::Entry(entry) => self.go_to_entry(&entry),
@@ -260,6 +262,18 @@ impl App {
         // Nearly everything that a message changes can be seen on the stage.
         self.page.frames.request();
         true
+    }
+
+    fn print(&mut self, prints: bool) {
+        self.page.device.prints = prints;
+        // The browser prints without waiting for the next frame.
+        self.draw(0.0);
+    }
+
+    fn open_scenario(&mut self, name: &str) {
+        if self.page.open_library(name) && self.page.session.has_lesson() {
+            self.page.places.focus(FORWARD);
+        }
     }
 
     /// Closes the notice, and stops whatever it was about.

@@ -15,7 +15,7 @@ use crate::work::Sent;
 pub use crate::activity::StartAt;
 pub use features::{
     ComparisonMsg, DiagramMsg, EditorMsg, ExplorerMsg, HandInMsg, LessonsMsg, Linked, LogMsg, MarksMsg,
-    RulesMsg, SharingMsg, Sheet, StageMsg, TourMsg, Waits,
+    RulesMsg, SharingMsg, Sheet, StageMsg, StartLogsMsg, TourMsg, Waits,
 };
 pub use places::{Dialog, Tab};
 
@@ -70,6 +70,11 @@ pub enum Msg {
     Tour(TourMsg),
     /// Open or close the legend.
     Legend,
+    /// Turn the rings into the board, or back.
+    OtherLayout,
+    StartLogs(StartLogsMsg),
+    /// The room has raised so many hands for the answer at this place.
+    Hands(usize, u32),
     /// Open the library scenario with this name.
     OpenScenario(String),
     /// Bring back the visit with this number.

@@ -7,11 +7,13 @@
 pub mod browser_tab;
 pub mod device;
 pub mod embed;
+mod layout;
 pub mod library;
 pub mod narrator;
 pub mod opening;
 pub mod places;
 
+use recraft_history::lesson::Layout;
 use recraft_worker::{Flaw, Request};
 use yew::prelude::*;
 
@@ -39,6 +41,8 @@ pub struct Page {
     has_opened: bool,
     /// Whether the page waits for the run that its address asks for. Until then, it shows no other run.
     pub awaits_run: bool,
+    /// The beat of a lesson that the address asks for, until the lesson is open.
+    pub awaits_beat: Option<usize>,
     pub places: Places,
     pub device: Device,
     /// The options of the lab inside another page.
@@ -66,6 +70,7 @@ impl Page {
             tab: None,
             has_opened: false,
             awaits_run: false,
+            awaits_beat: None,
             places,
             device: Device::new(&on),
             embedded,
@@ -97,7 +102,7 @@ impl Page {
     /// Carries out an action of the user on what is on the stage: the log, or else the run. If it fails, a notice
     /// says why.
     pub fn act(&mut self, action: Action) {
-        let is_run = self.log().is_none();
+        let (is_run, layout) = (self.log().is_none(), self.layout());
         let selects = is_run && matches!(action, Action::Select(Some(_)) | Action::Edit(Some(_)));
         self.has_travelled |= is_run && matches!(action, Action::NextEvent | Action::Travel(_));
         let side = self.session.side_road_of(&action).and_then(|name| library::scenario(&name));
@@ -108,6 +113,7 @@ impl Page {
         }
         self.pass_on_complaint();
         if closes {
+            self.choose_layout(layout != Layout::Ring);
             self.rename_address();
             self.offer_own_run();
         }

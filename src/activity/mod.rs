@@ -13,6 +13,7 @@ mod stored;
 mod tests;
 mod way_back;
 
+use recraft_history::lesson::Layout;
 use recraft_share::hand_in::Practised;
 use recraft_worker::PlayedScenario;
 
@@ -142,6 +143,16 @@ impl Activity {
     /// Whether the stage shows the terms of all nodes and entries.
     pub fn needs_terms(&self, session: &Session) -> bool {
         self.question().is_some() || session.needs_terms()
+    }
+
+    /// The layout that its author has chosen for the present moment.
+    pub fn layout(&self, session: &Session) -> Layout {
+        match (session.lesson(), self) {
+            (Some(card), _) => card.lesson.script.layout_at(card.place),
+            (None, Self::Written(written)) => written.played.script.layout,
+            _ if session.starts_with_leader() => Layout::Logs,
+            _ => Layout::Ring,
+        }
     }
 
     /// Whether a practice question is open. Then the page must not say what follows from the state of the nodes.

@@ -10,7 +10,9 @@ use crate::features::marks::view::marks;
 use crate::features::scenarios;
 use crate::features::search::{self, Search};
 use crate::features::settings::view as settings;
+use crate::features::sharing::qr::whole_screen;
 use crate::features::sharing::view::share;
+use crate::features::sharing::worksheet::worksheet;
 use crate::features::tasks::hand_in::hand_in;
 use crate::msg::Dialog;
 use crate::ui::dialog::dialog;
@@ -46,6 +48,8 @@ impl App {
             Dialog::HandIn => hand_in(&self.hand_in, on),
             Dialog::Marks => marks(&self.marks, on),
             Dialog::Share => share(&self.sharing.form, on),
+            Dialog::Code => whole_screen(&self.sharing.form, &self.page),
+            Dialog::Worksheet => worksheet(&self.sharing.form, &self.page),
             Dialog::Library => memo(scenarios::list, on.clone()),
         };
         dialog(open.title(), on, body)

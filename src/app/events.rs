@@ -29,6 +29,8 @@ impl App {
         let page = &mut self.page;
         if event == Event::Opened {
             self.stage.begin_again();
+            self.start_logs.close();
+            self.hands = Default::default();
             self.reader.begin_again(page);
         }
         self.hand_in.hear(event, page);

@@ -3,6 +3,7 @@
 
 use crate::browser;
 use crate::features::sharing::Outcome;
+use crate::features::stage::Preview;
 use crate::msg::{Dialog, Tab};
 use crate::page::device::Width;
 use crate::session::{Editor, Selection};
@@ -30,6 +31,9 @@ impl App {
         self.follow_link();
         self.hear_events();
         self.follow_dialog();
+        let draft = self.start_logs.draft();
+        self.stage.preview =
+            draft.map(|draft| Preview { world: draft.world.clone(), crowning: draft.crowning() });
         if self.page.log().is_some() {
             return self.refresh_log();
         }
@@ -76,7 +80,7 @@ impl App {
         }
         self.sharing.stop_recording(&mut self.page);
         match dialog {
-            Some(Dialog::Share) => self.sharing.begin(&mut self.page),
+            Some(Dialog::Share | Dialog::Code | Dialog::Worksheet) => self.sharing.begin(&mut self.page),
             Some(Dialog::Course | Dialog::Search) => self.lessons.fetch(&self.page),
             Some(Dialog::HandIn) => self.hand_in.open(&self.page, self.lessons.practice.work()),
             Some(Dialog::Marks) => self.marks.mark(&self.page, &self.lessons),

@@ -2,12 +2,14 @@
 //! the list of `crate::features::help`.
 
 use recraft_history::Stop;
+use recraft_history::lesson::Layout;
 use recraft_protocol::types::NodeId;
 
 use crate::app::App;
 use crate::browser::{KeyPress, focus};
+use crate::features::hall::bar::{WRITE, follow_remote};
 use crate::features::outline::view::first_stop;
-use crate::msg::{Dialog, StageMsg, Tab, TourMsg};
+use crate::msg::{Dialog, StageMsg, StartLogsMsg, TourMsg};
 use crate::page::device::Device;
 use crate::session::{Action, Selection, Travel, acts};
 
@@ -23,27 +25,36 @@ pub fn is_ours(press: &KeyPress) -> bool {
         key => {
             let mut letters = key.chars().map(|letter| letter.to_ascii_lowercase());
             let (Some(letter), None) = (letters.next(), letters.next()) else { return false };
-            "123456789abcefklnoprvwx".contains(letter) || acts::keys().any(|(own, _)| own == letter)
+            "123456789abcefklnopqrsvwx".contains(letter) || acts::keys().any(|(own, _)| own == letter)
         }
     }
 }
 
 /// Whether a key also works while a log is on the stage.
 fn is_for_logs(key: &str) -> bool {
-    let keys = "o| |arrowleft|,|home|end|arrowright|.|n|+|=|-|−|escape|search|?|f";
+    let keys = "o| |arrowleft|,|home|end|arrowright|.|n|+|=|-|−|escape|search|?|f|l";
     keys.split('|').any(|own| own == key)
 }
 
 impl App {
     pub fn press(&mut self, press: &KeyPress) {
         let key = press.key.to_ascii_lowercase();
-        if self.page.places.dialog.is_some() && !matches!(key.as_str(), "escape" | "?" | "search") {
-            return;
+        match (self.page.places.dialog, key.as_str()) {
+            (Some(Dialog::Code), "q") => return self.page.places.open(None),
+            (Some(_), "escape" | "?" | "search") => {}
+            (None, "escape") if self.start_logs.draft().is_some() => {
+                return self.start_logs.update(StartLogsMsg::Close, &mut self.page);
+            }
+            (None, _) if self.start_logs.draft().is_none() => {}
+            _ => return,
         }
         if self.page.places.dialog.is_none() && self.press_in_lesson(&key) {
             return;
         }
         if self.page.log().is_some() && !is_for_logs(&key) {
+            return;
+        }
+        if self.page.places.presenting && follow_remote(&key) {
             return;
         }
         let speed = self.page.playback().speed;
@@ -77,10 +88,9 @@ impl App {
                 }
             }
             "p" => self.present(!self.page.places.presenting),
-            "l" => {
-                self.page.places.show(Tab::Logs);
-                self.page.places.focus("panel");
-            }
+            "l" => self.page.choose_layout(self.page.layout() == Layout::Ring),
+            "q" if self.page.embedded.is_none() => self.page.places.open(Some(Dialog::Code)),
+            "s" if self.page.embedded.is_none() => self.start_logs.update(StartLogsMsg::Open, &mut self.page),
             "w" => self.go_to_key_field(),
             "k" if self.page.embedded.is_none() => self.legend.toggle(&mut self.page),
             "f" => {
@@ -137,7 +147,7 @@ impl App {
     }
 
     fn go_to_key_field(&mut self) {
-        if !focus("key") {
+        if !focus(WRITE) && !focus("key") {
             self.page.act(Action::Select(None));
             self.page.places.more = true;
             self.page.places.focus("key");

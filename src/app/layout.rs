@@ -1,11 +1,13 @@
 //! The layout of the page: which components it has, and where.
 
+use recraft_history::lesson::Layout;
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::app::embedding::bar::embed_bar;
 use crate::features::events::{self, Events};
 use crate::features::explorer::view as explorer;
+use crate::features::hall::bar as hall;
 use crate::features::inspector::cards::Inspected;
 use crate::features::inspector::view as inspector;
 use crate::features::introductions;
@@ -19,6 +21,8 @@ use crate::features::practice::view::below;
 use crate::features::rules::view as rules;
 use crate::features::settings::view as settings;
 use crate::features::stage::view::{draws_from, stage};
+use crate::features::start_logs::model::Draft;
+use crate::features::start_logs::view as start_logs;
 use crate::features::tasks::card::task;
 use crate::features::tasks::tools::{all_tools, tools};
 use crate::features::timeline::branches::later_note;
@@ -44,6 +48,9 @@ impl App {
         if let Some(options) = &self.page.embedded {
             return self.embedded_page(options);
         }
+        if let Some(draft) = self.start_logs.draft() {
+            return self.editor_of_logs(draft);
+        }
         let width = self.page.device.width();
         let below = width == Width::Narrow || self.page.places.presenting;
         let (teaches, tasks) = (self.panels.lesson.is_some(), self.panels.task.is_some());
@@ -53,6 +60,7 @@ impl App {
             .child((!teaches).then(|| self.now()))
             .child(div("stage-area").child(self.stage()).child(floats.then(|| self.side(width, below))))
             .child(below.then(|| self.lesson()))
+            .child((self.page.places.presenting && !tasks).then(|| hall::bar(&self.page)))
             .child((floats || tasks).then(|| {
                 // Beside a task, there is always a panel.
                 let more = (floats || width == Width::Narrow).then_some(self.page.places.more);
@@ -84,6 +92,18 @@ impl App {
             )
             .child(self.dialog())
             .into()
+    }
+
+    /// The page while the user types logs: only the board and their text.
+    fn editor_of_logs(&self, draft: &Draft) -> Html {
+        let work =
+            div("work").child(div("stage-area").child(stage(&self.stage, &self.page, Html::default())));
+        let page = div("app calm")
+            .class_if("presenting", self.page.places.presenting)
+            .attr("inert", self.page.places.dialog.is_some())
+            .child(memo(header::header, self.header_props()))
+            .child(el("main").class("main").child(work).child(start_logs::panel(draft, &self.page.on)));
+        fragment().child(page).child(self.dialog()).into()
     }
 
     /// The column beside the stage: the lesson, the legend and the inspector.
@@ -198,6 +218,7 @@ impl App {
             presenting: self.page.places.presenting,
             kept: self.page.activities.own_run().is_some(),
             way_back: self.page.activities.came_from(),
+            hands: self.page.places.presenting.then_some(&self.hands),
         };
         let stairs = |card| {
             let stairs =
@@ -279,6 +300,7 @@ impl App {
                     || (self.page.log().is_some() && self.page.embedded.is_none())
                     || self.page.embedded.as_ref().is_some_and(|options| !options.bare),
                 lab: self.link_in_row(),
+                logs: self.page.layout() != Layout::Ring,
                 open: self.shows_views(self.page.device.width()).then_some(self.page.places.tab),
                 timeline: panels.timeline.clone(),
                 theme: self.page.device.palette(),

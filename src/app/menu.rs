@@ -10,7 +10,7 @@ use crate::features::introductions;
 use crate::features::timeline::model::Timeline;
 use crate::features::timeline::transport::speed_menu;
 use crate::features::timeline::travel::{menu as go_to, redoing, undoing};
-use crate::msg::{Dialog, Msg, TourMsg};
+use crate::msg::{Dialog, Msg, StartLogsMsg, TourMsg};
 use crate::session::{Action, Playback};
 use crate::ui::element::{Element, button, div, el, section, span};
 use crate::ui::icon::Icon;
@@ -33,6 +33,9 @@ pub fn menu(
         ("menu-trace", Icon::Legend, t!("Open a Raft log…"), "", open(Dialog::Trace)),
         ("menu-panels", Icon::Compare, panels, "V", choose(Msg::Panels(!header.panels))),
         ("menu-library", Icon::NodeLog, t!("Scenarios…"), "", open(Dialog::Library)),
+        ("menu-logs", Icon::Pen, t!("Start from logs…"), "S", Msg::StartLogs(StartLogsMsg::Open)),
+        ("menu-code", Icon::Code, t!("QR code of this moment"), "Q", open(Dialog::Code)),
+        ("menu-print", Icon::Print, t!("Print a worksheet…"), "", open(Dialog::Worksheet)),
         ("menu-share", Icon::Share, t!("Share…"), "", open(Dialog::Share)),
         ("menu-present", Icon::Whole, t!("Present"), "P", choose(Msg::Present(true))),
         (
@@ -46,7 +49,7 @@ pub fn menu(
         ("menu-help", Icon::Help, t!("Help and shortcuts"), "?", open(Dialog::Help)),
     ];
     // These are about the run.
-    let of_run = ["menu-panels", "menu-share", "menu-present"];
+    let of_run = ["menu-panels", "menu-share", "menu-present", "menu-logs", "menu-code", "menu-print"];
     let find_and_show = entries
         .into_iter()
         .filter(|(id, ..)| !header.log || !of_run.contains(id))

@@ -15,14 +15,14 @@ use crate::features::offers::model::running;
 use crate::features::search::Entry;
 use crate::features::settings::model::extensions;
 use crate::features::settings::view::{extension_id, mistake_id};
-use crate::msg::{Dialog, LessonsMsg, Msg, RulesMsg, Tab};
+use crate::msg::{Dialog, LessonsMsg, Msg, RulesMsg, StartLogsMsg, Tab};
 use crate::page::library::scenarios;
 use crate::session::acts::{Act, client};
 use crate::session::preset::title;
 use crate::session::{Action, Preset, Selection, Travel};
 
 /// The dialogs that the search offers, in this order.
-const DIALOGS: [Dialog; 9] = [
+const DIALOGS: [Dialog; 11] = [
     Dialog::Trace,
     Dialog::Course,
     Dialog::Writing,
@@ -30,6 +30,8 @@ const DIALOGS: [Dialog; 9] = [
     Dialog::Mistakes,
     Dialog::Library,
     Dialog::Share,
+    Dialog::Code,
+    Dialog::Worksheet,
     Dialog::Marks,
     Dialog::Help,
 ];
@@ -41,10 +43,18 @@ impl App {
         let mut entries = self.actions();
         let terms = t!("Show or hide all terms on the stage");
         entries.push(named(terms, t!("View"), Msg::Stage(crate::msg::StageMsg::Terms)));
+        entries.push(Entry {
+            about: t!("Turns the ring into the board, with a row for each log, or back.").into(),
+            ..named(t!("Logs"), t!("View"), Msg::OtherLayout)
+        });
+        entries.push(Entry {
+            about: t!("Start with the logs of your slide: type or paste them, and choose a leader.").into(),
+            ..named(t!("Start from logs…"), t!("New run"), Msg::StartLogs(StartLogsMsg::Open))
+        });
         entries.extend(Tab::ALL.iter().skip(1).map(|&tab| named(tab.name(), t!("View"), Msg::Show(tab))));
         // A log has its own link.
-        let dialogs =
-            DIALOGS.into_iter().filter(|&dialog| dialog != Dialog::Share || self.page.log().is_none());
+        let is_of_run = |dialog| matches!(dialog, Dialog::Share | Dialog::Code | Dialog::Worksheet);
+        let dialogs = DIALOGS.into_iter().filter(|&dialog| !is_of_run(dialog) || self.page.log().is_none());
         entries.extend(dialogs.map(|dialog| named(dialog.title(), t!("Page"), Msg::Open(Some(dialog)))));
         entries.extend(self.page.activities.runs().map(|kept| Entry {
             title: kept.run.title().into(),

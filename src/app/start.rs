@@ -47,6 +47,7 @@ pub fn app(on: &Callback<Msg>) -> App {
     let embedding = embedded.as_ref().map(|options| Embedding::new(options, on)).unwrap_or_default();
     let places = Places::new(start.panels, start.present, tour::was_shown());
     let mut page = Page::new(session, places, embedded, on.clone());
+    (page.places.logs, page.awaits_beat) = (start.logs, start.step.map(|step| step - 1));
     let panels = Panels::of(&mut page.session, &page.activities, Tab::Inspector);
     let stored = if page.embedded.is_none() { page.join_tab() } else { None };
     page.awaits_run = stored.is_some()
@@ -76,6 +77,8 @@ pub fn app(on: &Callback<Msg>) -> App {
         comparison: Default::default(),
         sharing: Sharing::new(on, plays_on && stored.is_none()),
         tour: Default::default(),
+        start_logs: Default::default(),
+        hands: Default::default(),
         legend: Default::default(),
         reader: Default::default(),
         embedding,
@@ -93,6 +96,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         Some(visit) => {
             // The address has had its effect before the reload. Its clients must not make a second run.
             app.page.session = app.page.session.blank();
+            app.page.awaits_beat = None;
             app.go_back(visit);
             app.refresh();
         }
@@ -162,6 +166,7 @@ impl App {
     fn open_scenario_of(&mut self, start: &Start) {
         let Some(name) = &start.story else { return };
         if self.page.open_library(name) {
+            self.page.places.logs = start.logs;
             if self.page.embedded.is_some() && start.play {
                 self.page.session.pass_captions();
             }

@@ -11,10 +11,9 @@ use crate::features::charts::model::Charts;
 use crate::features::checks::model::{Verdict, verdicts};
 use crate::features::data::model::Data;
 use crate::features::lineage::model::Lineage;
-use crate::features::logs::model::Logs;
 use crate::features::quorums::model::Quorums;
 use crate::features::space_time::model::SpaceTime;
-use crate::features::{ViewProps, charts, checks, comparison, data, lineage, logs, quorums, space_time};
+use crate::features::{ViewProps, charts, checks, comparison, data, lineage, quorums, space_time};
 use crate::msg::{ComparisonMsg, Msg, Tab};
 use crate::session::Session;
 use crate::ui::element::{button, div};
@@ -30,7 +29,6 @@ pub enum View {
     None,
     /// The text beside the space-time diagram.
     SpaceTime(Rc<SpaceTime>),
-    Logs(Rc<Logs>),
     /// The graph of the clusters.
     Lineage(Rc<Lineage>),
     Quorums(Rc<Quorums>),
@@ -44,7 +42,6 @@ impl View {
         match tab {
             Tab::Inspector | Tab::Events | Tab::Explore | Tab::Rules => Self::None,
             Tab::SpaceTime => Self::SpaceTime(Rc::new(SpaceTime::of(session))),
-            Tab::Logs => Self::Logs(Rc::new(Logs::of(session))),
             Tab::Lineage => Self::Lineage(Rc::new(Lineage::of(session))),
             Tab::Quorums => Self::Quorums(Rc::new(Quorums::of(session))),
             Tab::Data => Self::Data(Rc::new(Data::of(session))),
@@ -68,7 +65,6 @@ impl App {
                     space_time::view::Props { canvas, told, over, selection, on },
                 )
             }
-            View::Logs(logs) => self.memo_view(logs::view::logs, logs),
             View::Lineage(lineage) => self.memo_view(lineage::view::lineage, lineage),
             View::Quorums(quorums) => self.memo_view(quorums::view::quorums, quorums),
             View::Data(data) => self.memo_view(data::view::data, data),

@@ -88,6 +88,45 @@ pub fn value_of(event: &Event) -> String {
     value.and_then(|value| value.as_string()).unwrap_or_default()
 }
 
+/// What is in the field with this id.
+pub fn text_of_field(id: &str) -> Option<String> {
+    Reflect::get(element::<Element>(id)?.as_ref(), &"value".into()).ok()?.as_string()
+}
+
+/// The buttons inside the element with this id, and the place of the one that has the keyboard focus.
+fn buttons_in(id: &str) -> Option<(Vec<HtmlElement>, Option<usize>)> {
+    let all = element::<Element>(id)?.query_selector_all("button").ok()?;
+    let buttons: Vec<HtmlElement> =
+        (0..all.length()).filter_map(|nth| all.item(nth)?.dyn_into().ok()).collect();
+    let focused = document()?.active_element();
+    let place = buttons.iter().position(|button| focused.as_ref() == Some(button));
+    Some((buttons, place))
+}
+
+/// Moves the keyboard focus to the next or previous button inside this element, in a circle. Returns whether there is one.
+pub fn focus_next_button(id: &str, onward: bool) -> bool {
+    let Some((buttons, place)) = buttons_in(id).filter(|(buttons, _)| !buttons.is_empty()) else {
+        return false;
+    };
+    let next = place.map_or(0, |place| place + if onward { 1 } else { buttons.len() - 1 });
+    buttons[next % buttons.len()].focus().is_ok()
+}
+
+/// Returns whether a button inside this element has the keyboard focus.
+pub fn press_focused_button(id: &str) -> bool {
+    let Some((mut buttons, Some(place))) = buttons_in(id) else { return false };
+    let button = buttons.swap_remove(place);
+    // The click sends a message, and the page is still handling the key.
+    Timeout::new(0, move || button.click()).forget();
+    true
+}
+
+/// Opens the browser's dialog for printing.
+pub fn print() {
+    // If the browser refuses, its own menu still prints.
+    _ = web_sys::window().map(|window| window.print());
+}
+
 /// The id of the element that has the keyboard focus.
 pub fn focused_id() -> Option<String> {
     document()?.active_element().map(|element| element.id())

@@ -27,7 +27,7 @@ const HUE: u16 = 250;
 const SIZE: f32 = 44.0;
 
 /// The keys of the page, with the most important ones first. The table of acts has the others.
-fn keys() -> [(&'static [&'static str], &'static str); 25] {
+fn keys() -> [(&'static [&'static str], &'static str); 29] {
     [
         (&["Space"], t!("Play or pause")),
         (&["→", "."], t!("Step to the next event")),
@@ -59,7 +59,14 @@ fn keys() -> [(&'static [&'static str], &'static str); 25] {
         (&["O"], t!("Go to the outline: clusters, nodes and messages as a list")),
         (&["[", "]"], t!("Go to the previous or next event of the selected item")),
         (&["E"], t!("Show or hide all terms on the stage")),
-        (&["L"], t!("Show the logs")),
+        (&["L"], t!("Show the logs as rows, or the ring again")),
+        (&["⇧ ← ↑ ↓ →"], t!("When the stage has the focus: select the next entry in the rows")),
+        (&["S"], t!("Start from logs that you type or paste")),
+        (&["Q"], t!("Show a QR code of this moment")),
+        (
+            &["Page ↓", "Page ↑", "B"],
+            t!("In the presenter view of a run: go along the bar, and press its button"),
+        ),
         (&["K"], t!("Open the legend: what the symbols on the stage mean")),
         (&["V"], t!("Show or hide all panels")),
         (&["Ctrl K"], t!("Search for any action, view, scenario or lesson")),

@@ -192,6 +192,8 @@ pub enum LogMsg {
 
 #[derive(Clone, Debug)]
 pub enum SharingMsg {
+    /// Open the scenario with this text, and play it.
+    Play(String),
     /// Whether the link shows the run from its beginning.
     FromTheBeginning(bool),
     /// The text of the link with this number.
@@ -253,6 +255,18 @@ pub enum DiagramMsg {
     Wheel(f64, f64, f64),
 }
 
+/// A message for the editor of logs to start from.
+#[derive(Clone, Debug, PartialEq)]
+pub enum StartLogsMsg {
+    Open,
+    Close,
+    Type(String),
+    /// Make this node the leader, or take its crown away.
+    Crown(recraft_protocol::types::NodeId),
+    Term(recraft_protocol::types::Term),
+    Play,
+}
+
 /// A change of the visible part of the stage. It does not change the run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum StageMsg {
@@ -271,6 +285,8 @@ pub enum StageMsg {
     ForgetLine,
     /// Show the terms of all nodes and entries, or only those that are needed.
     Terms,
+    /// On the board: select the entry that is so many columns to the right, and so many rows down.
+    Cell(i8, i8),
     /// Let the nodes show this key, or stop showing it.
     Key(String),
     /// Save the waiting times as a picture.

@@ -38,8 +38,6 @@ tabs! {
     Events "events" 2,
     /// The space-time diagram: which node sent which message, and when.
     SpaceTime "space-time" 3,
-    /// The logs, side by side.
-    Logs "logs" 4,
     /// Which cluster came from which.
     Lineage "lineage" 5,
     Quorums "quorums" 6,
@@ -52,12 +50,14 @@ tabs! {
 }
 
 impl Tab {
+    /// In old links, this number is a tab with the logs. It opens the board.
+    pub const LOGS: u32 = 4;
+
     pub fn name(self) -> &'static str {
         match self {
             Self::Inspector => t!("Inspector"),
             Self::Events => t!("Events"),
             Self::SpaceTime => t!("Diagram"),
-            Self::Logs => t!("Logs"),
             Self::Lineage => t!("Lineage"),
             Self::Quorums => t!("Quorums"),
             Self::Data => t!("Data"),
@@ -88,6 +88,9 @@ pub enum Dialog {
     /// The scenarios with which a run can start.
     Library,
     Share,
+    /// The QR code of this moment, on the whole screen.
+    Code,
+    Worksheet,
     Course,
     Writing,
     /// The student's name, and the code for the teacher.
@@ -107,6 +110,8 @@ impl Dialog {
             Self::Mistakes => t!("Break a rule"),
             Self::Library => t!("Example scenarios"),
             Self::Share => t!("Share this run"),
+            Self::Code => t!("QR code of this moment"),
+            Self::Worksheet => t!("Print a worksheet"),
             Self::Course => t!("Lessons"),
             Self::Writing => t!("Write a lesson"),
             Self::HandIn => t!("Hand in your work"),

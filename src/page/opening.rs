@@ -7,7 +7,7 @@ use recraft_worker::PlayedScenario;
 
 use crate::activity::{Activity, Asker, Opened, Opening, Returned, Shelves, StartAt, Written};
 use crate::browser;
-use crate::session::Preset;
+use crate::session::{Action, LessonStep, Preset};
 use crate::ui::notice::HOME;
 
 use super::Page;
@@ -31,6 +31,9 @@ impl Page {
         };
         let was_in_dialog = self.places.dialog.is_some();
         self.begin_again();
+        if let Some((beat, card)) = self.awaits_beat.take().zip(self.session.lesson()) {
+            self.session.act(Action::Lesson(LessonStep::To(beat.min(card.lesson.script.beats.len()))));
+        }
         self.enter_address(renews);
         // The controls for these are in the menu and in the views, and the user may want to press them again.
         if !matches!(self.activity(), Activity::Free | Activity::Example) {
@@ -135,6 +138,11 @@ impl Page {
     }
 
     fn begin_again(&mut self) {
+        // The layout in the address is for what the address opens, and that of a figure is for all its runs.
+        let is_free = matches!(self.activity(), Activity::Free | Activity::Example);
+        if self.embedded.is_none() && !self.awaits_run && !is_free {
+            self.places.logs = None;
+        }
         (self.has_opened, self.awaits_run) = (true, false);
         (self.notice, self.refused) = (None, None);
         self.flaws.clear();

@@ -28,6 +28,8 @@ pub struct Places {
     /// Whether the presentation view is open.
     pub presenting: bool,
     pub dialog: Option<Dialog>,
+    /// Whether the reader wants the board. `None` leaves this to the lesson or scenario.
+    pub logs: Option<bool>,
     /// The id of the element that gets the keyboard focus after the next rendering.
     focus_next: Option<AttrValue>,
     /// The id of the element that had the keyboard focus before a dialog was opened.

@@ -2,7 +2,7 @@
 //! time or the view.
 
 use recraft_history::{BranchId, Stop};
-use recraft_protocol::types::{ClusterId, Index, NodeId};
+use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::command::Command;
 
 use super::draft::{Draft, Redraft};
@@ -104,8 +104,6 @@ pub enum Action {
     Select(Option<Selection>),
     /// Show another part of the past in the space-time diagram.
     LookAt(LookAt),
-    /// Show the logs up to an index, or the latest entries.
-    LogTo(Option<Index>),
     /// Select the previous or next event that belongs to the same item.
     Walk {
         onward: bool,

@@ -578,6 +578,6 @@ const fn target(shown: Shown) -> Option<Selection> {
         Shown::Node(node) => Some(Selection::Node(node)),
         Shown::Cluster(cluster) => Some(Selection::Cluster(cluster)),
         Shown::Client(client) => Some(Selection::Client(client)),
-        Shown::Terms => None,
+        Shown::Terms | Shown::Layout(_) => None,
     }
 }

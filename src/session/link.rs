@@ -1,7 +1,7 @@
 //! Reads the page's address, which says what to start with.
 //!
 //! `?preset=three|five|seven|figure-3|five-by-five|ten-by-ten|hundred &scenario=NAME &lesson=NAME &practice=KIND-SEED|QUESTIONS &present=1
-//! &ask=number|mail &panels=0|1 &seed=N &play=0|1 &speed=1/20 &load=CLIENTS &theme=light|dark|contrast &measure=1|sim|history`
+//! &step=N &layout=ring|logs &ask=number|mail &panels=0|1 &seed=N &play=0|1 &speed=1/20 &load=CLIENTS &theme=light|dark|contrast &measure=1|sim|history`
 //!
 //! An invalid value is reported, and its default is used. So a link with a typing mistake still opens.
 
@@ -33,6 +33,10 @@ pub struct Start {
     pub lesson: Option<String>,
     /// The practice question to start with, or its kind, or a quiz.
     pub practice: Option<String>,
+    /// The step of the lesson or scenario to start at, counted from 1.
+    pub step: Option<usize>,
+    /// Whether the stage shows the board, whatever the lesson or scenario says.
+    pub logs: Option<bool>,
     /// What a hand-in must contain, besides the name.
     pub asks: Option<Asks>,
     /// Whether to start in the presentation view.
@@ -126,6 +130,12 @@ impl Start {
             }
             "lesson" => self.lesson = Some(value.chars().take(80).collect()),
             "practice" => self.practice = Some(value.chars().take(80).collect()),
+            "step" => {
+                let step = value.parse().ok().filter(|step| *step > 0);
+                self.step = Some(step.ok_or(t!("the step must be a whole number from 1"))?);
+            }
+            "layout" if matches!(value, "ring" | "logs") => self.logs = Some(value == "logs"),
+            "layout" => return Err(t!("the layout must be ring or logs").to_owned()),
             "ask" => {
                 self.asks = Some(match value {
                     "number" => Asks::Number,

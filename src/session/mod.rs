@@ -22,7 +22,6 @@ pub mod measure;
 mod measured;
 pub mod memory;
 mod next_value;
-pub mod node_log;
 mod node_state;
 mod pace;
 pub mod past;

@@ -1,7 +1,7 @@
 //! The user's view of the past: the time range of the space-time diagram, and the causes and effects of the
 //! selected item. The user can also step from one event of an item to the next.
 
-use recraft_protocol::types::{ClusterId, Index, NodeId};
+use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_scene::palette::Theme;
 use recraft_scene::spacetime::{Cone, Diagram, Focus, Look};
 use recraft_sim::event::{Event, What};
@@ -9,7 +9,6 @@ use recraft_sim::flight::{Endpoint, Fate, Flight, FlightId};
 use recraft_sim::traffic::{End, Sent};
 use recraft_sim::world::World;
 
-use super::node_log::NodeLog;
 use super::{Selection, Session};
 
 /// The shortest and the longest time range, in microseconds.
@@ -108,21 +107,11 @@ pub struct Past {
     pub window: TimeWindow,
     /// The item whose events the user steps through, while one of these events is selected.
     pub along: Option<Selection>,
-    /// The last index that the logs show. `None` while they show the latest entries.
-    pub log_to: Option<Index>,
 }
 
 impl Session {
     pub const fn past(&self) -> &Past {
         &self.past
-    }
-
-    /// Shows the logs up to an index. If it is the last index, the logs follow the latest entries from now
-    /// on.
-    pub(super) fn show_logs(&mut self, to: Option<Index>) {
-        let ends = self.world().servers().map(|server| NodeLog::of(server.node_or_disk()).last());
-        let last = ends.max().unwrap_or(0);
-        self.past.log_to = to.filter(|&to| to < last);
     }
 
     /// Moves the time range when time continues, or when the user goes to another moment.

@@ -14,6 +14,11 @@ use super::Session;
 use super::commands::OWN_CLIENTS;
 
 impl Session {
+    /// Whether the run has a leader without an election.
+    pub fn starts_with_leader(&self) -> bool {
+        self.world().setup().stage.values().any(|node| node.leads)
+    }
+
     /// What happened to the latest request from this page. `None` if another item is selected now, because
     /// the answer would seem to be about that item.
     pub fn answer(&self) -> Option<String> {

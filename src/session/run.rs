@@ -161,7 +161,6 @@ impl Session {
                 self.show_selected();
             }
             Action::LookAt(change) => self.look_at(change),
-            Action::LogTo(to) => self.show_logs(to),
             Action::Walk { onward } => self.walk(onward),
             Action::Edit(editor) => self.edit(editor),
             Action::Plan(draft) => {

@@ -41,6 +41,11 @@ pub enum Icon {
     Save,
     Share,
     NodeLog,
+    Rows,
+    Ring,
+    /// A QR code.
+    Code,
+    Print,
     Shrink,
     Legend,
     Contrast,
@@ -91,6 +96,14 @@ impl Icon {
             Self::NodeLog => {
                 "M8 4.4C6.4 3.2 4.4 3 2.4 3.4v8.8c2-.4 4-.2 5.6 1 1.6-1.2 3.6-1.4 5.6-1V3.4C11.6 3 9.6 3.2 8 4.4zM8 4.4v8.8"
             }
+            Self::Rows => "M2.4 2.8h11.2v3.8H2.4zM6.1 2.8v3.8M9.9 2.8v3.8M2.4 9.4h7.5v3.8H2.4zM6.1 9.4v3.8",
+            Self::Ring => {
+                "M8 2a2 2 0 1 0 0 4 2 2 0 0 0 0-4M3.8 9.4a2 2 0 1 0 0 4 2 2 0 0 0 0-4M12.2 9.4a2 2 0 1 0 0 4 2 2 0 0 0 0-4"
+            }
+            Self::Code => {
+                "M2.6 2.6h4v4h-4zM9.4 2.6h4v4h-4zM2.6 9.4h4v4h-4zM9.6 9.6v.01M13.2 9.6v.01M11.4 11.4v.01M9.6 13.2v.01M13.2 13.2v.01"
+            }
+            Self::Print => "M4.6 6V2.4h6.8V6M4.6 11.4H2.4V6h11.2v5.4h-2.2M4.6 9.4h6.8v4.2H4.6z",
             Self::Shrink => "M6 2.6V6H2.6M10 2.6V6h3.4M10 13.4V10h3.4M6 13.4V10H2.6",
             Self::Contrast => {
                 "M8 2.2a5.8 5.8 0 1 0 0 11.6A5.8 5.8 0 0 0 8 2.2zM8 2.2v11.6M8 5.2 4 11M8 8.6 5.4 12.6M8 2.2 2.6 9"

@@ -100,6 +100,16 @@ pub fn icon_button(icon: Icon, label: impl Value, title: impl Value) -> Element 
     button("button quiet icon").label(label).title(title).child(icon.draw())
 }
 
+/// The button that turns the ring into the board, and back. `logs` says whether the board is on the stage.
+pub fn layout_button(id: &'static str, logs: bool, on: &Callback<Msg>) -> Element {
+    let (icon, word, title) = if logs {
+        (Icon::Ring, t!("Ring"), t!("Show the nodes in a ring (L)"))
+    } else {
+        (Icon::Rows, t!("Logs"), t!("Show the logs as rows (L)"))
+    };
+    word_button("button quiet layout", icon, word, title).id(id).on_click(press(on, Msg::OtherLayout))
+}
+
 pub fn presenter_button(presenting: bool, on: &Callback<Msg>) -> Element {
     let icon = if presenting { Icon::Shrink } else { Icon::Whole };
     icon_button(icon, t!("Presenter view"), t!("Presenter view: only the stage and large text (P)"))

@@ -1,16 +1,10 @@
 //! Short texts that only the page needs. The texts about the protocol are in `recraft_telling::words`.
 
 use recraft_protocol::keys::{KeyRange, KeyRanges};
-use recraft_protocol::types::EpochTerm;
 use recraft_telling::words::lists::all_of;
 use recraft_words::{decimal_mark, t};
 
 use crate::session::Selection;
-
-/// An epoch and term in few characters: "2", or "1.2" after a split or a merge.
-pub fn time_signs(at: EpochTerm) -> String {
-    if at.epoch == 0 { at.term.to_string() } else { at.to_string() }
-}
 
 /// A time in milliseconds, with one decimal place.
 pub fn milliseconds(us: u64) -> String {

@@ -155,6 +155,18 @@ impl Checker {
         self.store.values()
     }
 
+    /// The last of a cluster's own entries that any node has ever committed. 0 if there is none.
+    #[must_use]
+    pub fn last_committed(&self, cluster: ClusterId) -> Index {
+        self.ledgers.committed(cluster)
+    }
+
+    /// The committed entry of a cluster at this index, if any node has ever committed one.
+    #[must_use]
+    pub fn committed_at(&self, cluster: ClusterId, index: Index) -> Option<LogId> {
+        self.ledgers.committed_at(cluster, index)
+    }
+
     /// How often the check of a key's history stopped, because there were too many possible orders. Some
     /// responses were not checked then.
     #[must_use]

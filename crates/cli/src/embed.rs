@@ -110,7 +110,7 @@ pub(crate) fn print_html(options: &EmbedOptions) -> Result<Verdict, String> {
     let svg = if options.animate {
         film(&report, (0, end_us), &title, style)
     } else {
-        picture(&report.run, at, &title, style)
+        picture(&report, at, &title, style)
     };
     let link = linked(&options.lab, &scenario.text, &report, at)?;
     let address = match &options.picture {

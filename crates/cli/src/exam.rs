@@ -176,9 +176,9 @@ fn asked_at(question: &Question) -> Moment {
 }
 
 fn write_item(out: &mut String, Item { question, number }: &Item) {
-    let style = Style { size: (760.0, 330.0), theme: Some(Theme::LightContrast) };
+    let style = Style { size: (760.0, 330.0), theme: Some(Theme::LightContrast), logs: false };
     let drawn = recraft_figure::question(
-        &question.report.run,
+        &question.report,
         asked_at(question),
         &format!("The run of question {number}"),
         style,

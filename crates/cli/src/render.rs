@@ -56,6 +56,9 @@ pub(crate) struct Options {
     /// The size of the stage in pixels
     #[arg(long, value_name = "WxH", default_value = "760x400", value_parser = size)]
     size: (u16, u16),
+    /// Draw the logs as rows below each other (default: as the scenario says)
+    #[arg(long, conflicts_with = "space_time")]
+    logs: bool,
     /// Always use light colours (default: light or dark, as the reader prefers)
     #[arg(long, conflicts_with = "dark")]
     light: bool,
@@ -99,7 +102,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         None if options.captions => film_strip(&captioned(&report, span.0, span.1)),
         None if options.animate => film(&report, span, &title, style(options)),
         None if options.space_time => space_time(&report, options, at),
-        None => picture(&report.run, at, &title, style(options)),
+        None => picture(&report, at, &title, style(options)),
     };
     write(options, &drawn)?;
     Ok(if report.passed() { Verdict::Held } else { Verdict::Failed })
@@ -120,7 +123,7 @@ fn style(options: &Options) -> Style {
         _ => None,
     };
     let (width, height) = options.size;
-    Style { size: (f32::from(width), f32::from(height)), theme }
+    Style { size: (f32::from(width), f32::from(height)), theme, logs: options.logs }
 }
 
 /// The space-time diagram up to this moment.
@@ -128,7 +131,7 @@ fn space_time(report: &Report, options: &Options, at: Moment) -> String {
     let (world, at_us) = (report.run.world_at(at), at.at_us);
     let mut lives = Lives::default();
     lives.take(&world);
-    let Style { size: (width, height), theme } = style(options);
+    let Style { size: (width, height), theme, .. } = style(options);
     // Leave a small space after the last moment, as on the page.
     let span_us = options.span.unwrap_or(at_us).max(1_000) as f64 / PRESENT;
     let look = Look {

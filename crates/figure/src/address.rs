@@ -58,7 +58,7 @@ mod tests {
         let report = play(&parse(text).unwrap());
         let title = "It's \"100 %\" <safe> & → #1";
         let pictures = [
-            picture(&report.run, recraft_history::Moment::after(300_000), title, Style::default()),
+            picture(&report, recraft_history::Moment::after(300_000), title, Style::default()),
             film(&report, (0, 300_000), title, Style::default()),
         ];
         for svg in pictures {

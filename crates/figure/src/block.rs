@@ -11,7 +11,8 @@ use crate::fences::{Block, Piece, pieces};
 use crate::{moment, moment_at};
 
 /// Options that become attributes of the element `<recraft-lab>`.
-const ATTRIBUTES: [&str; 8] = ["size", "controls", "theme", "start", "autoplay", "speed", "play", "title"];
+const ATTRIBUTES: [&str; 9] =
+    ["size", "controls", "theme", "layout", "start", "autoplay", "speed", "play", "title"];
 
 /// The options after the language of a block.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -36,6 +37,12 @@ pub struct Told<'a> {
 }
 
 impl<'a> Options<'a> {
+    /// Whether the figure shows the logs as rows, whatever its scenario says.
+    #[must_use]
+    pub fn shows_logs(&self) -> bool {
+        self.attributes.contains(&("layout", "logs"))
+    }
+
     /// Reads `size=small at=300ms`.
     ///
     /// # Errors

@@ -49,6 +49,7 @@ struct Film<'a> {
     report: &'a Report,
     world: World,
     done: usize,
+    style: Style,
     view: View,
     motion: Motion,
     animation: Animation,
@@ -59,14 +60,14 @@ struct Film<'a> {
 
 impl<'a> Film<'a> {
     fn new(report: &'a Report, from_us: u64, style: Style, captions: &[Caption]) -> Self {
-        let view = style.view();
-        let lines = captions.iter().map(|caption| lines(caption, &view).len()).max().unwrap_or(1);
         let mut world = World::new(report.run.setup.clone());
         let done = report.run.play_to(&mut world, 0, moment_at(report, from_us));
+        let view = style.view_in(report.layout_at(moment_at(report, from_us)), &world, &[]);
+        let lines = captions.iter().map(|caption| lines(caption, &view).len()).max().unwrap_or(1);
         let mut motion = Motion::new();
         motion.jump(&world, &view);
         let animation = Animation::new(view.width, view.height + band(lines));
-        Self { report, world, done, view, motion, animation, at_ms: 0, said: None, lines }
+        Self { report, world, done, style, view, motion, animation, at_ms: 0, said: None, lines }
     }
 
     /// Plays up to a moment. If it is far away, the time between is left out.
@@ -92,7 +93,8 @@ impl<'a> Film<'a> {
     }
 
     fn read(&mut self, caption: &'a Caption) {
-        (self.said, self.view.terms) = (Some(caption), caption.terms);
+        let view = self.style.view_in(caption.layout, &self.world, &caption.showing);
+        (self.said, self.view) = (Some(caption), View { terms: caption.terms, ..view });
         let words = caption.text.split_whitespace().count() as u32;
         self.rest(LOOKS_MS + READS_MS * words);
     }

@@ -14,11 +14,17 @@ mod stage;
 mod strip;
 mod time;
 
+use recraft_history::lesson::Layout;
 use recraft_scene::animate::Animation;
+use recraft_scene::board::leader_among;
 use recraft_scene::compose::still;
 use recraft_scene::palette::Theme;
-use recraft_scene::view::View;
-use recraft_sim::run::{Moment, Run};
+use recraft_scene::scene::Scene;
+use recraft_scene::view::{BoardView, Target, View};
+use recraft_script::Report;
+use recraft_script::player::Telling;
+use recraft_sim::run::Moment;
+use recraft_sim::world::World;
 
 pub use address::{data_address, path_address};
 pub use block::{Options, Told, fragment, html, link, with_figures};
@@ -36,29 +42,50 @@ pub struct Style {
     pub size: (f32, f32),
     /// The colours. `None` means light or dark, as the reader prefers.
     pub theme: Option<Theme>,
+    /// Whether the logs are rows on the board, whatever the scenario says.
+    pub logs: bool,
 }
 
 impl Default for Style {
     fn default() -> Self {
-        Self { size: (760.0, 400.0), theme: None }
+        Self { size: (760.0, 400.0), theme: None, logs: false }
     }
 }
 
 impl Style {
     fn view(self) -> View {
-        View::sized(self.size.0, self.size.1)
+        View { board: self.logs.then(BoardView::default), ..View::sized(self.size.0, self.size.1) }
+    }
+
+    /// The view with the layout that a scenario asks for. `showing` is what its caption points at.
+    fn view_in(self, layout: Layout, world: &World, showing: &[Target]) -> View {
+        let (chances, captioned) = (layout == Layout::Chances, leader_among(world, showing));
+        let board = BoardView { chances, captioned, ..BoardView::default() };
+        View { board: (self.logs || layout != Layout::Ring).then_some(board), ..self.view() }
     }
 }
 
 /// A picture for a question about this moment. It does not show what follows from the state of the nodes.
 #[must_use]
-pub fn question(run: &Run, at: Moment, title: &str, style: Style) -> String {
-    let view = View { captions: false, asks: true, ..style.view() };
-    Animation::still(&still(&run.world_at(at), &view)).svg(1, title, style.theme)
+pub fn question(report: &Report, at: Moment, title: &str, style: Style) -> String {
+    let world = report.run.world_at(at);
+    let view = View { captions: false, asks: true, ..style.view_in(report.layout_at(at), &world, &[]) };
+    Animation::still(&still(&world, &view)).svg(1, title, style.theme)
 }
 
 /// A picture of one moment of a run. Screen readers read its title.
 #[must_use]
-pub fn picture(run: &Run, at: Moment, title: &str, style: Style) -> String {
-    Animation::still(&still(&run.world_at(at), &style.view())).svg(1, title, style.theme)
+pub fn picture(report: &Report, at: Moment, title: &str, style: Style) -> String {
+    Animation::still(&scene(report, at, style)).svg(1, title, style.theme)
+}
+
+/// The stage at one moment of a run, in the layout of its caption.
+#[must_use]
+pub fn scene(report: &Report, at: Moment, style: Style) -> Scene {
+    let world = report.run.world_at(at);
+    let showing = report.told.iter().find_map(|told| match &told.what {
+        Telling::Said { showing, .. } if told.at == at => Some(&showing[..]),
+        _ => None,
+    });
+    still(&world, &style.view_in(report.layout_at(at), &world, showing.unwrap_or_default()))
 }

@@ -41,16 +41,16 @@ impl Document {
             return Err("a scenario in a Markdown file cannot contain `-->`".into());
         }
         let title = told.scenario.title.as_deref().unwrap_or("A scenario");
-        let end_us = report.world.now_us();
+        let (end_us, style) = (report.world.now_us(), Style { logs: options.shows_logs(), ..settings.style });
         let (svg, at) = if options.animate {
             let from_us = options.from_us.unwrap_or(0);
             (
-                film(report, (from_us, options.to_us.unwrap_or(end_us)), title, settings.style),
+                film(report, (from_us, options.to_us.unwrap_or(end_us)), title, style),
                 moment_at(report, from_us),
             )
         } else {
             let at = moment_or_end(report, options.at_us);
-            (picture(&report.run, at, title, settings.style), at)
+            (picture(report, at, title, style), at)
         };
         let name = self.name(&format!("{}-{}", settings.name, slug(title)));
         let address = path_address(&format!("{}{name}", settings.folder));
@@ -106,7 +106,7 @@ mod tests {
     const TEXT: &str = "# Title\n\n```recraft at=300ms\nrecraft scenario 1\ntitle \"A crash\"\nnodes 3\n\nuntil c1 has a leader\ncrash the leader of c1\n```\n\nMore.\n";
 
     fn document(text: &str) -> Result<Document, Vec<String>> {
-        let style = Style { size: (400.0, 300.0), theme: None };
+        let style = Style { size: (400.0, 300.0), ..Style::default() };
         let settings =
             Settings { lab: Some("https://lab.example"), folder: "figures/", name: "readme", style };
         Document::new(text, settings)
@@ -159,7 +159,7 @@ mod tests {
 
     #[test]
     fn a_picture_in_a_folder_with_any_name_is_found() {
-        let style = Style { size: (400.0, 300.0), theme: None };
+        let style = Style { size: (400.0, 300.0), ..Style::default() };
         let settings = Settings { lab: None, folder: "my figs (1)/", name: "c#-100%", style };
         let made = Document::new(TEXT, settings).unwrap();
         assert_eq!(made.pictures[0].0, "c#-100%-a-crash.svg");

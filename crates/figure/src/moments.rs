@@ -1,6 +1,7 @@
 //! The moments of a run that are important enough for a picture.
 
 use recraft_history::Moment;
+use recraft_history::lesson::Layout;
 use recraft_script::Report;
 use recraft_script::player::Telling;
 use recraft_sim::world::World;
@@ -14,6 +15,7 @@ pub(crate) struct Caption {
     pub(crate) text: String,
     pub(crate) showing: Vec<Target>,
     pub(crate) terms: bool,
+    pub(crate) layout: Layout,
 }
 
 /// Events with a smaller distance than this are shown as one moment, in microseconds.
@@ -41,9 +43,13 @@ pub(crate) fn captions(report: &Report, from_us: u64, to_us: u64) -> Vec<Caption
         .iter()
         .filter(|told| (from_us..=to_us).contains(&told.at.at_us))
         .filter_map(|told| match &told.what {
-            Telling::Said { text, showing, terms, .. } => {
-                Some(Caption { at: told.at, text: text.clone(), showing: showing.clone(), terms: *terms })
-            }
+            Telling::Said { text, showing, terms, layout, .. } => Some(Caption {
+                at: told.at,
+                text: text.clone(),
+                showing: showing.clone(),
+                terms: *terms,
+                layout: *layout,
+            }),
             _ => None,
         })
         .collect();
@@ -70,6 +76,7 @@ fn events(report: &Report, from_us: u64, to_us: u64) -> Vec<Caption> {
                     text: said.text,
                     showing,
                     terms: false,
+                    layout: report.layout,
                 });
             }
         }

@@ -56,7 +56,8 @@ pub fn strip(report: &Report, moments: &[u64], columns: usize, title: &str, styl
         let caption = said.iter().find(|caption| caption.at.at_us == at_us);
         let moment = moment_at(report, at_us);
         done = report.run.play_to(&mut world, done, moment);
-        let mut scene = still(&world, &View { terms: caption.is_some_and(|it| it.terms), ..style.view() });
+        let view = style.view_in(report.layout_at(moment), &world, caption.map_or(&[], |it| &it.showing));
+        let mut scene = still(&world, &View { terms: caption.is_some_and(|it| it.terms), ..view });
         scene.marks.extend(time_and_text(at_us, text, (MARGIN, h + 0.7 * LETTERS), LETTERS));
         put(&scene, w * (place % columns) as f32, head + row * (place / columns) as f32);
     }
@@ -78,7 +79,7 @@ mod tests {
                 &parse(&format!("recraft scenario 1\nnodes 3\nafter 10ms\nsay \"Three.\"\n{text}")).unwrap(),
             );
             let moments = captioned(&report, 0, report.world.now_us());
-            let style = Style { size: (400.0, 300.0), theme: None };
+            let style = Style { size: (400.0, 300.0), ..Style::default() };
             strip(&report, &moments, 1, "", style)
         };
         assert_eq!(first("crash n2\nafter 5ms"), first("after 5ms"));

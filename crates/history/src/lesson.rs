@@ -55,6 +55,19 @@ pub struct Script {
     pub beats: Vec<Beat>,
     /// The moment at which the lesson ends.
     pub end: Moment,
+    /// The layout of the stage, unless a caption names another one.
+    pub layout: Layout,
+}
+
+/// How the stage shows the nodes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Layout {
+    #[default]
+    Ring,
+    /// The board: a row for each log.
+    Logs,
+    /// The board, with the votes that each node can get.
+    Chances,
 }
 
 impl Lesson {
@@ -73,6 +86,18 @@ impl Lesson {
 }
 
 impl Script {
+    /// The layout at this beat. That of a caption stays until the next caption.
+    #[must_use]
+    pub fn layout_at(&self, place: usize) -> Layout {
+        let latest =
+            self.beats.iter().take(place.saturating_add(1)).rev().find_map(|beat| match &beat.says {
+                Says::Caption { shows, .. } => Some(shows),
+                _ => None,
+            });
+        let named = |shown: &Shown| if let Shown::Layout(layout) = shown { Some(*layout) } else { None };
+        latest.into_iter().flatten().find_map(named).unwrap_or(self.layout)
+    }
+
     /// How many beats of a side road the reader has behind them at this moment of this script. If both runs are the same
     /// up to there, the side road goes on from that moment. Otherwise, it begins at its first beat.
     #[must_use]
@@ -136,9 +161,10 @@ pub enum Shown {
     Client(ClientId),
     /// The terms of all nodes and entries. They stay until the next caption.
     Terms,
+    Layout(Layout),
 }
 
-/// The views of the page that a caption can open.
+/// The views of the page that a caption can open. `logs` is the board, and is no link.
 pub const VIEWS: [&str; 10] =
     ["events", "space-time", "logs", "lineage", "quorums", "data", "charts", "checks", "explore", "rules"];
 
@@ -166,7 +192,7 @@ impl fmt::Display for Link {
     }
 }
 
-code_of_record!(Script { run, beats, end });
+code_of_record!(Script { run, beats, end, layout });
 code_of_record!(Beat { at, says });
 code_of_choice!(Says {
     0 => Caption { text, shows, see },
@@ -174,4 +200,5 @@ code_of_choice!(Says {
     2 => Answer { text, because, whys },
 });
 code_of_choice!(Link { 0 => Lesson(name), 1 => Scenario(name), 2 => View(name), 3 => SideRoad { name, button } });
-code_of_choice!(Shown { 0 => Node(node), 1 => Cluster(cluster), 2 => Client(client), 3 => Terms });
+code_of_choice!(Shown { 0 => Node(node), 1 => Cluster(cluster), 2 => Client(client), 3 => Terms, 4 => Layout(layout) });
+code_of_choice!(Layout { 0 => Ring, 1 => Logs, 2 => Chances });

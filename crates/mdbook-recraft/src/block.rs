@@ -1,9 +1,7 @@
 //! Turns a block of the book into a lab. It contains a picture for print, and for browsers without scripts.
 
-use recraft_figure::{Told, fragment, moment_at};
-use recraft_scene::compose::still;
+use recraft_figure::{Style, Told, fragment, moment_at, scene};
 use recraft_scene::svg::{escape, svg};
-use recraft_scene::view::View;
 
 const PICTURE: (f32, f32) = (720.0, 340.0);
 
@@ -18,7 +16,8 @@ pub(crate) fn element(told: &Told<'_>) -> Result<String, String> {
         .collect();
     let title = escape(told.scenario.title.as_deref().unwrap_or("A scenario"));
     // The picture is in light colours, because it is also for print.
-    let picture = still(&told.report.run.world_at(at), &View::sized(PICTURE.0, PICTURE.1));
+    let picture =
+        scene(&told.report, at, Style { size: PICTURE, theme: None, logs: told.options.shows_logs() });
     Ok(format!(
         "<div><recraft-lab{attributes} title=\"{title}\" link=\"{}\"><figure>{}<figcaption>{title}</figcaption></figure></recraft-lab></div>\n",
         escape(&fragment(&told.scenario.text, &told.report, at)?),

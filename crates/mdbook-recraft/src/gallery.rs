@@ -7,6 +7,7 @@ use recraft_history::Moment;
 use recraft_history::lesson::{Beat, Lesson, Part, Says};
 use recraft_scene::svg::escape;
 use recraft_script::library::{Entry, course, library};
+use recraft_script::play;
 
 const SIZE: (f32, f32) = (560.0, 300.0);
 
@@ -24,14 +25,20 @@ pub(crate) fn gallery() -> String {
     let mut out = String::new();
     for (title, part) in parts {
         let _ = write!(out, "## {title}\n\n");
-        entries.iter().filter(|one| one.part() == part).for_each(|one| out.push_str(&entry(one.lesson())));
+        entries.iter().filter(|one| one.part() == part).for_each(|one| out.push_str(&entry(one)));
     }
     out
 }
 
-fn entry(lesson: &Lesson) -> String {
+fn entry(entry: &Entry) -> String {
+    let lesson = entry.lesson();
     let (title, about) = (escape(&lesson.title), escape(&lesson.about));
-    let svg = picture(&lesson.script.run, shown(lesson), &lesson.title, Style { size: SIZE, theme: None });
+    let svg = picture(
+        &play(entry.scenario()),
+        shown(lesson),
+        &lesson.title,
+        Style { size: SIZE, ..Style::default() },
+    );
     let attribute = if lesson.part.is_some() { "lesson" } else { "scenario" };
     format!(
         "<figure class=\"story\"><img src=\"{}\" alt=\"\"><figcaption><strong>{title}.</strong> {about}</figcaption></figure>\n\n\

@@ -50,6 +50,7 @@ fn find(scene: &Scene, p: Point, catch: f32) -> Option<Target> {
     on_disc
         .or_else(|| nearest(&mut flights))
         .or_else(|| nearest(&mut nodes))
+        .or_else(|| scene.target_on_board(p))
         .or_else(|| strip(scene, p))
         .or_else(|| nearest(&mut clients))
         .or_else(|| cluster(scene, p))

@@ -25,6 +25,7 @@
 //! - [`compose`] makes the marks. [`paint`] defines how each mark looks, for every renderer: [`svg`] and the
 //!   page's canvas. [`hit`] finds the item under a pointer, and [`camera`] zooms. [`hand`] turns gestures
 //!   into commands, and [`cutting`] turns lines into partitions.
+//! - The [`board`] is a second layout: the logs as rows below each other.
 //! - A [`thing`] is the look of a key with its value.
 //! - [`waits`] compares how long clients waited during a split.
 //! - A [`proposal`] is a split or a merge that the user is still planning. It is drawn like one in progress.
@@ -42,6 +43,7 @@
 //! `posters` writes the first picture of each scenario as an SVG file. `pace` measures the time for a frame.
 
 pub mod animate;
+pub mod board;
 pub mod camera;
 mod changes;
 pub mod color;

@@ -15,12 +15,14 @@ use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, NodeId};
 use recraft_sim::flight::{Fate, Flight, FlightId, Loss};
 use recraft_sim::world::World;
 
+use crate::board::Board;
+use crate::board::grid::Seating;
 use crate::camera::Camera;
 use crate::changes::Changes;
 use crate::contour::Contour;
 use crate::facts::{Facts, Standing};
 use crate::geometry::{Point, Rect, pt};
-use crate::layout::{Guest, Home, NodeGroup, Places, Plan, Reach, place, plan};
+use crate::layout::{Guest, Home, NodeGroup, Places, Plan, Reach, Spot, place, plan};
 use crate::scene::Scene;
 use crate::spring::Spring;
 use crate::travel::Travel;
@@ -90,6 +92,8 @@ type Hull = Travel<11>;
 #[derive(Clone, Debug, Default)]
 pub struct Motion {
     plan: Plan,
+    /// `None` unless the board is on the stage.
+    seating: Option<Seating>,
     /// Where everything belongs if the camera shows the whole stage.
     places: Places,
     /// The same places as the camera shows them now.
@@ -106,6 +110,8 @@ pub struct Motion {
     /// How long each lost message has been visible, in seconds.
     lost: Table<FlightId, f32>,
     unsettled: bool,
+    /// Whether the nodes have arrived in the rows of the board.
+    has_rows: bool,
     begun: bool,
     size: (f32, f32),
     covered: Covered,
@@ -129,7 +135,9 @@ impl Motion {
 
     /// Lets `dt_s` seconds of real time pass, and moves everything towards its new place.
     pub(crate) fn advance(&mut self, world: &World, view: &View, dt_s: f32) {
-        self.advance_to(&Facts::of(world), view, dt_s);
+        let facts = Facts::of(world);
+        let seating = view.board.map(|_| Seating::of(&Board::of_run(world, &facts, view), view));
+        self.advance_to(&facts, seating, view, dt_s);
     }
 
     /// Moves everything to its place immediately. Use this for still pictures, and after a jump in time.
@@ -151,15 +159,17 @@ impl Motion {
         self.fade.value()
     }
 
-    pub(crate) fn advance_to(&mut self, facts: &Facts, view: &View, dt_s: f32) {
+    pub(crate) fn advance_to(&mut self, facts: &Facts, seating: Option<Seating>, view: &View, dt_s: f32) {
         // While the user changes the size of the stage, everything must follow immediately.
         let resized = self.size != (view.width, view.height);
         let fades = view.reduced_motion && self.begun && !resized;
         let real = dt_s.clamp(0.0, LONGEST_STEP);
         let plan = self.plan_of(facts, view, real);
         let replaced = resized || self.covered != view.covered || plan != self.plan || !self.begun;
+        let replaced = replaced || seating != self.seating;
         if replaced {
-            self.places = place(&plan, view);
+            self.places = seating.as_ref().map_or_else(|| place(&plan, view), |rows| rows.place(&plan, view));
+            self.seating = seating;
             self.regroup(&plan);
             (self.plan, self.size, self.covered) = (plan, (view.width, view.height), view.covered);
         }
@@ -174,6 +184,9 @@ impl Motion {
         self.carry(view.grip);
         let dt_place = if resized { f32::INFINITY } else { dt };
         self.move_nodes(facts, dt_place, dt);
+        let is_home =
+            |spot: &Spot| self.nodes.get(&spot.node).is_some_and(|it| (it.at().0.x - spot.at.x).abs() < 1.0);
+        self.has_rows = self.seating.is_some() && (self.has_rows || self.places.spots.iter().all(is_home));
         self.move_hulls(dt_place);
         self.scroll_logs(facts, dt);
         self.move_clients(dt_place);
@@ -267,7 +280,7 @@ impl Motion {
     }
 
     fn move_nodes(&mut self, facts: &Facts, dt_place: f32, dt: f32) {
-        self.nodes.retain(|id, _| facts.node(*id).is_some());
+        self.nodes.retain(|id, _| self.places.spot(*id).is_some());
         for node in &facts.nodes {
             let Some(&spot) = self.places.spot(node.id) else { continue };
             let aim = [spot.at.x, spot.at.y, spot.radius];
@@ -394,6 +407,16 @@ impl Motion {
         Some((camera.seen(at, self.size), grown(radius, camera, self.places.crowded, self.size)))
     }
 
+    /// The middle of a node's row on the board. `None` while the node comes from the ring. The row of a dragged node stays.
+    pub(crate) fn row_of(&self, node: NodeId) -> Option<f32> {
+        let (home, (at, _)) = (self.home_of(node)?, self.at(node)?);
+        match (self.has_rows, (at.x - home.x).abs() < 1.0) {
+            (false, _) => None,
+            (true, true) => Some(at.y),
+            (true, false) => Some(home.y),
+        }
+    }
+
     pub(crate) fn guest_at(&self, guest: Guest) -> Option<Point> {
         let [x, y] = self.clients.get(&guest)?.now();
         Some(self.eye.camera().seen(pt(x, y), self.size))
@@ -475,6 +498,7 @@ pub(crate) fn seen(places: &Places, camera: Camera, size: (f32, f32)) -> Places 
     for seat in &mut seen.seats {
         seat.at = camera.seen(seat.at, size);
     }
+    seen.grid = places.grid.map(|grid| grid.seen(camera, size));
     let words = camera.scale.sqrt().sqrt();
     seen.title_size = places.title_size * words;
     seen.word_size = places.word_size * words;

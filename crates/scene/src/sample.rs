@@ -7,6 +7,7 @@ use recraft_words::t;
 use crate::contour::Contour;
 use crate::geometry::{Bow, Point, Rect, pt};
 use crate::palette::{Ink, Theme, Tone};
+use crate::scene::{Band, BoardCell, BoardMark, CellKind, RowMark, Values};
 use crate::scene::{
     Bridge, Cell, ClientMark, Cut, Face, Fare, FlightMark, Hull, Keys, Link, LinkKind, Look, Mark, NodeMark,
     Pip, Pips, Scene, Seam, Strip, Voice,
@@ -54,6 +55,7 @@ impl Sampler {
             Sign::Missing => self.cells(Look::Missing, false, false),
             Sign::ConfigCell => self.cells(Look::Committed, true, false),
             Sign::Boundary => self.cells(Look::Committed, false, true),
+            Sign::Band | Sign::Differs | Sign::Believed | Sign::Fold => return self.board(sign),
             Sign::Follows => self.link(LinkKind::Follows),
             Sign::Keys => return self.keys(),
             Sign::Bridge => self.bridge(),
@@ -90,6 +92,7 @@ impl Sampler {
         NodeMark {
             id: NodeId(1),
             name: NodeId(1).to_string(),
+            name_size: None,
             below: t!("term {term}", term = 2),
             brief: String::new(),
             needs_term: false,
@@ -129,6 +132,41 @@ impl Sampler {
             cells: vec![cell(0), cell(1)],
             things: Vec::new(),
         })
+    }
+
+    fn board(&self, sign: Sign) -> Vec<Mark> {
+        let (size, ink) = (self.size, Ink::cluster(self.hue, 0, Tone::Solid));
+        let cell = |kind, (x, w): (f32, f32)| BoardCell::new(kind, (x * size, w * size), ink);
+        let cells = match sign {
+            Sign::Fold => {
+                vec![BoardCell { text: "1–9".into(), ..cell(CellKind::Fold { unfolds: 9 }, (0.08, 0.84)) }]
+            }
+            _ => {
+                let second =
+                    BoardCell { differs: sign == Sign::Differs, ..cell(CellKind::Entry, (0.56, 0.36)) };
+                vec![cell(CellKind::Entry, (0.08, 0.36)), second]
+            }
+        };
+        let row = RowMark {
+            node: NodeId(1),
+            frame: Rect::new(0.0, 0.28 * size, size, 0.4 * size),
+            letters: 0.3 * size,
+            below: 0.24 * size,
+            texts: Vec::new(),
+            cells,
+            values: Values::None,
+            next: (sign == Sign::Believed).then_some(0.74 * size),
+            matched: (sign == Sign::Believed).then_some((0.08 * size, 0.44 * size)),
+            votes: None,
+        };
+        let frame = Rect::new(0.02 * size, 0.08 * size, 0.48 * size, 0.84 * size);
+        let band = BoardMark::Band(Band { cluster: ClusterId(1), frame, hue: self.hue, ends_epoch: false });
+        (sign == Sign::Band)
+            .then_some(band)
+            .into_iter()
+            .chain([BoardMark::Row(row)])
+            .map(Mark::Board)
+            .collect()
     }
 
     fn link(&self, kind: LinkKind) -> Mark {

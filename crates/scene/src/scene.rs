@@ -4,12 +4,14 @@
 //! colours by their meaning. [`crate::paint`] defines how it looks, for every renderer. So you can test and
 //! describe the picture, and find items in it, without a screen.
 
+mod board;
 mod find;
 mod layers;
 mod lesson;
 mod room;
 mod signs;
 
+pub use board::{Band, BoardCell, BoardMark, CellKind, CheckMark, Crown, RowMark, Symbol, Values, VotesMark};
 pub use lesson::{Spot, SpotShape};
 pub(crate) use room::BOLD;
 
@@ -38,6 +40,7 @@ pub struct Scene {
 pub enum Mark {
     /// The outline of a cluster.
     Hull(Hull),
+    Board(BoardMark),
     Seam(Seam),
     Cut(Cut),
     Link(Link),
@@ -224,6 +227,8 @@ pub struct NodeMark {
     pub id: NodeId,
     /// Logs have their own names for nodes.
     pub name: String,
+    /// On the board, a node shows only its name, in this size. The rest is in its row.
+    pub name_size: Option<f32>,
     /// The text at the bottom, such as its term. Empty if its data says enough.
     pub below: String,
     /// The same, for a node that is too small for that text. It can be empty.

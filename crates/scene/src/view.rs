@@ -1,6 +1,6 @@
 //! The settings of the picture: its size, the selection, and the number of labels.
 
-use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_sim::flight::FlightId;
 pub use recraft_telling::target::Target;
 use serde::{Deserialize, Serialize};
@@ -71,6 +71,30 @@ pub struct View {
     pub runs: bool,
     /// Whether the last row of a room must be able to read the key line and the clients.
     pub large: bool,
+    /// `None` shows the nodes in rings.
+    pub board: Option<BoardView>,
+}
+
+/// The settings of the board, which shows the logs as rows.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct BoardView {
+    /// Whether each row has the votes that its node can get.
+    pub chances: bool,
+    /// The leader that a caption is about. The board shows its `nextIndex` and `matchIndex`.
+    pub captioned: Option<NodeId>,
+    /// The last index of the fold that the user has opened.
+    pub unfolded: Option<Index>,
+    pub crowning: Option<Crowning>,
+    /// Whether empty cells follow each log, as on a worksheet.
+    pub has_room_to_write: bool,
+}
+
+/// The user chooses the leader of a start state.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Crowning {
+    pub leader: Option<NodeId>,
+    /// Whether the state cannot exist.
+    pub is_refused: bool,
 }
 
 /// The parts of the stage that the controls of the page cover, in CSS pixels.

@@ -1,7 +1,7 @@
 //! Lessons: turns scenarios into [`Script`]s of beats.
 
 use recraft_history::Moment;
-use recraft_history::lesson::{Beat, Says, Script, Shown};
+use recraft_history::lesson::{Beat, Layout, Says, Script, Shown};
 use recraft_telling::target::Target;
 
 use crate::model::{Instruction, Step};
@@ -18,15 +18,17 @@ const PLAYS_S: usize = 5;
 #[must_use]
 pub fn script(report: Report) -> Script {
     let end = Moment { at_us: report.world.now_us(), given: report.run.commands.len() };
-    Script { beats: report.told.into_iter().flat_map(beats_of).collect(), run: report.run, end }
+    let beats = report.told.into_iter().flat_map(|told| beats_of(told, report.layout));
+    Script { beats: beats.collect(), run: report.run, end, layout: report.layout }
 }
 
 /// The beats of a caption, question or answer. A question that contains its answer becomes two beats, so that
 /// students have time to think.
-fn beats_of(told: Told) -> Vec<Beat> {
+fn beats_of(told: Told, usual: Layout) -> Vec<Beat> {
     let says = match told.what {
-        Telling::Said { text, showing, terms, see } => {
+        Telling::Said { text, showing, terms, layout, see } => {
             let shows = showing.into_iter().filter_map(shown).chain(terms.then_some(Shown::Terms));
+            let shows = shows.chain((layout != usual).then_some(Shown::Layout(layout)));
             vec![Says::Caption { text, shows: shows.collect(), see }]
         }
         Telling::Asked(question) => {

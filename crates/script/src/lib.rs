@@ -24,6 +24,7 @@
 //! - [`play_in_its_edition`] also plays scenarios that were written for an earlier edition of the protocol.
 //! - [`write`] turns any run into a scenario that gives the same run.
 //! - A scenario can end with a [`task`]: a goal and limits. Its [`Judge`](task::Judge) says whether a run solves it.
+//! - [`slide`] reads logs as they stand on a slide, and writes the scenario that starts from them.
 //! - [`complete`] suggests the next word while you write a scenario.
 //!
 //! # How it is made
@@ -51,6 +52,8 @@ pub mod model;
 mod plausible;
 pub mod player;
 pub mod practice;
+pub mod slide;
+mod start;
 pub mod task;
 mod typed;
 mod warning;

@@ -32,6 +32,8 @@ pub struct Scenario {
     pub names_edition: bool,
     /// Whether each caption shows the terms of all nodes and entries.
     pub shows_terms: bool,
+    /// The layout of the stage, unless a caption names another one.
+    pub layout: lesson::Layout,
     pub steps: Vec<Step>,
     /// What is probably wrong, in the order of the lines.
     pub warnings: Vec<Warning>,
@@ -54,6 +56,7 @@ impl Scenario {
             setup: Setup::one_cluster(1, 1),
             names_edition: false,
             shows_terms: false,
+            layout: lesson::Layout::Ring,
             warnings: Vec::new(),
             steps,
             task: None,
@@ -156,6 +159,7 @@ pub enum Shown {
     Client(ClientId),
     /// The terms of all nodes and entries.
     Terms,
+    Layout(lesson::Layout),
 }
 
 #[derive(Clone, Debug, PartialEq)]

@@ -27,6 +27,7 @@ pub(crate) fn logs(members: &NodeSet, terms: Term, rng: &mut Rng) -> Table<NodeI
         vote: None,
         log: (0..log.len()).map(|place| entry(log, place)).collect(),
         commit: common(log, &history.committed) as u64,
+        leads: false,
     };
     members.iter().zip(history.logs.iter().map(stage)).collect()
 }

@@ -9,7 +9,7 @@ use std::cell::RefCell;
 
 use recraft_checks::{Property, Violation};
 use recraft_history::Moment;
-use recraft_history::lesson::Link;
+use recraft_history::lesson::{Layout, Link};
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::{Command, CommandError, TimedCommand};
@@ -39,6 +39,7 @@ pub enum Telling {
         showing: Vec<Target>,
         /// Whether the stage shows the terms of all nodes and entries.
         terms: bool,
+        layout: Layout,
         /// The lessons and scenarios that the reader can open from here.
         see: Vec<Link>,
     },
@@ -114,9 +115,24 @@ pub struct Report {
     pub names: Names,
     /// The safety properties that the scenario expects to be violated.
     pub foreseen: SmallSet<Property>,
+    /// The layout of the stage, unless a caption names another one.
+    pub layout: Layout,
 }
 
 impl Report {
+    /// The layout at this moment: that of its first caption, or else that of the latest one before it.
+    #[must_use]
+    pub fn layout_at(&self, at: Moment) -> Layout {
+        let captions = || {
+            self.told.iter().filter_map(|told| match told.what {
+                Telling::Said { layout, .. } => Some((told.at, layout)),
+                _ => None,
+            })
+        };
+        let now = captions().find(|(said, _)| *said == at);
+        now.or_else(|| captions().rfind(|(said, _)| *said < at)).map_or(self.layout, |(_, layout)| layout)
+    }
+
     /// The violations that the scenario does not expect.
     pub fn unforeseen(&self) -> impl Iterator<Item = &Violation> {
         self.world.checks().violations().filter(|violation| !self.foreseen.contains(&violation.property))
@@ -213,8 +229,8 @@ impl<'a> Player<'a> {
             Instruction::Expect(condition) => condition.violated(),
             _ => Vec::new(),
         });
-        let Self { run, world, told, names, .. } = self;
-        Report { foreseen: foreseen.collect(), run, world, told, names }
+        let Self { run, world, told, names, scenario, .. } = self;
+        Report { foreseen: foreseen.collect(), run, world, told, names, layout: scenario.layout }
     }
 
     fn tell(&mut self, line: usize, what: Telling) {
@@ -257,7 +273,10 @@ impl<'a> Player<'a> {
                 let showing = showing.collect::<Result<_, _>>()?;
                 let terms = self.scenario.shows_terms || caption.showing.contains(&Shown::Terms);
                 let (text, see) = (self.with_names(&caption.text), caption.see.clone());
-                self.tell(line, Telling::Said { text, showing, terms, see });
+                let named =
+                    |shown: &Shown| if let Shown::Layout(layout) = shown { Some(*layout) } else { None };
+                let layout = caption.showing.iter().find_map(named).unwrap_or(self.scenario.layout);
+                self.tell(line, Telling::Said { text, showing, terms, layout, see });
             }
             Instruction::Ask(question) => {
                 let asked = self.offer(question)?;
@@ -393,7 +412,7 @@ impl<'a> Player<'a> {
             Shown::Node(who) => self.node(who).map(Target::Node),
             Shown::Cluster(cluster) => Ok(Target::Cluster(*cluster)),
             Shown::Client(client) => Ok(Target::Client(*client)),
-            Shown::Terms => return None,
+            Shown::Terms | Shown::Layout(_) => return None,
         })
     }
 

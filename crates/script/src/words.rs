@@ -1,9 +1,11 @@
 //! Error messages about the setup of a scenario.
 
+use recraft_protocol::quorum::{Count, Quorum};
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::CommandError;
 use recraft_sim::setup::SetupError;
-use recraft_sim::stage::{STAGED_ENTRIES_MAX, StageFault};
+use recraft_sim::stage::{Election, NotLeader, STAGED_ENTRIES_MAX, StageFault};
+use recraft_telling::chances::Chance;
 use recraft_telling::words::outside::command_error;
 use recraft_words::t;
 
@@ -57,6 +59,33 @@ fn stage_fault(node: NodeId, fault: &StageFault) -> String {
         ),
         StageFault::CommittedDiffer { other, at } => {
             t!("{node} and {other} have committed different entries at index {at}", node, other, at)
+        }
+        StageFault::NotLeader { term, why } => {
+            t!("{node} cannot be the leader of term {term}. {why}", node, term, why = not_leader(node, why))
+        }
+    }
+}
+
+/// Whole sentences.
+fn not_leader(node: NodeId, why: &NotLeader) -> String {
+    match why {
+        NotLeader::TermZero => t!("The first election starts term 1.").into(),
+        NotLeader::Rival(other) => t!("{other} starts as leader, too.", other),
+        NotLeader::LacksOwn { other, at } => {
+            t!(
+                "Entry {at} of {other} has this term or a later one, but {node} does not have it.",
+                at,
+                other,
+                node
+            )
+        }
+        NotLeader::LacksCommitted { other, at } => {
+            t!("{other} has committed entry {at}, but {node} does not have it.", at, other, node)
+        }
+        NotLeader::NoMajority(election) => {
+            let Election { votes, later, longer, members } = (**election).clone();
+            Chance { candidate: node, votes, later, longer, quorum: Quorum(vec![Count::majority(&members)]) }
+                .account()
         }
     }
 }

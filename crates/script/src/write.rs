@@ -15,7 +15,7 @@ use crate::check::{is_request, last_refusal};
 use crate::grammar::VERSION;
 use crate::model::Present;
 
-pub(crate) use pieces::{list, log, set};
+pub(crate) use pieces::{list, log, set, staged_entry};
 pub use pieces::{ranges, time};
 
 /// Writes a run as a scenario. If you play it, you get the same setup, and the same commands at the same
@@ -79,12 +79,13 @@ fn setup(text: &mut String, setup: &Setup) {
         let _ = writeln!(text, "manager starts nodes in {}", time(setup.manager.start_us));
     }
     for (node, stage) in setup.stage.iter() {
-        let _ = write!(text, "{node} starts with term {}", stage.term);
+        let role = if stage.leads { "as leader, " } else { "" };
+        let _ = write!(text, "{node} starts {role}with term {}", stage.term);
         if let Some(vote) = stage.vote {
             let _ = write!(text, ", vote {vote}");
         }
         if !stage.log.is_empty() {
-            let entries: Vec<String> = stage.log.iter().map(pieces::staged_entry).collect();
+            let entries: Vec<String> = stage.log.iter().map(staged_entry).collect();
             let _ = write!(text, ", log {}", entries.join(" "));
         }
         let _ = writeln!(text, ", committed {}", stage.commit);

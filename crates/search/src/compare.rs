@@ -255,7 +255,7 @@ fn data(clusters: &[ClusterSetup], bytes: u64) -> Table<NodeId, NodeStage> {
             .map(|operation| StagedEntry { term: 1, operation: Some(operation) })
             .collect();
         let commit = log.len() as u64;
-        let node = NodeStage { term: 1, vote: None, log, commit };
+        let node = NodeStage { term: 1, vote: None, log, commit, leads: false };
         stage.extend(cluster.members.iter().map(|id| (id, node.clone())));
     }
     stage

@@ -9,6 +9,8 @@
 //! node's own term is not lower than the terms in its log. If two logs have a common entry, all entries
 //! before it are the same. All nodes have the same committed entries. [`StageFault`] names the problem. The
 //! check does not ask whether a leader could really have created these logs.
+//!
+//! One node of a cluster can start as its leader. It has no no-op entry, so that its log is the one of the figure.
 
 use std::sync::Arc;
 
@@ -17,9 +19,10 @@ use recraft_protocol::config::Configuration;
 use recraft_protocol::log::{Entry, Payload};
 use recraft_protocol::machine::{Command, Operation};
 use recraft_protocol::node::Node;
+use recraft_protocol::quorum::majority;
 use recraft_protocol::settings::Settings;
 use recraft_protocol::table::Table;
-use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, Index, LogId, NodeId, Term};
+use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, Index, LogId, NodeId, NodeSet, Term};
 use serde::{Deserialize, Serialize};
 
 use crate::setup::{ClusterSetup, Setup};
@@ -44,6 +47,19 @@ pub struct NodeStage {
     /// The highest index that the node knows to be committed.
     #[serde(default)]
     pub commit: Index,
+    /// Whether it starts as the leader of its term. A majority must have voted for it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub leads: bool,
+}
+
+impl NodeStage {
+    /// The term of the last entry and the length of the log before the first entry of `term`. In the election of that term,
+    /// a node could vote for each node whose rank was not lower.
+    #[must_use]
+    pub fn rank_before(&self, term: Term) -> (Term, usize) {
+        let length = self.log.iter().take_while(|entry| entry.term < term).count();
+        (self.log[..length].last().map_or(0, |entry| entry.term), length)
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -74,6 +90,34 @@ pub enum StageFault {
     LogsDiverge { other: NodeId, at: Index },
     /// Two nodes know this index to be committed, but have different entries there.
     CommittedDiffer { other: NodeId, at: Index },
+    /// The node cannot be the leader of this term.
+    NotLeader { term: Term, why: NotLeader },
+}
+
+/// Why a node cannot start as leader.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub enum NotLeader {
+    /// Term 0 has no election.
+    TermZero,
+    /// This node also starts as leader of the cluster.
+    Rival(NodeId),
+    /// This node has an entry of the leader's term or of a later one, which the leader lacks.
+    LacksOwn { other: NodeId, at: Index },
+    /// This node knows an entry to be committed, which the leader lacks.
+    LacksCommitted { other: NodeId, at: Index },
+    /// Too few nodes have voted for it.
+    NoMajority(Box<Election>),
+}
+
+/// How the election of a start state would have ended.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Election {
+    pub votes: NodeSet,
+    /// The nodes whose last entry had a later term.
+    pub later: NodeSet,
+    /// The nodes whose last entry had the same term, and which had more entries.
+    pub longer: NodeSet,
+    pub members: NodeSet,
 }
 
 /// Checks a stage.
@@ -93,7 +137,73 @@ pub(crate) fn check(
             check_together(node, other, its).map_err(|fault| (id, fault))?;
         }
     }
+    for (&id, node) in stage.iter().filter(|(_, node)| node.leads) {
+        for home in clusters.iter().filter(|cluster| cluster.members.contains(id)) {
+            check_leader(id, node, stage, &home.members)
+                .map_err(|why| (id, StageFault::NotLeader { term: node.term, why }))?;
+        }
+    }
     Ok(())
+}
+
+fn check_leader(
+    id: NodeId,
+    leader: &NodeStage,
+    stage: &Table<NodeId, NodeStage>,
+    members: &NodeSet,
+) -> Result<(), NotLeader> {
+    let term = leader.term;
+    let staged = || members.iter().filter_map(|node| Some((node, stage.get(&node)?)));
+    if term == 0 {
+        return Err(NotLeader::TermZero);
+    }
+    let rank = leader.rank_before(term);
+    let those = |is_one: &dyn Fn(&NodeStage) -> bool| -> NodeSet {
+        staged().filter(|(_, node)| is_one(node)).map(|(node, _)| node).collect()
+    };
+    let common =
+        |node: &NodeStage| node.log.iter().zip(&leader.log).take_while(|(its, own)| its == own).count();
+    for (other, node) in staged().filter(|(other, _)| *other != id) {
+        if node.leads {
+            return Err(NotLeader::Rival(other));
+        }
+        let lacked = common(node).max(node.rank_before(term).1);
+        if lacked < node.log.len() {
+            return Err(NotLeader::LacksOwn { other, at: lacked as Index + 1 });
+        }
+    }
+    let votes = those(&|node| (node.term, node.vote) == (term, Some(id)) && node.rank_before(term) <= rank);
+    if votes.len() < majority(members.len()) || !votes.contains(id) {
+        let later = those(&|node| node.rank_before(term).0 > rank.0);
+        let longer = those(&|node| node.rank_before(term) > rank).without(&later);
+        return Err(NotLeader::NoMajority(Box::new(Election {
+            votes,
+            later,
+            longer,
+            members: members.clone(),
+        })));
+    }
+    match staged().find(|(_, node)| (common(node) as Index) < node.commit) {
+        Some((other, node)) => Err(NotLeader::LacksCommitted { other, at: common(node) as Index + 1 }),
+        None => Ok(()),
+    }
+}
+
+/// Completes the stage with the election of this leader. The members enter its term, unless they are in `keep_term`. Each
+/// node of this term that has no other vote, and whose log was not ahead, has voted for the leader.
+pub fn elect(leader: NodeId, members: &NodeSet, keep_term: &NodeSet, stage: &mut Table<NodeId, NodeStage>) {
+    let Some((term, rank)) = stage.get(&leader).map(|own| (own.term, own.rank_before(own.term))) else {
+        return;
+    };
+    for member in members.iter() {
+        let node = stage.or_insert_with(member, NodeStage::default);
+        if !keep_term.contains(member) {
+            node.term = node.term.max(term);
+        }
+        if node.term == term && node.rank_before(term) <= rank {
+            node.vote.get_or_insert(leader);
+        }
+    }
 }
 
 fn check_alone(node: &NodeStage, home: &ClusterSetup) -> Result<(), StageFault> {
@@ -177,7 +287,8 @@ pub fn node(
     }
     disk.at = EpochTerm::new(0, stage.term.max(disk.log.last().at.term));
     disk.voted_for = stage.vote;
-    Node::from_disk(id, disk, settings).knowing_committed(stage.commit)
+    let node = Node::from_disk(id, disk, settings).knowing_committed(stage.commit);
+    if stage.leads { node.in_office() } else { node }
 }
 
 #[cfg(test)]
@@ -210,7 +321,7 @@ mod tests {
         let put = Operation::Put { key: "x".into(), value: "1".into() };
         let mut entries = log(&[1, 1, 2]);
         entries[1].operation = Some(put);
-        let one = NodeStage { term: 3, vote: Some(NodeId(2)), log: entries, commit: 2 };
+        let one = NodeStage { term: 3, vote: Some(NodeId(2)), log: entries, commit: 2, leads: false };
         let setup = staged(&[(1, one)]);
         assert_eq!(setup.check(), Ok(()));
         let world = World::new(setup);
@@ -224,7 +335,13 @@ mod tests {
 
     #[test]
     fn an_invalid_stage_is_refused_with_a_reason() {
-        let node = |term, terms: &[Term], commit| NodeStage { term, vote: None, log: log(terms), commit };
+        let node = |term, terms: &[Term], commit| NodeStage {
+            term,
+            vote: None,
+            log: log(terms),
+            commit,
+            leads: false,
+        };
         assert_eq!(fault(&[(9, node(1, &[], 0))]), Some(StageFault::NotMember));
         assert_eq!(fault(&[(1, node(2, &[2, 1], 0))]), Some(StageFault::TermFalls(2)));
         assert_eq!(fault(&[(1, node(2, &[0], 0))]), Some(StageFault::TermFalls(1)));
@@ -237,7 +354,8 @@ mod tests {
 
     #[test]
     fn logs_that_contradict_each_other_are_refused() {
-        let node = |terms: &[Term], commit| NodeStage { term: 9, vote: None, log: log(terms), commit };
+        let node =
+            |terms: &[Term], commit| NodeStage { term: 9, vote: None, log: log(terms), commit, leads: false };
         assert_eq!(fault(&[(1, node(&[1, 1, 4, 4], 2)), (2, node(&[1, 1, 2, 3, 3], 2))]), None);
         let diverging = [(1, node(&[1, 2, 4], 0)), (2, node(&[1, 3, 4], 0))];
         assert_eq!(fault(&diverging), Some(StageFault::LogsDiverge { other: NodeId(1), at: 2 }));
@@ -268,7 +386,7 @@ mod tests {
             operation: Some(Operation::Put { key: key.into(), value: value.into() }),
         };
         let log = vec![put("a", "1"), put("a", "2"), put("b", "3")];
-        let setup = staged(&[(1, NodeStage { term: 1, vote: None, log, commit: 1 })]);
+        let setup = staged(&[(1, NodeStage { term: 1, vote: None, log, commit: 1, leads: false })]);
         assert!(accepts(&setup, &[("a", Some("1"))]) && accepts(&setup, &[("a", Some("2"))]));
         assert!(!accepts(&setup, &[("a", Some("2")), ("a", Some("1"))]));
         assert!(!accepts(&setup, &[("a", None)]));
@@ -279,7 +397,10 @@ mod tests {
     fn json_preserves_setups_with_and_without_a_stage() {
         let put = Operation::Put { key: "x".into(), value: "1".into() };
         let entry = StagedEntry { term: 1, operation: Some(put) };
-        let setup = staged(&[(2, NodeStage { term: 4, vote: Some(NodeId(3)), log: vec![entry], commit: 1 })]);
+        let setup = staged(&[(
+            2,
+            NodeStage { term: 4, vote: Some(NodeId(3)), log: vec![entry], commit: 1, leads: false },
+        )]);
         let json = serde_json::to_string(&setup).unwrap();
         assert_eq!(serde_json::from_str::<Setup>(&json).unwrap(), setup);
         let plain = serde_json::to_string(&Setup::one_cluster(3, 1)).unwrap();
@@ -289,7 +410,8 @@ mod tests {
 
     #[test]
     fn a_world_runs_even_with_an_invalid_stage() {
-        let invalid = NodeStage { term: 0, vote: Some(NodeId(7)), log: log(&[5, 1, 0]), commit: 99 };
+        let invalid =
+            NodeStage { term: 0, vote: Some(NodeId(7)), log: log(&[5, 1, 0]), commit: 99, leads: false };
         let mut world = World::new(staged(&[(1, invalid)]));
         world.run_until(1_000_000);
         assert!(world.server(NodeId(1)).is_some());

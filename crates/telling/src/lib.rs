@@ -11,6 +11,7 @@
 //! - [`now`] describes the present state in two sentences, and [`waiting`] says what each cluster waits for. Both
 //!   are phrasings of its situation.
 //! - [`words`] says what happened, and why. It also has the legend and the names of messages and settings.
+//! - [`node_log`] reads the log of a node across epoch boundaries.
 //! - [`target`] names an item of a run, so that a text can point at it.
 //!
 //! Texts never guess: they use observations, the state of the nodes, and the quorums of the protocol itself.
@@ -21,6 +22,7 @@ mod digest;
 pub mod doing;
 pub mod facts;
 pub mod glyph;
+pub mod node_log;
 pub mod now;
 pub mod reach;
 pub mod situation;

@@ -170,7 +170,7 @@ fn suggestions_split_and_merge_a_cluster_as_in_figure_3() {
         let logs: Vec<&str> = cluster.nodes.iter().map(|node| node.log.as_str()).collect();
         assert!(logs.iter().all(|log| *log == logs[0]), "{lines:?}: {logs:?}");
     }
-    assert!(panels_of(&mut session, Tab::Logs).violations == 0);
+    assert!(panels_of(&mut session, Tab::Data).violations == 0);
 }
 
 fn halves() -> Vec<Part> {
@@ -209,17 +209,12 @@ fn the_log_table_keeps_entries_before_an_epoch_boundary() {
     session.act(Action::Do(split.unwrap_or_else(|| panic!("an even split is possible"))));
     play_for_ms(&mut session, 3000);
     session.refresh();
-    for table in crate::features::logs::model::Logs::of(&session).tables {
-        assert_eq!(table.first, 1);
-        let boundaries = table.rows.iter().map(|row| {
-            row.cells
-                .iter()
-                .filter(
-                    |cell| matches!(cell, crate::features::logs::model::Cell::Entry(entry) if entry.boundary),
-                )
-                .count()
-        });
-        assert!(boundaries.clone().all(|count| count == 1), "{:?}", boundaries.collect::<Vec<_>>());
+    for server in session.world().servers() {
+        let log = recraft_telling::node_log::NodeLog::of(server.node_or_disk().durable());
+        assert_eq!(log.first(), 1);
+        let boundaries =
+            (1..=log.last()).filter(|&index| log.at(index).is_some_and(|page| page.entry.ends_epoch()));
+        assert_eq!(boundaries.count(), 1, "{}", server.id());
     }
 }
 
@@ -228,10 +223,10 @@ fn panels_do_not_change_while_nothing_happens() {
     let mut session = session(Preset::Five);
     play_for_ms(&mut session, 2000);
     session.act(Action::TogglePlay);
-    let panels = panels_of(&mut session, Tab::Logs);
-    assert!(panels == panels_of(&mut session, Tab::Logs));
+    let panels = panels_of(&mut session, Tab::Data);
+    assert!(panels == panels_of(&mut session, Tab::Data));
     session.act(Action::Select(Some(Selection::Node(NodeId(1)))));
-    assert!(panels != panels_of(&mut session, Tab::Logs));
+    assert!(panels != panels_of(&mut session, Tab::Data));
 }
 
 #[test]

@@ -38,7 +38,7 @@ fn figure_3_session(until_us: u64) -> Session {
 fn after_a_seek_the_panels_match_a_run_without_seeks() {
     let mut session = figure_3_session(9_000_000);
     for (to_us, tab) in
-        [(7_300_000, Tab::Logs), (2_000_000, Tab::Checks), (8_100_000, Tab::Logs), (0, Tab::Logs)]
+        [(7_300_000, Tab::Data), (2_000_000, Tab::Checks), (8_100_000, Tab::Data), (0, Tab::Data)]
     {
         travel(&mut session, Travel::To(to_us));
         let mut straight = figure_3_session(to_us);

@@ -19,6 +19,7 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::activity::{Activity, Asker, Kept};
+use crate::features::hall::hands::Hands;
 use crate::features::introductions;
 use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
 use crate::page::library::scenario;
@@ -62,6 +63,8 @@ pub struct Around<'a> {
     pub kept: bool,
     /// The lesson or scenario whose caption led here.
     pub way_back: Option<&'a Kept>,
+    /// The raised hands, if there is a room.
+    pub hands: Option<&'a Hands>,
 }
 
 /// The player. `links` are the targets of the shown caption with their titles. `stairs` are below the caption.
@@ -71,7 +74,7 @@ pub fn lesson(
     links: &[(Link, String)],
     stairs: Option<Html>,
     task: Option<NowYou>,
-    Around { activity, presenting, kept, way_back }: Around<'_>,
+    Around { activity, presenting, kept, way_back, hands }: Around<'_>,
     on: &Callback<Msg>,
 ) -> Html {
     let (beats, has_task) = (card.lesson.script.beats.len(), task.is_some());
@@ -136,7 +139,7 @@ pub fn lesson(
                 .child(Icon::Backward.draw())
                 .child(t!("Back to “{title}”", title = kept.run.title()))
         }))
-        .child(choices(card, on))
+        .child(choices(card, hands, on))
         .child((matches!(after, After::Split) && card.is_over()).then(|| try_it("button", on)))
         .child((card.is_over() && activity.takes_answers(card) && !matches!(after, After::Again)).then(
             || {
@@ -307,7 +310,7 @@ fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
 }
 
 /// The answers to choose from. After the run has shown the result, the correct one is marked.
-fn choices(card: &LessonCard, on: &Callback<Msg>) -> Html {
+fn choices(card: &LessonCard, hands: Option<&Hands>, on: &Callback<Msg>) -> Html {
     let choices = card.choices();
     if choices.is_empty() {
         return Html::default();
@@ -318,22 +321,24 @@ fn choices(card: &LessonCard, on: &Callback<Msg>) -> Html {
     };
     let one = |(place, text): (usize, &String)| {
         let is_right = right.map(|right| right == text);
-        el("li").child(
-            button("choice")
-                .class_if("chosen", card.chosen == Some(place))
-                .class_if("right", is_right == Some(true))
-                .attr("data-choice", place.to_string())
-                .truth("aria-pressed", card.chosen == Some(place))
-                .attr("disabled", is_right.is_some() || card.moving)
-                .on_click(act(on, Action::Lesson(LessonStep::Choose(place))))
-                .child(el("span").child(text))
-                .child((is_right == Some(true)).then(|| Icon::Check.draw()))
-                .child(
-                    card.key_of(place)
-                        .filter(|_| is_right.is_none())
-                        .map(|key| el("kbd").attr("aria-hidden", "true").child(key)),
-                ),
-        )
+        el("li")
+            .child(
+                button("choice")
+                    .class_if("chosen", card.chosen == Some(place))
+                    .class_if("right", is_right == Some(true))
+                    .attr("data-choice", place.to_string())
+                    .truth("aria-pressed", card.chosen == Some(place))
+                    .attr("disabled", is_right.is_some() || card.moving)
+                    .on_click(act(on, Action::Lesson(LessonStep::Choose(place))))
+                    .child(el("span").child(text))
+                    .child((is_right == Some(true)).then(|| Icon::Check.draw()))
+                    .child(
+                        card.key_of(place)
+                            .filter(|_| is_right.is_none())
+                            .map(|key| el("kbd").attr("aria-hidden", "true").child(key)),
+                    ),
+            )
+            .child(hands.map(|hands| hands.beside(card, place, on)))
     };
     el("ol").class("choices").label(t!("Answers")).children(choices.iter().enumerate().map(one)).into()
 }

@@ -37,7 +37,7 @@ pub struct Offers {
 impl Offers {
     /// What the user can try now. `None` before the first election.
     pub fn of(session: &Session) -> Option<Self> {
-        if session.world().statistics().elections == 0 {
+        if session.world().statistics().elections == 0 && !session.starts_with_leader() {
             return None;
         }
         let (facts, clusters) = (Facts::of(session.world()), running(session));

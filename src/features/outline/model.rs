@@ -3,18 +3,19 @@
 use recraft_protocol::log::Entry;
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, Index, NodeId};
 use recraft_sim::flight::{Cargo, Flight, FlightId};
+use recraft_sim::hash::stable_hash;
 use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
 use recraft_telling::data::Says;
 use recraft_telling::facts::{Facts, NodeFacts, Standing};
+use recraft_telling::node_log::NodeLog;
 use recraft_telling::words::lists::{all_of, duration, missing};
 use recraft_telling::words::reconfiguration::{config_short, stage};
 use recraft_telling::words::{messages, roles};
 use recraft_words::t;
 
 use crate::session::Session;
-use crate::session::node_log::NodeLog;
 use crate::ui::words::keys;
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -173,8 +174,17 @@ fn node_item(server: &Server, world: &World, details: Vec<String>) -> NodeItem {
         at: node.at(),
         details,
         commit: node.commit(),
-        log: NodeLog::of(node).fingerprint(),
+        log: fingerprint(&NodeLog::of(node.durable())),
     }
+}
+
+/// Equal for equal logs, and almost certainly different for different ones. It covers only the last entries. The Log
+/// Matching Property makes this enough, unless a deliberate mistake breaks it.
+fn fingerprint(log: &NodeLog<'_>) -> String {
+    const COVERED: Index = 32;
+    let indexes = log.first().max((log.last() + 1).saturating_sub(COVERED))..=log.last();
+    let entries: Vec<_> = indexes.filter_map(|index| Some(log.at(index)?.entry)).collect();
+    format!("{}:{:016x}", log.last(), stable_hash(&entries))
 }
 
 impl ClusterItem {

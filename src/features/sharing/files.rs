@@ -8,6 +8,7 @@ use crate::activity::Asker;
 use crate::browser::{self, Given, Timeout};
 use crate::msg::{LogMsg, MarksMsg, Msg, SharingMsg, StartAt};
 use crate::page::Page;
+use crate::session::Action;
 use crate::ui::words::file_part;
 use crate::work::News;
 
@@ -96,6 +97,9 @@ impl Sharing {
             }
             Ok(Answer::Played(played)) => {
                 page.open_scenario(played, Asker::Reader, self.start);
+                if std::mem::take(&mut self.plays_on) && page.embedded.is_none() {
+                    page.session.act(Action::TogglePlay);
+                }
                 self.recording = None;
                 self.outcome = Some(Outcome::Arrived);
             }

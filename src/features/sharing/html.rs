@@ -13,6 +13,8 @@ pub struct Named {
     /// The option of an address that shows the same, such as `scenario=merge`. Only for a scenario or a lesson at its
     /// beginning, or if a link would have no captions.
     pub option: Option<String>,
+    /// The option for the layout, if the reader has chosen one.
+    pub layout: Option<String>,
 }
 
 impl Named {
@@ -23,7 +25,7 @@ impl Named {
             _ => false,
         });
         let option = activity.option().filter(|_| shows_the_same);
-        Self { title: session.title().to_string(), option }
+        Self { title: session.title().to_string(), option, layout: None }
     }
 }
 
@@ -35,12 +37,17 @@ pub fn of(home: Home, address: &str, link: &str, named: &Named) -> String {
         Some(option) => (format!("size=fill&amp;{option}"), String::new()),
         None => ("size=fill".to_owned(), format!("#{link}")),
     };
+    let options = named.layout.iter().fold(options, |options, layout| format!("{options}&amp;{layout}"));
+    let layout =
+        named.layout.as_ref().map(|layout| format!(" {}\"", layout.replace('=', "=\""))).unwrap_or_default();
     let page = match home {
         Home::Folder => format!("{folder}/embed.html?"),
         // On the web, the whole address is useful. On a disk, only the file's name is.
         Home::File if address.starts_with("http") => format!("{address}?embed=1&amp;"),
         Home::File => format!("{file}?embed=1&amp;"),
-        Home::Package => return format!("<recraft-lab title=\"{title}\" link=\"#{link}\"></recraft-lab>"),
+        Home::Package => {
+            return format!("<recraft-lab title=\"{title}\"{layout} link=\"#{link}\"></recraft-lab>");
+        }
     };
     format!(
         "<iframe src=\"{page}{options}{hash}\" width=\"100%\" height=\"500\" style=\"border: 0\" loading=\"lazy\" \
@@ -54,8 +61,8 @@ mod tests {
 
     #[test]
     fn the_code_fits_the_place_of_the_lab() {
-        let run = Named { title: "A \"run\"".into(), option: None };
-        let merge = Named { title: "Merge".into(), option: Some("scenario=merge".into()) };
+        let run = Named { title: "A \"run\"".into(), ..Named::default() };
+        let merge = Named { title: "Merge".into(), option: Some("scenario=merge".into()), layout: None };
         let begins = |home, address, named, begin: &str| {
             let html = of(home, address, "r=AQ&us=5", named);
             assert!(html.starts_with(begin), "{html}");

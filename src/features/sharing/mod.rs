@@ -3,10 +3,12 @@
 mod files;
 pub mod html;
 pub mod model;
+pub mod qr;
 mod recording;
 pub mod span;
 mod students;
 pub mod view;
+pub mod worksheet;
 
 use std::rc::Rc;
 
@@ -127,12 +129,16 @@ impl Sharing {
             SharingMsg::Packed(number, _) | SharingMsg::ForStudents(number, _) if number != self.links => {}
             SharingMsg::ForStudents(_, link) => self.form_mut().for_students = Some(link.into()),
             SharingMsg::Packed(_, link) => self.show_link(&link, page),
+            SharingMsg::Play(text) => {
+                (self.opening, self.plays_on) = (t!("A scenario").into(), true);
+                self.open_scenario(page, text, StartAt::Beginning);
+            }
             SharingMsg::Dark(dark) => self.form_mut().dark = dark,
             SharingMsg::Scale(scale) => self.form_mut().scale = scale.clamp(1, 4),
             SharingMsg::Span(us) => self.form_mut().span.span_us = us,
             SharingMsg::Svg => self.save_svg(page, view),
             SharingMsg::Png => self.save_png(page, view),
-            SharingMsg::Record(video) => self.start_recording(page, video),
+            SharingMsg::Record(video) => self.start_recording(page, video, view.board),
             SharingMsg::Stop => self.stop_recording(page),
             SharingMsg::Recorded(video) => self.recorded(video),
             SharingMsg::Saved(saved) => self.say_saved(saved),
@@ -169,15 +175,20 @@ impl Sharing {
     }
 
     fn show_link(&mut self, link: &str, page: &Page) {
-        let html =
-            html::of(browser::home(), &browser::address(), link, &Named::of(page.activity(), &page.session));
+        let html = html::of(
+            browser::home(),
+            &browser::address(),
+            link,
+            &Named { layout: page.layout_option(), ..Named::of(page.activity(), &page.session) },
+        );
         self.form_mut().html = html.into();
         self.form_mut().link = if link.len() > TEXT_MAX {
             Link::TooLong
         } else if browser::home() == Home::Package {
             Link::Nowhere
         } else {
-            Link::Made(format!("{}#{link}", browser::address()).into())
+            let layout = page.layout_option().map(|option| format!("?{option}")).unwrap_or_default();
+            Link::Made(format!("{}{layout}#{link}", browser::address()).into())
         };
     }
 
@@ -277,12 +288,16 @@ impl Sharing {
         }
         let Some(coming) = self.coming.take() else { return false };
         let (title, tab) = (coming.title.clone(), coming.looks.tab);
+        let logs = coming.looks.logs;
         let mut session = page.session.blank();
         let same = coming.open_in(&mut session);
         session.origin.title = title.map(Rc::from);
         page.open(Opening::Shared(Box::new(session)));
         if let Some(tab) = tab {
             page.places.show(tab);
+        }
+        if logs {
+            page.places.logs = Some(true);
         }
         if page.embedded.is_none() {
             page.on.emit(Msg::Lessons(LessonsMsg::Recognise));

@@ -27,6 +27,8 @@ pub struct Looks {
     /// The open tab, if it has a number in links.
     pub tab: Option<Tab>,
     pub selection: Option<Selection>,
+    /// Whether the link is so old that it names the view with the logs.
+    pub logs: bool,
 }
 
 impl Looks {
@@ -41,7 +43,7 @@ impl Looks {
         let (seen, selected) = numbers.split_at(numbers.len().min(2));
         let speed = seen.first().map_or_else(Speed::default, |&place| Speed::rung(place as usize));
         let tab = seen.get(1).and_then(|&number| Tab::ALL.iter().copied().find(|tab| tab.number() == number));
-        Self { speed, tab, selection: selection_of(selected) }
+        Self { speed, tab, selection: selection_of(selected), logs: seen.get(1) == Some(&Tab::LOGS) }
     }
 }
 
@@ -108,7 +110,12 @@ fn title_of(run: &Run) -> String {
 /// If the run is too long for a link.
 pub fn shared(session: &Session, from_the_beginning: bool, tab: Tab) -> Result<Vec<u8>, Bad> {
     let history = session.history();
-    let mut looks = Looks { speed: session.playback().speed, tab: Some(tab), selection: session.selection() };
+    let mut looks = Looks {
+        speed: session.playback().speed,
+        tab: Some(tab),
+        selection: session.selection(),
+        logs: false,
+    };
     let mut shared = if from_the_beginning {
         looks.selection = None;
         let start = History::new(history.run());
@@ -198,12 +205,12 @@ mod tests {
 
     /// Shares a session's run as a link, and opens the link in another session.
     fn open_shared_link(session: &Session, from_the_beginning: bool) -> Session {
-        let sent = NewLink::of(session, from_the_beginning, Tab::Logs).expect("it is short enough");
+        let sent = NewLink::of(session, from_the_beginning, Tab::Data).expect("it is short enough");
         let link = sent.text(None);
         let (packing, code) = read(link.strip_prefix(RUN_LINK).expect("it is a run")).expect("it is a link");
         assert_eq!(packing, Packing::Plain);
         let mut coming = Coming::read(&code, &[]).expect("it can be read");
-        assert_eq!(coming.looks.tab, Some(Tab::Logs));
+        assert_eq!(coming.looks.tab, Some(Tab::Data));
         while !coming.go_on() {}
         let mut reader = Session::new(Preset::Three, 1);
         assert!(coming.open_in(&mut reader));
@@ -217,7 +224,7 @@ mod tests {
         session.load(Preset::Three.run(1), 0);
         session.origin.text = Some(text.into());
         let link = |session: &Session, from_the_beginning| {
-            NewLink::of(session, from_the_beginning, Tab::Logs).unwrap().text(None)
+            NewLink::of(session, from_the_beginning, Tab::Data).unwrap().text(None)
         };
         let begins = format!("scenario={}", text::write(Packing::Plain, text.as_bytes()));
         assert_eq!(link(&session, true), begins);
@@ -312,7 +319,7 @@ mod tests {
         ];
         for selection in selections.into_iter().map(Some).chain([None]) {
             for &tab in Tab::ALL {
-                let looks = Looks { speed: Speed::rung(11), tab: Some(tab), selection };
+                let looks = Looks { speed: Speed::rung(11), tab: Some(tab), selection, logs: false };
                 assert_eq!(Looks::of(&looks.numbers()), looks);
             }
         }
@@ -320,8 +327,12 @@ mod tests {
 
     #[test]
     fn unknown_view_settings_of_a_later_version_are_ignored() {
-        let plain = Looks { speed: Speed::default(), tab: None, selection: None };
+        let plain = Looks { speed: Speed::default(), tab: None, selection: None, logs: false };
         assert_eq!(Looks::of(&[]), plain);
+        assert!(
+            Looks::of(&[0, 4]).logs && Looks::of(&[0, 4]).tab.is_none(),
+            "the old view with the logs is the board"
+        );
         assert_eq!(Looks::of(&[u32::MAX, u32::MAX, 77, 1, 2]), Looks { speed: Speed::rung(99), ..plain });
     }
 
@@ -329,7 +340,7 @@ mod tests {
     fn a_link_cannot_select_a_missing_node() {
         let mut session = session_with_branch();
         session.act(Action::Select(None));
-        let code = shared(&session, false, Tab::Logs).unwrap();
+        let code = shared(&session, false, Tab::Data).unwrap();
         let mut coming = Coming::read(&code, &[]).unwrap();
         coming.looks.selection = Some(Selection::Node(NodeId(99)));
         coming.open_in(&mut session);
@@ -338,7 +349,7 @@ mod tests {
 
     #[test]
     fn a_run_that_differs_is_detected() {
-        let code = shared(&session_with_branch(), false, Tab::Logs).unwrap();
+        let code = shared(&session_with_branch(), false, Tab::Data).unwrap();
         let mut changed = Shared::read(&code, &[]).unwrap();
         changed.run.commands[0].command = Command::Crash { node: NodeId(3) };
         let mut coming = Coming::read(&changed.write().unwrap(), &[]).unwrap();
@@ -361,7 +372,7 @@ mod tests {
         let mut session = Session::new(Preset::Hundred, 7);
         session.act(Action::Do(Command::Load { clients: 60, pause_us: 1 }));
         session.history_mut().play_to(6_000_000);
-        let mut coming = Coming::read(&shared(&session, false, Tab::Logs).unwrap(), &[]).unwrap();
+        let mut coming = Coming::read(&shared(&session, false, Tab::Data).unwrap(), &[]).unwrap();
         let mut frames = 1;
         while !coming.go_on() {
             frames += 1;

@@ -7,7 +7,7 @@ use recraft_scene::motion::Motion;
 use recraft_scene::palette;
 use recraft_scene::scene::Scene;
 use recraft_scene::svg::svg;
-use recraft_scene::view::{Grip, Labels, Target, View};
+use recraft_scene::view::{BoardView, Grip, View};
 use recraft_words::t;
 
 use crate::browser::{self, Camera, Recorded};
@@ -30,7 +30,8 @@ pub struct Recording {
     name: String,
     /// The moment to which the run returns after the recording.
     from: Moment,
-    theme: palette::Theme,
+    /// The whole stage, with as much text as fits.
+    view: View,
     motion: Motion,
     means: Means,
 }
@@ -73,7 +74,7 @@ impl Sharing {
         });
     }
 
-    pub fn start_recording(&mut self, page: &mut Page, video: bool) {
+    pub fn start_recording(&mut self, page: &mut Page, video: bool, board: Option<BoardView>) {
         let (span, theme, name) = (self.form.span, self.picture_theme(), file_name(page));
         let means = if video {
             let on = page.on.clone();
@@ -90,12 +91,15 @@ impl Sharing {
             Means::Film(Film::new(FILM, theme, &page.session.title()))
         };
         let mut motion = Motion::new();
-        motion.jump(page.session.world(), &record_view(&means, theme, page.session.selected_on_stage()));
+        let ((width, height), selection) =
+            (if video { VIDEO } else { FILM }, page.session.selected_on_stage());
+        let view = View { theme, selection, slow: true, board, ..View::sized(width, height) };
+        motion.jump(page.session.world(), &view);
         let from = page.session.history().moment();
         if video {
             page.session.act(Action::TogglePlay);
         }
-        self.recording = Some(Recording { span, name, from, theme, motion, means });
+        self.recording = Some(Recording { span, name, from, view, motion, means });
         self.form_mut().say("");
         self.say_progress(page);
         page.frames.request();
@@ -115,18 +119,17 @@ impl Sharing {
 
     /// Adds a picture. Returns whether it was the last.
     fn film_on(&mut self, page: &mut Page, recording: &mut Recording, real_ms: f64) -> bool {
-        let Recording { span, theme, motion, means, .. } = recording;
-        let view = record_view(means, *theme, page.session.selected_on_stage());
+        let Recording { span, view, motion, means, .. } = recording;
         match means {
             Means::Ending(_) => false,
             Means::Video(camera) => {
-                camera.draw(&frame(page.session.world(), &view, motion, (real_ms / 1000.0) as f32));
+                camera.draw(&frame(page.session.world(), view, motion, (real_ms / 1000.0) as f32));
                 page.session.world().now_us() >= span.end_us() || !page.session.playback().is_moving()
             }
             Means::Film(film) => {
                 let (count, picture_ms) = span.pictures();
                 page.session.play_to(span.picture_us(film.count() as u32));
-                let fits = film.push(&frame(page.session.world(), &view, motion, picture_ms as f32 / 1000.0));
+                let fits = film.push(&frame(page.session.world(), view, motion, picture_ms as f32 / 1000.0));
                 !fits || film.count() as u32 >= count
             }
         }
@@ -185,10 +188,4 @@ impl Sharing {
             self.form_mut().progress = percent;
         }
     }
-}
-
-/// The view for a recording: the whole stage, with as much text as fits.
-fn record_view(means: &Means, theme: palette::Theme, selection: Option<Target>) -> View {
-    let (width, height) = if matches!(means, Means::Film(_)) { FILM } else { VIDEO };
-    View { theme, selection, slow: true, labels: Labels::Auto, ..View::sized(width, height) }
 }

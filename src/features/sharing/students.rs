@@ -1,6 +1,5 @@
 //! The link with which a teacher gives out the task, the lesson or the quiz on the stage, and its QR code for the lecture room.
 
-use qrcodegen::{QrCode, QrCodeEcc};
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -13,9 +12,8 @@ use crate::ui::element::{self, Element, button, component, div, el, p};
 use crate::ui::press::press;
 
 use super::model::NewLink;
-
-/// The light margin that a QR code needs, in modules.
-const MARGIN: i32 = 4;
+use super::qr;
+use super::view::Link;
 
 /// Makes the link, if there is something for students on the stage. `number` is that of the link to the run.
 pub(super) fn make_link(page: &Page, number: u32) {
@@ -43,14 +41,9 @@ pub(super) fn section(link: &AttrValue, on: &Callback<Msg>) -> Element {
         is_primary: false,
         next: None,
     };
-    let code = if !others_can_open(link) {
-        p("note").child(t!(
-            "There is no QR code, because others cannot open the address of this lab. Put the lab on a web server."
-        ))
-    } else if let Ok(code) = QrCode::encode_binary(link.as_bytes(), QrCodeEcc::Low) {
-        el("details").child(el("summary").id("show-qr").child(t!("Show a QR code"))).child(picture(&code))
-    } else {
-        p("note").child(t!("This link is too long for a QR code. Send the link instead."))
+    let code = match qr::code(&Link::Made(link.clone())) {
+        Ok(code) => el("details").child(el("summary").id("show-qr").child(t!("Show a QR code"))).child(code),
+        Err(why) => p("note").child(why),
     };
     element::section("wide")
         .id("for-students")
@@ -66,53 +59,4 @@ pub(super) fn section(link: &AttrValue, on: &Callback<Msg>) -> Element {
                     .child(t!("Mark hand-ins…")),
             ),
         )
-}
-
-/// Whether the address leads to the same page on the phone of a student.
-fn others_can_open(link: &str) -> bool {
-    let host = link.strip_prefix("https://").or(link.strip_prefix("http://"));
-    host.and_then(|rest| rest.split(['/', ':']).next()).is_some_and(|host| {
-        !(matches!(host, "localhost" | "0.0.0.0" | "[")
-            || host.starts_with("127.")
-            || host.ends_with(".localhost"))
-    })
-}
-
-fn picture(code: &QrCode) -> Element {
-    let mut path = String::new();
-    for y in 0..code.size() {
-        for x in (0..code.size()).filter(|&x| code.get_module(x, y)) {
-            path += &format!("M{},{}h1v1h-1z", x + MARGIN, y + MARGIN);
-        }
-    }
-    let side = code.size() + 2 * MARGIN;
-    el("svg")
-        .class("qr")
-        .role("img")
-        .label(t!("The QR code of the link"))
-        .attr("viewBox", format!("0 0 {side} {side}"))
-        .attr("shape-rendering", "crispEdges")
-        .child(el("path").attr("d", path))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::others_can_open;
-
-    #[test]
-    fn only_an_address_on_a_web_server_has_a_qr_code() {
-        for link in ["https://lab.example/?lesson=a", "http://192.0.2.7:8080/#scenario=localhost"] {
-            assert!(others_can_open(link), "{link}");
-        }
-        for link in [
-            "http://localhost:8080/",
-            "http://127.0.0.1/",
-            "http://[::1]:80/",
-            "http://lab.localhost/",
-            "file:///lab.html",
-            "blob:https://lab.example/1",
-        ] {
-            assert!(!others_can_open(link), "{link}");
-        }
-    }
 }

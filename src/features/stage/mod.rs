@@ -2,11 +2,15 @@
 //! session.
 
 mod bars;
+mod cells;
 pub mod message_tools;
 pub mod view;
 
-use recraft_history::lesson::Part;
-use recraft_protocol::types::{NodeId, NodeSet};
+use std::rc::Rc;
+
+use recraft_history::lesson::{Layout, Part};
+use recraft_protocol::types::{Index, NodeId, NodeSet};
+use recraft_scene::board::leader_among;
 use recraft_scene::camera::Camera;
 use recraft_scene::compose::{frame_with, logged};
 use recraft_scene::cutting::{Landing, parted};
@@ -15,8 +19,8 @@ use recraft_scene::hand::{Gesture, Hand, Phase, Pointer, Pull};
 use recraft_scene::hit::key_at;
 use recraft_scene::layout::is_wide;
 use recraft_scene::motion::Motion;
-use recraft_scene::scene::Scene;
-use recraft_scene::view::{Covered, Grip, Labels, Target, View};
+use recraft_scene::scene::{CellKind, Scene};
+use recraft_scene::view::{BoardView, Covered, Crowning, Grip, Labels, Target, View};
 use recraft_sim::command::Command;
 use recraft_sim::flight::{Flight, FlightId};
 use recraft_sim::world::World;
@@ -26,7 +30,7 @@ use yew::NodeRef;
 
 use crate::browser;
 use crate::features::introductions::shows_waits;
-use crate::msg::{Msg, StageMsg};
+use crate::msg::{Msg, StageMsg, StartLogsMsg};
 use crate::page::Page;
 use crate::session::draft::{Draft, Redraft};
 use crate::session::{Action, LessonCard, LogSession};
@@ -85,6 +89,17 @@ pub struct Stage {
     terms: Option<bool>,
     /// The waiting times, while they are in the place of the clusters.
     pub waits: Option<Bars>,
+    /// The logs that the user is typing, while they are in the place of the run.
+    pub preview: Option<Preview>,
+    /// The last index of the fold that the user has opened on the board.
+    unfolded: Option<Index>,
+    /// The row in which the keyboard has selected an entry.
+    row: Option<NodeId>,
+}
+
+pub struct Preview {
+    pub world: Rc<World>,
+    pub crowning: Crowning,
 }
 
 /// A line between nodes. It can split a cluster, or cut the network.
@@ -118,6 +133,7 @@ impl Stage {
     pub fn begin_again(&mut self) {
         (self.motion, self.hand) = (Motion::new(), Hand::default());
         (self.drawn, self.terms, self.waits) = (None, None, None);
+        self.unfolded = None;
     }
 
     /// Measures the waiting times when the story needs them.
@@ -128,6 +144,32 @@ impl Stage {
 
     fn shows_terms(&self, page: &Page) -> bool {
         self.terms.unwrap_or_else(|| page.activity().needs_terms(&page.session))
+    }
+
+    /// The settings of the board. `None` while the nodes stand in rings.
+    fn board(&self, page: &Page) -> Option<BoardView> {
+        let board = BoardView { unfolded: self.unfolded, ..BoardView::default() };
+        if let Some(preview) = &self.preview {
+            return Some(BoardView { chances: true, crowning: Some(preview.crowning), ..board });
+        }
+        let layout = Some(page.layout()).filter(|layout| *layout != Layout::Ring)?;
+        let captioned =
+            page.session.lesson().and_then(|card| leader_among(page.session.world(), &card.shows()));
+        Some(BoardView { chances: layout == Layout::Chances, captioned, ..board })
+    }
+
+    /// The world on the stage.
+    fn world<'a>(&'a self, page: &'a Page) -> &'a World {
+        self.preview.as_ref().map_or_else(|| page.session.world(), |preview| &preview.world)
+    }
+
+    pub fn select_cell(&mut self, step: cells::Step, page: &mut Page) {
+        let next =
+            cells::next_to(page.session.selection(), self.row, step, (&self.scene, page.session.world()));
+        if let Some((row, entry)) = next {
+            self.row = Some(row);
+            page.act(Action::Select(Some(entry)));
+        }
     }
 
     pub fn show_whole(&mut self) {
@@ -148,17 +190,18 @@ impl Stage {
             }
             return;
         }
-        let world = page.session.world();
-        let proposal = page.session.draft().map(|draft| draft.proposal(world));
+        let is_run = self.preview.is_none();
+        let world = self.preview.as_ref().map_or_else(|| page.session.world(), |preview| &preview.world);
+        let proposal = page.session.draft().filter(|_| is_run).map(|draft| draft.proposal(world));
         self.scene = frame_with(world, proposal.as_ref(), &view, &mut self.motion, (real_ms / 1000.0) as f32);
         // The card of the session, not the one in the panels: the panels follow only after this picture.
-        if let Some(card) = page.session.lesson() {
+        if let Some(card) = page.session.lesson().filter(|_| is_run) {
             self.scene.shed_light(&card.shows());
             if card.is_open() {
                 self.scene.hush();
             }
         }
-        if let Some(bars) = &mut self.waits {
+        if let Some(bars) = self.waits.as_mut().filter(|_| is_run) {
             self.scene = bars.draw(real_ms, &view);
         }
         if let Some(stage) = &mut self.surface {
@@ -176,8 +219,8 @@ impl Stage {
     /// What the picture shows, and how.
     pub fn view(&self, page: &Page) -> View {
         let (width, height) = self.surface.as_ref().map_or((0.0, 0.0), browser::Stage::size);
-        let playback = page.playback();
-        View {
+        let (playback, board) = (page.playback(), self.board(page));
+        let view = View {
             width: width as f32,
             height: height as f32,
             theme: page.device.palette(),
@@ -201,6 +244,14 @@ impl Stage {
             is_puzzle: page.session.lesson().is_some_and(|card| card.lesson.part == Some(Part::Puzzles)),
             runs: playback.is_moving(),
             large: page.places.presenting,
+            board,
+        };
+        match page.session.selection() {
+            _ if self.preview.is_some() => {
+                View { selection: None, covered: Covered::default(), asks: false, ..view }
+            }
+            entry @ Some(Target::Entry(..)) if board.is_some() => View { selection: entry, ..view },
+            _ => view,
         }
     }
 
@@ -225,14 +276,17 @@ impl Stage {
             StageMsg::Closer(true) => self.hand.zoom(STEP, middle, &self.scene),
             StageMsg::Closer(false) => self.hand.zoom(1.0 / STEP, middle, &self.scene),
             StageMsg::Shift(x, y) => self.hand.shift(pt(x * SHIFT_PX, y * SHIFT_PX), &self.scene),
-            StageMsg::Whole => self.hand.fit(None, &self.scene),
+            StageMsg::Whole => {
+                self.unfolded = None;
+                self.hand.fit(None, &self.scene);
+            }
             StageMsg::Fit => self.hand.fit(selected(page), &self.scene),
             StageMsg::Scissors => {
                 self.hand.cutting = !self.hand.cutting;
                 self.forget_line();
                 return true;
             }
-            StageMsg::ForgetLine => {}
+            StageMsg::ForgetLine | StageMsg::Cell(..) => {}
             StageMsg::Terms => self.terms = Some(!self.shows_terms(page)),
             StageMsg::Key(key) => self.motion.choose_key(&key),
             StageMsg::SaveBars => self.waits.iter().for_each(|bars| bars.save(page)),
@@ -245,7 +299,7 @@ impl Stage {
 
     /// Explains the badge under the pointer, unless the user is dragging.
     pub fn tip(&self, page: &Page) -> Option<String> {
-        if page.log().is_some() {
+        if page.log().is_some() || self.preview.is_some() {
             return None;
         }
         let world = page.session.world();
@@ -270,6 +324,9 @@ impl Stage {
     /// How to use the tool that the user has chosen, or how to change what they plan.
     pub fn tip_for_tool(&self, page: &Page) -> Option<&str> {
         match page.session.draft() {
+            Some(Draft::Split(_)) if page.layout() != Layout::Ring => {
+                Some(t!("Click a node to move it to the other cluster."))
+            }
             Some(Draft::Split(_)) => Some(t!(
                 "Click a node to move it to the other cluster. Drag the letter to move the border."
             )),
@@ -288,9 +345,19 @@ impl Stage {
         }
         let Some(gesture) = self.hand.point(phase, pointer, &self.scene) else { return Change::Nothing };
         page.frames.request();
-        if page.log().is_some() {
-            // In a log, nothing can be moved or cut.
+        let cell = self.scene.cell_at(pointer.at).map(|cell| cell.kind);
+        if let (Gesture::Select(_), Some(CellKind::Fold { unfolds })) = (gesture, cell) {
+            self.unfolded = Some(unfolds);
+            return Change::View;
+        }
+        if page.log().is_some() || self.preview.is_some() {
+            // In a log and in the editor of logs, nothing can be moved or cut.
             return match gesture {
+                Gesture::Select(Some(Target::Node(node))) if self.preview.is_some() => {
+                    page.on.emit(Msg::StartLogs(StartLogsMsg::Crown(node)));
+                    Change::Nothing
+                }
+                Gesture::Select(_) if self.preview.is_some() => Change::Nothing,
                 Gesture::Select(target) => {
                     page.act(Action::Select(target));
                     Change::Run

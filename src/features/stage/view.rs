@@ -1,8 +1,10 @@
 //! The stage: a canvas that is hidden from screen readers, and the controls on top of it.
 
 use recraft_protocol::types::ClusterId;
+use recraft_scene::board::in_words;
 use recraft_scene::hand::{Hand, Phase};
 use recraft_scene::proposal::Proposal;
+use recraft_scene::view::View;
 use recraft_sim::command::{Command, Part};
 use recraft_telling::words::lists::all_of;
 use recraft_words::{t, tn};
@@ -32,12 +34,22 @@ pub fn stage(stage: &Stage, page: &Page, above: Html) -> Html {
             .child(tools(&stage.hand, page))
             .into();
     }
+    if stage.preview.is_some() {
+        return div("stage")
+            .id("stage")
+            .child(picture(stage, page))
+            .child(board_in_words(stage, page))
+            .into();
+    }
     let only_cuts = stage.only_cuts();
     let asks = session.draft_by_hand().is_some() || only_cuts.is_some();
     let is_new = session.world().now_us() == 0 && !session.playback().is_moving() && !session.has_lesson();
+    let words = board_in_words(stage, page);
     div("stage")
         .id("stage")
+        .class_if("rows", words.is_some())
         .child(picture(stage, page))
+        .child(words)
         .child(asks.then(|| planned(session.draft_by_hand(), only_cuts, session, on)))
         .child(session.hold_to_explain().filter(|_| !asks).map(|hold| on_hold(hold, on)))
         .child(within_reach(page).map(|flight| {
@@ -53,6 +65,17 @@ pub fn stage(stage: &Stage, page: &Page, above: Html) -> Html {
                 .child(t!("Play"))
         }))
         .into()
+}
+
+/// What the board shows and the outline does not say. While time passes, it would change too fast to read.
+fn board_in_words(stage: &Stage, page: &Page) -> Option<Element> {
+    let view = stage.view(page);
+    view.board?;
+    let is_asked = stage.preview.is_none() && page.session.lesson().is_some_and(|card| card.is_open());
+    let lines =
+        if view.runs { Vec::new() } else { in_words(stage.world(page), &View { asks: is_asked, ..view }) };
+    let list = el("ul").class("hidden-visually").id("board").label(t!("The logs as rows"));
+    Some(list.children(lines.into_iter().map(|line| el("li").child(line))))
 }
 
 fn picture(stage: &Stage, page: &Page) -> Element {
@@ -119,6 +142,10 @@ fn key(event: &KeyboardEvent, whole: bool) -> Option<StageMsg> {
         return None;
     }
     Some(match event.key().as_str() {
+        "ArrowLeft" if event.shift_key() => StageMsg::Cell(-1, 0),
+        "ArrowRight" if event.shift_key() => StageMsg::Cell(1, 0),
+        "ArrowUp" if event.shift_key() => StageMsg::Cell(0, -1),
+        "ArrowDown" if event.shift_key() => StageMsg::Cell(0, 1),
         "+" | "=" => StageMsg::Closer(true),
         "-" | "−" => StageMsg::Closer(false),
         "0" => StageMsg::Whole,

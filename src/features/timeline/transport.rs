@@ -14,7 +14,7 @@ use crate::session::{Action, Playback, Speed, Travel};
 use crate::ui::element::{Element, button, component, div, el, fragment, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::memo::memo;
-use crate::ui::press::{act, icon_button, press, send, unless, word_button};
+use crate::ui::press::{act, icon_button, layout_button, press, send, unless, word_button};
 use crate::ui::whole_lab::open_in_lab;
 use crate::ui::words::milliseconds;
 
@@ -30,6 +30,8 @@ pub struct Props {
     pub full: bool,
     /// The address of the whole lab, if this lab is embedded.
     pub lab: Option<AttrValue>,
+    /// Whether the stage shows the board.
+    pub logs: bool,
     pub open: Option<Tab>,
     pub timeline: Rc<Timeline>,
     pub theme: Theme,
@@ -71,11 +73,11 @@ fn few_controls(props: &Props) -> Html {
         .child(past(line, on))
         .child(span("gap"))
         .child(component::<Branches>(branches::Props { timeline: line.clone(), on: on.clone() }))
+        .child(layout_button("layout", props.logs, on))
         .child(props.lab.as_ref().map(|address| open_in_lab(address, on)))
         .child(has_views.then(|| {
             span("views")
                 .child(view(Tab::Events, t!("Events"), props))
-                .child(view(Tab::Logs, t!("Logs"), props))
                 .child(view(Tab::SpaceTime, t!("Diagram"), props))
                 .child(view(Tab::Quorums, t!("More views"), props))
         }))
@@ -95,7 +97,7 @@ fn few_controls(props: &Props) -> Html {
 /// A button that opens a view, or closes it again.
 fn view(tab: Tab, title: &'static str, props: &Props) -> Html {
     let is_more = tab == Tab::Quorums;
-    let named = [Tab::Inspector, Tab::Events, Tab::Logs, Tab::SpaceTime];
+    let named = [Tab::Inspector, Tab::Events, Tab::SpaceTime];
     let is_open = props.open.is_some_and(|open| open == tab || (is_more && !named.contains(&open)));
     let does = if is_open { Msg::Collapse(true) } else { Msg::Show(tab) };
     button("button quiet")
@@ -118,6 +120,7 @@ fn all_controls(props: &Props) -> Html {
         .child(speed(props))
         .child(past(line, on))
         .child(component::<Branches>(branches::Props { timeline: line.clone(), on: on.clone() }))
+        .child(layout_button("layout", props.logs, on))
         .child(clock(props))
         .into()
 }
@@ -130,6 +133,7 @@ fn log_controls(log: &Log, props: &Props) -> Html {
         .child(step(props))
         .child(skip(props))
         .child(speed_menu(&props.playback, Some(log), &props.on))
+        .child(layout_button("layout", props.logs, &props.on))
         .child(clock(props))
         .into()
 }

@@ -41,7 +41,7 @@ impl Session {
         }
         let says = || Says::Caption { text: String::new(), shows: Vec::new(), see: Vec::new() };
         let beats = steps.into_iter().map(|at| Beat { at, says: says() }).collect();
-        let lesson = Lesson::of(Script { run, beats, end });
+        let lesson = Lesson::of(Script { run, beats, end, layout: Default::default() });
         self.player = Some(LessonPlayer::film(Rc::new(lesson), self.history.branch().id()));
         self.playback.speed = Speed::default();
         self.history.seek(begins);

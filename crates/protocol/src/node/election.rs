@@ -220,6 +220,17 @@ impl Node {
 
     /// Becomes leader and appends a no-op entry, so that it has an entry of its own term to commit.
     pub(super) fn become_leader(&mut self, how: Leadership, out: &mut Output) {
+        self.take_office();
+        out.timers.push((Timer::Election, None));
+        out.observations.push(Observation::BecameLeader { at: self.durable.at, how });
+        self.propose(Payload::Noop, out);
+        if self.is_leader() {
+            self.set_heartbeat_timer(out);
+        }
+    }
+
+    /// Becomes a leader that knows nothing about the logs of the other nodes yet.
+    pub(super) fn take_office(&mut self) {
         let mut leading = Leading::default();
         let last = self.durable.log.last().index;
         let peers = self.peers().union(&self.removed_by_last_change());
@@ -229,12 +240,6 @@ impl Node {
             leading.reads.begun.push((leading.reads.round, leading.beats));
         }
         self.volatile.role = Role::Leader(Box::new(leading));
-        out.timers.push((Timer::Election, None));
-        out.observations.push(Observation::BecameLeader { at: self.durable.at, how });
-        self.propose(Payload::Noop, out);
-        if self.is_leader() {
-            self.set_heartbeat_timer(out);
-        }
     }
 
     /// The nodes that the last configuration change removed. They may not know it yet.

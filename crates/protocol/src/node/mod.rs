@@ -136,6 +136,15 @@ impl Node {
         self
     }
 
+    /// Makes the node the leader of its term, without an election and without a no-op entry. Call [`Node::start`] next.
+    ///
+    /// This is for scenarios that start in the middle of a run. It is safe only if a quorum has voted for the node.
+    #[must_use]
+    pub fn in_office(mut self) -> Self {
+        self.take_office();
+        self
+    }
+
     /// Sets the first timers. After a restart, it also reports the data that the node had on disk.
     pub fn start(&mut self, restarted: bool, out: &mut Output) {
         if restarted {
@@ -151,6 +160,9 @@ impl Node {
         }
         self.apply_committed(Crossing::Counted, out);
         self.request_missing_parts(out);
+        if !restarted && self.is_leader() {
+            return self.set_heartbeat_timer(out);
+        }
         self.set_election_timer(out);
         if restarted && self.uses_leases() {
             self.note_leader_alive(out); // Its answers may have renewed a lease just before the crash.

@@ -209,6 +209,7 @@ fn one_by_one(mark: &Mark) -> Vec<Mark> {
 fn identity(mark: &Mark) -> (String, Point) {
     match mark {
         Mark::Hull(hull) => (format!("hull {}", hull.cluster), Point::default()),
+        Mark::Board(mark) => mark.identity(),
         Mark::Link(link) => {
             (format!("link {} {} {:?}", link.ends.0, link.ends.1, link.kind), Point::default())
         }

@@ -34,7 +34,7 @@ const CROWD: f32 = 2.0;
 
 pub(super) fn flights(facts: &Facts, view: &View, motion: &Motion, scene: &mut Scene) {
     let (mut lanes, mut news) = (Table::new(), SmallSet::new());
-    let size = (scene.unit * 0.2).max(5.5);
+    let size = motion.seen().grid.map_or((scene.unit * 0.2).max(5.5), |grid| grid.message_size());
     let shown =
         || facts.flights.iter().filter(|flight| !is_dropped(flight) && !flickers(facts, view, flight));
     let crowded = shown().count() as f32 > (CROWD * scene.unit).clamp(24.0, 110.0);
@@ -70,7 +70,7 @@ fn lane(lanes: &mut Table<(Endpoint, Endpoint), (u64, u32)>, flight: &Flight) ->
 
 fn path(motion: &Motion, flight: &Flight, lane: u32, size: f32) -> Option<Bow> {
     let (from, to) = (place(motion, flight.from, flight.to)?, place(motion, flight.to, flight.from)?);
-    Some(way(from, to, lane, size))
+    Some(motion.seen().grid.map_or_else(|| way(from, to, lane, size), |grid| grid.way(from, to, lane)))
 }
 
 /// The path of a message between two places. Each has a distance that the path keeps from it.

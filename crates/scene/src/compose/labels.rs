@@ -3,14 +3,14 @@
 //! point at it, its label appears.
 
 use crate::geometry::{Point, Rect, pt};
-use crate::scene::{Face, FlightMark, Mark, Scene, Strip};
+use crate::scene::{BoardMark, Face, FlightMark, Mark, Scene, Strip};
 use crate::view::{Labels, View};
 use recraft_telling::glyph::Glyph;
 
 /// Places each label, or removes it if there is no room.
 pub(super) fn labels(view: &View, scene: &mut Scene) {
     let discs = scene.nodes().map(|node| Rect::square(node.at, 0.9 * node.radius));
-    let logs = scene.strips().filter_map(cells);
+    let logs = scene.strips().filter_map(cells).chain(scene.board().flat_map(BoardMark::areas));
     let crowns = scene.nodes().filter(|node| matches!(node.face, Face::Leader { .. }));
     let crowns =
         crowns.map(|node| Rect::square(node.at.minus(pt(0.0, 1.1 * node.radius)), 0.4 * node.radius));

@@ -9,6 +9,10 @@ use crate::scene::{Link, LinkKind, Mark, Scene};
 
 pub(super) fn lines(facts: &Facts, motion: &Motion, scene: &mut Scene) {
     follows(facts, motion, scene);
+    cut_links(facts, motion, scene);
+}
+
+pub(super) fn cut_links(facts: &Facts, motion: &Motion, scene: &mut Scene) {
     for &(from, to) in &facts.cut_links {
         link(motion, scene, (from, to), LinkKind::Severed, 0);
     }
@@ -16,7 +20,10 @@ pub(super) fn lines(facts: &Facts, motion: &Motion, scene: &mut Scene) {
 
 fn link(motion: &Motion, scene: &mut Scene, ends: (NodeId, NodeId), kind: LinkKind, hue: u16) {
     let (Some((a, ra)), Some((b, rb))) = (motion.at(ends.0), motion.at(ends.1)) else { return };
-    let path = Bow::between(a, b, ra, rb, 0.0);
+    let path = motion
+        .seen()
+        .grid
+        .map_or_else(|| Bow::between(a, b, ra, rb, 0.0), |grid| grid.way((a, ra), (b, rb), 0));
     scene.marks.push(Mark::Link(Link { ends, path, kind, hue }));
 }
 

@@ -8,6 +8,8 @@ use recraft_trace::state::NodeState;
 use recraft_trace::{ClusterState, Trace, short, words};
 use recraft_words::t;
 
+use crate::board::Board;
+use crate::board::grid::Seating;
 use crate::geometry::{Bow, Rect};
 use crate::kin::hue_of_first;
 use crate::layout::{NodeGroup, Places, Plan, Spot, place};
@@ -51,10 +53,15 @@ pub fn logged(moment: &Logged<'_>, view: &View) -> Scene {
     let state = moment.trace.state(moment.event);
     let stage = Stage::new(moment, &state, view);
     let mut scene = Scene::new(view, stage.places.radius);
-    scene.marks.extend(stage.hulls());
-    scene.marks.extend(stage.follows());
+    if let Some(board) = &stage.board {
+        board.draw(&stage.places, view, &|node| stage.places.spot(node).map(|spot| spot.at.y), &mut scene);
+    } else {
+        scene.marks.extend(stage.hulls());
+        scene.marks.extend(stage.follows());
+    }
     scene.marks.extend(stage.nodes());
-    if !stage.places.crowded {
+    scene.leave_only_names(&stage.places);
+    if !stage.places.crowded && stage.board.is_none() {
         scene.marks.extend(stage.logs());
     }
     scene.marks.extend(stage.flights(view));
@@ -71,6 +78,8 @@ struct Stage<'a> {
     /// The cluster with which each node is drawn.
     homes: Vec<Option<ClusterId>>,
     places: Places,
+    /// `None` if the nodes stand in rings.
+    board: Option<Board<'a>>,
     /// The short names of the nodes.
     short: Vec<String>,
 }
@@ -119,9 +128,12 @@ impl<'a> Stage<'a> {
             }
         }
         let groups = groups.into_iter().map(|(cluster, nodes)| NodeGroup::of(cluster, nodes)).collect();
-        let places = place(&Plan::of(groups, spares), view);
+        let (plan, short) = (Plan::of(groups, spares), short(moment.trace.nodes(), NAME_MAX));
+        let board = view.board.map(|_| Board::of_log((moment.trace, state), &homes, &short, view));
+        let places =
+            board.as_ref().map_or_else(|| place(&plan, view), |it| Seating::of(it, view).place(&plan, view));
         let places = seen(&places, view.camera.kept(), (view.width, view.height));
-        Self { moment, state, homes, places, short: short(moment.trace.nodes(), NAME_MAX) }
+        Self { moment, state, homes, places, board, short }
     }
 
     fn states(&self) -> impl Iterator<Item = (Node, &'a NodeState, Spot)> {
@@ -194,6 +206,7 @@ impl<'a> Stage<'a> {
             Mark::Node(NodeMark {
                 id: id(node),
                 name: self.short.get(node.place()).cloned().unwrap_or_default(),
+                name_size: None,
                 below,
                 brief: state.term.map_or_else(String::new, |term| t!("T{term}", term)),
                 needs_term: false,
@@ -316,8 +329,10 @@ impl<'a> Stage<'a> {
         let sent = self.moment.trace.message(message);
         let sender = sent.from?;
         let (from, to) = (self.places.spot(id(sender))?, self.places.spot(id(sent.to?))?);
-        let size = (0.2 * self.places.radius).max(5.5);
-        let path = way((from.at, from.radius * 1.06), (to.at, to.radius * 1.06), lane as u32, size);
+        let (from, to, grid) = ((from.at, from.radius * 1.06), (to.at, to.radius * 1.06), self.places.grid);
+        let size = grid.map_or((0.2 * self.places.radius).max(5.5), |grid| grid.message_size());
+        let path =
+            grid.map_or_else(|| way(from, to, lane as u32, size), |grid| grid.way(from, to, lane as u32));
         let (share, fare) = self.progress(message)?;
         let cells = sent.entries.iter().flatten().take(CELLS);
         // The text below the stage already describes the message of the last event.

@@ -26,6 +26,8 @@ pub(crate) use logged::glyph as glyph_of;
 pub use logged::{Logged, logged};
 use recraft_sim::world::World;
 
+use crate::board::Board;
+use crate::board::grid::Seating;
 use crate::facts::Facts;
 use crate::motion::Motion;
 use crate::proposal::Proposal;
@@ -58,7 +60,10 @@ pub fn frame_with(
     facts.asks = view.asks;
     motion.chosen_key().into_iter().for_each(|key| facts.show_key(key));
     let facts = &facts;
-    motion.advance_to(facts, view, dt_s);
+    if view.board.is_some() {
+        return on_board(world, facts, view, motion, dt_s);
+    }
+    motion.advance_to(facts, None, view, dt_s);
     let mut scene = Scene::new(view, motion.seen().radius);
     let division = cut::Division::of(facts, motion, scene.unit);
     hulls::hulls(facts, view, motion, division.as_ref(), &mut scene);
@@ -81,6 +86,24 @@ pub fn frame_with(
     motion.show_changes(facts.now_us, view, dt_s, &mut scene);
     captions::captions(facts, view, motion, &mut scene);
     cut::avoid_words(&mut scene);
+    traces::traces(facts, view, motion, &mut scene);
+    changed::changed_rules(world, view, &mut scene);
+    scene
+}
+
+/// The picture with the logs as rows.
+fn on_board(world: &World, facts: &Facts, view: &View, motion: &mut Motion, dt_s: f32) -> Scene {
+    let board = Board::of_run(world, facts, view);
+    motion.advance_to(facts, Some(Seating::of(&board, view)), view, dt_s);
+    let mut scene = Scene::new(view, motion.seen().radius);
+    board.draw(motion.seen(), view, &|node| motion.row_of(node), &mut scene);
+    lines::cut_links(facts, motion, &mut scene);
+    nodes::nodes(facts, view, motion, &mut scene);
+    scene.leave_only_names(motion.seen());
+    clients::clients(facts, view, motion, &mut scene);
+    flights::flights(facts, view, motion, &mut scene);
+    labels::labels(view, &mut scene);
+    scene.sink_messages();
     traces::traces(facts, view, motion, &mut scene);
     changed::changed_rules(world, view, &mut scene);
     scene

@@ -37,6 +37,7 @@ pub(super) fn nodes(facts: &Facts, view: &View, motion: &Motion, scene: &mut Sce
         scene.marks.push(Mark::Node(NodeMark {
             id: node.id,
             name: node.id.to_string(),
+            name_size: None,
             below,
             brief,
             needs_term: view.terms,

@@ -13,12 +13,14 @@ mod doors;
 mod groups;
 mod pack;
 mod ring;
+mod row;
 
 use std::cmp::Reverse;
 
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId};
 
+use crate::board::grid::Grid;
 use crate::contour::Contour;
 use crate::facts::Facts;
 use crate::geometry::{Point, Rect, pt};
@@ -29,7 +31,8 @@ pub use doors::{Guest, Seat};
 
 use groups::groups;
 pub use groups::{Block, NodeGroup};
-pub(crate) use groups::{ranges, resident};
+pub(crate) use groups::{ranges, resident, split_plan};
+pub(crate) use row::seats_in_row;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Spot {
@@ -100,6 +103,8 @@ pub struct Places {
     pub title_size: f32,
     /// The size of small words in pixels.
     pub word_size: f32,
+    /// `None` unless the nodes stand in the rows of the board.
+    pub grid: Option<Grid>,
 }
 
 impl Places {

@@ -4,6 +4,7 @@
 //! of a scene in order with a brush. So the canvas in the browser and exported SVG files always look the
 //! same. A new renderer needs little code.
 
+mod board;
 mod clients;
 mod glyphs;
 mod headers;
@@ -249,6 +250,7 @@ fn draw(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {
     for marks in marks.chunk_by(is_group) {
         match &marks[0] {
             Mark::Hull(_) => hulls::hulls(marks, scene.unit, brush),
+            Mark::Board(mark) => board::mark(mark, brush),
             Mark::Seam(seam) => hulls::seam(seam, scene.unit, brush),
             Mark::Cut(cut) => lines::cut(cut, brush),
             Mark::Link(link) => lines::link(link, scene.unit, brush),

@@ -160,8 +160,8 @@ fn down(node: &NodeMark, brush: &mut dyn Brush) {
 
 /// The name of a node, and its text size. A small node shows only its number, or the beginning of its name.
 fn name(node: &NodeMark, wished: f32) -> (String, f32) {
-    let (text, room) = (&node.name, 1.5 * node.radius);
-    let size = wished.min(room / width(text, 1.0));
+    let (text, room) = (&node.name, if node.name_size.is_some() { 1.6 } else { 1.5 } * node.radius);
+    let size = node.name_size.unwrap_or(wished).min(room / width(text, 1.0));
     let fits = |text: &str| width(text, LEAST_LETTERS) <= room;
     if size >= LEAST_LETTERS || fits(text) {
         return (text.clone(), size.max(LEAST_LETTERS));
@@ -210,6 +210,7 @@ fn letters(node: &NodeMark, ink: Ink, brush: &mut dyn Brush) {
         (true, false) => (0.38, 0.44, None),
         (false, _) => (0.56, 0.2, (r >= 2.0 * LEAST_LETTERS).then_some((0.33, 0.3))),
     };
+    let last = last.filter(|_| node.name_size.is_none());
     let last = last.and_then(|(down, size)| Some((down * r, fitting_line(node, down * r, size * r)?)));
     let (text, size) = name(node, name_size * r);
     if width(&text, size) <= 2.0 * r {

@@ -63,6 +63,7 @@ impl Scene {
     /// visible.
     pub fn hush(&mut self) {
         self.marks.retain_mut(|mark| match mark {
+            Mark::Board(mark) => mark.hush(),
             Mark::Pips(_) => false,
             // Bold texts are names. Other texts about a cluster say what it waits for.
             Mark::Words(words) => words.about.is_none() || words.bold,

@@ -23,6 +23,7 @@ fn add(signs: &mut SmallSet<Sign>, mark: &Mark) {
             signs.extend(hull.sealed.then_some(Sign::Sealed));
             signs.extend(hull.selected.then_some(Sign::Selected));
         }
+        Mark::Board(mark) => signs.extend(mark.signs()),
         Mark::Seam(_) => _ = signs.insert(Sign::Proposed),
         Mark::Cut(_) => _ = signs.insert(Sign::Cut),
         Mark::Link(link) => {

@@ -1,6 +1,7 @@
 //! Tests of the picture. They check the marks of a scene, without a browser.
 
 mod access;
+mod board;
 mod changes;
 mod columns;
 mod crossing;

@@ -12,6 +12,7 @@ mod telling;
 
 use std::borrow::Cow;
 
+use recraft_history::lesson::Layout;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::table::Table;
@@ -35,6 +36,7 @@ use crate::lex::{
 };
 use crate::model::{Instruction, Order, Present, Says, Scenario, Step};
 use crate::plausible;
+use crate::start;
 use crate::typed::{self, Plain, is_blank};
 use crate::warning::{self, Warning};
 
@@ -58,6 +60,7 @@ enum Statement {
     Seed(u64),
     Edition(Edition),
     ShowingTerms,
+    ShowLogs,
     Cluster(ClusterSetup),
     /// Cluster c1, with as many nodes as the seed chooses between these numbers.
     Nodes(u32, u32),
@@ -65,7 +68,11 @@ enum Statement {
     Plausible(Term, Term),
     Spares(NodeSet),
     Manager(ManagerSetup),
-    Stage(NodeId, NodeStage),
+    Stage {
+        node: NodeId,
+        stage: NodeStage,
+        names_term: bool,
+    },
     Set(Present),
     Story(Vec<Instruction>),
     Task(task::Line),
@@ -293,6 +300,9 @@ fn beginning(line: &mut Line<'_>) -> Read<Statement> {
     if has(line, "showing terms") {
         return Ok(Statement::ShowingTerms);
     }
+    if has_or_had(line, "show logs", "showing logs") {
+        return Ok(Statement::ShowLogs);
+    }
     if has(line, "spares") {
         return nodes::node_set(line).map(Statement::Spares);
     }
@@ -344,14 +354,20 @@ fn first_cluster(size: u32) -> ClusterSetup {
     ClusterSetup { cluster: ClusterId(1), members, ranges: KeyRanges::everything() }
 }
 
-/// `n1 starts with term 3, vote n2, log 1 1 2(x = 1), committed 2`
+/// `n1 starts with term 3, vote n2, log 1 1 2(x = 1), committed 2`, `n1 starts as leader, with term 8`
 fn stage(line: &mut Line<'_>) -> Read<Statement> {
     let node = nodes::node_id(line)?;
-    if !has_or_had(line, "starts with", "begins with") {
+    let leads = has(line, "starts as leader");
+    let mut goes_on = if leads {
+        let _ = has_sign(line, ",");
+        has(line, "with")
+    } else if has_or_had(line, "starts with", "begins with") {
+        true
+    } else {
         return nodes::nothing();
-    }
-    let (mut stage, mut term) = (NodeStage::default(), None);
-    loop {
+    };
+    let (mut stage, mut term) = (NodeStage { leads, ..NodeStage::default() }, None);
+    while goes_on {
         if has(line, "term") {
             term = Some(number(line, Kind::Term)?);
         } else if has(line, "vote") {
@@ -362,12 +378,10 @@ fn stage(line: &mut Line<'_>) -> Read<Statement> {
             words(line, "committed")?;
             stage.commit = number(line, Kind::Index)?;
         }
-        if !has_sign(line, ",") {
-            break;
-        }
+        goes_on = has_sign(line, ",");
     }
     stage.term = term.unwrap_or_else(|| stage.log.last().map_or(0, |entry| entry.term));
-    Ok(Statement::Stage(node, stage))
+    Ok(Statement::Stage { node, stage, names_term: term.is_some() })
 }
 
 fn staged_log(line: &mut Line<'_>) -> Read<Vec<StagedEntry>> {
@@ -484,6 +498,8 @@ struct Book {
     errors: Vec<ScenarioError>,
     /// The lines that set the initial states of nodes.
     stage_lines: Table<NodeId, (usize, String)>,
+    /// The nodes whose line names their term.
+    with_term: NodeSet,
     last_line: (usize, String),
     /// What the seed chooses: the number of nodes of c1, and the number of terms in its past.
     size: Option<(u32, u32)>,
@@ -499,6 +515,7 @@ impl Book {
             present: Present::default(),
             errors: Vec::new(),
             stage_lines: Table::new(),
+            with_term: NodeSet::new(),
             last_line: (1, String::new()),
             size: None,
             terms: None,
@@ -512,8 +529,19 @@ impl Book {
     /// Adds what a line says to the scenario.
     fn take(&mut self, number: usize, text: &str, statement: Statement) {
         self.last_line = (number, text.to_owned());
-        let Scenario { title, about, after, learned, setup, names_edition, shows_terms, steps, task, .. } =
-            &mut self.scenario;
+        let Scenario {
+            title,
+            about,
+            after,
+            learned,
+            setup,
+            names_edition,
+            shows_terms,
+            layout,
+            steps,
+            task,
+            ..
+        } = &mut self.scenario;
         if let [first, ..] = &steps[..]
             && !matches!(statement, Statement::Story(_) | Statement::Task(_))
         {
@@ -529,6 +557,7 @@ impl Book {
             Statement::Seed(seed) => setup.seed = seed,
             Statement::Edition(edition) => (setup.edition, *names_edition) = (edition, true),
             Statement::ShowingTerms => *shows_terms = true,
+            Statement::ShowLogs => *layout = Layout::Logs,
             Statement::Cluster(cluster) => setup.clusters.push(cluster),
             Statement::Nodes(least, most) => {
                 setup.clusters.push(first_cluster(most.max(least)));
@@ -537,7 +566,10 @@ impl Book {
             Statement::Plausible(least, most) => self.terms = Some((least, most)),
             Statement::Spares(spares) => setup.spares = setup.spares.union(&spares),
             Statement::Manager(manager) => setup.manager = manager,
-            Statement::Stage(node, stage) => {
+            Statement::Stage { node, stage, names_term } => {
+                if names_term {
+                    self.with_term.insert(node);
+                }
                 self.stage_lines.insert(node, self.last_line.clone());
                 if setup.stage.insert(node, stage).is_some() {
                     let what = t!("the initial state of {node} has already been set", node);
@@ -589,6 +621,7 @@ impl Book {
 
     fn finish(mut self, lines: &[&str]) -> Result<Scenario, Vec<ScenarioError>> {
         self.choose();
+        start::elect_leaders(&mut self.scenario.setup, &self.with_term);
         if self.errors.is_empty()
             && let Err(error) = self.scenario.setup.check()
         {
@@ -621,7 +654,7 @@ impl Book {
             Warning { line: place.map_or(1, |(line, _)| *line), what }
         };
         let mut warnings: Vec<_> =
-            warning::of_start(&self.scenario.setup).into_iter().map(at_its_line).collect();
+            start::impossible(&self.scenario.setup).into_iter().map(at_its_line).collect();
         warnings.extend(warning::of_names(&self.scenario.steps));
         warnings.sort_by_key(|warning| warning.line);
         warnings

@@ -1,6 +1,6 @@
 //! Captions and questions.
 
-use recraft_history::lesson::{Link, VIEWS};
+use recraft_history::lesson::{Layout, Link, VIEWS};
 use recraft_words::t;
 use winnow::stream::Location;
 
@@ -14,8 +14,11 @@ use super::{conditions, nodes};
 pub(super) fn say(line: &mut Line<'_>) -> Read<Instruction> {
     words(line, "say")?;
     let text = quoted(line)?;
-    let showing = if has(line, "showing") { nodes::list(line, shown)? } else { Vec::new() };
+    let mut showing = if has(line, "showing") { nodes::list(line, shown)? } else { Vec::new() };
     let mut see = if has(line, "see") { nodes::list(line, link)? } else { Vec::new() };
+    if see.extract_if(.., |link| matches!(link, Link::View(name) if name == "logs")).count() > 0 {
+        showing.push(Shown::Layout(Layout::Logs));
+    }
     if has(line, "then scenario") {
         let name = word_as(line, Kind::Scenario, |word| Some(word.to_owned()))?;
         see.push(Link::SideRoad { name, button: quoted(line)? });
@@ -44,6 +47,9 @@ fn shown(line: &mut Line<'_>) -> Read<Shown> {
             |line| nodes::client(line).map(Shown::Client),
             |line| nodes::who(line).map(Shown::Node),
             |line| words(line, "terms").map(|()| Shown::Terms),
+            |line| words(line, "logs").map(|()| Shown::Layout(Layout::Logs)),
+            |line| words(line, "ring").map(|()| Shown::Layout(Layout::Ring)),
+            |line| words(line, "chances").map(|()| Shown::Layout(Layout::Chances)),
         ],
     )
 }

@@ -103,7 +103,7 @@ fn entry_says(operation: &Operation) -> String {
     }
 }
 
-pub(super) fn staged_entry(entry: &StagedEntry) -> String {
+pub(crate) fn staged_entry(entry: &StagedEntry) -> String {
     match &entry.operation {
         None => entry.term.to_string(),
         Some(operation) => format!("{}({})", entry.term, entry_says(operation)),

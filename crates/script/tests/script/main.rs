@@ -17,6 +17,7 @@ mod practice;
 mod raft;
 mod round_trip;
 mod short_ways;
+mod slides;
 mod stories;
 mod tasks;
 mod typed;

@@ -197,7 +197,8 @@ fn every_setting_and_starting_state_can_be_written_and_read() {
             term: nth as u32 / 2 + 1,
             operation: (nth > 0).then_some(operation),
         });
-        let one = NodeStage { term: 7, vote: Some(NodeId(2)), log: entries.collect(), commit: 3 };
+        let one =
+            NodeStage { term: 7, vote: Some(NodeId(2)), log: entries.collect(), commit: 3, leads: false };
         let two = NodeStage { term: 1, ..NodeStage::default() };
         let mut setup = Setup { settings, ..Setup::one_cluster(3, u64::MAX) };
         setup.spares = NodeSet::from([7, 9]);

@@ -91,7 +91,13 @@ fn captions_and_questions_have_their_line_and_time() {
         "nodes 3\nat 1s say \"Look\"\nask \"How many?\" choices \"one\" | \"two\" answer \"two\" because \"of three\"",
     );
     let told: Vec<_> = report.told.iter().map(|told| (told.line, told.at.at_us, &told.what)).collect();
-    let said = Telling::Said { text: "Look".into(), showing: Vec::new(), terms: false, see: Vec::new() };
+    let said = Telling::Said {
+        text: "Look".into(),
+        showing: Vec::new(),
+        terms: false,
+        layout: recraft_history::lesson::Layout::Ring,
+        see: Vec::new(),
+    };
     assert_eq!((told[0].0, told[0].1, told[0].2), (3, 1_000_000, &said));
     let Telling::Asked(question) = told[1].2 else { panic!("{told:?}") };
     assert_eq!((question.choices.len(), question.answer.as_deref()), (2, Some("two")));

@@ -38,7 +38,6 @@ crate::code_of_choice!(MembershipScheme { 0 => ReCraft, 1 => OneAtATime, 2 => Jo
 
 crate::code_of_record!(KeyRange { start, end });
 crate::code_of_record!(ClusterSetup { cluster, members, ranges });
-crate::code_of_record!(NodeStage { term, vote, log, commit });
 crate::code_of_record!(StagedEntry { term, operation });
 
 /// Flags in the number of duplicated messages, which needs only the lower 32 bits. They say that a bandwidth, a manager
@@ -100,6 +99,33 @@ impl Code for NetworkSetup {
     fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         let (network, extras) = read_network(from)?;
         if extras == Extras::default() { Ok(network) } else { Err(Unreadable::Number) }
+    }
+}
+
+/// In the place of the vote, this number says that the node leads. Its vote follows. Old codes have only 0 and 1 there.
+const LEADS: u64 = 2;
+
+impl Code for NodeStage {
+    fn write(&self, out: &mut Vec<u8>) {
+        let Self { term, vote, log, commit, leads } = self;
+        term.write(out);
+        if *leads {
+            write_number(LEADS, out);
+        }
+        vote.write(out);
+        log.write(out);
+        commit.write(out);
+    }
+
+    fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        let term = Code::read(from)?;
+        let (leads, vote) = match from.number()? {
+            0 => (false, None),
+            1 => (false, Some(Code::read(from)?)),
+            LEADS => (true, Code::read(from)?),
+            other => return Err(Unreadable::Kind(other)),
+        };
+        Ok(Self { term, vote, log: Code::read(from)?, commit: Code::read(from)?, leads })
     }
 }
 

@@ -34,6 +34,14 @@ pub enum Mark {
     ConfigCell,
     /// The bar at the end of an epoch.
     Boundary,
+    /// On the board: the columns that some node has committed.
+    Band,
+    /// On the board: a hatched cell.
+    Differs,
+    /// On the board: `nextIndex` and `matchIndex`.
+    Believed,
+    /// On the board: one cell for many entries.
+    Fold,
     Follows,
     Hull,
     /// The line along which a cluster will split.
@@ -75,7 +83,7 @@ pub fn legend() -> Vec<Item> {
         title: messages::title(glyph),
         meaning: messages::meaning(glyph),
     });
-    nodes_and_logs().into_iter().chain(clusters_and_faults()).chain(messages).collect()
+    nodes_and_logs().into_iter().chain(board()).chain(clusters_and_faults()).chain(messages).collect()
 }
 
 fn item(mark: Mark, title: &'static str, meaning: &'static str) -> Item {
@@ -154,6 +162,39 @@ fn nodes_and_logs() -> [Item; 14] {
             ),
         ),
         item(Mark::Boundary, t!("Epoch boundary"), t!("A bar after the entry that ended an epoch.")),
+    ]
+}
+
+fn board() -> [Item; 4] {
+    [
+        item(
+            Mark::Band,
+            t!("Committed indexes"),
+            t!(
+                "A band behind the rows of logs. Some node has committed these indexes. A crash never shortens the band."
+            ),
+        ),
+        item(
+            Mark::Differs,
+            t!("Entry that differs"),
+            t!(
+                "A hatched cell. In the band, it differs from the committed entry. After the band, it differs from the entry of the latest leader."
+            ),
+        ),
+        item(
+            Mark::Believed,
+            t!("nextIndex and matchIndex"),
+            t!(
+                "What the selected leader believes. The triangle is the next entry that it will send. The line is below the entries that it knows to match."
+            ),
+        ),
+        item(
+            Mark::Fold,
+            t!("Many entries in one cell"),
+            t!(
+                "“1–40” stands for these entries. Click it to see them. A grey block is a snapshot. A cluster’s name before index 1 is the data from a merge."
+            ),
+        ),
     ]
 }
 

@@ -1,9 +1,9 @@
 //! The inspector's card of a log entry: which nodes have it, and which of them know that it is committed.
 
 use recraft_protocol::types::{ClusterId, LogId, NodeId};
+use recraft_telling::node_log::{NodeLog, content};
 
 use crate::session::Session;
-use crate::session::node_log::{NodeLog, text};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct EntryCard {
@@ -25,13 +25,13 @@ impl EntryCard {
             Self { id, cluster, text: String::new(), boundary: false, held: Vec::new(), others: Vec::new() };
         for server in session.world().servers() {
             let node = server.node_or_disk();
-            let Some(page) = NodeLog::of(node).at(id.index) else { continue };
-            if page.id() == id && page.cluster == cluster {
+            let Some(page) = NodeLog::of(node.durable()).at(id.index) else { continue };
+            if page.entry.id == id && page.cluster == cluster {
                 card.held.push((server.id(), id.index <= node.commit()));
-                card.text = text(page.entry).long;
-                card.boundary = page.ends_epoch();
+                card.text = content(page.entry);
+                card.boundary = page.entry.ends_epoch();
             } else if node.cluster() == Some(cluster) {
-                card.others.push((server.id(), page.id()));
+                card.others.push((server.id(), page.entry.id));
             }
         }
         (!card.held.is_empty()).then_some(card)

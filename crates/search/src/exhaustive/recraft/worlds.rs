@@ -90,6 +90,7 @@ pub fn figure_8() -> Scope {
         vote,
         log: terms.iter().map(|&term| StagedEntry { term, operation: None }).collect(),
         commit: 1,
+        leads: false,
     };
     let bounds = Bounds { last_term: 5, elections: 2, ..Bounds::default() };
     let mut scope = Scope { bounds, ..cluster(3) };

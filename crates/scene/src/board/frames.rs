@@ -1,0 +1,239 @@
+//! Draws what is around the rows: hulls, the bands of committed entries, the lines with titles and indexes, and cuts.
+
+use recraft_protocol::types::NodeId;
+use recraft_words::t;
+
+use crate::contour::Contour;
+use crate::geometry::{Rect, pt};
+use crate::palette::{Ink, Tone};
+use crate::scene::{Align, BOLD, Band, BoardMark, Cut, Hull, Mark, Scene, Seam, Symbol, Words};
+use crate::text::width;
+use crate::view::Target;
+
+use super::columns::{room_to_write, span};
+use super::grid::{LINE, PAD};
+use super::{Committed, Group, Table};
+
+impl Table<'_> {
+    pub(super) fn frames(&self, scene: &mut Scene) {
+        let groups = || self.board.groups.iter().enumerate().map(|(nth, group)| (group, self.frame(nth)));
+        scene.marks.extend(groups().map(|(group, frame)| self.hull(group, frame)));
+        let mut bands: Vec<Band> = Vec::new();
+        let mut above = 0..0;
+        for (nth, (group, frame)) in groups().enumerate() {
+            let (top, first) = (frame.y + self.above_indexes(nth), bands.len());
+            let mut joined = first;
+            for band in group.bands.iter().map(|band| self.band(band, top, frame.bottom())) {
+                // The log before a split belongs to all its subclusters.
+                match above.clone().find(|&place: &usize| bands[place].cluster == band.cluster) {
+                    Some(place) => {
+                        bands[place].frame = bands[place].frame.joined(&band.frame);
+                        joined = joined.min(place);
+                    }
+                    None => bands.push(band),
+                }
+            }
+            above = joined..bands.len();
+        }
+        scene.marks.extend(bands.into_iter().map(|band| Mark::Board(BoardMark::Band(band))));
+        self.seams(scene);
+        self.cut(scene);
+        for (nth, (group, frame)) in groups().enumerate() {
+            let y = frame.y + self.above_indexes(nth) + 0.55 * LINE * self.grid.letters;
+            let mut texts = self.indexes(group, y);
+            if nth == 0 {
+                texts.extend(self.titles(group, y - LINE * self.grid.letters, scene));
+            }
+            scene.marks.push(Mark::Board(BoardMark::Head(group.name.cluster, texts)));
+        }
+        self.hidden(scene);
+    }
+
+    /// The height of a hull above its line of indexes. The first one also has the titles of the columns.
+    fn above_indexes(&self, nth: usize) -> f32 {
+        self.grid.letters * if nth == 0 { PAD + LINE } else { PAD }
+    }
+
+    fn frame(&self, nth: usize) -> Rect {
+        let (grid, ys) = (self.grid, self.ys[nth].iter().copied());
+        let top = ys.clone().fold(f32::MAX, f32::min)
+            - grid.pitch / 2.0
+            - LINE * grid.letters
+            - self.above_indexes(nth);
+        let bottom = ys.fold(f32::MIN, f32::max) + grid.pitch / 2.0 + PAD * grid.letters;
+        Rect::new(grid.left, top, grid.right - grid.left, bottom - top)
+    }
+
+    fn hull(&self, group: &Group<'_>, frame: Rect) -> Mark {
+        let own = Some(Target::Cluster(group.name.cluster));
+        Mark::Hull(Hull {
+            cluster: group.name.cluster,
+            outline: Contour::plate(frame.grown(-1.0), 0.7 * self.grid.letters, [1.0; 4]).outline(),
+            hue: group.name.hue,
+            idle: Vec::new(),
+            selected: self.view.selection == own,
+            hovered: self.view.hover == own,
+            sealed: false,
+            gathering: false,
+        })
+    }
+
+    /// The left and right ends of a band.
+    fn ends(&self, band: &Committed) -> (f32, f32) {
+        (self.columns.after(band.first - 1), self.columns.after(band.last))
+    }
+
+    fn band(&self, band: &Committed, top: f32, bottom: f32) -> Band {
+        let (left, right) = self.ends(band);
+        let frame = Rect::new(left, top, right - left, bottom - top - 0.5 * PAD * self.grid.letters);
+        Band { cluster: band.cluster, frame, hue: band.hue, ends_epoch: band.ends_epoch }
+    }
+
+    fn words(&self, text: impl Into<String>, (x, y): (f32, f32), align: Align, ink: Ink) -> Words {
+        Words { align, ..Words::new(text, pt(x, y), self.grid.letters, ink) }
+    }
+
+    /// The line above the rows of a group: its name, and the indexes.
+    fn indexes(&self, group: &Group<'_>, y: f32) -> Vec<Words> {
+        let (grid, name) = (self.grid, &group.name);
+        let ends =
+            group.rows.iter().map(|row| row.last.max(row.believed.map_or(0, |believed| believed.next)));
+        let end = ends.chain(group.bands.iter().map(|band| band.last)).max().unwrap_or(0).max(1)
+            + room_to_write(self.view);
+        let columns = self.columns.all.iter().filter(|column| column.first <= end);
+        let mut texts: Vec<Words> = columns
+            .map(|column| {
+                let text = span(column.first, column.last.min(end));
+                self.words(text, (column.x + column.w / 2.0, y), Align::Middle, Ink::Text)
+            })
+            .collect();
+        let (left, right) = (grid.left + 0.5 * grid.letters, grid.logs.0 - 0.2 * grid.letters);
+        let fits = |text: &&str| BOLD * width(text, grid.letters) <= right - left;
+        if name.text.is_empty() {
+            let title = Some(t!("index")).filter(fits);
+            texts.extend(title.map(|title| self.words(title, (right, y), Align::End, Ink::Muted)));
+        } else {
+            let title =
+                Some(name.text.as_str()).filter(fits).map_or_else(|| name.cluster.to_string(), str::to_owned);
+            let ink = Ink::cluster(name.hue, 2, Tone::Word);
+            texts.push(Words { bold: true, ..self.words(title, (left, y), Align::Start, ink) });
+        }
+        if group.rows.iter().any(|row| row.chance.is_some()) {
+            let left = grid.logs.1 + 0.5 * grid.letters;
+            let titles = [t!("votes that it can get"), t!("votes")];
+            let title = titles.into_iter().find(|title| left + width(title, grid.letters) < grid.right);
+            texts.extend(title.map(|title| self.words(title, (left, y), Align::Start, Ink::Muted)));
+        }
+        texts
+    }
+
+    /// The first line: the titles of the columns and of the bands, and as much of the key as has room.
+    fn titles(&self, group: &Group<'_>, y: f32, scene: &mut Scene) -> Vec<Words> {
+        let (grid, letters) = (self.grid, self.grid.letters);
+        let term = grid.term.min(grid.logs.0 - width(t!("term"), letters) / 2.0 - 0.2 * letters);
+        let mut texts = vec![self.words(t!("term"), (term, y), Align::Middle, Ink::Muted)];
+        texts.extend(grid.vote.map(|x| self.words(t!("vote"), (x, y), Align::Middle, Ink::Muted)));
+        let mut taken = grid.logs.0;
+        for (nth, band) in group.bands.iter().enumerate() {
+            let (left, right) = self.ends(band);
+            let limit = if nth + 1 == group.bands.len() { grid.right - 0.5 * letters } else { right };
+            let wide = |text: &str| BOLD * width(text, letters);
+            let Some(label) = band.labels.iter().find(|label| left + wide(label) <= limit) else { continue };
+            let x = f32::midpoint(left, right).max(left + wide(label) / 2.0);
+            let ink = Ink::cluster(band.hue, 2, Tone::Word);
+            texts.push(Words { bold: true, ..self.words(label, (x, y), Align::Middle, ink) });
+            taken = x + wide(label) / 2.0;
+        }
+        let mut right = grid.right - 0.7 * letters;
+        for (symbol, text) in self.key() {
+            let left = right - width(&text, letters);
+            if left - 2.2 * letters > taken {
+                let words = self.words(text, (left, y), Align::Start, Ink::Text);
+                scene.marks.push(Mark::Board(BoardMark::Key(symbol, words)));
+                right = left - 2.4 * letters;
+            }
+        }
+        texts
+    }
+
+    /// The symbols in the rows that need a name, from right to left.
+    fn key(&self) -> Vec<(Symbol, String)> {
+        let mut key = Vec::new();
+        let differing = self.board.groups.iter().flat_map(|group| {
+            let committed = group.bands.last().map_or(0, |band| band.last);
+            let differs =
+                move |row: &super::Row<'_>, index| (row.entry)(index).is_some_and(|entry| entry.differs);
+            let rows = group.rows.iter().filter(move |row| differs(row, row.last.min(row.compared)));
+            rows.map(move |row| differs(row, row.last.min(committed)))
+        });
+        match (differing.max(), &self.board.leader) {
+            (Some(false), Some(leader)) => key.push((Symbol::Differs, t!("differs from {leader}", leader))),
+            (Some(_), _) => key.push((Symbol::Differs, t!("differs").into())),
+            (None, _) => {}
+        }
+        if self.board.rows().any(|row| row.believed.is_some()) {
+            key.extend([(Symbol::MatchIndex, "matchIndex".into()), (Symbol::NextIndex, "nextIndex".into())]);
+        }
+        key
+    }
+
+    /// The dashed lines between the subclusters of a planned split.
+    fn seams(&self, scene: &mut Scene) {
+        for (group, ys) in self.board.groups.iter().zip(&self.ys) {
+            let borders = group.rows.iter().zip(ys).filter(|(row, _)| row.parts_here);
+            let line = |y: f32| (pt(self.grid.left, y), pt(self.grid.right, y));
+            let lines: Vec<_> = borders.map(|(_, y)| line(y - self.grid.pitch / 2.0)).collect();
+            if !lines.is_empty() {
+                scene.marks.push(Mark::Seam(Seam { cluster: group.name.cluster, lines, agreed: false }));
+            }
+        }
+    }
+
+    fn side_of(&self, node: NodeId) -> Option<usize> {
+        self.board.sides.iter().position(|side| side.contains(node))
+    }
+
+    /// A zigzag between the sides of a partition. If a side is in several places, each node has the letter of its side.
+    fn cut(&self, scene: &mut Scene) {
+        let (grid, width) = (self.grid, (0.09 * self.grid.letters).clamp(1.5, 2.5));
+        let rows: Vec<(Option<usize>, f32)> =
+            self.placed().map(|(row, y)| (self.side_of(row.node), y)).collect();
+        let borders = || rows.windows(2).filter(|pair| pair[0].0 != pair[1].0);
+        let sides = (0..self.board.sides.len()).filter(|&side| rows.iter().any(|row| row.0 == Some(side)));
+        if borders().count() < sides.count() {
+            let line = |y: f32| (pt(grid.left, y), pt(grid.right, y));
+            let lines: Vec<_> = borders().map(|pair| line(pair[0].1 + grid.pitch / 2.0)).collect();
+            scene
+                .marks
+                .extend((!lines.is_empty()).then(|| Mark::Cut(Cut { lines, rings: Vec::new(), width })));
+            return;
+        }
+        for (side, y) in rows.iter().filter_map(|&(side, y)| Some((side?, y))) {
+            let letter = char::from(b'A' + (side % 26) as u8);
+            let words = self.words(letter, (grid.left + 0.9 * grid.letters, y), Align::Middle, Ink::Alarm);
+            scene.marks.push(Mark::Board(BoardMark::Side(Words {
+                bold: true,
+                size: grid.row_letters(),
+                ..words
+            })));
+        }
+    }
+
+    /// The names of the clusters for which there is no room. A click on one shows its rows.
+    fn hidden(&self, scene: &mut Scene) {
+        let (grid, names) = (self.grid, &self.board.hidden);
+        let left = if self.board.spares.is_empty() { grid.left } else { grid.foot.x };
+        let step = (4.0 * grid.letters).min((grid.right - left) / names.len().max(1) as f32);
+        let height = (0.9 * grid.pitch).min(1.8 * grid.letters);
+        for (nth, name) in names.iter().enumerate() {
+            let frame = Rect::new(left + step * nth as f32, grid.foot.y - height / 2.0, step - 3.0, height);
+            let size = grid.row_letters();
+            scene.marks.push(Mark::Board(BoardMark::Hidden {
+                cluster: name.cluster,
+                frame,
+                hue: name.hue,
+                size,
+            }));
+        }
+    }
+}

@@ -1,0 +1,224 @@
+//! Fills the board with the state of a run.
+
+use std::cmp::Reverse;
+
+use recraft_checks::lineage::ClusterRecord;
+use recraft_protocol::message::{Body, Message};
+use recraft_protocol::node::{Node, Role};
+use recraft_protocol::types::{ClusterId, Index, NodeId};
+use recraft_sim::flight::{Cargo, Endpoint, Flight};
+use recraft_sim::world::World;
+use recraft_telling::node_log::NodeLog;
+use recraft_words::t;
+
+use crate::facts::{Facts, NodeFacts, Standing};
+use crate::layout::split_plan;
+use crate::palette::{Ink, Tone};
+use crate::view::{Target, View};
+
+use super::{Believed, Board, Committed, ConsistencyCheck, Content, Entry, Group, Name, Row, Votes};
+
+/// The first of these items that is a leader.
+#[must_use]
+pub fn leader_among(world: &World, targets: &[Target]) -> Option<NodeId> {
+    let leads =
+        |node: &NodeId| world.server(*node).and_then(|server| server.node()).is_some_and(Node::is_leader);
+    targets
+        .iter()
+        .filter_map(|target| if let Target::Node(node) = target { Some(*node) } else { None })
+        .find(leads)
+}
+
+impl<'a> Board<'a> {
+    pub(crate) fn of_run(world: &World, facts: &'a Facts<'a>, view: &View) -> Self {
+        let mut board = Self {
+            sides: facts.partition.map(<[_]>::to_vec).unwrap_or_default(),
+            check: selected_flight(facts, view).and_then(check_of),
+            has_footnote: world.changed_rules().is_some()
+                || world.settings().mistakes.iter().next().is_some(),
+            ..Self::default()
+        };
+        let mut seated = Vec::new();
+        for node in &facts.nodes {
+            match cluster_of(facts, node) {
+                Some(cluster) => seated.push((rank(facts, node.id, cluster), node)),
+                None => board.spares.push(node.id),
+            }
+        }
+        seated.sort_by(|a, b| a.0.cmp(&b.0));
+        let believer = believer(facts, view);
+        for same in seated.chunk_by(|a, b| a.0.cluster == b.0.cluster) {
+            let cluster = same[0].0.cluster;
+            let bands = if view.asks { Vec::new() } else { bands(facts, cluster) };
+            let rows = same.iter().enumerate().map(|(nth, (rank, node))| Row {
+                parts_here: nth > 0 && same[nth - 1].0.first_key != rank.first_key,
+                believed: believer.and_then(|leader| believed(leader, node)),
+                ..row(facts, view, node, cluster)
+            });
+            board.groups.push(Group { name: name(facts, cluster, true), rows: rows.collect(), bands });
+        }
+        if let [cluster] = &facts.clusters[..] {
+            board.leader = cluster.leader.map(|leader| leader.to_string());
+        }
+        board.narrow_to(selected_cluster(facts, view));
+        board
+    }
+}
+
+/// A member that has lost its disk keeps its row.
+fn cluster_of(facts: &Facts, node: &NodeFacts) -> Option<ClusterId> {
+    let counts_on =
+        || facts.clusters.iter().find(|one| one.configuration.includes(node.id) && !facts.has_heirs(one.id));
+    node.cluster.or_else(|| counts_on().map(|cluster| cluster.id))
+}
+
+/// The order of the rows. A node stands with the subcluster that it will enter, below those that have entered it.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Rank<'a> {
+    first_key: Option<&'a str>,
+    epoch: Reverse<u32>,
+    cluster: ClusterId,
+    node: NodeId,
+}
+
+fn rank<'a>(facts: &'a Facts<'a>, node: NodeId, cluster: ClusterId) -> Rank<'a> {
+    let own = facts.lineage.get(cluster);
+    let heir = facts
+        .heir(cluster, node)
+        .and_then(|heir| facts.lineage.get(heir))
+        .filter(|heir| heir.parents.len() == 1);
+    let planned = || Some(&split_plan(facts, facts.cluster(cluster)?)?.sub_of(node)?.ranges);
+    let ranges = heir.map(|heir| &heir.ranges).or_else(planned).or(own.map(|own| &own.ranges));
+    let first_key = ranges.and_then(|ranges| ranges.ranges().first()).map(|range| range.start.as_str());
+    Rank { first_key, epoch: Reverse(own.map_or(0, |own| own.epoch)), cluster, node }
+}
+
+fn name(facts: &Facts, cluster: ClusterId, with_epoch: bool) -> Name {
+    let text = match facts.lineage.get(cluster) {
+        _ if !facts.is_titled() => String::new(),
+        Some(record) if with_epoch => t!("{cluster}, epoch {epoch}", cluster, epoch = record.epoch),
+        _ => cluster.to_string(),
+    };
+    Name { cluster, text, hue: facts.hue(cluster) }
+}
+
+/// A cluster and those that split before it, the latest first. They have one log.
+fn line_of<'a>(facts: &Facts<'a>, cluster: ClusterId) -> impl Iterator<Item = &'a ClusterRecord> + use<'a> {
+    let lineage = facts.lineage;
+    std::iter::successors(lineage.get(cluster), |record| match record.parents[..] {
+        [parent] => lineage.get(parent),
+        _ => None,
+    })
+}
+
+fn bands(facts: &Facts, cluster: ClusterId) -> Vec<Committed> {
+    let mut bands: Vec<Committed> = Vec::new();
+    for record in line_of(facts, cluster).collect::<Vec<_>>().into_iter().rev() {
+        let (cluster, ends_epoch) = (record.cluster, record.ended_us.is_some());
+        let (first, last) =
+            (bands.last().map_or(1, |band| band.last + 1), facts.checks.last_committed(cluster));
+        let labels = if ends_epoch {
+            let ended = t!("{cluster}, epoch {epoch}: committed, and ended", cluster, epoch = record.epoch);
+            vec![ended, name(facts, cluster, true).text, cluster.to_string()]
+        } else {
+            vec![t!("committed").into()]
+        };
+        if first <= last {
+            bands.push(Committed { cluster, first, last, hue: facts.hue(cluster), labels, ends_epoch });
+        }
+    }
+    bands
+}
+
+fn row<'a>(facts: &'a Facts<'a>, view: &View, node: &'a NodeFacts<'a>, cluster: ClusterId) -> Row<'a> {
+    let (log, is_down, asks) = (NodeLog::of(node.disk), node.standing == Standing::Down, view.asks);
+    // A spare node can still have the log of a cluster that it has left.
+    let (snapshot, last) = if node.cluster.is_some() { (log.first() - 1, log.last()) } else { (0, 0) };
+    let leader = facts.cluster(cluster).and_then(|cluster| facts.node(cluster.leader?));
+    let committed = line_of(facts, cluster).map(|record| facts.checks.last_committed(record.cluster)).max();
+    let entry = move |index: Index| {
+        let page = log.at(index).filter(|_| index <= last)?;
+        let id = page.entry.id;
+        let of_leader = || leader.filter(|leader| leader.at >= id.at)?.log.id(index);
+        let right = facts.checks.committed_at(page.cluster, index).or_else(of_leader);
+        Some(Entry {
+            term: Some(id.at.term),
+            ink: if is_down { Ink::Down } else { facts.ink(page.cluster, id.at.term, Tone::Solid) },
+            content: Content::Of(page.entry.clone()),
+            differs: !asks && right.is_some_and(|right| right != id),
+            target: Some(Target::Entry(page.cluster, id)),
+        })
+    };
+    let chance = view.board.filter(|board| board.chances && !asks).and_then(|_| facts.chance(node.id));
+    Row {
+        node: node.id,
+        term: node.at.term.to_string(),
+        vote: node.disk.voted_for.map_or_else(|| "–".into(), |vote| vote.to_string()),
+        merged: merged(facts, node, cluster),
+        snapshot,
+        last,
+        commit: node.commit,
+        compared: leader.map_or(0, |leader| leader.log.last().index).max(committed.unwrap_or(0)),
+        entry: Box::new(entry),
+        parts_here: false,
+        believed: None,
+        chance: chance.map(|chance| Votes {
+            given: chance.counted(),
+            of: chance.quorum.voters().len(),
+            needed: if let [one] = &chance.quorum.0[..] { Some(one.need) } else { None },
+            wins: chance.wins(),
+        }),
+    }
+}
+
+/// The clusters whose merge began this log, each with whether the node has its data.
+fn merged(facts: &Facts, node: &NodeFacts, cluster: ClusterId) -> Vec<(Name, bool)> {
+    let parents = line_of(facts, cluster).last().map_or(&[][..], |first| &first.parents);
+    let has = |parent: ClusterId| {
+        let is_own = node.disk.passed.get(&parent).is_some_and(|passed| !passed.released);
+        node.cluster.is_some()
+            && (node.disk.exchange.is_none() || is_own || node.disk.parts.contains_key(&parent))
+    };
+    parents.iter().map(|&parent| (name(facts, parent, false), has(parent))).collect()
+}
+
+fn selected_flight<'a>(facts: &Facts<'a>, view: &View) -> Option<&'a Flight> {
+    facts.flights.iter().copied().find(|flight| view.selection == Some(Target::Flight(flight.id)))
+}
+
+fn check_of(flight: &Flight) -> Option<ConsistencyCheck> {
+    let (Endpoint::Node(leader), Endpoint::Node(follower)) = (flight.from, flight.to) else { return None };
+    let Cargo::Message(Message { body: Body::Append { previous, .. }, .. }) = &flight.cargo else {
+        return None;
+    };
+    Some(ConsistencyCheck { leader, follower, index: previous.index, term: previous.at.term })
+}
+
+/// The nodes that are selected, or between which the selected message travels.
+fn selected_nodes(facts: &Facts, view: &View) -> Vec<NodeId> {
+    let node = |end| if let Endpoint::Node(node) = end { Some(node) } else { None };
+    match (view.selection, selected_flight(facts, view)) {
+        (Some(Target::Node(node)), _) => vec![node],
+        (_, Some(flight)) => [flight.from, flight.to].into_iter().filter_map(node).collect(),
+        _ => Vec::new(),
+    }
+}
+
+/// The leader whose `nextIndex` and `matchIndex` the board shows.
+fn believer<'a>(facts: &'a Facts<'a>, view: &View) -> Option<&'a NodeFacts<'a>> {
+    let nodes = selected_nodes(facts, view).into_iter().chain(view.board.and_then(|board| board.captioned));
+    nodes.filter_map(|node| facts.node(node)).find(|node| node.standing == Standing::Leader && !view.asks)
+}
+
+fn believed(leader: &NodeFacts, follower: &NodeFacts) -> Option<Believed> {
+    let Role::Leader(leading) = leader.node?.role() else { return None };
+    let progress = leading.progress.get(&follower.id)?;
+    Some(Believed { next: progress.next, matched: progress.matched })
+}
+
+fn selected_cluster(facts: &Facts, view: &View) -> Option<ClusterId> {
+    match view.selection? {
+        Target::Cluster(cluster) | Target::Entry(cluster, _) => Some(cluster),
+        _ => selected_nodes(facts, view).into_iter().find_map(|node| facts.node(node)?.cluster),
+    }
+}

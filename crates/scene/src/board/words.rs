@@ -1,0 +1,47 @@
+//! The board in words, for screen readers.
+
+use recraft_sim::world::World;
+use recraft_telling::words::lists::entries;
+use recraft_words::t;
+
+use crate::facts::Facts;
+use crate::view::View;
+
+use super::columns::first_difference;
+use super::{Board, Row};
+
+/// One line for each band and each row. The outline has the terms of the entries, so they are not here.
+#[must_use]
+pub fn in_words(world: &World, view: &View) -> Vec<String> {
+    let facts = Facts::of(world);
+    let board = Board::of_run(world, &facts, view);
+    let mut lines = Vec::new();
+    for group in &board.groups {
+        for band in &group.bands {
+            let entries = entries(band.first, band.last);
+            let line = t!("Committed in {cluster}: {entries}", cluster = band.cluster, entries);
+            if !lines.contains(&line) {
+                lines.push(line);
+            }
+        }
+        lines.extend(group.rows.iter().map(line));
+    }
+    lines
+}
+
+fn line(row: &Row<'_>) -> String {
+    let vote = if row.vote.starts_with('n') {
+        t!("voted for {node}", node = &row.vote)
+    } else {
+        t!("no vote").into()
+    };
+    let believed =
+        row.believed.map(|believed| format!("nextIndex {}, matchIndex {}", believed.next, believed.matched));
+    let chance = row.chance.map(|votes| match votes.wins {
+        true => t!("can win with {given} of {all} votes", given = votes.given, all = votes.of),
+        false => t!("cannot win with {given} of {all} votes", given = votes.given, all = votes.of),
+    });
+    let differs = first_difference(row).map(|index| t!("differs from entry {index} on", index));
+    let parts = [Some(t!("last index {index}", index = row.last)), Some(vote), differs, believed, chance];
+    format!("{}: {}", row.node, parts.into_iter().flatten().collect::<Vec<_>>().join("; "))
+}

@@ -1,0 +1,43 @@
+//! Two pictures for a worksheet: the logs of a moment, and empty rows for what they will be afterwards.
+
+use recraft_sim::world::World;
+
+use crate::compose::still;
+use crate::palette::Ink;
+use crate::scene::{BoardCell, BoardMark, CellKind, Face, Mark, Scene};
+use crate::view::{BoardView, View};
+
+/// Both pictures have the same columns, with some more for new entries. Neither says which entries differ.
+#[must_use]
+pub fn worksheet(world: &World, view: &View) -> [Scene; 2] {
+    let board = BoardView { has_room_to_write: true, ..BoardView::default() };
+    let mut now = still(world, &View { board: Some(board), ..*view });
+    now.hush();
+    let mut afterwards = now.clone();
+    for mark in &mut now.marks {
+        if let Mark::Board(BoardMark::Row(row)) = mark {
+            row.cells.retain(|cell| cell.kind != CellKind::Missing || !cell.text.is_empty());
+        }
+    }
+    afterwards.marks.retain_mut(|mark| match mark {
+        Mark::Board(BoardMark::Row(row)) => {
+            row.texts.clear();
+            for cell in &mut row.cells {
+                *cell = BoardCell::new(CellKind::Missing, (cell.x + 1.0, cell.w - 2.0), Ink::Muted);
+            }
+            true
+        }
+        Mark::Board(BoardMark::Head(_, texts)) => {
+            // Only the titles of bands are bold and in the middle of something.
+            texts.retain(|words| !(words.bold && words.align == crate::scene::Align::Middle));
+            true
+        }
+        Mark::Node(node) => {
+            (node.face, node.ring, node.idle, node.alarmed) = (Face::Follower, None, false, false);
+            true
+        }
+        Mark::Hull(_) => true,
+        _ => false,
+    });
+    [now, afterwards]
+}

@@ -1,0 +1,277 @@
+//! The board: the logs as rows.
+
+use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_scene::board::{in_words, worksheet};
+use recraft_scene::compose::{frame, still};
+use recraft_scene::geometry::Rect;
+use recraft_scene::hit::hit;
+use recraft_scene::motion::Motion;
+use recraft_scene::scene::{Band, BoardCell, BoardMark, CellKind, Mark, RowMark, Scene, Words};
+use recraft_scene::svg::svg;
+use recraft_scene::view::{BoardView, Target, View};
+use recraft_script::library::Entry;
+use recraft_sim::world::World;
+use recraft_telling::node_log::NodeLog;
+
+use crate::stage::{at_beat, played, script};
+
+const SLIDE_29: &str = "nodes 7
+    n1 starts as leader, with term 8, log 1 1 1 4 4 5 5 6 6 6
+    n2 starts with log 1 1 1 4 4 5 5 6 6
+    n3 starts with log 1 1 1 4
+    n4 starts with log 1 1 1 4 4 5 5 6 6 6 6
+    n5 starts with log 1 1 1 4 4 5 5 6 6 6 7 7
+    n6 starts with log 1 1 1 4 4 4 4
+    n7 starts with log 1 1 1 2 2 2 3 3 3 3\n";
+const HALL: (f32, f32) = (1280.0, 500.0);
+const PHONE: (f32, f32) = (390.0, 330.0);
+
+fn view((width, height): (f32, f32)) -> View {
+    View { board: Some(BoardView::default()), ..View::sized(width, height) }
+}
+
+fn row(scene: &Scene, node: u32) -> &RowMark {
+    scene.rows().find(|row| row.node == NodeId(node)).expect("it has a row")
+}
+
+/// The texts of the cells. A star follows one that differs, and a plus one that the node knows to be committed.
+fn read(row: &RowMark) -> String {
+    let text = |cell: &BoardCell| {
+        format!(
+            "{}{}{}",
+            cell.text,
+            if cell.differs { "*" } else { "" },
+            if cell.is_known { "+" } else { "" }
+        )
+    };
+    row.cells.iter().filter(|cell| cell.kind != CellKind::Missing).map(text).collect::<Vec<_>>().join(" ")
+}
+
+fn bands(scene: &Scene) -> Vec<&Band> {
+    scene
+        .board()
+        .filter_map(|mark| if let BoardMark::Band(band) = mark { Some(band) } else { None })
+        .collect()
+}
+
+fn texts(scene: &Scene) -> Vec<&Words> {
+    let of = |mark| match mark {
+        &BoardMark::Head(_, ref texts) | &BoardMark::Row(RowMark { ref texts, .. }) => texts.iter().collect(),
+        BoardMark::Key(_, words) | BoardMark::Side(words) => vec![words],
+        _ => Vec::new(),
+    };
+    scene.board().flat_map(of).collect()
+}
+
+#[test]
+fn slide_29_has_all_its_numbers_in_a_hall_and_on_a_phone() {
+    let world = played(SLIDE_29);
+    for size in [HALL, PHONE] {
+        let scene = still(&world, &view(size));
+        assert_eq!(read(row(&scene, 5)), "1 1 1 4 4 5 5 6 6 6 7 7");
+        assert_eq!(read(row(&scene, 6)), "1 1 1 4 4 4* 4*");
+        assert_eq!(read(row(&scene, 7)), "1 1 1 2* 2* 2* 3* 3* 3* 3*");
+        assert!(bands(&scene).is_empty() && scene.rows().all(|row| row.letters >= 13.0));
+    }
+    let drawn = svg(&still(&world, &View { large: true, ..view(HALL) }));
+    let sizes = drawn.split("font-size=\"").skip(1).map(|rest| rest.split('"').next()?.parse::<f32>().ok());
+    let sizes: Vec<f32> = sizes.collect::<Option<_>>().expect("sizes are numbers");
+    assert!(sizes.len() > 90 && sizes.iter().all(|size| *size >= 20.0), "{sizes:?}");
+}
+
+/// Each cell is the entry that the node has there, and each entry has a cell.
+fn holds_the_logs(scene: &Scene, world: &World, what: &str) {
+    for row in scene.rows() {
+        let node = world.server(row.node).expect("it exists").node_or_disk();
+        let log = NodeLog::of(node.durable());
+        let mut next = log.first();
+        for cell in row.cells.iter().filter(|cell| cell.indexes.0 > 0) {
+            let (first, last) = cell.indexes;
+            assert_eq!(first, next, "{what}: {}", row.node);
+            assert_eq!(cell.is_known, last <= node.commit(), "{what}: {} at {last}", row.node);
+            if cell.kind == CellKind::Entry {
+                let term = log.at(first).map(|page| page.entry.id.at.term.to_string());
+                assert_eq!(Some(&cell.text), term.as_ref(), "{what}: {} at {first}", row.node);
+            }
+            next = last + 1;
+        }
+        assert!(node.cluster().is_none() || next == log.last() + 1, "{what}: {} ends at {next}", row.node);
+    }
+}
+
+fn nothing_overlaps(scene: &Scene, what: &str) {
+    let cells =
+        scene.rows().flat_map(|row| row.cells.iter().map(|cell| (cell.text.clone(), row.frame_of(cell))));
+    let nodes = scene.nodes().map(|node| (node.name.clone(), Rect::square(node.at, node.radius)));
+    let words =
+        texts(scene).into_iter().map(|words| (words.text.clone(), words.bounds().grown(-0.12 * words.size)));
+    let boxes: Vec<(String, Rect)> = cells.chain(nodes).chain(words).collect();
+    for (nth, (name, own)) in boxes.iter().enumerate() {
+        assert!(
+            Rect::new(0.0, 0.0, scene.width, scene.height).contains(own, 0.5),
+            "{what}: {name} sticks out"
+        );
+        let covered = boxes[..nth].iter().find(|(_, other)| other.grown(-0.3).overlaps(own));
+        assert!(covered.is_none(), "{what}: {name} at {own:?} covers {covered:?}");
+    }
+}
+
+#[test]
+fn every_step_of_every_scenario_is_a_true_board_without_overlaps() {
+    let mut drawn = 0;
+    for entry in Entry::all() {
+        let script = &entry.lesson().script;
+        let (mut world, mut done) = (World::new(script.run.setup.clone()), 0);
+        for (step, at) in script.beats.iter().map(|beat| beat.at).chain([script.end]).enumerate() {
+            done = script.run.play_to(&mut world, done, at);
+            for (size, chances) in [(HALL, true), ((760.0, 400.0), false), (PHONE, false)] {
+                let board = Some(BoardView { chances, ..BoardView::default() });
+                let scene = still(&world, &View { board, ..view(size) });
+                let what = format!("{}, step {step}, {size:?}", entry.name());
+                holds_the_logs(&scene, &world, &what);
+                nothing_overlaps(&scene, &what);
+                drawn += scene.rows().count();
+            }
+        }
+    }
+    assert!(drawn > 5_000, "{drawn}");
+}
+
+#[test]
+fn the_band_of_lesson_6_stays_through_crashes() {
+    let script = script("06-the-commit-rule");
+    let (mut before, mut unknown) = (0, 0);
+    for place in 0..script.beats.len() {
+        let scene = still(&at_beat(&script, place), &view(HALL));
+        let end = bands(&scene).first().map_or(0.0, |band| band.frame.right());
+        let inside = || scene.rows().flat_map(|row| &row.cells).filter(|cell| cell.x < end);
+        let length = inside().map(|cell| cell.indexes.1).max().unwrap_or(0);
+        assert!(length >= before, "step {place}: {length} after {before}");
+        unknown += inside().filter(|cell| !cell.is_known).count();
+        before = length;
+    }
+    assert!(before > 1 && unknown > 0, "the band and the filled cells are two marks");
+}
+
+#[test]
+fn a_selected_append_marks_the_cells_that_the_follower_compares() {
+    let world = played(&format!("{SLIDE_29}after 52ms"));
+    let to_n7 = world.flights().find(|flight| flight.to == recraft_sim::flight::Endpoint::Node(NodeId(7)));
+    let selection = Some(Target::Flight(to_n7.expect("the first heartbeat is on its way").id));
+    let scene = still(&world, &View { selection, ..view(HALL) });
+    let check =
+        scene.board().find_map(|mark| if let BoardMark::Check(check) = mark { Some(check) } else { None });
+    let check = check.expect("there is a mark");
+    let marked =
+        |frame: &Rect| scene.cell_at(frame.centre()).map(|cell| (cell.indexes.0, cell.text.as_str()));
+    assert_eq!(check.frames.iter().map(marked).collect::<Vec<_>>(), [Some((10, "6")), Some((10, "3"))]);
+    let eleventh = &row(&scene, 5).cells[10];
+    assert!(row(&scene, 7).next.is_some_and(|x| (eleventh.x..eleventh.x + eleventh.w).contains(&x)));
+    assert!(still(&world, &view(HALL)).rows().all(|row| row.next.is_none()), "only on request");
+}
+
+#[test]
+fn long_logs_fold_around_their_first_difference_and_a_click_unfolds_them() {
+    let (same, own) = ("1 ".repeat(40), "3 ".repeat(60));
+    let world = played(&format!(
+        "nodes 3\nn1 starts as leader, with log {same}{own}\nn2 starts with log {same}2 2 2\nn3 starts with log {same}"
+    ));
+    let scene = still(&world, &view(HALL));
+    assert_eq!(read(row(&scene, 2)), "1–39 1 2* 2* 2*");
+    assert!(row(&scene, 1).cells.len() == 16 && read(row(&scene, 1)).ends_with("3 3 3"));
+    assert!(row(&still(&world, &view(PHONE)), 1).cells.len() <= 12);
+    let CellKind::Fold { unfolds } = row(&scene, 2).cells[0].kind else { panic!("it begins with a fold") };
+    let board = Some(BoardView { unfolded: Some(unfolds), ..BoardView::default() });
+    let scene = still(&world, &View { board, ..view(HALL) });
+    assert!(read(row(&scene, 2)).starts_with("1–29 1 1 1"), "{}", read(row(&scene, 2)));
+    holds_the_logs(&scene, &world, "unfolded");
+}
+
+#[test]
+fn after_a_split_the_rows_part_and_a_lagging_node_stays_in_the_old_cluster() {
+    let world = played(
+        "nodes 6\nn1 times out\nuntil everything is settled\npartition n6\n\
+         split c1 into n1 n2 n3 with keys up to m | n4 n5 n6 with keys from m\nafter 3s",
+    );
+    let scene = still(&world, &view((1280.0, 620.0)));
+    assert_eq!(scene.hulls().map(|hull| hull.cluster.0).collect::<Vec<_>>(), [2, 3, 1]);
+    let bands = bands(&scene);
+    assert_eq!(
+        bands.iter().map(|band| (band.cluster.0, band.ends_epoch)).collect::<Vec<_>>(),
+        [(1, true), (2, false), (3, false)]
+    );
+    assert!(scene.rows().all(|row| bands[0].frame.overlaps(&row.frame)), "the old log is common to all");
+    assert_eq!((read(row(&scene, 1)).as_str(), read(row(&scene, 6)).as_str()), ("1+ 1+ 1+ 0+", "1+"));
+    assert_ne!(row(&scene, 1).cells[3].ink, row(&scene, 4).cells[3].ink);
+    assert!(scene.marks.iter().any(|mark| matches!(mark, Mark::Cut(_))));
+}
+
+#[test]
+fn after_a_merge_the_old_logs_stand_before_index_1() {
+    let world = played(
+        "cluster c1 of n1 n2 n3 with keys up to m\ncluster c2 of n4 n5 n6 with keys from m\n\
+         until everything is settled\nmerge c1 with c2\nafter 3s",
+    );
+    assert!(read(row(&still(&world, &view(HALL)), 5)).starts_with("c1+ c2+ 0+"));
+}
+
+#[test]
+fn sides_that_are_mixed_get_letters() {
+    let scene = still(&played("nodes 5\npartition n1 n3 | n2 n4 n5"), &view(HALL));
+    let letters = scene
+        .board()
+        .filter_map(|mark| if let BoardMark::Side(it) = mark { Some(it.text.as_str()) } else { None });
+    assert_eq!(letters.collect::<String>(), "ABABB");
+}
+
+#[test]
+fn above_nine_rows_a_click_chooses_the_cluster() {
+    let world = played("cluster c1 of n1 to n5 with keys up to m\ncluster c2 of n6 to n10 with keys from m");
+    let scene = still(&world, &view(HALL));
+    let hidden = scene.board().find_map(|mark| {
+        if let BoardMark::Hidden { frame, .. } = mark { Some(frame.centre()) } else { None }
+    });
+    let selection = hidden.and_then(|at| hit(&scene, at.x, at.y));
+    assert_eq!((scene.rows().count(), selection), (5, Some(Target::Cluster(ClusterId(2)))));
+    let scene = still(&world, &View { selection, ..view(HALL) });
+    assert_eq!(scene.nodes().map(|node| node.id.0).collect::<Vec<_>>(), [6, 7, 8, 9, 10]);
+}
+
+#[test]
+fn nodes_glide_into_their_rows_and_then_the_cells_appear() {
+    let (world, mut motion) = (played(SLIDE_29), Motion::new());
+    let place = |scene: &Scene| scene.node(NodeId(3)).expect("it is there").at;
+    let ring = frame(&world, &View::sized(HALL.0, HALL.1), &mut motion, 0.0);
+    let halfway = frame(&world, &view(HALL), &mut motion, 0.3);
+    let board = frame(&world, &view(HALL), &mut motion, 0.3);
+    assert!(place(&halfway).distance(place(&ring).towards(place(&board), 0.5)) < 1.0);
+    assert_eq!((halfway.rows().count(), board.rows().count(), motion.is_settled()), (0, 7, true));
+}
+
+#[test]
+fn an_open_question_and_a_worksheet_give_nothing_away() {
+    let world = played(SLIDE_29);
+    let board = Some(BoardView { chances: true, ..BoardView::default() });
+    let tells = |scene: &Scene| {
+        scene.rows().any(|row| row.votes.is_some() || row.cells.iter().any(|cell| cell.differs))
+    };
+    let mut scene = still(&world, &View { board, ..view(HALL) });
+    assert!(tells(&scene) && !tells(&still(&world, &View { board, asks: true, ..view(HALL) })));
+    scene.hush();
+    let [now, afterwards] = worksheet(&world, &view(HALL));
+    assert!(!tells(&scene) && !tells(&now));
+    assert_eq!(read(row(&now, 3)), "1 1 1 4");
+    assert!(
+        afterwards.rows().all(|row| row.cells.len() == 14 && read(row).is_empty() && row.texts.is_empty())
+    );
+}
+
+#[test]
+fn screen_readers_get_what_the_board_adds() {
+    let board = Some(BoardView { chances: true, captioned: Some(NodeId(1)), ..BoardView::default() });
+    let lines = in_words(&played(SLIDE_29), &View { board, ..view(HALL) });
+    assert_eq!(
+        lines[5],
+        "n6: last index 7; voted for n1; differs from entry 6 on; nextIndex 11, matchIndex 0; cannot win with 3 of 7 votes"
+    );
+}

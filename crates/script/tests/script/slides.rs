@@ -1,0 +1,263 @@
+//! Logs as they stand on slides, and scenarios that start with a leader.
+
+use recraft_history::lesson::Layout;
+use recraft_protocol::machine::Operation;
+use recraft_protocol::types::{ClientId, NodeId, NodeSet};
+use recraft_script::lesson::script;
+use recraft_script::slide::{Slide, Unreadable};
+use recraft_script::{Report, parse, play, write};
+use recraft_sim::code::{read_run, write_run};
+use recraft_sim::command::Command;
+use recraft_sim::rng::Rng;
+use recraft_sim::setup::Setup;
+use recraft_sim::world::World;
+
+const SLIDE_15: &str = "1 1 1 2 2 3 3 3 3 3 leader\n1 1 1 2 2 3 3\n1 1 1 2 2 3 3 3 3 3\n1 1\n1 1 1 2 2 3 3 3";
+const SLIDE_16: &str = "1 1 1 2 2 3 3 3 leader\n1 1 1 2 2 3 3\n1 1 1 2 2 3 3 3 3\n1 1\n1 1 1 2 2 2 2 2 2";
+const SLIDE_29: &str = "1 1 1 4 4 5 5 6 6 6\n1 1 1 4 4 5 5 6 6\n1 1 1 4\n1 1 1 4 4 5 5 6 6 6 6\n\
+    1 1 1 4 4 5 5 6 6 6 7 7\n1 1 1 4 4 4 4\n1 1 1 2 2 2 3 3 3 3";
+
+fn setup(text: &str) -> Result<Setup, String> {
+    let slide = Slide::read(text).expect("it can be read");
+    slide.setup(slide.least_term())
+}
+
+fn crowned(text: &str, node: u32) -> String {
+    Slide::read(text).expect("it can be read").crowned(text, Some(NodeId(node)))
+}
+
+fn played(text: &str) -> Report {
+    let report = play(&parse(text).expect("a scenario"));
+    assert!(report.passed(), "{:?}", report.told);
+    report
+}
+
+fn refusal(lines: &str) -> String {
+    let errors = parse(&format!("recraft scenario 1\nnodes 3\n{lines}")).expect_err("it is refused");
+    errors[0].problem.to_string()
+}
+
+#[test]
+fn rows_are_read_in_all_forms_that_slides_have() {
+    let plain = setup("1 1 2\n1\nempty");
+    for text in [
+        "[1,1,2]\n[1]\n[empty]",
+        "s1: 1 1 2\r\ns2: 1\r\ns3: -\r\n",
+        "\u{feff}S1\t1\t1\t2\n\nS2\t1\nS3\tempty",
+        "n1 log 1 1 2\nn2 log 1\nn3 log empty",
+        "(a) 1 1 2\u{b}(b) 1\u{b}(c) ∅",
+        "Server 1: 1, 1, 2\nServer 2: 1\nServer 3: empty # new",
+        "1\u{a0}1\u{a0}2\n１\nvacío",
+        "log index 1 2 3\n1 1 2\n1\nempty",
+        "1 2 3 4 5\ns1 1 1 2\ns2 1\ns3 empty",
+    ] {
+        assert_eq!(setup(text), plain, "{text:?}");
+    }
+    assert_eq!(Slide::read("\n1 2 3 4\n1 1").map(|slide| (slide.skipped, slide.nodes())), Ok((Some(2), 1)));
+    for logs in ["n1: 1 2 3 4\n1 2", "1 2 3\n1 2", "1 2 3 4\n1 2 3 4 4"] {
+        assert_eq!(Slide::read(logs).map(|slide| (slide.skipped, slide.nodes())), Ok((None, 2)), "{logs}");
+    }
+}
+
+#[test]
+fn a_value_in_one_row_is_the_value_of_that_entry_in_all_rows() {
+    let write = Some(Operation::Put { key: "x".into(), value: "3".into() });
+    for entry in ["2(x←3)", "2 (x <- 3)", "2(x = 3)", "2(x:=3)"] {
+        let setup = setup(&format!("1 2|\n1 {entry}\n1 1")).expect("it can exist");
+        let second = |node| setup.stage[&NodeId(node)].log[1].operation.clone();
+        assert_eq!([second(1), second(2), second(3)], [write.clone(), write.clone(), None], "{entry}");
+        assert_eq!(setup.stage[&NodeId(1)].commit, 2);
+    }
+}
+
+#[test]
+fn a_wrong_row_gets_a_right_one_beside_it() {
+    for (wrong, right) in [
+        ("1 1 x 2", "1 1 2"),
+        ("1 3 2 leader", "1 3 3 leader"),
+        ("0 1", "1 1"),
+        ("1 2(jmp)", "1 2(x←3)"),
+        ("1 2(x←", "1 2(x←3)"),
+        ("11122", "1 1 1 2 2"),
+        ("1 | 1 | 2", "1 | 1 2"),
+        ("s2:", "empty"),
+        ("1 99999999999", "1 1"),
+    ] {
+        let Unreadable { line, wrong: shown, right: offered, .. } =
+            Slide::read(&format!("1\n{wrong}")).expect_err(wrong);
+        assert_eq!((line, shown.as_str(), offered.as_deref()), (2, wrong, Some(right)));
+        assert!(Slide::read(right).is_ok(), "{right}");
+    }
+}
+
+#[test]
+fn the_limits_are_25_nodes_and_1000_entries() {
+    let logs = |nodes: usize, entries: usize| Slide::read(&("1 ".repeat(entries) + "\n").repeat(nodes));
+    assert!(logs(25, 1_000).is_ok_and(|slide| slide.setup(1).is_ok()));
+    assert_eq!(
+        logs(26, 1).map_err(|wrong| (wrong.line, wrong.what)),
+        Err((26, "There can be at most 25 nodes.".into()))
+    );
+    assert_eq!(
+        logs(1, 1_001).map_err(|wrong| wrong.what),
+        Err("A log can have at most 1000 entries.".into())
+    );
+}
+
+#[test]
+fn all_nodes_start_in_the_term_of_the_slide() {
+    let term = |text: &str| Slide::read(text).expect("it can be read").least_term();
+    assert_eq!([SLIDE_15, SLIDE_16, &crowned(SLIDE_29, 1)].map(term), [3, 4, 8]);
+    assert_eq!([SLIDE_29, "leader for term 9: 1 1\n1", "empty leader\nempty"].map(term), [7, 9, 1]);
+}
+
+#[test]
+fn states_that_cannot_exist_are_refused_with_the_reason() {
+    for (text, why) in [
+        (
+            crowned(SLIDE_29, 6).as_str(),
+            "n6 cannot be the leader of term 8. n6 can get 3 votes, and needs 4. n1, n2, n4 and n5 refuse, because their \
+             last entries have a later term.",
+        ),
+        ("1 1 |\n1\n1", "Entry 2 cannot be committed: n2 can win without it."),
+        ("1 2\n1 1 2\n1", "Term 2 starts at index 2 on n1, but at index 3 on n2."),
+        (
+            "1 2 | 3 6\n1 2 5\n1 2 7\n1 2\n1 4",
+            "Entry 2 cannot be committed: n5 lacks it, but has an entry of a later term.",
+        ),
+    ] {
+        assert_eq!(setup(text), Err(why.to_owned()), "{text}");
+    }
+    assert!(setup("1 2 | 4\n1 2 4\n1 2 4\n1\n1 3").is_ok(), "an entry of term 4 has committed it");
+}
+
+#[test]
+fn the_leader_of_slide_29_starts_with_its_votes_and_without_a_no_op_entry() {
+    let text = crowned(SLIDE_29, 1);
+    let scenario = Slide::read(&text).expect("it can be read").scenario(8);
+    let start = played(&scenario);
+    assert_eq!((Ok(start.run.setup.clone()), start.layout), (setup(&text), Layout::Logs));
+    played(&format!(
+        "{scenario}expect n1 leads\nexpect n2 voted for n1\nexpect n7 voted for n1\nexpect n4 voted for nobody\n\
+         after 2s\nexpect n1 leads\nexpect n1 term 8\nexpect n7 log is 1 1 1 4 4 5 5 6 6 6\n\
+         expect n5 log is 1 1 1 4 4 5 5 6 6 6 7 7\nexpect committed n1 0\n\
+         k1 puts x = 1\nuntil logs of c1 agree\nuntil committed n5 11"
+    ));
+}
+
+#[test]
+fn a_start_with_a_leader_survives_links_and_files() {
+    let run =
+        played("recraft scenario 1\nnodes 3\nn2 starts as leader, with log 1 2\nn3 starts with log 1 1 1")
+            .run;
+    let states: Vec<_> = run.setup.stage.values().map(|node| (node.term, node.vote, node.leads)).collect();
+    let voter = (2, Some(NodeId(2)), false);
+    assert_eq!(states, [voter, (2, Some(NodeId(2)), true), (2, None, false)]);
+    assert_eq!(read_run(&write_run(&run)).as_ref(), Ok(&run));
+    assert_eq!(played(&write(&run, 0)).run, run);
+}
+
+#[test]
+fn a_scenario_cannot_start_with_a_leader_that_was_not_elected() {
+    for (lines, why) in [
+        ("n1 starts as leader\nn2 starts as leader", "n2 starts as leader, too."),
+        (
+            "n1 starts as leader, with term 2, log 1\nn2 starts with log 1 2",
+            "Entry 2 of n2 has this term or a later one",
+        ),
+        ("n1 starts as leader, with term 2\nn2 starts with log 1, committed 1", "n2 has committed entry 1"),
+        (
+            "n1 starts as leader, with term 2\nn2 starts with vote n2\nn3 starts with term 1",
+            "n1 can get 1 vote, and needs 2.",
+        ),
+        ("n1 starts as leader, with term 0", "The first election starts term 1."),
+    ] {
+        assert!(refusal(lines).contains(why), "{}", refusal(lines));
+    }
+}
+
+#[test]
+fn captions_choose_the_layout() {
+    let layouts = |lines: &str| {
+        let script = script(played(&format!("recraft scenario 1\nnodes 3\n{lines}")));
+        (0..script.beats.len()).map(|place| script.layout_at(place)).collect::<Vec<_>>()
+    };
+    let lines = "say \"a\"\nsay \"b\" showing n1 and chances\nask \"c\"\nsay \"d\" showing ring\nsay \"e\" see view logs";
+    let [ring, logs, chances] = [Layout::Ring, Layout::Logs, Layout::Chances];
+    assert_eq!(layouts(lines), [ring, chances, chances, ring, logs]);
+    assert_eq!(
+        layouts(&format!("show logs\nask \"first\"\n{lines}")),
+        [logs, logs, chances, chances, ring, logs]
+    );
+}
+
+/// Rows that are often nearly possible: each one copies a part of another, and adds entries.
+fn random_rows(rng: &mut Rng) -> String {
+    let mut logs: Vec<Vec<u64>> = Vec::new();
+    for _ in 0..rng.between(3, 6) {
+        let mut log = rng.pick(&logs).cloned().unwrap_or_default();
+        log.truncate(rng.between(1, 6) as usize);
+        for _ in 0..rng.between(0, 2) {
+            log.push(log.last().map_or(1, |last| last + rng.between(0, 3)));
+        }
+        logs.push(log);
+    }
+    let (leader, knower) = (rng.between(0, 6), rng.between(0, 3));
+    let line = |(log, node): (&Vec<u64>, u64)| {
+        let mut words: Vec<String> =
+            log.iter().zip(1..).map(|(term, index)| format!("{term}(x←v{term}.{index})")).collect();
+        if node == knower {
+            words.insert(rng.between(0, log.len() as u64) as usize, "|".into());
+        }
+        words.extend(log.is_empty().then(|| "empty".into()));
+        words.extend((node == leader).then(|| "leader".into()));
+        format!("n{}: {}\n", node + 1, words.join(" "))
+    };
+    logs.iter().zip(0..).map(line).collect()
+}
+
+fn under_faults(mut setup: Setup, rng: &mut Rng) -> World {
+    // Single entries let a leader replace a part of a log before it crashes.
+    (setup.seed, setup.settings.extensions.batch) = (rng.between(0, 1 << 40), rng.between(1, 3) as u32);
+    let mut world = World::new(setup).without_record();
+    let nodes: Vec<NodeId> = world.everyone().iter().collect();
+    for round in 0..14 {
+        let node = *rng.pick(&nodes).expect("there are nodes");
+        let some: NodeSet = nodes.iter().copied().filter(|_| rng.percent(50)).collect();
+        let write = Operation::Put { key: "x".into(), value: round.to_string().into() };
+        let command = match rng.between(0, 8) {
+            0 => Command::Crash { node },
+            1 | 2 => Command::Restart { node },
+            3 | 4 => Command::Timeout { node },
+            5 => Command::Partition { groups: vec![world.everyone().without(&some), some] },
+            6 => Command::Heal,
+            7 => Command::Request { client: ClientId(round + 1), operation: write },
+            _ => Command::Request {
+                client: ClientId(round + 1),
+                operation: Operation::Get { key: "x".into() },
+            },
+        };
+        // A command that is not possible now changes nothing.
+        let _ = world.command(command);
+        world.run_until(world.now_us() + rng.between(0, 150_000));
+    }
+    world
+}
+
+#[test]
+fn ten_thousand_accepted_start_states_give_no_violation_under_faults() {
+    let (mut rng, mut accepted, mut with_leader, mut with_commit) = (Rng::new(7), 0, 0, 0);
+    while accepted < 10_000 {
+        let text = random_rows(&mut rng);
+        let Ok(setup) = setup(&text) else { continue };
+        accepted += 1;
+        with_leader += u32::from(setup.stage.values().any(|node| node.leads));
+        with_commit += u32::from(setup.stage.values().any(|node| node.commit > 0));
+        let world = under_faults(setup, &mut rng);
+        assert_eq!(world.checks().first_violation(), None, "{text}");
+    }
+    assert!(
+        with_leader > 2_000 && with_commit > 1_000,
+        "{with_leader} with a leader, {with_commit} with a commit"
+    );
+}

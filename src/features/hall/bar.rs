@@ -1,0 +1,97 @@
+//! The bar of the presenter view: what a lecturer needs for a question from the room.
+
+use recraft_history::lesson::Layout;
+use recraft_protocol::types::NodeId;
+use recraft_words::t;
+use yew::prelude::*;
+
+use crate::browser::{self, text_of_field};
+use crate::features::offers::model::running;
+use crate::msg::{Dialog, Msg, StartLogsMsg};
+use crate::page::Page;
+use crate::session::acts::client;
+use crate::session::{Action, Selection, Session};
+use crate::ui::element::{Element, button, div, el};
+use crate::ui::icon::Icon;
+use crate::ui::press::{act, acting, icon_button, layout_button, press, send};
+
+const BAR: &str = "hall";
+/// The id of the field for a write.
+pub const WRITE: &str = "hall-text";
+/// The bar has this many acts of a node. Their keys and the search have the others.
+const ACTS_MAX: usize = 3;
+
+pub fn bar(page: &Page) -> Element {
+    let (session, on) = (&page.session, &page.on);
+    let selected = if let Some(Selection::Node(node)) = session.selection() { Some(node) } else { None };
+    let acts = selected.map(|node| session.acts(Some(Selection::Node(node)))).unwrap_or_default();
+    let play =
+        if page.playback().is_playing() { (Icon::Pause, t!("Pause")) } else { (Icon::Play, t!("Play")) };
+    let open = |id: &'static str, icon, name: &'static str, msg| {
+        icon_button(icon, name, name).id(id).on_click(press(on, msg))
+    };
+    div("hall")
+        .id(BAR)
+        .role("group")
+        .label(t!("Controls for the lecture"))
+        .child(open("hall-play", play.0, play.1, Msg::Act(Action::TogglePlay)))
+        .child(
+            button("button")
+                .id("hall-node")
+                .title(t!("Select the next node"))
+                .on_click(act(on, Action::Select(node_after(selected, session).map(Selection::Node))))
+                .child(selected.map_or_else(|| t!("Node").into(), |node| node.to_string()))
+                .child(Icon::Forward.draw()),
+        )
+        .child(div("acts").children(acts.iter().take(ACTS_MAX).enumerate().map(|(nth, own)| {
+            acting(button("button").id(format!("hall-act-{nth}")).child(&own.name), own, on)
+        })))
+        .child(write(session, on))
+        .child(layout_button("hall-layout", page.layout() != Layout::Ring, on))
+        .child(open("hall-start", Icon::Pen, t!("Start from logs…"), Msg::StartLogs(StartLogsMsg::Open)))
+        .child(open("hall-code", Icon::Code, t!("QR code of this moment (Q)"), Msg::Open(Some(Dialog::Code))))
+        .child(open("hall-print", Icon::Print, t!("Print a worksheet…"), Msg::Open(Some(Dialog::Worksheet))))
+}
+
+/// After the last node, none is selected.
+fn node_after(selected: Option<NodeId>, session: &Session) -> Option<NodeId> {
+    session.world().everyone().iter().find(|&node| Some(node) > selected)
+}
+
+/// A field for `x = 3`. If it is empty, the button writes an example.
+fn write(session: &Session, on: &Callback<Msg>) -> Element {
+    let example = client::write(session, running(session).first(), false);
+    let hint = match &example.does {
+        Ok(Action::Write { key, value, .. }) => format!("{key} = {value}"),
+        _ => String::new(),
+    };
+    let placeholder = hint.clone();
+    let submit = send(on, move |event: SubmitEvent| {
+        event.prevent_default();
+        let typed = text_of_field(WRITE).filter(|typed| !typed.trim().is_empty());
+        Some(write_of(typed.as_deref().unwrap_or(&hint)))
+    });
+    let field = el("input").id(WRITE).label(t!("Key and value")).attr("placeholder", placeholder);
+    el("form")
+        .on_submit(submit)
+        .child(field.attr("autocomplete", "off").attr("autocapitalize", "off"))
+        .child(button("button").id("hall-write").attr("type", "submit").child(t!("Write")))
+}
+
+fn write_of(typed: &str) -> Msg {
+    let parts = ["←", "<-", "="].iter().find_map(|sign| typed.split_once(sign));
+    match parts.map(|(key, value)| (key.trim(), value.trim())).filter(|(key, _)| !key.is_empty()) {
+        Some((key, value)) => Msg::Act(Action::Write { key: key.into(), value: value.into(), at: None }),
+        None => Msg::Complain(t!("Write a key and a value, such as x = 3.").into()),
+    }
+}
+
+/// A remote control has keys for the next slide, the previous one, and a black screen. Outside a lesson, the first two move
+/// along the bar, and the third presses the button. Returns whether the key is one of them.
+pub fn follow_remote(key: &str) -> bool {
+    match key {
+        "pagedown" | "pageup" => browser::focus_next_button(BAR, key == "pagedown"),
+        "b" | "." => browser::press_focused_button(BAR),
+        _ => false,
+    }
+}

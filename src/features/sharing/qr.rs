@@ -1,0 +1,130 @@
+//! QR codes of links, and the dialog that shows this moment on the whole screen.
+
+use qrcodegen::{QrCode, QrCodeEcc};
+use recraft_words::t;
+use yew::prelude::*;
+
+use crate::activity::Activity;
+use crate::browser::{self, Home};
+use crate::msg::{Msg, SharingMsg};
+use crate::page::Page;
+use crate::ui::element::{Element, button, div, el, p};
+use crate::ui::press::press;
+
+use super::view::{Form, Link};
+
+/// The light margin that a QR code needs, in modules.
+const MARGIN: i32 = 4;
+/// The code of a longer link has more than 100 modules on each side.
+const EASY_TO_SCAN: usize = 800;
+
+/// The address that opens what is on the stage: this step of a lesson, or else `run`, the link to the moment of the run.
+/// With `answers`, it leads on to the answer of an open question, or plays.
+pub(super) fn address_of_moment(page: &Page, run: &Link, answers: bool) -> Link {
+    let (session, activity) = (&page.session, page.activity());
+    let card = session.lesson().filter(|card| !card.left && card.fork.is_none());
+    let step = card.as_ref().map(|card| card.place + 1 + usize::from(answers && card.asks()));
+    // A question of a quiz depends on the student, and a task begins at its start.
+    let is_quiz = matches!(activity, Activity::Practice(question) if question.in_quiz.is_some());
+    let named = activity.option().filter(|_| (card.is_some() || session.has_task()) && !(is_quiz && answers));
+    let fragment = match run {
+        _ if named.is_some() && browser::home() != Home::Package => "",
+        Link::Made(link) => link.find('#').map_or("", |from| &link[from..]),
+        other => return other.clone(),
+    };
+    let step = step.filter(|_| !is_quiz).map(|step| format!("step={step}"));
+    let play = (answers && !card.is_some_and(|card| card.asks())).then(|| "play=1".to_owned());
+    let options: Vec<String> = [named, step, page.layout_option(), play].into_iter().flatten().collect();
+    let mark = if options.is_empty() { "" } else { "?" };
+    Link::Made(format!("{}{mark}{}{fragment}", browser::address(), options.join("&")).into())
+}
+
+/// The picture of a link.
+///
+/// # Errors
+/// Says why there is none.
+pub(super) fn code(link: &Link) -> Result<Element, &'static str> {
+    let too_long = t!("This link is too long for a QR code.");
+    match link {
+        Link::Coming => Err(t!("Creating the link…")),
+        Link::TooLong => Err(too_long),
+        Link::Made(link) if others_can_open(link) => QrCode::encode_binary(link.as_bytes(), QrCodeEcc::Low)
+            .map(|code| picture(&code))
+            .map_err(|_| too_long),
+        Link::Made(_) | Link::Nowhere => Err(t!(
+            "There is no QR code, because others cannot open the address of this lab. Put the lab on a web server."
+        )),
+    }
+}
+
+pub fn whole_screen(form: &Form, page: &Page) -> Html {
+    let link = address_of_moment(page, &form.link, false);
+    let is_dense = matches!(&link, Link::Made(link) if link.len() > EASY_TO_SCAN);
+    let dense = t!("This code is dense. Phones at the back of the room may not read it.");
+    let content = match code(&link) {
+        Ok(code) => div("code").child(code).child(is_dense.then(|| or_file(dense, form, &page.on))),
+        Err(why) => div("code").child(or_file(why, form, &page.on)),
+    };
+    content
+        .id("moment-code")
+        .attr("data-link", if let Link::Made(link) = link { Some(link) } else { None })
+        .into()
+}
+
+/// Says what is wrong with a code, and offers the file.
+pub(super) fn or_file(why: &'static str, form: &Form, on: &Callback<Msg>) -> Element {
+    let save = button("button").id("code-file").on_click(press(on, Msg::Sharing(SharingMsg::File)));
+    div("or-file")
+        .child(p("").child(why).child(" ").child(t!("You can give your students a file instead.")))
+        .child(save.child(t!("Save scenario")))
+        .child(p("said").role("status").child(&form.said))
+}
+
+/// Whether the address leads to the same page on the phone of a student.
+fn others_can_open(link: &str) -> bool {
+    let host = link.strip_prefix("https://").or(link.strip_prefix("http://"));
+    host.and_then(|rest| rest.split(['/', ':']).next()).is_some_and(|host| {
+        !(matches!(host, "localhost" | "0.0.0.0" | "[")
+            || host.starts_with("127.")
+            || host.ends_with(".localhost"))
+    })
+}
+
+fn picture(code: &QrCode) -> Element {
+    let mut path = String::new();
+    for y in 0..code.size() {
+        for x in (0..code.size()).filter(|&x| code.get_module(x, y)) {
+            path += &format!("M{},{}h1v1h-1z", x + MARGIN, y + MARGIN);
+        }
+    }
+    let side = code.size() + 2 * MARGIN;
+    el("svg")
+        .class("qr")
+        .role("img")
+        .label(t!("The QR code of the link"))
+        .attr("viewBox", format!("0 0 {side} {side}"))
+        .attr("shape-rendering", "crispEdges")
+        .child(el("path").attr("d", path))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::others_can_open;
+
+    #[test]
+    fn only_an_address_on_a_web_server_has_a_qr_code() {
+        for link in ["https://lab.example/?lesson=a", "http://192.0.2.7:8080/#scenario=localhost"] {
+            assert!(others_can_open(link), "{link}");
+        }
+        for link in [
+            "http://localhost:8080/",
+            "http://127.0.0.1/",
+            "http://[::1]:80/",
+            "http://lab.localhost/",
+            "file:///lab.html",
+            "blob:https://lab.example/1",
+        ] {
+            assert!(!others_can_open(link), "{link}");
+        }
+    }
+}

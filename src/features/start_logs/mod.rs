@@ -1,0 +1,77 @@
+//! Start from logs: the user types or pastes the rows of a slide, and the board follows each key. The run on the stage stays
+//! as it is until they press Play.
+
+pub mod model;
+pub mod view;
+
+use recraft_words::t;
+
+use crate::browser::select_in;
+use crate::msg::{Msg, SharingMsg, StartLogsMsg};
+use crate::page::Page;
+
+use model::Draft;
+
+/// The id of the text field.
+const FIELD: &str = "logs-text";
+
+#[derive(Default)]
+pub struct StartLogs {
+    /// It stays after Cancel, so that nobody loses what they have typed.
+    draft: Option<Draft>,
+    is_open: bool,
+    /// Whether the text must be selected when the field is there, so that one paste replaces it.
+    is_new: bool,
+}
+
+impl StartLogs {
+    /// `None` while the editor is closed.
+    pub fn draft(&self) -> Option<&Draft> {
+        self.draft.as_ref().filter(|_| self.is_open)
+    }
+
+    pub fn update(&mut self, msg: StartLogsMsg, page: &mut Page) {
+        match (msg, &mut self.draft) {
+            (StartLogsMsg::Open, _) => self.open(page),
+            (StartLogsMsg::Close, _) => {
+                self.is_open = false;
+                page.places.focus(if page.places.presenting { "hall-start" } else { "layout" });
+            }
+            (StartLogsMsg::Type(text), Some(draft)) => draft.set_text(text),
+            (StartLogsMsg::Crown(node), Some(draft)) => draft.crown(node),
+            (StartLogsMsg::Term(term), Some(draft)) => draft.set_term(term),
+            (StartLogsMsg::Play, Some(draft)) => {
+                if let Some(text) = draft.scenario() {
+                    page.on.emit(Msg::Sharing(SharingMsg::Play(text)));
+                    page.places.focus("play");
+                    self.is_open = false;
+                }
+            }
+            (_, None) => {}
+        }
+    }
+
+    fn open(&mut self, page: &mut Page) {
+        if page.log().is_some() {
+            return page.complain(t!("Close the log first. Then you can start from logs of your own."));
+        }
+        page.session.pause();
+        page.places.open(None);
+        let fresh = Draft::of(&page.session);
+        self.draft = self.draft.take().filter(|kept| kept.began_like(&fresh)).or(Some(fresh));
+        (self.is_open, self.is_new) = (true, true);
+        page.places.focus(FIELD);
+    }
+
+    /// Another activity is on the stage.
+    pub const fn close(&mut self) {
+        self.is_open = false;
+    }
+
+    /// Call this after a rendering.
+    pub fn select_text(&mut self) {
+        if std::mem::take(&mut self.is_new) {
+            select_in(FIELD, 0, u32::MAX);
+        }
+    }
+}

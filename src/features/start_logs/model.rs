@@ -1,0 +1,157 @@
+//! The logs that the user is typing, and the cluster that they describe.
+
+use std::rc::Rc;
+
+use recraft_protocol::node::Node;
+use recraft_protocol::types::{NodeId, Term};
+use recraft_scene::view::Crowning;
+use recraft_script::slide::{Slide, TERM_MAX, Unreadable, text_of};
+use recraft_sim::setup::Setup;
+use recraft_sim::world::World;
+
+use crate::session::{Selection, Session};
+
+/// The logs to begin with, if those of the run cannot be written as rows.
+const EXAMPLE: &str = "n1: 1 1 2 2\nn2: 1 1 2\nn3: 1 1 1 1 1";
+
+pub struct Draft {
+    pub text: String,
+    /// The text with which it began.
+    first: String,
+    /// Whether it began with an example instead of the logs of the run.
+    pub is_example: bool,
+    /// The last text that could be read.
+    pub slide: Slide,
+    pub problem: Option<Problem>,
+    /// The term that the user has chosen, if it is higher than it must be.
+    wished: Term,
+    /// What the board shows.
+    pub world: Rc<World>,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub enum Problem {
+    Unreadable(Unreadable),
+    /// Why no cluster can have these logs.
+    Impossible(String),
+}
+
+impl Draft {
+    /// Begins with the logs of the selected cluster, or of the first one.
+    pub fn of(session: &Session) -> Self {
+        let (world, clusters) = (session.world(), session.world().clusters());
+        let is_selected = |cluster| session.selection() == Some(Selection::Cluster(cluster));
+        let present =
+            clusters.iter().find(|view| is_selected(view.cluster)).or(clusters.first()).and_then(|view| {
+                let nodes: Vec<&Node> =
+                    view.nodes.iter().filter_map(|id| Some(world.server(id)?.node_or_disk())).collect();
+                text_of(&nodes, view.leader)
+            });
+        let (is_example, first) = (present.is_none(), present.unwrap_or_else(|| EXAMPLE.into()));
+        let (slide, world) = (Slide::default(), Rc::new(World::new(Setup::one_cluster(1, 1))));
+        let mut draft =
+            Self { text: String::new(), first, is_example, slide, problem: None, wished: 0, world };
+        draft.set_text(draft.first.clone());
+        draft
+    }
+
+    pub fn began_like(&self, other: &Self) -> bool {
+        self.first == other.first
+    }
+
+    pub fn set_text(&mut self, text: String) {
+        let read = Slide::read(&text);
+        self.text = text;
+        match read {
+            Ok(slide) => {
+                self.slide = slide;
+                self.follow();
+            }
+            Err(unreadable) => self.problem = Some(Problem::Unreadable(unreadable)),
+        }
+    }
+
+    /// Makes this node the leader. If it is the leader already, there is none.
+    pub fn crown(&mut self, node: NodeId) {
+        if !self.is_unreadable() {
+            let leader = (self.slide.leader() != Some(node)).then_some(node);
+            self.set_text(self.slide.crowned(&self.text, leader));
+        }
+    }
+
+    /// The term in which all nodes start.
+    pub fn term(&self) -> Term {
+        self.slide.least_term().max(self.wished)
+    }
+
+    pub fn set_term(&mut self, term: Term) {
+        self.wished = if term > self.slide.least_term() { term.min(TERM_MAX) } else { 0 };
+        if !self.is_unreadable() {
+            self.follow();
+        }
+    }
+
+    const fn is_unreadable(&self) -> bool {
+        matches!(self.problem, Some(Problem::Unreadable(_)))
+    }
+
+    fn follow(&mut self) {
+        let setup = self.slide.setup(self.term());
+        self.problem = setup.as_ref().err().cloned().map(Problem::Impossible);
+        self.world = Rc::new(World::new(setup.unwrap_or_else(|_| self.slide.before_election(self.term()))));
+    }
+
+    pub fn crowning(&self) -> Crowning {
+        Crowning {
+            leader: self.slide.leader(),
+            is_refused: matches!(self.problem, Some(Problem::Impossible(_))),
+        }
+    }
+
+    /// `None` while there is a problem.
+    pub fn scenario(&self) -> Option<String> {
+        self.problem.is_none().then(|| self.slide.scenario(self.term()))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::session::Preset;
+
+    fn after(us: u64) -> Session {
+        let mut session = Session::new(Preset::Three, 1);
+        session.play_to(us);
+        session
+    }
+
+    #[test]
+    fn it_begins_with_the_logs_and_the_leader_of_the_run() {
+        let session = after(1_000_000);
+        let draft = Draft::of(&session);
+        assert_eq!(draft.slide.leader(), session.world().clusters()[0].leader);
+        assert_eq!(draft.text.replace(" leader", ""), "n1: 1 |\nn2: 1 |\nn3: 1 |");
+        assert_eq!(draft.problem, None);
+    }
+
+    #[test]
+    fn a_crown_moves_and_goes() {
+        let mut draft = Draft::of(&after(0));
+        draft.set_text("1 1 2\n1 1\n1".into());
+        draft.crown(NodeId(3));
+        assert!(draft.crowning().is_refused && draft.scenario().is_none());
+        draft.crown(NodeId(2));
+        assert_eq!((draft.text.as_str(), draft.term()), ("1 1 2\n1 1 leader\n1", 3));
+        assert_eq!(draft.world.clusters()[0].leader, Some(NodeId(2)));
+        draft.crown(NodeId(2));
+        assert_eq!((draft.text.as_str(), draft.term()), ("1 1 2\n1 1\n1", 2));
+    }
+
+    #[test]
+    fn the_board_keeps_the_last_rows_that_could_be_read() {
+        let mut draft = Draft::of(&after(0));
+        draft.set_text("1 1\n1".into());
+        draft.set_text("1 1\n1 x\n1".into());
+        assert_eq!((draft.world.servers().count(), draft.scenario()), (2, None));
+    }
+}

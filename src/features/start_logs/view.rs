@@ -1,0 +1,116 @@
+//! The panel beside the board, with the text of the logs.
+
+use recraft_protocol::types::NodeId;
+use recraft_script::slide::{TERM_MAX, Unreadable};
+use recraft_words::t;
+use yew::prelude::*;
+
+use crate::browser::value_of;
+use crate::msg::{Msg, StartLogsMsg};
+use crate::ui::element::{Element, button, div, el, p, section};
+use crate::ui::icon::Icon;
+use crate::ui::press::{grey, press, send};
+
+use super::FIELD;
+use super::model::{Draft, Problem};
+
+pub fn panel(draft: &Draft, on: &Callback<Msg>) -> Element {
+    let tell = |msg| press(on, Msg::StartLogs(msg));
+    let keys = send(on, |event: KeyboardEvent| {
+        (event.key() == "Enter" && (event.ctrl_key() || event.meta_key()))
+            .then_some(Msg::StartLogs(StartLogsMsg::Play))
+    });
+    let example = t!(
+        "The logs of this run have a snapshot, a change of members, or too many entries. So this is an example."
+    );
+    let skipped = |line| {
+        t!("Line {line} is skipped, because it counts indexes. If it is a log, write “n1:” before it.", line)
+    };
+    let play = button("button primary").id("logs-play").child(Icon::Play.draw()).child(t!("Play"));
+    section("side start-logs")
+        .id("start-logs")
+        .attr("aria-labelledby", "logs-title")
+        .on_key_down(keys)
+        .child(el("h2").id("logs-title").child(t!("Start from logs")))
+        .child(p("dim small").id("logs-how").child(t!(
+            "Type or paste one line for each node, with the term of each entry: 1 1 2(x←3). A bar | ends the committed entries."
+        )))
+        .child(
+            el("textarea")
+                .id(FIELD)
+                .label(t!("One line for each node"))
+                .attr("aria-describedby", "logs-how logs-verdict")
+                .attr("rows", "7")
+                .attr("wrap", "off")
+                .attr("spellcheck", "false")
+                .attr("autocapitalize", "off")
+                .truth("aria-invalid", matches!(draft.problem, Some(Problem::Unreadable(_))))
+                .value(draft.text.clone())
+                .on_input(on.reform(|event: InputEvent| Msg::StartLogs(StartLogsMsg::Type(value_of(&event))))),
+        )
+        .child(
+            div("")
+                .id("logs-verdict")
+                .role("status")
+                .child(draft.problem.as_ref().map(problem))
+                .child(draft.slide.skipped.map(|line| p("note").child(skipped(line))))
+                .child(draft.is_example.then(|| p("note").child(example))),
+        )
+        .child(div("pair").child(leader(draft, on)).child(term(draft, on)))
+        .child(
+            div("pair")
+                .child(button("button").id("logs-cancel").on_click(tell(StartLogsMsg::Close)).child(t!("Cancel")))
+                .child(
+                    grey(play, draft.problem.as_ref().map(|_| t!("Correct the logs first.")))
+                        .on_click(tell(StartLogsMsg::Play)),
+                ),
+        )
+}
+
+fn problem(problem: &Problem) -> Element {
+    let line =
+        |name: &'static str, text: &String| div("").child(el("dt").child(name)).child(el("dd").child(text));
+    match problem {
+        Problem::Impossible(why) => div("refusal").child(why),
+        Problem::Unreadable(Unreadable { line: number, what, wrong, right }) => {
+            let lines = el("dl").child(line(t!("Wrong"), wrong));
+            div("refusal")
+                .child(t!("Line {line}: {what}", line = number, what))
+                .child(lines.child(right.as_ref().map(|right| line(t!("Right"), right))))
+        }
+    }
+}
+
+/// The crowns of the board, for the keyboard.
+fn leader(draft: &Draft, on: &Callback<Msg>) -> Element {
+    let now = draft.slide.leader();
+    let chosen = send(on, move |event: Event| {
+        let node = value_of(&event).parse().ok().map(NodeId).or(now)?;
+        Some(Msg::StartLogs(StartLogsMsg::Crown(node)))
+    });
+    let option = |node: Option<NodeId>| {
+        // A changed attribute does not move the choice, so the chosen option is a new element.
+        el("option")
+            .key(2 * node.map_or(0, |node| node.0) + u32::from(node == now))
+            .value(node.map_or_else(|| "none".into(), |node| node.0.to_string()))
+            .attr("selected", node == now)
+            .child(node.map_or_else(|| t!("nobody").into(), |node| node.to_string()))
+    };
+    let nodes = std::iter::once(None).chain((1..=draft.slide.nodes()).map(|number| Some(NodeId(number))));
+    let menu = el("select").class("select").id("logs-leader").on_change(chosen).children(nodes.map(option));
+    el("label").class("field").child(el("span").child(t!("Leader"))).child(menu)
+}
+
+fn term(draft: &Draft, on: &Callback<Msg>) -> Element {
+    let chosen =
+        on.reform(|event: Event| Msg::StartLogs(StartLogsMsg::Term(value_of(&event).parse().unwrap_or(0))));
+    el("label").class("field").child(el("span").child(t!("Term of all nodes"))).child(
+        el("input")
+            .id("logs-term")
+            .attr("type", "number")
+            .attr("min", draft.slide.least_term().to_string())
+            .attr("max", TERM_MAX.to_string())
+            .value(draft.term().to_string())
+            .on_change(chosen),
+    )
+}
