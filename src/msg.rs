@@ -15,7 +15,7 @@ use crate::work::Sent;
 pub use crate::activity::StartAt;
 pub use features::{
     DiagramMsg, EditorMsg, ExplorerMsg, HandInMsg, LessonsMsg, Linked, LogMsg, MarksMsg, Pane, RulesMsg,
-    RunOfCase, SharingMsg, Sheet, StageMsg, TourMsg, Waits, WhatIfMsg,
+    RunOfCase, SharingMsg, Sheet, StageMsg, StartLogsMsg, TourMsg, Waits, WhatIfMsg,
 };
 pub use places::{Dialog, Tab};
 
@@ -72,6 +72,11 @@ pub enum Msg {
     Tour(TourMsg),
     /// Open or close the legend.
     Legend,
+    /// Turn the rings into the board, or back.
+    OtherLayout,
+    StartLogs(StartLogsMsg),
+    /// The room has raised so many hands for the answer at this place.
+    Hands(usize, u32),
     /// Open the library scenario with this name.
     OpenScenario(String),
     /// Bring back the visit with this number.

@@ -25,6 +25,7 @@
 //! - [`write`] turns any run into a scenario that gives the same run.
 //! - A scenario can end with a [`task`]: a goal and limits. Its [`Judge`](task::Judge) says whether a run solves it.
 //! - A scenario that measures something is an [`experiment`]: it is played with many seeds, in a few cases.
+//! - [`slide`] reads logs as they stand on a slide, and writes the scenario that starts from them.
 //! - [`complete`] suggests the next word while you write a scenario.
 //!
 //! # How it is made
@@ -53,6 +54,8 @@ pub mod model;
 mod plausible;
 pub mod player;
 pub mod practice;
+pub mod slide;
+mod start;
 pub mod task;
 mod typed;
 mod warning;

@@ -34,6 +34,8 @@ pub struct Scenario {
     pub names_edition: bool,
     /// Whether each caption shows the terms of all nodes and entries.
     pub shows_terms: bool,
+    /// The layout of the stage, unless a caption names another one.
+    pub layout: lesson::Layout,
     pub steps: Vec<Step>,
     /// The line `seeds` of an experiment, and its number.
     pub seeds: Option<(usize, u32)>,
@@ -62,6 +64,7 @@ impl Scenario {
             setup: Setup::one_cluster(1, 1),
             names_edition: false,
             shows_terms: false,
+            layout: lesson::Layout::Ring,
             warnings: Vec::new(),
             seeds: None,
             published: Vec::new(),
@@ -173,6 +176,7 @@ pub enum Shown {
     Client(ClientId),
     /// The terms of all nodes and entries.
     Terms,
+    Layout(lesson::Layout),
 }
 
 #[derive(Clone, Debug, PartialEq)]

@@ -19,6 +19,7 @@ mod practice;
 mod raft;
 mod round_trip;
 mod short_ways;
+mod slides;
 mod stories;
 mod tasks;
 mod typed;
