@@ -420,3 +420,14 @@ fn a_file_without_a_code_is_named_unless_it_lies_in_the_folder_of_one_student() 
     let table = out(&recraft(&["grade", "stop-a-cluster", file.to_str().expect("a path")]));
     assert!(table.contains("class.zip/cy.pdf") && !table.contains("notes.txt"), "{table}");
 }
+
+/// The page of commit 1012e1e8 made this hand-in, and showed these points.
+#[test]
+fn an_old_quiz_with_all_kinds_of_questions_keeps_its_points() {
+    let file = root().join("crates/cli/tests/quiz-of-1012e1e8.txt");
+    let table = out(&recraft(&["grade", "practice-17", file.to_str().expect("a path")]));
+    assert!(
+        table.lines().any(|line| line.starts_with("Ada") && line.trim_end().ends_with("7 of 17")),
+        "{table}"
+    );
+}
