@@ -21,6 +21,7 @@ pub struct Props {
     pub loaded: Option<AttrValue>,
     pub seed: u64,
     pub violations: usize,
+    pub has_lost: bool,
     pub theme: Option<Theme>,
     /// Whether the system uses a dark theme.
     pub dark: bool,
@@ -51,7 +52,7 @@ pub fn header(props: &Props) -> Html {
         let log = quiet("open-log", t!("Open…"), title, Msg::Open(Some(Dialog::Trace)));
         return bar
             .child(span("gap"))
-            .child((props.violations > 0 && !props.log).then(|| verdict(props)))
+            .child(((props.violations > 0 || props.has_lost) && !props.log).then(|| verdict(props)))
             .child(log)
             .child(lessons(props))
             .child((!props.log).then_some(panels))
@@ -148,7 +149,14 @@ pub fn seed(props: &Props) -> Html {
 pub fn verdict(props: &Props) -> Html {
     let onclick = press(&props.on, Msg::Show(Tab::Checks));
     match props.violations {
-        0 => button("verdict")
+        0 if props.has_lost => button("verdict violated")
+            .id("verdict")
+            .title(t!("Committed entries are on no disk any more. The checks report a violation as soon as a node acts without them."))
+            .on_click(onclick)
+            .child(Icon::Alarm.draw())
+            .child(el("span").child(t!("Entries lost")))
+            .into(),
+ 0 => button("verdict")
             .id("verdict")
             .label(t!("Safe: show the safety checks"))
             .title(t!("All safety properties have held after every event so far"))

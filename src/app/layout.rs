@@ -4,6 +4,7 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::app::embedding::bar::embed_bar;
+use crate::features::dare;
 use crate::features::events::{self, Events};
 use crate::features::explorer::view as explorer;
 use crate::features::inspector::cards::Inspected;
@@ -114,6 +115,7 @@ impl App {
             loaded: self.page.session.origin.title.clone().map(AttrValue::from),
             seed: self.page.session.seed(),
             violations: self.panels.violations,
+            has_lost: self.panels.has_lost,
             theme: self.page.device.theme,
             dark: self.page.device.is_dark(),
             panels: self.page.places.panels,
@@ -198,12 +200,18 @@ impl App {
             presenting: self.page.places.presenting,
             kept: self.page.activities.own_run().is_some(),
             way_back: self.page.activities.came_from(),
+            now: &self.panels.now.what,
         };
         let stairs = |card| {
             let stairs =
                 Stairs::of(card, &self.page.session).map(|stairs| stairs.draw(self.page.device.palette()));
             let waits = || self.stage.waits.as_ref().map(|bars| bars.words(&self.page.on));
-            stairs.or_else(waits).or_else(|| below(&self.lessons.practice, card, activity, &self.page.on))
+            let dare =
+                || dare::is_open(card, activity).then(|| dare::dare(card, &self.page.session, &self.page.on));
+            stairs
+                .or_else(waits)
+                .or_else(dare)
+                .or_else(|| below(&self.lessons.practice, card, activity, &self.page.on))
         };
         let show = |card| {
             let (links, task) = (self.lessons.links(card, activity), self.lessons.task_after(card, activity));

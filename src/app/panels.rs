@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use recraft_telling::facts::Facts;
 use recraft_telling::now::Now;
 
 use crate::activity::Activities;
@@ -26,6 +27,8 @@ pub struct Panels {
     pub feed: Feed,
     pub view: View,
     pub violations: usize,
+    /// Whether committed entries are on no disk any more.
+    pub has_lost: bool,
     pub outline: Rc<Outline>,
     pub suggestions: Rc<Vec<Act>>,
     pub inspected: Inspected,
@@ -47,6 +50,7 @@ impl Panels {
             feed: session.feed().clone(),
             view: View::of(tab, session),
             violations: session.world().checks().violations().count(),
+            has_lost: Facts::of(session.world()).lost_entries().is_some(),
             outline: Rc::new(Outline::of(session)),
             suggestions: Rc::new(suggestions(session, offers.as_ref(), activities)),
             offers,

@@ -4,6 +4,7 @@
 pub mod charts;
 pub mod checks;
 pub mod comparison;
+pub mod dare;
 pub mod data;
 pub mod editor;
 pub mod events;

@@ -41,6 +41,7 @@ impl Page {
             Activity::Course(_) | Activity::Practice(_) => self.focus_forward(),
             // An embedded lab must not take the keyboard focus from the page around it.
             Activity::Log(_) if is_page => self.focus_forward(),
+            Activity::Library(_) if is_page && self.session.has_lesson() => self.focus_forward(),
             Activity::Written(_) if is_page && was_in_dialog && self.session.has_lesson() => {
                 self.focus_forward();
             }

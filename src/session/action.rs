@@ -68,6 +68,11 @@ pub enum LessonStep {
     Replay,
     /// Go to the beat with this number.
     To(usize),
+    /// Try to write two different apples during a split, on a branch of its own.
+    Dare {
+        /// Whether a new leader no longer needs votes from every group.
+        rule_off: bool,
+    },
     /// End the lesson, but keep its run.
     Close,
 }

@@ -102,10 +102,10 @@ fn clusters(end: &World) -> Vec<String> {
         let leader =
             cluster.leader.map_or_else(|| t!("no leader").into(), |leader| t!("leader {leader}", leader));
         t!(
-            "{cluster}: {leader} at {at}, committed up to {commit}",
+            "{cluster}: {leader} in {at}, committed up to {commit}",
             cluster = cluster.cluster,
             leader,
-            at = EpochTerm { epoch: cluster.epoch, term: cluster.term },
+            at = recraft_telling::words::lists::time(EpochTerm { epoch: cluster.epoch, term: cluster.term }),
             commit = cluster.commit
         )
     };

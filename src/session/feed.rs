@@ -107,7 +107,13 @@ mod tests {
 
     fn line(seq: u64, importance: Importance) -> Rc<Line> {
         let what = What::Crashed { node: NodeId(1) };
-        let mut line = Line::of(&Event { seq, at_us: seq, what, is_overruled: false });
+        let mut line = Line::of(&Event {
+            seq,
+            at_us: seq,
+            what,
+            is_overruled: false,
+            rules: recraft_sim::event::RunRules::default(),
+        });
         line.sentence.importance = importance;
         Rc::new(line)
     }

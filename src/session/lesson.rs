@@ -176,6 +176,8 @@ pub struct LessonCard {
     pub left: bool,
     /// Whether the run is playing to the next beat.
     pub moving: bool,
+    /// Whether the run is on its way from a caption, which is only true at its own moment.
+    pub is_between: bool,
     /// The answer that the reader has chosen for the last question.
     pub chosen: Option<usize>,
     /// How many questions the reader has answered correctly.
@@ -215,7 +217,9 @@ impl LessonCard {
     /// The items that the caption is about.
     pub fn shows(&self) -> Vec<Selection> {
         match self.says() {
-            Some(Says::Caption { shows, .. }) => shows.iter().copied().filter_map(target).collect(),
+            Some(Says::Caption { shows, .. }) if !self.is_between => {
+                shows.iter().copied().filter_map(target).collect()
+            }
             _ => Vec::new(),
         }
     }
@@ -293,20 +297,26 @@ impl LessonCard {
                 .is_some_and(|(asks, answers)| asks.at == answers.at)
     }
 
-    /// Whether the answers are numbers.
+    /// Whether the keys are the numbers in the answers, instead of their places in the list.
     pub fn has_numbers(&self) -> bool {
-        let choices = self.choices();
-        !choices.is_empty() && choices.iter().all(|choice| choice.bytes().all(|byte| byte.is_ascii_digit()))
+        let mut numbers: Vec<u32> = self.choices().iter().filter_map(|choice| last_number(choice)).collect();
+        let count = numbers.len();
+        numbers.sort_unstable();
+        numbers.dedup();
+        count > 1 && numbers.len() == count
     }
 
-    /// The key that chooses this answer: its number in the list. If the answers are numbers themselves, the key 3
-    /// chooses the answer 3. An answer with several digits has no key then.
+    /// The key that chooses this answer: its place in the list. But if the answers end with different numbers, the key 3
+    /// chooses “3” or “Only n3”, and the other answers have 0 and 9. A number with several digits has no key then.
     pub fn key_of(&self, place: usize) -> Option<char> {
         if !self.has_numbers() {
             return char::from_digit(place as u32 + 1, 10);
         }
-        let mut digits = self.choices().get(place)?.chars();
-        digits.next().filter(|_| digits.next().is_none())
+        let numbers = || self.choices().iter().map(|choice| last_number(choice));
+        let mut free = [0, 9, 8].into_iter().filter(|key| numbers().all(|number| number != Some(*key)));
+        let key =
+            numbers().nth(place)?.or_else(|| free.nth(numbers().take(place).filter(Option::is_none).count()));
+        char::from_digit(key?, 10)
     }
 
     /// The answer that a key chooses, if there is one.
@@ -459,6 +469,7 @@ impl Session {
                     self.outbox.push(Event::Chosen);
                 }
             }
+            LessonStep::Dare { rule_off } => self.try_two_apples(rule_off),
             _ if !on_script => self.come_back(),
             LessonStep::Next if player.is_rewinding() => self.skip_rewinding(),
             LessonStep::Back if player.begins_side_road(moving) => self.go_home(),
@@ -560,17 +571,27 @@ impl Session {
     pub fn lesson(&self) -> Option<LessonCard> {
         let player = self.player.as_ref().filter(|player| !player.is_film())?;
         let left = !self.on_script();
+        let moving = !left && self.playback.is_moving();
+        let beat = player.lesson.script.beats.get(player.reading.place);
         Some(LessonCard {
             lesson: player.lesson.clone(),
             place: player.reading.place,
             left,
-            moving: !left && self.playback.is_moving(),
+            moving,
+            is_between: moving
+                && !player.passes
+                && beat.is_some_and(|beat| !matches!(beat.says, Says::Question { .. })),
             chosen: player.question().and_then(|question| player.reading.answers.get(&question)).copied(),
             right: player.right(),
             task: self.origin.task.as_ref().map(|task| task.text().into()),
             fork: player.home.as_ref().map(|home| home.fork()),
         })
     }
+}
+
+/// The number with which a text ends.
+fn last_number(text: &str) -> Option<u32> {
+    text[text.trim_end_matches(|letter: char| letter.is_ascii_digit()).len()..].parse().ok()
 }
 
 const fn target(shown: Shown) -> Option<Selection> {

@@ -1,7 +1,9 @@
 //! The automatic speed: fast while nothing happens, and slow enough to follow each vote.
 
+use recraft_protocol::config::Stage;
 use recraft_protocol::message::Body;
-use recraft_sim::flight::{Cargo, Endpoint, Flight};
+use recraft_protocol::node::Node;
+use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight};
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 
@@ -15,6 +17,9 @@ const ENTRIES: f64 = 1.0 / 40.0;
 /// The speed while votes are in flight. Each one takes about a second on the screen.
 const VOTES: f64 = 1.0 / 60.0;
 
+/// The speed in the joint phase of a split. Each of its two entries takes about four seconds on the screen.
+const SPLIT: f64 = 1.0 / 120.0;
+
 /// The automatic speed for the present moment, in simulated seconds per real second.
 pub(super) fn pace(world: &World) -> f64 {
     if world.load().clients > 0 {
@@ -25,7 +30,26 @@ pub(super) fn pace(world: &World) -> f64 {
         Endpoint::Node(node) => world.server(node).is_some_and(Server::is_up),
         _ => true,
     };
-    world.flights().filter(|flight| !flight.is_held()).filter(arrives).map(pace_of).fold(QUIET, f64::min)
+    let own = |flight: &Flight| if moves_split(world, flight) { SPLIT } else { pace_of(flight) };
+    world.flights().filter(|flight| !flight.is_held()).filter(arrives).map(own).fold(QUIET, f64::min)
+}
+
+/// Whether a message brings a split nearer to its next phase.
+fn moves_split(world: &World, flight: &Flight) -> bool {
+    let (Cargo::Message(message), Fate::Arrives) = (&flight.cargo, flight.fate) else { return false };
+    let splits = |node| {
+        let stage = |node: &&Node| {
+            matches!(node.configuration().stage, Stage::SplitEntering(_) | Stage::SplitLeaving(_))
+        };
+        world.server(node).and_then(Server::node).filter(stage)
+    };
+    match &message.body {
+        Body::AppendAccepted { matched, .. } => {
+            splits(message.to).is_some_and(|leader| *matched > leader.commit())
+        }
+        Body::Append { entries, .. } => !entries.is_empty() && splits(message.from).is_some(),
+        _ => false,
+    }
 }
 
 fn pace_of(flight: &Flight) -> f64 {

@@ -304,6 +304,7 @@ fn remembered(sent: &Sent) -> Flight {
         None => (sent.at.us, Fate::Arrives),
     };
     Flight {
+        is_copy: false,
         id: sent.id,
         from: sent.from,
         to: sent.to,

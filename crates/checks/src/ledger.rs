@@ -246,6 +246,11 @@ impl Ledgers {
         self.of.get(&cluster).map_or(0, |ledger| ledger.committed)
     }
 
+    /// The entry that was first known to be committed at this index.
+    pub(super) fn committed_entry(&self, cluster: ClusterId, index: Index) -> Option<LogId> {
+        Some(LogId { at: self.of.get(&cluster)?.commit(index)?.made, index })
+    }
+
     /// The effect of the committed entry `id` of `cluster`, and the node that reported it first.
     pub(super) fn effect(&self, cluster: ClusterId, id: LogId) -> Option<(Effect, Witness)> {
         let commit = self.of.get(&cluster)?.commit(id.index).filter(|commit| commit.made == id.at)?;

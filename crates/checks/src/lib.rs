@@ -150,6 +150,18 @@ impl Checker {
         if self.findings.has_any() { self.findings.first() } else { None }
     }
 
+    /// The last index of a cluster's own log that some node has ever known to be committed, or 0 before the first.
+    #[must_use]
+    pub fn ever_committed(&self, cluster: ClusterId) -> Index {
+        self.ledgers.committed(cluster)
+    }
+
+    /// The entry that was committed at this index of a cluster's own log.
+    #[must_use]
+    pub fn committed_entry(&self, cluster: ClusterId, index: Index) -> Option<LogId> {
+        self.ledgers.committed_entry(cluster, index)
+    }
+
     /// The keys and values, in order, that the committed entries give.
     pub fn must_hold(&self) -> impl Iterator<Item = (&str, &Value)> {
         self.store.values()

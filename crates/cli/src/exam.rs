@@ -6,13 +6,16 @@ use std::path::PathBuf;
 use clap::Args;
 use recraft_figure::{Style, data_address, link};
 use recraft_history::Moment;
+use recraft_scene::kin::hue_of_first;
 use recraft_scene::palette::Theme;
-use recraft_scene::svg::escape;
+use recraft_scene::svg::{escape, legend_mark};
 use recraft_script::library::Entry;
 use recraft_script::player::Telling;
 use recraft_script::practice::quiz::{QUESTIONS_MAX, spread};
 use recraft_script::practice::{Question, new_question};
 use recraft_sim::rng::split_mix;
+use recraft_telling::words::legend::{self, Mark};
+use recraft_telling::words::lists::without_repeats;
 
 use crate::embed::Lab;
 use crate::files::{print, save};
@@ -129,26 +132,29 @@ fn letter(place: usize) -> char {
 /// The exam as one page of HTML: the variants, a sheet for the answers, and the key.
 fn page(options: &Options, variants: &[Vec<Item>]) -> Result<String, String> {
     let title = escape(&options.title);
+    let pages: String = (0..variants.len()).map(letter).fold(String::new(), |all, own| {
+        format!("{all}@page {own} {{ @top-right {{ content: \"Variant {own}\"; }} }}")
+    });
     let mut out = format!(
         "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width\">\
-         <title>{title}</title><style>{STYLE}</style></head><body>\n"
+         <title>{title}</title><style>{STYLE}{pages}</style></head><body>\n"
     );
     let name = "<p class=\"name\">Name: <span></span></p>";
     for (variant, items) in variants.iter().enumerate() {
         let _ = writeln!(
             out,
-            "<section><h1>{title}: variant {}</h1>{name}<p>Each question has exactly one right answer. The boxes below a node are its log, \
-             with the term of each entry. Filled boxes are entries that the node knows to be committed. Crashed nodes stay down. \
-             All questions are about plain Raft and ReCraft, without Pre-Vote and CheckQuorum.</p>",
-            letter(variant)
+            "<section style=\"page:{own}\"><h1>{title}: variant {own}</h1>{name}<p>Each question has exactly one right answer. The boxes \
+             below a node are its log, with the term of each entry.</p>{legend}",
+            own = letter(variant),
+            legend = legend(items)
         );
-        items.iter().for_each(|item| write_item(&mut out, item));
+        items.iter().for_each(|item| write_item(&mut out, letter(variant), item));
         out += "</section>\n";
     }
     for (variant, items) in variants.iter().enumerate() {
         let _ = write!(
             out,
-            "<section class=\"sheet\"><h1>{title}: answers, variant {}</h1>{name}<table>",
+            "<section class=\"sheet\" style=\"page:{0}\"><h1>{title}: answers, variant {0}</h1>{name}<table>",
             letter(variant)
         );
         for Item { question, number } in items {
@@ -160,7 +166,11 @@ fn page(options: &Options, variants: &[Vec<Item>]) -> Result<String, String> {
         out += "</table></section>\n";
     }
     for (variant, items) in variants.iter().enumerate() {
-        let _ = write!(out, "<section class=\"key\"><h1>{title}: key, variant {}</h1><ol>", letter(variant));
+        let _ = write!(
+            out,
+            "<section class=\"key\" style=\"page:{0}\"><h1>{title}: key, variant {0}</h1><ol>",
+            letter(variant)
+        );
         for Item { question, .. } in items {
             let _ = write!(out, "<li>{}</li>", answer(question, options)?);
         }
@@ -175,8 +185,32 @@ fn asked_at(question: &Question) -> Moment {
     asked.map_or(Moment::after(0), |told| told.at)
 }
 
-fn write_item(out: &mut String, Item { question, number }: &Item) {
-    let style = Style { size: (760.0, 330.0), theme: Some(Theme::LightContrast) };
+fn style(question: &Question) -> Style {
+    // Clusters side by side have less room for their logs.
+    let high = if question.report.world.lineage().iter().count() > 1 { 430.0 } else { 330.0 };
+    Style { size: (760.0, high), theme: Some(Theme::LightContrast) }
+}
+
+/// The symbols in the pictures of these questions, with their meanings.
+fn legend(items: &[Item]) -> String {
+    let mut signs = Vec::new();
+    for Item { question, .. } in items {
+        let scene = recraft_figure::asked(&question.report.run, asked_at(question), style(question));
+        signs.extend(scene.signs().iter().copied());
+    }
+    let mut out = String::from("<dl class=\"legend\">");
+    // The others explain themselves, or are about what you can do on a screen.
+    let is_needed = |mark| signs.contains(&mark) && !matches!(mark, Mark::Badge | Mark::Keys | Mark::Hull);
+    for item in legend::legend().into_iter().filter(|item| is_needed(item.mark)) {
+        let picture = legend_mark(item.mark, hue_of_first(0), Theme::LightContrast, 48.0);
+        let (title, meaning) = (escape(item.title), escape(item.meaning));
+        let _ = write!(out, "<div><dt>{picture}</dt><dd><b>{title}.</b> {meaning}</dd></div>");
+    }
+    out + "</dl>"
+}
+
+fn write_item(out: &mut String, variant: char, Item { question, number }: &Item) {
+    let style = style(question);
     let drawn = recraft_figure::question(
         &question.report.run,
         asked_at(question),
@@ -185,7 +219,7 @@ fn write_item(out: &mut String, Item { question, number }: &Item) {
     );
     let _ = write!(
         out,
-        "<article><h2>{number}</h2><p>{}</p><img src=\"{}\" alt=\"\"><ul>",
+        "<article><h2>{variant}{number}</h2><p>{}</p><img src=\"{}\" alt=\"\"><ul>",
         escape(&question.asks),
         data_address(&drawn)
     );
@@ -207,10 +241,7 @@ fn answer(question: &Question, options: &Options) -> Result<String, String> {
         _ => None,
     });
     if let Some((because, whys)) = revealed {
-        let mut reasons: Vec<&String> =
-            because.iter().chain(whys).filter(|reason| !reason.is_empty()).collect();
-        reasons.dedup();
-        reasons.iter().for_each(|reason| _ = write!(answer, " {}", escape(reason)));
+        let _ = write!(answer, " {}", escape(&without_repeats(because.iter().chain(whys))));
     }
     if let Some(lab) = &options.lab.lab {
         let address = link(lab, &question.text, &question.report, asked_at(question))?;

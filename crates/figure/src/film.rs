@@ -40,7 +40,11 @@ pub fn film(report: &Report, (from_us, to_us): (u64, u64), title: &str, style: S
         film.go_to(caption.at);
         film.read(caption);
     }
-    film.go_to(Moment::after(to_us));
+    if to_us > film.world.now_us() {
+        film.go_to(Moment::after(to_us));
+    } else {
+        film.play(Moment::after(to_us));
+    }
     film.rest(LOOKS_MS);
     film.animation.svg(film.at_ms, title, style.theme)
 }
@@ -72,6 +76,8 @@ impl<'a> Film<'a> {
     /// Plays up to a moment. If it is far away, the time between is left out.
     fn go_to(&mut self, moment: Moment) {
         let now_us = self.world.now_us();
+        // A caption is only true at its moment.
+        (self.said, self.view.tidy) = (None, false);
         if moment.at_us > now_us + AFTER_US + BEFORE_US {
             self.play(Moment::after(now_us + AFTER_US));
             let to_us = moment.at_us - BEFORE_US;
@@ -92,7 +98,7 @@ impl<'a> Film<'a> {
     }
 
     fn read(&mut self, caption: &'a Caption) {
-        (self.said, self.view.terms) = (Some(caption), caption.terms);
+        (self.said, self.view.terms, self.view.tidy) = (Some(caption), caption.terms, true);
         let words = caption.text.split_whitespace().count() as u32;
         self.rest(LOOKS_MS + READS_MS * words);
     }

@@ -53,8 +53,13 @@ impl Style {
 /// A picture for a question about this moment. It does not show what follows from the state of the nodes.
 #[must_use]
 pub fn question(run: &Run, at: Moment, title: &str, style: Style) -> String {
-    let view = View { captions: false, asks: true, ..style.view() };
-    Animation::still(&still(&run.world_at(at), &view)).svg(1, title, style.theme)
+    Animation::still(&asked(run, at, style)).svg(1, title, style.theme)
+}
+
+/// The marks of the picture for a [`question`].
+#[must_use]
+pub fn asked(run: &Run, at: Moment, style: Style) -> recraft_scene::scene::Scene {
+    still(&run.world_at(at), &View { captions: false, asks: true, ..style.view() })
 }
 
 /// A picture of one moment of a run. Screen readers read its title.

@@ -56,7 +56,10 @@ pub fn strip(report: &Report, moments: &[u64], columns: usize, title: &str, styl
         let caption = said.iter().find(|caption| caption.at.at_us == at_us);
         let moment = moment_at(report, at_us);
         done = report.run.play_to(&mut world, done, moment);
-        let mut scene = still(&world, &View { terms: caption.is_some_and(|it| it.terms), ..style.view() });
+        let mut scene = still(
+            &world,
+            &View { terms: caption.is_some_and(|it| it.terms), tidy: caption.is_some(), ..style.view() },
+        );
         scene.marks.extend(time_and_text(at_us, text, (MARGIN, h + 0.7 * LETTERS), LETTERS));
         put(&scene, w * (place % columns) as f32, head + row * (place / columns) as f32);
     }

@@ -298,7 +298,13 @@ mod tests {
     use super::*;
 
     fn event(seq: u64) -> Event {
-        Event { seq, at_us: seq * 10, what: What::Commanded { command: Command::Hold }, is_overruled: false }
+        Event {
+            seq,
+            at_us: seq * 10,
+            what: What::Commanded { command: Command::Hold },
+            is_overruled: false,
+            rules: recraft_sim::event::RunRules::default(),
+        }
     }
 
     fn marks(count: u64) -> Marks {
@@ -334,7 +340,16 @@ mod tests {
         let node = NodeId(2);
         for (seq, command) in [Command::Crash { node }, Command::Restart { node }].into_iter().enumerate() {
             let what = What::Commanded { command };
-            marks.note(&Event { seq: seq as u64 + 1, at_us: 0, what, is_overruled: false }, |_| None);
+            marks.note(
+                &Event {
+                    seq: seq as u64 + 1,
+                    at_us: 0,
+                    what,
+                    is_overruled: false,
+                    rules: recraft_sim::event::RunRules::default(),
+                },
+                |_| None,
+            );
         }
         let first = |kind| marks.of(kind).iter().map(|mark| mark.first_seq).collect::<Vec<_>>();
         assert_eq!((first(MarkKind::Fault), first(MarkKind::Mend)), (vec![1], vec![2]));

@@ -164,6 +164,16 @@ impl Rule {
             _ => return None,
         })
     }
+
+    /// The rule that answers the same question while no split is in progress.
+    #[must_use]
+    pub const fn outside_split(self) -> Self {
+        match self {
+            Self::WinsDuringSplit => Self::Wins,
+            Self::CommitsDuringSplit => Self::Commits,
+            other => other,
+        }
+    }
 }
 
 /// What a node knows about itself.

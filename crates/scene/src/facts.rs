@@ -16,6 +16,9 @@ use crate::kin::{Ancestry, Kin, hue_of_first, kinship};
 use crate::palette::{Ink, Tone, step_of_term};
 use crate::proposal::Proposal;
 
+/// At most this many rules that are off are named.
+pub(crate) const RULES_MAX: usize = 3;
+
 #[derive(Clone, Debug)]
 pub struct Facts<'a> {
     truth: truth::Facts<'a>,
@@ -27,6 +30,8 @@ pub struct Facts<'a> {
     pub(crate) proposal: Option<&'a Proposal>,
     /// Whether the reader must find out which nodes have a quorum.
     pub(crate) asks: bool,
+    /// The number of lines that name rules which are off or changed.
+    pub(crate) notes: usize,
 }
 
 impl<'a> Deref for Facts<'a> {
@@ -50,7 +55,9 @@ impl<'a> Facts<'a> {
         let mut ancestries = ancestries(world.lineage());
         ancestries.extend(planned(world, proposal));
         let truth = truth::Facts::of(world);
-        Self { asked: truth.asked_keys(), truth, kin: kinship(&ancestries), proposal, asks: false }
+        let notes = world.settings().mistakes.iter().take(RULES_MAX).count()
+            + usize::from(world.changed_rules().is_some());
+        Self { asked: truth.asked_keys(), truth, kin: kinship(&ancestries), proposal, asks: false, notes }
     }
 
     /// Shows this key before those that clients asked for, if a node has it.

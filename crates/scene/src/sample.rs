@@ -8,8 +8,8 @@ use crate::contour::Contour;
 use crate::geometry::{Bow, Point, Rect, pt};
 use crate::palette::{Ink, Theme, Tone};
 use crate::scene::{
-    Bridge, Cell, ClientMark, Cut, Face, Fare, FlightMark, Hull, Keys, Link, LinkKind, Look, Mark, NodeMark,
-    Pip, Pips, Scene, Seam, Strip, Voice,
+    Bridge, Cell, ClientMark, Cut, Face, Fare, FlightMark, Hull, JointMark, Keys, Link, LinkKind, Look, Mark,
+    Mood, NodeMark, Pip, Pips, Remnant, Scene, Seam, State, Strip, Voice,
 };
 use crate::thing::{Presence, Thing};
 use recraft_sim::requests::Requests;
@@ -35,6 +35,7 @@ impl Sampler {
             Sign::Follower => Mark::Node(follower),
             Sign::Leader => Mark::Node(self.node(Face::Leader { crowned: 1.0, term: Some(2) })),
             Sign::Candidate => Mark::Node(self.node(Face::Candidate { given: 2, needed: 3 })),
+            Sign::PreCandidate => Mark::Node(self.node(Face::PreCandidate)),
             Sign::Down => Mark::Node(self.node(Face::Down)),
             Sign::Paused => Mark::Node(NodeMark { paused: true, ..follower }),
             Sign::Spare => Mark::Node(self.node(Face::Spare)),
@@ -49,11 +50,11 @@ impl Sampler {
                 Mark::Node(NodeMark { parts: vec![(self.hue, true), (self.hue + 60, false)], ..follower })
             }
             Sign::Pulling => Mark::Node(NodeMark { pulling: true, ..follower }),
-            Sign::Committed => self.cells(Look::Committed, false, false),
-            Sign::Uncommitted => self.cells(Look::Open, false, false),
-            Sign::Missing => self.cells(Look::Missing, false, false),
-            Sign::ConfigCell => self.cells(Look::Committed, true, false),
-            Sign::Boundary => self.cells(Look::Committed, false, true),
+            Sign::Band | Sign::Uncommitted | Sign::Outvoted => self.cells(Look::Open, sign),
+            Sign::Committed | Sign::ConfigCell | Sign::Boundary => self.cells(Look::Committed, sign),
+            Sign::Missing => self.cells(Look::Missing, sign),
+            Sign::Joint => self.joint(),
+            Sign::Remnant => return self.remnant(),
             Sign::Follows => self.link(LinkKind::Follows),
             Sign::Keys => return self.keys(),
             Sign::Bridge => self.bridge(),
@@ -93,6 +94,7 @@ impl Sampler {
             below: t!("term {term}", term = 2),
             brief: String::new(),
             needs_term: false,
+            more: 0,
             things: Vec::new(),
             at: pt(self.size / 2.0, self.size * down),
             radius: self.size * 0.4,
@@ -110,17 +112,19 @@ impl Sampler {
         }
     }
 
-    fn cells(&self, look: Look, config: bool, boundary: bool) -> Mark {
+    fn cells(&self, look: Look, sign: Sign) -> Mark {
         let side = self.size * 0.3;
         let cell = |place: u64| Cell {
             index: place,
             x: self.size * (0.12 + 0.4 * place as f32),
             w: side,
-            look: if place == 0 { Look::Committed } else { look },
+            look: if place == 0 && sign != Sign::Band { Look::Committed } else { look },
             ink: Ink::cluster(self.hue, 0, Tone::Solid),
             term: None,
-            config: config && place == 1,
-            boundary: boundary && place == 0,
+            config: sign == Sign::ConfigCell && place == 1,
+            boundary: sign == Sign::Boundary && place == 0,
+            sign: (sign == Sign::ConfigCell && place == 1).then_some('J'),
+            is_outvoted: sign == Sign::Outvoted && place == 1,
         };
         Mark::Strip(Strip {
             node: NodeId(1),
@@ -128,6 +132,8 @@ impl Sampler {
             h: side,
             cells: vec![cell(0), cell(1)],
             things: Vec::new(),
+            band: matches!(sign, Sign::Band | Sign::Outvoted)
+                .then_some((1, Ink::cluster(self.hue, 0, Tone::Solid))),
         })
     }
 
@@ -184,6 +190,35 @@ impl Sampler {
             decided: false,
             size: self.size * 0.3,
         })
+    }
+
+    fn joint(&self) -> Mark {
+        let side = || State { text: String::new(), votes: None, mood: Mood::Plans };
+        Mark::Joint(JointMark {
+            cluster: ClusterId(1),
+            frame: Rect::new(1.0, 0.25 * self.size, self.size - 2.0, 0.5 * self.size),
+            head: String::new(),
+            sides: [side(), side()],
+            and: t!("AND").to_owned(),
+            stops: false,
+            size: 0.22 * self.size,
+        })
+    }
+
+    fn remnant(&self) -> Vec<Mark> {
+        let (frame, text_at) = (Rect::square(self.centre(), 0.42 * self.size), self.centre());
+        let remnant = Remnant {
+            node: NodeId(1),
+            cluster: ClusterId(1),
+            frame,
+            hue: self.hue,
+            text: String::new(),
+            text_at,
+        };
+        vec![
+            Mark::Remnant(remnant),
+            Mark::Node(NodeMark { radius: 0.28 * self.size, ..self.node(Face::Follower) }),
+        ]
     }
 
     fn pips(&self) -> Mark {

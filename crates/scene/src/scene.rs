@@ -38,6 +38,7 @@ pub struct Scene {
 pub enum Mark {
     /// The outline of a cluster.
     Hull(Hull),
+    Remnant(Remnant),
     Seam(Seam),
     Cut(Cut),
     Link(Link),
@@ -51,6 +52,7 @@ pub enum Mark {
     Keys(Keys),
     Title(Title),
     Bridge(Bridge),
+    Joint(JointMark),
     Pips(Pips),
     Words(Words),
     Broken(Broken),
@@ -76,6 +78,36 @@ pub struct Hull {
     pub sealed: bool,
     /// Whether its nodes still collect the data of the clusters that have merged. Then its line is dashed.
     pub gathering: bool,
+}
+
+/// The outline around a node that is in another cluster than the nodes around it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Remnant {
+    pub node: NodeId,
+    /// The cluster that the node is in.
+    pub cluster: ClusterId,
+    pub frame: Rect,
+    pub hue: u16,
+    pub text: String,
+    /// The middle of the text.
+    pub text_at: Point,
+}
+
+/// The badge of the joint phase, between two subclusters: a new leader needs votes of one and of the other.
+#[derive(Clone, Debug, PartialEq)]
+pub struct JointMark {
+    pub cluster: ClusterId,
+    pub frame: Rect,
+    /// The line above. Empty if there is no room for it.
+    pub head: String,
+    /// What is needed of each subcluster, with the votes that are given if there is room for them.
+    pub sides: [State; 2],
+    /// The word between them.
+    pub and: String,
+    /// Whether a candidate has enough votes on one side, but not on the other.
+    pub stops: bool,
+    /// The text size.
+    pub size: f32,
 }
 
 /// The lines along which a cluster splits.
@@ -126,9 +158,9 @@ pub struct Link {
 /// The state of an entry in a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Look {
-    /// Committed. The cell is filled.
+    /// The node knows that it is committed. The cell is filled.
     Committed,
-    /// Not committed. The cell has only an outline.
+    /// The node does not know this. The cell has only an outline.
     Open,
     /// Missing. The outline is dashed.
     Missing,
@@ -171,6 +203,10 @@ pub struct Cell {
     pub config: bool,
     /// Whether its entry ends an epoch.
     pub boundary: bool,
+    /// The letter for a step of a split or a merge. It is in the place of the term.
+    pub sign: Option<char>,
+    /// Whether another entry is committed at this index. Then the cell is hatched.
+    pub is_outvoted: bool,
 }
 
 /// The last cells of a node's log.
@@ -184,6 +220,8 @@ pub struct Strip {
     pub cells: Vec<Cell>,
     /// What the entries write, by their index. It is in the place of the term.
     pub things: Vec<(u64, CellThing)>,
+    /// The last index that some node has ever committed, and the colour of the band behind the cells up to there.
+    pub band: Option<(u64, Ink)>,
 }
 
 /// What an entry writes.
@@ -213,6 +251,8 @@ pub enum Face {
         /// The number of votes that it needs. 0 while this is hidden.
         needed: usize,
     },
+    /// A thin, broken ring. The node only asks whether it could win.
+    PreCandidate,
     /// Empty and crossed.
     Down,
     /// With a dotted line.
@@ -232,6 +272,8 @@ pub struct NodeMark {
     pub needs_term: bool,
     /// What it has of the keys that clients asked for.
     pub things: Vec<Thing>,
+    /// The number of values for which it has no room.
+    pub more: usize,
     pub at: Point,
     /// The radius of its ring.
     pub radius: f32,

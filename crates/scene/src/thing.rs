@@ -59,11 +59,18 @@ pub struct Thing {
     pub colour: Option<Colour>,
     /// The value, as far as there is room for it.
     pub value: String,
+    /// The key, if it is so short that a label can name it beside the value.
+    pub key: Option<char>,
     /// The look of a label, from 0 to 2. Values that follow each other have different ones.
     pub look: usize,
     pub presence: Presence,
     /// How far it has grown into its place, from 0 to 1.
     pub grown: f32,
+}
+
+fn letter(key: &str) -> Option<char> {
+    let mut letters = key.chars();
+    letters.next().filter(|_| letters.next().is_none())
 }
 
 impl Thing {
@@ -74,7 +81,15 @@ impl Thing {
         let short: String = value.chars().take(LETTERS).collect();
         let short = if short.len() < value.len() { format!("{}…", short.trim_end()) } else { short };
         let fruit = Fruit::of(key).filter(|_| colour.is_some() || value.chars().count() <= ON_FRUIT);
-        Self { fruit, colour, value: short, look: requests.look(key, value), presence, grown: 1.0 }
+        Self {
+            fruit,
+            colour,
+            value: short,
+            key: letter(key),
+            look: requests.look(key, value),
+            presence,
+            grown: 1.0,
+        }
     }
 
     /// The value that a node has, or that a client was told.
@@ -92,7 +107,15 @@ impl Thing {
     /// A key without a value.
     #[must_use]
     pub fn without_value(key: &str, presence: Presence) -> Self {
-        Self { fruit: Fruit::of(key), colour: None, value: String::new(), look: 0, presence, grown: 1.0 }
+        Self {
+            fruit: Fruit::of(key),
+            colour: None,
+            value: String::new(),
+            key: None,
+            look: 0,
+            presence,
+            grown: 1.0,
+        }
     }
 
     /// What a node has of a key.
@@ -108,7 +131,7 @@ impl Thing {
     /// The same thing with only the first letter of its value.
     pub(crate) fn initial(&self) -> Self {
         let value = if self.is_written() { self.value.chars().take(1).collect() } else { self.value.clone() };
-        Self { value, ..self.clone() }
+        Self { value, key: None, ..self.clone() }
     }
 
     /// Whether the value is written on it. A fruit has the colour of its value instead.

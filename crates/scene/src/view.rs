@@ -71,6 +71,8 @@ pub struct View {
     pub runs: bool,
     /// Whether the last row of a room must be able to read the key line and the clients.
     pub large: bool,
+    /// Whether the run stands still for a caption. Then a swarm of messages is thinned out to those that matter.
+    pub tidy: bool,
 }
 
 /// The parts of the stage that the controls of the page cover, in CSS pixels.

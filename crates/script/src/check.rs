@@ -3,6 +3,7 @@
 mod chance;
 mod cluster;
 mod node;
+mod reasons;
 mod request;
 
 use recraft_protocol::config::Outcome;
@@ -28,6 +29,7 @@ use chance::fate;
 use cluster::check_cluster;
 use node::check_node;
 pub(crate) use node::describe_role;
+pub(crate) use reasons::reasons;
 use request::{check_client, check_refused, last_response};
 pub(crate) use request::{is_request, last_refusal};
 

@@ -154,7 +154,8 @@ struct Sketch {
 
 impl Sketch {
     fn of(template: &str) -> Option<Self> {
-        let mut scenario = parse(template).ok()?;
+        // Without its lesson, the player does not spend time on explaining the choices.
+        let mut scenario = Scenario { after: None, ..parse(template).ok()? };
         let setup = template.split_inclusive('\n').take(scenario.steps.first()?.line - 1).collect();
         let knows = |step: &Step| matches!(&step.instruction, Instruction::Ask(asks) if asks.is_answered_now);
         if let Some(place) = scenario.steps.iter().position(knows) {

@@ -3,6 +3,7 @@
 use recraft_checks::Violation;
 use recraft_protocol::io::ClientResult;
 use recraft_protocol::machine::Operation;
+use recraft_protocol::mistakes::{Mistake, Mistakes};
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{ClientId, EpochTerm, NodeId};
 
@@ -20,6 +21,18 @@ pub struct Event {
     pub what: What,
     /// Whether a changed rule decided this, against the rule of the papers.
     pub is_overruled: bool,
+    pub rules: RunRules,
+}
+
+/// How the rules of a run differ from those of the papers at an event.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct RunRules {
+    /// The deliberate mistakes that the nodes make.
+    pub off: Mistakes,
+    /// Whether the nodes decide by a changed text of a rule.
+    pub are_changed: bool,
+    /// The deliberate mistake without which the node would not have done this.
+    pub acted: Option<Mistake>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -99,6 +99,9 @@ pub struct Flight {
     pub holds: Vec<Hold>,
     pub fate: Fate,
     pub cargo: Cargo,
+    /// Whether the network has made it from another message. Its receiver cannot tell.
+    #[serde(skip)]
+    pub is_copy: bool,
 }
 
 /// A time in which a message stands still.
@@ -238,6 +241,7 @@ mod tests {
             due_us: 200,
             holds: Vec::new(),
             fate: Fate::Arrives,
+            is_copy: false,
             cargo: Cargo::Request(ClientCommand {
                 client: ClientId(1),
                 seq: 1,

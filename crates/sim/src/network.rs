@@ -127,7 +127,8 @@ impl Flights {
     pub(crate) fn insert(&mut self, from: Endpoint, to: Endpoint, now_us: u64, cargo: Cargo) -> FlightId {
         let (id, place) = self.make_room();
         let (holds, fate) = (Vec::new(), Fate::Arrives);
-        let flight = Flight { id, from, to, sent_us: now_us, due_us: now_us, holds, fate, cargo };
+        let flight =
+            Flight { id, from, to, sent_us: now_us, due_us: now_us, holds, fate, cargo, is_copy: false };
         *place = Some(Aloft { flight, ticket: None, held: true });
         id
     }

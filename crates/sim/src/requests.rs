@@ -29,6 +29,8 @@ pub struct Answer {
 pub struct Requests {
     latest: Table<ClientId, Request>,
     written: Table<Key, Vec<Written>>,
+    /// When a client asked for each key last.
+    named: Table<Key, u64>,
 }
 
 /// A value that a client has written. The client was told that it is saved.
@@ -48,6 +50,7 @@ impl Requests {
     pub(crate) fn ask(&mut self, client: ClientId, operation: &Operation, to: Option<NodeId>, since_us: u64) {
         let request = Request { operation: operation.clone(), to, since_us, answer: None };
         self.latest.insert(client, request);
+        self.named.insert(operation.key().clone(), since_us);
     }
 
     pub(crate) fn answer(&mut self, client: ClientId, answer: Answer) {
@@ -77,6 +80,11 @@ impl Requests {
     #[must_use]
     pub fn of(&self, client: ClientId) -> Option<&Request> {
         self.latest.get(&client)
+    }
+
+    /// All keys that clients have ever asked for, each with the time of its latest request.
+    pub fn keys(&self) -> impl Iterator<Item = (&Key, u64)> {
+        self.named.iter().map(|(key, &since_us)| (key, since_us))
     }
 
     /// The values that clients have written to a key, the oldest first.

@@ -62,22 +62,16 @@ pub struct Says<'a> {
 }
 
 impl<'a> Facts<'a> {
-    /// The keys of the latest requests. The last one that a client asked for comes first.
+    /// All keys that the user's clients have asked for. The latest comes first.
     #[must_use]
     pub fn asked_keys(&self) -> Vec<&'a Key> {
-        let mut requests: Vec<&Request> = self.requests.iter().map(|(_, request)| request).collect();
-        requests.sort_by_key(|request| Reverse(request.since_us));
-        let mut keys = Vec::new();
-        for key in requests.into_iter().map(|request| request.operation.key()) {
-            if !keys.contains(&key) {
-                keys.push(key);
-            }
-        }
-        keys
+        let mut keys: Vec<(&Key, u64)> = self.requests.keys().collect();
+        keys.sort_by_key(|(_, since_us)| Reverse(*since_us));
+        keys.into_iter().map(|(key, _)| key).collect()
     }
 
-    /// What a running node has of these keys, in the order of the keys: see [`Facts::asked_keys`]. In a merge, other keys
-    /// fill the free places.
+    /// What a running node has of the first of these keys, in the order of the keys: see [`Facts::asked_keys`]. In a merge,
+    /// other keys fill the free places.
     #[must_use]
     pub fn held(&self, node: &NodeFacts<'a>, asked: &[&'a Key]) -> Vec<(&'a Key, Held<'a>)> {
         let Some(running) = node.node.filter(|_| node.standing != Standing::Spare && !asked.is_empty())
@@ -85,16 +79,27 @@ impl<'a> Facts<'a> {
             return Vec::new();
         };
         let gathers = is_gathering(node);
-        let owns = |key: &&&Key| gathers || running.machine().ranges.contains(key);
-        let mut keys: Vec<&Key> = asked.iter().filter(owns).take(KEYS_MAX).copied().collect();
-        let others = self.nodes.iter().filter(|_| gathers).flat_map(snapshots);
-        for key in others.flat_map(|part| part.machine.data.keys().take(KEYS_MAX)) {
-            if keys.len() < KEYS_MAX && !keys.contains(&key) {
-                keys.push(key);
+        let own = asked.iter().copied().filter(|key| gathers || running.machine().ranges.contains(key));
+        let parts = self.nodes.iter().filter(|_| gathers).flat_map(snapshots);
+        let mut held: Vec<(&Key, Held)> = Vec::new();
+        for key in own.chain(parts.flat_map(|part| part.machine.data.keys().take(KEYS_MAX))) {
+            if held.len() == KEYS_MAX {
+                break;
+            }
+            if held.iter().all(|(other, _)| *other != key) {
+                held.extend(self.of_key(node, key).map(|it| (key, it)));
             }
         }
-        keys.sort_unstable();
-        keys.into_iter().filter_map(|key| Some((key, self.of_key(node, key)?))).collect()
+        held.sort_unstable_by_key(|(key, _)| *key);
+        held
+    }
+
+    /// Of how many of these keys a node has a value for which there is no room in `held`.
+    #[must_use]
+    pub fn held_besides(&self, node: &NodeFacts<'a>, asked: &[&'a Key], held: &[(&Key, Held)]) -> usize {
+        let is_hidden =
+            |key: &&&Key| held.iter().all(|(shown, _)| shown != *key) && value(node, key).is_some();
+        if held.is_empty() { 0 } else { asked.iter().filter(is_hidden).count() }
     }
 
     /// What a node has of one key. `None` if the key never had a value.
@@ -197,13 +202,13 @@ impl<'a> Facts<'a> {
         })
     }
 
-    /// A key for which two leaders of one cluster have carried out different values, although a rule forbids it.
+    /// A key for which two leaders have carried out different values, although a rule forbids it.
     #[must_use]
     pub fn torn(&self, asked: &[&'a Key]) -> Option<(&'a Key, [(NodeId, &'a Value); 2])> {
         self.checks.violations().find(|violation| violation.property == Property::StateMachineSafety)?;
         let leaders = || self.nodes.iter().filter(|node| node.standing == Standing::Leader);
         leaders().enumerate().find_map(|(place, one)| {
-            leaders().take(place).filter(|other| other.cluster == one.cluster).find_map(|other| {
+            leaders().take(place).find_map(|other| {
                 asked.iter().find_map(|&key| {
                     let values = (value(other, key)?, value(one, key)?);
                     (values.0 != values.1).then_some((key, [(other.id, values.0), (one.id, values.1)]))

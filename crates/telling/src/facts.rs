@@ -123,6 +123,14 @@ impl<'a> Facts<'a> {
         None
     }
 
+    /// The cluster in which a node has its seat. A member without any data has one, too, because it counts for the quorum.
+    pub fn seat(&self, node: &NodeFacts) -> Option<ClusterId> {
+        let counts = |cluster: &&ClusterFacts| {
+            !self.lineage.has_ended(cluster.id) && cluster.configuration.includes(node.id)
+        };
+        node.cluster.or_else(|| self.clusters.iter().find(counts).map(|cluster| cluster.id))
+    }
+
     /// Divides these nodes into the sides of the partition.
     pub fn sides(&self, nodes: &NodeSet) -> Vec<NodeSet> {
         let Some(groups) = self.partition else { return vec![nodes.clone()] };
@@ -140,7 +148,7 @@ impl<'a> Facts<'a> {
     }
 
     /// The cluster whose split created this one. Its entries are in front of this cluster's own in the log.
-    fn split_parent(&self, cluster: ClusterId) -> Option<ClusterId> {
+    pub(crate) fn split_parent(&self, cluster: ClusterId) -> Option<ClusterId> {
         if let [parent] = self.lineage.get(cluster)?.parents[..] { Some(parent) } else { None }
     }
 

@@ -6,6 +6,7 @@
 //! - [`facts`] has the facts about the present state. They are computed from the world once for each frame.
 //! - [`situation`] says what each cluster does or lacks. [`reach`] computes what prevents an election.
 //! - [`chances`] computes who could win an election, and which entries could disappear.
+//! - [`committed`] says which entries are committed, whichever node knows it, and which of them are lost.
 //! - [`data`] says what clients ask and get, and what each node keeps.
 //! - [`doing`] says in a few words what each group of nodes needs or does.
 //! - [`now`] describes the present state in two sentences, and [`waiting`] says what each cluster waits for. Both
@@ -16,6 +17,7 @@
 //! Texts never guess: they use observations, the state of the nodes, and the quorums of the protocol itself.
 
 pub mod chances;
+pub mod committed;
 pub mod data;
 mod digest;
 pub mod doing;

@@ -7,6 +7,7 @@ mod writes;
 
 use recraft_protocol::config::{Configuration, Stage};
 use recraft_protocol::node::{Node, Role};
+use recraft_protocol::quorum::Count;
 use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet};
 use recraft_sim::world::World;
 use recraft_words::{t, tn};
@@ -15,7 +16,7 @@ use crate::facts::{ClusterFacts, Facts, NodeFacts, Standing};
 use crate::reach::Obstacle;
 use crate::situation::{Candidate, Situation, members};
 use crate::waiting::waiting_for;
-use crate::words::lists::{all_of, attempt, missing, sentence, time};
+use crate::words::lists::{all_of, attempt, duration, entries, missing, sentence, time};
 use crate::words::{checks, violations};
 
 /// If there are more voters than this, the text gives their number instead of their names.
@@ -47,7 +48,7 @@ impl Now {
     #[must_use]
     pub fn of(world: &World) -> Self {
         let facts = Facts::of(world);
-        if let Some(now) = broken_rule(world) {
+        if let Some(now) = lost_entries(&facts).or_else(|| broken_rule(world)) {
             return now;
         }
         let going_on: Vec<&ClusterFacts> =
@@ -76,7 +77,19 @@ impl Now {
 fn broken_rule(world: &World) -> Option<Now> {
     let first = world.checks().violations().min_by_key(|violation| violation.at_us)?;
     let rule = checks::title(first.property);
-    Some(Now::new(t!("A rule is broken: {rule}", rule), sentence(&violations::detail(&first.what))))
+    let mut why = sentence(&violations::detail(&first.what));
+    // The stage shows the present, in which the nodes may have other roles.
+    if world.now_us() > first.at_us {
+        why = t!("At {time}: {what}", time = duration(first.at_us), what = why);
+    }
+    Some(Now::new(t!("A rule is broken: {rule}", rule), why))
+}
+
+fn lost_entries(facts: &Facts) -> Option<Now> {
+    let (cluster, lost) = facts.lost_entries()?;
+    let entries = entries(*lost.start(), *lost.end());
+    let what = t!("Lost for ever: {entries} of {cluster}", entries, cluster);
+    Some(Now::new(what, t!("This part of the log was committed, but no disk has it any more.")))
 }
 
 fn beginning(facts: &Facts) -> Now {
@@ -160,7 +173,14 @@ fn of_cluster(world: &World, facts: &Facts, cluster: &ClusterFacts) -> (Weight, 
                 Some(waits) => format!("{waits} {}", lack(facts, &obstacle)),
                 None => lack(facts, &obstacle),
             };
-            (Weight::Stuck, Now::new(t!("No majority: nothing can be committed"), why))
+            let needs = cluster.configuration.election_quorum();
+            let what = match &needs.0[..] {
+                [count] if *count == Count::majority(&count.of) => {
+                    t!("No majority: nothing can be committed")
+                }
+                _ => t!("No quorum: nothing can be committed"),
+            };
+            (Weight::Stuck, Now::new(what, why))
         }
         Situation::Powerless { leader, is_heard } => {
             let what = t!("{node} still leads, but cannot commit anything", node = leader);
@@ -272,7 +292,7 @@ fn change(facts: &Facts, cluster: &ClusterFacts) -> Now {
     let what = match &cluster.configuration.stage {
         Stage::Stable => t!("The merged cluster collects its data").to_owned(),
         Stage::SplitEntering(plan) | Stage::SplitLeaving(plan) => t!(
-            "{cluster} splits into {parts}",
+            "Joint phase: {cluster} splits into {parts}",
             cluster = plan.parent,
             parts = all_of(plan.subs.iter().map(|sub| sub.cluster))
         ),

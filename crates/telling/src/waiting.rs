@@ -325,7 +325,7 @@ pub(crate) fn holders(leader: &Node, index: Index) -> NodeSet {
     others.chain([leader.id()]).collect()
 }
 
-fn tallies(quorum: &Quorum, have: &NodeSet) -> Vec<Tally> {
+pub(crate) fn tallies(quorum: &Quorum, have: &NodeSet) -> Vec<Tally> {
     let tally = |count: &recraft_protocol::quorum::Count| Tally {
         of: count.of.clone(),
         have: have.intersection(&count.of),

@@ -15,11 +15,12 @@
 use recraft_history::lesson::{Beat, Link, Says};
 use recraft_script::library::Entry;
 use recraft_sim::command::Command;
+use recraft_telling::words::lists::without_repeats;
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::activity::{Activity, Asker, Kept};
-use crate::features::introductions;
+use crate::features::{dare, introductions};
 use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
 use crate::page::library::scenario;
 use crate::page::opening::FORWARD;
@@ -28,6 +29,9 @@ use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::notice::way_home;
 use crate::ui::press::{act, icon_button, presenter_button, press};
+
+/// Answers with at most this many letters are in two columns on a phone.
+const SHORT_MAX: usize = 48;
 
 /// What the button at the end of a lesson does.
 #[derive(Clone, Copy)]
@@ -62,6 +66,8 @@ pub struct Around<'a> {
     pub kept: bool,
     /// The lesson or scenario whose caption led here.
     pub way_back: Option<&'a Kept>,
+    /// What is happening on the stage. It replaces a caption while the run plays on.
+    pub now: &'a str,
 }
 
 /// The player. `links` are the targets of the shown caption with their titles. `stairs` are below the caption.
@@ -71,7 +77,7 @@ pub fn lesson(
     links: &[(Link, String)],
     stairs: Option<Html>,
     task: Option<NowYou>,
-    Around { activity, presenting, kept, way_back }: Around<'_>,
+    Around { activity, presenting, kept, way_back, now }: Around<'_>,
     on: &Callback<Msg>,
 ) -> Html {
     let (beats, has_task) = (card.lesson.script.beats.len(), task.is_some());
@@ -91,16 +97,17 @@ pub fn lesson(
         .attr("data-beats", beats.to_string())
         .truth("data-left", card.left)
         .truth("data-moving", card.moving)
+        .class_if("between", card.is_between)
         .child(
             el("header")
                 .child(el("h2").child(&card.lesson.title))
-                .child(
+                .child(activity.question().is_none().then(|| {
                     span("count")
                         .child((page + 1).min(pages))
                         .child(span("hidden-visually").child(t!(" of ")))
                         .child(el("span").attr("aria-hidden", "true").child("/"))
-                        .child(pages),
-                )
+                        .child(pages)
+                }))
                 .child((activity.asker() == Some(Asker::Author)).then(|| {
                     icon_button(Icon::Pen, t!("Edit this lesson"), t!("Edit this lesson"))
                         .id("lesson-edit")
@@ -124,7 +131,13 @@ pub fn lesson(
                 .id("lesson-says")
                 .attr("aria-live", "polite")
                 .attr("aria-atomic", "true")
-                .child(says(card, activity, after, has_task))
+                .child(card.is_between.then(|| {
+                    p("meanwhile").attr("aria-hidden", "true").child(t!("Playing: {what}", what = now))
+                }))
+                .child(
+                    (!(card.left && dare::is_open(card, activity)))
+                        .then(|| says(card, activity, after, has_task)),
+                )
                 .child(stairs),
         )
         .child(task.filter(|_| card.is_over()).map(|task| now_you(task, on)))
@@ -238,7 +251,11 @@ fn says(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
         Says::Answer { text, because, whys } => fragment()
             .child(verdict(card, text))
             .child(because.as_ref().map(|because| p("caption-text").child(because)))
-            .children(reasons(card, text, whys).into_iter().map(|why| p("caption-text").child(why.clone())))
+            .child(
+                Some(reasons(card, text, whys))
+                    .filter(|why| !why.is_empty())
+                    .map(|why| p("caption-text").child(why)),
+            )
             .into(),
     }
 }
@@ -254,13 +271,9 @@ fn shown(card: &LessonCard) -> String {
 }
 
 /// Why the right answer is right, and why the chosen one is wrong.
-fn reasons<'a>(card: &LessonCard, right: &str, whys: &'a [String]) -> Vec<&'a String> {
+fn reasons(card: &LessonCard, right: &str, whys: &[String]) -> String {
     let right = card.choices().iter().position(|choice| choice == right);
-    let mut reasons: Vec<&String> =
-        [card.chosen, right].into_iter().flatten().filter_map(|place| whys.get(place)).collect();
-    reasons.dedup();
-    reasons.retain(|why| !why.is_empty());
-    reasons
+    without_repeats([card.chosen, right].into_iter().flatten().filter_map(|place| whys.get(place)))
 }
 
 /// Whether the chosen answer is the result of the run.
@@ -335,7 +348,12 @@ fn choices(card: &LessonCard, on: &Callback<Msg>) -> Html {
                 ),
         )
     };
-    el("ol").class("choices").label(t!("Answers")).children(choices.iter().enumerate().map(one)).into()
+    el("ol")
+        .class("choices")
+        .class_if("short", choices.iter().all(|choice| choice.chars().count() <= SHORT_MAX))
+        .label(t!("Answers"))
+        .children(choices.iter().enumerate().map(one))
+        .into()
 }
 
 /// The name of the button that goes on. If the clusters change next, it says so.
@@ -382,7 +400,12 @@ fn ways(
         (next_word(card), t!("Continue (N)"))
     };
     let way = || button("button way").class_if("primary", !(undecided || over && has_task)).id(FORWARD);
+    // “Next question” comes by itself, and a late click on “Skip” in the same place would lose the explanation.
+    let skips_aside = matches!(after, After::Question) && card.moving;
     let forward = match after {
+        _ if skips_aside => {
+            way().attr("aria-disabled", "true").child(t!("Next question")).child(Icon::Forward.draw())
+        }
         After::Question if !card.left && !card.moving && !card.asks() => way()
             .title(t!("Next question (N)"))
             .on_click(press(on, Msg::Lessons(LessonsMsg::Practise(None))))
@@ -411,6 +434,13 @@ fn ways(
         }
         After::Again => way().on_click(act(on, Action::Lesson(LessonStep::Again))).child(t!("Start again")),
     };
+    if skips_aside {
+        let skip = button("button")
+            .id("lesson-skip")
+            .title(title)
+            .on_click(act(on, Action::Lesson(LessonStep::Next)));
+        return div("ways").child(skip.child(word.to_owned())).child(forward).into();
+    }
     div("ways")
         .child(
             button("button")

@@ -100,8 +100,12 @@ fn split(session: &Session, facts: &Facts) -> Option<Act> {
 
 /// The first two clusters whose keys are next to each other, and which are ready for a merge.
 fn merge(facts: &Facts) -> Option<Act> {
-    let running: Vec<&ClusterFacts> =
-        facts.clusters.iter().filter(|cluster| !facts.lineage.has_ended(cluster.id)).collect();
+    // A merged cluster exists as soon as the first of its parents has ended.
+    let running: Vec<&ClusterFacts> = facts
+        .clusters
+        .iter()
+        .filter(|cluster| !facts.has_heirs(cluster.id) && !facts.lineage.has_ended(cluster.id))
+        .collect();
     let mut pairs = running.windows(2);
     let ready = pairs.find(|pair| pair.iter().all(|cluster| is_ready(facts, cluster)));
     let [first, second] = ready.or(running.get(..2))? else { return None };

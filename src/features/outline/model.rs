@@ -62,8 +62,15 @@ impl Outline {
         let logs_race = is_moving && world.load().clients > 0;
         let item = |id: NodeId| {
             let node = facts.node(id)?;
-            let mut details: Vec<String> =
-                facts.held(node, &asked).iter().map(|(key, held)| held.words(key)).collect();
+            let held = facts.held(node, &asked);
+            let mut details: Vec<String> = held.iter().map(|(key, held)| held.words(key)).collect();
+            let more = facts.held_besides(node, &asked, &held);
+            details.extend(
+                (more > 0).then(|| recraft_words::tn!(more, "{count} more value", "{count} more values")),
+            );
+            let seat = facts.seat(node).filter(|_| node.cluster.is_none());
+            details
+                .extend(seat.map(|cluster| t!("counts as a member of {cluster}, but has no data", cluster)));
             let lost = facts.lost_writes(node).into_iter().map(|(operation, _)| operation);
             details.extend(lost.map(|operation| t!("its log no longer has “{operation}”", operation)));
             details.extend(connections(&facts, node));
@@ -74,6 +81,11 @@ impl Outline {
                     Standing::Down => t!("commit index unknown while it is down").into(),
                     _ => t!("committed up to {commit}", commit = node.commit),
                 });
+                let ever = node
+                    .cluster
+                    .map(|cluster| facts.committed_up_to(cluster))
+                    .filter(|ever| *ever > node.commit);
+                details.extend(ever.map(|index| t!("its cluster has committed up to {index}", index)));
             }
             Some(node_item(world.server(id)?, world, details))
         };
@@ -109,6 +121,7 @@ fn message(flight: &Flight) -> String {
         }
         _ => content,
     };
+    let text = if flight.is_copy { t!("{text} (a copy)", text) } else { text };
     if flight.is_held() { t!("{id}, held: {text}", id, text) } else { format!("{id}: {text}") }
 }
 
@@ -116,6 +129,11 @@ fn message(flight: &Flight) -> String {
 fn connections(facts: &Facts, node: &NodeFacts) -> impl Iterator<Item = String> {
     let role = match &node.standing {
         Standing::Follower { leader: Some(leader) } => Some(t!("follows {leader}", leader)),
+        Standing::Candidate { votes, quorum } if quorum.0.len() > 1 => Some(t!(
+            "has votes from {votes}, and needs {quorum}",
+            votes = all_of(votes.iter()),
+            quorum = recraft_telling::words::lists::quorum(quorum)
+        )),
         Standing::Candidate { votes, quorum } => Some(t!(
             "has votes from {votes}, and needs {more} more",
             votes = all_of(votes.iter()),

@@ -35,7 +35,7 @@ pub fn start(practice: &Practice, on: &Callback<Msg>) -> Html {
         .into()
 }
 
-/// Below the text of the card: the assumptions of a question, a way to see the run again, and questions after a lesson.
+/// Below the text of the card: a way to see the run again, the score, and questions after a lesson.
 pub fn below(
     practice: &Practice,
     card: &LessonCard,
@@ -49,13 +49,19 @@ pub fn below(
                 .on_click(act(on, Action::Lesson(LessonStep::Replay)))
                 .child(t!("Watch it again"))
         });
-        let assumes = card.asks().then(|| {
-            p("dim small")
-                .child(t!("Crashed nodes stay down. This is plain Raft, without Pre-Vote and CheckQuorum."))
+        let names = practice.names();
+        let score = (!card.asks() && practice.quiz.is_none()).then(|| {
+            let (count, all) = (practice.boxes.known(&names), names.len());
+            p("dim small").child(tn!(
+                count,
+                "You can do {count} of {all} kinds.",
+                "You can do {count} of {all} kinds.",
+                all
+            ))
         });
-        return card.says().map(|_| {
-            fragment().child(assumes).child(again).child(quiz(practice, question, card, on)).into()
-        });
+        return card
+            .says()
+            .map(|_| fragment().child(again).child(score).child(quiz(practice, question, card, on)).into());
     }
     let kind = practice.kind_after(activity.name_in_course().filter(|_| card.is_over())?)?;
     Some(

@@ -150,9 +150,16 @@ impl RuleBook {
         let Some(event) = line.map(|line| line.event.clone()) else { return };
         let Some(behind) = rule_behind(&event) else { return };
         let all = page.session.history().decisions(seq);
-        let asked = all.into_iter().rfind(|asked| asked.rule == behind);
-        let decided = asked.map(|asked| Decided { event: sentence(&event).text, at_us: event.at_us, asked });
-        self.open(behind, decided, page);
+        // During a split, another rule counts the same nodes.
+        let is_for_split = |rule: Rule| rule != behind && rule.outside_split() == behind;
+        let rule = all.iter().map(|asked| asked.rule).find(|rule| is_for_split(*rule)).unwrap_or(behind);
+        let asked = all.into_iter().rfind(|asked| asked.rule == rule);
+        let (at_us, mistake) = (event.at_us, event.rules.acted);
+        self.open(
+            rule,
+            asked.map(|asked| Decided { event: sentence(&event).text, at_us, mistake, asked }),
+            page,
+        );
     }
 
     /// Writes another text. The reader can take this back, also after a reload.

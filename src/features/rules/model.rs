@@ -27,6 +27,8 @@ pub struct Decided {
     /// What happened, and its simulated time in microseconds.
     pub event: String,
     pub at_us: u64,
+    /// The deliberate mistake that has decided in the place of the text.
+    pub mistake: Option<recraft_protocol::mistakes::Mistake>,
     pub asked: Asked,
 }
 

@@ -103,7 +103,7 @@ fn line(line: &Line) -> Element {
 }
 
 fn decision(rules: &Rules, on: &Callback<Msg>) -> Html {
-    let Some(Decided { event, at_us, asked }) = &rules.decided else {
+    let Some(Decided { event, at_us, mistake, asked }) = &rules.decided else {
         return div("half")
             .child(p("dim").child(t!(
                 "This is how each node of the cluster decides. Select an event and press “See the rule” to see the values."
@@ -118,6 +118,12 @@ fn decision(rules: &Rules, on: &Callback<Msg>) -> Html {
     div("half")
         .child(p("say").child(el("time").child(milliseconds(*at_us))).child(" ").child(event))
         .child(p("answer").child(t!("Answer: ")).child(el("strong").child(answer)))
+        .child(mistake.map(|mistake| {
+            p("note warn").child(t!(
+                "The text shows the right rule. This run follows another one: {rule}",
+                rule = recraft_telling::words::settings::mistake_meaning(mistake)
+            ))
+        }))
         .child(differs.then(|| {
             p("note warn")
                 .child(t!("The rule of the papers would say: {answer}", answer = answer_words(asked.papers)))

@@ -21,6 +21,7 @@ use recraft_sim::command::Command;
 use recraft_sim::flight::{Flight, FlightId};
 use recraft_sim::world::World;
 use recraft_telling::facts::plain_raft;
+use recraft_telling::words::lists::time_in_brief;
 use recraft_words::t;
 use yew::NodeRef;
 
@@ -201,6 +202,7 @@ impl Stage {
             is_puzzle: page.session.lesson().is_some_and(|card| card.lesson.part == Some(Part::Puzzles)),
             runs: playback.is_moving(),
             large: page.places.presenting,
+            tidy: page.session.has_lesson() && !playback.is_moving(),
         }
     }
 
@@ -257,7 +259,7 @@ impl Stage {
                 } else {
                     t!(
                         "{at} means term {term} of epoch {epoch}. Each election starts a new term; each split or merge starts a new epoch.",
-                        at,
+                        at = time_in_brief(at),
                         term = at.term,
                         epoch = at.epoch
                     )
@@ -276,7 +278,7 @@ impl Stage {
             Some(Draft::Merge(_)) => Some(t!("The clusters become one, with all their keys.")),
             None if self.only_cuts().is_some() => self.only_cuts(),
             None => self.hand.cutting.then(|| {
-                t!("Draw a line through a cluster to split it, or to cut the network there. Draw from node to node to cut a link. With the keyboard, use More → Partition….")
+                t!("Draw a line through a cluster, or from node to node. With the keyboard, use More → Partition….")
             }),
         }
     }

@@ -73,7 +73,7 @@ impl Step {
             }
             Self::Restart if works => {
                 let title = &offers?.fault.title;
-                titled("offer-fault", t!("The others have a new leader. Next step: {title}.", title))
+                titled("offer-fault", t!("The cluster works without this node. Next step: {title}.", title))
             }
             Self::Cut if works => {
                 let offer = &offers?.cut;

@@ -7,6 +7,7 @@ use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::command::Command;
 use recraft_sim::server::Server;
 use recraft_sim::world::USUAL_PPM;
+use recraft_telling::facts::Facts;
 use recraft_words::t;
 
 use super::{Act, Entry, entry};
@@ -38,7 +39,7 @@ pub(super) const ACTS: [Entry<NodeId>; 9] = [
         Some(act.named(t!("Compact log")).rare().unless(log_is_empty.then_some(why_not)))
     }),
     entry("lose-disk", None, |_, node| {
-        let about = t!("It loses its log, its term and its vote. When it restarts, it is a new node.");
+        let about = t!("It loses its log, its term and its vote. It still counts as a member.");
         let lose = Action::Do(Command::LoseDisk { node });
         Some(Act::new(t!("Delete the disk of {node}", node), about, lose).named(t!("Delete disk")).rare())
     }),
@@ -84,7 +85,11 @@ pub(super) const ACTS: [Entry<NodeId>; 9] = [
 pub fn crash(session: &Session, node: NodeId) -> Act {
     let (crash, world) = (Action::Do(Command::Crash { node }), session.world());
     if !world.server(node).is_some_and(Server::is_up) {
-        let about = t!("It restarts with what is on its disk, and catches up with the others.");
+        let about = if Facts::of(world).lost_entries().is_some() {
+            t!("It restarts with what is on its disk. This does not bring the lost entries back.")
+        } else {
+            t!("It restarts with what is on its disk, and catches up with the others.")
+        };
         return Act::new(t!("Restart {node}", node), about, Action::Do(Command::Restart { node }))
             .named(t!("Restart"));
     }

@@ -192,6 +192,14 @@ impl Node {
         self.end_lease();
     }
 
+    /// The same node if it did not make this deliberate mistake. Give both the same input to see whether the mistake acts.
+    #[must_use]
+    pub fn without_mistake(&self, mistake: Mistake) -> Self {
+        let mut node = self.clone();
+        node.settings.mistakes = node.settings.mistakes.without(mistake);
+        node
+    }
+
     /// Tells the node that time has passed which its timers did not measure. Call this after the process was
     /// paused, and before the next input. A program notices this by its clock: a timer runs out much too
     /// late.

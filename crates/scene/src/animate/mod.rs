@@ -78,19 +78,19 @@ impl Animation {
         for mark in scene.marks.iter().flat_map(one_by_one) {
             let (name, anchor) = identity(&mark);
             let key = keys.next(name);
+            let is_message = matches!(mark, Mark::Flight(_) | Mark::Swarm(_));
             let single = Scene { marks: vec![mark], ..*scene };
             let shapes = record(&single, anchor);
             if shapes.is_empty() {
                 continue;
             }
-            place = place_of(
-                &mut self.actors,
-                place,
-                |actor| actor.key == key,
-                || Actor { key: key.clone(), at: Vec::new(), parts: Vec::new() },
-            );
-            self.actors[place].add(frame, anchor, shapes);
-            place += 1;
+            // It does not matter which of two messages is in front, and a message must keep its way.
+            let behind = self.actors[..place].iter().position(|actor| is_message && actor.key == key);
+            let new = || Actor { key: key.clone(), at: Vec::new(), parts: Vec::new() };
+            let own =
+                behind.unwrap_or_else(|| place_of(&mut self.actors, place, |actor| actor.key == key, new));
+            self.actors[own].add(frame, anchor, shapes);
+            place = place.max(own + 1);
         }
     }
 
@@ -164,8 +164,8 @@ impl Actor {
     }
 }
 
-/// The place of an item in a list that is in drawing order. A new item comes right after the one that was
-/// drawn before it.
+/// The place of an item in a list that is in drawing order. It must cover what was drawn before it. So if the list has it
+/// only further back, or not at all, a new one comes right after that.
 fn place_of<T>(
     items: &mut Vec<T>,
     after: usize,
@@ -173,7 +173,7 @@ fn place_of<T>(
     new: impl FnOnce() -> T,
 ) -> usize {
     let ahead = items[after..].iter().position(&is_it).map(|found| after + found);
-    ahead.or_else(|| items[..after].iter().position(&is_it)).unwrap_or_else(|| {
+    ahead.unwrap_or_else(|| {
         items.insert(after, new());
         after
     })
@@ -209,6 +209,8 @@ fn one_by_one(mark: &Mark) -> Vec<Mark> {
 fn identity(mark: &Mark) -> (String, Point) {
     match mark {
         Mark::Hull(hull) => (format!("hull {}", hull.cluster), Point::default()),
+        Mark::Remnant(remnant) => (format!("remnant {}", remnant.node), remnant.frame.centre()),
+        Mark::Joint(joint) => (format!("joint {}", joint.cluster), Point::default()),
         Mark::Link(link) => {
             (format!("link {} {} {:?}", link.ends.0, link.ends.1, link.kind), Point::default())
         }
@@ -233,6 +235,46 @@ fn identity(mark: &Mark) -> (String, Point) {
         Mark::Words(words) => (format!("words {}", words.text), words.at),
         Mark::Seam(_) | Mark::Cut(_) | Mark::Trace(_) | Mark::Spot(_) | Mark::Switch(..) => {
             (format!("{:?}", discriminant(mark)), Point::default())
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use recraft_script::library::Entry;
+    use recraft_sim::world::World;
+
+    use super::*;
+    use crate::compose::still;
+    use crate::view::View;
+
+    /// The shapes of a scene from the back to the front, without those of messages.
+    fn shapes(animation: &Animation, frame: usize) -> Vec<&Shape> {
+        let actors = animation.actors.iter().filter(|actor| !actor.key.starts_with(['m', 's']));
+        let all = actors.flat_map(|actor| &actor.parts).flat_map(|part| &part.shapes);
+        all.filter(|(own, _)| *own == frame).map(|(_, shape)| shape).collect()
+    }
+
+    #[test]
+    fn each_moment_of_an_animation_is_drawn_like_its_still_picture() {
+        for entry in Entry::all() {
+            let script = &entry.lesson().script;
+            let (mut world, mut done) = (World::new(script.run.setup.clone()), 0);
+            let (mut animation, mut stills) = (Animation::new(760.0, 400.0), Vec::new());
+            for beat in &script.beats {
+                done = script.run.play_to(&mut world, done, beat.at);
+                let scene = still(&world, &View::sized(760.0, 400.0));
+                animation.push(stills.len() as u32, &scene);
+                stills.push(Animation::still(&scene));
+            }
+            for (frame, still) in stills.iter().enumerate() {
+                assert!(
+                    shapes(&animation, frame) == shapes(still, 0),
+                    "{}, step {}",
+                    entry.name(),
+                    frame + 1
+                );
+            }
         }
     }
 }

@@ -183,8 +183,13 @@ impl<'a> Writer<'a> {
     /// can change.
     fn arc(&self, (frames, shapes): (&[usize], &[&Shape]), style: &mut String, inner: &mut String) {
         let [x, y, r, _, _] = shapes[0].numbers[..] else { return };
-        let _ = write!(style, " cx=\"{}\" cy=\"{}\" r=\"{}\"", pixels(x), pixels(y), pixels(r));
+        let _ = write!(style, " cx=\"{}\" cy=\"{}\"", pixels(x), pixels(y));
+        self.number("r", (frames, shapes), &|shape: &Shape| shape.numbers[2], OFF_PLACE, (style, inner));
         let round = std::f32::consts::TAU * r;
+        if shapes.iter().any(|shape| (shape.numbers[2] - r).abs() > OFF_PLACE) {
+            // The dash is measured on the first circle, whatever its size is later.
+            let _ = write!(style, " pathLength=\"{}\"", pixels(round));
+        }
         let left_out = |shape: &Shape| (shape.numbers[4] - shape.numbers[3]) * r - round;
         let _ = write!(style, " stroke-dasharray=\"{0} {0}\"", pixels(round));
         self.number("stroke-dashoffset", (frames, shapes), &left_out, OFF_PLACE, (style, inner));

@@ -11,8 +11,9 @@ use crate::geometry::{Point, Rect, pt};
 use crate::layout::{Home, LEAST_LETTERS, Reach};
 use crate::motion::Motion;
 use crate::proposal::Proposal;
-use crate::scene::{Bridge, ClientMark, KeyThing, Mark, Scene};
+use crate::scene::{Bridge, ClientMark, KeyThing, Mark, Scene, Voice};
 use crate::text::width;
+use recraft_telling::doing::has_promised;
 use recraft_telling::waiting::yes_votes;
 
 /// How far a merge is.
@@ -76,11 +77,13 @@ pub(super) fn bridges(facts: &Facts, motion: &Motion, scene: &mut Scene) {
 }
 
 /// Where a mark above the clusters has something to read.
-fn words_of(mark: &Mark) -> Vec<Rect> {
+pub(super) fn words_of(mark: &Mark) -> Vec<Rect> {
     match mark {
         Mark::Title(title) => vec![title.room()],
-        Mark::Client(ClientMark { at, size, room, .. }) => {
-            vec![Rect::new(at.x - size, at.y - size, *room, 2.0 * size)]
+        Mark::Client(client @ ClientMark { at, size, room, .. }) => {
+            // A client that waits says more and more.
+            let wide = if client.voice == Voice::Waits { *room } else { client.breadth() };
+            vec![Rect::new(at.x - size, at.y - size, wide, 2.0 * size)]
         }
         Mark::Keys(keys) => {
             let area = |(place, key): (usize, &KeyThing)| {
@@ -130,7 +133,10 @@ fn merges(facts: &Facts) -> Vec<((ClusterId, ClusterId), Phase)> {
                     add((cluster.id, part.cluster), phase);
                 }
             }
-            Stage::MergePrepared(plan) => add((plan.coordinator, cluster.id), Phase::Agreed),
+            Stage::MergePrepared(plan) => {
+                let phase = if has_promised(facts, cluster) { Phase::Agreed } else { Phase::Asked };
+                add((plan.coordinator, cluster.id), phase);
+            }
             Stage::MergeLeaving(decision) => {
                 let Some((first, others)) = decision.participants.split_first() else { continue };
                 others.iter().for_each(|other| add((first.cluster, other.cluster), Phase::Decided));

@@ -6,46 +6,42 @@ use recraft_sim::world::World;
 use recraft_telling::words::settings::missing_rule;
 use recraft_words::t;
 
+use crate::facts::RULES_MAX;
 use crate::geometry::pt;
-use crate::layout::{SMALL, is_wide};
+use crate::layout::NOTE;
 use crate::palette::Ink;
-use crate::scene::{Align, Mark, Scene, Words};
-use crate::text::wrap;
+use crate::scene::{Align, BOLD, Mark, Scene, Words};
+use crate::text::{clip, width};
 use crate::view::View;
 
 const SIZE: f32 = 13.0;
 /// The text size on a wide stage.
 const SIZE_WIDE: f32 = 15.0;
-/// At most this many rules are named.
-const RULES_MAX: usize = 3;
 
+/// Each rule has a line below the clusters. The layout leaves room for them.
 pub(super) fn changed_rules(world: &World, view: &View, scene: &mut Scene) {
     let size = if scene.width > 700.0 { SIZE_WIDE } else { SIZE };
-    let mut lines: Vec<String> = Vec::new();
+    let mut y = scene.height - NOTE / 2.0;
+    let right = scene.width - size;
+    let words = |text: &str, x: f32, y: f32, ink| Words {
+        align: Align::Start,
+        ground: true,
+        ..Words::new(clip(text, size, right - x), pt(x, y), size, ink)
+    };
     if let Some(rules) = world.changed_rules() {
         let names: Vec<_> = rules.rules().map(Rule::name).collect();
-        lines.push(t!("Changed rules: {names}", names = names.join(", ")));
+        let text = t!("Changed rules: {names}", names = names.join(", "));
+        scene.marks.push(Mark::Words(words(&text, size, y, Ink::Text)));
+        y -= NOTE;
     }
-    let name = |mistake| if view.is_puzzle { t!("Which one?") } else { missing_rule(mistake) };
-    let off: Vec<&str> = world.settings().mistakes.iter().map(name).collect();
-    // A small, low stage has no free corner, so one long line below the nodes covers least.
-    let is_tight = scene.width < SMALL && is_wide((scene.width, scene.height));
-    let room = if is_tight { scene.width - 6.0 * size } else { 11.0 * size };
-    let named = off.iter().take(RULES_MAX).flat_map(|rule| wrap(rule, size, room, 2));
-    lines.splice(0..0, named);
-    // The last line is at the bottom.
-    let bottom = scene.height - size;
-    let at = |above: usize, x: f32| pt(x, bottom - 1.35 * size * above as f32);
-    let words = |text: &str, at, ink| {
-        let words = Words::new(text, at, size, ink);
-        Words { align: Align::Start, ground: true, ..words }
-    };
-    let texts = lines.iter().rev().enumerate();
-    scene.marks.extend(texts.map(|(above, text)| Mark::Words(words(text, at(above, size), Ink::Text))));
-    if !off.is_empty() {
-        let title = if off.len() == 1 { t!("Rule off:") } else { t!("Rules off:") };
-        let title = words(title, at(lines.len(), 3.9 * size), Ink::Alarm);
-        scene.marks.push(Mark::Switch(at(lines.len(), 2.1 * size), size));
-        scene.marks.push(Mark::Words(Words { bold: true, ..title }));
+    for mistake in world.settings().mistakes.iter().take(RULES_MAX) {
+        let (title, name) =
+            (t!("Rule off:"), if view.is_puzzle { t!("Which one?") } else { missing_rule(mistake) });
+        scene.marks.extend([
+            Mark::Switch(pt(1.8 * size, y), size),
+            Mark::Words(Words { bold: true, ..words(title, 3.3 * size, y, Ink::Alarm) }),
+            Mark::Words(words(name, 3.7 * size + BOLD * width(title, size), y, Ink::Text)),
+        ]);
+        y -= NOTE;
     }
 }

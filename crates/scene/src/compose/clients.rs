@@ -1,7 +1,7 @@
 //! Draws clients at the door of the cluster that they ask, with what they want and what they got.
 
 use recraft_protocol::machine::{Operation, Response};
-use recraft_protocol::types::ClientId;
+use recraft_protocol::types::{ClientId, NodeId};
 use recraft_sim::client::ClientView;
 use recraft_sim::requests::Request;
 use recraft_telling::data::{LONG_US, Says, written};
@@ -68,12 +68,18 @@ fn fitted(mut client: ClientMark, has_time: bool) -> ClientMark {
     client
 }
 
-/// The ways of the answers to reads that were sent to a certain node.
+/// If the user has chosen the node for a request: the node that has answered, or that the client asks now.
+fn partner(facts: &Facts, client: ClientId, request: &Request) -> Option<NodeId> {
+    let asks = || Some(facts.clients.iter().find(|view| view.client == client)?.outstanding.as_ref()?.node);
+    request.to.and(request.answer.as_ref().map(|answer| answer.from).or_else(asks))
+}
+
+/// The lines between clients and the nodes that were chosen for them. After a write is done, its line goes.
 pub(super) fn answers(facts: &Facts, motion: &Motion, scene: &mut Scene) {
     let way = |(client, request): (ClientId, &Request)| {
-        let answer =
-            request.answer.as_ref().filter(|_| request.to.is_some() && !request.operation.is_write())?;
-        let ((node, radius), client) = (motion.at(answer.from)?, motion.guest_at(Guest::One(client))?);
+        let is_done = request.operation.is_write() && request.answer.is_some();
+        let node = partner(facts, client, request).filter(|_| !is_done)?;
+        let ((node, radius), client) = (motion.at(node)?, motion.guest_at(Guest::One(client))?);
         let way = Bow::between(node, client, 1.1 * radius, 1.4 * motion.seen().voice(), 0.0);
         Some(Mark::Trace(Trace::Answer { from: way.from, to: way.to }))
     };
@@ -87,7 +93,7 @@ fn speech(facts: &Facts, view: &View, says: &Says) -> (Vec<Part>, Voice) {
     let value = written(operation).map(|value| Thing::new(facts.requests, key, value, Presence::Kept));
     // A label does not tell its key.
     let named = value.as_ref().is_some_and(|value| value.fruit.is_some());
-    let asks = match (operation, says.request.to) {
+    let asks = match (operation, partner(facts, says.client, says.request)) {
         (Operation::Get { .. }, Some(node)) => t!("{node}, {key}?", node, key),
         (Operation::Get { .. }, None) => t!("{key}?", key),
         (Operation::Delete { .. }, _) => t!("delete {key}", key),

@@ -79,7 +79,7 @@ pub(super) fn cut(facts: &Facts, motion: &Motion, division: Option<&Division>, s
     let Some(division) = division else { return };
     let ring = |node: NodeId| {
         let (at, radius) = motion.at(node)?;
-        let cluster = facts.node(node)?.cluster?;
+        let cluster = facts.seat(facts.node(node)?)?;
         let idle = facts.without_quorum(cluster).iter().any(|side| side.contains(node));
         // At the upper edge of the stage, the ring moves down a little, so that it is not cut off.
         let hidden = (RING - 0.1) * radius + RING_MARGIN - at.y;

@@ -19,14 +19,18 @@ use crate::thing::{Presence, Thing};
 use crate::view::{Grip, Labels, Target, View};
 use recraft_telling::data::written;
 use recraft_telling::glyph::Glyph;
-use recraft_telling::words::messages::{carried_change, label};
+use recraft_telling::words::messages::{carried_change, label, remark};
 
 use super::crowd::Crowd;
+use super::ways::clear_bow;
 
 /// A message shows at most this many entries. For more, it shows their number.
 const CELLS_MOST: usize = 4;
 /// If two nodes exchange messages within this time, the messages travel next to each other, in microseconds.
 const TOGETHER_US: u64 = 4_000;
+
+/// A reader can look at so many messages beside a caption.
+const TIDY_MAX: usize = 6;
 
 /// If there are more messages than this for each pixel of a node's radius, similar messages are drawn
 /// together. So a larger stage shows more of them separately.
@@ -35,11 +39,14 @@ const CROWD: f32 = 2.0;
 pub(super) fn flights(facts: &Facts, view: &View, motion: &Motion, scene: &mut Scene) {
     let (mut lanes, mut news) = (Table::new(), SmallSet::new());
     let size = (scene.unit * 0.2).max(5.5);
-    let shown =
-        || facts.flights.iter().filter(|flight| !is_dropped(flight) && !flickers(facts, view, flight));
-    let crowded = shown().count() as f32 > (CROWD * scene.unit).clamp(24.0, 110.0);
+    let mut shown = facts.flights.clone();
+    shown.retain(|flight| !is_dropped(flight) && !flickers(facts, view, flight));
+    if view.tidy {
+        tidy(&mut shown, facts, view);
+    }
+    let crowded = shown.len() as f32 > (CROWD * scene.unit).clamp(24.0, 110.0);
     let mut crowd = Crowd::default();
-    for flight in shown() {
+    for flight in shown {
         let lane = lane(&mut lanes, flight);
         let Some(path) = path(motion, flight, lane, size) else { continue };
         let own = Some(Target::Flight(flight.id));
@@ -60,6 +67,23 @@ pub(super) fn flights(facts: &Facts, view: &View, motion: &Motion, scene: &mut S
     crowd.settle(scene, motion.seen().word_size);
 }
 
+/// Thins out a swarm. First the heartbeats, their responses and the lost messages go. Then only the latest message stays on
+/// each way. What the user holds or looks at always stays.
+fn tidy(flights: &mut Vec<&Flight>, facts: &Facts, view: &View) {
+    let stays = |flight: &Flight| flight.is_held() || view.selection == Some(Target::Flight(flight.id));
+    if flights.len() > TIDY_MAX {
+        let is_lost = |flight: &Flight| flight.settles_us() <= facts.now_us;
+        let matters = |flight: &Flight| !matches!(Glyph::of(&flight.cargo), Glyph::Heartbeat | Glyph::Ack);
+        flights.retain(|flight| stays(flight) || (matters(flight) && !is_lost(flight)));
+    }
+    if flights.len() > TIDY_MAX {
+        let all = flights.clone();
+        let is_later =
+            |one: &Flight, other: &Flight| (one.from, one.to) == (other.from, other.to) && one.id > other.id;
+        flights.retain(|flight| stays(flight) || !all.iter().any(|other| is_later(other, flight)));
+    }
+}
+
 /// The number of the lane for a message, if several messages travel next to each other.
 fn lane(lanes: &mut Table<(Endpoint, Endpoint), (u64, u32)>, flight: &Flight) -> u32 {
     let last = lanes.or_insert_with((flight.from, flight.to), || (u64::MAX, 0));
@@ -70,13 +94,17 @@ fn lane(lanes: &mut Table<(Endpoint, Endpoint), (u64, u32)>, flight: &Flight) ->
 
 fn path(motion: &Motion, flight: &Flight, lane: u32, size: f32) -> Option<Bow> {
     let (from, to) = (place(motion, flight.from, flight.to)?, place(motion, flight.to, flight.from)?);
-    Some(way(from, to, lane, size))
+    let bow = clear_bow(from.0, to.0, bow(from.0, to.0, lane, size), &motion.seen().spots);
+    Some(Bow::between(from.0, to.0, from.1, to.1, bow))
 }
 
 /// The path of a message between two places. Each has a distance that the path keeps from it.
 pub(super) fn way((from, gap_from): (Point, f32), (to, gap_to): (Point, f32), lane: u32, size: f32) -> Bow {
-    let bow = limited(from.distance(to) * 0.07, 1.3 * size, 34.0) + lane as f32 * 2.4 * size;
-    Bow::between(from, to, gap_from, gap_to, bow)
+    Bow::between(from, to, gap_from, gap_to, bow(from, to, lane, size))
+}
+
+fn bow(from: Point, to: Point, lane: u32, size: f32) -> f32 {
+    limited(from.distance(to) * 0.07, 1.3 * size, 34.0) + lane as f32 * 2.4 * size
 }
 
 /// The place of one end of a way, with the distance that a message keeps from it.
@@ -121,7 +149,14 @@ fn mark(
             Labels::All => clear,
         };
     let news = change.filter(|_| first_news && fare == Fare::Flying && view.labels != Labels::Few && !talk);
-    let label = if talk { Some(label(&flight.cargo)) } else { news.map(str::to_owned) };
+    let is_loaded = facts.clients.iter().any(|client| client.under_load);
+    let remark =
+        remark(flight).filter(|_| fare == Fare::Flying && view.labels != Labels::Few && (talk || !is_loaded));
+    let label = match remark {
+        Some(remark) if talk && flight.is_copy => Some(format!("{remark}: {}", label(&flight.cargo))),
+        _ if talk => Some(label(&flight.cargo)),
+        remark => remark.or_else(|| news.map(str::to_owned)),
+    };
     FlightMark {
         id: flight.id,
         glyph,

@@ -4,12 +4,12 @@
 use std::mem::discriminant;
 
 use recraft_protocol::keys::{Key, KeyRange, KeyRanges};
-use recraft_protocol::types::{ClusterId, NodeSet};
+use recraft_protocol::types::ClusterId;
 use recraft_telling::doing::Doing;
 use recraft_words::{t, tn};
 
 use crate::facts::{Facts, Standing};
-use crate::geometry::{Rect, pt};
+use crate::geometry::{Point, Rect, pt};
 use crate::layout::{Head, Home, LEAST_LETTERS, NodeGroup, SMALL, is_wide, ranges, resident};
 use crate::motion::Motion;
 use crate::palette::{Ink, Tone};
@@ -35,12 +35,7 @@ pub(super) fn key_lines_and_titles(facts: &Facts, view: &View, motion: &Motion, 
     let members = |group: &NodeGroup| (speaks_for(facts, group), group.nodes().collect());
     let mut doings = Doing::of_all(facts, &groups.iter().map(members).collect::<Vec<_>>());
     if facts.asks {
-        doings.iter_mut().for_each(|doing| *doing = Doing::Works);
-    }
-    for (doing, group) in doings.iter_mut().zip(groups) {
-        if let (Doing::Needs { given, .. }, Some(votes)) = (doing, best_votes(facts, group)) {
-            *given = group.nodes().filter(|node| votes.contains(*node)).count();
-        }
+        doings.iter_mut().for_each(|doing| *doing = Doing::Hidden);
     }
     // A single cluster has the whole width of its part of the stage.
     let frame = |home: &Home| if home.contour.bend.x > 0.0 { home.cell } else { home.contour.frame };
@@ -76,21 +71,12 @@ pub(super) fn key_lines_and_titles(facts: &Facts, view: &View, motion: &Motion, 
         let grip = planned.and_then(|(part, _)| grip(view, part.checked_sub(1)?, &piece));
         let (things, more) = things(facts, group, &ranges[place], &piece);
         scene.marks.push(Mark::Keys(Keys { grip, things, more, ..piece }));
-        if is_plain {
+        // The badge of the joint phase speaks for all subclusters.
+        if is_plain || (*doing == Doing::Joint && planned.is_none()) {
             continue;
         }
         over(facts, view, group, (home, frames[place], places.head), (doing, common_room(place)), scene);
     }
-}
-
-/// The votes of the latest candidate in the cluster that will split. They count even while an old leader is still there.
-fn best_votes<'a>(facts: &'a Facts, group: &NodeGroup) -> Option<&'a NodeSet> {
-    let members = facts.nodes.iter().filter(|node| node.cluster == Some(group.shell));
-    let candidates = members.filter_map(|node| match &node.standing {
-        Standing::Candidate { votes, .. } => Some((node.at, votes)),
-        _ => None,
-    });
-    candidates.max_by_key(|(at, votes)| (*at, votes.len())).map(|(_, votes)| votes)
 }
 
 /// Whether a group is still in the cluster that will split.
@@ -117,21 +103,34 @@ fn speaks_for(facts: &Facts, group: &NodeGroup) -> ClusterId {
 
 /// Whether a group answers the requests for its own keys.
 const fn serves(doing: &Doing) -> bool {
-    matches!(doing, Doing::Works | Doing::Answers | Doing::WaitsFor { serves: true, .. } | Doing::VotesNo)
+    matches!(
+        doing,
+        Doing::Hidden
+            | Doing::Answers
+            | Doing::WaitsFor { serves: true, .. }
+            | Doing::VotesNo
+            | Doing::VotesYes
+            | Doing::AsksToMerge
+    )
 }
 
 const fn mood(doing: &Doing) -> Mood {
     match doing {
-        Doing::Works | Doing::Answers => Mood::Serves,
-        Doing::Elects | Doing::ClientsWait => Mood::Waits,
-        Doing::Needs { .. } | Doing::Stores { .. } | Doing::WaitsFor { .. } | Doing::VotesNo => Mood::Plans,
+        Doing::Hidden | Doing::Answers => Mood::Serves,
+        Doing::Elects | Doing::ClientsWait | Doing::Lags(_) => Mood::Waits,
+        Doing::Joint
+        | Doing::VotesYes
+        | Doing::AsksToMerge
+        | Doing::Stores { .. }
+        | Doing::WaitsFor { .. }
+        | Doing::VotesNo => Mood::Plans,
     }
 }
 
 /// The votes or copies of a group: how many there are, and of how many nodes.
 const fn votes(doing: &Doing) -> Option<(usize, usize)> {
     match *doing {
-        Doing::Needs { given, of, .. } | Doing::Stores { given, of, .. } => Some((given, of)),
+        Doing::Stores { given, of } => Some((given, of)),
         _ => None,
     }
 }
@@ -172,6 +171,12 @@ fn keys(
     };
     let hue = facts.hue(if planned { group.shell } else { group.cluster });
     let piece = Keys { planned, ..Keys::named(resident(facts, group), frame, name, hue) };
+    let epoch =
+        facts.lineage.get(if planned { group.shell } else { group.cluster }).map(|record| record.epoch);
+    let dated = epoch.map(|epoch| format!("{} \u{b7} {}", piece.name, t!("epoch {epoch}", epoch)));
+    let has_room =
+        |name: &String| !is_only && !piece.name.is_empty() && width(name, piece.size) < 0.5 * frame.w;
+    let piece = Keys { name: dated.filter(has_room).unwrap_or_else(|| piece.name.clone()), ..piece };
     let full = format!("{}: {ranges}", piece.name);
     let is_clear = (from || (before.is_none() && first)) && to;
     let fits = width(&full, piece.size) < frame.w;
@@ -262,7 +267,7 @@ fn over(
         }
         return;
     }
-    // Clients say themselves whether they get answers. Beside them, there is room only for plans.
+    // The title stands beside the clients.
     let speaking = scene.clients().filter(|client| (client.at.y - title.at.y).abs() < 0.5 * height);
     let here = speaking.filter(|client| (left..right).contains(&client.at.x));
     let taken = here.map(|client| client.at.x + client.breadth()).reduce(f32::max);
@@ -290,13 +295,27 @@ fn over(
         None => Title { name: String::new(), ..title },
     };
     if let Some(end) = taken {
-        let plans = title.state.as_ref().is_some_and(|state| state.mood == Mood::Plans);
-        if !plans || !fits(&title) {
-            return;
+        if fits(&title) {
+            title.at.x = title.at.x.max(end + title.room().w / 2.0);
+        } else {
+            let Some(at) = free_place(&title, home.contour.frame, top, scene) else { return };
+            title.at = at;
         }
-        title.at.x = title.at.x.max(end + title.room().w / 2.0);
     }
     scene.marks.push(Mark::Title(title));
+}
+
+/// A place for a title inside its hull, along the upper or the lower edge, that covers no node.
+fn free_place(title: &Title, hull: Rect, top: f32, scene: &Scene) -> Option<Point> {
+    let (own, nodes) = (title.room(), scene.marks.iter().filter_map(Mark::node_area));
+    let (half, edge) = (pt(own.w / 2.0, own.h / 2.0), own.w / 2.0 + title.size);
+    let rows = [top + half.y, hull.bottom() - half.y];
+    let mut places = rows
+        .into_iter()
+        .flat_map(|y| [hull.centre().x, hull.right() - edge, hull.x + edge].map(|x| pt(x, y)));
+    places.find(|at| {
+        !nodes.clone().any(|node| node.overlaps(&Rect { x: at.x - half.x, y: at.y - half.y, ..own }))
+    })
 }
 
 /// A name for the spare nodes.
@@ -304,7 +323,8 @@ pub(super) fn title_of_spares(facts: &Facts, view: &View, motion: &Motion, scene
     if !is_wide((view.width, view.height)) || view.width < SMALL {
         return;
     }
-    let spares = facts.nodes.iter().filter(|node| node.standing == Standing::Spare);
+    let spares =
+        facts.nodes.iter().filter(|node| node.standing == Standing::Spare && facts.seat(node).is_none());
     let highest = spares.filter_map(|node| motion.at(node.id)).min_by(|a, b| a.0.y.total_cmp(&b.0.y));
     if let Some((first, size)) = highest {
         let at = pt(first.x, first.y - size - motion.seen().word_size * 1.2);

@@ -16,7 +16,7 @@ pub(super) fn lines(facts: &Facts, motion: &Motion, scene: &mut Scene) {
 
 fn link(motion: &Motion, scene: &mut Scene, ends: (NodeId, NodeId), kind: LinkKind, hue: u16) {
     let (Some((a, ra)), Some((b, rb))) = (motion.at(ends.0), motion.at(ends.1)) else { return };
-    let path = Bow::between(a, b, ra, rb, 0.0);
+    let path = Bow::between(a, b, ra, rb, super::ways::clear_bow(a, b, 0.0, &motion.seen().spots));
     scene.marks.push(Mark::Link(Link { ends, path, kind, hue }));
 }
 

@@ -19,6 +19,7 @@ use recraft_telling::glyph::Glyph;
 
 use super::flights::way;
 use super::logs::{room, row};
+use crate::motion::STRIP_CELLS;
 
 /// At most this many messages are drawn. If there are more, the latest ones are drawn.
 const FLIGHTS: usize = 40;
@@ -197,6 +198,7 @@ impl<'a> Stage<'a> {
                 below,
                 brief: state.term.map_or_else(String::new, |term| t!("T{term}", term)),
                 needs_term: false,
+                more: 0,
                 things: Vec::new(),
                 at: spot.at,
                 radius: spot.radius,
@@ -232,7 +234,8 @@ impl<'a> Stage<'a> {
             (_, Some(Role::Leader)) if self.may_be_deposed(state) => Face::Spare,
             (_, None | Some(Role::NotMember)) => Face::Spare,
             (_, Some(Role::Follower | Role::Learner)) => Face::Follower,
-            (_, Some(Role::PreCandidate | Role::Candidate)) => self.votes(node, state),
+            (_, Some(Role::PreCandidate)) => Face::PreCandidate,
+            (_, Some(Role::Candidate)) => self.votes(node, state),
             (_, Some(Role::Leader)) => Face::Leader { crowned: 1.0, term: state.term.map(|term| term.term) },
         }
     }
@@ -273,7 +276,12 @@ impl<'a> Stage<'a> {
                 let others = self.states().filter(|(other, ..)| self.home(*other) == own);
                 let newest = others.filter_map(|(_, state, _)| end(state)).max().unwrap_or(0);
                 let cell = |index, x, w| self.cell(node, state, (index, x, w));
-                Mark::Strip(row(id(node), (spot.at, spot.radius, room), (newest as f32, newest), cell))
+                Mark::Strip(row(
+                    id(node),
+                    (spot.at, spot.radius, room),
+                    (newest as f32, newest, STRIP_CELLS),
+                    cell,
+                ))
             },
         )
     }
@@ -289,7 +297,7 @@ impl<'a> Stage<'a> {
         };
         let ink = if state.up == Some(false) { Ink::Down } else { self.ink(node, term, Tone::Solid) };
         let term = term.map(|term| term.term as u32).filter(|_| look != Look::Missing);
-        Cell { index, x, w, look, ink, term, config: false, boundary: false }
+        Cell { index, x, w, look, ink, term, config: false, boundary: false, sign: None, is_outvoted: false }
     }
 
     /// The messages in flight, and the message of the last event.

@@ -1,5 +1,6 @@
 //! Draws the logs below the nodes, as in the Raft paper: one cell for each entry, with its term.
 
+use recraft_protocol::config::ConfigEntry;
 use recraft_protocol::log::Payload;
 use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_telling::data::written;
@@ -25,6 +26,11 @@ const WIDEST_PITCH: f32 = 0.415;
 const PITCH_ALONE: f32 = 0.52;
 const WIDEST_PITCH_ALONE: f32 = 0.62;
 
+/// If the reader must compare terms, logs up to this length are shown whole, with smaller cells.
+const WHOLE_MAX: Index = 9;
+/// The greatest width of such a log, in radii.
+const WHOLE_WIDTH: f32 = 3.2;
+
 /// Smaller cells have no room for data.
 const LEAST_CELL: f32 = 16.0;
 
@@ -35,12 +41,15 @@ pub(super) fn logs(facts: &Facts, view: &View, motion: &Motion, scene: &mut Scen
     let newest: Vec<(ClusterId, Index)> = facts.clusters.iter().map(|one| newest(facts, one)).collect();
     let places = facts.nodes.iter().filter_map(|node| motion.at(node.id));
     let room = if facts.clusters.len() == 1 { room(&places.collect::<Vec<_>>()) } else { 0.0 };
-    let strips: Vec<Strip> =
-        facts.nodes.iter().filter_map(|node| strip(facts, node, (&newest, room), (motion, scene))).collect();
-    // Changes of the configuration are marked only for the selected node.
+    let strips: Vec<Strip> = facts
+        .nodes
+        .iter()
+        .filter_map(|node| strip(facts, node, (&newest, room), (view, motion, scene)))
+        .collect();
+    // Membership changes are marked only for the selected node.
     let calm = |mut strip: Strip| {
         if view.selection != Some(Target::Node(strip.node)) {
-            strip.cells.iter_mut().for_each(|cell| cell.config = false);
+            strip.cells.iter_mut().for_each(|cell| cell.config = cell.sign.is_some());
         }
         if view.terms {
             strip.things.clear();
@@ -79,28 +88,29 @@ fn strip(
     facts: &Facts,
     node: &NodeFacts,
     (newest, room): (&[(ClusterId, Index)], f32),
-    (motion, scene): (&Motion, &Scene),
+    (view, motion, scene): (&View, &Motion, &Scene),
 ) -> Option<Strip> {
     let (at, radius) = motion.at(node.id)?;
-    let cluster = node.cluster?;
-    if matches!(node.standing, Standing::Spare) || !scene.frame().overlaps(&Rect::square(at, 2.5 * radius)) {
+    let cluster = facts.seat(node)?;
+    if !scene.frame().overlaps(&Rect::square(at, 2.5 * radius)) {
         return None;
     }
     let newest = newest.iter().find(|(id, _)| *id == cluster).map_or(node.log.last().index, |found| found.1);
     let cell = |index, x, w| cell(facts, node, cluster, index, x, w);
-    let strip = row(node.id, (at, radius, room), (motion.log_end(cluster), newest), cell);
-    Some(Strip { things: things(facts, node, &strip), ..strip })
+    let is_whole = (view.asks || view.terms) && newest <= WHOLE_MAX;
+    let cells = if is_whole { newest.max(STRIP_CELLS) } else { STRIP_CELLS };
+    let strip = row(node.id, (at, radius, room), (motion.log_end(cluster), newest, cells), cell);
+    let band = (facts.committed_up_to(cluster), Ink::cluster(facts.hue(cluster), 0, Tone::Solid));
+    Some(Strip { things: things(facts, node, &strip), band: Some(band), ..strip })
 }
 
-/// What the entries write to the keys that clients asked for. A leader shows it always, and other nodes until the entry
-/// is committed. Then the data is in the node.
+/// What the entries write to the keys that clients asked for. All nodes show the same, so that equal logs look equal.
 fn things(facts: &Facts, node: &NodeFacts, strip: &Strip) -> Vec<(u64, CellThing)> {
-    if facts.asked.is_empty() || strip.h < LEAST_CELL || node.standing == Standing::Down {
+    if facts.asked.is_empty() || strip.h < LEAST_CELL {
         return Vec::new();
     }
-    let leads = node.standing == Standing::Leader;
     let thing = |cell: &Cell| {
-        let entry = facts.entry(node, cell.index).filter(|_| leads || cell.look == Look::Open)?;
+        let entry = facts.entry(node, cell.index).filter(|_| cell.term.is_some())?;
         let Payload::Command(command) = &entry.payload else { return None };
         let key = command.operation.key();
         let value = written(&command.operation).filter(|_| facts.asked.contains(&key))?;
@@ -115,12 +125,12 @@ fn things(facts: &Facts, node: &NodeFacts, strip: &Strip) -> Vec<(u64, CellThing
 }
 
 /// The cells below a node, up to index `log_end`. While the row moves, `log_end` is between two indexes. There are
-/// no cells after `newest`. `room` is how wide the row can be. `cell` makes a cell from its index, left edge and
+/// no cells after `newest`, and at most `most` cells. `room` is how wide the row can be. `cell` makes a cell from its index, left edge and
 /// width.
 pub(super) fn row(
     node: NodeId,
     (at, radius, room): (Point, f32, f32),
-    (log_end, newest): (f32, Index),
+    (log_end, newest, most): (f32, Index, u64),
     cell: impl Fn(Index, f32, f32) -> Cell,
 ) -> Strip {
     // Some room stays free between two logs.
@@ -128,13 +138,15 @@ pub(super) fn row(
     let legible =
         if LEGIBLE_PITCH <= WIDEST_PITCH * radius { LEGIBLE_PITCH } else { LEGIBLE_PITCH.min(alone) };
     let pitch = (PITCH * radius).max(legible).max(alone.min(PITCH_ALONE * radius));
-    let width = pitch * log_end.min(STRIP_CELLS as f32);
+    let whole = (STRIP_CELLS as f32 * pitch).max((0.95 * room).min(WHOLE_WIDTH * radius));
+    let pitch = pitch.min(whole / most as f32);
+    let width = pitch * log_end.min(most as f32);
     // A long log has dots before it. Without room beside the row, its first cell gives way, so that neighbours do not touch.
-    let is_tight = room < (STRIP_CELLS + 1) as f32 * pitch;
-    let dots = if is_tight { (log_end - STRIP_CELLS as f32).clamp(0.0, 1.0) * pitch } else { 0.0 };
+    let is_tight = room < (most + 1) as f32 * pitch;
+    let dots = if is_tight { (log_end - most as f32).clamp(0.0, 1.0) * pitch } else { 0.0 };
     let (left, right) = (at.x - width / 2.0 + dots, at.x + width / 2.0);
     let gap = (pitch * 0.07).max(1.0);
-    let first = (log_end - STRIP_CELLS as f32).floor().max(0.0) as u64 + 1;
+    let first = (log_end - most as f32).floor().max(0.0) as u64 + 1;
     let last = newest.min(log_end.ceil() as u64);
     let place = |index: u64| right - (log_end - index as f32 + 1.0) * pitch + gap / 2.0;
     let cells: Vec<Cell> = (first..=last)
@@ -143,7 +155,7 @@ pub(super) fn row(
             (to - from > 0.5).then(|| cell(index, from, to - from))
         })
         .collect();
-    Strip { node, y: at.y + TOP * radius, h: pitch - gap, cells, things: Vec::new() }
+    Strip { node, y: at.y + TOP * radius, h: pitch - gap, cells, things: Vec::new(), band: None }
 }
 
 fn cell(facts: &Facts, node: &NodeFacts, cluster: ClusterId, index: u64, x: f32, w: f32) -> Cell {
@@ -157,10 +169,17 @@ fn cell(facts: &Facts, node: &NodeFacts, cluster: ClusterId, index: u64, x: f32,
         term: None,
         config: false,
         boundary: false,
+        sign: None,
+        is_outvoted: false,
     };
+    // What is left of a former membership does not count.
+    if node.cluster.is_none() {
+        return blank;
+    }
     let compacted = Cell { look: Look::Compacted, ink: if grey { Ink::Down } else { Ink::Muted }, ..blank };
     let before = index <= node.log.base().index;
     let Some(entry) = facts.entry(node, index) else { return if before { compacted } else { blank } };
+    let is_outvoted = facts.is_outvoted(cluster, entry.id);
     let cluster = facts.owner(cluster, entry.id.at.epoch);
     let ink = facts.ink(cluster, entry.id.at.term, Tone::Solid);
     Cell {
@@ -169,6 +188,19 @@ fn cell(facts: &Facts, node: &NodeFacts, cluster: ClusterId, index: u64, x: f32,
         term: Some(entry.id.at.term),
         config: entry.config().is_some(),
         boundary: entry.ends_epoch(),
+        sign: entry.config().and_then(sign),
+        is_outvoted,
         ..blank
+    }
+}
+
+/// The letter for a step of a split or a merge. The legend explains them.
+const fn sign(entry: &ConfigEntry) -> Option<char> {
+    match entry {
+        ConfigEntry::SplitJoint(_) => Some('J'),
+        ConfigEntry::SplitNew(_) | ConfigEntry::MergeNew(_) => Some('N'),
+        ConfigEntry::MergePrepare(_) => Some('P'),
+        ConfigEntry::MergeAbort { .. } => Some('A'),
+        _ => None,
     }
 }

@@ -13,6 +13,7 @@ mod cut;
 mod flights;
 mod headers;
 mod hulls;
+mod joint;
 mod labels;
 mod lines;
 mod logged;
@@ -20,7 +21,9 @@ mod logs;
 mod lost;
 mod nodes;
 mod parting;
+mod remnants;
 mod traces;
+mod ways;
 
 pub(crate) use logged::glyph as glyph_of;
 pub use logged::{Logged, logged};
@@ -62,6 +65,7 @@ pub fn frame_with(
     let mut scene = Scene::new(view, motion.seen().radius);
     let division = cut::Division::of(facts, motion, scene.unit);
     hulls::hulls(facts, view, motion, division.as_ref(), &mut scene);
+    remnants::remnants(facts, motion, &mut scene);
     cut::cut(facts, motion, division.as_ref(), &mut scene);
     lines::lines(facts, motion, &mut scene);
     clients::answers(facts, motion, &mut scene);
@@ -75,6 +79,7 @@ pub fn frame_with(
     headers::key_lines_and_titles(facts, view, motion, &mut scene);
     // In columns, a bridge stands between the titles. In rows, it stands on the key line of the lower cluster.
     bridge::bridges(facts, motion, &mut scene);
+    joint::joints(facts, motion, &mut scene);
     headers::title_of_spares(facts, view, motion, &mut scene);
     broken::broken(facts, motion, &mut scene);
     lost::lost(facts, &mut scene);

@@ -1,6 +1,7 @@
 //! Draws nodes, with the data that they have.
 
 use recraft_protocol::keys::Key;
+use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{ClusterId, NodeSet};
 
 use crate::facts::{Facts, NodeFacts, Standing};
@@ -11,7 +12,7 @@ use crate::scene::{Face, Mark, NodeMark, Scene};
 use crate::thing::Thing;
 use crate::view::{Target, View};
 use recraft_telling::data::Held;
-use recraft_telling::words::lists::missing;
+use recraft_telling::words::lists::{missing, time_in_brief};
 use recraft_words::t;
 
 pub(super) fn nodes(facts: &Facts, view: &View, motion: &Motion, scene: &mut Scene) {
@@ -25,8 +26,7 @@ pub(super) fn nodes(facts: &Facts, view: &View, motion: &Motion, scene: &mut Sce
             continue;
         }
         let can_time_out = matches!(node.standing, Standing::Follower { .. } | Standing::Candidate { .. });
-        let asked = if view.terms && radius < NodeMark::ROOMY { &[] } else { &facts.asked[..] };
-        let held = facts.held(node, asked);
+        let held = facts.held(node, &facts.asked);
         let things: Vec<Thing> =
             held.iter().map(|(key, held)| Thing::held(facts.requests, key, held)).collect();
         // Most nodes of its group are in this cluster.
@@ -39,8 +39,9 @@ pub(super) fn nodes(facts: &Facts, view: &View, motion: &Motion, scene: &mut Sce
             name: node.id.to_string(),
             below,
             brief,
-            needs_term: view.terms,
+            needs_term: view.terms && node.standing != Standing::Spare,
             things,
+            more: facts.held_besides(node, &facts.asked, &held),
             at,
             radius,
             face: face(node, motion),
@@ -62,8 +63,11 @@ pub(super) fn nodes(facts: &Facts, view: &View, motion: &Motion, scene: &mut Sce
 fn term(facts: &Facts, view: &View, node: &NodeFacts) -> (String, String) {
     let term = node.at.term;
     match node.standing {
+        Standing::Spare if facts.seat(node).is_some() => (t!("no data").to_owned(), String::new()),
         Standing::Down | Standing::Spare => Default::default(),
-        _ if view.terms && facts.is_titled() => (node.at.to_string(), String::new()),
+        _ if view.terms && facts.is_titled() => {
+            (t!("epoch {epoch}, term {term}", epoch = node.at.epoch, term), time_in_brief(node.at))
+        }
         _ => (t!("term {term}", term), t!("T{term}", term)),
     }
 }
@@ -104,6 +108,11 @@ fn face(node: &NodeFacts, motion: &Motion) -> Face {
         }
         Standing::Down => Face::Down,
         Standing::Spare => Face::Spare,
+        Standing::Candidate { .. }
+            if matches!(node.node.map(Node::role), Some(Role::PreCandidate { .. })) =>
+        {
+            Face::PreCandidate
+        }
         Standing::Candidate { votes, quorum } => {
             let needed: usize = quorum.0.iter().map(|count| count.need).sum();
             Face::Candidate { given: needed - missing(quorum, votes), needed }

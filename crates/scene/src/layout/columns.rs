@@ -126,7 +126,9 @@ impl Columns {
     /// The places for nodes in rows. A single column is a zigzag. Neighbours are mirrored, so there is room for
     /// a bridge between them.
     fn seats(&self, count: usize, field: Rect, radius: f32, mirrored: bool) -> Vec<Point> {
-        let rows = self.arranged(count, field).1;
+        // In one row, the lines between the outer nodes would pass behind the others.
+        let has_two = field.h >= 2.0 * (self.reach.up + self.reach.down) * radius;
+        let rows = self.arranged(count, field).1.max(if count > 2 && has_two { 2 } else { 1 });
         let (across, down) = (field.w / count.div_ceil(rows).max(1) as f32, field.h / rows as f32);
         let lift = (self.reach.down - self.reach.up) * radius / 2.0;
         let room = (field.w / 2.0 - LOG * radius).max(0.0);

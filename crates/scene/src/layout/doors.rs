@@ -48,7 +48,11 @@ pub(super) fn seats(plan: &Plan, places: &Places) -> Vec<Seat> {
         // A crowd needs a place in the row, too, except below the corner of an oval.
         let below = is_oval && has_free_corners(home, places);
         here.truncate(if is_crowded && !below { (most - 1).max(1) } else { most });
-        here.sort_unstable();
+        let corners =
+            (is_oval && most == 2 && (below || !is_crowded)).then(|| corners(&here, plan, home, places));
+        if corners.is_none() {
+            here.sort_unstable();
+        }
         let count = here.len() + usize::from(is_crowded && !below);
         let slot = row.w / count.max(if is_oval { most } else { 1 }) as f32;
         let room = slot.min(LONG_SPEECH * voice);
@@ -61,7 +65,7 @@ pub(super) fn seats(plan: &Plan, places: &Places) -> Vec<Seat> {
         let spoken = here.iter().enumerate();
         seats.extend(spoken.map(|(place, &client)| {
             let room = if is_oval { room } else { slot };
-            seat(Guest::One(client), left(place), y, room)
+            seat(Guest::One(client), left(corners.map_or(place, |corners| corners[place])), y, room)
         }));
         if is_crowded && below && !here.is_empty() {
             seats.push(seat(Guest::Crowd(group), row.x, y + head.state, 0.6 * room));
@@ -70,6 +74,25 @@ pub(super) fn seats(plan: &Plan, places: &Places) -> Vec<Seat> {
         }
     }
     seats
+}
+
+/// The corners of an oval for its two clients: 0 is left, and 1 is right. A client stands near the node that was chosen for
+/// it, so that no cut is between them. Any other client always prefers the same corner.
+fn corners(clients: &[ClientId], plan: &Plan, home: &Home, places: &Places) -> [usize; 2] {
+    let near = |client: &ClientId| {
+        let (_, node) = plan.named.iter().find(|(own, _)| own == client)?;
+        let aside = places.spot(*node)?.at.x - home.contour.frame.centre().x;
+        (aside.abs() > 1.0).then_some(usize::from(aside > 0.0))
+    };
+    let usual = |client: &ClientId| usize::from(client.0.is_multiple_of(2));
+    let of_second =
+        |wish: &dyn Fn(&ClientId) -> Option<usize>| clients.get(1).and_then(wish).map(|it| 1 - it);
+    let first = clients.first().and_then(near).or_else(|| of_second(&near));
+    let first = first
+        .or_else(|| of_second(&|client| Some(usual(client))))
+        .or(clients.first().map(usual))
+        .unwrap_or(0);
+    [first, 1 - first]
 }
 
 /// Whether there is room for clients beside the top of an oval.

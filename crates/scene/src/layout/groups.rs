@@ -9,7 +9,7 @@ use recraft_protocol::config::{Configuration, SplitPlan, Stage, SubCluster};
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 
-use crate::facts::{ClusterFacts, Facts, NodeFacts, Standing};
+use crate::facts::{ClusterFacts, Facts, NodeFacts};
 use crate::geometry::Point;
 
 use super::ring::even;
@@ -60,7 +60,7 @@ impl NodeGroup {
 /// The cluster with which a node is drawn: the one to which it moves next. Clusters that merge stay separate
 /// until most of their nodes have left them.
 pub(crate) fn home(facts: &Facts, node: &NodeFacts) -> Option<ClusterId> {
-    let own = node.cluster?;
+    let own = facts.seat(node)?;
     let came_from = |parent: &&ClusterId| node.disk.passed.contains_key(*parent);
     let first = match facts.lineage.get(own).filter(|record| !has_joined(facts, record)) {
         Some(record) => *record.parents.iter().find(came_from).or(record.parents.first())?,
@@ -90,7 +90,7 @@ fn has_joined(facts: &Facts, record: &ClusterRecord) -> bool {
 /// cluster long enough.
 pub(crate) fn groups(facts: &Facts, parted: bool) -> Vec<NodeGroup> {
     let mut all: Vec<(ClusterId, NodeSet)> = Vec::new();
-    for node in facts.nodes.iter().filter(|node| !matches!(node.standing, Standing::Spare)) {
+    for node in &facts.nodes {
         let Some(home) = home(facts, node) else { continue };
         match all.iter_mut().find(|(cluster, _)| *cluster == home) {
             Some((_, nodes)) => _ = nodes.insert(node.id),

@@ -6,18 +6,20 @@
 //! in the order of their keys ([`columns`]). Above them is a line that shows who owns which keys, and the clients that
 //! ask for them ([`doors`]). Its room is there from the start, so that nothing moves when the first client comes.
 //!
-//! The same structure always has the same places. Nothing moves because of a new leader or a message.
+//! The same structure always has the same places. Only a partition can make nodes change their seats ([`sides`]).
+//! Nothing moves because of a new leader or a message.
 
 mod columns;
 mod doors;
 mod groups;
 mod pack;
 mod ring;
+mod sides;
 
 use std::cmp::Reverse;
 
 use recraft_protocol::keys::KeyRanges;
-use recraft_protocol::types::{ClientId, ClusterId, NodeId};
+use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 
 use crate::contour::Contour;
 use crate::facts::Facts;
@@ -157,6 +159,9 @@ pub(crate) const SMALL: f32 = 500.0;
 /// A stage that is lower than this has a lower key line.
 const LOW: f32 = 450.0;
 
+/// The height of a line that names a rule which is off.
+pub(crate) const NOTE: f32 = 22.0;
+
 /// From this height on, a narrow stage has two groups above each other.
 const STACKS: f32 = 300.0;
 
@@ -185,8 +190,8 @@ impl Scale {
         };
         // Columns fill the stage, so they leave only the room that is needed.
         match (columns, width < SMALL) {
-            (true, true) => Self { spare: sizes.spare.min(56.0), margin: 4.0, ..sizes },
-            (true, false) => Self { margin: 6.0, ..sizes },
+            (true, true) => Self { spare: sizes.spare.min(56.0), margin: 6.0, ..sizes },
+            (true, false) => Self { margin: 14.0, ..sizes },
             (false, _) => sizes,
         }
     }
@@ -227,6 +232,12 @@ pub struct Plan {
     clients: Vec<(ClientId, usize)>,
     /// Those of them that have no answer yet.
     waiting: Vec<ClientId>,
+    /// Those of them for which the user has chosen a node.
+    named: Vec<(ClientId, NodeId)>,
+    /// The sides of a partition, if there are two with several nodes. A single node gets a ring instead of a line.
+    sides: Option<[NodeSet; 2]>,
+    /// The number of lines at the bottom that name rules which are off or changed.
+    notes: usize,
     /// Whether there are clients that send requests all the time.
     loaded: bool,
     /// Whether there is room for the key line and for clients.
@@ -265,14 +276,19 @@ pub(crate) fn plan(facts: &Facts, captions: bool, parted: bool) -> Plan {
     let clients = requests.into_iter().map(|(client, request)| (client, door(request.operation.key())));
     let (clients, loaded) = (clients.collect(), facts.clients.iter().any(|client| client.under_load));
     let titled = facts.is_titled() || groups.len() > 1;
-    Plan { groups, spares, clients, waiting, loaded, headed: true, titled, captions }
+    let named = facts.requests.iter().filter_map(|(client, request)| Some((client, request.to?))).collect();
+    let mut sides = facts.sides(&groups.iter().flat_map(NodeGroup::nodes).collect());
+    sides.retain(|side| side.len() > 1);
+    let (sides, notes) = (sides.try_into().ok(), facts.notes);
+    Plan { groups, spares, clients, waiting, named, sides, notes, loaded, headed: true, titled, captions }
 }
 
 /// The places of everything on a stage.
 pub(crate) fn place(plan: &Plan, view: &View) -> Places {
     let (spares, size) = (&plan.spares, (view.width, view.height));
     let scale = Scale::of(size, plan);
-    let (area, beside) = areas(size, view.covered, &scale, !spares.is_empty());
+    let (mut area, beside) = areas(size, view.covered, &scale, !spares.is_empty());
+    area.h = area.h.min(size.1 - NOTE * plan.notes as f32 - area.y);
     let count = plan.groups.iter().map(NodeGroup::len).sum::<usize>();
     let crowded = count > CROWD;
     let most = if count > 6 { 0.8 * scale.ring } else { scale.ring };
@@ -298,7 +314,12 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
         let columns = Columns { stacks, area, gap, head: head.total(), foot: below, margin, most, reach };
         whole(columns.places(&plan.groups))
     };
+    if let Some(sides) = &plan.sides {
+        sides::sort(&mut places.spots, &plan.groups, sides);
+    }
+    let length = if beside.h > beside.w { beside.h - 3.2 * scale.word } else { beside.w };
     let spare_radius = (0.62 * places.radius).max(11.0).min(beside.w.min(beside.h) * 0.4);
+    let spare_radius = spare_radius.min((length / (2.2 * spares.len() as f32)).max(6.0));
     for (number, &node) in spares.iter().enumerate() {
         let at = along(beside, number, spares.len(), spare_radius * 2.6, scale.word * 1.6);
         places.spots.push(Spot { node, at, radius: spare_radius });

@@ -1,9 +1,12 @@
 //! Draws the hulls of clusters, and the seams of clusters that will split.
 
+use crate::geometry::Rect;
+use crate::layout::LEAST_LETTERS;
 use crate::palette::{Ink, Tone};
-use crate::scene::{Hull, Mark, Seam, Spot, SpotShape};
+use crate::scene::{BOLD, Hull, Mark, Remnant, Seam, Spot, SpotShape};
+use crate::text::width;
 
-use super::{Brush, Stroke};
+use super::{Brush, Face, Stroke};
 
 /// Draws all hulls: first their lines, then their backgrounds. So clusters that merge have one common line
 /// around them.
@@ -43,6 +46,25 @@ fn edge(hull: &Hull, line: f32, brush: &mut dyn Brush) {
     }
     let stroke = Stroke::new(ink, 2.0 * line);
     brush.stroke(if hull.gathering { stroke.dashed(6.0 * line, 6.0 * line) } else { stroke });
+}
+
+/// A piece of another cluster, with a gap around it.
+pub(super) fn remnant(remnant: &Remnant, brush: &mut dyn Brush) {
+    let Remnant { frame, hue, text_at, .. } = *remnant;
+    let (line, tint) = (Ink::cluster(hue, 4, Tone::Line), Ink::cluster(hue, 2, Tone::Tint));
+    brush.plate(frame, 0.2 * frame.w, tint, 1.0);
+    brush.stroke(Stroke::new(Ink::Stage, 8.0));
+    brush.stroke(Stroke::new(line, 2.0));
+    if !remnant.text.is_empty() {
+        let wide = BOLD * width(&remnant.text, LEAST_LETTERS) + 8.0;
+        brush.plate(
+            Rect::new(text_at.x - wide / 2.0, text_at.y - 8.0, wide, 16.0),
+            8.0,
+            Ink::cluster(hue, 0, Tone::Solid),
+            1.0,
+        );
+        brush.text(&remnant.text, text_at, Face::middle(Ink::OnSolid, LEAST_LETTERS).bold());
+    }
 }
 
 /// The seam of a split. It is dashed while the split is proposed, and solid when it is committed.

@@ -1,5 +1,5 @@
-//! Draws logs. Committed entries are filled, others have only an outline. Each cell contains the term of its
-//! entry.
+//! Draws logs. A band is behind the committed entries. A cell is filled if its node knows that the entry is committed.
+//! Each cell contains the term of its entry.
 
 use crate::geometry::{Point, Rect, pt};
 use crate::layout::LEAST_LETTERS;
@@ -21,6 +21,7 @@ pub(super) fn strip(strip: &Strip, brush: &mut dyn Brush) {
     let body = |cell: &Cell| Rect::new(cell.x, strip.y, cell.w, strip.h);
     let line = (strip.h * 0.075).max(1.5);
     let corner = 0.12 * strip.h;
+    band(strip, brush);
     // Draw cells with the same look and colour together.
     let mut rest = cells.as_slice();
     while let Some(first) = rest.first() {
@@ -51,20 +52,52 @@ pub(super) fn strip(strip: &Strip, brush: &mut dyn Brush) {
             Look::Missing => brush.stroke(Stroke::new(first.ink, 1.0).alpha(0.85).dashed(1.5, 3.0)),
         }
     }
+    hatching(strip, brush);
     terms(strip, brush);
     marks(strip, brush);
     more_before(strip, brush);
 }
 
-/// Dots before the first cell, if the log has earlier entries. There is no room for them beside small logs.
+fn band(strip: &Strip, brush: &mut dyn Brush) {
+    let Some((committed, ink)) = strip.band else { return };
+    let last = strip.cells.iter().rfind(|cell| cell.index <= committed);
+    let (Some(first), Some(last)) = (strip.cells.first(), last) else { return };
+    let (aside, beyond) = (0.04 * strip.h, (0.2 * strip.h).max(3.0));
+    let wide = last.x + last.w - first.x + 2.0 * aside;
+    brush.plate(Rect::new(first.x - aside, strip.y - beyond, wide, strip.h + 2.0 * beyond), 0.0, ink, 0.4);
+}
+
+fn hatching(strip: &Strip, brush: &mut dyn Brush) {
+    for cell in strip.cells.iter().filter(|cell| cell.is_outvoted) {
+        let at = |x: f32, y: f32| pt(cell.x + x * cell.w, strip.y + y * strip.h);
+        brush.begin();
+        for share in [0.33, 0.67] {
+            brush.line(at(0.0, share), at(share, 0.0));
+            brush.line(at(share, 1.0), at(1.0, share));
+        }
+        brush.line(at(0.0, 1.0), at(1.0, 0.0));
+        brush.stroke(Stroke::new(Ink::Down, (0.07 * strip.h).max(1.0)).alpha(0.7));
+    }
+}
+
+/// The number of earlier entries before the first cell, or dots if they are many. There is no room for them beside small logs.
 fn more_before(strip: &Strip, brush: &mut dyn Brush) {
-    if strip.h < LEAST_LETTERS {
+    if strip.h < LEAST_CELL {
         return;
     }
     let Some(first) = strip.cells.first().filter(|cell| cell.index > 1) else { return };
     let size = (0.68 * strip.h).max(LEAST_LETTERS);
+    let (text, size) = if first.index <= 10 {
+        (format!("+{}", first.index - 1), (0.5 * strip.h).max(LEAST_LETTERS))
+    } else {
+        ("…".to_owned(), size)
+    };
     // In the font of the terms: a change of font takes longer than the text.
-    brush.text("…", pt(first.x - 0.7 * size, strip.y + strip.h / 2.0), Face::middle(Ink::Muted, size).bold());
+    brush.text(
+        &text,
+        pt(first.x - 0.8 * size, strip.y + strip.h / 2.0),
+        Face::middle(Ink::Muted, size).bold(),
+    );
 }
 
 /// The terms, in cells that are large enough for readable text.
@@ -75,13 +108,16 @@ fn terms(strip: &Strip, brush: &mut dyn Brush) {
     for cell in &strip.cells {
         let Some(term) = cell.term.filter(|_| cell.w > 0.7 * strip.h) else { continue };
         let middle = pt(cell.x + cell.w / 2.0, strip.y + strip.h / 2.0);
-        if let Some((_, own)) = strip.things.iter().find(|(index, _)| *index == cell.index) {
-            let size = if own.thing.fruit.is_some() { 0.8 } else { 0.95 } * strip.h;
+        let own = strip.things.iter().find(|(index, _)| *index == cell.index).map(|(_, own)| own);
+        if let Some(own) = own.filter(|own| own.thing.fruit.is_some()) {
+            let size = 0.8 * strip.h;
             let alpha = if own.is_foreign { 0.6 } else { 1.0 };
             thing(&own.thing.initial(), Place { alpha, ..Place::new(middle, size, 0.9 * cell.w) }, brush);
             continue;
         }
-        let text = term.to_string();
+        // A label would cover the cell, so that a filled one would look hollow.
+        let letter = cell.sign.or_else(|| own?.thing.value.chars().next());
+        let text = letter.map_or_else(|| term.to_string(), String::from);
         let size = (0.68 * strip.h).max(LEAST_LETTERS.min(strip.h)).min((cell.w - 2.0) / width(&text, 1.0));
         let ink = if cell.look == Look::Committed { Ink::OnSolid } else { Ink::Text };
         brush.text(&text, middle, Face::middle(ink, size).bold());
@@ -91,7 +127,7 @@ fn terms(strip: &Strip, brush: &mut dyn Brush) {
 /// Diamonds on configuration entries, and bars after epoch boundaries.
 fn marks(strip: &Strip, brush: &mut dyn Brush) {
     for cell in strip.cells.iter().filter(|cell| cell.config && cell.w > strip.h * 0.7) {
-        let at = pt(cell.x + cell.w / 2.0, strip.y + strip.h);
+        let at = pt(cell.x + cell.w / 2.0, strip.y + 1.08 * strip.h);
         brush.begin();
         brush.polygon(&diamond(at, strip.h * 0.24));
         brush.fill(Ink::OnSolid, 1.0);

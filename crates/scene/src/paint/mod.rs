@@ -249,6 +249,8 @@ fn draw(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {
     for marks in marks.chunk_by(is_group) {
         match &marks[0] {
             Mark::Hull(_) => hulls::hulls(marks, scene.unit, brush),
+            Mark::Remnant(remnant) => hulls::remnant(remnant, brush),
+            Mark::Joint(joint) => headers::joint(joint, brush),
             Mark::Seam(seam) => hulls::seam(seam, scene.unit, brush),
             Mark::Cut(cut) => lines::cut(cut, brush),
             Mark::Link(link) => lines::link(link, scene.unit, brush),

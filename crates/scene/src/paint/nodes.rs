@@ -80,6 +80,12 @@ fn node(node: &NodeMark, brush: &mut dyn Brush) {
             crown(pt(at.x, at.y - r * (0.84 + 0.5 * (1.0 - crowned))), r * 0.46, term, node.idle, brush);
             letters(node, Ink::OnSolid, brush);
         }
+        Face::PreCandidate => {
+            brush.disc(at, r, Ink::OnSolid, 1.0);
+            let pen = (0.05 * r).max(1.5);
+            brush.ring(at, r - pen, Stroke::new(line(node), pen).dashed(0.4 * r, 0.228 * r));
+            letters(node, name_ink(node), brush);
+        }
         Face::Candidate { given, needed } => {
             brush.disc(at, r, Ink::OnSolid, 1.0);
             votes(node, (given, needed), brush);
@@ -182,6 +188,7 @@ fn last_line(node: &NodeMark) -> [String; 2] {
         (Face::Candidate { given, needed }, _) if needed > 0 && !node.needs_term => {
             [t!("{given} of {needed}", given, needed), format!("{given}/{needed}")]
         }
+        (Face::PreCandidate, _) if !node.needs_term => only(t!("pre-vote")),
         (_, [thing]) if node.below.is_empty() => match thing.presence {
             Presence::Gone => only(t!("none")),
             Presence::Kept | Presence::Open if !thing.is_written() => only(&thing.value),
@@ -211,6 +218,8 @@ fn letters(node: &NodeMark, ink: Ink, brush: &mut dyn Brush) {
         (false, _) => (0.56, 0.2, (r >= 2.0 * LEAST_LETTERS).then_some((0.33, 0.3))),
     };
     let last = last.and_then(|(down, size)| Some((down * r, fitting_line(node, down * r, size * r)?)));
+    let on_rim = on_rim(node, last.as_ref().map(|(_, (text, _))| text.as_str()));
+    let last = last.filter(|_| on_rim.is_none());
     let (text, size) = name(node, name_size * r);
     if width(&text, size) <= 2.0 * r {
         let up = if has_data || last.is_some() { up * r } else { 0.0 };
@@ -224,6 +233,28 @@ fn letters(node: &NodeMark, ink: Ink, brush: &mut dyn Brush) {
         let bold = matches!(node.face, Face::Candidate { needed: 1.., .. });
         brush.text(&text, pt(at.x, at.y + down), Lettering { bold, ..face });
     }
+    if let Some(text) = on_rim {
+        tag(&text, pt(at.x, at.y + r - 0.3 * LEAST_LETTERS), line(node), brush);
+    }
+    if has_data && node.more > 0 {
+        tag(&format!("+{}", node.more), at.plus(pt(0.78, -0.55).times(r)), line(node), brush);
+    }
+}
+
+/// The text for the lower rim of a node, if there is more room for it than `inside`.
+fn on_rim(node: &NodeMark, inside: Option<&str>) -> Option<String> {
+    let is_needed = node.needs_term || (node.things.is_empty() && node.radius >= 2.0 * LEAST_LETTERS);
+    let fits = |text: &String| !text.is_empty() && width(text, LEAST_LETTERS) + 6.0 <= 2.4 * node.radius;
+    let longest = last_line(node).into_iter().find(fits);
+    longest.filter(|text| is_needed && inside != Some(text))
+}
+
+/// A short text on a background of its own.
+fn tag(text: &str, at: Point, line: Ink, brush: &mut dyn Brush) {
+    let (w, h) = (width(text, LEAST_LETTERS) + 6.0, 1.15 * LEAST_LETTERS);
+    brush.plate(Rect::new(at.x - w / 2.0, at.y - h / 2.0, w, h), 5.0, Ink::OnSolid, 1.0);
+    brush.stroke(Stroke::new(line, 1.0));
+    brush.text(text, at, Lettering::middle(Ink::Text, LEAST_LETTERS));
 }
 
 impl NodeMark {

@@ -6,7 +6,8 @@ use crate::geometry::Rect;
 use crate::view::{Target, View};
 
 use super::{
-    Bridge, ClientMark, FlightMark, Hull, Keys, Link, Mark, NodeMark, Scene, Seam, Speck, Strip, Title, Words,
+    Bridge, ClientMark, FlightMark, Hull, JointMark, Keys, Link, Mark, NodeMark, Remnant, Scene, Seam, Speck,
+    Strip, Title, Words,
 };
 
 impl Scene {
@@ -35,6 +36,14 @@ impl Scene {
 
     pub fn hulls(&self) -> impl Iterator<Item = &Hull> {
         self.marks.iter().filter_map(|mark| if let Mark::Hull(hull) = mark { Some(hull) } else { None })
+    }
+
+    pub fn remnants(&self) -> impl Iterator<Item = &Remnant> {
+        self.marks.iter().filter_map(|mark| if let Mark::Remnant(it) = mark { Some(it) } else { None })
+    }
+
+    pub fn joints(&self) -> impl Iterator<Item = &JointMark> {
+        self.marks.iter().filter_map(|mark| if let Mark::Joint(joint) = mark { Some(joint) } else { None })
     }
 
     pub fn seams(&self) -> impl Iterator<Item = &Seam> {

@@ -34,8 +34,9 @@ impl Scene {
         };
         let spots = targets.iter().filter(stands_out).filter_map(|&target| self.spot(target));
         let spots: Vec<Mark> = spots.map(Mark::Spot).collect();
-        let below =
-            |mark: &Mark| matches!(mark, Mark::Hull(_) | Mark::Seam(_) | Mark::Cut(_) | Mark::Link(_));
+        let below = |mark: &Mark| {
+            matches!(mark, Mark::Hull(_) | Mark::Remnant(_) | Mark::Seam(_) | Mark::Cut(_) | Mark::Link(_))
+        };
         let place = self.marks.iter().position(|mark| !below(mark)).unwrap_or(self.marks.len());
         self.marks.splice(place..place, spots);
     }
@@ -63,7 +64,7 @@ impl Scene {
     /// visible.
     pub fn hush(&mut self) {
         self.marks.retain_mut(|mark| match mark {
-            Mark::Pips(_) => false,
+            Mark::Pips(_) | Mark::Joint(_) => false,
             // Bold texts are names. Other texts about a cluster say what it waits for.
             Mark::Words(words) => words.about.is_none() || words.bold,
             Mark::Title(title) => {

@@ -6,7 +6,7 @@ use crate::geometry::{Point, Rect, pt};
 use crate::layout::LEAST_LETTERS;
 use crate::text::{clip, width};
 
-use super::{Align, FlightMark, Keys, Mark, Pips, State, Title, Words};
+use super::{Align, FlightMark, JointMark, Keys, Mark, Pips, State, Title, Words};
 
 impl Mark {
     /// The area of a node with its crown, or of a log.
@@ -152,6 +152,18 @@ impl State {
     pub(crate) fn width(&self, size: f32) -> f32 {
         let votes = self.votes.map_or(0.0, |(_, of)| of as f32 * Self::PITCH * size + Self::GAP * size);
         votes + BOLD * width(&self.text, size)
+    }
+}
+
+impl JointMark {
+    /// The width of the word between the sides, with the room around it.
+    pub(crate) fn and_width(&self) -> f32 {
+        BOLD * width(&self.and, self.size) + 1.2 * self.size
+    }
+
+    /// The width of the lower line.
+    pub(crate) fn row_width(&self) -> f32 {
+        self.sides.iter().map(|side| side.width(self.size)).sum::<f32>() + self.and_width()
     }
 }
 

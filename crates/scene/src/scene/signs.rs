@@ -23,6 +23,8 @@ fn add(signs: &mut SmallSet<Sign>, mark: &Mark) {
             signs.extend(hull.sealed.then_some(Sign::Sealed));
             signs.extend(hull.selected.then_some(Sign::Selected));
         }
+        Mark::Remnant(_) => _ = signs.insert(Sign::Remnant),
+        Mark::Joint(_) => _ = signs.insert(Sign::Joint),
         Mark::Seam(_) => _ = signs.insert(Sign::Proposed),
         Mark::Cut(_) => _ = signs.insert(Sign::Cut),
         Mark::Link(link) => {
@@ -66,6 +68,8 @@ fn add_log(signs: &mut SmallSet<Sign>, strip: &Strip) {
             Look::Open => Sign::Uncommitted,
             Look::Missing => Sign::Missing,
         });
+        signs.extend(strip.band.filter(|(last, _)| cell.index <= *last).map(|_| Sign::Band));
+        signs.extend(cell.is_outvoted.then_some(Sign::Outvoted));
         signs.extend(cell.config.then_some(Sign::ConfigCell));
         signs.extend(cell.boundary.then_some(Sign::Boundary));
     }
@@ -76,6 +80,7 @@ fn add_node(signs: &mut SmallSet<Sign>, node: &NodeMark) {
         Face::Follower => Sign::Follower,
         Face::Leader { .. } => Sign::Leader,
         Face::Candidate { .. } => Sign::Candidate,
+        Face::PreCandidate => Sign::PreCandidate,
         Face::Down => Sign::Down,
         Face::Spare => Sign::Spare,
     });

@@ -11,3 +11,5 @@ mod places;
 mod signs;
 mod stage;
 mod stages;
+mod steps;
+mod truth;

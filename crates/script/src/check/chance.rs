@@ -37,7 +37,7 @@ fn account_of(node: NodeId, chance: Option<Chance>) -> String {
 }
 
 /// The node whose log a scenario names, and the id of the entry.
-fn the_entry(world: &World, names: Scope<'_>, entry: &EntryOf) -> Result<(NodeId, LogId), String> {
+pub(super) fn the_entry(world: &World, names: Scope<'_>, entry: &EntryOf) -> Result<(NodeId, LogId), String> {
     let id = the_node(world, names, &entry.node)?;
     let log = world.server(id).ok_or_else(|| t!("there is no {id}", id))?.node_or_disk().log();
     let index = entry.index.unwrap_or(log.last().index);
@@ -61,7 +61,7 @@ pub(crate) fn account(
     account_for(world, Scope { it, ..Scope::of(names) }, condition)
 }
 
-fn account_for(world: &World, names: Scope<'_>, condition: &Condition) -> Option<String> {
+pub(super) fn account_for(world: &World, names: Scope<'_>, condition: &Condition) -> Option<String> {
     match condition {
         Condition::Not(condition) => account_for(world, names, condition),
         Condition::All(parts) | Condition::Any(parts) => {

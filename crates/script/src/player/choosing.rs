@@ -5,7 +5,7 @@ use recraft_sim::server::Server;
 use recraft_telling::words::lists::all_of;
 use recraft_words::t;
 
-use crate::check::{account, check_of, nodes, nodes_of};
+use crate::check::{account, check_of, nodes, nodes_of, reasons};
 use crate::model::{Choice, Condition, Pick, Question, RIGHT, WRONG};
 
 use super::Player;
@@ -174,6 +174,32 @@ impl Player<'_> {
                 .and_then(|when| account(&self.world, &self.names, *about, when))
                 .unwrap_or_default()
         };
-        Ok(Answer { text, whys: choices().map(why).collect() })
+        let is_template = self.scenario.after.is_some() && self.scenario.task.is_none();
+        let whys = if is_template { self.whys_of_template(asked) } else { choices().map(why).collect() };
+        Ok(Answer { text, whys })
+    }
+
+    /// Why each choice of a practice question is right or wrong. “None of them” is explained by all other choices.
+    fn whys_of_template(&self, asked: &Asked) -> Vec<String> {
+        let choices = || asked.question.choices.iter().zip(&asked.about);
+        let own = |(choice, about): (&Choice, &Option<NodeId>)| {
+            choice
+                .when
+                .as_ref()
+                .map(|when| reasons(&self.world, &self.names, *about, when))
+                .unwrap_or_default()
+        };
+        let why = |(choice, about): (&Choice, &Option<NodeId>)| {
+            let is_rest = choice.when == Some(Condition::Otherwise);
+            let all = if is_rest { choices().flat_map(own).collect() } else { own((choice, about)) };
+            let is_first = |(place, reason): &(usize, &String)| !all[..*place].contains(reason);
+            all.iter()
+                .enumerate()
+                .filter(is_first)
+                .map(|(_, reason)| reason.as_str())
+                .collect::<Vec<_>>()
+                .join(" ")
+        };
+        choices().map(why).collect()
     }
 }

@@ -236,8 +236,7 @@ impl World {
     fn duplicate_flight(&mut self, id: FlightId) -> Result<(), CommandError> {
         let flight = &self.flights.unsettled(id).ok_or(CommandError::UnknownFlight(id))?.flight;
         let (from, to, cargo) = (flight.from, flight.to, flight.cargo.clone());
-        self.dispatch(from, to, cargo);
-        self.statistics.messages_duplicated += 1;
+        self.send_copy(from, to, &cargo);
         Ok(())
     }
 }

@@ -18,6 +18,7 @@ mod hold;
 mod manager;
 mod notes;
 mod pause;
+mod right_step;
 mod traffic;
 
 use std::sync::Arc;
@@ -27,6 +28,7 @@ use recraft_checks::lineage::Lineage;
 use recraft_checks::shared_vec::SharedVec;
 use recraft_protocol::config::Configuration;
 use recraft_protocol::io::{Input, Output};
+use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::node::Node;
 use recraft_protocol::rules::NoAnswer;
 use recraft_protocol::settings::Settings;
@@ -38,7 +40,7 @@ use crate::ballot::Ballots;
 use crate::baseline::Manager;
 use crate::client::{Client, ClientView, Directory, Proposed};
 use crate::command::Command;
-use crate::event::{Event, What};
+use crate::event::{Event, RunRules, What};
 use crate::flight::{Endpoint, Fate, Flight, FlightId};
 use crate::network::{Flights, Network};
 use crate::queue::{Happening, Queue};
@@ -440,15 +442,21 @@ impl World {
     }
 
     fn record(&mut self, what: impl FnOnce() -> What) {
-        self.record_decision(false, what);
+        self.record_decision((false, None), what);
     }
 
-    fn record_decision(&mut self, is_overruled: bool, what: impl FnOnce() -> What) {
+    fn record_decision(
+        &mut self,
+        (is_overruled, mistake): (bool, Option<Mistake>),
+        what: impl FnOnce() -> What,
+    ) {
         self.last_seq += 1;
         if !self.recording {
             return;
         }
-        self.events.push(Event { seq: self.last_seq, at_us: self.now_us, what: what(), is_overruled });
+        let rules =
+            RunRules { off: self.settings.mistakes, are_changed: self.rules.is_some(), acted: mistake };
+        self.events.push(Event { seq: self.last_seq, at_us: self.now_us, what: what(), is_overruled, rules });
         self.events.drop_front(EVENTS_KEPT);
     }
 }

@@ -2,6 +2,7 @@
 
 use recraft_checks::{NodeView, Violation};
 use recraft_protocol::io::{Input, Output, Timer};
+use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::node::Node;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::rules::Rule;
@@ -17,11 +18,13 @@ use crate::setup::LONGEST_US;
 use crate::traffic::{End, Moment};
 use crate::world::World;
 use crate::world::hold::is_between_nodes;
+use crate::world::right_step::RightStep;
 
 impl World {
     /// Starts a new node, or a node that was down.
     pub(super) fn start(&mut self, node: NodeId, restarted: bool) {
-        self.run_node(node, |server, _, out| server.start(restarted, out));
+        let right = self.without_mistakes(node, &|right, out| right.start(restarted, out));
+        self.run_node(node, &right, |server, _, out| server.start(restarted, out));
     }
 
     /// Gives a node an input, if it is up. If its process is paused, the input waits.
@@ -29,10 +32,16 @@ impl World {
         if let Some(waiting) = self.paused.get_mut(&node) {
             return waiting.push(input);
         }
-        self.run_node(node, |server, _, out| server.handle(input, out));
+        let right = self.without_mistakes(node, &|right, out| right.handle(input.clone(), out));
+        self.run_node(node, &right, |server, _, out| server.handle(input, out));
     }
 
-    fn run_node(&mut self, id: NodeId, run: impl FnOnce(&mut Node, &Flights, &mut Output)) {
+    fn run_node(
+        &mut self,
+        id: NodeId,
+        right: &[RightStep],
+        run: impl FnOnce(&mut Node, &Flights, &mut Output),
+    ) {
         let Some(server) = self.servers.get_mut(&id).filter(|server| server.is_up()) else { return };
         let cluster = server.node.cluster();
         let mut out = self.out.take().unwrap_or_default();
@@ -42,7 +51,8 @@ impl World {
         self.applied += server.node.applied().saturating_sub(applied);
         // Most steps are heartbeats and their answers, which leave nothing to check or to record.
         if !out.observations.is_empty() || (self.checking && !self.checker.has_seen(&server.node)) {
-            self.look_at(id, cluster, &mut out.observations, &out.overruled);
+            let acted = right.iter().find_map(|right| right.first_difference(&server.node, &out));
+            self.look_at(id, cluster, &mut out.observations, (&out.overruled, acted));
         }
         self.pass_on(id, &mut out);
         self.out = Some(out);
@@ -73,7 +83,7 @@ impl World {
         id: NodeId,
         mut cluster: Option<ClusterId>,
         observations: &mut Vec<Observation>,
-        overruled: &[Rule],
+        (overruled, acted): (&[Rule], Option<(usize, Mistake)>),
     ) {
         for observation in &*observations {
             self.note(id, &mut cluster, observation);
@@ -88,9 +98,13 @@ impl World {
             self.last_seq += observations.len() as u64;
             observations.clear();
         }
-        for observation in observations.drain(..) {
-            let is_overruled = Rule::behind(&observation).is_some_and(|rule| overruled.contains(&rule));
-            self.record_decision(is_overruled, || What::Observed { node: id, observation });
+        for (place, observation) in observations.drain(..).enumerate() {
+            let is_behind = |rule: &Rule| {
+                Rule::behind(&observation).is_some_and(|it| it.outside_split() == rule.outside_split())
+            };
+            let is_overruled = overruled.iter().any(is_behind);
+            let mistake = acted.filter(|(at, _)| *at == place).map(|(_, mistake)| mistake);
+            self.record_decision((is_overruled, mistake), || What::Observed { node: id, observation });
         }
         for violation in violations {
             self.record(|| What::Violated { violation });
@@ -162,9 +176,12 @@ impl World {
     }
 
     #[cold]
-    fn send_copy(&mut self, from: Endpoint, to: Endpoint, cargo: &Cargo) {
+    pub(super) fn send_copy(&mut self, from: Endpoint, to: Endpoint, cargo: &Cargo) {
         self.statistics.messages_duplicated += 1;
         self.dispatch(from, to, cargo.clone());
+        if let Some(copy) = self.flights.unsettled(FlightId(self.flights.sent())) {
+            copy.flight.is_copy = true;
+        }
     }
 
     /// Sends a message without a duplicate. It is inlined, so that the large cargo is written straight to its place.
@@ -240,7 +257,12 @@ impl World {
             self.counted.note_arrival(node, message);
             if !self.paused.contains_key(&node) {
                 // This is nearly every step. A message is large, so the node reads it where it is.
-                self.run_node(node, |node, flights, out| {
+                let right = self.without_mistakes(node, &|right, out| {
+                    if let Some(Flight { cargo: Cargo::Message(message), .. }) = self.flights.get(id) {
+                        right.receive(message, out);
+                    }
+                });
+                self.run_node(node, &right, |node, flights, out| {
                     if let Some(Flight { cargo: Cargo::Message(message), .. }) = flights.get(id) {
                         node.receive(message, out);
                     }

@@ -38,7 +38,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation) -> Sentence {
         O::Joined { cluster, last, from } => Sentence::minor(
             Kind::Config,
             nodes([node, *from]),
-            t!("{node} joins {cluster} with {from}'s snapshot up to entry {index}", node, cluster, from, index = last.index),
+            t!("{node} takes over the state of {cluster} from {from}, up to entry {index}", node, cluster, from, index = last.index),
         )
         .of(*cluster),
         O::BecameSpare { left } => {

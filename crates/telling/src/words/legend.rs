@@ -14,6 +14,8 @@ pub enum Mark {
     Leader,
     /// The ring of votes around a candidate.
     Candidate,
+    /// A node that asks whether it could win an election.
+    PreCandidate,
     Down,
     /// A node whose process is paused.
     Paused,
@@ -24,9 +26,13 @@ pub enum Mark {
     Badge,
     /// What a node has of a key.
     Data,
-    /// The log cell of a committed entry.
+    /// The band behind the cells of committed entries.
+    Band,
+    /// The log cell of an entry that the node knows to be committed.
     Committed,
-    /// The log cell of an entry that is not committed.
+    /// The log cell of an entry in whose place another one is committed.
+    Outvoted,
+    /// The log cell of an entry that the node does not know to be committed.
     Uncommitted,
     /// The log cell of a missing entry.
     Missing,
@@ -38,6 +44,10 @@ pub enum Mark {
     Hull,
     /// The line along which a cluster will split.
     Proposed,
+    /// What a new leader needs during a split.
+    Joint,
+    /// The outline around a node that is in another cluster than its neighbours.
+    Remnant,
     /// A cluster whose data does not change any more.
     Sealed,
     /// The line that shows which cluster owns which keys.
@@ -82,7 +92,7 @@ fn item(mark: Mark, title: &'static str, meaning: &'static str) -> Item {
     Item { mark, title, meaning }
 }
 
-fn nodes_and_logs() -> [Item; 14] {
+fn nodes_and_logs() -> [Item; 17] {
     [
         item(
             Mark::Follower,
@@ -102,6 +112,11 @@ fn nodes_and_logs() -> [Item; 14] {
             t!("A thick ring in as many parts as votes are needed. Each vote fills one part."),
         ),
         item(
+            Mark::PreCandidate,
+            t!("Pre-candidate"),
+            t!("A thin, broken ring. The node only asks whether it could win. Its term stays the same."),
+        ),
+        item(
             Mark::ElectionRing,
             t!("Election timer"),
             t!("A thin grey ring that empties over time. When it is empty, the node starts an election."),
@@ -110,14 +125,14 @@ fn nodes_and_logs() -> [Item; 14] {
             Mark::Badge,
             t!("Term"),
             t!(
-                "Each election starts a new term. Beside its data, a node shows its term only if it is not that of the only leader. Press E to see all terms."
+                "Each election starts a new term. Beside its data, a node shows its term only if it is not that of the only leader. Press E to see all terms. “E1 T2” is epoch 1, term 2."
             ),
         ),
         item(
             Mark::Data,
             t!(in "legend": "Data"),
             t!(
-                "A fruit or a label is a value that the node has carried out. Hollow: it is only in the log. Dotted: it is not here yet. Crossed out: there is no value."
+                "A fruit or a label is a value that the node has carried out. Hollow: it is only in the log. Dotted: it is not here yet. Crossed out: there is no value. “+1”: the node has one more value."
             ),
         ),
         item(
@@ -132,15 +147,37 @@ fn nodes_and_logs() -> [Item; 14] {
             t!("Paused"),
             t!("Two bars. Its process stands still, but keeps its memory. Messages wait until it continues."),
         ),
-        item(Mark::Spare, t!("Spare"), t!("Dotted, at the edge. It does not belong to any cluster.")),
         item(
-            Mark::Committed,
-            t!("Committed entry"),
+            Mark::Spare,
+            t!("Spare"),
             t!(
-                "A filled log cell. The number is the term of the entry. A leader shows the data that it writes instead."
+                "Dotted: the node has no data. At the edge, it does not belong to any cluster. Inside a cluster, it counts as a member."
             ),
         ),
-        item(Mark::Uncommitted, t!("Uncommitted entry"), t!("An outlined cell.")),
+        item(
+            Mark::Band,
+            t!("Committed"),
+            t!(
+                "A band behind the log. Some node has committed these indexes. No crash makes the band shorter."
+            ),
+        ),
+        item(
+            Mark::Committed,
+            t!("Known to be committed"),
+            t!(
+                "A filled cell: this node knows that the entry is committed. A cell shows the term of its entry, or the data that it writes."
+            ),
+        ),
+        item(
+            Mark::Uncommitted,
+            t!("Not known to be committed"),
+            t!("An outlined cell. The node has the entry, but does not know whether it is committed."),
+        ),
+        item(
+            Mark::Outvoted,
+            t!("Conflicting entry"),
+            t!("A hatched cell. Another entry is committed at this index."),
+        ),
         item(
             Mark::Missing,
             t!("Missing entry"),
@@ -150,14 +187,14 @@ fn nodes_and_logs() -> [Item; 14] {
             Mark::ConfigCell,
             t!("Configuration entry"),
             t!(
-                "In the log of the selected node: a cell with a diamond below it. The entry changes the members, or belongs to a split or a merge."
+                "A cell with a diamond below it. J is C_joint, N is C_new, P is the promise to merge, C_TX, and A is C_abort. Membership changes have the diamond only in the selected node."
             ),
         ),
         item(Mark::Boundary, t!("Epoch boundary"), t!("A bar after the entry that ended an epoch.")),
     ]
 }
 
-fn clusters_and_faults() -> [Item; 15] {
+fn clusters_and_faults() -> [Item; 17] {
     [
         item(Mark::Follows, t!("Follows"), t!("A thin line from a follower to its leader.")),
         item(
@@ -177,6 +214,20 @@ fn clusters_and_faults() -> [Item; 15] {
             t!("Subcluster"),
             t!(
                 "The cluster splits along this line. It is dashed while the split is proposed, and solid when C_joint is committed."
+            ),
+        ),
+        item(
+            Mark::Joint,
+            t!("Joint phase"),
+            t!(
+                "During a split, a new leader needs a majority on one side of the badge and a majority on the other side."
+            ),
+        ),
+        item(
+            Mark::Remnant,
+            t!("Another cluster"),
+            t!(
+                "An outline around one node. The node is still in its old cluster, or it is the first in a new one."
             ),
         ),
         item(

@@ -29,6 +29,18 @@ pub fn sentence(text: &str) -> String {
     first.chain(rest.chars()).chain(stop).collect()
 }
 
+/// The sentences of these texts as one text, each sentence only once.
+#[must_use]
+pub fn without_repeats<'a>(texts: impl IntoIterator<Item = &'a String>) -> String {
+    let mut sentences: Vec<&str> = Vec::new();
+    for sentence in texts.into_iter().flat_map(|text| text.split_inclusive(". ")).map(str::trim) {
+        if !sentence.is_empty() && !sentences.contains(&sentence) {
+            sentences.push(sentence);
+        }
+    }
+    sentences.join(" ")
+}
+
 /// Lists with at most this many items name all of them.
 const ALL_NAMED: usize = 10;
 /// Longer lists name this many items, and then say how many more there are.
@@ -58,9 +70,16 @@ pub fn time(at: EpochTerm) -> String {
     }
 }
 
-/// "term 3", or "1.3" in a later epoch. This is for short labels.
-pub(crate) fn short_time(at: EpochTerm) -> String {
-    if at.epoch == 0 { time(at) } else { at.to_string() }
+/// "term 3", or "E1 T3" in a later epoch. This is for short labels.
+#[must_use]
+pub fn short_time(at: EpochTerm) -> String {
+    if at.epoch == 0 { time(at) } else { time_in_brief(at) }
+}
+
+/// "E1 T3": term 3 of epoch 1.
+#[must_use]
+pub fn time_in_brief(at: EpochTerm) -> String {
+    t!("E{epoch} T{term}", epoch = at.epoch, term = at.term)
 }
 
 /// "the second attempt", "attempt 4".

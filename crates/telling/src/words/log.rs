@@ -108,7 +108,9 @@ fn committed(node: NodeId, index: Index, how: &CommitEvidence) -> Sentence {
         CommitEvidence::Counted { holders, quorum: need } => {
             let mut involved = vec![node];
             involved.extend(holders.iter().filter(|&holder| holder != node));
-            let text = t!(
+            let text = recraft_words::tn!(
+                holders.len(),
+                "{node} commits up to entry {index}: {holders} has it ({quorum} needed)",
                 "{node} commits up to entry {index}: {holders} have it ({quorum} needed)",
                 node,
                 index,

@@ -5,7 +5,7 @@ use recraft_protocol::io::ClientResult;
 use recraft_protocol::log::Entry;
 use recraft_protocol::message::{AppendRefusal, Body, Candidacy, MergeVote, Message, VoteRefusal};
 use recraft_protocol::types::NodeId;
-use recraft_sim::flight::{Cargo, Endpoint, Loss};
+use recraft_sim::flight::{Cargo, Endpoint, Flight, Loss};
 use recraft_words::t;
 
 use crate::glyph::Glyph;
@@ -170,6 +170,15 @@ fn body_label(message: &Message) -> String {
         Body::PullSnapshot { part, .. } => t!("snapshot of {part}?", part),
         Body::HoldsEveryPart { .. } => t!("all snapshots received").to_owned(),
     }
+}
+
+/// What the stage always says beside a message: that it is a copy, or to whom a node sends a client on.
+#[must_use]
+pub fn remark(flight: &Flight) -> Option<String> {
+    if flight.is_copy {
+        return Some(t!(in "message": "copy").to_owned());
+    }
+    matches!(Glyph::of(&flight.cargo), Glyph::ReplyElsewhere).then(|| label(&flight.cargo))
 }
 
 /// The configuration change in a message, if any. The stage always shows this label.

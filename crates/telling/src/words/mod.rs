@@ -25,6 +25,7 @@ pub mod reconfiguration;
 pub mod refusals;
 pub mod roles;
 pub mod rules;
+mod run_rules;
 pub mod settings;
 pub mod violations;
 pub mod worlds;
@@ -33,6 +34,8 @@ use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::event::{Event, What};
 use recraft_words::t;
+
+use run_rules::of_this_run;
 
 /// The subject of a sentence. The event list has a filter for each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -150,18 +153,9 @@ impl Sentence {
 #[must_use]
 pub fn sentence(event: &Event) -> Sentence {
     match &event.what {
-        What::Observed { node, observation } => {
-            let sentence = observed(*node, observation);
-            if event.is_overruled { because_of_rule(sentence) } else { sentence }
-        }
+        What::Observed { node, observation } => of_this_run(observed(*node, observation), observation, event),
         what => outside::sentence(what),
     }
-}
-
-/// The fact without its usual reason. Sentences have the form “fact: reason”.
-fn because_of_rule(sentence: Sentence) -> Sentence {
-    let fact = sentence.text.split(": ").next().unwrap_or_default();
-    Sentence { text: t!("{fact}: its changed rule says so", fact), ..sentence }
 }
 
 /// The sentence for an observation of `node`.

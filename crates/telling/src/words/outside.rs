@@ -228,6 +228,7 @@ fn timeout_words(node: NodeId, timeout: Option<Delay>) -> String {
 fn partition_words(groups: &[NodeSet]) -> String {
     match groups {
         [group] if group.len() == 1 => t!("isolate {node}", node = group),
+        [group] => t!("cut {nodes} off from the other nodes", nodes = all_of(group.iter())),
         _ => t!(
             "partition the network into {groups}",
             groups = all_of(groups.iter().map(|group| format!("{{{group}}}")))

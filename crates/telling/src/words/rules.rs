@@ -145,6 +145,7 @@ pub const fn rule_values(rule: Rule) -> &'static [&'static str] {
 
 /// Hints for people who write the rule themselves. Each one says more than the one before.
 #[must_use]
+#[expect(clippy::too_many_lines, reason = "a table with one row for each rule")]
 pub fn rule_hints(rule: Rule) -> Vec<&'static str> {
     match rule {
         Rule::Vote => vec![
@@ -226,18 +227,6 @@ pub fn rule_hints(rule: Rule) -> Vec<&'static str> {
                 "A new leader does not know yet which entries are committed, until it has committed one itself."
             ),
         ],
-        Rule::WinsDuringSplit
-        | Rule::QuorumAfterAdding
-        | Rule::MayReconfigure
-        | Rule::CommitsDuringSplit
-        | Rule::PullsUpTo
-        | Rule::DecidesMerge
-        | Rule::StartsMerged => recraft_hints(rule),
-    }
-}
-
-fn recraft_hints(rule: Rule) -> Vec<&'static str> {
-    match rule {
         Rule::WinsDuringSplit => vec![
             t!("Each subcluster may soon decide alone. So each of them must agree."),
             t!("For each subcluster, count only the votes of its own members."),
@@ -276,7 +265,6 @@ fn recraft_hints(rule: Rule) -> Vec<&'static str> {
             t!("Each old cluster has left one snapshot with its keys."),
             t!("This node can become leader. Then it must have the keys of all clusters."),
         ],
-        _ => Vec::new(),
     }
 }
 

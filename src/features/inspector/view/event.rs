@@ -132,7 +132,14 @@ pub fn entry_card(card: &EntryCard, on: &Callback<Msg>) -> Html {
             titled(t!("Other entries at this index")).child(el("ul").class("sent").children(
                 card.others.iter().map(|&(node, id)| {
                     el("li")
-                        .around(&t!("{node} has one from {at}", node = SLOT, at = id.at), node_link(on, node))
+                        .around(
+                            &t!(
+                                "{node} has one from {at}",
+                                node = SLOT,
+                                at = recraft_telling::words::lists::time(id.at)
+                            ),
+                            node_link(on, node),
+                        )
                         .child(" ")
                         .child(link(on, Selection::Entry(card.cluster, id), t!("show it")))
                 }),

@@ -1,0 +1,28 @@
+//! Draws every step of lessons, stories and practice questions as the page does, to check them against their captions.
+//!
+//! `cargo run -p recraft-scene --example steps -- FOLDER [NAME…]` writes `NAME.STEP.wide.svg`, `NAME.STEP.phone.svg`, and the
+//! caption as `NAME.STEP.txt`.
+
+use std::error::Error;
+use std::fs;
+use std::path::Path;
+
+use recraft_scene::svg::svg;
+
+#[path = "../tests/scene/steps.rs"]
+mod steps;
+
+fn main() -> Result<(), Box<dyn Error>> {
+    let folder = std::env::args().nth(1).ok_or("say into which folder")?;
+    let names: Vec<String> = std::env::args().skip(2).collect();
+    for step in
+        steps::all().filter(|step| names.is_empty() || names.iter().any(|name| step.name.contains(name)))
+    {
+        let file = |ending: &str| Path::new(&folder).join(format!("{}.{ending}", step.name));
+        fs::write(file("txt"), &step.text)?;
+        for (size, word) in steps::STAGES.into_iter().zip(["wide.svg", "phone.svg"]) {
+            fs::write(file(word), svg(&step.picture(size)))?;
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,31 @@
+//! Bends lines and the ways of messages around the nodes between their ends. A line that passes behind a node would look
+//! like two lines that meet there.
+
+use crate::geometry::Point;
+use crate::layout::Spot;
+
+/// Among more nodes, there is no free way.
+const NODES_MAX: usize = 12;
+/// The distance between a way and the middle of a node, in radii.
+const CLEAR: f32 = 1.08;
+/// By how much a way may bend more or less, in radii.
+const BENDS: [f32; 13] = [0.0, 0.4, -0.4, 0.8, -0.8, 1.2, -1.2, 1.6, -1.6, 2.0, -2.0, 2.5, -2.5];
+
+/// The bow nearest to `wished` with which the way between two points touches none of the other nodes.
+pub(super) fn clear_bow(from: Point, to: Point, wished: f32, nodes: &[Spot]) -> f32 {
+    let Some(radius) = nodes.first().map(|node| node.radius).filter(|_| nodes.len() <= NODES_MAX) else {
+        return wished;
+    };
+    let (along, length) = (to.minus(from).direction(), from.distance(to).max(1.0));
+    let is_clear = |bow: &f32| {
+        nodes.iter().all(|node| {
+            let is_end = node.at.distance(from).min(node.at.distance(to)) < node.radius;
+            let share = node.at.minus(from).dot(along) / length;
+            let aside = node.at.minus(from).dot(along.left()) - 4.0 * share * (1.0 - share) * bow;
+            // Where the way is steep, it is nearer to the node than it is beside it.
+            let slope = 4.0 * (1.0 - 2.0 * share) * bow / length;
+            is_end || !(0.0..1.0).contains(&share) || aside.abs() >= CLEAR * node.radius * slope.hypot(1.0)
+        })
+    };
+    BENDS.into_iter().map(|bend| wished + bend * radius).find(is_clear).unwrap_or(wished)
+}

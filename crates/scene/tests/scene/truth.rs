@@ -1,0 +1,255 @@
+//! Holds the picture of every step of every lesson, story and practice template against the state of the nodes.
+
+use recraft_protocol::config::{ConfigEntry, Stage};
+use recraft_protocol::node::{Node, Role};
+use recraft_scene::geometry::{Point, Rect};
+use recraft_scene::hit::inside;
+use recraft_scene::scene::{Face, Look, Mark, Scene, Strip};
+use recraft_scene::thing::Presence;
+use recraft_sim::server::Server;
+
+use crate::stage::played;
+use crate::steps::{STAGES, Step, all};
+
+/// Asks `check` about both pictures of each step. It adds a complaint or `None` for each case that it has looked at, and
+/// there must be at least `cases`.
+fn each_picture(cases: usize, check: impl Fn(&Step, &Scene, &mut Vec<Option<String>>)) {
+    let (mut seen, mut wrong) = (0, Vec::new());
+    for step in all() {
+        for size in STAGES {
+            let mut found = Vec::new();
+            check(&step, &step.picture(size), &mut found);
+            seen += found.len();
+            wrong.extend(
+                found
+                    .into_iter()
+                    .flatten()
+                    .map(|what| format!("{} at {}: {what} ({:.30})", step.name, size.0, step.text)),
+            );
+        }
+    }
+    assert!(wrong.is_empty(), "{} of {seen}: {:#?}", wrong.len(), &wrong[..wrong.len().min(25)]);
+    assert!(seen >= cases, "only {seen} cases");
+}
+
+fn running(step: &Step) -> impl Iterator<Item = &Node> {
+    step.world.servers().filter_map(Server::node)
+}
+
+#[test]
+fn a_node_shows_or_counts_each_value_that_a_client_has_written() {
+    each_picture(2_000, |step, scene, found| {
+        for node in running(step).filter(|node| node.cluster().is_some() && node.exchange().is_none()) {
+            let has = step
+                .world
+                .requests()
+                .keys()
+                .filter(|(key, _)| node.machine().data.contains_key(*key))
+                .count();
+            let mark = scene.node(node.id()).expect("it is drawn");
+            let shown =
+                mark.things.iter().filter(|thing| thing.presence == Presence::Kept).count() + mark.more;
+            found.push((has != shown).then(|| format!("{} has {has} values, and shows {shown}", node.id())));
+        }
+    });
+}
+
+#[test]
+fn equal_logs_look_equal() {
+    each_picture(2_000, |step, scene, found| {
+        let node = |strip: &Strip| step.world.server(strip.node).expect("it exists").node_or_disk();
+        let content = |strip: &Strip| {
+            let things: Vec<_> =
+                strip.things.iter().map(|(index, own)| (*index, own.thing.value.clone())).collect();
+            (strip.cells.iter().map(|cell| (cell.index, cell.term, cell.sign)).collect::<Vec<_>>(), things)
+        };
+        for (one, other) in scene.strips().zip(scene.strips().skip(1)) {
+            if node(one).cluster() == node(other).cluster()
+                && node(one).log() == node(other).log()
+                && node(one).durable().passed == node(other).durable().passed
+            {
+                found.push(
+                    (content(one) != content(other)).then(|| format!("{} and {}", one.node, other.node)),
+                );
+            }
+        }
+    });
+}
+
+#[test]
+fn a_node_is_drawn_in_the_cluster_that_it_is_in_or_counts_for() {
+    each_picture(5_000, |step, scene, found| {
+        let clusters = step.world.clusters();
+        for mark in scene.nodes() {
+            let counts = clusters.iter().find(|view| !view.ended && view.configuration.includes(mark.id));
+            let own = step.world.server(mark.id).expect("it exists").node_or_disk().cluster();
+            let remnant =
+                scene.remnants().find(|remnant| remnant.node == mark.id).map(|remnant| remnant.cluster);
+            let drawn = remnant.or_else(|| {
+                scene.hulls().find(|hull| inside(&hull.outline, mark.at)).map(|hull| hull.cluster)
+            });
+            let is = own.or(counts.map(|view| view.cluster));
+            found.push((drawn != is).then(|| format!("{} is in {is:?}, and drawn in {drawn:?}", mark.id)));
+        }
+    });
+}
+
+#[test]
+fn a_filled_cell_is_what_its_node_knows_and_the_band_covers_all_of_them() {
+    each_picture(10_000, |step, scene, found| {
+        for strip in scene.strips() {
+            let node = step.world.server(strip.node).expect("it exists").node_or_disk();
+            for cell in strip.cells.iter().filter(|cell| cell.term.is_some()) {
+                let (knows, band) = (cell.index <= node.commit(), strip.band.map_or(0, |(last, _)| last));
+                let is_right = knows == (cell.look == Look::Committed) && (!knows || cell.index <= band);
+                found.push((!is_right).then(|| format!("entry {} of {}", cell.index, strip.node)));
+            }
+        }
+    });
+}
+
+#[test]
+fn the_band_outlasts_crashes_and_shows_which_entries_conflict() {
+    let step = all()
+        .find(|step| step.text.contains("The committed entries, on the band, are safe"))
+        .expect("lesson 6");
+    let scene = step.picture(STAGES[0]);
+    assert!(scene.strips().all(|strip| strip.band.is_some_and(|(last, _)| last == 3)));
+    assert!(running(&step).all(|node| node.commit() < 3));
+    let hatched = |strip: &Strip| strip.cells.iter().filter(|cell| cell.is_outvoted).count();
+    assert_eq!(scene.strips().map(hatched).collect::<Vec<_>>(), [2, 0, 0, 0, 0]);
+}
+
+#[test]
+fn the_steps_of_splits_and_merges_have_their_letters() {
+    each_picture(500, |step, scene, found| {
+        for strip in scene.strips() {
+            let node = step.world.server(strip.node).expect("it exists").node_or_disk();
+            for cell in strip.cells.iter().filter(|_| node.cluster().is_some()) {
+                let letter = match node.log().get(cell.index).and_then(|entry| entry.config()) {
+                    Some(ConfigEntry::SplitJoint(_)) => 'J',
+                    Some(ConfigEntry::SplitNew(_) | ConfigEntry::MergeNew(_)) => 'N',
+                    Some(ConfigEntry::MergePrepare(_)) => 'P',
+                    _ => continue,
+                };
+                found.push(
+                    (cell.sign != Some(letter)).then(|| format!("entry {} of {}", cell.index, strip.node)),
+                );
+            }
+        }
+    });
+}
+
+#[test]
+fn the_joint_phase_is_a_badge_that_covers_no_node() {
+    each_picture(40, |step, scene, found| {
+        let needs_both = |node: &Node| {
+            matches!(node.configuration().stage, Stage::SplitEntering(_) | Stage::SplitLeaving(_))
+                && node.election_quorum().0.len() > 1
+                && node.cluster().is_some_and(|cluster| !step.world.lineage().has_ended(cluster))
+        };
+        if !step.is_question && running(step).any(needs_both) {
+            found.push(scene.joints().next().is_none().then(|| "no badge".to_owned()));
+        }
+        for joint in scene.joints() {
+            let covered =
+                scene.nodes().find(|node| Rect::square(node.at, 0.7 * node.radius).overlaps(&joint.frame));
+            found.push(covered.map(|node| format!("the badge covers {}", node.id)));
+        }
+    });
+}
+
+#[test]
+fn each_of_several_clusters_has_its_name_and_its_status() {
+    each_picture(500, |_, scene, found| {
+        for hull in scene.hulls().filter(|_| scene.hulls().count() > 1) {
+            let is_named = scene.keys().any(|keys| keys.cluster == hull.cluster && !keys.name.is_empty());
+            let frame = Rect::around(&hull.outline).grown(45.0);
+            let is_told = scene.titles().any(|title| frame.contains(&Rect::square(title.at, 1.0), 0.0))
+                || scene.joints().next().is_some();
+            found.push(
+                (!is_named || !is_told)
+                    .then(|| format!("{}: name {is_named}, status {is_told}", hull.cluster)),
+            );
+        }
+    });
+}
+
+#[test]
+fn no_line_passes_behind_a_node_and_nothing_touches_the_edge() {
+    each_picture(3_000, |_, scene, found| {
+        for link in scene.links() {
+            let others = scene.nodes().filter(|node| node.id != link.ends.0 && node.id != link.ends.1);
+            let points: Vec<Point> = (0..=20_u8).map(|step| link.path.at(f32::from(step) / 20.0)).collect();
+            let hit = others
+                .into_iter()
+                .find(|node| points.iter().any(|at| at.distance(node.at) < 0.95 * node.radius));
+            found.push(hit.map(|node| format!("the line of {} passes behind {}", link.ends.0, node.id)));
+        }
+        let stage = Rect::new(0.0, 0.0, scene.width, scene.height).grown(-2.0);
+        found.extend(
+            scene
+                .hulls()
+                .map(|hull| (!stage.contains(&Rect::around(&hull.outline), 0.0)).then(|| "edge".to_owned())),
+        );
+    });
+}
+
+#[test]
+fn a_caption_stops_without_a_swarm_of_messages() {
+    each_picture(1_000, |_, scene, found| {
+        let count = scene.flights().filter(|flight| !flight.held).count();
+        let has_swarm = scene.marks.iter().any(|mark| matches!(mark, Mark::Swarm(_)));
+        found.push((has_swarm || count > 2 * scene.nodes().count()).then(|| format!("{count} messages")));
+    });
+}
+
+#[test]
+fn a_practice_question_shows_the_logs_whole() {
+    each_picture(400, |step, scene, found| {
+        for strip in scene.strips().filter(|_| step.view.asks) {
+            let first = strip.cells.first().map_or(1, |cell| cell.index);
+            found.push(
+                (first > 1 || strip.h < 9.0)
+                    .then(|| format!("the log of {} begins at {first}, in {} px", strip.node, strip.h)),
+            );
+        }
+    });
+}
+
+fn picture(text: &str) -> Scene {
+    recraft_scene::compose::still(&played(text), &recraft_scene::view::View::sized(1100.0, 700.0))
+}
+
+#[test]
+fn a_pre_candidate_does_not_look_like_a_candidate() {
+    let text = "nodes 3\nset pre-vote on\nhold everything\nfire election timer of n1";
+    assert!(matches!(
+        played(text).servers().next().and_then(Server::node).map(Node::role),
+        Some(Role::PreCandidate { .. })
+    ));
+    assert_eq!(picture(text).nodes().next().map(|node| node.face), Some(Face::PreCandidate));
+}
+
+#[test]
+fn a_copy_and_the_advice_to_ask_the_leader_have_labels() {
+    let labels =
+        |text: &str| picture(text).flights().filter_map(|flight| flight.label.clone()).collect::<Vec<_>>();
+    assert_eq!(labels("nodes 3\nn1 times out\nduplicate request-vote from n1 to n2\nafter 5ms"), ["copy"]);
+    let asks = "nodes 3\nset latency 10ms\nn1 times out\nafter 100ms\nk1 gets x at n2\nafter 15ms";
+    assert_eq!(labels(asks), ["ask n1"]);
+}
+
+#[test]
+fn a_partition_into_two_sides_is_one_line() {
+    for (nodes, side) in [(4, "n1 n3"), (5, "n1 n3"), (6, "n1 n3 n5")] {
+        let scene = picture(&format!("nodes {nodes}\npartition {side}"));
+        let lines = scene
+            .marks
+            .iter()
+            .find_map(|mark| if let Mark::Cut(cut) = mark { Some(&cut.lines) } else { None });
+        let ends: Vec<Point> = lines.expect("a cut").iter().flat_map(|line| [line.0, line.1]).collect();
+        let is_loose = |end: &&Point| ends.iter().filter(|other| other.distance(**end) < 1.0).count() == 1;
+        assert_eq!(ends.iter().filter(is_loose).count(), 2, "{side} of {nodes}");
+    }
+}

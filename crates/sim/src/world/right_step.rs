@@ -1,0 +1,66 @@
+//! Finds the event at which a deliberate mistake acts. A copy of the node takes the same step without the mistake.
+
+use recraft_protocol::io::Output;
+use recraft_protocol::mistakes::Mistake;
+use recraft_protocol::node::Node;
+use recraft_protocol::observation::Observation;
+use recraft_protocol::types::NodeId;
+
+use crate::world::World;
+
+/// What a node would have done without one mistake.
+pub(super) struct RightStep {
+    mistake: Mistake,
+    node: Node,
+    out: Output,
+}
+
+impl World {
+    /// Lets a copy of the node take a step, once for each of its mistakes. This is only needed for events.
+    #[inline]
+    pub(super) fn without_mistakes(
+        &self,
+        id: NodeId,
+        step: &dyn Fn(&mut Node, &mut Output),
+    ) -> Vec<RightStep> {
+        if !self.recording || self.settings.mistakes.is_empty() {
+            return Vec::new();
+        }
+        let Some(own) = self.server(id).and_then(|server| server.node()) else { return Vec::new() };
+        let take = |mistake| {
+            let rules = self.rules.clone().map(|rules| rules as _);
+            let (mut node, mut out) = (own.without_mistake(mistake), Output { rules, ..Output::default() });
+            step(&mut node, &mut out);
+            RightStep { mistake, node, out }
+        };
+        self.settings.mistakes.iter().map(take).collect()
+    }
+}
+
+impl RightStep {
+    /// The place of the first observation of the real step that is due to the mistake.
+    pub(super) fn first_difference(&self, real: &Node, out: &Output) -> Option<(usize, Mistake)> {
+        let is_right = |own: &Observation| self.out.observations.iter().any(|right| is_same(own, right));
+        // Some mistakes only change what the node keeps or sends. They act with the last thing that it reports.
+        let keeps = |node: &Node| (node.voted_for(), node.log().base(), node.log().last());
+        let is_silent = || {
+            keeps(real) != keeps(&self.node)
+                || out.messages != self.out.messages
+                || out.replies != self.out.replies
+        };
+        let last = || out.observations.len().checked_sub(1).filter(|_| is_silent());
+        Some((out.observations.iter().position(|own| !is_right(own)).or_else(last)?, self.mistake))
+    }
+}
+
+/// Whether two observations say that the same has happened. The quorum that a node has in mind is not an act.
+fn is_same(one: &Observation, other: &Observation) -> bool {
+    use Observation as O;
+    match (one, other) {
+        (O::Committed { index, .. }, O::Committed { index: other, .. }) => index == other,
+        (O::StoodForElection { .. } | O::AskedForPreVotes { .. } | O::VoteReceived { .. }, _) => {
+            one.name() == other.name()
+        }
+        _ => one == other,
+    }
+}
