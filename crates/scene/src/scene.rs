@@ -538,7 +538,7 @@ pub enum Trace {
     /// An arrow for the link that will be cut or restored.
     Link { from: Point, to: Point },
     /// The way of an answer, if the client has chosen the node that it asks.
-    Answer { from: Point, to: Point },
+    Answer(Bow),
     /// The old place of a node that the user is moving.
     Gap {
         at: Point,

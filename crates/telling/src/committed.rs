@@ -7,12 +7,12 @@ use recraft_protocol::types::{ClusterId, Index, LogId};
 use crate::facts::{Facts, NodeFacts};
 
 impl Facts<'_> {
-    /// The last index in the logs of a cluster that some node has ever committed. After a split, the logs begin with the
-    /// entries of the old cluster.
+    /// The last index in the logs of a cluster that some node has ever committed.
     #[must_use]
     pub fn committed_up_to(&self, cluster: ClusterId) -> Index {
-        let line = std::iter::successors(Some(cluster), |&cluster| self.split_parent(cluster));
-        line.map(|cluster| self.checks.ever_committed(cluster)).max().unwrap_or(0)
+        // A new cluster begins with entries that are committed from the start.
+        let known = self.nodes.iter().filter(|node| node.cluster == Some(cluster)).map(|node| node.commit);
+        known.fold(self.checks.ever_committed(cluster), Index::max)
     }
 
     /// Whether another entry is committed in the place of this one.

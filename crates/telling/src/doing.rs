@@ -153,6 +153,8 @@ pub struct Joint {
     pub candidate: Option<NodeId>,
     /// For each subcluster, the votes that are needed, and those that the candidate has.
     pub tallies: Vec<Tally>,
+    /// Whether all running nodes have `C_joint`. The others still follow the old rule.
+    pub is_known: bool,
 }
 
 impl Joint {
@@ -165,13 +167,16 @@ impl Joint {
                 Standing::Candidate { votes, quorum } => Some((node, votes, quorum)),
                 _ => None,
             });
+        let running = || cluster.nodes.iter().filter_map(|node| facts.node(node)?.node);
+        let is_known = running().all(splits);
         let joint = match asking.max_by_key(|(node, votes, _)| (node.at, votes.len())) {
-            Some((node, votes, quorum)) => Self { candidate: Some(node.id), tallies: tallies(quorum, votes) },
+            Some((node, votes, quorum)) => {
+                Self { candidate: Some(node.id), tallies: tallies(quorum, votes), is_known }
+            }
             None if facts.lineage.has_ended(cluster.id) => return None,
             None => {
-                let mut running = cluster.nodes.iter().filter_map(|node| facts.node(node)?.node);
-                let quorum = running.find(|node| splits(node))?.election_quorum();
-                Self { candidate: None, tallies: tallies(&quorum, &NodeSet::new()) }
+                let quorum = running().find(|node| splits(node))?.election_quorum();
+                Self { candidate: None, tallies: tallies(&quorum, &NodeSet::new()), is_known }
             }
         };
         (joint.tallies.len() > 1).then_some(joint)

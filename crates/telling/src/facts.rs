@@ -148,7 +148,7 @@ impl<'a> Facts<'a> {
     }
 
     /// The cluster whose split created this one. Its entries are in front of this cluster's own in the log.
-    pub(crate) fn split_parent(&self, cluster: ClusterId) -> Option<ClusterId> {
+    fn split_parent(&self, cluster: ClusterId) -> Option<ClusterId> {
         if let [parent] = self.lineage.get(cluster)?.parents[..] { Some(parent) } else { None }
     }
 

@@ -458,3 +458,19 @@ fn the_answer_counts_with_which_the_reader_first_goes_on() {
     choose(&mut session, 1);
     assert_eq!(session.answers()[0], None, "the reader has skipped the question, and seen the answer");
 }
+
+#[test]
+fn a_key_never_contradicts_the_number_in_its_answer() {
+    let keys = |choices: &[&str]| {
+        let mut lesson = (*lesson_2()).clone();
+        let choices: Vec<String> = choices.iter().map(|&choice| choice.to_owned()).collect();
+        let places = 0..choices.len();
+        lesson.script.beats[0].says = Says::Question { text: String::new(), choices };
+        let card = card(&begin(&Rc::new(lesson)));
+        places.filter_map(|place| card.key_of(place)).collect::<String>()
+    };
+    assert_eq!(keys(&["0", "1", "2"]), "012");
+    assert_eq!(keys(&["n2", "n5", "None of them"]), "250");
+    assert_eq!(keys(&["Both", "Only the part of n4", "Neither", "Only the part of n1"]), "0491");
+    assert_eq!(keys(&["Yes", "No"]), "12");
+}

@@ -1,6 +1,7 @@
 //! The outline: the content of the stage in words, for screen readers. Browser tests read it, too.
 
 use recraft_protocol::log::Entry;
+use recraft_protocol::settings::Reads;
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, Index, NodeId};
 use recraft_sim::flight::{Cargo, Flight, FlightId};
 use recraft_sim::server::Server;
@@ -157,7 +158,9 @@ fn waits(facts: &Facts, node: &NodeFacts, is_moving: bool) -> impl Iterator<Item
     let left = || duration(node.due_us.saturating_sub(facts.now_us));
     let timer = (node.timer.is_some() && !is_moving)
         .then(|| t!("its election timer runs out in {time}", time = left()));
-    [alarm, pull, parts, timer].into_iter().flatten()
+    let has_lease =
+        node.node.is_some_and(|node| node.settings().extensions.reads == Reads::Lease && node.has_lease());
+    [alarm, pull, parts, has_lease.then(|| t!("has a lease").to_owned()), timer].into_iter().flatten()
 }
 
 /// The end of a log: the term of each entry, and the name of each configuration.

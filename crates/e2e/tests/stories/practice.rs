@@ -30,7 +30,7 @@ fn one_question_follows_the_other() {
         page.open("practice=03-winner-7")?;
         wait_for_place(page, 0)?;
         let first = page.find("#lesson-says")?.text()?;
-        assert!(first.contains("has crashed. Which of these nodes can win"), "{first}");
+        assert!(first.contains("has crashed. Only one of these nodes can win"), "{first}");
         page.expect_accessible("a practice question")?;
         answer(page)?;
         let says = page.find("#lesson-says")?.text()?;
@@ -87,6 +87,22 @@ fn a_teachers_link_asks_a_number_of_questions_and_they_are_handed_in() {
         let answers: Vec<_> = work.practised.iter().map(|one| (one.template.as_str(), one.answer)).collect();
         assert_eq!(work.of, "practice-2:1,3");
         assert_eq!(answers, [("01-majority", Some(0)), ("03-winner", Some(0))]);
+        Ok(())
+    });
+}
+
+#[test]
+fn all_answers_are_in_sight_on_a_phone() {
+    in_each_browser_as(&Look { size: Size::PHONE, ..Look::default() }, |page| {
+        for kind in ["12-joint", "13-resize", "14-split-cut", "15-merge-gone", "16-laggard"] {
+            page.open_as_is(&format!("practice={kind}-3"))?;
+            wait_for_place(page, 0)?;
+            let hidden: usize = page.script(
+                "const top = document.querySelector('.ways').getBoundingClientRect().top;
+                 return [...document.querySelectorAll('.choice')].filter(it => it.getBoundingClientRect().bottom > top + 1).length;",
+            )?;
+            assert_eq!(hidden, 0, "{kind}");
+        }
         Ok(())
     });
 }

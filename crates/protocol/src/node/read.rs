@@ -100,7 +100,8 @@ impl Node {
     ///
     /// The lease must last until the next heartbeat. It starts with the last round that a quorum has
     /// answered, and lasts for the shortest election timeout.
-    fn has_lease(&self) -> bool {
+    #[must_use]
+    pub fn has_lease(&self) -> bool {
         let Role::Leader(leading) = &self.volatile.role else { return false };
         let timing = self.settings.timing;
         let within = |beat: u32| {

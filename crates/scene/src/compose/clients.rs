@@ -80,8 +80,14 @@ pub(super) fn answers(facts: &Facts, motion: &Motion, scene: &mut Scene) {
         let is_done = request.operation.is_write() && request.answer.is_some();
         let node = partner(facts, client, request).filter(|_| !is_done)?;
         let ((node, radius), client) = (motion.at(node)?, motion.guest_at(Guest::One(client))?);
-        let way = Bow::between(node, client, 1.1 * radius, 1.4 * motion.seen().voice(), 0.0);
-        Some(Mark::Trace(Trace::Answer { from: way.from, to: way.to }))
+        let bow = super::ways::clear_bow(node, client, 0.0, &motion.seen().spots);
+        Some(Mark::Trace(Trace::Answer(Bow::between(
+            node,
+            client,
+            1.1 * radius,
+            1.4 * motion.seen().voice(),
+            bow,
+        ))))
     };
     scene.marks.extend(facts.requests.iter().filter_map(way));
 }

@@ -68,11 +68,13 @@ pub(super) fn flights(facts: &Facts, view: &View, motion: &Motion, scene: &mut S
 }
 
 /// Thins out a swarm. First the heartbeats, their responses and the lost messages go. Then only the latest message stays on
-/// each way. What the user holds or looks at always stays.
+/// each way, and refusals go last. What the user holds or looks at always stays.
 fn tidy(flights: &mut Vec<&Flight>, facts: &Facts, view: &View) {
     let stays = |flight: &Flight| flight.is_held() || view.selection == Some(Target::Flight(flight.id));
     if flights.len() > TIDY_MAX {
-        let is_lost = |flight: &Flight| flight.settles_us() <= facts.now_us;
+        let is_down =
+            |end| matches!(end, Endpoint::Node(node) if facts.node(node).is_some_and(|it| it.node.is_none()));
+        let is_lost = |flight: &Flight| flight.settles_us() <= facts.now_us || is_down(flight.to);
         let matters = |flight: &Flight| !matches!(Glyph::of(&flight.cargo), Glyph::Heartbeat | Glyph::Ack);
         flights.retain(|flight| stays(flight) || (matters(flight) && !is_lost(flight)));
     }
@@ -81,6 +83,9 @@ fn tidy(flights: &mut Vec<&Flight>, facts: &Facts, view: &View) {
         let is_later =
             |one: &Flight, other: &Flight| (one.from, one.to) == (other.from, other.to) && one.id > other.id;
         flights.retain(|flight| stays(flight) || !all.iter().any(|other| is_later(other, flight)));
+    }
+    if flights.len() > 2 * TIDY_MAX {
+        flights.retain(|flight| stays(flight) || Glyph::of(&flight.cargo) != Glyph::VoteRefused);
     }
 }
 

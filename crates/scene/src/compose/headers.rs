@@ -18,6 +18,8 @@ use crate::text::width;
 use crate::thing::{Presence, Thing};
 use crate::view::{Grip, View};
 
+use super::bridge::common;
+
 /// The text size of the row of states, relative to its height.
 const STATE_TEXT: f32 = 0.45;
 /// At most this many keys are on one piece of the key line.
@@ -163,16 +165,17 @@ fn keys(
     let to = continues(after, &follows, last);
     let is_only = before.is_none() && after.is_none() && !facts.is_titled();
     let planned = is_future(facts, group);
+    // In a merge, a group keeps its place when its nodes have moved on.
+    let named = if planned { group.shell } else { group.cluster.max(resident(facts, group)) };
     let name = match planned {
         true if from => String::new(),
         true => group.shell.to_string(),
         false if is_only => t!("keys").to_owned(),
-        false => group.cluster.to_string(),
+        false => named.to_string(),
     };
-    let hue = facts.hue(if planned { group.shell } else { group.cluster });
+    let hue = facts.hue(named);
     let piece = Keys { planned, ..Keys::named(resident(facts, group), frame, name, hue) };
-    let epoch =
-        facts.lineage.get(if planned { group.shell } else { group.cluster }).map(|record| record.epoch);
+    let epoch = facts.lineage.get(named).map(|record| record.epoch);
     let dated = epoch.map(|epoch| format!("{} \u{b7} {}", piece.name, t!("epoch {epoch}", epoch)));
     let has_room =
         |name: &String| !is_only && !piece.name.is_empty() && width(name, piece.size) < 0.5 * frame.w;
@@ -298,24 +301,26 @@ fn over(
         if fits(&title) {
             title.at.x = title.at.x.max(end + title.room().w / 2.0);
         } else {
-            let Some(at) = free_place(&title, home.contour.frame, top, scene) else { return };
-            title.at = at;
+            title.at = free_place(&title, home.contour.frame, top, scene);
         }
     }
     scene.marks.push(Mark::Title(title));
 }
 
-/// A place for a title inside its hull, along the upper or the lower edge, that covers no node.
-fn free_place(title: &Title, hull: Rect, top: f32, scene: &Scene) -> Option<Point> {
+/// The place for a title along the upper or the lower edge of its hull that covers the nodes least.
+fn free_place(title: &Title, hull: Rect, top: f32, scene: &Scene) -> Point {
     let (own, nodes) = (title.room(), scene.marks.iter().filter_map(Mark::node_area));
-    let (half, edge) = (pt(own.w / 2.0, own.h / 2.0), own.w / 2.0 + title.size);
-    let rows = [top + half.y, hull.bottom() - half.y];
-    let mut places = rows
-        .into_iter()
-        .flat_map(|y| [hull.centre().x, hull.right() - edge, hull.x + edge].map(|x| pt(x, y)));
-    places.find(|at| {
-        !nodes.clone().any(|node| node.overlaps(&Rect { x: at.x - half.x, y: at.y - half.y, ..own }))
-    })
+    let half = pt(own.w / 2.0, own.h / 2.0);
+    let edge = (half.x + title.size).min(hull.w / 2.0);
+    let rows = [top + half.y, hull.bottom() - half.y, (hull.bottom() + half.y).min(scene.height - half.y)];
+    let columns = [hull.centre().x, hull.right() - edge, hull.x + edge];
+    let covered = |at: &Point| {
+        let frame = Rect { x: at.x - half.x, y: at.y - half.y, ..own };
+        let keys = scene.keys().map(|keys| keys.frame);
+        nodes.clone().chain(keys).map(|other| common(&other, &frame)).sum::<f32>()
+    };
+    let places = rows.into_iter().flat_map(|y| columns.map(|x| pt(x, y)));
+    places.min_by(|a, b| covered(a).total_cmp(&covered(b))).unwrap_or(title.at)
 }
 
 /// A name for the spare nodes.

@@ -42,15 +42,17 @@ pub(super) fn joints(facts: &Facts, motion: &Motion, scene: &mut Scene) {
             let [left, right] = texts;
             let side = |tally: &Tally, text| State {
                 text,
-                votes: Some((tally.have.len(), tally.of.len())),
+                votes: joint.candidate.map(|_| (tally.have.len(), tally.of.len())),
                 mood: Mood::Plans,
             };
             let whole = JointMark {
                 cluster,
                 frame: Rect::default(),
-                head: joint
-                    .candidate
-                    .map_or_else(|| t!("A new leader needs").to_owned(), |node| t!("{node} needs", node)),
+                head: match joint.candidate {
+                    Some(node) => t!("{node} needs", node),
+                    None if joint.is_known => t!("A new leader needs").to_owned(),
+                    None => t!("A candidate with J needs").to_owned(),
+                },
                 sides: [side(one, left), side(two, right)],
                 and: t!("AND").to_owned(),
                 stops: is_met(one) != is_met(two),
@@ -85,7 +87,11 @@ fn fitted(whole: &JointMark, places: &[Point], scene: &Scene) -> JointMark {
     let low = |mark: &JointMark| JointMark { head: String::new(), ..mark.clone() };
     let small = JointMark { size: LEAST_LETTERS, ..low(&bare) };
     let mut best = (f32::MAX, small.clone());
-    for mark in [whole.clone(), low(whole), bare.clone(), low(&bare), small] {
+    let number =
+        |side: State| State { text: side.text.chars().filter(char::is_ascii_digit).collect(), ..side };
+    let tiny = JointMark { sides: small.sides.clone().map(number), ..small.clone() };
+    let lesser = JointMark { size: LEAST_LETTERS, ..whole.clone() };
+    for mark in [whole.clone(), lesser, low(whole), bare.clone(), low(&bare), small, tiny] {
         let wide = mark.row_width().max(BOLD * width(&mark.head, mark.size)) + mark.size;
         let high = if mark.head.is_empty() { 1.9 } else { 3.3 } * mark.size;
         for at in places {

@@ -40,7 +40,12 @@ pub(super) fn logs(facts: &Facts, view: &View, motion: &Motion, scene: &mut Scen
     }
     let newest: Vec<(ClusterId, Index)> = facts.clusters.iter().map(|one| newest(facts, one)).collect();
     let places = facts.nodes.iter().filter_map(|node| motion.at(node.id));
-    let room = if facts.clusters.len() == 1 { room(&places.collect::<Vec<_>>()) } else { 0.0 };
+    let places: Vec<(Point, f32)> = places.collect();
+    let room = if facts.clusters.len() == 1 {
+        room(&places)
+    } else {
+        room(&places).min(room_in_hulls(&places, scene))
+    };
     let strips: Vec<Strip> = facts
         .nodes
         .iter()
@@ -75,6 +80,17 @@ pub(super) fn room(places: &[(Point, f32)]) -> f32 {
     let pairs =
         places.iter().enumerate().flat_map(|(nth, one)| places[..nth].iter().map(move |it| (one, it)));
     pairs.map(|(one, other)| between(one, other)).fold(f32::MAX, f32::min)
+}
+
+/// How wide a log can be without leaving its hull. Beside other clusters, it grows only until its terms can be read.
+fn room_in_hulls(places: &[(Point, f32)], scene: &Scene) -> f32 {
+    let mut room = LEGIBLE_PITCH * (STRIP_CELLS + 1) as f32;
+    for hull in scene.hulls().map(|hull| Rect::around(&hull.outline)) {
+        for (at, _) in places.iter().filter(|(at, _)| hull.contains(&Rect::square(*at, 0.0), 0.0)) {
+            room = room.min(2.0 * (at.x - hull.x).min(hull.right() - at.x));
+        }
+    }
+    room
 }
 
 /// The highest index in the logs of a cluster's nodes.
@@ -116,10 +132,11 @@ fn things(facts: &Facts, node: &NodeFacts, strip: &Strip) -> Vec<(u64, CellThing
         let value = written(&command.operation).filter(|_| facts.asked.contains(&key))?;
         let presence = if cell.look == Look::Open { Presence::Open } else { Presence::Kept };
         let thing = Thing::new(facts.requests, key, value, presence);
-        // A digit in a cell would look like a term.
+        // A digit in a cell would look like a term, so the cell names the key instead.
         let is_digit = thing.is_written() && thing.value.starts_with(|first: char| first.is_ascii_digit());
         let is_foreign = node.node.is_some_and(|node| !node.machine().ranges.contains(key));
-        (!is_digit).then_some((cell.index, CellThing { thing, is_foreign }))
+        let thing = if is_digit { Thing { value: thing.key?.to_string(), ..thing } } else { thing };
+        Some((cell.index, CellThing { thing, is_foreign }))
     };
     strip.cells.iter().filter_map(thing).collect()
 }

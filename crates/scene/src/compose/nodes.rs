@@ -2,6 +2,7 @@
 
 use recraft_protocol::keys::Key;
 use recraft_protocol::node::{Node, Role};
+use recraft_protocol::settings::Reads;
 use recraft_protocol::types::{ClusterId, NodeSet};
 
 use crate::facts::{Facts, NodeFacts, Standing};
@@ -33,13 +34,20 @@ pub(super) fn nodes(facts: &Facts, view: &View, motion: &Motion, scene: &mut Sce
         let home = residents.iter().find(|(nodes, _)| nodes.contains(node.id)).map(|(_, cluster)| *cluster);
         let epoch = home.and_then(|home| facts.lineage.get(home)).map(|record| record.epoch);
         let has_term = view.terms || things.is_empty() || stands_out(facts, node);
-        let (below, brief) = if has_term { term(facts, view, node) } else { Default::default() };
+        let has_lease = node
+            .node
+            .is_some_and(|node| node.settings().extensions.reads == Reads::Lease && node.has_lease());
+        let (below, brief) = match has_term {
+            _ if has_lease && !view.terms => (t!("has a lease").to_owned(), t!("lease").to_owned()),
+            true => term(facts, view, node),
+            false => Default::default(),
+        };
         scene.marks.push(Mark::Node(NodeMark {
             id: node.id,
             name: node.id.to_string(),
             below,
             brief,
-            needs_term: view.terms && node.standing != Standing::Spare,
+            needs_term: has_lease || (view.terms && node.standing != Standing::Spare),
             things,
             more: facts.held_besides(node, &facts.asked, &held),
             at,

@@ -62,8 +62,9 @@ pub(super) fn seats(plan: &Plan, places: &Places) -> Vec<Seat> {
             if is_oval && place == 1 { row.right() - room } else { row.x + place as f32 * slot }
         };
         let seat = |guest, x: f32, y, room| Seat { guest, group, at: pt(x + voice, y), room };
-        let spoken = here.iter().enumerate();
-        seats.extend(spoken.map(|(place, &client)| {
+        let mut spoken: Vec<_> = here.iter().enumerate().collect();
+        spoken.sort_by_key(|(_, client)| **client);
+        seats.extend(spoken.into_iter().map(|(place, &client)| {
             let room = if is_oval { room } else { slot };
             seat(Guest::One(client), left(corners.map_or(place, |corners| corners[place])), y, room)
         }));

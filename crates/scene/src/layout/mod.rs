@@ -190,8 +190,8 @@ impl Scale {
         };
         // Columns fill the stage, so they leave only the room that is needed.
         match (columns, width < SMALL) {
-            (true, true) => Self { spare: sizes.spare.min(56.0), margin: 6.0, ..sizes },
-            (true, false) => Self { margin: 14.0, ..sizes },
+            (true, true) => Self { spare: sizes.spare.min(56.0), margin: 4.0, ..sizes },
+            (true, false) => Self { margin: 10.0, ..sizes },
             (false, _) => sizes,
         }
     }

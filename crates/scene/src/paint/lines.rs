@@ -52,8 +52,9 @@ pub(super) fn trace(trace: &Trace, brush: &mut dyn Brush) {
             brush.line(to.minus(back).minus(back.left().times(0.55)), to);
             brush.stroke(Stroke::new(Ink::Accent, 3.0));
         }
-        Trace::Answer { from, to } => {
-            brush.line(from, to);
+        Trace::Answer(way) => {
+            brush.move_to(way.from);
+            brush.quad_to(way.control, way.to);
             brush.stroke(Stroke::new(Ink::Text, 2.0).dashed(2.0, 6.0));
         }
         Trace::Gap { at, radius } => {

@@ -64,7 +64,7 @@ fn band(strip: &Strip, brush: &mut dyn Brush) {
     let (Some(first), Some(last)) = (strip.cells.first(), last) else { return };
     let (aside, beyond) = (0.04 * strip.h, (0.2 * strip.h).max(3.0));
     let wide = last.x + last.w - first.x + 2.0 * aside;
-    brush.plate(Rect::new(first.x - aside, strip.y - beyond, wide, strip.h + 2.0 * beyond), 0.0, ink, 0.4);
+    brush.plate(Rect::new(first.x - aside, strip.y - beyond, wide, strip.h + 2.0 * beyond), 0.0, ink, 0.33);
 }
 
 fn hatching(strip: &Strip, brush: &mut dyn Brush) {
@@ -87,7 +87,7 @@ fn more_before(strip: &Strip, brush: &mut dyn Brush) {
     }
     let Some(first) = strip.cells.first().filter(|cell| cell.index > 1) else { return };
     let size = (0.68 * strip.h).max(LEAST_LETTERS);
-    let (text, size) = if first.index <= 10 {
+    let (text, size) = if first.index <= 10 && first.look != Look::Missing {
         (format!("+{}", first.index - 1), (0.5 * strip.h).max(LEAST_LETTERS))
     } else {
         ("…".to_owned(), size)
@@ -126,7 +126,9 @@ fn terms(strip: &Strip, brush: &mut dyn Brush) {
 
 /// Diamonds on configuration entries, and bars after epoch boundaries.
 fn marks(strip: &Strip, brush: &mut dyn Brush) {
-    for cell in strip.cells.iter().filter(|cell| cell.config && cell.w > strip.h * 0.7) {
+    for cell in strip.cells.iter().filter(|cell| {
+        cell.config && cell.w > strip.h * 0.7 && (cell.sign.is_none() || strip.h >= LEAST_ROUND)
+    }) {
         let at = pt(cell.x + cell.w / 2.0, strip.y + 1.08 * strip.h);
         brush.begin();
         brush.polygon(&diamond(at, strip.h * 0.24));

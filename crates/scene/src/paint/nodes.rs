@@ -237,7 +237,12 @@ fn letters(node: &NodeMark, ink: Ink, brush: &mut dyn Brush) {
         tag(&text, pt(at.x, at.y + r - 0.3 * LEAST_LETTERS), line(node), brush);
     }
     if has_data && node.more > 0 {
-        tag(&format!("+{}", node.more), at.plus(pt(0.78, -0.55).times(r)), line(node), brush);
+        tag(
+            &format!("+{}", node.more),
+            at.plus(pt(0.6, -0.55).times(r)).plus(pt(12.0, 0.0)),
+            line(node),
+            brush,
+        );
     }
 }
 

@@ -219,7 +219,7 @@ fn label(thing: &Thing, place: Place, brush: &mut dyn Brush) {
     let room = place.room.max(1.15 * high);
     // A bare “1” could be a term or an index.
     let named = thing.key.map(|key| Thing { value: format!("{key}={}", thing.value), ..thing.clone() });
-    let named = named.filter(|named| BOLD * width(&named.value, LEAST_LETTERS) + 0.6 * high <= room);
+    let named = named.filter(|named| BOLD * width(&named.value, LEAST_LETTERS) + 0.6 * high + 2.0 <= room);
     let thing = named.as_ref().unwrap_or(thing);
     let hole = BOLD * width(&thing.value, LABEL * high) + high <= room && thing.value.chars().count() > 1;
     let edge = if hole { high } else { 0.6 * high };

@@ -126,7 +126,7 @@ fn log_cells_keep_their_numbers_on_a_stage_of_320_px() {
 }
 
 #[test]
-fn terms_stay_inside_their_node_in_any_language_and_size() {
+fn terms_stay_inside_their_node_or_on_its_rim_in_any_language_and_size() {
     let mut stage = Stage::with_leader(3);
     stage.run_ms(300);
     for has_data in [false, true] {
@@ -146,7 +146,8 @@ fn terms_stay_inside_their_node_in_any_language_and_size() {
                     .find(|(text, ..)| text.starts_with(['m', 'M']))
                     .unwrap_or_else(|| panic!("no term in {radius}"));
                 let corner = (width(text, face.size) / 2.0).hypot(at.y - mark.at.y + 0.3 * face.size);
-                assert!(corner <= 0.87 * radius && face.size >= 13.0, "{text} in {radius}");
+                let is_on_rim = at.y - mark.at.y > 0.8 * radius && width(text, face.size) <= 2.4 * radius;
+                assert!((corner <= 0.87 * radius || is_on_rim) && face.size >= 13.0, "{text} in {radius}");
             }
         }
         stage.command(write(1, "apple", "red"));
@@ -180,8 +181,14 @@ fn on_request_all_nodes_and_cells_show_their_terms() {
         let scene = still(&world, &View { terms: true, ..view(size) });
         assert!(scene.strips().all(|strip| strip.things.is_empty()));
         for mark in scene.nodes() {
-            let at = world.server(mark.id).unwrap().node_or_disk().at().to_string();
-            assert!(node(&scene, mark.id).texts.iter().any(|(text, ..)| *text == at), "{} {size:?}", mark.id);
+            let term = world.server(mark.id).unwrap().node_or_disk().at().term;
+            let forms = [format!("epoch 1, term {term}"), format!("E1 T{term}")];
+            assert!(
+                node(&scene, mark.id).texts.iter().any(|(text, ..)| forms.contains(text)),
+                "{} {size:?}",
+                mark.id
+            );
+            assert!(!mark.things.is_empty(), "its data stays");
         }
     }
 }

@@ -95,10 +95,14 @@ fn keys_slide_into_their_piece_of_the_key_line() {
 }
 
 #[test]
-fn a_key_that_is_no_longer_asked_for_does_not_fall_out() {
+fn a_key_that_is_no_longer_asked_for_stays_in_its_nodes() {
     let two = "nodes 3\nk1 puts apple = red\nk2 puts plum = blue\nuntil everything is settled\n";
     let scenes = pictures(&played(two), &played(&format!("{two}k2 gets apple\nafter 1ms")), false);
-    assert!(loose(&scenes[1]).count() == 3 && loose(&scenes[10]).count() == 0);
+    assert!(
+        scenes
+            .iter()
+            .all(|scene| loose(scene).count() == 0 && scene.nodes().all(|node| node.things.len() == 2))
+    );
 }
 
 #[test]

@@ -41,9 +41,11 @@ fn a_planned_split_sorts_the_nodes_below_their_future_keys() {
     stage.run_ms(4);
     let picture = stage.picture();
     let names: Vec<&str> = picture.keys().map(|keys| keys.name.as_str()).collect();
-    assert_eq!(names, ["c1", "", ""], "the future clusters do not exist yet");
+    assert_eq!(names, ["c1 · epoch 0", "", ""], "the future clusters do not exist yet");
     assert!(picture.keys().all(|keys| keys.planned && keys.served), "the old cluster still has all keys");
-    assert_eq!(states(&picture), ["needs 2 of 3 votes"; 3]);
+    let badges: Vec<_> =
+        picture.joints().map(|it| format!("{} {} {}", it.sides[0].text, it.and, it.sides[1].text)).collect();
+    assert_eq!(badges, ["2 of these AND 2 of those"; 2]);
     let seam = picture.seams().next().expect("a seam");
     assert!(!seam.agreed && seam.lines.len() == 2, "{seam:?}");
     assert_eq!(picture.hulls().count(), 1, "they are still one cluster");
@@ -63,7 +65,8 @@ fn votes_fill_the_circles_of_their_groups() {
     for _ in 0..800 {
         stage.run_ms(1);
         let picture = stage.picture();
-        let votes = picture.titles().filter_map(|title| title.state.as_ref()?.votes);
+        let sides = picture.joints().enumerate().flat_map(|(nth, joint)| &joint.sides[nth.min(1)..]);
+        let votes = sides.filter_map(|side| side.votes);
         let now = (votes.map(|(given, _)| given).sum(), states(&picture));
         if told.last() != Some(&now) {
             told.push(now);
@@ -133,10 +136,14 @@ fn the_groups_say_who_waits_and_who_answers() {
         stage.run_ms(2);
     }
     let all: Vec<&String> = told.iter().flatten().collect();
-    for text in ["clients wait", "elects a leader", "answers clients"] {
+    for text in ["still in c1: clients wait", "elects a leader", "answers clients"] {
         assert!(all.iter().any(|told| *told == text), "{text}: {told:?}");
     }
-    assert_eq!(told.last(), Some(&vec![String::new(); 3]), "in the end, all clusters answer their clients");
+    assert_eq!(
+        told.last(),
+        Some(&vec!["answers clients".to_owned(); 3]),
+        "in the end, all clusters answer their clients"
+    );
 }
 
 #[test]
@@ -229,7 +236,14 @@ fn the_bridge_of_a_merge_stays_until_there_is_a_decision() {
         stage.run_ms(3);
         assert_eq!(text(&mut stage).as_deref(), Some("Merge?"));
         stage.until(|world| stage_of(world, 3, |stage| matches!(stage, ConfigStage::MergePrepared(_))));
-        stage.run_ms(5);
+        assert_eq!(text(&mut stage).as_deref(), Some("Merge?"), "the promise is not committed yet");
+        stage.until(|world| {
+            world.cluster(ClusterId(3)).is_some_and(|view| {
+                world
+                    .server(view.speaker)
+                    .is_some_and(|it| it.node_or_disk().log().last().index == view.commit)
+            })
+        });
         assert_eq!(text(&mut stage).as_deref(), Some("Yes … ?"));
         let first = leader(&stage.world, crashed).expect("a leader");
         stage.command(Command::Crash { node: first });

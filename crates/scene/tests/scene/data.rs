@@ -102,17 +102,17 @@ fn a_deleted_value_is_shown_as_none_and_a_missing_key_not_at_all() {
 #[test]
 fn a_key_on_the_key_line_can_be_chosen_for_the_nodes() {
     let mut stage = Stage::with_leader(3);
-    for (key, value) in [("door", "open"), ("plum", "blue")] {
+    for (key, value) in [("door", "open"), ("kiwi", "green"), ("plum", "blue"), ("quince", "yellow")] {
         stage.command(write(1, key, value));
         stage.run_ms(300);
     }
     let picture = stage.picture();
     let line = picture.keys().next().expect("the key line").frame;
     let at = |share: f32| key_at(&picture, pt(line.x + share * line.w, line.centre().y));
-    assert_eq!([at(0.01), at(0.3), at(0.8)], [None, Some("door"), Some("plum")]);
-    for shown in [2, 1] {
+    assert_eq!([at(0.01), at(0.2), at(0.9)], [None, Some("door"), Some("quince")]);
+    for first in ["open", "green"] {
         stage.motion.choose_key("door");
-        assert!(stage.frame().nodes().all(|node| node.things.len() == shown));
+        assert!(stage.frame().nodes().all(|node| node.things[0].value == first && node.more == 1));
     }
 }
 
@@ -137,8 +137,9 @@ fn messages_that_say_the_same_have_one_label_and_routine_has_none_beside_data() 
 #[test]
 fn the_circles_of_a_split_count_the_votes_of_a_candidate() {
     let scene = still(&at_beat(&script("split-votes-from-every-group"), 3), &View::sized(1100.0, 700.0));
-    let votes: Vec<_> = scene.titles().filter_map(|title| title.state.as_ref()?.votes).collect();
-    assert_eq!(votes, [(0, 3), (3, 3), (0, 3)]);
+    let votes: Vec<_> = scene.joints().flat_map(|joint| &joint.sides).filter_map(|side| side.votes).collect();
+    assert_eq!(votes, [(0, 3), (3, 3), (3, 3), (0, 3)]);
+    assert!(scene.joints().all(|joint| joint.stops));
 }
 
 #[test]

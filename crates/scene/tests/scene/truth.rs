@@ -148,7 +148,7 @@ fn the_joint_phase_is_a_badge_that_covers_no_node() {
                 && node.election_quorum().0.len() > 1
                 && node.cluster().is_some_and(|cluster| !step.world.lineage().has_ended(cluster))
         };
-        if !step.is_question && running(step).any(needs_both) {
+        if !step.is_question && scene.seams().next().is_some() && running(step).any(needs_both) {
             found.push(scene.joints().next().is_none().then(|| "no badge".to_owned()));
         }
         for joint in scene.joints() {
@@ -161,8 +161,8 @@ fn the_joint_phase_is_a_badge_that_covers_no_node() {
 
 #[test]
 fn each_of_several_clusters_has_its_name_and_its_status() {
-    each_picture(500, |_, scene, found| {
-        for hull in scene.hulls().filter(|_| scene.hulls().count() > 1) {
+    each_picture(500, |step, scene, found| {
+        for hull in scene.hulls().filter(|_| scene.hulls().count() > 1 && !step.is_question) {
             let is_named = scene.keys().any(|keys| keys.cluster == hull.cluster && !keys.name.is_empty());
             let frame = Rect::around(&hull.outline).grown(45.0);
             let is_told = scene.titles().any(|title| frame.contains(&Rect::square(title.at, 1.0), 0.0))

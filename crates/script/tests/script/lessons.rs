@@ -220,3 +220,13 @@ fn side_roads_go_on_from_the_moment_of_their_caption() {
     }
     assert_eq!(roads, 2);
 }
+
+#[test]
+fn a_majority_of_the_new_members_does_not_commit_a_joint_entry() {
+    let lesson = lessons().into_iter().find(|lesson| lesson.name().starts_with("12-")).expect("lesson 12");
+    let last = lesson.lesson().script.beats.iter().rev().find_map(|beat| match &beat.says {
+        Says::Answer { text, .. } => Some(text.clone()),
+        _ => None,
+    });
+    assert_eq!(last.as_deref(), Some("No: they are not a majority of the old three"));
+}

@@ -16,6 +16,7 @@ mod plain_words;
 mod practice;
 mod raft;
 mod round_trip;
+mod run_rules;
 mod short_ways;
 mod stories;
 mod tasks;

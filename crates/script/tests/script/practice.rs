@@ -190,3 +190,19 @@ fn the_questions_in_old_hand_ins_keep_their_fingerprints() {
         );
     }
 }
+
+#[test]
+fn each_choice_is_explained_by_the_state_of_its_run() {
+    for (name, template) in PRACTICE {
+        for seed in 0..12 {
+            let told = question(template, seed).expect(name).report.told;
+            let whys = told.iter().find_map(|told| match &told.what {
+                recraft_script::player::Telling::Revealed { whys, .. } => Some(whys),
+                _ => None,
+            });
+            // Each one names a node or a cluster, or counts.
+            let is_of_state = |why: &String| why.contains(|letter: char| letter.is_ascii_digit());
+            assert!(whys.expect(name).iter().all(is_of_state), "{name} {seed}: {whys:?}");
+        }
+    }
+}

@@ -264,7 +264,7 @@ fn no_text_promises_a_leader_if_a_partition_separates_two_majorities() {
     });
     run.command(Command::Partition { groups: vec![NodeSet::from([1, 2, 3]), NodeSet::from([4, 5, 6])] });
     let now = Now::of(&run.world);
-    assert_eq!(now.what, "No majority: nothing can be committed");
+    assert_eq!(now.what, "No quorum: nothing can be committed");
     assert_eq!(now.why, "The partition separates the majorities that are needed. Heal the network.");
     assert!(
         waits(&run).ends_with("the partition separates the majorities that are needed; heal the network")
