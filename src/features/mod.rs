@@ -3,7 +3,7 @@
 
 pub mod charts;
 pub mod checks;
-
+pub mod dare;
 pub mod data;
 pub mod editor;
 pub mod environment;

@@ -246,8 +246,8 @@ impl Ledgers {
         self.of.get(&cluster).map_or(0, |ledger| ledger.committed)
     }
 
-    /// The entry that was first reported as committed at this index.
-    pub(super) fn committed_at(&self, cluster: ClusterId, index: Index) -> Option<LogId> {
+    /// The entry that was first known to be committed at this index.
+    pub(super) fn committed_entry(&self, cluster: ClusterId, index: Index) -> Option<LogId> {
         Some(LogId { at: self.of.get(&cluster)?.commit(index)?.made, index })
     }
 

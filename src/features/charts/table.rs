@@ -28,7 +28,7 @@ pub fn figures(charts: &Charts, on: &Callback<Msg>) -> Element {
     };
     let head = names().map(|name| el("th").attr("scope", "col").child(name));
     let table = el("table")
-        .class("schemes numbers")
+        .class("schemes measured")
         .id("chart-figures")
         .child(el("thead").child(el("tr").child(el("td")).children(head)))
         .child(

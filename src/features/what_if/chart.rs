@@ -23,6 +23,8 @@ const CROSSES_MAX: usize = 50;
 
 pub struct Props {
     pub chart: Rc<Chart>,
+    /// The titles of what varies.
+    pub varied: String,
     pub selected: Option<RunOfCase>,
     pub on: Callback<Msg>,
 }
@@ -45,6 +47,7 @@ pub fn chart(props: &Props) -> Html {
     let chart = &*props.chart;
     let ticks = chart.axis.ticks.iter().map(|&tick| Value::Is(tick));
     let last = chart.axis.ticks.last().map(|&tick| Value::Is(tick));
+    let is_long = chart.rows.len() > 6;
     let tick = |tick: Value| {
         let words = if Some(tick) == last { chart.quantity.words(tick) } else { chart.quantity.number(tick) };
         el("span").style(at(chart.axis.share(tick))).child(words)
@@ -52,13 +55,19 @@ pub fn chart(props: &Props) -> Html {
     div("dots")
         .id("dots")
         .class_if("with-never", chart.rows.iter().any(|row| row.never > 0))
-        .class_if("many", chart.rows.len() > 6)
+        .class_if("many", is_long)
         .style(format!("--parts:{}", chart.axis.ticks.len() - 1))
         .child(
-            div("dots-row head").attr("aria-hidden", "true").child(span("never").child(t!("never"))).child(
-                div("figures")
-                    .children([t!("median"), t!("95 %"), t!("worst")].map(|name| el("span").child(name))),
-            ),
+            div("dots-row head")
+                .attr("aria-hidden", "true")
+                .child(span("case").child(&props.varied))
+                // The end of a long chart is out of sight.
+                .child(is_long.then(|| div("axis").children(ticks.clone().map(tick))))
+                .child(span("never").child(t!("never")))
+                .child(
+                    div("figures")
+                        .children([t!("median"), t!("95 %"), t!("worst")].map(|name| el("span").child(name))),
+                ),
         )
         .children(chart.rows.iter().enumerate().map(|(case, own)| row(props, case, own)))
         .child(div("dots-row foot").attr("aria-hidden", "true").child(div("axis").children(ticks.map(tick))))

@@ -84,7 +84,12 @@ fn findings(state: &WhatIf, played: &Played, on: &Callback<Msg>) -> Element {
         } else {
             memo(
                 chart::chart,
-                chart::Props { chart: chart.clone(), selected: played.selected, on: on.clone() },
+                chart::Props {
+                    chart: chart.clone(),
+                    varied: design.varied.join(" · "),
+                    selected: played.selected,
+                    on: on.clone(),
+                },
             )
         })
         .child(
@@ -111,7 +116,7 @@ fn table(played: &Played) -> Element {
     let caption = heading(&played.form.design, &played.chart);
     div("wide-table").role("group").label(caption.clone()).attr("tabindex", "0").child(
         el("table")
-            .class("schemes numbers")
+            .class("schemes measured")
             .id("what-if-figures")
             .child(el("caption").child(caption))
             .child(el("thead").children(rows.iter().enumerate().take(1).map(row)))

@@ -22,7 +22,9 @@ pub(super) fn captions(facts: &Facts, view: &View, motion: &Motion, scene: &mut 
     for (group, home) in motion.groups().iter().zip(&motion.seen().homes) {
         let (cluster, frame) = (resident(facts, group), home.contour.frame);
         let room = Rect::new(home.cell.x.min(frame.x), frame.y, home.cell.w.max(frame.w), frame.h);
-        match rooms.last_mut().filter(|(last, before)| *last == cluster && before.y == room.y) {
+        let are_bands = !facts.environment.regions.is_empty();
+        match rooms.last_mut().filter(|(last, before)| *last == cluster && (are_bands || before.y == room.y))
+        {
             Some((_, before)) => *before = before.joined(&room),
             None => rooms.push((cluster, room)),
         }

@@ -20,10 +20,8 @@ pub(super) fn cut_links(facts: &Facts, motion: &Motion, scene: &mut Scene) {
 
 fn link(motion: &Motion, scene: &mut Scene, ends: (NodeId, NodeId), kind: LinkKind, hue: u16) {
     let (Some((a, ra)), Some((b, rb))) = (motion.at(ends.0), motion.at(ends.1)) else { return };
-    let path = motion
-        .seen()
-        .grid
-        .map_or_else(|| Bow::between(a, b, ra, rb, 0.0), |grid| grid.way((a, ra), (b, rb), 0));
+    let straight = || Bow::between(a, b, ra, rb, super::ways::clear_bow(a, b, 0.0, &motion.seen().spots));
+    let path = motion.seen().grid.map_or_else(straight, |grid| grid.way((a, ra), (b, rb), 0));
     scene.marks.push(Mark::Link(Link { ends, path, kind, hue }));
 }
 

@@ -13,6 +13,7 @@ mod cut;
 mod flights;
 mod headers;
 mod hulls;
+mod joint;
 mod labels;
 mod lines;
 mod logged;
@@ -21,7 +22,9 @@ mod lost;
 mod nodes;
 mod parting;
 mod regions;
+mod remnants;
 mod traces;
+mod ways;
 
 pub(crate) use logged::glyph as glyph_of;
 pub use logged::{Logged, logged};
@@ -68,6 +71,7 @@ pub fn frame_with(
     let mut scene = Scene::new(view, motion.seen().radius);
     let division = cut::Division::of(facts, motion, scene.unit);
     hulls::hulls(facts, view, motion, division.as_ref(), &mut scene);
+    remnants::remnants(facts, motion, &mut scene);
     regions::columns(facts, motion, &mut scene);
     cut::cut(facts, motion, division.as_ref(), &mut scene);
     lines::lines(facts, motion, &mut scene);
@@ -82,6 +86,7 @@ pub fn frame_with(
     headers::key_lines_and_titles(facts, view, motion, &mut scene);
     // In columns, a bridge stands between the titles. In rows, it stands on the key line of the lower cluster.
     bridge::bridges(facts, motion, &mut scene);
+    joint::joints(facts, motion, &mut scene);
     headers::title_of_spares(facts, view, motion, &mut scene);
     regions::names(facts, motion, &mut scene);
     broken::broken(facts, motion, &mut scene);

@@ -1,6 +1,8 @@
 //! Draws nodes, with the data that they have.
 
 use recraft_protocol::keys::Key;
+use recraft_protocol::node::{Node, Role};
+use recraft_protocol::settings::Reads;
 use recraft_protocol::types::{ClusterId, NodeSet};
 
 use crate::facts::{Facts, NodeFacts, Standing};
@@ -11,7 +13,7 @@ use crate::scene::{Face, Mark, NodeMark, Scene};
 use crate::thing::Thing;
 use crate::view::{Target, View};
 use recraft_telling::data::Held;
-use recraft_telling::words::lists::missing;
+use recraft_telling::words::lists::{missing, time_in_brief};
 use recraft_words::t;
 
 pub(super) fn nodes(facts: &Facts, view: &View, motion: &Motion, scene: &mut Scene) {
@@ -25,23 +27,30 @@ pub(super) fn nodes(facts: &Facts, view: &View, motion: &Motion, scene: &mut Sce
             continue;
         }
         let can_time_out = matches!(node.standing, Standing::Follower { .. } | Standing::Candidate { .. });
-        let asked = if view.terms && radius < NodeMark::ROOMY { &[] } else { &facts.asked[..] };
-        let held = facts.held(node, asked);
+        let held = facts.held(node, &facts.asked);
         let things: Vec<Thing> =
             held.iter().map(|(key, held)| Thing::held(facts.requests, key, held)).collect();
         // Most nodes of its group are in this cluster.
         let home = residents.iter().find(|(nodes, _)| nodes.contains(node.id)).map(|(_, cluster)| *cluster);
         let epoch = home.and_then(|home| facts.lineage.get(home)).map(|record| record.epoch);
         let has_term = view.terms || things.is_empty() || stands_out(facts, node);
-        let (below, brief) = if has_term { term(facts, view, node) } else { Default::default() };
+        let has_lease = node
+            .node
+            .is_some_and(|node| node.settings().extensions.reads == Reads::Lease && node.has_lease());
+        let (below, brief) = match has_term {
+            _ if has_lease && !view.terms => (t!("has a lease").to_owned(), t!("lease").to_owned()),
+            true => term(facts, view, node),
+            false => Default::default(),
+        };
         scene.marks.push(Mark::Node(NodeMark {
             id: node.id,
             name: node.id.to_string(),
             name_size: None,
             below,
             brief,
-            needs_term: view.terms,
+            needs_term: has_lease || (view.terms && node.standing != Standing::Spare),
             things,
+            more: facts.held_besides(node, &facts.asked, &held),
             at,
             radius,
             face: face(node, motion),
@@ -63,8 +72,11 @@ pub(super) fn nodes(facts: &Facts, view: &View, motion: &Motion, scene: &mut Sce
 fn term(facts: &Facts, view: &View, node: &NodeFacts) -> (String, String) {
     let term = node.at.term;
     match node.standing {
+        Standing::Spare if facts.seat(node).is_some() => (t!("no data").to_owned(), String::new()),
         Standing::Down | Standing::Spare => Default::default(),
-        _ if view.terms && facts.is_titled() => (node.at.to_string(), String::new()),
+        _ if view.terms && facts.is_titled() => {
+            (t!("epoch {epoch}, term {term}", epoch = node.at.epoch, term), time_in_brief(node.at))
+        }
         _ => (t!("term {term}", term), t!("T{term}", term)),
     }
 }
@@ -105,6 +117,11 @@ fn face(node: &NodeFacts, motion: &Motion) -> Face {
         }
         Standing::Down => Face::Down,
         Standing::Spare => Face::Spare,
+        Standing::Candidate { .. }
+            if matches!(node.node.map(Node::role), Some(Role::PreCandidate { .. })) =>
+        {
+            Face::PreCandidate
+        }
         Standing::Candidate { votes, quorum } => {
             let needed: usize = quorum.0.iter().map(|count| count.need).sum();
             Face::Candidate { given: needed - missing(quorum, votes), needed }

@@ -83,12 +83,18 @@ impl Bands {
             let across = nodes.len().div_ceil(self.arranged(nodes.len(), *field).1);
             let rows = nodes.len().div_ceil(across) as f32;
             for (row, line) in nodes.chunks(across).enumerate() {
-                let y = field.y + field.h * (row as f32 + 0.5) / rows
+                let middle = field.y + field.h * (row as f32 + 0.5) / rows
                     - (self.reach.down - self.reach.up) * radius / 2.0;
+                // In one straight row, messages would pass behind the nodes between their ends. So it is a zigzag.
+                let spare = (field.h - (self.reach.up + self.reach.down) * radius) / 2.0;
+                let aside = if rows > 1.0 { 0.0 } else { spare.clamp(0.0, 1.3 * radius) };
+                let before = places.spots.len();
+                let y =
+                    |place: usize| middle + if (before + place).is_multiple_of(2) { -aside } else { aside };
                 let x = |place: usize| field.x + field.w * (place as f32 + 0.5) / line.len() as f32;
                 places.spots.extend(line.iter().enumerate().map(|(place, &node)| Spot {
                     node,
-                    at: pt(x(place), y),
+                    at: pt(x(place), y(place)),
                     radius,
                 }));
             }

@@ -252,6 +252,8 @@ fn draw(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {
         match &marks[0] {
             Mark::Hull(_) => hulls::hulls(marks, scene.unit, brush),
             Mark::Board(mark) => board::mark(mark, brush),
+            Mark::Remnant(remnant) => hulls::remnant(remnant, brush),
+            Mark::Joint(joint) => headers::joint(joint, brush),
             Mark::Seam(seam) => hulls::seam(seam, scene.unit, brush),
             Mark::Region(frame, is_down) => regions::region(*frame, *is_down, brush),
             Mark::Cut(cut) => lines::cut(cut, brush),

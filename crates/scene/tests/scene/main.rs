@@ -12,3 +12,5 @@ mod places;
 mod signs;
 mod stage;
 mod stages;
+mod steps;
+mod truth;

@@ -73,7 +73,7 @@ impl Figures {
     /// The interval of the median, such as "308–335".
     #[must_use]
     pub fn interval_words(&self, quantity: Quantity) -> String {
-        self.interval.map_or_else(String::new, |[low, high]| {
+        self.interval.filter(|[low, _]| *low != Value::Never).map_or_else(String::new, |[low, high]| {
             format!("{}–{}", quantity.number(low), quantity.number(high))
         })
     }
