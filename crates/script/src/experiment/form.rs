@@ -264,6 +264,16 @@ fn choices(usual: &[u64], present: u64) -> impl Iterator<Item = u64> {
     lower.copied().chain([present]).chain(higher.copied())
 }
 
+/// The line of a case whose label is only a time, with the time that it has now. Otherwise the row would keep a wrong name.
+fn relabelled(line: &str) -> Option<String> {
+    let (head, rest) = line.split_once('"')?;
+    let (label, rest) = rest.split_once('"')?;
+    let is_time = |word: &&str| word.starts_with(|c: char| c.is_ascii_digit()) && word.ends_with('s');
+    let times: Vec<&str> = rest.split(',').next()?.split(' ').filter(is_time).collect();
+    let is_only_time = is_time(&label) && label.chars().all(|c| c.is_ascii_digit() || " –.,mµus".contains(c));
+    (is_only_time && !times.is_empty()).then(|| format!("{head}\"{}\"{rest}", times.join("–")))
+}
+
 impl Form {
     #[must_use]
     pub fn of(experiment: &Experiment) -> Self {
@@ -323,13 +333,13 @@ impl Form {
     /// The text with another value in a field.
     #[must_use]
     pub fn with(&self, Field { from, to }: Field, value: &str) -> String {
-        format!(
-            "{}{}{}",
-            self.text.get(..from).unwrap_or_default(),
-            value.trim(),
-            self.text.get(to..).unwrap_or_default()
-        )
-    }
+        let (before, after) = (self.text.get(..from).unwrap_or_default(), self.text.get(to..).unwrap_or_default());
+let (above, start) = before.split_at(before.rfind('\n').map_or(0, |end| end + 1));
+let (end, below) = after.split_at(after.find('\n').unwrap_or(after.len()));
+let line = format!("{start}{}{end}", value.trim());
+let is_after_label = start.matches('"').count() == 2;
+format!("{above}{}{below}", is_after_label.then(|| relabelled(&line)).flatten().unwrap_or(line))
+}
 
     #[must_use]
     pub fn value(&self, Field { from, to }: Field) -> &str {

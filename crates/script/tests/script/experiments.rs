@@ -308,3 +308,11 @@ fn a_field_changes_its_part_of_the_text() {
     let case = &form.variations[0].cases[1];
     assert_eq!((form.value(case.label), form.value(case.story[0].fields[0])), ("the leader", "n1"));
 }
+
+#[test]
+fn a_row_that_is_named_after_its_time_follows_it() {
+    let form = Form::of(&read(&SPLIT.replace("\"the leader\" crash n1", "\"10–20 ms\" after 10ms to 20ms")));
+    let case = &form.variations[0].cases[1];
+    assert!(form.with(case.story[0].fields[1], "1s").contains("  case \"10ms–1s\" after 10ms to 1s\n"));
+    assert!(form.with(case.label, "5 ms").contains("  case \"5 ms\" after 10ms to 20ms\n"));
+}
