@@ -264,6 +264,10 @@ pub fn data(clusters: &[ClusterSetup], bytes: u64) -> Table<NodeId, NodeStage> {
 mod tests {
     use super::*;
 
+    fn longest_gap_us(outcome: &Outcome) -> u64 {
+        outcome.gaps.iter().map(|gap| gap.us).max().unwrap_or(0)
+    }
+
     fn trial(change: Change) -> Trial {
         Trial { change, ..Trial::default() }
     }
@@ -273,7 +277,7 @@ mod tests {
         let outcomes = Means::ALL.map(|means| trial(Change::Split).play(means));
         let [recraft, manager] = &outcomes;
         assert!(outcomes.iter().all(|outcome| outcome.violations == 0 && outcome.took_us.is_some()));
-        assert!(recraft.longest_gap_us() < manager.longest_gap_us(), "{outcomes:?}");
+        assert!(longest_gap_us(recraft) < longest_gap_us(manager), "{outcomes:?}");
         assert!(recraft.during.answered > manager.during.answered, "{outcomes:?}");
         // Up to the change, both runs are the same.
         assert_eq!(recraft.before, manager.before);
@@ -289,7 +293,7 @@ mod tests {
         let gap = |means, data_bytes| {
             let outcome = Trial { data_bytes, ..trial(Change::Merge) }.play(means);
             assert_eq!((outcome.violations, outcome.took_us.is_some()), (0, true), "{outcome:?}");
-            outcome.longest_gap_us()
+            longest_gap_us(&outcome)
         };
         for means in Means::ALL {
             let (little, much) = (gap(means, 0), gap(means, 8_000_000));

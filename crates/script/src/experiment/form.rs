@@ -333,13 +333,14 @@ impl Form {
     /// The text with another value in a field.
     #[must_use]
     pub fn with(&self, Field { from, to }: Field, value: &str) -> String {
-        let (before, after) = (self.text.get(..from).unwrap_or_default(), self.text.get(to..).unwrap_or_default());
-let (above, start) = before.split_at(before.rfind('\n').map_or(0, |end| end + 1));
-let (end, below) = after.split_at(after.find('\n').unwrap_or(after.len()));
-let line = format!("{start}{}{end}", value.trim());
-let is_after_label = start.matches('"').count() == 2;
-format!("{above}{}{below}", is_after_label.then(|| relabelled(&line)).flatten().unwrap_or(line))
-}
+        let (before, after) =
+            (self.text.get(..from).unwrap_or_default(), self.text.get(to..).unwrap_or_default());
+        let (above, start) = before.split_at(before.rfind('\n').map_or(0, |end| end + 1));
+        let (end, below) = after.split_at(after.find('\n').unwrap_or(after.len()));
+        let line = format!("{start}{}{end}", value.trim());
+        let is_after_label = start.matches('"').count() == 2;
+        format!("{above}{}{below}", is_after_label.then(|| relabelled(&line)).flatten().unwrap_or(line))
+    }
 
     #[must_use]
     pub fn value(&self, Field { from, to }: Field) -> &str {
