@@ -13,7 +13,7 @@ use crate::test::{Part, Verdict};
 use crate::{controls, page};
 
 /// What `cargo xtask test` runs: one way through each main use of the lab.
-const MAIN: [&str; 16] = [
+const MAIN: [&str; 17] = [
     "access::",
     "begin::",
     "embed::messages_can_control_a_lab",
@@ -30,6 +30,7 @@ const MAIN: [&str; 16] = [
     "tasks::a_student_solves_a_task_watches_it_again_and_hands_it_in",
     "time::a_command_can_be_undone_and_two_branches_compared",
     "trace::a_log_shows_its_first_broken_rule",
+    "what_if::a_region_fails_in_hundreds_of_runs_and_the_worst_one_opens",
 ];
 
 /// The groups of browser tests that depend on the browser: on its events, storage, workers, frames, files and

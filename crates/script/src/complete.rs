@@ -13,7 +13,7 @@ use crate::typed::Plain;
 /// No rule accepts this character, so the error lists everything that the grammar expects in its place.
 const NOTHING: char = '\u{203d}';
 /// The largest number of words that are offered.
-const WORDS_MAX: usize = 40;
+const WORDS_MAX: usize = 50;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Completion {

@@ -17,7 +17,8 @@ fn played(setup: &str, steps: &str) -> Report {
 
 /// How long one write of a client takes, in microseconds.
 fn write_takes(setup: &str) -> u64 {
-    let report = played(setup, "k1 puts x = 1 at n1\nuntil k1 is answered");
+    // An entry waits while a heartbeat has no answer. So the write comes later than that.
+    let report = played(setup, "wait 15ms\nk1 puts x = 1 at n1\nuntil k1 is answered");
     report.world.now_us() - report.run.last_command_us()
 }
 
@@ -118,7 +119,7 @@ fn a_new_cluster_can_start_its_first_election_at_once() {
     for change in [split, merge] {
         let took_us = |setting: &str| {
             let text = format!(
-                "recraft scenario 1\nset latency 1ms\n{setting}\n{change}\nuntil the new clusters serve"
+                "recraft scenario 1\nset latency 1ms\n{setting}\n{change}\nuntil c3 has a leader"
             );
             let report = play(&parse(&text).unwrap());
             assert!(report.passed(), "{:?}", report.told);
