@@ -33,6 +33,7 @@ pub fn menu(
         ("menu-trace", Icon::Legend, t!("Open a Raft log…"), "", open(Dialog::Trace)),
         ("menu-panels", Icon::Compare, panels, "V", choose(Msg::Panels(!header.panels))),
         ("menu-library", Icon::NodeLog, t!("Scenarios…"), "", open(Dialog::Library)),
+        ("menu-layout", Icon::Rows, t!("Logs or ring"), "L", choose(Msg::OtherLayout)),
         ("menu-logs", Icon::Pen, t!("Start from logs…"), "S", Msg::StartLogs(StartLogsMsg::Open)),
         ("menu-code", Icon::Code, t!("QR code of this moment"), "Q", open(Dialog::Code)),
         ("menu-print", Icon::Print, t!("Print a worksheet…"), "", open(Dialog::Worksheet)),

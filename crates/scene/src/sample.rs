@@ -153,6 +153,7 @@ impl Sampler {
             node: NodeId(1),
             frame: Rect::new(0.0, 0.28 * size, size, 0.4 * size),
             letters: 0.3 * size,
+            value_letters: 0.0,
             below: 0.24 * size,
             texts: Vec::new(),
             cells,

@@ -41,11 +41,11 @@ impl StartLogs {
             (StartLogsMsg::Crown(node), Some(draft)) => draft.crown(node),
             (StartLogsMsg::Term(term), Some(draft)) => draft.set_term(term),
             (StartLogsMsg::Play, Some(draft)) => {
-                if let Some(text) = draft.scenario() {
-                    page.on.emit(Msg::Sharing(SharingMsg::Play(text)));
-                    page.places.focus("play");
-                    self.is_open = false;
-                }
+                // The editor stays until the run is there, so that the old run does not appear between them.
+                draft
+                    .scenario()
+                    .into_iter()
+                    .for_each(|text| page.on.emit(Msg::Sharing(SharingMsg::Play(text))));
             }
             (_, None) => {}
         }
@@ -64,8 +64,10 @@ impl StartLogs {
     }
 
     /// Another activity is on the stage.
-    pub const fn close(&mut self) {
-        self.is_open = false;
+    pub fn close(&mut self, page: &mut Page) {
+        if std::mem::take(&mut self.is_open) {
+            page.places.focus(if page.places.presenting { "hall-play" } else { "play" });
+        }
     }
 
     /// Call this after a rendering.

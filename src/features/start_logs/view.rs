@@ -40,7 +40,7 @@ pub fn panel(draft: &Draft, on: &Callback<Msg>) -> Element {
                 .id(FIELD)
                 .label(t!("One line for each node"))
                 .attr("aria-describedby", "logs-how logs-verdict")
-                .attr("rows", "7")
+                .attr("rows", "8")
                 .attr("wrap", "off")
                 .attr("spellcheck", "false")
                 .attr("autocapitalize", "off")

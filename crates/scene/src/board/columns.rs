@@ -69,7 +69,8 @@ impl Columns {
 
         let terms = board.rows().filter_map(|row| (row.entry)(row.last)?.term);
         let digits = terms.max().map_or(0.0, |term| 1.13 * width(&term.to_string(), letters));
-        let single = digits.max(width(&end.to_string(), letters)) + 0.15 * letters;
+        let single = digits.max(width(&end.to_string(), letters))
+            + if view.width < SMALL { 0.15 } else { 0.3 } * letters;
         let need = |&(first, last): &(Index, Index)| {
             if first == last { single } else { width(&span(first, last), letters) + 0.6 * letters }
         };

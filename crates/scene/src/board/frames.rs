@@ -107,7 +107,7 @@ impl Table<'_> {
                 self.words(text, (column.x + column.w / 2.0, y), Align::Middle, Ink::Text)
             })
             .collect();
-        let (left, right) = (grid.left + 0.5 * grid.letters, grid.logs.0 - 0.2 * grid.letters);
+        let (left, right) = (grid.left + 0.5 * grid.letters, grid.logs.0 - 0.3 * grid.letters);
         let fits = |text: &&str| BOLD * width(text, grid.letters) <= right - left;
         if name.text.is_empty() {
             let title = Some(t!("index")).filter(fits);
@@ -116,7 +116,7 @@ impl Table<'_> {
             let title =
                 Some(name.text.as_str()).filter(fits).map_or_else(|| name.cluster.to_string(), str::to_owned);
             let ink = Ink::cluster(name.hue, 2, Tone::Word);
-            texts.push(Words { bold: true, ..self.words(title, (left, y), Align::Start, ink) });
+            texts.push(Words { bold: true, ..self.words(title, (right, y), Align::End, ink) });
         }
         if group.rows.iter().any(|row| row.chance.is_some()) {
             let left = grid.logs.1 + 0.5 * grid.letters;

@@ -44,6 +44,8 @@ pub(crate) struct Seating {
     /// The number of characters of the longest term, and of the longest vote.
     longest: [usize; 2],
     has_footnote: bool,
+    /// Whether crowns stand in the place of the messages.
+    has_crowns: bool,
     is_large: bool,
 }
 
@@ -87,6 +89,7 @@ impl Seating {
             voters: voters.max(counted).filter(|_| asked),
             longest: [longest(|row| row.term.len()), longest(|row| row.vote.chars().count()).max(3)],
             has_footnote: board.has_footnote,
+            has_crowns: view.board.is_some_and(|board| board.crowning.is_some()),
             is_large: view.large,
         }
     }
@@ -111,7 +114,9 @@ impl Seating {
         let clients = if plan.has_clients() { CLIENTS } else { 0.0 };
         // The height of everything but the rows, relative to the text size.
         let others = clients + LINE + self.groups.len() as f32 * (LINE + 3.0 * PAD);
-        let most = if self.is_large { LETTERS_LARGE } else { LETTERS }.min(view.width / 34.0);
+        // A row with twelve cells needs so many letters, without and with the votes.
+        let ems = if self.voters.is_some() { 46.0 } else { 34.0 };
+        let most = if self.is_large { LETTERS_LARGE } else { LETTERS }.min(view.width / ems);
         let letters = most.min(area.h / (others + rows * LEAST_PITCH)).max(LEAST_LETTERS).floor();
         let pitch = ((area.h - others * letters) / rows).clamp(2.0, MOST_PITCH * letters);
         let radius = (0.42 * pitch).min(if is_narrow { 1.1 } else { 1.4 } * letters);
@@ -142,11 +147,18 @@ impl Seating {
 
     /// The grid from left to right.
     fn across(&self, area: Rect, (letters, radius): (f32, f32), is_narrow: bool) -> Grid {
-        let nodes = area.x + if is_narrow { 2.0 } else { 5.0 } * letters;
+        let nodes = area.x
+            + if is_narrow {
+                2.0
+            } else if self.has_crowns {
+                3.2
+            } else {
+                5.0
+            } * letters;
         let mut x = nodes + 2.0 * radius + 0.2 * letters;
         let mut column = |title: &str, characters: usize| {
             // On a narrow stage, the title reaches over the nodes.
-            let title = if is_narrow { 0.0 } else { width(title, letters) + 0.4 * letters };
+            let title = if is_narrow { 0.0 } else { width(title, letters) + 0.7 * letters };
             let wide = (0.62 * letters * characters as f32 + 0.2 * letters).max(title);
             x += wide;
             x - wide / 2.0

@@ -6,6 +6,7 @@ use recraft_telling::node_log::brief_content;
 use recraft_words::t;
 
 use crate::geometry::{Rect, pt};
+use crate::layout::LEAST_LETTERS;
 use crate::palette::{Ink, Tone};
 use crate::scene::{
     Align, BOLD, BoardCell, BoardMark, CellKind, CheckMark, Crown, Mark, RowMark, Scene, Values, VotesMark,
@@ -22,6 +23,8 @@ const GAP: f32 = 0.2;
 /// text size.
 const BESIDE: f32 = 5.6;
 const BELOW: f32 = 2.0;
+/// The smallest text that the last row of a room can read, in pixels.
+const HALL_LETTERS: f32 = 20.0;
 
 impl Table<'_> {
     pub(super) fn rows(&self, scene: &mut Scene) {
@@ -48,6 +51,13 @@ impl Table<'_> {
                 }))
             }));
         }
+    }
+
+    /// Values are smaller than terms, as far as they can still be read.
+    fn value_letters(&self) -> f32 {
+        let (letters, least) =
+            (self.grid.row_letters(), if self.view.large { HALL_LETTERS } else { LEAST_LETTERS });
+        (0.75 * letters).max(least).min(letters)
     }
 
     fn values(&self) -> Values {
@@ -90,6 +100,7 @@ impl Table<'_> {
             node: row.node,
             frame: Rect::new(left, y - h / 2.0, grid.right - left, h),
             letters: grid.row_letters(),
+            value_letters: self.value_letters(),
             below: grid.pitch - h,
             texts,
             cells,
@@ -172,7 +183,7 @@ impl Table<'_> {
             _ => String::new(),
         };
         Some(BoardCell {
-            value: fitted(value, letters, room),
+            value: fitted(value, self.value_letters(), room),
             is_config: content.is_some_and(|content| content.config().is_some()),
             is_selected: entry.target.is_some() && entry.target == self.view.selection,
             target: entry.target,

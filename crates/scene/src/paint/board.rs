@@ -184,7 +184,7 @@ fn write(cell: &BoardCell, text: &str, at: Point, face: Face, brush: &mut dyn Br
 fn title(row: &RowMark, cell: &BoardCell, brush: &mut dyn Brush) {
     let (middle, size) = (row.frame_of(cell).centre(), row.letters);
     let at = match row.values {
-        Values::Below if has_value(row, cell) => middle.minus(pt(0.0, 0.52 * size)),
+        Values::Below if has_value(row, cell) => middle.minus(pt(0.0, 0.52 * row.value_letters)),
         Values::Beside if has_value(row, cell) => {
             pt(cell.x + 0.4 * size + BOLD * width(&cell.text, size) / 2.0, middle.y)
         }
@@ -204,7 +204,7 @@ fn value(row: &RowMark, cell: &BoardCell, brush: &mut dyn Brush) {
     };
     if has_value(row, cell) {
         let ink = if cell.is_noop { Ink::Muted } else { Ink::Text };
-        write(cell, &cell.value, middle.plus(aside), Face::middle(ink, size), brush);
+        write(cell, &cell.value, middle.plus(aside), Face::middle(ink, row.value_letters), brush);
     }
 }
 

@@ -57,6 +57,7 @@ pub struct RowMark {
     pub frame: Rect,
     /// The text size.
     pub letters: f32,
+    pub value_letters: f32,
     /// The room between this row and the next one.
     pub below: f32,
     /// The term and the vote.
