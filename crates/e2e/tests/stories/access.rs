@@ -56,8 +56,8 @@ fn each_act_is_answered_aloud_and_a_grey_button_says_why() {
         page.wait_for_text("There is no earlier event in this run.")?;
         page.find("#write")?.click()?;
         wait_for_speech(page, "apple")?;
-        page.press("l")?;
-        page.wait_for("the focus in the logs", || Ok((focused_id(page)? == "panel").then_some(())))
+        page.press("k")?;
+        page.wait_for("the focus in the legend", || Ok((focused_id(page)? == "legend-close").then_some(())))
     });
 }
 
@@ -72,17 +72,14 @@ const BUSY_MACHINE: &str = "
 fn the_focus_reaches_its_place_on_a_busy_machine() {
     in_each_browser(|page| {
         page.open("preset=three&seed=7")?;
-        page.find("#tab-charts")?.click()?;
+        page.select("n2")?;
         page.wait_for_rest()?;
         page.script::<()>(BUSY_MACHINE)?;
-        // The key replaces the element that gets the focus.
-        page.press("l")?;
-        page.find("#panel[aria-labelledby=tab-logs]:focus")?;
-        page.find("#collapse")?.click()?;
-        page.find("#collapse[aria-expanded=false]")?;
-        // Now the element is missing before the key.
-        page.press("l")?;
-        page.find("#panel:focus").map(drop)
+        // A part of the page makes the element that gets the focus, after a pause.
+        page.press("k")?;
+        page.find("#legend-close:focus")?;
+        page.press("w")?;
+        page.find("#key:focus").map(drop)
     });
 }
 

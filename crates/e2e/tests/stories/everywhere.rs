@@ -110,11 +110,21 @@ fn check_cards(page: &Page) -> Outcome {
         audit(page, &format!("the form “{editor}”"))?;
         page.press(key::ESCAPE)?;
     }
-    click(page, "#tab-logs")?;
-    page.all(".log [id^=cell-1-]")?.last().map_or(Ok(()), recraft_e2e::Element::click)?;
+    page.press("l")?;
+    page.find("#board")?;
+    page.wait_for_rest()?;
+    page.find("#stage .view")?.focus()?;
+    page.press_holding(key::SHIFT, key::LEFT)?;
     show_inspector(page)?;
     page.find("[data-entry-card]")?;
     audit(page, "an entry")?;
+    for (key, control) in [("s", "#logs-text"), ("q", "#moment-code")] {
+        page.press(key)?;
+        page.find(control)?;
+        audit(page, control)?;
+        page.press(key::ESCAPE)?;
+    }
+    page.press("l")?;
     page.press("1[")?;
     page.find("[data-event]")?;
     audit(page, "an event")?;

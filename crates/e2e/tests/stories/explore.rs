@@ -88,8 +88,11 @@ fn a_search_can_be_stopped_and_a_scenario_opened_instead() {
             Ok((title == "Figure 8 of the Raft paper").then_some(()))
         })?;
         page.find("#outline-n5")?;
-        page.find("#tab-logs")?.click()?;
-        assert!(page.all(".log td.committed, .log td.open")?.len() >= 7, "the stage is set");
+        let rows: String = page.script("return document.getElementById('board').textContent;")?;
+        assert!(
+            rows.contains("n2: last index 2") && rows.contains("n5: last index 1"),
+            "the stage is set: {rows}"
+        );
         Ok(())
     });
 }

@@ -3,6 +3,7 @@
 
 mod access;
 mod begin;
+mod board;
 mod branches;
 mod by_hand;
 mod contrast;

@@ -44,7 +44,7 @@ fn create_branch(page: &Page) -> Outcome {
     page.wait_for("the first event", || Ok((now_us(page)? > 0).then_some(())))?;
     page.press("2")?;
     page.press("c")?;
-    page.find("#tab-logs")?.click()
+    page.find("#tab-data")?.click()
 }
 
 #[test]
@@ -62,7 +62,7 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
         go_and_wait(page, &first_link)?;
         page.wait_for("the moment of the link", || Ok((now_us(page)? == now).then_some(())))?;
         assert_eq!(outline(page)?, words);
-        assert_eq!(page.find("#tab-logs")?.attribute("aria-selected")?.as_deref(), Some("true"));
+        assert_eq!(page.find("#tab-data")?.attribute("aria-selected")?.as_deref(), Some("true"));
         assert!(page.all("#notice")?.is_empty(), "nothing has to be said");
         // The same moment gives the same link. The link contains the moment, the branch, the view, and the
         // hash of the state.

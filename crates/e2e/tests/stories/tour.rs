@@ -122,7 +122,7 @@ fn the_search_finds_actions_views_scenarios_and_lessons() {
         choose("crash n3")?;
         page.find("#outline-n3[data-role='down']")?;
         choose("logs")?;
-        page.find("#tab-logs[aria-selected='true']")?;
+        page.find("#board")?;
         page.press_holding(key::CONTROL, "k")?;
         page.press("add two servers")?;
         page.wait_for_text("Change the members of c1…")?;

@@ -38,31 +38,24 @@ fn inspected(page: &Page) -> Outcome<String> {
     )
 }
 
-/// A log has hundreds of entries. The visible part moves with buttons, a slider and the keyboard.
+/// A log has hundreds of entries. The keyboard goes from entry to entry, also into the folded ones.
 fn check_long_logs(page: &Page) -> Outcome {
-    show(page, "logs")?;
-    let columns =
-        || page.script::<u64>("return document.querySelectorAll('.log thead th[scope=col]').length - 1;");
-    let shown = || page.find(".logs-view .span")?.text();
-    let latest = shown()?;
-    let last: u64 = latest.rsplit(' ').next().and_then(|last| last.parse().ok()).unwrap_or(0);
-    assert!(last > 300, "{latest}");
-    assert_eq!(columns()?, 30, "only those that are looked at are there");
-    page.find("#log-earlier")?.click()?;
-    page.wait_for("earlier entries", || Ok((shown()? != latest).then_some(())))?;
-    assert_eq!(attribute(page, "#log-newest", "aria-pressed")?, "false");
-    page.find("#log-to")?.focus()?;
-    page.press(key::HOME)?;
-    page.wait_for("the first entries", || Ok(shown()?.starts_with("1 to 30").then_some(())))?;
-    page.find("#cell-1-29")?.click()?;
-    page.find("[data-entry-card]")?;
-    let entry = inspected(page)?;
-    page.press(key::LEFT)?;
-    assert_eq!(page.focused()?.attribute("id")?.as_deref(), Some("cell-1-28"));
-    page.press(key::ENTER)?;
-    page.wait_for("the entry before to be selected", || Ok((inspected(page)? != entry).then_some(())))?;
-    page.find("#log-newest")?.click()?;
-    page.wait_for("the newest entries", || Ok((shown()? == latest).then_some(())))
+    page.find("#layout")?.click()?;
+    let first: String = page.find("#board")?.script("return element.textContent;", &().into())?;
+    let last = first.split("last index ").nth(1).and_then(|rest| rest.split(';').next()?.parse::<u64>().ok());
+    assert!(last > Some(300), "{first}");
+    page.wait_for_rest()?;
+    page.find("#stage .view")?.focus()?;
+    let mut seen = vec![String::new()];
+    for _ in 0..20 {
+        page.press_holding(key::SHIFT, key::LEFT)?;
+        page.find("[data-entry-card]")?;
+        let next = page
+            .wait_for("another entry", || Ok(Some(inspected(page)?).filter(|card| !seen.contains(card))))?;
+        seen.push(next);
+        page.wait_for_rest()?;
+    }
+    page.find("#layout")?.click()
 }
 
 /// All views show the same selection. The user can step to the previous and next events of the item.

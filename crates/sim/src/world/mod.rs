@@ -177,7 +177,9 @@ impl World {
         for id in setup.spares.iter() {
             self.add_server(Node::spare(id, setup.settings));
         }
-        let everyone: Vec<NodeId> = self.servers.keys().copied().collect();
+        // The checks must have seen the followers when they look for the quorum of a leader's committed entries.
+        let mut everyone: Vec<NodeId> = self.servers.keys().copied().collect();
+        everyone.sort_by_key(|id| setup.stage.get(id).is_some_and(|stage| stage.leads));
         for id in everyone {
             self.start(id, false);
         }

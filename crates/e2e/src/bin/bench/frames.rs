@@ -54,9 +54,15 @@ const ROUNDS: usize = 3;
 /// Measures each run for this many seconds in total.
 pub fn measure(page: &Page, seconds: u64, table: &mut Table) -> Outcome {
     for size in &SIZES {
-        let mut rounds = Vec::new();
+        let (mut rounds, mut ratios) = (Vec::new(), Vec::new());
         for _ in 0..ROUNDS {
-            rounds.push(frames(page, size, Duration::from_secs(seconds) / ROUNDS as u32)?);
+            let time = Duration::from_secs(seconds) / ROUNDS as u32;
+            let (ring, board) = (
+                frames(page, size.query, time)?,
+                frames(page, &format!("{}&layout=logs", size.query), time)?,
+            );
+            ratios.push(quantile(board, 0.5) / quantile(ring.clone(), 0.5));
+            rounds.push(ring);
         }
         let mut add = |which: &str, share: f64, goal| {
             let values: Vec<f64> = rounds.iter().map(|frames| quantile(frames.clone(), share)).collect();
@@ -65,12 +71,18 @@ pub fn measure(page: &Page, seconds: u64, table: &mut Table) -> Outcome {
         add("median", 0.5, Goal::Under(size.median_ms));
         add("95 of 100 under", 0.95, size.p95_ms.map_or(Goal::None, Goal::Under));
         add("longest", 1.0, Goal::None);
+        table.add(Row::of(
+            &format!("a frame, {}, the board against the ring", size.what),
+            &ratios,
+            "times",
+            Goal::Under(2.0),
+        ));
     }
     Ok(())
 }
 
-fn frames(page: &Page, size: &Size, time: Duration) -> Outcome<Vec<f64>> {
-    page.open(size.query)?;
+fn frames(page: &Page, query: &str, time: Duration) -> Outcome<Vec<f64>> {
+    page.open(query)?;
     thread::sleep(WARM_UP);
     page.script::<()>("performance.clearMeasures();")?;
     let began = Instant::now();
@@ -81,7 +93,7 @@ fn frames(page: &Page, size: &Size, time: Duration) -> Outcome<Vec<f64>> {
             return Ok(frames);
         }
         if began.elapsed() > PATIENCE {
-            return Err(Failure::new("the page measured too few frames").at(size.query).advice(
+            return Err(Failure::new("the page measured too few frames").at(query).advice(
                 "with measure=1 it must make a performance measure named recraft-frame for each frame",
             ));
         }

@@ -1,0 +1,119 @@
+//! The board, the start from logs, and the tools for a lecture hall.
+
+use recraft_e2e::{Outcome, Page, in_each_browser, key};
+
+const SLIDE_29: &str = "1 2 3 4 5 6 7 8 9 10 11 12\n1 1 1 4 4 5 5 6 6 6\n1 1 1 4 4 5 5 6 6\n1 1 1 4\n1 1 1 4 4 5 5 6 6 6 6\n\
+    1 1 1 4 4 5 5 6 6 6 7 7\n1 1 1 4 4 4 4\n1 1 1 2 2 2 3 3 3 3";
+
+/// Waits until the board has a line with this text.
+fn board_says(page: &Page, text: &str) -> Outcome {
+    page.wait_for(text, || {
+        let lines: String = page.script("return document.getElementById('board')?.textContent ?? '';")?;
+        Ok(lines.contains(text).then_some(()))
+    })
+}
+
+fn has_ring(page: &Page) -> Outcome {
+    page.wait_for("the ring", || Ok(page.all("#board")?.is_empty().then_some(())))
+}
+
+#[test]
+fn a_slide_plays_after_one_paste_and_two_clicks() {
+    in_each_browser(|page| {
+        page.open_as_is("preset=five&seed=1&panels=0")?;
+        page.press("s")?;
+        let field = page.find("#logs-text:focus")?;
+        field.script::<()>("document.execCommand('insertText', false, argument);", &SLIDE_29.into())?;
+        page.wait_for_text("Line 1 is skipped")?;
+        board_says(page, "n6: last index 7; no vote; cannot win with 3 of 7 votes")?;
+        page.find("#logs-leader")?.choose("n6")?;
+        page.wait_for_text("n6 cannot be the leader of term 8. n6 can get 3 votes, and needs 4.")?;
+        page.find("#logs-play[aria-disabled]")?;
+        page.wait_for_rest()?;
+        // The crown of the fourth row is in the middle of the stage's height, below the titles.
+        let [x, y, _, height] = page.find("#stage canvas")?.place()?;
+        page.click_at(x + 42.0, y + height / 2.0 + 26.0)?;
+        board_says(page, "n1: last index 10; voted for n4")?;
+        assert!(field.value()?.contains("6 6 6 6 leader\n") && field.value()?.matches("leader").count() == 1);
+        page.find("#logs-play")?.click()?;
+        page.find("#outline[data-playing=true] #outline-n4[data-role=leader]")?;
+        page.find(".stage.rows").map(drop)
+    });
+}
+
+#[test]
+fn the_keyboard_is_enough_to_start_from_logs_and_nothing_typed_is_lost() {
+    in_each_browser(|page| {
+        page.open("preset=three&seed=1")?;
+        page.press("s")?;
+        page.find("#logs-text:focus")?;
+        page.press("1 2 x")?;
+        page.wait_for_text("Line 1: “x” is not a term.")?;
+        page.press(key::ESCAPE)?;
+        page.find("#layout:focus")?;
+        page.press("s")?;
+        assert_eq!(page.find("#logs-text:focus")?.value()?, "1 2 x");
+        page.press(&format!("1 2 leader{0}1 2 2{0}1", key::ENTER))?;
+        page.press_holding(key::CONTROL, key::ENTER)?;
+        page.wait_for_text("n2 keeps its extra entries until n1 appends one.")?;
+        page.find("#play:focus").map(drop)
+    });
+}
+
+#[test]
+fn captions_choose_the_layout_until_the_reader_does() {
+    in_each_browser(|page| {
+        page.open("lesson=05-repairing-logs&step=2")?;
+        page.find("#lesson[data-place='1']")?;
+        board_says(page, "Committed in c1: entries 1 to 3")?;
+        page.press("l")?;
+        has_ring(page)?;
+        page.press("q")?;
+        page.find("#moment-code[data-link$='?lesson=05-repairing-logs&step=2&layout=ring']")?;
+        page.wait_for_text("others cannot open the address of this lab")?;
+        page.find("#code-file")?;
+        page.press("q")?;
+        page.open("lesson=02-leader-election&layout=logs")?;
+        page.find("#lesson")?;
+        board_says(page, "n1: last index 0")?;
+        page.find("#layout")?.click()?;
+        has_ring(page)
+    });
+}
+
+#[test]
+fn a_remote_control_crashes_a_node_in_the_presenter_view() {
+    in_each_browser(|page| {
+        page.open("preset=three&seed=7&present=1&layout=logs")?;
+        page.press(&format!("{0}{0}b", key::PAGE_DOWN))?;
+        page.find("#hall-act-0")?;
+        page.press(&format!("{}.", key::PAGE_DOWN))?;
+        page.find("#outline-n1[data-role=down]")?;
+        page.find("#hall-text")?.type_text(&format!("x = 3{}", key::ENTER))?;
+        page.find("#hall-play")?.click()?;
+        page.find("#outline[data-playing=true]")?;
+        page.wait_for_text("x = 3")
+    });
+}
+
+#[test]
+fn a_question_has_raised_hands_and_a_worksheet() {
+    in_each_browser(|page| {
+        page.open("lesson=05-repairing-logs&step=3&present=1")?;
+        page.find("#hands-0")?.focus()?;
+        page.press(&format!("10{}30", key::ENTER))?;
+        page.wait_for_text("75 %")?;
+        page.find("#hall-print")?.click()?;
+        assert!(page.find("#worksheet")?.text()?.contains("Will n1 vote for n3?"));
+        page.wait_for("both pictures", || {
+            let drawn: usize =
+                page.script("return [...document.querySelectorAll('#worksheet img')].filter((it) => it.naturalWidth).length;")?;
+            Ok((drawn == 2).then_some(()))
+        })?;
+        page.press(key::ESCAPE)?;
+        page.find("#hands-1")?.focus()?;
+        page.press(key::PAGE_DOWN)?;
+        page.find("#lesson[data-place='3']")?;
+        page.wait_for_text("25 %")
+    });
+}
