@@ -43,6 +43,8 @@ pub enum Mark {
     Board(BoardMark),
     Remnant(Remnant),
     Seam(Seam),
+    /// The column of a region, and whether all its nodes are down.
+    Region(Rect, bool),
     Cut(Cut),
     Link(Link),
     Strip(Strip),

@@ -13,6 +13,7 @@ mod columns;
 mod doors;
 mod groups;
 mod pack;
+pub(crate) mod regions;
 mod ring;
 mod row;
 mod sides;
@@ -233,6 +234,8 @@ pub fn is_wide((width, height): (f32, f32)) -> bool {
 pub struct Plan {
     pub(crate) groups: Vec<NodeGroup>,
     spares: Vec<NodeId>,
+    /// The nodes of each column, if there are regions.
+    regions: Vec<NodeSet>,
     /// The user's clients, each with the number of the group that it asks. The latest request comes first.
     clients: Vec<(ClientId, usize)>,
     /// Those of them that have no answer yet.
@@ -256,7 +259,7 @@ pub struct Plan {
 impl Plan {
     /// Whether there is only one cluster, which did not come from a merge. Then its nodes are in a ring.
     fn is_ring(&self) -> bool {
-        matches!(&self.groups[..], [group] if group.blocks.len() == 1)
+        self.regions.is_empty() && matches!(&self.groups[..], [group] if group.blocks.len() == 1)
     }
 
     /// Clusters, and nodes that do not belong to any cluster.
@@ -285,7 +288,20 @@ pub(crate) fn plan(facts: &Facts, captions: bool, parted: bool) -> Plan {
     let mut sides = facts.sides(&groups.iter().flat_map(NodeGroup::nodes).collect());
     sides.retain(|side| side.len() > 1);
     let (sides, notes) = (sides.try_into().ok(), facts.notes);
-    Plan { groups, spares, clients, waiting, named, sides, notes, loaded, headed: true, titled, captions }
+    Plan {
+        regions: regions::of(facts, &groups),
+        groups,
+        spares,
+        clients,
+        waiting,
+        named,
+        sides,
+        notes,
+        loaded,
+        headed: true,
+        titled,
+        captions,
+    }
 }
 
 /// The places of everything on a stage.
@@ -313,13 +329,17 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
         let low = packed(1.2 * head.key);
         let is_free = low.homes.iter().all(|home| doors::has_free_corners(home, &low));
         if (is_free && !plan.titled) || !plan.headed { low } else { packed(head.total()) }
+    } else if !plan.regions.is_empty() {
+        let bands = regions::Bands { area, head: head.total(), below, word: scale.word, most, reach };
+        whole(bands.places(&plan.groups, &plan.regions))
     } else {
         let (gap, margin) = if size.0 < SMALL { (8.0, 3.0) } else { (18.0, 10.0) };
         let stacks = size.0 < SMALL && size.1 >= STACKS;
         let columns = Columns { stacks, area, gap, head: head.total(), foot: below, margin, most, reach };
         whole(columns.places(&plan.groups))
     };
-    if let Some(sides) = &plan.sides {
+    // A node stays in the column of its region.
+    if let Some(sides) = plan.sides.as_ref().filter(|_| plan.regions.is_empty()) {
         sides::sort(&mut places.spots, &plan.groups, sides);
     }
     let length = if beside.h > beside.w { beside.h - 3.2 * scale.word } else { beside.w };
