@@ -16,25 +16,35 @@ const early = [];
 const keep = (event) => early.length < 64 && early.push(event);
 if (embedded) addEventListener("message", keep);
 
-const fetched = async () => {
-  const response = await fetch(address(wasm)).catch(() => null);
-  if (!response?.ok) throw new Error(`${address(wasm)} cannot be loaded`);
+const fetched = async (file) => {
+  const response = await fetch(address(file)).catch(() => null);
+  if (!response?.ok) throw new Error(`${address(file)} cannot be loaded`);
   return response;
 };
-const compile = async () => {
-  performance.mark("recraft-compile");
+const compileFile = async (file) => {
   try {
-    return await WebAssembly.compileStreaming(fetched());
+    return await WebAssembly.compileStreaming(fetched(file));
   } catch (error) {
     // A host that serves the file with another type than application/wasm.
     if (!(error instanceof TypeError)) throw error;
-    return WebAssembly.compile(await (await fetched()).arrayBuffer());
+    return WebAssembly.compile(await (await fetched(file)).arrayBuffer());
   }
 };
+const compile = () => {
+  performance.mark("recraft-compile");
+  return compileFile(wasm);
+};
 
-// What runs in a worker: the same program. The page sends the compiled module, so nothing is compiled twice, and page and worker are always of one build.
+// The program for searches, experiments and marks. Its name has no hash, so the name of the page's program keeps the file of another build out of
+// the browser's cache. After a failure, the next worker tries again.
+/** @type {Promise<WebAssembly.Module | undefined> | undefined} */
+let manyRuns;
+const compileManyRuns = () => (manyRuns ??= compileFile(`./many_runs_bg.wasm?${wasm.split("/").pop()}`).catch(() => (manyRuns = undefined)));
+
+// What runs in a worker. The page sends the compiled module, so nothing is compiled twice.
 const WORKER = `addEventListener("message", async ({ data: [script, module] }) => {
   try {
+    if (!module) throw new Error("no program");
     const program = await import(script);
     await program.default({ module_or_path: module });
   } catch (error) {
@@ -48,9 +58,11 @@ const start = async (compiled, ready) => {
   const [program, module] = await Promise.all([import(address(js)), compiled, ready]);
   // The program calls this to get a worker. Its script is a blob, because a page from the disk or in a sandbox may not start one from a file.
   const script = URL.createObjectURL(new Blob([WORKER], { type: "text/javascript" }));
-  globalThis.recraftWorker = () => {
+  globalThis.recraftWorker = (playsManyRuns) => {
     const worker = new Worker(script);
-    worker.postMessage([import.meta.resolve(address(js)), module]);
+    const send = (file, program) => worker.postMessage([import.meta.resolve(address(file)), program]);
+    if (playsManyRuns) compileManyRuns().then((program) => send("./many_runs.js", program));
+    else send(js, module);
     return worker;
   };
   // The program calls this for the files of a class. A browser shows what was dropped only during the event.

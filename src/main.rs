@@ -1,4 +1,4 @@
-//! ReCraft Lab: the page and its workers, which run the same program.
+//! ReCraft Lab: the page, and the workers that read its scenarios and logs.
 #![expect(
     unreachable_pub,
     reason = "a program has no outside; `pub` says what a module offers its neighbours"
@@ -15,10 +15,7 @@ mod ui;
 mod work;
 
 fn main() {
-    let is_worker = browser::serve_page(|request, answer| {
-        recraft_worker::serve(request, &browser::now_ms, answer);
-    });
-    if !is_worker {
+    if !browser::serve_page(recraft_worker::serve) {
         browser::load_words();
         browser::mount::<app::App>();
     }

@@ -72,8 +72,7 @@ impl Jobs {
         let crew =
             Rc::new(Crew { idle: self.idle.clone(), team: RefCell::new(team), busy: RefCell::default() });
         for (place, part) in parts.iter().enumerate() {
-            let waiting = self.idle.borrow_mut().pop().filter(|worker| !worker.has_failed());
-            let Some(worker) = waiting.or_else(Worker::start) else {
+            let Some(worker) = self.worker(part.plays_many_runs()) else {
                 on_news(Err(WorkFailure::NoWorkers));
                 break;
             };
@@ -86,6 +85,14 @@ impl Jobs {
             crew.busy.borrow_mut().push(Some(worker));
         }
         Job { number, crew }
+    }
+
+    /// A worker with the right program: one that waits, or a new one.
+    fn worker(&self, plays_many_runs: bool) -> Option<Worker> {
+        let mut idle = self.idle.borrow_mut();
+        idle.retain(|worker| !worker.has_failed());
+        let waiting = idle.iter().rposition(|worker| worker.plays_many_runs == plays_many_runs);
+        waiting.map(|place| idle.remove(place)).or_else(|| Worker::start(plays_many_runs))
     }
 }
 
@@ -111,10 +118,10 @@ impl Crew {
         if answer.is_last() {
             let worker = self.busy.borrow_mut().get_mut(place).and_then(Option::take);
             let mut idle = self.idle.borrow_mut();
-            // One is enough for most jobs, and each worker keeps its memory.
-            if idle.is_empty() {
-                idle.extend(worker);
-            }
+            // One of each program is enough for most jobs, and each worker keeps its memory.
+            let worker =
+                worker.filter(|own| idle.iter().all(|other| other.plays_many_runs != own.plays_many_runs));
+            idle.extend(worker);
         }
         let news = self.team.borrow_mut().hear(place, answer);
         self.stop(|place| !self.team.borrow().needs(place));

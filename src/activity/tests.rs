@@ -100,7 +100,7 @@ fn written(asker: Asker) -> Opening {
 fn of_text(text: &str, asker: Asker) -> Opening {
     let mut answer = None;
     let request = code::write(&Request::Play { text: text.into() });
-    serve(&request, &|| 0.0, &mut |bytes| answer = code::read_own(bytes).ok());
+    serve(&request, &mut |bytes| answer = code::read_own(bytes).ok());
     let Some(Answer::Played(played)) = answer else { panic!("{answer:?}") };
     Opening::Written(Box::new(Written { played, asker }), StartAt::Beginning)
 }

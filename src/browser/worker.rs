@@ -1,7 +1,7 @@
-//! Web Workers: a second copy of the program, which runs on its own thread. The page and the worker exchange
-//! bytes.
+//! Web Workers: a second copy of the page's program, or the program for many runs, on its own thread. The page and the
+//! worker exchange bytes.
 //!
-//! `assets/boot.js` starts the worker with the module that the page has already compiled. When the worker is
+//! `assets/boot.js` starts the worker with a module that the page has compiled once. When the worker is
 //! ready, it sends one empty message. An earlier request would be lost, so it waits for this message.
 //! Dropping a worker stops it.
 
@@ -9,16 +9,17 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use recraft_words::t;
-use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::js_sys::Uint8Array;
-use web_sys::{DedicatedWorkerGlobalScope, Event, MessageEvent};
+use web_sys::{Event, MessageEvent};
 
 use super::frame::performance;
 use super::listen::Listener;
 
 pub struct Worker {
+    /// Whether it has the program for many runs, and not that of the page.
+    pub plays_many_runs: bool,
     inner: Rc<Inner>,
     _listeners: [Listener; 2],
 }
@@ -59,8 +60,8 @@ struct Inner {
 
 impl Worker {
     /// Starts a worker. `None` if the browser does not support workers, or does not allow them on this page.
-    pub fn start() -> Option<Self> {
-        let worker = start_worker().ok()?;
+    pub fn start(plays_many_runs: bool) -> Option<Self> {
+        let worker = start_worker(plays_many_runs).ok()?;
         let inner = Rc::new(Inner {
             worker: worker.clone(),
             ready: Cell::default(),
@@ -80,7 +81,7 @@ impl Worker {
                 });
             }),
         ];
-        Some(Self { inner, _listeners: listeners })
+        Some(Self { plays_many_runs, inner, _listeners: listeners })
     }
 
     /// Sends a request. From now on, `hear` gets all messages of the worker. After a failure, there are no
@@ -165,37 +166,7 @@ pub fn cores() -> u64 {
 extern "C" {
     /// See `assets/boot.js`.
     #[wasm_bindgen(catch, js_name = recraftWorker)]
-    fn start_worker() -> Result<web_sys::Worker, JsValue>;
-}
-
-fn scope() -> Option<DedicatedWorkerGlobalScope> {
-    web_sys::js_sys::global().dyn_into().ok()
-}
-
-/// In a worker: passes each request of the page to `serve`, which can respond several times. Returns `false`
-/// if this is not a worker.
-pub fn serve_page(serve: impl Fn(&[u8], &mut dyn FnMut(&[u8])) + 'static) -> bool {
-    let Some(scope) = scope() else { return false };
-    let page = scope.clone();
-    let on_message = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
-        // A string contains the texts in the reader's language. It comes before the first request.
-        if let Some(words) = event.data().as_string() {
-            let _ = recraft_words::load(words);
-        }
-        if let Ok(request) = event.data().dyn_into::<Uint8Array>() {
-            serve(&request.to_vec(), &mut |answer| post(&page, answer));
-        }
-    });
-    scope.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
-    // The listener stays until the worker stops.
-    on_message.forget();
-    post(&scope, &[]);
-    true
-}
-
-fn post(page: &DedicatedWorkerGlobalScope, bytes: &[u8]) {
-    // Fails only for values that cannot be copied, and bytes can.
-    let _ = page.post_message(&Uint8Array::from(bytes));
+    fn start_worker(plays_many_runs: bool) -> Result<web_sys::Worker, JsValue>;
 }
 
 /// When the page was opened, in microseconds since 1970.
@@ -208,9 +179,7 @@ pub fn today() -> u32 {
     performance().map_or(0, |clock| ((clock.time_origin() + clock.now()) / 86_400_000.0) as u32)
 }
 
-/// The time since the page was opened or the worker was started, in milliseconds.
+/// The time since the page was opened, in milliseconds.
 pub fn now_ms() -> f64 {
-    // The page asks first: there, looking for the scope of a worker takes long, because its type is missing.
-    let clock = performance().or_else(|| scope()?.performance());
-    clock.map_or(0.0, |clock| clock.now())
+    performance().map_or(0.0, |clock| clock.now())
 }

@@ -25,6 +25,6 @@ pub use log::{LogFile, ReadLog, read_log};
 pub use marking::{Marked, Marking, Subject};
 pub use recraft_marks::Piece;
 pub use recraft_script::Completion;
-pub use serve::serve;
+pub use serve::{serve, serve_many_runs};
 pub use team::Team;
 pub use what_if::{Finding, WhatIf};

@@ -17,21 +17,37 @@ use crate::marking::mark;
 /// The shortest time between two messages about the progress of a search.
 pub(crate) const EVERY_MS: f64 = 150.0;
 
-/// Carries out a request, and calls `answer` for each answer. `now_ms` is a clock in milliseconds. It only
-/// decides how often the worker reports the progress.
-pub fn serve(request: &[u8], now_ms: &dyn Fn() -> f64, answer: &mut dyn FnMut(&[u8])) {
+/// Carries out a request that does not [play many runs](Request::plays_many_runs), and calls `answer` for each answer.
+pub fn serve(request: &[u8], answer: &mut dyn FnMut(&[u8])) {
+    answer(&code::write(&match code::read_own(request) {
+        Ok(Request::Check { text }) => check(&text),
+        Ok(Request::Play { text }) => tell(&text),
+        Ok(Request::Write { run, until_us }) => Answer::Written(write(&run, until_us)),
+        Ok(Request::Line { run, at, text }) => line(&run, at, &text),
+        Ok(Request::Complete { before }) => Answer::Completed(complete(&before)),
+        Ok(Request::ReadLog { files, phrases }) => read_log(&files, &phrases),
+        Ok(Request::SearchJob(_) | Request::WhatIf(_) | Request::Mark(_)) | Err(_) => Answer::Misunderstood,
+    }));
+}
+
+/// The same for the other requests. `now_ms` is a clock in milliseconds. It only decides how often the worker reports the
+/// progress.
+pub fn serve_many_runs(request: &[u8], now_ms: &dyn Fn() -> f64, answer: &mut dyn FnMut(&[u8])) {
     let mut answer = |said: Answer| answer(&code::write(&said));
     match code::read_own(request) {
         Ok(Request::SearchJob(search_job)) => go(&search_job, now_ms, &mut answer),
         Ok(Request::WhatIf(what_if)) => crate::what_if::serve(what_if, now_ms, &mut answer),
-        Ok(Request::Check { text }) => answer(check(&text)),
-        Ok(Request::Play { text }) => answer(tell(&text)),
-        Ok(Request::Write { run, until_us }) => answer(Answer::Written(write(&run, until_us))),
-        Ok(Request::Line { run, at, text }) => answer(line(&run, at, &text)),
-        Ok(Request::Complete { before }) => answer(Answer::Completed(complete(&before))),
-        Ok(Request::ReadLog { files, phrases }) => answer(read_log(&files, &phrases)),
         Ok(Request::Mark(marking)) => answer(mark(marking).map_or_else(Answer::Failed, Answer::Marked)),
-        Err(_) => answer(Answer::Misunderstood),
+        _ => answer(Answer::Misunderstood),
+    }
+}
+
+impl Request {
+    /// Whether it is a search, an experiment or the marking of a class. Few readers need these, so their code is a program
+    /// of its own, which the page loads on request.
+    #[must_use]
+    pub const fn plays_many_runs(&self) -> bool {
+        matches!(self, Self::SearchJob(_) | Self::WhatIf(_) | Self::Mark(_))
     }
 }
 
@@ -125,9 +141,12 @@ mod tests {
     fn ask(request: &Request, step_ms: f64) -> Vec<Answer> {
         let (clock, mut answers) = (Cell::new(0.0), Vec::new());
         let now_ms = || clock.replace(clock.get() + step_ms);
-        serve(&code::write(request), &now_ms, &mut |bytes| {
-            answers.push(code::read_own(bytes).expect("an answer"));
-        });
+        let mut hear = |bytes: &[u8]| answers.push(code::read_own(bytes).expect("an answer"));
+        if request.plays_many_runs() {
+            serve_many_runs(&code::write(request), &now_ms, &mut hear);
+        } else {
+            serve(&code::write(request), &mut hear);
+        }
         answers
     }
 
@@ -239,8 +258,9 @@ mod tests {
     fn an_invalid_request_gets_an_answer() {
         for bytes in [&[][..], &[9], &[2, 200, 1]] {
             let mut answers = Vec::new();
-            serve(bytes, &|| 0.0, &mut |bytes| answers.push(code::read::<Answer>(bytes)));
-            assert_eq!(answers, [Ok(Answer::Misunderstood)], "{bytes:?}");
+            serve(bytes, &mut |bytes| answers.push(code::read::<Answer>(bytes)));
+            serve_many_runs(bytes, &|| 0.0, &mut |bytes| answers.push(code::read::<Answer>(bytes)));
+            assert_eq!(answers, [Ok(Answer::Misunderstood), Ok(Answer::Misunderstood)], "{bytes:?}");
         }
     }
 }

@@ -116,7 +116,7 @@ mod tests {
     use recraft_sim::code;
 
     use super::*;
-    use crate::serve;
+    use crate::serve_many_runs;
 
     fn request(mistake: Option<Mistake>, runs: u64) -> Request {
         Request::SearchJob(SearchJob::Hunt(Hunt {
@@ -153,7 +153,9 @@ mod tests {
         let mut answers = VecDeque::new();
         let clock = std::cell::Cell::new(0.0);
         let now_ms = || clock.replace(clock.get() + 1_000.0);
-        serve(&code::write(request), &now_ms, &mut |bytes| answers.push_back(code::read(bytes).unwrap()));
+        serve_many_runs(&code::write(request), &now_ms, &mut |bytes| {
+            answers.push_back(code::read(bytes).unwrap());
+        });
         answers
     }
 

@@ -107,7 +107,7 @@ mod tests {
             let (mut team, parts) = Team::divide(&request, workers);
             let (mut results, mut lasts) = (Results::new(&design), Vec::new());
             for (place, part) in parts.iter().enumerate().rev() {
-                crate::serve(&code::write(part), &|| 0.0, &mut |bytes| {
+                crate::serve_many_runs(&code::write(part), &|| 0.0, &mut |bytes| {
                     let Some(Answer::WhatIf(Finding::Dots { dots, last })) =
                         team.hear(place, code::read_own(bytes).unwrap())
                     else {

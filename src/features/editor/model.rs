@@ -180,7 +180,7 @@ mod tests {
 
     fn ask(request: &Request) -> Answer {
         let mut answers = Vec::new();
-        serve(&code::write(request), &|| 0.0, &mut |bytes| {
+        serve(&code::write(request), &mut |bytes| {
             answers.push(code::read(bytes).expect("an answer"));
         });
         answers.pop().expect("an answer")

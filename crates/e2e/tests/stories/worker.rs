@@ -10,16 +10,16 @@ fn search(page: &Page) -> Outcome {
 }
 
 #[test]
-fn a_search_does_not_load_the_program_again() {
+fn all_workers_of_a_search_share_one_copy_of_their_program() {
     in_each_browser(|page| {
         search(page)?;
         page.wait_for("the state of the search", || {
             Ok((!page.find("#search-state")?.text()?.is_empty()).then_some(()))
         })?;
-        let programs: u32 = page.script(
-            "return performance.getEntriesByType('resource').filter((it) => it.name.endsWith('.wasm')).length;",
+        let programs: Vec<String> = page.script(
+            "return performance.getEntriesByType('resource').filter((it) => it.name.includes('.wasm')).map((it) => it.name);",
         )?;
-        assert_eq!(programs, 1);
+        assert!(matches!(&programs[..], [_, own] if own.contains("/many_runs_bg.wasm")), "{programs:?}");
         Ok(())
     });
 }

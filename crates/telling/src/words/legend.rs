@@ -96,7 +96,7 @@ fn item(mark: Mark, title: &'static str, meaning: &'static str) -> Item {
     Item { mark, title, meaning }
 }
 
-fn nodes_and_logs() -> [Item; 17] {
+fn nodes_and_logs() -> [Item; 16] {
     [
         item(
             Mark::Follower,
@@ -178,13 +178,6 @@ fn nodes_and_logs() -> [Item; 17] {
             t!("An outlined cell. The node has the entry, but does not know whether it is committed."),
         ),
         item(
-            Mark::Outvoted,
-            t!("Conflicting entry"),
-            t!(
-                "A hatched cell. Another entry is committed at this index. In rows of logs, a cell after the band is hatched if the latest leader has another entry there."
-            ),
-        ),
-        item(
             Mark::Missing,
             t!("Missing entry"),
             t!("A dashed cell. Another node of the cluster has this entry, but this node does not."),
@@ -200,8 +193,15 @@ fn nodes_and_logs() -> [Item; 17] {
     ]
 }
 
-fn board() -> [Item; 2] {
+fn board() -> [Item; 3] {
     [
+        item(
+            Mark::Outvoted,
+            t!("Conflicting entry"),
+            t!(
+                "A hatched cell. Another entry is committed at this index. In rows of logs, a cell after the band is hatched if the latest leader has another entry there."
+            ),
+        ),
         item(
             Mark::Believed,
             t!("nextIndex and matchIndex"),
