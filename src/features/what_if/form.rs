@@ -95,7 +95,7 @@ fn variation(props: &Props, variation: &Variation) -> Element {
     div("variation")
         .role("group")
         .label(variation.title.clone())
-        .child(el("header").child(el("b").child(&variation.title)).child(remove(
+        .child(div("head").child(el("b").child(&variation.title)).child(remove(
             on,
             Some(&variation.without),
             t!("Stop varying this"),

@@ -38,7 +38,9 @@ fn scenario_errors_show_file_line_column_and_mark() {
     let bad = file("shown", "recraft scenario 1\nnodes 3\n  crash q7\n");
     let text = err(&recraft(&["check", &bad]));
     assert!(
-        text.contains("shown.scenario: line 3, column 9: found `q7`, expected `region`, `nobody`, a node such as n3"),
+        text.contains(
+            "shown.scenario: line 3, column 9: found `q7`, expected `region`, `nobody`, a node such as n3"
+        ),
         "{text}"
     );
     assert!(text.ends_with("3 |   crash q7\n  |         ^^\n"), "{text}");

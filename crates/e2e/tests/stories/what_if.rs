@@ -63,7 +63,7 @@ fn a_ready_experiment_can_be_stopped_changed_and_brought_back() {
         let said = verdict(page, 2)?;
         assert!(said.starts_with("“ReCraft”: "), "{said}");
 
-        page.find("#what-if-story .part")?.fill("many")?;
+        page.find("#what-if-story li:first-child .part")?.fill("many")?;
         page.press(key::ENTER)?;
         page.wait_for_text("“nodes many”: found `many`")?;
         page.find("#what-if-undo")?.click()?;

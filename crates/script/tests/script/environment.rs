@@ -118,9 +118,8 @@ fn a_new_cluster_can_start_its_first_election_at_once() {
     let merge = "cluster c1 of n1 n2 n3 with keys up to i\ncluster c2 of n4 n5 n6 with keys from i\nwait 1s\nmerge c1 with c2";
     for change in [split, merge] {
         let took_us = |setting: &str| {
-            let text = format!(
-                "recraft scenario 1\nset latency 1ms\n{setting}\n{change}\nuntil c3 has a leader"
-            );
+            let text =
+                format!("recraft scenario 1\nset latency 1ms\n{setting}\n{change}\nuntil c3 has a leader");
             let report = play(&parse(&text).unwrap());
             assert!(report.passed(), "{:?}", report.told);
             report.world.now_us() - report.run.last_command_us()
