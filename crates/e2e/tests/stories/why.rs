@@ -130,6 +130,8 @@ fn use_the_charts(page: &Page, head: f64) -> Outcome {
     let words = page.find(".in-words .told-words")?.text()?;
     let answered: u64 = words.split(' ').next().and_then(|count| count.parse().ok()).unwrap_or(0);
     assert!(answered > 200 && words.contains("99th percentile"), "{words}");
+    // The text is below the table of figures, so the plots have scrolled out of sight.
+    page.script::<()>("document.querySelector('.charts-pane').scrollTop = 0;")?;
     let [x, y, width, height] = page.find(".plots .over")?.place()?;
     page.click_at(x + width * 0.25, y + height * 0.3)?;
     let there = wait_for_clock(page, "the time that was pressed", |now| now < head)?;
