@@ -52,7 +52,7 @@ pub fn outcome(world: &World) -> (bool, String) {
     let text = match stopped {
         Some(text) => text,
         None if is_rule_off(world) => {
-            t!("Still one apple. Now any four nodes can elect a leader. Go back, and leave only one node with n1.").to_owned()
+            t!("Still one apple. Now any four nodes can elect a leader. Heal the network, and cut only n1 and one node of its half off.").to_owned()
         }
         None => t!("There is one apple. Press “Try it”: each side then tries to elect a leader and to save its own apple.").to_owned(),
     };
@@ -76,10 +76,11 @@ pub fn dare(card: &LessonCard, session: &Session, on: &Callback<Msg>) -> Html {
         if plays { tries } else { tries.on_click(act(on, Action::Lesson(LessonStep::Dare { rule_off }))) }
     };
     let buttons = div("see")
-        .child(tries("dare-try", false, t!("Try it")))
+        .child(tries("dare-try", is_rule_off(world), t!("Try it")))
         .child((card.left && !is_rule_off(world)).then(|| tries("dare-off", true, t!("Switch the AND off"))));
     div("stack")
         .id("dare")
+        .class_if("beside", !card.left)
         .child(p(if card.left { "caption-text" } else { "dim small" }).child(text))
         .child((!has_won).then_some(buttons))
         .into()

@@ -17,17 +17,23 @@ const ROUND_US: u64 = 45_000;
 const WATCH_MS: f64 = 5_000.0;
 
 impl Session {
-    /// Tries it from the present moment on, and lets the reader watch. If they have not changed the run, the leader and one
-    /// node of its half are cut off: they can end the split, and the other four are a majority of the old cluster.
+    /// Goes back to the caption, causes the reader's faults there, and lets them watch the attempt. If there are no faults,
+    /// the leader and one node of its half are cut off: they can end the split, and the other four are a majority of the
+    /// old cluster.
     pub(super) fn try_two_apples(&mut self, rule_off: bool) {
-        let from_us = self.world().now_us();
-        if self.on_script() {
-            self.give(Command::Partition { groups: vec![[1, 2].map(NodeId).into_iter().collect()] });
+        let mut commands = faults(self.world());
+        if commands.is_empty() {
+            commands.push(Command::Partition { groups: vec![[1, 2].map(NodeId).into_iter().collect()] });
         }
-        let mut settings = *self.world().settings();
-        if rule_off && !settings.makes(Mistake::ElectSplitWithOldQuorum) {
+        self.come_back();
+        if rule_off {
+            let mut settings = *self.world().settings();
             settings.mistakes = settings.mistakes.with(Mistake::ElectSplitWithOldQuorum);
-            self.give(Command::SetSettings { settings });
+            commands.push(Command::SetSettings { settings });
+        }
+        let from_us = self.world().now_us();
+        for command in commands {
+            self.give(command);
         }
         self.pass_until(ROUND_US, |_| false);
         let sides =
@@ -80,4 +86,13 @@ fn leader(world: &World, side: &NodeSet) -> Option<NodeId> {
         .filter(|node| node.is_leader())
         .max_by_key(|node| node.at())
         .map(Node::id)
+}
+
+/// The commands that cause the present faults again.
+fn faults(world: &World) -> Vec<Command> {
+    let partition = world.partition().map(|groups| Command::Partition { groups: groups.to_vec() });
+    let links = world.cut_links().map(|(from, to)| Command::CutLink { from, to });
+    let down =
+        world.servers().filter(|server| !server.is_up()).map(|server| Command::Crash { node: server.id() });
+    partition.into_iter().chain(links).chain(down).collect()
 }

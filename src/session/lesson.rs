@@ -533,7 +533,7 @@ impl Session {
     }
 
     /// Goes back to the place where the user left the script.
-    fn come_back(&mut self) {
+    pub(super) fn come_back(&mut self) {
         let Some(player) = &self.player else { return };
         let (branch, place) = (player.reading.branch, player.reading.place);
         self.playback.pause();

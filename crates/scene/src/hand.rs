@@ -29,7 +29,7 @@ const SLOP: f32 = 6.0;
 /// The same distance for a finger, which moves more by accident.
 const SLOP_TOUCH: f32 = 12.0;
 /// A cluster fits the stage if it becomes larger by at least this factor.
-const WORTH_A_ZOOM: f32 = 1.2;
+const WORTH_A_ZOOM: f32 = 1.3;
 /// Two presses within this time are a double press, in milliseconds.
 const TWICE_MS: f64 = 350.0;
 /// If you drag a message farther than this from its path, it is dropped, in pixels.

@@ -40,7 +40,8 @@
 //!
 //! # Examples
 //!
-//! `posters` writes the first picture of each scenario as an SVG file. `pace` measures the time for a frame.
+//! `posters` writes the first picture of each scenario as an SVG file. `steps` draws each step of each lesson.
+//! `pace` measures the time for a frame.
 
 pub mod animate;
 pub mod board;

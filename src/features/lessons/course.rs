@@ -151,7 +151,7 @@ mod tests {
     /// The page promises these times, and one idea in each step.
     #[test]
     fn both_introductions_are_as_short_as_the_page_says() {
-        for (name, minutes, steps) in [(introductions::RAFT, 5, 12), (introductions::SPLIT, 2, 7)] {
+        for (name, minutes, steps) in [(introductions::RAFT, 5, 12), (introductions::SPLIT, 2, 8)] {
             let entry = scenario(name).unwrap();
             assert!(entry.minutes() <= minutes, "{name} takes {} minutes", entry.minutes());
             let beats = &entry.lesson().script.beats;

@@ -79,15 +79,15 @@ impl Outline {
             details.extend(waits(&facts, node, is_moving));
             if !logs_race {
                 details.extend(log(&facts, node));
-                details.push(match node.standing {
-                    Standing::Down => t!("commit index unknown while it is down").into(),
-                    _ => t!("committed up to {commit}", commit = node.commit),
-                });
                 let ever = node
                     .cluster
                     .map(|cluster| facts.committed_up_to(cluster))
                     .filter(|ever| *ever > node.commit);
-                details.extend(ever.map(|index| t!("its cluster has committed up to {index}", index)));
+                details.extend(ever.map(|index| t!("the committed entries end at {index}", index)));
+                details.push(match node.standing {
+                    Standing::Down => t!("commit index unknown while it is down").into(),
+                    _ => t!("committed up to {commit}", commit = node.commit),
+                });
             }
             Some(node_item(world.server(id)?, world, details))
         };

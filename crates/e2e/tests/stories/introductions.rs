@@ -24,12 +24,13 @@ fn read_to_the_end(page: &Page) -> Outcome<String> {
 }
 
 /// The pages of the story about a split: some words of each, and its button.
-const STORY: [(&str, &str); 8] = [
-    ("Six nodes keep them", "Next"),
+const STORY: [(&str, &str); 9] = [
+    ("One busy leader", "Next"),
     ("decide alone?", "Cut it in two"),
     ("One key now has two values", "Go back, and do it right"),
     ("No half can elect a leader alone", "Next"),
-    ("The old cluster ends", "Next"),
+    ("Can you get two apples?", "Next"),
+    ("N starts epoch 1", "Next"),
     ("k1 gets its apple", "Next"),
     ("k2 gets its plum", "Next"),
     ("k1 waited briefly", "Merge them"),
@@ -61,7 +62,7 @@ fn the_first_screen_leads_to_raft_and_then_to_a_split() {
             }
             page.expect_accessible(&format!("the end of the first introduction on a {}", size.name))?;
             page.find("#lesson-next")?.click()?;
-            page.wait_for_text("Six nodes keep them")?;
+            page.wait_for_text("One busy leader")?;
             let stage = || page.script::<f64>("return document.getElementById('stage').clientHeight;");
             let height = stage()?;
             for (before, (words, button)) in STORY.into_iter().enumerate() {
@@ -70,7 +71,7 @@ fn the_first_screen_leads_to_raft_and_then_to_a_split() {
                 }
                 let count: String =
                     page.script("return document.querySelector('#lesson .count').textContent;")?;
-                assert_eq!(count, format!("{} of /8", before + 1));
+                assert_eq!(count, format!("{} of /9", before + 1));
                 assert_eq!(page.find("#lesson-next")?.text()?.trim(), button);
                 assert!((stage()? - height).abs() < 1.0, "the stage jumps at “{words}” on a {}", size.name);
             }
@@ -97,8 +98,27 @@ fn the_menu_opens_the_split() {
         page.open_as_is("panels=0&tour=0")?;
         page.find("#menu-button")?.click()?;
         page.by_role("button", "Split and merge clusters")?.click()?;
-        page.wait_for_text("Six nodes keep them")?;
+        page.wait_for_text("One busy leader")?;
         page.press("n")?;
         page.by_role("button", "Cut it in two").map(drop)
+    });
+}
+
+#[test]
+fn the_reader_fails_at_the_and_and_then_gets_two_apples() {
+    in_each_browser(|page| {
+        page.open_as_is("panels=0&tour=0")?;
+        page.find("#start-split")?.click()?;
+        page.find("#lesson-next:focus")?;
+        for (words, _) in &STORY[1..5] {
+            hurry_to(page, words)?;
+        }
+        page.find("#dare-try")?.click()?;
+        page.wait_for_text("n3 fails at the AND")?;
+        page.expect_accessible("a failed attempt")?;
+        page.find("#dare-off")?.click()?;
+        page.wait_for_text("You win")?;
+        page.find("#lesson-next")?.click()?;
+        page.wait_for_text("Can you get two apples?")
     });
 }

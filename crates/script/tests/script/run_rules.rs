@@ -22,8 +22,8 @@ fn marked(world: &World) -> Vec<String> {
 fn the_event_at_which_a_mistake_acts_is_marked() {
     let unmarked: Vec<String> =
         Mistake::ALL.iter().map(Mistake::to_string).filter(|name| marked(&end_of(name)).is_empty()).collect();
-    // These act in steps in which the node reports nothing.
-    assert_eq!(unmarked, [""; 0]);
+    // These act in steps in which the node reports nothing, and only show later.
+    assert_eq!(unmarked, ["retry-without-sessions", "keep-lease-through-pause", "snapshots-for-heartbeats"]);
     let texts = marked(&end_of("elect-by-appended-split-new"));
     assert!(texts[0].contains(" becomes leader in "), "{texts:?}");
     assert!(

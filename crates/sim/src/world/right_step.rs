@@ -42,7 +42,10 @@ impl RightStep {
     pub(super) fn first_difference(&self, real: &Node, out: &Output) -> Option<(usize, Mistake)> {
         let is_right = |own: &Observation| self.out.observations.iter().any(|right| is_same(own, right));
         // Some mistakes only change what the node keeps or sends. They act with the last thing that it reports.
-        let keeps = |node: &Node| (node.voted_for(), node.log().base(), node.log().last());
+        let keeps = |node: &Node| {
+            let passed = node.durable().passed.values().filter(|passed| !passed.released).count();
+            (node.voted_for(), node.log().base(), node.log().last(), passed)
+        };
         let is_silent = || {
             keeps(real) != keeps(&self.node)
                 || out.messages != self.out.messages
