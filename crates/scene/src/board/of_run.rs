@@ -40,7 +40,7 @@ impl<'a> Board<'a> {
         };
         let mut seated = Vec::new();
         for node in &facts.nodes {
-            match cluster_of(facts, node) {
+            match facts.seat(node) {
                 Some(cluster) => seated.push((rank(facts, node.id, cluster), node)),
                 None => board.spares.push(node.id),
             }
@@ -63,13 +63,6 @@ impl<'a> Board<'a> {
         board.narrow_to(selected_cluster(facts, view));
         board
     }
-}
-
-/// A member that has lost its disk keeps its row.
-fn cluster_of(facts: &Facts, node: &NodeFacts) -> Option<ClusterId> {
-    let counts_on =
-        || facts.clusters.iter().find(|one| one.configuration.includes(node.id) && !facts.has_heirs(one.id));
-    node.cluster.or_else(|| counts_on().map(|cluster| cluster.id))
 }
 
 /// The order of the rows. A node stands with the subcluster that it will enter, below those that have entered it.

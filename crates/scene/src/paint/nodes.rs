@@ -220,6 +220,7 @@ fn letters(node: &NodeMark, ink: Ink, brush: &mut dyn Brush) {
     let last = last.filter(|_| node.name_size.is_none());
     let last = last.and_then(|(down, size)| Some((down * r, fitting_line(node, down * r, size * r)?)));
     let on_rim = on_rim(node, last.as_ref().map(|(_, (text, _))| text.as_str()));
+    let on_rim = on_rim.filter(|_| node.name_size.is_none());
     let last = last.filter(|_| on_rim.is_none());
     let (text, size) = name(node, name_size * r);
     if width(&text, size) <= 2.0 * r {
