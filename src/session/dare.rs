@@ -50,8 +50,8 @@ impl Session {
     fn write_apple(&mut self, side: &NodeSet, value: &str) {
         let leader = |world: &World| leader(world, side);
         if leader(self.world()).is_none() {
-            // Of the nodes with the best log, the first one.
-            let best = running(self.world(), side).into_iter().rev().max_by_key(|node| node.log().last());
+            // Of the nodes with the best log, the last one. It is in the other half, so its own half can commit for it.
+            let best = running(self.world(), side).into_iter().max_by_key(|node| node.log().last());
             let Some(node) = best.map(Node::id) else { return };
             self.give(Command::Timeout { node });
             self.pass_until(ROUND_US, |world| leader(world).is_some());

@@ -30,7 +30,7 @@ fn the_candidate_fails_at_the_and_and_wins_without_it() {
     assert!(
         matches!(card.says(), Some(Says::Caption { text, .. }) if text.ends_with("Can you get two apples?"))
     );
-    let fails = "n3 fails at the AND. It has 4 of six votes, but it needs 2 of n1, n2, n3, and has 1.";
+    let fails = "n6 fails at the AND. It has 4 of six votes, but it needs 2 of n1, n2, n3, and has 1.";
     assert_eq!(try_it(&mut session, false), (false, fails.to_owned()));
     assert!(session.world().checks().first_violation().is_none());
     let (has_won, text) = try_it(&mut session, true);

@@ -114,7 +114,7 @@ fn the_reader_fails_at_the_and_and_then_gets_two_apples() {
             hurry_to(page, words)?;
         }
         page.find("#dare-try")?.click()?;
-        page.wait_for_text("n3 fails at the AND")?;
+        page.wait_for_text("n6 fails at the AND")?;
         page.expect_accessible("a failed attempt")?;
         page.find("#dare-off")?.click()?;
         page.wait_for_text("You win")?;

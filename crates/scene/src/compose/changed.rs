@@ -8,7 +8,7 @@ use recraft_words::t;
 
 use crate::facts::RULES_MAX;
 use crate::geometry::pt;
-use crate::layout::NOTE;
+use crate::layout::{NOTE, is_wide};
 use crate::palette::Ink;
 use crate::scene::{Align, BOLD, Mark, Scene, Words};
 use crate::text::{clip, width};
@@ -34,13 +34,19 @@ pub(super) fn changed_rules(world: &World, view: &View, scene: &mut Scene) {
         scene.marks.push(Mark::Words(words(&text, size, y, Ink::Text)));
         y -= NOTE;
     }
+    let notes = world.settings().mistakes.iter().count() + usize::from(world.changed_rules().is_some());
     for mistake in world.settings().mistakes.iter().take(RULES_MAX) {
         let (title, name) =
             (t!("Rule off:"), if view.is_puzzle { t!("Which one?") } else { missing_rule(mistake) });
+        let (x, (covered, high)) = (3.7 * size + BOLD * width(title, size), view.covered.corner);
+        // On a tall stage, the row of the tools has room for two short lines.
+        let is_covered = x + width(name, size) > scene.width - covered;
+        let has_room = high >= 2.0 * NOTE && notes == 1 && !is_wide((view.width, view.height));
+        let (x, first) = if is_covered && has_room { (0.7 * size, y - NOTE) } else { (x, y) };
         scene.marks.extend([
-            Mark::Switch(pt(1.8 * size, y), size),
-            Mark::Words(Words { bold: true, ..words(title, 3.3 * size, y, Ink::Alarm) }),
-            Mark::Words(words(name, 3.7 * size + BOLD * width(title, size), y, Ink::Text)),
+            Mark::Switch(pt(1.8 * size, first), size),
+            Mark::Words(Words { bold: true, ..words(title, 3.3 * size, first, Ink::Alarm) }),
+            Mark::Words(words(name, x, y, Ink::Text)),
         ]);
         y -= NOTE;
     }

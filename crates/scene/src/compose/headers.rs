@@ -77,7 +77,10 @@ pub(super) fn key_lines_and_titles(facts: &Facts, view: &View, motion: &Motion, 
         if is_plain || (*doing == Doing::Joint && planned.is_none()) {
             continue;
         }
-        over(facts, view, group, (home, frames[place], places.head), (doing, common_room(place)), scene);
+        // Below a group comes the key line of the next row.
+        let below = places.homes.iter().map(|other| other.cell.y).find(|&y| y > home.cell.y);
+        let site = (home, frames[place], places.head, below.unwrap_or(view.height));
+        over(facts, view, group, site, (doing, common_room(place)), scene);
     }
 }
 
@@ -234,7 +237,7 @@ fn over(
     facts: &Facts,
     view: &View,
     group: &NodeGroup,
-    (home, frame, head): (&Home, Rect, Head),
+    (home, frame, head, floor): (&Home, Rect, Head, f32),
     (doing, room): (&Doing, f32),
     scene: &mut Scene,
 ) {
@@ -301,18 +304,18 @@ fn over(
         if fits(&title) {
             title.at.x = title.at.x.max(end + title.room().w / 2.0);
         } else {
-            title.at = free_place(&title, home.contour.frame, top, scene);
+            title.at = free_place(&title, home.contour.frame, (top, floor), scene);
         }
     }
     scene.marks.push(Mark::Title(title));
 }
 
 /// The place for a title along the upper or the lower edge of its hull that covers the nodes least.
-fn free_place(title: &Title, hull: Rect, top: f32, scene: &Scene) -> Point {
+fn free_place(title: &Title, hull: Rect, (top, floor): (f32, f32), scene: &Scene) -> Point {
     let (own, nodes) = (title.room(), scene.marks.iter().filter_map(Mark::node_area));
     let half = pt(own.w / 2.0, own.h / 2.0);
     let edge = (half.x + title.size).min(hull.w / 2.0);
-    let rows = [top + half.y, hull.bottom() - half.y, (hull.bottom() + half.y).min(scene.height - half.y)];
+    let rows = [top + half.y, hull.bottom() - half.y, (hull.bottom() + half.y).min(floor - half.y)];
     let columns = [hull.centre().x, hull.right() - edge, hull.x + edge];
     let covered = |at: &Point| {
         let frame = Rect { x: at.x - half.x, y: at.y - half.y, ..own };
