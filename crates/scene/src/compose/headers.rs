@@ -304,14 +304,16 @@ fn over(
         if fits(&title) {
             title.at.x = title.at.x.max(end + title.room().w / 2.0);
         } else {
-            title.at = free_place(&title, home.contour.frame, (top, floor), scene);
+            title.at = free_place(&title, home.contour.frame, (top, floor), view, scene);
         }
     }
     scene.marks.push(Mark::Title(title));
 }
 
 /// The place for a title along the upper or the lower edge of its hull that covers the nodes least.
-fn free_place(title: &Title, hull: Rect, (top, floor): (f32, f32), scene: &Scene) -> Point {
+fn free_place(title: &Title, hull: Rect, (top, floor): (f32, f32), view: &View, scene: &Scene) -> Point {
+    let (wide, high) = view.covered.corner;
+    let tools = Rect::new(view.width - wide, view.height - high, wide, high);
     let (own, nodes) = (title.room(), scene.marks.iter().filter_map(Mark::node_area));
     let half = pt(own.w / 2.0, own.h / 2.0);
     let edge = (half.x + title.size).min(hull.w / 2.0);
@@ -320,7 +322,7 @@ fn free_place(title: &Title, hull: Rect, (top, floor): (f32, f32), scene: &Scene
     let covered = |at: &Point| {
         let frame = Rect { x: at.x - half.x, y: at.y - half.y, ..own };
         let keys = scene.keys().map(|keys| keys.frame);
-        nodes.clone().chain(keys).map(|other| common(&other, &frame)).sum::<f32>()
+        nodes.clone().chain(keys).chain([tools]).map(|other| common(&other, &frame)).sum::<f32>()
     };
     let places = rows.into_iter().flat_map(|y| columns.map(|x| pt(x, y)));
     places.min_by(|a, b| covered(a).total_cmp(&covered(b))).unwrap_or(title.at)

@@ -292,7 +292,12 @@ pub(crate) fn plan(facts: &Facts, captions: bool, parted: bool) -> Plan {
 pub(crate) fn place(plan: &Plan, view: &View) -> Places {
     let (spares, size) = (&plan.spares, (view.width, view.height));
     let scale = Scale::of(size, plan);
-    let (mut area, beside) = areas(size, view.covered, &scale, !spares.is_empty());
+    let (mut area, mut beside) = areas(size, view.covered, &scale, !spares.is_empty());
+    if plan.notes > 0 && !spares.is_empty() && !is_wide(size) {
+        // The notes are below the spare nodes, and may need one more line.
+        let lift = NOTE * (plan.notes + 1) as f32;
+        (area.h, beside.y) = (area.h - lift, beside.y - lift);
+    }
     area.h = area.h.min(size.1 - NOTE * plan.notes as f32 - area.y);
     let count = plan.groups.iter().map(NodeGroup::len).sum::<usize>();
     let crowded = count > CROWD;

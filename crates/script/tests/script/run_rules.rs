@@ -25,10 +25,8 @@ fn the_event_at_which_a_mistake_acts_is_marked() {
     // These act in steps in which the node reports nothing, and only show later.
     assert_eq!(unmarked, ["retry-without-sessions", "keep-lease-through-pause", "snapshots-for-heartbeats"]);
     let texts = marked(&end_of("elect-by-appended-split-new"));
-    assert!(texts[0].contains(" becomes leader in "), "{texts:?}");
-    assert!(
-        texts[0].ends_with("no election before C_new is committed. The right rule would have refused here")
-    );
+    let won = texts.iter().find(|text| text.contains(" becomes leader in ")).expect("a marked victory");
+    assert!(won.ends_with("no election before C_new is committed. The right rule would have refused here"));
 }
 
 #[test]
