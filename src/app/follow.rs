@@ -30,6 +30,7 @@ impl App {
     pub fn refresh(&mut self) -> bool {
         self.follow_link();
         self.hear_events();
+        self.what_if.follow(&mut self.page);
         self.follow_dialog();
         let draft = self.start_logs.draft();
         self.stage.preview =

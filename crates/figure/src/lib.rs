@@ -22,6 +22,8 @@ use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
 use recraft_scene::view::{BoardView, Target, View};
 use recraft_script::Report;
+use recraft_script::experiment::{Experiment, Host, export};
+use recraft_script::model::Scenario;
 use recraft_script::player::Telling;
 use recraft_sim::run::Moment;
 use recraft_sim::world::World;
@@ -76,6 +78,19 @@ pub fn question(report: &Report, at: Moment, title: &str, style: Style) -> Strin
 pub fn asked(report: &Report, at: Moment, style: Style) -> Scene {
     let world = report.run.world_at(at);
     still(&world, &View { captions: false, asks: true, ..style.view_in(report.layout_at(at), &world, &[]) })
+}
+
+/// The chart of all runs, if the scenario is an experiment. This plays them on all cores.
+#[must_use]
+pub fn experiment(scenario: &Scenario) -> Option<String> {
+    let experiment = scenario.is_experiment().then(|| Experiment::read(&scenario.text).ok())??;
+    let design = experiment.design();
+    Some(export::write(
+        &design,
+        &experiment.play_all(&design, Host::default()),
+        design.quantity,
+        export::Format::Svg,
+    ))
 }
 
 /// A picture of one moment of a run. Screen readers read its title.
