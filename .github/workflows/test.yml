@@ -28,7 +28,7 @@ jobs:
       fail-fast: false
       matrix:
         parts:
-          - format scripts clippy tidy words native stories
+          - format scripts clippy tidy words native programs stories
           - size e2e
           - e2e --browser firefox
     steps:

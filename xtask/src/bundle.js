@@ -1,4 +1,7 @@
 // The page as one file. This document contains the files that the page loads, compressed.
+// `recraft open` writes a copy of it that says what to open.
+const opening = document.getElementById("recraft-opening")?.textContent;
+if (opening && !location.search && !location.hash) history.replaceState(null, "", opening);
 const fetchElsewhere = window.fetch;
 window.fetch = async (address, settings) => {
   const name = String(address instanceof Request ? address.url : address)

@@ -32,6 +32,7 @@ pub mod options;
 pub mod package;
 pub mod page;
 pub mod process;
+pub mod programs;
 pub mod project;
 pub mod scripts;
 pub mod serve;

@@ -39,24 +39,26 @@ recraft runs, draws and searches scenarios of Raft and ReCraft, and reads the lo
   recraft list           the scenarios and lessons that it contains
   recraft run merge      plays one of them
   recraft trace FILE     finds the rule that was broken first in the log of your cluster
+  recraft test -- CMD    tests your own Raft, for example with `go test -run 3B` as CMD
+  recraft open FILE      shows a trace or a scenario in your browser
   recraft --help         all commands
+
+Keep recraft-lab.html beside the program: `recraft open` needs it.
 ";
 
 /// Makes the chosen packages, and prints where they are.
 pub fn package(options: &Packages) -> Outcome {
     let chosen = if options.packages.is_empty() { Package::value_variants() } else { &options.packages };
     let form = Form::quick_if(options.quick);
-    if chosen.iter().any(|package| *package != Package::Recraft) {
-        setup::for_page(form)?;
-        page::build(form)?;
-    }
+    setup::for_page(form)?;
+    page::build(form)?;
     fs::create_dir_all(folder()).or_fail("the folder for the packages cannot be made")?;
     for package in chosen {
         let file = match package {
             Package::Npm => npm(&form.folder(), version(options.tag.as_deref()))?,
             Package::Page => page_archive(&form.folder())?,
             Package::File => write("recraft-lab.html", bundle::document(&form.folder())?.as_bytes())?,
-            Package::Recraft => recraft()?,
+            Package::Recraft => recraft(&form.folder())?,
         };
         let bytes = fs::metadata(&file).map_or(0, |data| data.len());
         println!("{} ({} kB)", project::shown(&file), bytes / 1000);
@@ -183,8 +185,8 @@ fn page_archive(page: &Path) -> Outcome<PathBuf> {
     write("recraft-lab-page.zip", &zipped(&files)?)
 }
 
-/// Compiles `recraft`, and packs it as usual on this system.
-fn recraft() -> Outcome<PathBuf> {
+/// Compiles `recraft`, and packs it as usual on this system. The lab is beside it, for `recraft open`.
+fn recraft(page: &Path) -> Outcome<PathBuf> {
     let system = output(command("rustc").arg("-vV"))
         .and_then(|text| Some(text.lines().find_map(|line| line.strip_prefix("host: "))?.to_owned()))
         .ok_or_else(|| Failure::new("the name of this system is unknown").at("rustc -vV"))?;
@@ -209,6 +211,7 @@ fn recraft() -> Outcome<PathBuf> {
     let mut own = Entry::read(format!("{under}{program}"), &compiled)?;
     own.is_program = true;
     let mut files = vec![own, Entry::new(format!("{under}README.txt"), ABOUT_RECRAFT)];
+    files.push(Entry::new(format!("{under}recraft-lab.html"), bundle::document(page)?));
     files.extend(licences(&under)?);
     if cfg!(windows) {
         write(&format!("recraft-{system}.zip"), &zipped(&files)?)

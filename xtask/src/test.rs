@@ -8,7 +8,7 @@ use crate::failure::{Failure, Outcome};
 use crate::options::Tests;
 use crate::process::{self, cargo, cargo_natively};
 use crate::setup::{self, ForTests};
-use crate::{long_files, scripts, size, stories, trunk, words};
+use crate::{long_files, programs, scripts, size, stories, trunk, words};
 
 /// A part of the checks. The fast and most useful ones come first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -23,6 +23,8 @@ pub enum Part {
     Words,
     /// Unit, integration and documentation tests
     Native,
+    /// `recraft test` with programs in Go and Python
+    Programs,
     /// Format, types and usual mistakes of the scripts, and the workflows
     Scripts,
     /// The main browser tests, in Chromium, on the quickly built page
@@ -40,8 +42,16 @@ pub enum Part {
 
 impl Part {
     /// What `cargo xtask test` runs without `--all`.
-    pub const USUAL: [Self; 7] =
-        [Self::Format, Self::Clippy, Self::Tidy, Self::Words, Self::Native, Self::Scripts, Self::Stories];
+    pub const USUAL: [Self; 8] = [
+        Self::Format,
+        Self::Clippy,
+        Self::Tidy,
+        Self::Words,
+        Self::Native,
+        Self::Programs,
+        Self::Scripts,
+        Self::Stories,
+    ];
 
     pub fn name(self) -> String {
         self.to_possible_value().map_or_else(String::new, |value| value.get_name().to_owned())
@@ -68,6 +78,7 @@ pub fn test(options: &Tests) -> Outcome {
     setup::for_tests(&ForTests {
         browsers: parts.iter().flat_map(|&part| options.browsers(part)).collect(),
         script_checks: parts.contains(&Part::Scripts),
+        languages: parts.contains(&Part::Programs),
         bundlers: parts.contains(&Part::EndToEnd),
         generators: parts.contains(&Part::Sites),
     })?;
@@ -108,6 +119,7 @@ fn check(part: Part, options: &Tests) -> Outcome<Verdict> {
         }
         Part::Words => words::test()?,
         Part::Native => process::run(cargo_natively("test").arg("--no-fail-fast").args(&options.name))?,
+        Part::Programs => return programs::test(options),
         Part::Scripts => scripts::check()?,
         Part::Size => size::size(false)?,
         Part::Stories | Part::EndToEnd | Part::Sites => return stories::run(part, options),

@@ -1,7 +1,7 @@
 //! Reads scenarios and runs from files, and prints text.
 
 use std::io::{Error, ErrorKind, Read, Write};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use flate2::read::MultiGzDecoder;
 use recraft_script::model::Scenario;
@@ -106,6 +106,17 @@ pub(crate) fn read_log(path: &Path) -> std::io::Result<Vec<u8>> {
 /// Writes a file. An error names the file.
 pub(crate) fn save(path: &Path, text: &str) -> Result<(), String> {
     std::fs::write(path, text).map_err(|error| format!("{}: {error}", path.display()))
+}
+
+/// A new temporary folder that only this user can read.
+pub(crate) fn private_folder() -> Result<PathBuf, String> {
+    use std::hash::{BuildHasher as _, RandomState};
+    let folder = std::env::temp_dir().join(format!("recraft-{:016x}", RandomState::new().hash_one(0)));
+    let builder = &mut std::fs::DirBuilder::new();
+    #[cfg(unix)]
+    std::os::unix::fs::DirBuilderExt::mode(builder, 0o700);
+    builder.create(&folder).map_err(|error| format!("{}: {error}", folder.display()))?;
+    Ok(folder)
 }
 
 /// The bytes as text, without the byte order mark that some editors write.

@@ -16,10 +16,12 @@ mod interrupt;
 mod library;
 mod link;
 mod markdown;
+mod open;
 mod render;
 mod report;
 mod run;
 mod scorm;
+mod test;
 mod trace;
 mod verdict;
 
@@ -58,6 +60,10 @@ enum Command {
     Render(render::Options),
     /// Read the log of any Raft cluster, and name the rule that was broken first
     Trace(trace::Options),
+    /// Test your own Raft: name the rule that it breaks, with the messages that prove it
+    Test(test::Options),
+    /// Open a trace, a log or a scenario in your browser, without a server
+    Open(open::Options),
     /// Print a link that opens a scenario in your lab
     Link(embed::LinkOptions),
     /// Print the HTML of a figure: a picture of a scenario that links to your lab
@@ -87,6 +93,8 @@ fn main() -> ExitCode {
         Command::Grade(options) => grade::run(&options),
         Command::Render(options) => render::run(&options),
         Command::Trace(options) => trace::run(&options),
+        Command::Test(options) => test::run(&options),
+        Command::Open(options) => open::run(&options),
         Command::Link(options) => embed::print_link(&options),
         Command::Embed(options) => embed::print_html(&options),
         Command::Markdown(options) => Ok(markdown::run(&options)),

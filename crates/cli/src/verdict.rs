@@ -11,6 +11,8 @@ pub(crate) enum Verdict {
     Failed,
     /// The input cannot be read, or the output cannot be written.
     BadInput,
+    /// A command of the user has failed with this status.
+    OfCommand(u8),
 }
 
 impl Verdict {
@@ -29,6 +31,7 @@ impl From<Verdict> for ExitCode {
             Verdict::Held => 0,
             Verdict::Failed => 1,
             Verdict::BadInput => 2,
+            Verdict::OfCommand(status) => status,
             // Shells use this status for programs that Ctrl-C has stopped.
             Verdict::Interrupted => 130,
         })

@@ -63,7 +63,7 @@ struct Writer {
 impl Writer {
     fn new(world: &World) -> Self {
         let nodes = world.everyone().iter().map(name).collect();
-        let header = Header { version: VERSION, nodes, unit: "us", complete: true };
+        let header = Header { version: VERSION, nodes, unit: "us", complete: true, ..Header::default() };
         let out = serde_json::to_string(&header).unwrap_or_default() + "\n";
         Self { out, now_us: 0, told: Table::new(), seen: (0, 0), flying: Vec::new(), asked: Table::new() }
     }

@@ -25,6 +25,12 @@ pub struct Header {
     /// can be checked.
     #[serde(skip_serializing_if = "is_false")]
     pub complete: bool,
+    /// Whether the trace contains all messages from the start of the cluster, and the states follow from them.
+    #[serde(rename = "only-messages", skip_serializing_if = "is_false")]
+    pub only_messages: bool,
+    /// The index that the program gives to its first entry, if it is not 1.
+    #[serde(rename = "first-index", skip_serializing_if = "Option::is_none")]
+    pub first_index: Option<i64>,
 }
 
 #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
@@ -124,6 +130,21 @@ pub struct Line {
     /// The follower's log is the same as the leader's up to this index.
     #[serde(rename = "match", skip_serializing_if = "Option::is_none")]
     pub matched: Option<u64>,
+    /// The last index that the message is about.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub until: Option<u64>,
+    /// The name of the message to which this one responds.
+    #[serde(rename = "in-reply-to", skip_serializing_if = "Option::is_none")]
+    pub in_reply_to: Option<Arc<str>>,
+    /// Whether the message may change a node in a way that the other fields do not show.
+    #[serde(skip_serializing_if = "is_false")]
+    pub unclear: bool,
+    /// The message in the words of the program.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub own: Option<Arc<str>>,
+    /// The nodes that the messages of this node do not reach from now on.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cut: Option<Vec<Arc<str>>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub client: Option<Arc<str>>,
     /// The name of a request. Its response has the same name.

@@ -70,6 +70,13 @@ impl Log {
         self.chunks.iter().flat_map(|(_, entries)| entries.iter().flatten())
     }
 
+    /// The entries with known details from `first` to `last`.
+    pub fn between(&self, first: u64, last: u64) -> impl Iterator<Item = &Entry> {
+        let chunks = &self.chunks[self.place(first).unwrap_or_else(|place| place)..];
+        let entries = chunks.iter().flat_map(|(_, entries)| entries.iter().flatten());
+        entries.skip_while(move |entry| entry.index < first).take_while(move |entry| entry.index <= last)
+    }
+
     pub(crate) fn without_entries(&self) -> Self {
         Self { chunks: Vec::new(), ..*self }
     }

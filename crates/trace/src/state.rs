@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::event::{
-    Cluster, Config, Entry, Event, Facts, Kind, Message, MessageId, Node, Role, Term, Vote, What,
+    Cluster, Config, Entry, Event, Facts, Kind, Message, MessageId, Node, NodeSet, Role, Term, Vote, What,
 };
 use crate::log::Log;
 
@@ -21,6 +21,8 @@ pub struct NodeState {
     /// The highest index that it knows is committed.
     pub commit: Option<u64>,
     pub config: Option<Arc<Config>>,
+    /// The nodes that its messages do not reach.
+    pub cut: NodeSet,
     /// The last event of this node, as its place in [`Trace::events`](crate::Trace::events).
     pub event: Option<usize>,
     /// A message with entries. The trace has not shown yet whether the node accepted them.
@@ -94,6 +96,28 @@ impl NodeState {
         edit
     }
 
+    /// Applies an event of a trace that has only messages. Its facts already contain all that the messages show. A
+    /// message can still arrive or be lost while its node is down.
+    pub(crate) fn show(&mut self, at: usize, event: &Event) {
+        let facts = &event.facts;
+        self.event = Some(at);
+        match event.what {
+            What::Crashed => self.stop(),
+            What::Restarted => (self.up, self.role, self.commit) = (Some(true), Some(Role::Follower), None),
+            _ => self.up = self.up.or(Some(true)),
+        }
+        self.learn(event.node, facts);
+        for entry in &facts.log {
+            self.log.write(entry);
+        }
+        if let Some(last) = facts.last {
+            self.log.end_at(last.index);
+            let entry = Entry { index: last.index, term: last.term.filter(|_| last.index > 0), value: None };
+            self.log.write(&entry);
+        }
+        self.commit = facts.commit.or(self.commit);
+    }
+
     /// A copy that contains the end of the log, but no entries. So it costs little.
     pub(crate) fn without_entries(&self) -> Self {
         Self { log: self.log.without_entries(), config: self.config.clone(), ..*self }
@@ -154,6 +178,7 @@ impl NodeState {
             self.role = self.role.or(Some(Role::Follower));
         }
         self.leader = facts.leader.or(self.leader);
+        self.cut = facts.cut.unwrap_or(self.cut);
         if let Some(config) = &facts.config {
             self.config.clone_from(config);
         }

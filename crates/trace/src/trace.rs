@@ -7,12 +7,14 @@ use crate::change::Change;
 use crate::event::{Cluster, Event, Line, Message, MessageId, Node, What};
 use crate::read::{Format, Found, Notice, Record, Records};
 use crate::state::{Edit, NodeState};
+use crate::wire::Picture;
 
 /// The messages with the same number that have not been received yet, and the last one that has.
 #[derive(Clone, Debug, Default)]
 struct Same {
     waiting: VecDeque<MessageId>,
     received: Option<MessageId>,
+    sent: Option<MessageId>,
 }
 
 /// A time in which a node logged nothing before it started again. So it had stopped at some moment.
@@ -45,6 +47,10 @@ pub struct Trace {
     pub durable: bool,
     /// Whether some messages are missing, because their lines are damaged.
     pub is_damaged: bool,
+    /// Whether only the messages are known, and the facts about the nodes follow from them.
+    pub only_messages: bool,
+    /// What the program adds to an index that is counted from 1.
+    pub index_shift: i64,
     /// Notes for the user about how the trace was read.
     pub notices: Vec<Notice>,
     pub lines_ignored: usize,
@@ -60,6 +66,7 @@ pub struct Trace {
     silences: Vec<Silence>,
     messages: Vec<Message>,
     same: Vec<Same>,
+    picture: Picture,
     /// The state after the last event.
     now: ClusterState,
     /// The state after some of the events, each with the number of these events.
@@ -148,10 +155,48 @@ impl Trace {
         self.changes.get(event).copied().unwrap_or(Change::None)
     }
 
-    /// Whether the trace contains all messages, so that every entry of a node is known.
+    /// Whether the trace contains every message from the start of the cluster, and when it arrived.
     #[must_use]
-    pub const fn has_all_messages(&self) -> bool {
-        self.format.has_all_messages() && !self.is_damaged
+    pub fn is_recording(&self) -> bool {
+        self.only_messages && self.format == Format::Common && !self.is_damaged
+    }
+
+    /// An index as the program counts it.
+    #[must_use]
+    pub const fn own_index(&self, index: u64) -> i64 {
+        self.index_shift.saturating_add_unsigned(index)
+    }
+
+    /// The message that an event sends, receives or loses.
+    #[must_use]
+    pub fn message_at(&self, event: usize) -> Option<&Message> {
+        match self.events.get(event)?.what {
+            What::Sent(id) | What::Received(id) | What::Lost(id) => Some(self.message(id)),
+            _ => None,
+        }
+    }
+
+    #[must_use]
+    pub fn request_of(&self, response: &Message) -> Option<&Message> {
+        request_of(&self.messages, response)
+    }
+
+    /// Whether a later message between the same nodes arrived before this one.
+    #[must_use]
+    pub fn is_late(&self, id: MessageId) -> bool {
+        let this = self.message(id);
+        let mut later = self.messages[id.0 + 1..].iter().take_while(|other| other.sent < this.received);
+        later.any(|other| {
+            (other.from, other.to) == (this.from, this.to)
+                && other.received.is_some()
+                && other.received < this.received
+        })
+    }
+
+    /// The state after the last event. Its messages can have arrived already.
+    #[must_use]
+    pub const fn last_state(&self) -> &ClusterState {
+        &self.now
     }
 
     /// How many messages were received, and how many were sent but never received.
@@ -176,7 +221,11 @@ impl Trace {
     /// Adds what a reader has found.
     pub(crate) fn take(&mut self, records: &mut Records) {
         (self.complete, self.durable) = (records.complete, records.durable);
-        self.is_damaged = records.is_damaged;
+        self.only_messages =
+            records.only_messages && matches!(self.format, Format::Common | Format::Maelstrom);
+        self.index_shift = records.index_shift;
+        let has_holes = self.only_messages && self.format == Format::Common && self.lines_ignored > 0;
+        self.is_damaged = records.is_damaged || has_holes;
         self.notices.clone_from(&records.notices);
         self.nodes.clone_from(&records.nodes.list);
         self.full_names.clone_from(&self.nodes);
@@ -213,21 +262,33 @@ impl Trace {
     }
 
     fn push(&mut self, record: Record) {
-        let place = self.events.len();
         let what = match record.what {
-            Found::Sent(message, same) => What::Sent(self.send(*message, same, place)),
-            Found::Received(message, same) => What::Received(self.receive(*message, same, place)),
-            Found::Lost(same) => match self.same[same].waiting.pop_front() {
-                Some(message) => {
-                    self.messages[message.0].lost = Some(place);
-                    What::Lost(message)
-                }
-                None => What::Noted,
-            },
+            Found::Sent(message, same) => What::Sent(self.send(*message, same)),
+            Found::Received(message, same) => What::Received(self.receive(*message, same)),
+            Found::Lost(same) => self.same[same].waiting.pop_front().map_or(What::Noted, What::Lost),
             Found::Other(what) => what,
         };
         let Record { line, time_us, node, facts, .. } = record;
-        self.add(Event { line, time_us, node, what, facts });
+        self.record(Event { line, time_us, node, what, facts });
+    }
+
+    /// Adds a new event, and what follows from it.
+    pub(crate) fn record(&mut self, mut event: Event) {
+        let place = Some(self.events.len());
+        match event.what {
+            What::Sent(id) => {
+                self.messages[id.0].sent = place;
+                if self.only_messages {
+                    let message = &self.messages[id.0];
+                    let request = request_of(&self.messages, message);
+                    event.facts = self.picture.facts(&self.now.nodes[event.node.place()], message, request);
+                }
+            }
+            What::Received(id) => self.messages[id.0].received = self.messages[id.0].received.or(place),
+            What::Lost(id) => self.messages[id.0].lost = place,
+            _ => {}
+        }
+        self.add(event);
     }
 
     /// Adds an event whose messages are already known.
@@ -243,7 +304,11 @@ impl Trace {
             self.silences.push(Silence { node, after, until: place });
         }
         let before = state.without_entries();
-        state.apply(place, &event, &self.messages, self.durable);
+        if self.only_messages {
+            state.show(place, &event);
+        } else {
+            state.apply(place, &event, &self.messages, self.durable);
+        }
         self.changes.push(Change::between(&before, node, state));
         self.events.push(event);
         if self.events.len().is_multiple_of(self.spacing) {
@@ -251,34 +316,33 @@ impl Trace {
         }
     }
 
-    fn add_message(&mut self, message: Message) -> MessageId {
+    pub(crate) fn add_message(&mut self, message: Message) -> MessageId {
         self.messages.push(message);
         MessageId(self.messages.len() - 1)
     }
 
-    fn send(&mut self, mut message: Message, same: usize, place: usize) -> MessageId {
+    fn send(&mut self, mut message: Message, same: usize) -> MessageId {
         // A leader sends entries from its own log.
-        if let (Some(from), Some(entries)) = (message.from, &mut message.entries) {
+        if let (Some(from), Some(entries), false) = (message.from, &mut message.entries, self.only_messages) {
             let log = &self.now.nodes[from.place()].log;
             for entry in entries.iter_mut().filter(|entry| entry.term.is_none()) {
                 entry.term = log.term(entry.index);
             }
         }
-        message.sent = Some(place);
+        message.request = message.request.and_then(|number| self.same.get(number.0)?.sent);
         let id = self.add_message(message);
+        self.same[same].sent = Some(id);
         self.same[same].waiting.push_back(id);
         id
     }
 
-    fn receive(&mut self, message: Message, same: usize, place: usize) -> MessageId {
+    fn receive(&mut self, message: Message, same: usize) -> MessageId {
         let same = &mut self.same[same];
         same.received = same.waiting.pop_front().or(same.received);
         let Some(id) = same.received else {
-            return self.add_message(Message { received: Some(place), ..message });
+            return self.add_message(Message { request: None, ..message });
         };
-        let known = &mut self.messages[id.0];
-        known.fill_in(message);
-        known.received = known.received.or(Some(place));
+        self.messages[id.0].fill_in(message);
         id
     }
 
@@ -335,6 +399,10 @@ impl Trace {
 
     /// The same, and returns the changes of the node's log.
     pub(crate) fn edit(&self, at: usize, state: &mut NodeState) -> Edit {
+        if self.only_messages {
+            state.show(at, &self.events[at]);
+            return Edit::default();
+        }
         state.apply(at, &self.events[at], &self.messages, self.durable)
     }
 
@@ -364,6 +432,12 @@ impl Trace {
         let mut on_same_way = later.filter(|other| (other.from, other.to) == (this.from, this.to));
         on_same_way.find_map(|other| other.received)
     }
+}
+
+fn request_of<'a>(messages: &'a [Message], response: &Message) -> Option<&'a Message> {
+    messages
+        .get(response.request?.0)
+        .filter(|request| (request.from, request.to) == (response.to, response.from))
 }
 
 /// To find it, at most this many later messages are checked.

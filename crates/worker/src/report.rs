@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use recraft_sim::code::{Reader, Unreadable, write_number};
 use recraft_trace::event::{
-    Cause, Cluster, Config, Entry, Event, Facts, Kind, Line, Message, MessageId, Node, Operation, Position,
-    Request, Response, Role, Term, Vote, What,
+    Cause, Cluster, Config, Entry, Event, Facts, Kind, Line, Message, MessageId, Node, NodeSet, Operation,
+    Position, Request, Response, Role, Term, Vote, What,
 };
 use recraft_trace::read::Notice;
 use recraft_trace::rules::{Broken, Finding, Outcome, Rule};
@@ -53,6 +53,8 @@ like! {
     bool as u64: |is| u64::from(*is), |is| Some(is == 1);
     Arc<str> as String: |text| text.to_string(), |text| Some(text.into());
     Node as u32: |node| node.0, |number| Some(Node(number));
+    i64 as u64: |number| number.cast_unsigned(), |number| Some(number.cast_signed());
+    NodeSet as u64: |nodes| nodes.0, |number| Some(NodeSet(number));
     Cluster as u32: |cluster| cluster.0, |number| Some(Cluster(number));
     MessageId as usize: |message| message.0, |number| Some(MessageId(number));
     Rule as usize: |rule| *rule as usize, |number| Rule::ALL.into_iter().find(|rule| *rule as usize == number);
@@ -159,9 +161,10 @@ records! {
     Facts {
         fresh, is_guessed, cluster, role, term, vote, leader, has_lost_majority, has_lost_leader, old_leader,
         cause, rivals_in, has_reset_timer, log, last, on_disk, commit, commit_before, snapshot, config,
+        cut,
     }
     Message {
-        from, to, kind, term, previous, entries, last, commit, ok, matched, sent, received, lost,
+        from, to, kind, term, previous, entries, last, commit, ok, matched, until, request, is_unclear, own, sent, received, lost,
     }
     Request { client, id, key, operation }
     Response { client, id, ok, value }
@@ -230,7 +233,8 @@ choices! {
 impl Pack for Trace {
     fn pack(&self, out: &mut Vec<u8>) {
         self.format.pack(out);
-        [self.complete, self.durable, self.is_damaged].iter().for_each(|is| is.pack(out));
+        [self.complete, self.durable, self.is_damaged, self.only_messages].iter().for_each(|is| is.pack(out));
+        self.index_shift.pack(out);
         self.notices.pack(out);
         self.lines_ignored.pack(out);
         pack_all(self.nodes(), out);
@@ -242,9 +246,10 @@ impl Pack for Trace {
 
     fn unpack(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         let mut trace = Self::new(Pack::unpack(from)?);
-        for is in [&mut trace.complete, &mut trace.durable, &mut trace.is_damaged] {
+        for is in [&mut trace.complete, &mut trace.durable, &mut trace.is_damaged, &mut trace.only_messages] {
             *is = Pack::unpack(from)?;
         }
+        trace.index_shift = Pack::unpack(from)?;
         trace.notices = Pack::unpack(from)?;
         trace.lines_ignored = Pack::unpack(from)?;
         let names = [Pack::unpack(from)?, Pack::unpack(from)?, Pack::unpack(from)?];

@@ -6,6 +6,7 @@
 mod browsers;
 mod debian;
 pub mod generators;
+mod languages;
 mod mdbook;
 mod npm;
 mod rust;
@@ -15,6 +16,7 @@ use crate::failure::Outcome;
 use crate::page::Form;
 
 pub use browsers::{Browser, has_browser, installed_browser, installed_chromium_driver};
+pub use languages::missing_packages as missing_languages;
 pub use npm::{has_npm, is_optimising, minified, minify, minify_scripts, optimiser};
 pub use script_checks::{axe_script, folder as script_checks, scorm_script};
 
@@ -41,6 +43,8 @@ pub struct ForTests {
     pub browsers: Vec<Browser>,
     /// The tools that check scripts and workflows.
     pub script_checks: bool,
+    /// Go and Python, in which students write their programs.
+    pub languages: bool,
     pub bundlers: bool,
     /// The generators of documentation sites.
     pub generators: bool,
@@ -52,6 +56,9 @@ pub fn for_tests(tests: &ForTests) -> Outcome {
         Vec::from_iter((tests.script_checks || !tests.browsers.is_empty()).then(script_checks::need));
     tools.extend(tests.bundlers.then(|| generators::need("bundlers")));
     let mut packages = browsers::missing_packages(&tests.browsers);
+    if tests.languages {
+        packages.extend(missing_languages());
+    }
     if tests.generators {
         tools.extend(generators::ALL.map(generators::need).into_iter().chain([mdbook::need()]));
         packages.extend(generators::missing_packages());

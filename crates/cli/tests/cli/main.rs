@@ -10,6 +10,8 @@ mod grade;
 mod json;
 mod lessons;
 mod names;
+mod open;
+mod programs;
 mod regressions;
 mod run_file;
 mod scenarios;

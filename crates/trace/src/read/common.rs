@@ -5,7 +5,8 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use crate::event::{
-    Config, Entry, Facts, Kind, Message, Node, Operation, Position, Request, Response, Role, Term, Vote, What,
+    Config, Entry, Facts, Kind, Message, MessageId, Node, NodeSet, Operation, Position, Request, Response,
+    Role, Term, Vote, What,
 };
 use crate::format::VERSION;
 use crate::read::{Found, Problem, ReadLine, Records, json};
@@ -74,6 +75,8 @@ impl Common {
         };
         out.complete = line["complete"] == true;
         out.durable = out.complete;
+        out.only_messages = line["only-messages"] == true;
+        out.index_shift = line["first-index"].as_i64().map_or(0, |first| first.saturating_sub(1));
         for name in json::items(line.get("nodes")).iter().filter_map(name) {
             out.node(&name);
         }
@@ -134,6 +137,10 @@ impl Fields<'_> {
             commit: self.number("commit"),
             snapshot: self.position("snapshot"),
             config: (config.is_some() || self.is_null("config")).then_some(config),
+            cut: self.get("cut", |list| {
+                let others = list.as_array()?.iter().filter_map(name);
+                Some(others.fold(NodeSet::default(), |cut, other| cut.with(out.node(&other))))
+            }),
             ..Facts::default()
         }
     }
@@ -150,6 +157,10 @@ impl Fields<'_> {
             commit: self.number("commit"),
             ok: self.get("ok", Value::as_bool),
             matched: self.number("match"),
+            until: self.number("until"),
+            request: self.name("in-reply-to").and_then(|id| out.messages.find(&id)).map(MessageId),
+            is_unclear: self.line["unclear"] == true,
+            own: self.name("own"),
             ..Message::new(kind, from, to, self.get("term", term))
         };
         let id = self.name("id").map(|id| out.messages.number(&id));

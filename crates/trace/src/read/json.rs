@@ -37,7 +37,7 @@ pub(super) fn position(object: &Value, index: &[&str], term: &[&str]) -> Option<
 }
 
 /// A string as it is, any other value as JSON.
-pub(super) fn as_text(value: &Value) -> Arc<str> {
+pub(crate) fn as_text(value: &Value) -> Arc<str> {
     value.as_str().map_or_else(|| serde_json::to_string(value).unwrap_or_default().into(), Into::into)
 }
 

@@ -9,13 +9,15 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
-use crate::event::{Entry, Facts, Kind, Message, Node, Operation, Request, Response, Role, Vote, What};
+use crate::event::{Message, Operation, Request, Response, What};
 use crate::names::Names;
 use crate::read::json::{self, as_text};
 use crate::read::{Found, Notice, Problem, ReadLine, Records};
+use crate::wire::{Dialect, Envelope};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Maelstrom {
+    dialect: Dialect,
     /// Whether both ends log the messages.
     twice: bool,
     /// If lines are torn: the messages that are there only once, although both ends log them.
@@ -65,6 +67,9 @@ impl Parts<'_> {
     fn name(&self) -> String {
         let field = |name: &str| as_text(&self.body[name]);
         let (kind, id, reply, term) = (field("type"), field("msg_id"), field("in_reply_to"), field("term"));
+        if self.body["msg_id"].is_null() && self.body["in_reply_to"].is_null() {
+            return format!("{} {} {}", self.src, self.dest, as_text(self.body));
+        }
         format!("{} {} {kind} {id} {reply} {term}", self.src, self.dest)
     }
 }
@@ -79,6 +84,7 @@ impl Maelstrom {
 
 impl ReadLine for Maelstrom {
     fn prepare(&mut self, text: &str, out: &mut Records) {
+        out.only_messages = true;
         // Messages without an id can be equal, so they count only if there are no others.
         let mut counts = [(Names::default(), Vec::new()), (Names::default(), Vec::new())];
         let mut torn = 0;
@@ -138,13 +144,17 @@ impl ReadLine for Maelstrom {
         }
         let second = self.twice && out.messages.find(&name).is_some();
         let id = out.messages.number(&name);
-        let message = self::message(parts.body, src, dest);
+        let message = if second {
+            Message { from: Some(src), to: Some(dest), ..Message::default() }
+        } else {
+            self.dialect.read((src, dest), &Envelope::of_maelstrom(parts.body), parts.body, id)
+        };
+        out.index_shift = self.dialect.index_shift();
         if let Some((request, id)) = parts.responds_to().and_then(|name| self.waiting(&name)?.take()) {
             out.push(src, Found::message(false, request, id));
         }
         if !second {
-            let facts = facts(&message, src, dest);
-            *out.push(src, Found::message(true, message.clone(), id)) = facts;
+            out.push(src, Found::message(true, message.clone(), id));
         }
         if let Some(waiting) = self.waiting(&parts.request()) {
             *waiting = Some((message, id));
@@ -153,53 +163,6 @@ impl ReadLine for Maelstrom {
         }
         Ok(())
     }
-}
-
-fn message(body: &Value, src: Node, dest: Node) -> Message {
-    let name = body.get("type").map_or_else(|| "?".into(), as_text);
-    let mut plain: String = name.chars().filter(char::is_ascii_alphanumeric).collect();
-    plain.make_ascii_lowercase();
-    let is_response =
-        ["res", "resp", "response", "ok", "reply", "result"].iter().any(|end| plain.ends_with(end));
-    let has = |part: &str| plain.contains(part);
-    let (request, response) = if has("prevote") {
-        (Kind::PreVote, Kind::PreVoteResponse)
-    } else if has("vote") {
-        (Kind::Vote, Kind::VoteResponse)
-    } else if has("append") || has("heartbeat") {
-        (Kind::Append, Kind::AppendResponse)
-    } else if has("snapshot") {
-        (Kind::Snapshot, Kind::Other(name))
-    } else {
-        (Kind::Other(name.clone()), Kind::Other(name))
-    };
-    let kind = if is_response { response } else { request };
-    let mut message = Message::new(kind, Some(src), Some(dest), json::term(body, &["term"]));
-    message.ok = ["vote_granted", "granted", "success", "ok"].iter().find_map(|name| body[*name].as_bool());
-    message.last =
-        json::position(body, &["last_log_index", "lastLogIndex"], &["last_log_term", "lastLogTerm"]);
-    message.previous =
-        json::position(body, &["prev_log_index", "prevLogIndex"], &["prev_log_term", "prevLogTerm"]);
-    message.commit = json::number(body, &["leader_commit", "leaderCommit", "commit_index"]);
-    if let (Some(previous), Some(Value::Array(entries))) = (message.previous, body.get("entries")) {
-        let first = previous.index.min(u64::from(u32::MAX)) + 1;
-        let entry =
-            |(index, entry)| Entry { index, term: json::term(entry, &["term"]), value: Some(as_text(entry)) };
-        message.entries = Some((first..).zip(entries).map(entry).collect());
-    }
-    message
-}
-
-/// The facts that a message shows about its sender.
-fn facts(message: &Message, src: Node, dest: Node) -> Facts {
-    let mut facts = Facts { term: message.term, ..Facts::default() };
-    match message.kind {
-        Kind::Vote => (facts.role, facts.vote) = (Some(Role::Candidate), Some(Vote::For(src))),
-        Kind::Append => (facts.role, facts.commit) = (Some(Role::Leader), message.commit),
-        Kind::VoteResponse if message.ok == Some(true) => facts.vote = Some(Vote::For(dest)),
-        _ => {}
-    }
-    facts
 }
 
 fn asked(parts: &Parts<'_>) -> What {

@@ -130,6 +130,11 @@ fn request(trace: &Trace, asked: Asked) -> Option<&Request> {
 }
 
 impl Clients {
+    /// The event at which the client sent the request.
+    pub(super) fn asked_at(&self, response: &Response) -> Option<usize> {
+        Some(self.asked[self.names.find(&name(&response.client, &response.id))?].from)
+    }
+
     fn ask(&mut self, request: &Request, at: usize) {
         let place = self.names.number(&name(&request.client, &request.id));
         if place < self.asked.len() {

@@ -124,15 +124,9 @@ impl Checker {
         let (What::Sent(id) | What::Received(id)) = step.trace.events()[asked].what else { return };
         let Some(theirs) = step.trace.message(id).last else { return };
         let log = &self.nodes[voter.place()].log;
-        // If all messages are known, the latest known entry is the last one, although no line says so.
-        let latest = log.entries().next_back().filter(|_| step.trace.has_all_messages());
-        let latest = latest.map(|entry| Position { index: entry.index, term: entry.term });
-        let Some(mine) = log.last_position().or(latest) else { return };
+        let Some(mine) = log.last_position() else { return };
         let no_leader_yet = !self.leaders.contains_key(&(step.cluster, term, Node(0)));
         let Some(behind) = is_behind(theirs, mine, term, no_leader_yet) else { return };
-        if log.last().is_none() && !behind {
-            return; // The voter may have later entries.
-        }
         self.checked(Rule::UpToDateCandidate);
         if behind {
             let what = t!(

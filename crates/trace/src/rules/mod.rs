@@ -7,6 +7,7 @@ mod clients;
 mod commits;
 mod elections;
 mod groups;
+mod messages;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -39,16 +40,22 @@ pub enum Rule {
     SameCommits,
     ReadsSeeWrites,
     OnceOnly,
+    AcknowledgedStays,
+    RefusesOldLeader,
+    ChecksPreviousEntry,
 }
 
 impl Rule {
     /// If one event breaks several rules, the first of them is the reason for the others.
-    pub const ALL: [Self; 13] = [
+    pub const ALL: [Self; 16] = [
         Self::TermNeverDecreases,
         Self::OneVote,
         Self::UpToDateCandidate,
         Self::ElectedByMajority,
         Self::OneLeader,
+        Self::RefusesOldLeader,
+        Self::ChecksPreviousEntry,
+        Self::AcknowledgedStays,
         Self::CommitNeverDecreases,
         Self::CommitsOwnTerm,
         Self::CommittedByMajority,
@@ -58,6 +65,11 @@ impl Rule {
         Self::ReadsSeeWrites,
         Self::OnceOnly,
     ];
+
+    /// Whether it is checked only if nothing but the messages is known.
+    const fn is_about_responses(self) -> bool {
+        matches!(self, Self::AcknowledgedStays | Self::RefusesOldLeader | Self::ChecksPreviousEntry)
+    }
 }
 
 /// A rule that was broken.
@@ -83,7 +95,7 @@ impl Broken {
 pub enum Outcome {
     /// It was broken. This is the first time.
     Broken(Broken),
-    /// It looks as if it was broken. But the meaning of these lines was guessed.
+    /// It looks as if it was broken. But the meaning of these lines was guessed, or a safe program can do the same.
     Suspected(Broken),
     Holds {
         /// How often the trace contained enough facts to check it.
@@ -189,6 +201,8 @@ pub struct Checker {
     /// Whether a commit index decreased, but this does not prove that a rule is broken.
     is_commit_unclear: bool,
     clients: Clients,
+    only_messages: bool,
+    wire: messages::Wire,
     /// The nodes that have to do with each other.
     groups: Groups,
     /// For each rule: nodes that break it only if they belong to the same cluster.
@@ -216,6 +230,7 @@ impl Checker {
     pub fn follow(&mut self, trace: &Trace) {
         self.nodes.resize_with(trace.nodes().len(), NodeState::default);
         self.memories.resize_with(trace.nodes().len(), Memory::default);
+        self.only_messages = trace.only_messages;
         for event in &trace.events()[self.next..] {
             let at = self.next;
             self.next += 1;
@@ -242,6 +257,11 @@ impl Checker {
                 self.memories[node.place()].restarted = Some(at);
             }
             let step = Step { trace, event, at, node, edit, cluster, restarted, same_cluster, before };
+            if trace.only_messages {
+                self.check_clients(&step);
+                self.check_messages(&step);
+                continue;
+            }
             self.hear(&step);
             // If a node keeps facts from a cluster that it has left, this does not break a rule.
             if role_now != Some(Role::NotMember) {
@@ -262,7 +282,7 @@ impl Checker {
             Outcome::Unknown => (3, 0),
         };
         let mut findings = Vec::new();
-        for rule in Rule::ALL {
+        for rule in Rule::ALL.into_iter().filter(|rule| self.only_messages || !rule.is_about_responses()) {
             let mut finding = Finding { rule, outcome: self.outcomes[rule as usize].clone() };
             if rule == Rule::CommitNeverDecreases
                 && self.is_commit_unclear

@@ -40,6 +40,8 @@ pub fn answer(
         None if has_trouble => Some(t!("Check first what the logs of the other servers say.").into()),
         None => None,
     });
+    said.extend(super::waiting::waiting(trace, when));
+    said.extend(super::messages::unclear(trace));
     said
 }
 

@@ -1,0 +1,121 @@
+//! The pipes of a node. Each has its own thread, so that a node that does not read or write cannot stop the others.
+
+use std::collections::VecDeque;
+use std::fs::File;
+use std::io::{BufRead as _, BufReader, Read, Write as _};
+use std::path::Path;
+use std::process::{Child, ChildStdin};
+use std::sync::mpsc::{Receiver, Sender, SyncSender, channel};
+use std::sync::{Arc, Mutex};
+use std::thread::{self, JoinHandle};
+use std::time::Duration;
+
+use recraft_trace::event::Node;
+
+/// The longest message, and the most error output that is saved, in bytes.
+pub(super) const LINE_MAX: usize = 4_000_000;
+const ERRORS_MAX: usize = 10_000_000;
+/// How much of the end of the error output is shown.
+const TAIL_BYTES: usize = 2_000;
+const TAIL_LINES: usize = 12;
+
+/// A line that a node has written. `None` is the end of its output.
+pub(super) type Output = (Node, Option<Vec<u8>>);
+
+pub(super) struct Process {
+    input: Sender<Vec<u8>>,
+    tail: Arc<Mutex<VecDeque<u8>>>,
+    errors: JoinHandle<()>,
+}
+
+impl Process {
+    /// `None` if the child has no pipes.
+    pub(super) fn of(child: &mut Child, node: Node, output: SyncSender<Output>, log: &Path) -> Option<Self> {
+        let (stdin, stdout, stderr) = (child.stdin.take()?, child.stdout.take()?, child.stderr.take()?);
+        let ((input, lines), tail) = (channel(), Arc::<Mutex<VecDeque<u8>>>::default());
+        let (log, shared) = (log.to_owned(), tail.clone());
+        thread::spawn(move || write(stdin, &lines));
+        thread::spawn(move || read(stdout, node, &output));
+        Some(Self { input, tail, errors: thread::spawn(move || keep_errors(stderr, &log, &shared)) })
+    }
+
+    pub(super) fn put(&self, mut line: Vec<u8>) {
+        if !line.ends_with(b"\n") {
+            line.push(b'\n');
+        }
+        let _ = self.input.send(line);
+    }
+
+    /// The last lines of its error output. If it is ending, they can still be on their way.
+    pub(super) fn last_errors(&self) -> Vec<String> {
+        for _ in (0..50).take_while(|_| !self.errors.is_finished()) {
+            thread::sleep(Duration::from_millis(10));
+        }
+        let bytes: Vec<u8> = self.tail.lock().map(|tail| tail.iter().copied().collect()).unwrap_or_default();
+        let lines: Vec<String> = String::from_utf8_lossy(&bytes).trim_end().lines().map(printable).collect();
+        lines[lines.len().saturating_sub(TAIL_LINES)..].to_vec()
+    }
+}
+
+/// The beginning of a line, without the characters that control a terminal.
+pub(super) fn printable(line: &str) -> String {
+    line.chars().filter(|c| !c.is_control() || *c == '\t').take(160).collect()
+}
+
+/// A program that combines `select` with a buffered reader does not notice a second line. So each line waits until
+/// the program has taken the one before.
+fn write(mut stdin: ChildStdin, lines: &Receiver<Vec<u8>>) {
+    let mut waiting = VecDeque::new();
+    while let Some(line) = waiting.pop_front().or_else(|| lines.recv().ok()) {
+        while has_unread(&stdin) {
+            match lines.recv_timeout(Duration::from_millis(1)) {
+                Ok(next) => waiting.push_back(next),
+                Err(std::sync::mpsc::RecvTimeoutError::Timeout) => {}
+                Err(_) => return,
+            }
+        }
+        if stdin.write_all(&line).is_err() {
+            return;
+        }
+    }
+}
+
+#[cfg(unix)]
+fn has_unread(stdin: &ChildStdin) -> bool {
+    rustix::io::ioctl_fionread(stdin).is_ok_and(|bytes| bytes > 0)
+}
+
+#[cfg(not(unix))]
+const fn has_unread(_: &ChildStdin) -> bool {
+    false
+}
+
+fn read(stdout: impl Read, node: Node, output: &SyncSender<Output>) {
+    let mut stdout = BufReader::new(stdout);
+    loop {
+        let mut line = Vec::new();
+        let has_ended =
+            !matches!(stdout.by_ref().take(LINE_MAX as u64).read_until(b'\n', &mut line), Ok(1..));
+        if output.send((node, (!has_ended).then_some(line))).is_err() || has_ended {
+            return;
+        }
+    }
+}
+
+fn keep_errors(mut stderr: impl Read, log: &Path, tail: &Mutex<VecDeque<u8>>) {
+    // The file of an earlier run must not look like the output of this one.
+    let _ = std::fs::remove_file(log);
+    let (mut file, mut saved, mut buffer) = (None, 0, [0; 1 << 14]);
+    while let Ok(length @ 1..) = stderr.read(&mut buffer) {
+        if saved < ERRORS_MAX
+            && let Ok(file) = file.get_or_insert_with(|| File::create(log))
+        {
+            saved += length;
+            let _ = file.write_all(&buffer[..length]);
+        }
+        let Ok(mut tail) = tail.lock() else { return };
+        tail.extend(&buffer[..length]);
+        let too_much = tail.len().saturating_sub(TAIL_BYTES);
+        tail.drain(..too_much);
+    }
+}

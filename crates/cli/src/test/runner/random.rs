@@ -1,0 +1,67 @@
+//! Random partitions, delays and losses, while clients read and write. Their pace follows the program's timeouts.
+
+use std::hash::{BuildHasher as _, RandomState};
+use std::time::Duration;
+
+use recraft_trace::event::Node;
+
+use crate::test::report::progress;
+
+use super::cluster::{Cluster, Fate, NODES, Played};
+use super::situations::asks;
+
+/// A key gets so many requests. The check of a read takes time for each write of its key.
+const REQUESTS_PER_KEY: usize = 200;
+
+/// A number from 0 to 1. A run cannot be repeated anyway, because the program has its own timers.
+fn luck() -> f64 {
+    (RandomState::new().hash_one(0) >> 11) as f64 / (1_u64 << 53) as f64
+}
+
+fn any_node() -> Node {
+    NODES[(luck() * NODES.len() as f64) as usize]
+}
+
+/// A time between events that happen independently.
+fn around(mean: Duration) -> Duration {
+    mean.mul_f64(-(1.0 - luck()).ln())
+}
+
+/// About the shortest election timeout.
+fn pace(cluster: &mut Cluster) -> Played<Duration> {
+    cluster.connect(&[]);
+    let first = cluster.sees("a node asks for votes", asks)?;
+    let began = cluster.clock();
+    cluster.within(Duration::from_millis(100), |_| false)?;
+    cluster.sees("it asks again", |message| asks(message) && message.from == first.from)?;
+    Ok(((cluster.clock() - began) * 2 / 3).max(Duration::from_millis(200)))
+}
+
+fn set_faults(cluster: &mut Cluster, isolated: Option<Node>, pace: Duration) {
+    cluster.show_links(&NODES.into_iter().filter(|node| Some(*node) != isolated).collect::<Vec<_>>());
+    cluster.policy = Box::new(move |message, _| match luck() {
+        _ if isolated.is_some() && (isolated == message.from || isolated == message.to) => Fate::Lose,
+        ..0.05 => Fate::Lose,
+        ..0.15 => Fate::Delay(pace.mul_f64(3.0 * luck())),
+        _ => Fate::Delay(around(pace / 20)),
+    });
+}
+
+pub(super) fn play(cluster: &mut Cluster, time: Duration) -> Played {
+    let pace = pace(cluster)?;
+    let (began, mut isolated, mut requests) = (cluster.clock(), None, 0);
+    let mut change = began + 3 * pace;
+    set_faults(cluster, isolated, pace);
+    while let Some(left) = (began + time).checked_sub(cluster.clock()) {
+        progress(&format!("random faults: {} s left", left.as_secs()));
+        if cluster.clock() >= change {
+            isolated = isolated.is_none().then(any_node);
+            set_faults(cluster, isolated, pace);
+            change = cluster.clock() + pace.mul_f64(1.0 + 4.0 * luck());
+        }
+        let ask = if luck() < 0.5 { Cluster::read } else { Cluster::write };
+        requests = ask(cluster, any_node(), requests / REQUESTS_PER_KEY);
+        cluster.within(around(pace / 12).min(left), |_| false)?;
+    }
+    Ok(())
+}

@@ -1,0 +1,318 @@
+//! The situations in which a Raft shows its mistakes.
+//!
+//! A situation only holds, loses and releases the program's own messages. So it works in every dialect, and all that
+//! it does could happen in a real network. It never sends a message twice.
+
+use std::time::Duration;
+
+use recraft_trace::event::{Kind, Message, MessageId, Node};
+
+use super::cluster::{Cluster, Fate, NODES, Played, Stop, name};
+
+pub(super) struct Situation {
+    pub(super) name: &'static str,
+    pub(super) title: &'static str,
+    /// Whether the program must carry out the requests of clients.
+    pub(super) needs_clients: bool,
+    pub(super) play: fn(&mut Cluster) -> Played,
+}
+
+pub(super) const ALL: [Situation; 7] = [
+    Situation {
+        name: "late-append",
+        title: "an AppendEntries arrives after a later one",
+        needs_clients: true,
+        play: late_append,
+    },
+    Situation {
+        name: "stale-candidate",
+        title: "a node that has missed a write asks for votes first",
+        needs_clients: true,
+        play: stale_candidate,
+    },
+    Situation {
+        name: "second-candidate",
+        title: "a second candidate of the same term asks after the election",
+        needs_clients: false,
+        play: second_candidate,
+    },
+    Situation {
+        name: "late-vote",
+        title: "a vote arrives when the candidate is in a later term",
+        needs_clients: false,
+        play: late_vote,
+    },
+    Situation {
+        name: "late-response",
+        title: "a response arrives when the log of the leader has grown",
+        needs_clients: true,
+        play: late_response,
+    },
+    Situation {
+        name: "figure-8",
+        title: "a leader is elected again, with an entry of its earlier term",
+        needs_clients: true,
+        play: figure_8,
+    },
+    Situation {
+        name: "deposed-leader",
+        title: "a leader is cut off, gets requests, and returns with a longer log",
+        needs_clients: true,
+        play: deposed_leader,
+    },
+];
+
+pub(super) const fn asks(message: &Message) -> bool {
+    matches!(message.kind, Kind::Vote | Kind::PreVote)
+}
+
+const fn answers_candidate(message: &Message) -> bool {
+    matches!(message.kind, Kind::VoteResponse | Kind::PreVoteResponse)
+}
+
+fn is(message: &Message, kind: &Kind, from: Node) -> bool {
+    message.kind == *kind && message.from == Some(from)
+}
+
+fn has_entries(message: &Message) -> bool {
+    message.kind == Kind::Append && message.count() > 0
+}
+
+fn others(node: Node) -> [Node; 2] {
+    [1, 2].map(|step| NODES[(node.place() + step) % NODES.len()])
+}
+
+impl Cluster {
+    /// Only the nodes of the group reach each other, and only with the messages that `fate` lets pass.
+    fn connect_with(&mut self, group: &[Node], fate: impl Fn(&Message, usize) -> Fate + 'static) {
+        self.show_links(group);
+        let group = group.to_vec();
+        self.policy = Box::new(move |message, held| {
+            let is_inside = [message.from, message.to].iter().flatten().all(|node| group.contains(node));
+            match fate(message, held) {
+                Fate::Pass if !is_inside => Fate::Lose,
+                fate => fate,
+            }
+        });
+    }
+
+    pub(super) fn connect(&mut self, group: &[Node]) {
+        self.connect_with(group, |_, _| Fate::Pass);
+    }
+
+    fn connect_holding(&mut self, group: &[Node], holds: impl Fn(&Message, usize) -> bool + 'static) {
+        self.connect_with(
+            group,
+            move |message, held| if holds(message, held) { Fate::Hold } else { Fate::Pass },
+        );
+    }
+
+    fn connect_only(&mut self, group: &[Node], passes: impl Fn(&Message) -> bool + 'static) {
+        self.connect_with(group, move |message, _| if passes(message) { Fate::Pass } else { Fate::Lose });
+    }
+
+    /// Waits for so many new messages that fit, and returns the last of them.
+    fn sees_many(
+        &mut self,
+        count: usize,
+        what: &str,
+        fits: impl Fn(&Self, &Message) -> bool,
+    ) -> Played<MessageId> {
+        let (mut next, mut seen) = (self.messages().len(), 0);
+        self.until(what, |cluster| {
+            while let Some(message) = cluster.messages().get(next).filter(|_| seen < count) {
+                (next, seen) = (next + 1, seen + usize::from(fits(cluster, message)));
+            }
+            seen == count
+        })?;
+        Ok(MessageId(next - 1))
+    }
+
+    pub(super) fn sees(&mut self, what: &str, fits: impl Fn(&Message) -> bool) -> Played<Message> {
+        let id = self.sees_many(1, what, |_, message| fits(message))?;
+        Ok(self.messages()[id.0].clone())
+    }
+
+    fn sees_election_of(&mut self, node: Node) -> Played<Message> {
+        self.sees(&format!("{} asks for votes", name(node)), |message| {
+            asks(message) && message.from == Some(node)
+        })
+    }
+
+    /// The next messages of a node show what it has made of the last one that it got.
+    fn sees_reaction(&mut self, node: Node, count: usize) -> Played {
+        self.until("all messages have arrived", Self::is_quiet)?;
+        let what = format!("{} sends its next messages", name(node));
+        self.sees_many(count, &what, |_, message| message.from == Some(node)).map(drop)
+    }
+
+    /// Asks the leader of the group, until it works. Returns that node.
+    fn served(&mut self, group: &[Node], ask: fn(&mut Self, Node, usize) -> usize) -> Played<Node> {
+        for _ in 0..4 {
+            let is_present = |cluster: &Self, message: &Message| {
+                group.iter().all(|node| cluster.term(*node) <= message.term)
+            };
+            let leads = |cluster: &Self, message: &Message| {
+                group.iter().any(|node| is(message, &Kind::Append, *node)) && is_present(cluster, message)
+            };
+            let id = self.sees_many(1, "a leader sends AppendEntries", leads)?;
+            let heartbeat = self.messages()[id.0].clone();
+            let leader = heartbeat.from.unwrap_or_default();
+            let request = ask(self, leader, 0);
+            let has_ended =
+                |cluster: &Self| cluster.outcome(request).is_some() || !is_present(cluster, &heartbeat);
+            self.within(Duration::from_secs(3), has_ended)?;
+            if self.outcome(request) == Some(true) {
+                return Ok(leader);
+            }
+        }
+        Err(Stop::NotReached("the leader did not carry out the request of a client in 4 attempts".into()))
+    }
+
+    /// A leader that has committed a write, and its followers.
+    fn settle(&mut self) -> Played<(Node, [Node; 2])> {
+        let leader = self.served(&NODES, Self::write)?;
+        Ok((leader, others(leader)))
+    }
+
+    /// Only the candidate gets responses, until it asks in a term in which the voter has not voted for itself.
+    fn lets_ask(&mut self, candidate: Node, voter: Node) -> Played {
+        self.connect_only(&[candidate, voter], move |message| {
+            asks(message) || (answers_candidate(message) && message.from == Some(voter))
+        });
+        let what = format!("{} asks {} first", name(candidate), name(voter));
+        let is_free = |cluster: &Self, response: &Message| {
+            let term = cluster.recorder.trace().request_of(response).unwrap_or(response).term;
+            let has_asked =
+                || cluster.messages().iter().any(|own| is(own, &Kind::Vote, voter) && own.term == term);
+            // With Pre-Vote, a candidate that is behind never gets further than this.
+            let is_stopped = is(response, &Kind::PreVoteResponse, voter) && response.ok == Some(false);
+            is_stopped || (is(response, &Kind::VoteResponse, voter) && !has_asked())
+        };
+        self.sees_many(1, &what, is_free).map(drop)
+    }
+
+    /// A read shows whether a client sees any damage.
+    fn ends_with(&mut self, group: &[Node]) -> Played {
+        self.connect(group);
+        self.served(group, Self::read).map(drop)
+    }
+}
+
+fn late_append(cluster: &mut Cluster) -> Played {
+    let (leader, [follower, other]) = cluster.settle()?;
+    cluster.connect_holding(&[leader, follower], move |message, held| {
+        has_entries(message) && message.to == Some(follower) && held == 0
+    });
+    cluster.write(leader, 1);
+    cluster.until("the leader sends the entry", |cluster| !cluster.held.is_empty())?;
+    let write = cluster.write(leader, 0);
+    cluster.until("the leader confirms the next write", |cluster| cluster.outcome(write) == Some(true))?;
+    cluster.connect(&[]);
+    cluster.until("all messages have arrived", Cluster::is_quiet)?;
+    cluster.release();
+    cluster.sees_election_of(follower)?;
+    cluster.ends_with(&[follower, other])
+}
+
+fn stale_candidate(cluster: &mut Cluster) -> Played {
+    let (leader, [voter, behind]) = cluster.settle()?;
+    cluster.connect(&[leader, voter]);
+    cluster.served(&[leader, voter], Cluster::write)?;
+    cluster.lets_ask(behind, voter)?;
+    cluster.ends_with(&[voter, behind])
+}
+
+fn second_candidate(cluster: &mut Cluster) -> Played {
+    cluster.connect_holding(&NODES, |_, _| true);
+    let first = cluster.sees("a node asks for votes", asks)?.from.unwrap_or_default();
+    let [voter, second] = others(first);
+    cluster.keep_held(|_, message| (message.from, message.to) == (Some(first), Some(voter)));
+    cluster.release();
+    cluster.connect_holding(&[first, voter], move |message, held| {
+        (message.from, message.to) == (Some(second), Some(voter)) && held == 0
+    });
+    cluster.sees("a follower answers a leader", |message| message.kind == Kind::AppendResponse)?;
+    cluster.until(&format!("{} asks for votes", name(second)), |cluster| !cluster.held.is_empty())?;
+    cluster.connect(&[second, voter]);
+    cluster.release();
+    let what = format!("{} or {} becomes leader", name(second), name(voter));
+    cluster
+        .sees(&what, |message| {
+            message.kind == Kind::Append && message.to != Some(first) && message.from != Some(first)
+        })
+        .map(drop)
+}
+
+fn late_vote(cluster: &mut Cluster) -> Played {
+    let grants = |message: &Message| message.kind == Kind::VoteResponse && message.ok == Some(true);
+    cluster.connect_holding(&NODES, move |message, _| grants(message));
+    let vote = cluster.sees_many(1, "a node grants its vote", |_, message| grants(message))?;
+    let Message { to, term, .. } = cluster.messages()[vote.0];
+    let (candidate, term) = (to.unwrap_or_default(), term.max(cluster.term(to.unwrap_or_default())));
+    // With Pre-Vote, a node does not reach a later term alone.
+    cluster.connect_only(&NODES, |message| matches!(message.kind, Kind::PreVote | Kind::PreVoteResponse));
+    let what = format!("{} starts the next election", name(candidate));
+    cluster.sees(&what, |message| is(message, &Kind::Vote, candidate) && message.term > term)?;
+    cluster.keep_held(|id, _| id == vote);
+    cluster.release();
+    cluster.sees_reaction(candidate, 3)
+}
+
+fn late_response(cluster: &mut Cluster) -> Played {
+    let (leader, [follower, other]) = cluster.settle()?;
+    cluster
+        .connect_holding(&[leader, follower], move |message, _| is(message, &Kind::AppendResponse, follower));
+    cluster.write(leader, 0);
+    cluster.until(&format!("{} acknowledges the entry", name(follower)), |cluster| {
+        let trace = cluster.recorder.trace();
+        cluster.held.iter().any(|id| trace.request_of(trace.message(*id)).is_none_or(has_entries))
+    })?;
+    cluster.connect(&[]);
+    cluster.write(leader, 0);
+    cluster
+        .sees_many(3, "the leader sends the next entry", |_, message| is(message, &Kind::Append, leader))?;
+    cluster.release();
+    cluster.sees_reaction(leader, 5)?;
+    cluster.ends_with(&[follower, other])
+}
+
+fn figure_8(cluster: &mut Cluster) -> Played {
+    let (leader, [follower, _]) = cluster.settle()?;
+    let term = cluster.term(leader);
+    cluster.connect(&[]);
+    cluster.write(leader, 0);
+    cluster.sees_election_of(follower)?;
+    cluster.connect_only(&[leader, follower], |message| asks(message) || answers_candidate(message));
+    let what = format!("{} is leader again", name(leader));
+    cluster.sees(&what, |message| is(message, &Kind::Append, leader) && message.term > term)?;
+    cluster.connect(&[leader, follower]);
+    let what = format!("{} accepts the entry", name(follower));
+    cluster.sees_many(2, &what, |_, message| {
+        is(message, &Kind::AppendResponse, follower) && message.ok == Some(true)
+    })?;
+    let what = format!("{} sends its next messages", name(leader));
+    cluster.sees_many(6, &what, |_, message| message.from == Some(leader)).map(drop)
+}
+
+fn deposed_leader(cluster: &mut Cluster) -> Played {
+    let (old, followers) = cluster.settle()?;
+    cluster.connect_holding(&followers, move |message, held| {
+        has_entries(message) && message.from == Some(old) && held < 2
+    });
+    for _ in 0..4 {
+        cluster.write(old, 0);
+    }
+    let new = cluster.served(&followers, Cluster::write)?;
+    let voter = if new == followers[0] { followers[1] } else { followers[0] };
+    let read = cluster.read(old, 0);
+    cluster.within(Duration::from_millis(300), |cluster| cluster.outcome(read).is_some())?;
+    cluster.release();
+    let term = cluster.term(voter);
+    cluster.connect_only(&[old, voter], move |message| {
+        message.kind == Kind::AppendResponse || (is(message, &Kind::Append, old) && message.term < term)
+    });
+    cluster.sees_election_of(old)?;
+    cluster.lets_ask(old, voter)?;
+    cluster.ends_with(&[old, voter])
+}

@@ -1,0 +1,69 @@
+//! The copy of `labrpc.go` with the tap in it. Go's option `-overlay` compiles it in place of the student's file.
+
+const TAP: &str = include_str!("tap.go");
+const PACKAGE: &str = "package labrpc";
+const METHOD: &str = "func (rn *Network) ";
+
+/// Every line keeps its number, so that the messages of Go point to the right line of the student's file.
+///
+/// # Errors
+/// Names the place that the file does not have.
+pub(super) fn with_tap(source: &str) -> Result<String, String> {
+    // Courses before 2018 spell it with a capital letter.
+    let process = if source.contains("ProcessReq(") { "ProcessReq" } else { "processReq" };
+    let tap = TAP.replace("processReq", process);
+    let (imports, body) =
+        tap.split_once("import (").and_then(|(_, rest)| rest.split_once(')')).unwrap_or_default();
+    let imports: Vec<&str> = imports.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
+    let mut text = source.to_owned();
+    let mut insert = |place: &str, offset: usize, new: &str| {
+        text.insert_str(find(&text, place)? + offset, new);
+        Ok::<(), String>(())
+    };
+    for name in [process, "Connect", "Enable", "AddServer", "DeleteServer"] {
+        insert(&format!("{METHOD}{name}("), METHOD.len(), "recraft")?;
+    }
+    for (place, new) in [
+        ("type Network struct {", " recraft recraftNetwork;"),
+        ("type reqMsg struct {", " recraft int;"),
+        (PACKAGE, &format!("; import ({})", imports.join("; "))),
+    ] {
+        insert(place, place.len(), new)?;
+    }
+    for field in ["reliable", "svcMeth", "endname", "replyCh"] {
+        find(&text, field)?;
+    }
+    let dispatch = find(&text, "server.dispatch(")?;
+    let end = dispatch + text[dispatch..].find("req)").ok_or("server.dispatch(req)")? + "req)".len();
+    text.insert_str(end, " })");
+    text.insert_str(dispatch, "rn.recraftDispatch(req, server, func() replyMsg { return ");
+    Ok(text + body)
+}
+
+/// The first place of some code. Comments do not count.
+fn find(text: &str, code: &str) -> Result<usize, String> {
+    let is_code = |at: &usize| !text[..*at].rsplit('\n').next().unwrap_or_default().contains("//");
+    text.match_indices(code).map(|(at, _)| at).find(is_code).ok_or_else(|| code.to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const SOURCE: &str = include_str!("../../../tests/programs/course/labrpc/labrpc.go");
+
+    #[test]
+    fn lines_keep_their_numbers() {
+        let copy = with_tap(SOURCE).unwrap();
+        let changed = SOURCE.lines().zip(copy.lines()).filter(|(old, new)| old != new);
+        assert!(changed.clone().all(|(_, new)| new.contains("recraft")));
+        assert_eq!(changed.count(), 9);
+    }
+
+    #[test]
+    fn a_missing_place_is_named() {
+        let source =
+            SOURCE.replace("func (rn *Network) DeleteServer(", "// func (rn *Network) DeleteServer(");
+        assert_eq!(with_tap(&source), Err("func (rn *Network) DeleteServer(".into()));
+    }
+}

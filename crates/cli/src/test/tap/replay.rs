@@ -1,0 +1,212 @@
+//! Gives the calls of a test to a [`Recorder`].
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io;
+
+use recraft_trace::event::{MessageId, Node, NodeSet};
+use recraft_trace::wire::{Envelope, Recorder};
+
+use super::gob;
+use super::records::{Network, Payload, Records, Step};
+
+/// A tester needs at most this long to stop all servers at the end of a test.
+const TIDYING_US: u64 = 300_000;
+
+/// The servers of one Raft. Their names differ only in the number at their end.
+pub(super) struct Group {
+    pub(super) name: String,
+    servers: Vec<usize>,
+}
+
+/// The groups that have made calls. A test of a sharded service has several.
+pub(super) fn groups(network: &Network) -> Vec<Group> {
+    let mut groups = BTreeMap::<&str, Vec<usize>>::new();
+    for (server, name) in network.servers.iter().enumerate() {
+        groups.entry(name.trim_end_matches(|c: char| c.is_ascii_digit())).or_default().push(server);
+    }
+    let called: BTreeSet<usize> =
+        network.calls.iter().filter_map(|call| Some(network.ends[call.end?].server)).collect();
+    groups.retain(|_, servers| servers.iter().any(|server| called.contains(server)));
+    let group = |(name, mut servers): (&str, Vec<usize>)| {
+        servers.sort_by_key(|server| (network.servers[*server].len(), &network.servers[*server]));
+        Group { name: name.to_owned(), servers }
+    };
+    groups.into_iter().map(group).collect()
+}
+
+impl Group {
+    fn node(&self, server: usize) -> Option<Node> {
+        self.servers.iter().position(|own| *own == server).map(|place| Node(place as u32))
+    }
+
+    pub(super) fn recorder(&self, network: &Network) -> Recorder {
+        let name = |server: &usize| format!("S{}", &network.servers[*server][self.name.len()..]).into();
+        Recorder::new(self.servers.iter().map(name).collect())
+    }
+
+    /// Whether each call has a known caller. Otherwise a verdict could blame the wrong server.
+    pub(super) fn knows_callers(&self, network: &Network) -> bool {
+        let used: BTreeSet<usize> =
+            network.calls.iter().filter(|call| call.is_handled).filter_map(|call| call.end).collect();
+        let mut links = BTreeSet::new();
+        used.iter().map(|end| &network.ends[*end]).filter(|end| self.node(end.server).is_some()).all(|end| {
+            let is_member = end.owner.is_some_and(|owner| self.node(network.instances[owner]).is_some());
+            is_member && links.insert((end.owner, end.server))
+        })
+    }
+}
+
+struct Replay<'a> {
+    network: &'a Network,
+    group: &'a Group,
+    records: &'a mut Records,
+    recorder: &'a mut Recorder,
+    /// The instance of each node that the tester regards as alive.
+    alive: Vec<Option<usize>>,
+    /// The ends that are enabled.
+    enabled: BTreeSet<usize>,
+    has_new_links: bool,
+    /// For each call: its latest message that is on its way.
+    flying: Vec<Option<MessageId>>,
+    calls: usize,
+}
+
+/// Returns the number of calls.
+pub(super) fn replay(
+    network: &Network,
+    group: &Group,
+    records: &mut Records,
+    recorder: &mut Recorder,
+) -> io::Result<usize> {
+    let (alive, flying) = (vec![None; group.servers.len()], vec![None; network.calls.len()]);
+    let mut replay = Replay {
+        network,
+        group,
+        records,
+        recorder,
+        alive,
+        enabled: BTreeSet::new(),
+        has_new_links: false,
+        flying,
+        calls: 0,
+    };
+    let begin_us = network.steps.first().map_or(0, |(time_us, _)| *time_us);
+    for (time_us, step) in without_tidying(network) {
+        replay.recorder.now_us = time_us.saturating_sub(begin_us);
+        replay.step(*step)?;
+    }
+    Ok(replay.calls)
+}
+
+/// Some testers stop all servers at the end. The last picture must show the test, not this.
+fn without_tidying(network: &Network) -> &[(u64, Step)] {
+    let steps = &network.steps[..];
+    let is_mending =
+        |(_, step): &(u64, Step)| matches!(step, Step::Start { .. } | Step::Enable { is_enabled: true, .. });
+    let after = steps.iter().rposition(is_mending).map_or(0, |place| place + 1);
+    let is_stop = |(_, step): &&(u64, Step)| matches!(step, Step::Stop { .. });
+    let Some((end_us, _)) = steps[after..].iter().rfind(is_stop) else { return steps };
+    if steps[after..].iter().filter(is_stop).count() < network.servers.len() {
+        return steps;
+    }
+    let is_tidying = |(time_us, step): &(u64, Step)| {
+        matches!(step, Step::Stop { .. } | Step::Enable { .. }) && time_us + TIDYING_US >= *end_us
+    };
+    steps[after..].iter().position(is_tidying).map_or(steps, |place| &steps[..after + place])
+}
+
+impl Replay<'_> {
+    fn step(&mut self, step: Step) -> io::Result<()> {
+        match step {
+            Step::Start { instance } => self.set_alive(self.network.instances[instance], Some(instance)),
+            Step::Stop { server } => self.set_alive(server, None),
+            Step::Enable { end, is_enabled } => {
+                self.has_new_links |=
+                    if is_enabled { self.enabled.insert(end) } else { self.enabled.remove(&end) };
+            }
+            Step::Call { call, arguments } => self.call(call, arguments)?,
+            Step::Handle { call } => self.flying[call].into_iter().for_each(|id| self.recorder.deliver(id)),
+            Step::Reply { call, is_alive, reply } => self.reply(call, is_alive, reply)?,
+            Step::Return { call } if self.network.calls[call].has_succeeded == Some(true) => {
+                self.flying[call].into_iter().for_each(|id| self.recorder.deliver(id));
+            }
+            Step::Return { .. } => {}
+        }
+        Ok(())
+    }
+
+    fn set_alive(&mut self, server: usize, instance: Option<usize>) {
+        let Some(node) = self.group.node(server) else { return };
+        if std::mem::replace(&mut self.alive[node.place()], instance).is_some() {
+            self.recorder.crash(node);
+        }
+        if instance.is_some() && self.recorder.trace().last_state().nodes[node.place()].up == Some(false) {
+            self.recorder.restart(node);
+        }
+        self.has_new_links = true;
+    }
+
+    /// A tester changes the links one by one. Only the result is an event.
+    fn show_links(&mut self) {
+        let up =
+            || (0..).map(Node).zip(&self.alive).filter_map(|(node, instance)| Some((node, (*instance)?)));
+        for (node, instance) in up() {
+            let ends = self
+                .enabled
+                .iter()
+                .map(|end| &self.network.ends[*end])
+                .filter(|end| end.owner == Some(instance));
+            let reached =
+                ends.filter_map(|end| self.group.node(end.server)).fold(NodeSet::default(), NodeSet::with);
+            let others =
+                up().map(|(other, _)| other).filter(|other| *other != node && !reached.contains(*other));
+            self.recorder.cut(node, others.fold(NodeSet::default(), NodeSet::with));
+        }
+    }
+
+    fn call(&mut self, number: usize, arguments: Payload) -> io::Result<()> {
+        let (network, call) = (self.network, &self.network.calls[number]);
+        let Some(end) = call.end.map(|end| &network.ends[end]) else { return Ok(()) };
+        let from = end.owner.and_then(|owner| self.group.node(network.instances[owner]));
+        let (Some(from), Some(to)) = (from, self.group.node(end.server)) else { return Ok(()) };
+        // A server that was killed keeps running in Go.
+        if self.alive[from.place()] != end.owner && !call.is_handled {
+            return Ok(());
+        }
+        if std::mem::take(&mut self.has_new_links) {
+            self.show_links();
+        }
+        let envelope =
+            Envelope { name: call.method.to_string(), id: Some(number.to_string()), in_reply_to: None };
+        let body = gob::read(&self.records.read(arguments)?).unwrap_or_default();
+        let id = self.recorder.send(from, to, &envelope, &body);
+        self.calls += 1;
+        // The caller learns this only seconds later.
+        if !call.is_handled && call.has_succeeded.is_some() {
+            self.recorder.lose(id);
+        } else {
+            self.flying[number] = Some(id);
+        }
+        Ok(())
+    }
+
+    fn reply(&mut self, number: usize, is_alive: bool, reply: Payload) -> io::Result<()> {
+        let call = &self.network.calls[number];
+        let Some(request) = self.flying[number].take().map(|id| self.recorder.trace().message(id)) else {
+            return Ok(());
+        };
+        let (Some(to), Some(from)) = (request.from, request.to) else { return Ok(()) };
+        // What a killed server answers is not on its disk, and promises nothing.
+        if !is_alive && call.has_succeeded != Some(true) {
+            return Ok(());
+        }
+        let envelope = Envelope { name: "Reply".into(), id: None, in_reply_to: Some(number.to_string()) };
+        let body = gob::read(&self.records.read(reply)?).unwrap_or_default();
+        let id = self.recorder.send(from, to, &envelope, &body);
+        self.flying[number] = Some(id);
+        if call.has_succeeded == Some(false) {
+            self.recorder.lose(id);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,290 @@
+//! Turns the messages of any program into those of a trace.
+//!
+//! The fields decide what a message is. Its name counts only where they say too little. A message that can mean two
+//! things is *unclear*, because a wrong guess would become a false alarm.
+
+use serde_json::Value;
+
+use crate::event::{Entry, Kind, Message, MessageId, Node, Position, Term};
+use crate::log::Log;
+use crate::names::Names;
+use crate::read::json::as_text;
+
+use super::fields::{self, Fields, has_any, plain};
+
+/// What the network knows about a message.
+#[derive(Clone, Debug, Default)]
+pub struct Envelope {
+    /// What the program calls it.
+    pub name: String,
+    pub id: Option<String>,
+    /// The id of the message to which it responds.
+    pub in_reply_to: Option<String>,
+}
+
+impl Envelope {
+    /// In Maelstrom's protocol, the body contains all this.
+    #[must_use]
+    pub fn of_maelstrom(body: &Value) -> Self {
+        let text =
+            |name| body.get(name).filter(|value| !value.is_null()).map(|value| as_text(value).to_string());
+        Self {
+            name: text("type").unwrap_or_else(|| "?".into()),
+            id: text("msg_id"),
+            in_reply_to: text("in_reply_to"),
+        }
+    }
+}
+
+/// A request that can get a response.
+#[derive(Clone, Debug)]
+struct Call {
+    number: MessageId,
+    response: Kind,
+    term: Option<Term>,
+    until: Option<u64>,
+}
+
+/// What the earlier messages have shown about a program.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Dialect {
+    /// Whether the first message comes from a cluster with empty logs.
+    is_fresh: bool,
+    /// The last index and term of an empty log in RequestVote.
+    empty_last: Option<(i64, Option<i64>)>,
+    /// The index before the first entry in AppendEntries.
+    empty_previous: Option<i64>,
+    /// The commit index while nothing is committed.
+    empty_commit: Option<i64>,
+    vote_name: Option<String>,
+    ids: Names,
+    calls: Vec<Call>,
+    /// Whether two different requests had the same id. Then an id does not say what a response means.
+    ids_repeat: bool,
+    /// For each node: its latest term as leader, and the entries that it has sent in this term.
+    sent: Vec<(Term, Log)>,
+}
+
+impl Dialect {
+    pub(crate) fn of_fresh_cluster() -> Self {
+        Self { is_fresh: true, ..Self::default() }
+    }
+
+    /// What the program adds to an index that is counted from 1.
+    pub(crate) fn index_shift(&self) -> i64 {
+        self.empty_previous.or(self.empty_last.map(|(index, _)| index)).unwrap_or(0)
+    }
+
+    /// Reads a message. Its response names it by `number`.
+    pub(crate) fn read(
+        &mut self,
+        (from, to): (Node, Node),
+        envelope: &Envelope,
+        body: &Value,
+        number: usize,
+    ) -> Message {
+        let other = Kind::Other(fields::clipped(&envelope.name).into());
+        let mut message = Message::new(other.clone(), Some(from), Some(to), None);
+        message.own = Some(fields::own_words(&envelope.name, body));
+        let id = |from: Node, to: Node, id: &String| format!("{} {} {id}", from.0, to.0);
+        let answered =
+            envelope.in_reply_to.as_ref().and_then(|request| self.ids.find(&id(to, from, request)));
+        let call = answered.filter(|_| !self.ids_repeat).map(|place| self.calls[place].clone());
+        if fields::is_for_clients(body) {
+            return message;
+        }
+        let (fields, name) = (Fields::of(body), plain(&envelope.name));
+        message.term = fields.term().map(Term::new);
+        let is_understood = match call {
+            // Some programs use one structure with all fields for all messages.
+            _ if fields.has_answer() && fields.names_entries() => false,
+            Some(call) if !fields.names_entries() => self.response(&mut message, &fields, call),
+            _ if fields.has_answer() => unpaired_response(&mut message, &fields, &name),
+            _ if is_response(&name) => false,
+            _ => self.request(&mut message, &fields, &name).is_some(),
+        };
+        if !is_understood {
+            let Message { from, to, term, own, .. } = message;
+            return Message { own, is_unclear: true, ..Message::new(other, from, to, term) };
+        }
+        let response = match message.kind {
+            Kind::Vote => Kind::VoteResponse,
+            Kind::PreVote => Kind::PreVoteResponse,
+            Kind::Append | Kind::Snapshot => Kind::AppendResponse,
+            _ => return message,
+        };
+        if let Some(own) = &envelope.id {
+            let call = Call { number: MessageId(number), response, term: message.term, until: message.until };
+            match self.calls.get(self.ids.number(&id(from, to, own))) {
+                Some(old) => {
+                    self.ids_repeat |=
+                        (&old.response, old.term, old.until) != (&call.response, call.term, call.until);
+                }
+                None => self.calls.push(call),
+            }
+        }
+        message
+    }
+
+    fn response(&self, message: &mut Message, fields: &Fields<'_>, call: Call) -> bool {
+        (message.kind, message.request, message.ok) = (call.response, Some(call.number), fields.ok());
+        // A follower can say that it has taken only some of the entries.
+        let matched = fields.matched().map(|matched| self.index(matched).unwrap_or(0));
+        if message.ok == Some(true) && matched.is_some_and(|matched| Some(matched) < call.until) {
+            message.ok = None;
+        }
+        true
+    }
+
+    fn request(&mut self, message: &mut Message, fields: &Fields<'_>, name: &str) -> Option<()> {
+        let term = message.term?;
+        let has = |parts: &[&str]| fields.any(&|name, _| has_any(name, parts));
+        let says_append = has_any(name, &["append", "heartbeat"]);
+        let says_vote = name.contains("vote") || has(&["candidate"]);
+        let has_entries =
+            fields.names_entries() || (fields.previous().is_some() && fields.commit().is_some());
+        if says_vote && !has_entries && !says_append {
+            self.vote(message, fields, name)
+        } else if has_entries || (says_append && (has(&["leader"]) || fields.previous().is_some())) {
+            // A snapshot inside of an AppendEntries changes a log in a way that the entries do not show.
+            fields.snapshot().is_none_or(|index| index <= self.index_shift()).then_some(())?;
+            (!name.contains("vote") && (says_append || fields.previous().is_some())).then_some(())?;
+            self.append(message, fields, term)
+        } else if fields.snapshot().is_some() || name.contains("snapshot") {
+            let index = self.index(fields.snapshot().or_else(|| fields.last())?)?;
+            (message.kind, message.until) = (Kind::Snapshot, Some(index));
+            message.last = Some(Position { index, term: None });
+            Some(())
+        } else {
+            (fields.last().is_some() && !says_append && !has(&["leader", "data", "snapshot"]))
+                .then_some(())?;
+            self.vote(message, fields, name)
+        }
+    }
+
+    fn vote(&mut self, message: &mut Message, fields: &Fields<'_>, name: &str) -> Option<()> {
+        let is_set = |value: &Value| *value == true;
+        let says_pre =
+            |name: &str, value: &Value| is_set(value) && name.trim_start_matches("is").starts_with("pre");
+        if name.contains("prevote") || name.starts_with("pre") || fields.any(&says_pre) {
+            message.kind = Kind::PreVote;
+        } else {
+            // This can be a Pre-Vote under another name, in which a node may vote twice.
+            let has_kinds =
+                fields.any(&|name, value| is_set(value) || has_any(name, &["type", "kind", "phase", "mode"]));
+            (!has_kinds && self.vote_name.get_or_insert_with(|| name.to_owned()) == name).then_some(())?;
+            message.kind = Kind::Vote;
+        }
+        let Some(last) = fields.last() else { return Some(()) };
+        let term = fields.last_term();
+        let has_had_leader = !self.sent.is_empty();
+        if !has_had_leader && (self.is_fresh || term.is_some_and(|term| term <= 0)) {
+            self.empty_last.get_or_insert((last, term));
+        }
+        let empty = self.empty_last.map_or_else(|| self.index_shift(), |(index, _)| index);
+        let Ok(index) = u64::try_from(last - empty) else { return Some(()) };
+        let is_empty = index == 0 && (term <= Some(0) || self.empty_last == Some((last, term)));
+        message.last =
+            Some(Position { index, term: if is_empty { Some(Term::default()) } else { known(term) } });
+        // If the two kinds of messages count differently, the number can be a length or an index.
+        message.until = self.index(last).filter(|other| *other > index && !is_empty);
+        Some(())
+    }
+
+    fn append(&mut self, message: &mut Message, fields: &Fields<'_>, term: Term) -> Option<()> {
+        let (entries, leader) = (fields.entries()?, message.from?.place());
+        let (previous, previous_term) = (fields.previous(), fields.previous_term());
+        let is_at_start =
+            previous_term <= Some(0) || previous.map(|index| (index, previous_term)) == self.empty_last;
+        if self.sent.is_empty() && (self.is_fresh || is_at_start) {
+            self.empty_commit = fields.commit();
+        }
+        if self.sent.len() <= leader {
+            self.sent.resize_with(leader + 1, Default::default);
+        }
+        message.kind = Kind::Append;
+        // Heartbeats often have fields that the program has not filled in, so only entries show where a log begins.
+        if self.empty_previous.is_none() && is_at_start && !entries.is_empty() {
+            self.empty_previous = previous;
+        } else if !self.is_fresh && !is_at_start {
+            self.empty_previous = Some(self.index_shift());
+        }
+        if let (Some(empty), Some(commit)) = (self.empty_previous, fields.commit()) {
+            message.commit =
+                Some((commit - empty.max(self.empty_commit.unwrap_or(empty))).try_into().unwrap_or(0));
+        }
+        let Some(index) =
+            previous.filter(|_| self.empty_previous.is_some()).and_then(|index| self.index(index))
+        else {
+            message.entries = Some(Vec::new());
+            return entries.is_empty().then_some(());
+        };
+        let previous_term = known(previous_term).filter(|known| index > 0 && *known <= term);
+        message.previous = Some(Position { index, term: previous_term });
+        message.until = Some(index + entries.len() as u64);
+        message.entries =
+            Some(self.new_entries(leader, term, Position { index, term: previous_term }, entries));
+        Some(())
+    }
+
+    /// The entries that this leader has not sent before. A lagging node gets the same ones thousands of times.
+    fn new_entries(
+        &mut self,
+        leader: usize,
+        term: Term,
+        previous: Position,
+        entries: &[Value],
+    ) -> Vec<Entry> {
+        let terms: Vec<_> =
+            entries.iter().map(|entry| fields::term_of_entry(entry, term.term).map(Term::new)).collect();
+        let are_terms = previous.term.iter().chain(terms.iter().flatten()).is_sorted();
+        let (latest, sent) = &mut self.sent[leader];
+        if *latest != term {
+            (*latest, *sent) = (term, Log::default());
+        }
+        let mut new = Vec::new();
+        for ((index, raw), term) in (previous.index + 1..).zip(entries).zip(terms) {
+            let term = term.filter(|_| are_terms);
+            if sent.get(index).is_none_or(|old| old.term != term) {
+                let entry = Entry { index, term, value: fields::label(raw) };
+                sent.write(&entry);
+                new.extend((entry.term.is_some() || entry.value.is_some()).then_some(entry));
+            }
+        }
+        new
+    }
+
+    /// An index of the program, counted from 1.
+    fn index(&self, own: i64) -> Option<u64> {
+        (own - self.index_shift()).try_into().ok()
+    }
+}
+
+/// Programs write 0 or -1 if there is no term.
+fn known(term: Option<i64>) -> Option<Term> {
+    u64::try_from(term?).ok().filter(|term| *term > 0).map(Term::new)
+}
+
+fn is_response(name: &str) -> bool {
+    ["res", "resp", "response", "ok", "reply", "result", "ack", "granted"]
+        .iter()
+        .any(|end| name.ends_with(end))
+}
+
+/// A response that does not name its request. Only names can say what it answers.
+fn unpaired_response(message: &mut Message, fields: &Fields<'_>, name: &str) -> bool {
+    let has = |parts: &[&str]| fields.any(&|name, value| value.is_boolean() && has_any(name, parts));
+    message.ok = fields.ok();
+    message.kind = if name.contains("prevote") || name.starts_with("pre") {
+        Kind::PreVoteResponse
+    } else if has(&["prevote"]) {
+        return false;
+    } else if name.contains("vote") || has(&["vote", "grant"]) {
+        Kind::VoteResponse
+    } else if has_any(name, &["append", "entries", "replicat", "heartbeat", "snapshot"]) {
+        Kind::AppendResponse
+    } else {
+        return false;
+    };
+    true
+}

@@ -1,0 +1,216 @@
+//! Records the messages of a cluster while it runs, and writes them in the common format.
+
+use std::io::{self, Write};
+use std::sync::Arc;
+
+use serde_json::Value;
+
+use crate::event::{
+    Config, Event, Facts, Kind, Line, MessageId, Node, NodeSet, Operation, Position, Request, Response, Role,
+    What,
+};
+use crate::format::{self, Header, VERSION};
+use crate::read::Format;
+use crate::rules::{Checker, Finding};
+use crate::trace::Trace;
+
+use super::{Dialect, Envelope};
+
+/// A network that sees every message of a cluster, from its start with empty logs.
+#[derive(Clone, Debug)]
+pub struct Recorder {
+    trace: Trace,
+    dialect: Dialect,
+    checker: Checker,
+    /// The time of the next events. It is only shown, and decides nothing.
+    pub now_us: u64,
+}
+
+impl Recorder {
+    #[must_use]
+    pub fn new(names: Vec<Arc<str>>) -> Self {
+        let voters: Vec<Node> = (0..names.len() as u32).map(Node).collect();
+        let mut trace = Trace::new(Format::Common);
+        trace.only_messages = true;
+        trace.restore([names.clone(), names, Vec::new()], Vec::new(), Vec::new());
+        let mut recorder =
+            Self { trace, dialect: Dialect::of_fresh_cluster(), checker: Checker::default(), now_us: 0 };
+        let start = Facts {
+            role: Some(Role::Follower),
+            last: Some(Position { index: 0, term: None }),
+            config: Some(Some(Arc::new(Config { voters: voters.clone(), ..Config::default() }))),
+            ..Facts::default()
+        };
+        for node in voters {
+            recorder.add(node, What::Changed, start.clone());
+        }
+        recorder
+    }
+
+    #[must_use]
+    pub const fn trace(&self) -> &Trace {
+        &self.trace
+    }
+
+    /// The results for all rules so far.
+    pub fn findings(&mut self) -> Vec<Finding> {
+        self.checker.follow(&self.trace);
+        self.checker.findings()
+    }
+
+    fn add(&mut self, node: Node, what: What, facts: Facts) {
+        // The header is the first line.
+        let line = Line { file: 0, number: self.trace.events().len() as u32 + 2 };
+        self.trace.record(Event { line, time_us: Some(self.now_us), node, what, facts });
+    }
+
+    pub fn send(&mut self, from: Node, to: Node, envelope: &Envelope, body: &Value) -> MessageId {
+        let message = self.dialect.read((from, to), envelope, body, self.trace.messages().len());
+        self.trace.index_shift = self.dialect.index_shift();
+        let id = self.trace.add_message(message);
+        self.add(from, What::Sent(id), Facts::default());
+        id
+    }
+
+    /// Call this before the receiver can read the message.
+    pub fn deliver(&mut self, id: MessageId) {
+        self.add(self.trace.message(id).to.unwrap_or_default(), What::Received(id), Facts::default());
+    }
+
+    pub fn lose(&mut self, id: MessageId) {
+        self.add(self.trace.message(id).from.unwrap_or_default(), What::Lost(id), Facts::default());
+    }
+
+    pub fn crash(&mut self, node: Node) {
+        self.add(node, What::Crashed, Facts::default());
+    }
+
+    pub fn restart(&mut self, node: Node) {
+        self.add(node, What::Restarted, Facts::default());
+    }
+
+    /// From now on, the messages of this node do not reach these others.
+    pub fn cut(&mut self, node: Node, others: NodeSet) {
+        if self.trace.last_state().nodes[node.place()].cut != others {
+            self.add(node, What::Changed, Facts { cut: Some(others), ..Facts::default() });
+        }
+    }
+
+    /// Each value must be written only once.
+    pub fn request(&mut self, node: Node, request: Request) {
+        self.add(node, What::Asked(request.into()), Facts::default());
+    }
+
+    pub fn response(&mut self, node: Node, response: Response) {
+        self.add(node, What::Answered(response.into()), Facts::default());
+    }
+
+    /// Writes the first `events` events.
+    ///
+    /// # Errors
+    /// If `out` fails.
+    pub fn write(&self, events: usize, out: &mut dyn Write) -> io::Result<()> {
+        let header = Header {
+            version: VERSION,
+            nodes: self.trace.nodes().to_vec(),
+            unit: "us",
+            only_messages: true,
+            first_index: Some(self.trace.index_shift + 1).filter(|first| *first != 1),
+            ..Header::default()
+        };
+        serde_json::to_writer(&mut *out, &header)?;
+        for event in self.trace.events().iter().take(events) {
+            out.write_all(b"\n")?;
+            serde_json::to_writer(&mut *out, &self.line(event))?;
+        }
+        out.write_all(b"\n")?;
+        out.flush()
+    }
+
+    fn line(&self, event: &Event) -> format::Line {
+        let name = |node: Node| self.trace.nodes()[node.place()].clone();
+        let id = |id: MessageId| Arc::from(id.0.to_string());
+        let of = |kind| format::Line { t: event.time_us, ..format::Line::new(name(event.node), kind) };
+        match &event.what {
+            What::Sent(sent) => {
+                let message = self.trace.message(*sent);
+                format::Line {
+                    id: Some(id(*sent)),
+                    to: message.to.map(name),
+                    kind: Some(kind_name(&message.kind)),
+                    term: message.term,
+                    prev: message.previous,
+                    entries: message.entries.clone(),
+                    last: message.last,
+                    commit: message.commit,
+                    ok: message.ok,
+                    until: message.until,
+                    in_reply_to: message.request.map(id),
+                    unclear: message.is_unclear,
+                    own: message.own.clone(),
+                    ..of(format::Kind::Send)
+                }
+            }
+            What::Received(message) => format::Line { id: Some(id(*message)), ..of(format::Kind::Receive) },
+            What::Lost(message) => format::Line { id: Some(id(*message)), ..of(format::Kind::Lose) },
+            What::Crashed => of(format::Kind::Crash),
+            What::Restarted => of(format::Kind::Restart),
+            What::Asked(request) => {
+                let (op, value) = match &request.operation {
+                    Operation::Read => ("read".into(), None),
+                    Operation::Write(value) => ("write".into(), Some(Some(value.clone()))),
+                    Operation::Append(value) => ("append".into(), Some(Some(value.clone()))),
+                    Operation::Delete => ("delete".into(), None),
+                    Operation::Other(name) => (name.clone(), None),
+                };
+                let Request { client, id, key, .. } = (**request).clone();
+                format::Line {
+                    client: Some(client),
+                    request: Some(id),
+                    key,
+                    op: Some(op),
+                    value,
+                    ..of(format::Kind::Request)
+                }
+            }
+            What::Answered(response) => {
+                let Response { client, id, ok, value } = (**response).clone();
+                format::Line {
+                    client: Some(client),
+                    request: Some(id),
+                    ok,
+                    value,
+                    ..of(format::Kind::Response)
+                }
+            }
+            What::Changed | What::Noted => {
+                let voters = self.trace.nodes().to_vec();
+                let config =
+                    format::Config { voters, outgoing: Vec::new(), learners: Vec::new(), quorum: None };
+                format::Line {
+                    role: event.facts.role,
+                    last: event.facts.last,
+                    config: event.facts.config.is_some().then_some(Some(config)),
+                    cut: event.facts.cut.map(|cut| cut.nodes().map(name).collect()),
+                    ..of(format::Kind::State)
+                }
+            }
+        }
+    }
+}
+
+fn kind_name(kind: &Kind) -> Arc<str> {
+    match kind {
+        Kind::Vote => "vote".into(),
+        Kind::VoteResponse => "vote-response".into(),
+        Kind::PreVote => "pre-vote".into(),
+        Kind::PreVoteResponse => "pre-vote-response".into(),
+        Kind::Append => "append".into(),
+        Kind::AppendResponse => "append-response".into(),
+        Kind::Snapshot => "snapshot".into(),
+        Kind::TimeoutNow => "timeout-now".into(),
+        // A message that is not understood must not be read as one of ours.
+        Kind::Other(name) if Kind::named(name) != *kind => format!("“{name}”").into(),
+        Kind::Other(name) => name.clone(),
+    }
+}

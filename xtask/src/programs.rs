@@ -1,0 +1,24 @@
+//! Tests `recraft test` with programs in Go and Python. `cargo test` ignores these tests, because they need both.
+
+use crate::failure::{Failure, Outcome};
+use crate::options::Tests;
+use crate::process::{self, cargo_natively, command};
+use crate::test::Verdict;
+use crate::{project, setup};
+
+pub fn test(options: &Tests) -> Outcome<Verdict> {
+    if !cfg!(unix) {
+        return Ok(Verdict::Skipped("it needs Linux or macOS".into()));
+    }
+    let missing = setup::missing_languages();
+    if !missing.is_empty() {
+        return Ok(Verdict::Skipped(format!("it needs {}", missing.join(" and "))));
+    }
+    let unformatted = process::output(command("gofmt").arg("-l").arg(project::root().join("crates/cli")));
+    if unformatted.is_none_or(|files| !files.trim().is_empty()) {
+        return Err(Failure::new("some files in Go are not formatted").advice("run `gofmt -w crates/cli`"));
+    }
+    let name = options.name.as_deref().unwrap_or("programs::");
+    process::run(cargo_natively("test").args(["--test", "cli", name, "--", "--ignored"]))?;
+    Ok(Verdict::Passed)
+}
