@@ -83,7 +83,11 @@ impl Dialect {
         body: &Value,
         number: usize,
     ) -> Message {
-        let other = Kind::Other(fields::clipped(&envelope.name).into());
+        let other = match Kind::named(&fields::clipped(&envelope.name)) {
+            other @ Kind::Other(_) => other,
+            // In a file, it must not look like a message that is understood.
+            _ => Kind::Other(format!("“{}”", fields::clipped(&envelope.name)).into()),
+        };
         let mut message = Message::new(other.clone(), Some(from), Some(to), None);
         message.own = Some(fields::own_words(&envelope.name, body));
         let id = |from: Node, to: Node, id: &String| format!("{} {} {id}", from.0, to.0);

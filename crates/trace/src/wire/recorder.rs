@@ -209,8 +209,6 @@ fn kind_name(kind: &Kind) -> Arc<str> {
         Kind::AppendResponse => "append-response".into(),
         Kind::Snapshot => "snapshot".into(),
         Kind::TimeoutNow => "timeout-now".into(),
-        // A message that is not understood must not be read as one of ours.
-        Kind::Other(name) if Kind::named(name) != *kind => format!("“{name}”").into(),
         Kind::Other(name) => name.clone(),
     }
 }
