@@ -150,6 +150,7 @@ impl Activity {
         match (session.lesson(), self) {
             (Some(card), _) => card.lesson.script.layout_at(card.place),
             (None, Self::Written(written)) => written.played.script.layout,
+            (None, Self::Log(shown)) if shown.log.trace.only_messages => Layout::Logs,
             _ if session.starts_with_leader() => Layout::Logs,
             _ => Layout::Ring,
         }

@@ -39,7 +39,8 @@ pub fn node_facts(shown: &LogSession) -> Option<Element> {
     let state = cluster.nodes.get(node.place())?;
     let unknown = || t!("unknown").to_owned();
     let term = state.term.map_or_else(unknown, |term| term.to_string());
-    let index = |index: Option<u64>| index.map_or_else(unknown, |index| index.to_string());
+    let index =
+        |index: Option<u64>| index.map_or_else(unknown, |index| log.trace.own_index(index).to_string());
     let vote = match state.vote {
         Some(Vote::For(other)) => log.trace.name(other).to_owned(),
         Some(Vote::NotYet) => t!("none").to_owned(),

@@ -1,10 +1,12 @@
 //! The log beside the stage: the present event in words, the selected node, and the lines of the file.
 
 use recraft_trace::Format;
+use recraft_trace::words::messages::said;
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::msg::{LogMsg, Msg};
+use crate::session::log::Log;
 use crate::session::{Action, LogSession, Travel};
 use crate::ui::element::{Element, button, div, el, fragment, p, span};
 use crate::ui::memo::memo;
@@ -35,6 +37,14 @@ pub fn log(
     let log = div("trace").child(heading(&shown.log));
     if is_embedded {
         return log.child(reasons).child(stage);
+    }
+    if shown.log.trace.only_messages {
+        // The board needs little height, so the diagram has room below it.
+        let pictures = stage.child(event(shown, on)).child(diagram);
+        let beside = div("trace-side").child(reasons).child(sentences(shown, on));
+        return log
+            .child(div("trace-main of-messages").child(pictures).child(beside))
+            .child(verdict::rules(&shown.log));
     }
     let beside = div("trace-side").child(reasons).child(lines(shown, on));
     log.child(div("trace-main").child(stage.child(event(shown, on))).child(beside))
@@ -98,6 +108,30 @@ fn lines(shown: &LogSession, on: &Callback<Msg>) -> Html {
         .label(t!("Lines of the file"))
         .children(log.lines_around(event).map(line))
         .into()
+}
+
+/// The events around the present one. A line of JSON would say less.
+fn sentences(shown: &LogSession, on: &Callback<Msg>) -> Html {
+    const AROUND: usize = 40;
+    let (log, current) = (&shown.log, shown.event());
+    let proof = log.verdict().or(log.suspicion()).map_or(&[][..], |broken| &broken.events);
+    let line = |event: usize| {
+        el("li").key(event.to_string()).child(
+            button("trace-line")
+                .class_if("proof", proof.contains(&event))
+                .id((event == current).then_some(CURRENT))
+                .truth("aria-current", event == current)
+                .on_click(to(on, event))
+                .child(span("number").child(log.line_of(event).number as usize))
+                .child(el("span").child(said(&log.trace, event)).child(own_words(log, event))),
+        )
+    };
+    let events = current.saturating_sub(AROUND)..(current + AROUND).min(log.trace.events().len());
+    el("ol").class("trace-lines").label(t!("Events")).children(events.map(line)).into()
+}
+
+pub(super) fn own_words(log: &Log, event: usize) -> Option<Element> {
+    Some(el("code").class("trace-own").child(log.own_words(event)?))
 }
 
 /// Shows an event.

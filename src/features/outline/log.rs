@@ -3,6 +3,9 @@
 
 use recraft_protocol::types::NodeId;
 use recraft_trace::event::Node;
+use recraft_trace::state::NodeState;
+use recraft_trace::wire::{Exchange, exchanges};
+use recraft_trace::words::messages::{names, said};
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -19,12 +22,17 @@ pub fn outline(shown: &LogSession, on: &Callback<Msg>) -> Html {
     let target = |place: usize| Selection::Node(NodeId(place as u32));
     let order: Vec<String> = (0..state.nodes.len()).map(|place| id_of(target(place))).collect();
     let stop = shown.node().map_or(0, Node::place);
-    let node = |(place, node): (usize, &_)| {
+    let node = |(place, node): (usize, &NodeState)| {
         let (name, role) = (trace.nodes()[place].to_string(), role_words(node));
         let line = match node.term {
             Some(term) => t!("{node}, {role}, term {term}", node = name, role, term),
             None => format!("{name}, {role}"),
         };
+        let last = node.log.last().filter(|last| *last > 0 && trace.only_messages);
+        let last = last.map(|last| t!("last index {index}", index = trace.own_index(last)));
+        let cut = (!node.cut.is_empty())
+            .then(|| t!("{node} cannot reach {others}", node = name, others = names(trace, node.cut)));
+        let line = [Some(line), last, cut].into_iter().flatten().collect::<Vec<_>>().join(", ");
         el("button")
             .key(place.to_string())
             .id(id_of(target(place)))
@@ -35,6 +43,10 @@ pub fn outline(shown: &LogSession, on: &Callback<Msg>) -> Html {
             .on_click(act(on, Action::Select(Some(target(place)))))
             .child(line)
     };
+    let client = |exchange: &Exchange<'_>| {
+        let response = exchange.response.map(|(event, _)| format!("; {}", said(trace, event)));
+        el("p").child(said(trace, exchange.asked) + &response.unwrap_or_default())
+    };
     div("outline")
         .id("outline")
         .role("region")
@@ -42,5 +54,6 @@ pub fn outline(shown: &LogSession, on: &Callback<Msg>) -> Html {
         .on_key_down(move |event: KeyboardEvent| walk(&event, &order))
         .child(el("h2").child(t!("On the stage")))
         .children(state.nodes.iter().enumerate().map(node))
+        .children(exchanges(trace, shown.event()).iter().map(client))
         .into()
 }

@@ -39,13 +39,17 @@ const SCENARIO_LINK: &str = "scenario=";
 /// How it begins in a link to what a student has handed in.
 pub const WORK_LINK: &str = "work=";
 
+/// The address of a page that `recraft open` has written, and the file in it: the name of a log, and then its lines.
+const LOG_INSIDE: &str = "log-inside";
+const FILE_INSIDE: &str = "./log-inside.txt";
+
 /// The runs that links of the first releases refer to.
 const LIBRARY_RUNS: &str = "./library-runs.txt";
 
 /// Whether the address contains a shared run, log or scenario.
 pub fn is_expected() -> bool {
     let fragment = browser::fragment();
-    [RUN_LINK, LOG_LINK, SCENARIO_LINK, WORK_LINK].iter().any(|begin| fragment.starts_with(begin))
+    [RUN_LINK, LOG_LINK, SCENARIO_LINK, WORK_LINK, LOG_INSIDE].iter().any(|begin| fragment.starts_with(begin))
 }
 
 /// The largest scenario that can be opened, in bytes.
@@ -154,6 +158,14 @@ impl Sharing {
             SharingMsg::Address if page.knows_address() => {}
             SharingMsg::Address if browser::fragment().starts_with(WORK_LINK) => {
                 page.on.emit(Msg::Lessons(LessonsMsg::ShowWork(browser::fragment())));
+            }
+            SharingMsg::Address if browser::fragment().starts_with(LOG_INSIDE) => {
+                let on = page.on.clone();
+                browser::fetch(FILE_INSIDE, move |file| {
+                    let file = file.unwrap_or_default();
+                    let (name, text) = file.split_once('\n').unwrap_or((t!("The log"), ""));
+                    on.emit(Msg::Log(LogMsg::Open(vec![(name.into(), Some(text.into()))])));
+                });
             }
             SharingMsg::Address if is_expected() => self.open_link(page, &browser::fragment()),
             SharingMsg::Address => {}

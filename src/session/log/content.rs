@@ -79,7 +79,9 @@ impl Log {
     /// The event that breaks the first rule or seems to, or else the beginning of the first long time without a
     /// leader.
     pub fn first_trouble(&self) -> Option<usize> {
-        let gap = || self.gaps.iter().find(|gap| gap.is_long(&self.trace)).map(|gap| gap.from);
+        // A test makes times without a leader on purpose. If it fails, the trouble is at its end.
+        let gaps = if self.trace.is_recording() { &[] } else { &self.gaps[..] };
+        let gap = || gaps.iter().find(|gap| gap.is_long(&self.trace)).map(|gap| gap.from);
         self.verdict().or(self.suspicion()).map(Broken::at).or_else(gap)
     }
 
@@ -173,6 +175,7 @@ impl Log {
         let Some(found) = self.trace.events().get(event) else { return String::new() };
         let node = self.trace.name(found.node);
         let mut said = match &found.what {
+            _ if self.trace.only_messages => words::messages::said(&self.trace, event),
             What::Sent(message) => {
                 let (kind, _, to) = self.message(*message);
                 t!("{node} sends {message} to {to}", node, message = kind, to)
@@ -207,13 +210,18 @@ impl Log {
         said
     }
 
+    /// The message of an event, in the words of its program.
+    pub fn own_words(&self, event: usize) -> Option<String> {
+        Some(self.trace.message_at(event)?.own.as_deref()?.to_owned())
+    }
+
     /// The time of an event, as it is in the log. If the log has no time of day, the time since its
     /// beginning.
     pub fn time(&self, event: usize) -> Option<String> {
         const DAY_US: u64 = 86_400_000_000;
         let found = self.trace.events().get(event)?;
         let line = self.line(event, found.line.number as usize);
-        if let Some(clock) = clock(line) {
+        if let Some(clock) = clock(line).filter(|_| !self.trace.is_recording()) {
             return Some(clock.to_owned());
         }
         let time_us = found.time_us?;

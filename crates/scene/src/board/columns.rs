@@ -36,11 +36,6 @@ impl Column {
     }
 }
 
-/// `7`, or `1–40`.
-pub(super) fn span(first: Index, last: Index) -> String {
-    if first == last { first.to_string() } else { format!("{first}–{last}") }
-}
-
 /// How many empty columns follow the longest log.
 pub(super) fn room_to_write(view: &View) -> Index {
     if view.board.is_some_and(|board| board.has_room_to_write) { 2 } else { 0 }
@@ -71,7 +66,7 @@ impl Columns {
         let digits = terms.max().map_or(0.0, |term| 1.13 * width(&term.to_string(), letters));
         let single = digits.max(width(&end.to_string(), letters)) + 0.15 * letters;
         let need = |&(first, last): &(Index, Index)| {
-            if first == last { single } else { width(&span(first, last), letters) + 0.6 * letters }
+            if first == last { single } else { width(&board.span(first, last), letters) + 0.6 * letters }
         };
         let fits =
             |spans: &[(Index, Index)]| spans.len() <= most && spans.iter().map(need).sum::<f32>() <= room;

@@ -10,7 +10,7 @@ use crate::scene::{Align, BOLD, Band, BoardMark, Cut, Hull, Mark, Scene, Seam, S
 use crate::text::width;
 use crate::view::Target;
 
-use super::columns::{room_to_write, span};
+use super::columns::room_to_write;
 use super::grid::{LINE, PAD};
 use super::{Committed, Group, Table};
 
@@ -103,7 +103,7 @@ impl Table<'_> {
         let columns = self.columns.all.iter().filter(|column| column.first <= end);
         let mut texts: Vec<Words> = columns
             .map(|column| {
-                let text = span(column.first, column.last.min(end));
+                let text = self.board.span(column.first, column.last.min(end));
                 self.words(text, (column.x + column.w / 2.0, y), Align::Middle, Ink::Text)
             })
             .collect();

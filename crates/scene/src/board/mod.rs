@@ -51,6 +51,8 @@ pub(crate) struct Board<'a> {
     pub leader: Option<String>,
     /// Whether the corner of the stage names changed rules.
     pub has_footnote: bool,
+    /// What the program of a log adds to each index.
+    pub index_shift: i64,
 }
 
 /// A cluster, as the board names it.
@@ -146,6 +148,12 @@ pub(crate) struct ConsistencyCheck {
 }
 
 impl Board<'_> {
+    /// The text for some indexes.
+    fn span(&self, first: Index, last: Index) -> String {
+        let [first, last] = [first, last].map(|index| self.index_shift.saturating_add_unsigned(index));
+        if first == last { first.to_string() } else { format!("{first}–{last}") }
+    }
+
     fn rows(&self) -> impl Iterator<Item = &Row<'_>> {
         self.groups.iter().flat_map(|group| &group.rows)
     }

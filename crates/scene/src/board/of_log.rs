@@ -1,7 +1,7 @@
 //! Fills the board with what the log of another cluster shows. What it does not show is a question mark, or is left out.
 
-use recraft_protocol::types::{ClusterId, Index, NodeId};
-use recraft_trace::event::{Role, Vote};
+use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet};
+use recraft_trace::event::{Node, Role, Vote};
 use recraft_trace::state::NodeState;
 use recraft_trace::{ClusterState, Trace};
 use recraft_words::t;
@@ -20,7 +20,7 @@ impl<'a> Board<'a> {
         names: &[String],
         view: &View,
     ) -> Self {
-        let mut board = Self::default();
+        let mut board = Self { sides: sides(state), index_shift: trace.index_shift, ..Self::default() };
         let nodes = || (0..).map(NodeId).zip(homes.iter().zip(&state.nodes));
         for (id, (home, node)) in nodes() {
             let Some(cluster) = *home else {
@@ -61,6 +61,29 @@ impl<'a> Board<'a> {
         });
         board
     }
+}
+
+/// The groups of nodes that reach each other. There are none if the network is whole.
+fn sides(state: &ClusterState) -> Vec<NodeSet> {
+    if state.nodes.iter().all(|node| node.cut.is_empty() || node.up == Some(false)) {
+        return Vec::new();
+    }
+    let reaches = |from: u32, to: u32| !state.nodes[from as usize].cut.contains(Node(to));
+    let is_up = |node: u32| state.nodes[node as usize].up != Some(false);
+    let (mut sides, mut down) = (Vec::<Vec<u32>>::new(), Vec::new());
+    for node in 0..state.nodes.len() as u32 {
+        match sides
+            .iter_mut()
+            .find(|side| side.iter().any(|other| reaches(node, *other) && reaches(*other, node)))
+        {
+            _ if !is_up(node) => down.push(node),
+            Some(side) => side.push(node),
+            None => sides.push(vec![node]),
+        }
+    }
+    // A node that is down has no links. It stands with the most others, so that no line is drawn for it.
+    sides.iter_mut().max_by_key(|side| side.len()).into_iter().for_each(|side| side.append(&mut down));
+    sides.into_iter().map(|side| side.into_iter().map(NodeId).collect()).collect()
 }
 
 fn row<'a>(

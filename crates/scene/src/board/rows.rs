@@ -13,7 +13,7 @@ use crate::scene::{
 };
 use crate::text::{clip, width};
 
-use super::columns::{Column, room_to_write, span};
+use super::columns::{Column, room_to_write};
 use super::{ConsistencyCheck, Content, Entry, Row, Table};
 
 /// The room between the entries of two terms, relative to the text size.
@@ -151,7 +151,8 @@ impl Table<'_> {
             ..cell
         };
         if column.is_fold() {
-            let text = Some(span(first, last)).filter(|text| first < last && width(text, letters) < cell.w);
+            let text = Some(self.board.span(first, last))
+                .filter(|text| first < last && width(text, letters) < cell.w);
             let kind = CellKind::Fold { unfolds: self.columns.unfolds(column) };
             return Some(BoardCell { kind, text: text.unwrap_or_else(|| "…".into()), ..cell });
         }

@@ -57,7 +57,7 @@ pub(super) fn clients(facts: &Facts, view: &View, motion: &Motion, scene: &mut S
 
 /// Shortens what a client says until it fits. The time of an answer goes first, then the end of the request. The answer
 /// and the red word stay.
-fn fitted(mut client: ClientMark, has_time: bool) -> ClientMark {
+pub(super) fn fitted(mut client: ClientMark, has_time: bool) -> ClientMark {
     if client.excess() > 0.0 && has_time && client.voice == Voice::Calm && client.says.len() > 1 {
         client.says.pop();
     }

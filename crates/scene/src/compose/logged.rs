@@ -20,6 +20,7 @@ use crate::view::View;
 use recraft_telling::glyph::Glyph;
 
 use super::flights::way;
+use super::logged_clients::{clients, guests};
 use super::logs::{room, row};
 
 /// At most this many messages are drawn. If there are more, the latest ones are drawn.
@@ -58,12 +59,14 @@ pub fn logged(moment: &Logged<'_>, view: &View) -> Scene {
     } else {
         scene.marks.extend(stage.hulls());
         scene.marks.extend(stage.follows());
+        scene.marks.extend(stage.cuts());
     }
     scene.marks.extend(stage.nodes());
     scene.leave_only_names(&stage.places);
     if !stage.places.crowded && stage.board.is_none() {
         scene.marks.extend(stage.logs());
     }
+    scene.marks.extend(clients(moment, &stage.places));
     scene.marks.extend(stage.flights(view));
     super::labels::labels(view, &mut scene);
     scene.marks.extend(stage.names());
@@ -128,7 +131,8 @@ impl<'a> Stage<'a> {
             }
         }
         let groups = groups.into_iter().map(|(cluster, nodes)| NodeGroup::of(cluster, nodes)).collect();
-        let (plan, short) = (Plan::of(groups, spares), short(moment.trace.nodes(), NAME_MAX));
+        let (plan, short) =
+            (Plan::of(groups, spares).with_clients(&guests(moment)), short(moment.trace.nodes(), NAME_MAX));
         let board = view.board.map(|_| Board::of_log((moment.trace, state), &homes, &short, view));
         let places =
             board.as_ref().map_or_else(|| place(&plan, view), |it| Seating::of(it, view).place(&plan, view));
@@ -172,7 +176,7 @@ impl<'a> Stage<'a> {
     /// The names of the clusters, if there are several. A log does not say which keys they own.
     fn names(&self) -> impl Iterator<Item = Mark> {
         let head = self.places.head.key;
-        let many = head > 0.0;
+        let many = head > 0.0 && self.places.homes.len() > 1;
         self.places.homes.iter().filter(move |_| many).map(move |home| {
             let names = self.moment.trace.clusters();
             let name = names.get(home.cluster.0 as usize).map_or_else(String::new, ToString::to_string);
@@ -183,7 +187,9 @@ impl<'a> Stage<'a> {
 
     fn follows(&self) -> impl Iterator<Item = Mark> {
         self.states().filter_map(|(node, state, spot)| {
-            let leader = state.leader.filter(|&leader| leader != node && state.up != Some(false))?;
+            let leader = state
+                .leader
+                .filter(|&leader| leader != node && state.up != Some(false) && !state.cut.contains(leader))?;
             let is_down = |other: &NodeState| other.up == Some(false);
             if self.state.nodes.get(leader.place()).is_some_and(is_down) {
                 return None;
@@ -192,6 +198,21 @@ impl<'a> Stage<'a> {
             let path = Bow::between(spot.at, other.at, spot.radius, other.radius, 0.0);
             let ends = (id(node), id(leader));
             Some(Mark::Link(Link { ends, path, kind: LinkKind::Follows, hue: self.hue_of(node) }))
+        })
+    }
+
+    fn cuts(&self) -> impl Iterator<Item = Mark> {
+        self.states().flat_map(move |(node, state, spot)| {
+            state.cut.nodes().filter_map(move |other| {
+                let far = self.places.spot(id(other))?;
+                let path = Bow::between(spot.at, far.at, spot.radius, far.radius, 0.0);
+                Some(Mark::Link(Link {
+                    ends: (id(node), id(other)),
+                    path,
+                    kind: LinkKind::Severed,
+                    hue: self.hue_of(node),
+                }))
+            })
         })
     }
 
@@ -334,9 +355,18 @@ impl<'a> Stage<'a> {
         let path =
             grid.map_or_else(|| way(from, to, lane as u32, size), |grid| grid.way(from, to, lane as u32));
         let (share, fare) = self.progress(message)?;
-        let cells = sent.entries.iter().flatten().take(CELLS);
+        let log = &self.state.nodes.get(sender.place())?.log;
+        // A recording names each entry only the first time.
+        let term = |place: usize| match (sent.previous, sent.until) {
+            (Some(previous), Some(_)) => log.term(previous.index.saturating_add(place as u64 + 1)),
+            _ => sent.entries.as_ref()?.get(place)?.term,
+        };
+        let is_proof =
+            self.moment.broken.zip(sent.received).is_some_and(|(broken, at)| broken.events.contains(&at));
+        let is_late = is_proof && self.moment.trace.only_messages && self.moment.trace.is_late(message);
         // The text below the stage already describes the message of the last event.
         let label = (!told && view.slow).then(|| words::message(&sent.kind));
+        let label = is_late.then(|| t!("late message").to_owned()).or(label);
         Some(FlightMark {
             id: FlightId(message.0 as u64),
             glyph: glyph(sent),
@@ -347,16 +377,18 @@ impl<'a> Stage<'a> {
             size,
             ink: self.ink(sender, sent.term, Tone::Line),
             things: Vec::new(),
-            cells: cells.map(|entry| self.ink(sender, entry.term, Tone::Solid)).collect(),
-            more: sent.entries.as_ref().map_or(0, |entries| entries.len().saturating_sub(CELLS)),
+            cells: (0..sent.count().min(CELLS))
+                .map(|place| self.ink(sender, term(place), Tone::Solid))
+                .collect(),
+            more: sent.count().saturating_sub(CELLS),
             label,
             label_at: path.at(share),
-            news: false,
+            news: is_late,
             fare,
             whole: told,
             strength: 1.0,
             held: false,
-            selected: told,
+            selected: told || is_late,
             hovered: false,
         })
     }
@@ -392,7 +424,7 @@ pub(crate) fn glyph(message: &Message) -> Glyph {
     match &message.kind {
         Kind::Vote | Kind::PreVote => Glyph::Ballot,
         Kind::VoteResponse | Kind::PreVoteResponse => answered(Glyph::Vote, Glyph::VoteRefused),
-        Kind::Append if message.entries.as_ref().is_some_and(Vec::is_empty) => Glyph::Heartbeat,
+        Kind::Append if message.entries.is_some() && message.count() == 0 => Glyph::Heartbeat,
         Kind::Append => Glyph::Append,
         Kind::AppendResponse if message.ok == Some(false) => Glyph::AppendRefused,
         Kind::AppendResponse => Glyph::Ack,
@@ -441,6 +473,28 @@ mod tests {
         let (sent, later, arrived) = (share(1, 0.0).unwrap(), share(1, 0.5).unwrap(), share(3, 0.0).unwrap());
         assert!(sent < later && later < share(2, 0.0).unwrap() && arrived > 0.9, "{sent} {later} {arrived}");
         assert!(share(0, 0.0).is_none());
+    }
+
+    #[test]
+    fn a_recording_shows_its_partition_its_client_and_its_late_message() {
+        let text = include_str!("../../../../docs/sample-recording.jsonl");
+        let trace = open(&[Source { name: "log", text }]).unwrap();
+        let findings = recraft_trace::rules::check(&trace);
+        let broken = recraft_trace::rules::broken(&findings).next();
+        let moment =
+            Logged { trace: &trace, event: broken.unwrap().events[1], share: 0.0, selected: None, broken };
+        for board in [None, Some(crate::view::BoardView::default())] {
+            let scene = logged(&moment, &View { board, ..View::sized(900.0, 500.0) });
+            let has = |fits: fn(&Mark) -> bool| scene.marks.iter().any(fits);
+            assert!(has(|mark| matches!(
+                mark,
+                Mark::Cut(_) | Mark::Link(Link { kind: LinkKind::Severed, .. })
+            )));
+            assert!(has(
+                |mark| matches!(mark, Mark::Client(client) if client.name == "c3" && client.says.len() == 2)
+            ));
+            assert!(scene.flights().any(|flight| flight.label.as_deref() == Some("late message")));
+        }
     }
 
     #[test]

@@ -16,6 +16,7 @@ mod hulls;
 mod labels;
 mod lines;
 mod logged;
+mod logged_clients;
 mod logs;
 mod lost;
 mod nodes;

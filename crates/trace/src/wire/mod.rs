@@ -4,11 +4,13 @@
 //! senders. No verdict rests on the picture: `rules::messages` reads only the messages.
 
 mod dialect;
+mod exchanges;
 mod fields;
 mod picture;
 mod recorder;
 
 pub(crate) use dialect::Dialect;
 pub use dialect::Envelope;
+pub use exchanges::{Exchange, exchanges};
 pub(crate) use picture::Picture;
 pub use recorder::Recorder;

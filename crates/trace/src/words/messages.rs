@@ -32,7 +32,8 @@ pub fn said(trace: &Trace, at: usize) -> String {
     }
 }
 
-pub(super) fn names(trace: &Trace, nodes: NodeSet) -> String {
+#[must_use]
+pub fn names(trace: &Trace, nodes: NodeSet) -> String {
     nodes.nodes().map(|node| trace.name(node)).collect::<Vec<_>>().join(", ")
 }
 
@@ -142,8 +143,7 @@ fn answered(Response { client, ok, value, .. }: &Response, node: &str) -> String
 }
 
 /// The event in the evidence at which a late message arrives.
-#[must_use]
-pub fn late_message(trace: &Trace, broken: &Broken) -> Option<usize> {
+fn late_message(trace: &Trace, broken: &Broken) -> Option<usize> {
     let is_delivery = |event: &usize| matches!(trace.events()[*event].what, What::Received(_));
     broken.events.iter().copied().find(is_delivery).filter(|_| trace.only_messages)
 }

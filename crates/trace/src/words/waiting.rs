@@ -101,13 +101,23 @@ fn granted(
 
 fn votes(trace: &Trace, node: Node, term: Term) -> String {
     let voters = granted(trace, node, term, Kind::VoteResponse).map(|(voter, _)| voter);
-    t!(
-        "{node} waits for votes in term {term}. It has {votes}, and needs {needed}.",
-        node = trace.name(node),
-        term,
-        votes = voters.fold(NodeSet::default().with(node), NodeSet::with).len(),
-        needed = trace.nodes().len() / 2 + 1
-    )
+    let votes = voters.fold(NodeSet::default().with(node), NodeSet::with).len();
+    let (node, needed) = (trace.name(node), trace.nodes().len() / 2 + 1);
+    if votes < needed {
+        t!(
+            "{node} waits for votes in term {term}. It has {votes}, and needs {needed}.",
+            node,
+            term,
+            votes,
+            needed
+        )
+    } else {
+        t!(
+            "{node} has got the votes of a majority in term {term}, but has not sent an AppendEntries.",
+            node,
+            term
+        )
+    }
 }
 
 fn commit(trace: &Trace, node: Node, term: Term, state: &NodeState) -> Option<String> {

@@ -36,6 +36,8 @@ impl Drop for Scratch {
 struct Output {
     failed: BTreeSet<String>,
     has_panicked: bool,
+    /// A test that ends its program has only the line for the whole package.
+    has_package_failed: bool,
     /// `None` if the user has stopped the tests.
     status: Option<u8>,
 }
@@ -130,6 +132,7 @@ fn pass_on(mut from: impl Read, mut to: impl Write) -> Output {
                 let name = text.split_once("--- FAIL: ").and_then(|(_, rest)| rest.split([' ', '/']).next());
                 output.failed.extend(name.map(str::to_owned));
                 output.has_panicked |= text.starts_with("panic: ") || text.starts_with("fatal error: ");
+                output.has_package_failed |= text.starts_with("FAIL\t");
                 line.clear();
             } else if line.len() < LINE_MAX {
                 line.push(byte);
@@ -192,7 +195,9 @@ impl Output {
             _ if has_failed && is_repeated => "one of the runs of this test failed",
             _ if has_failed => "the test failed",
             None if is_last => "you stopped the test",
-            Some(1..) if is_last && (self.has_panicked || self.failed.is_empty()) => {
+            Some(1..)
+                if is_last && (self.has_panicked || (self.has_package_failed && self.failed.is_empty())) =>
+            {
                 "the tests ended here with an error"
             }
             _ => return Ending::Played(held),
