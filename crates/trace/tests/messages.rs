@@ -202,6 +202,16 @@ fn two_votes_give_two_leaders() {
 }
 
 #[test]
+fn a_request_for_votes_is_no_vote_until_the_node_leads() {
+    let mut net = Net::new();
+    net.elect(2, 1, 2, (0, 0));
+    net.elect(1, 0, 2, (0, 0));
+    assert_eq!(net.verdicts(), (vec![], vec![Rule::OneVote]));
+    net.append((1, 0), 2, (0, 0), &[], 0);
+    net.breaks(&[Rule::OneVote]);
+}
+
+#[test]
 fn a_pre_vote_is_no_vote_under_any_flag() {
     for flag in ["PreVote", "is_pre", "dry_run"] {
         let mut net = Net::new();

@@ -1,7 +1,10 @@
 //! Opens the log of another cluster. The page must name the broken rule, and each line must lead to its
 //! moment.
 
-use recraft_e2e::{in_each_browser, key};
+use std::fs;
+
+use recraft_e2e::{OrFail, in_each_browser, key};
+use xtask::{bundle, process, project};
 
 const LOG: &str = r#"{"raft-trace":1,"nodes":["n1","n2","n3"],"unit":"us"}
 {"t":0,"node":"n1","event":"state","role":"leader","term":2}
@@ -121,5 +124,38 @@ fn a_server_log_shows_its_leaders_first() {
         let leaders = page.find(".trace-leaders")?.text()?;
         assert!(leaders.contains("10:00:05.0") && leaders.contains("no leader for 10.0 s"), "{leaders}");
         page.expect_accessible("a server log")
+    });
+}
+
+/// The page is the one that `recraft open` writes.
+#[test]
+fn a_recording_opens_from_the_disk_with_its_late_message() {
+    in_each_browser(|page| {
+        let folder = bundle::folder().join(page.browser().to_string());
+        fs::create_dir_all(&folder).or_fail("the folder cannot be made")?;
+        let (lab, opened) = (folder.join("beside-recraft.html"), folder.join("opened.html"));
+        fs::write(&lab, bundle::document(&recraft_e2e::tested_page())?)
+            .or_fail("the lab cannot be written")?;
+        let mut open = super::scorm::recraft()?;
+        open.arg("open").arg(project::root().join("docs/sample-recording.jsonl"));
+        process::run(open.arg("--page").arg(&lab).arg("-o").arg(&opened))?;
+        page.go_to(&format!("file://{}", opened.display()))?;
+        assert_eq!(
+            page.find("#trace-verdict")?.text()?,
+            "n2 had acknowledged entry 3, but now its log ends with entry 2."
+        );
+        assert!(page.find("#trace-current")?.text()?.contains("last_log_index: 2"));
+        page.find(".trace-evidence li:nth-child(2) button")?.click()?;
+        let shown = || page.find("#trace-current")?.text();
+        page.wait_for("the late message", || {
+            Ok(shown()?.contains("n2 receives an older AppendEntries").then_some(()))
+        })?;
+        let outline = page.script::<String>("return document.getElementById('outline').textContent;")?;
+        for part in
+            ["last index 3, n2 cannot reach n1, n3", "c3 asks n1 to write 501 = 1003; c3 gets a confirmation"]
+        {
+            assert!(outline.contains(part), "{outline}");
+        }
+        page.expect_accessible("a recording")
     });
 }

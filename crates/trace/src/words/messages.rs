@@ -151,6 +151,9 @@ fn late_message(trace: &Trace, broken: &Broken) -> Option<usize> {
 /// Why a safe program can do this, too.
 pub(super) fn doubt(broken: &Broken) -> &'static str {
     match broken.rule {
+        Rule::OneVote => t!(
+            "Would it count its own vote, too? A safe program can send a request after it has stepped down."
+        ),
         Rule::AcknowledgedStays => {
             t!("Has it deleted entries? A safe program can also refuse for another reason.")
         }
@@ -163,6 +166,7 @@ pub(super) fn doubt(broken: &Broken) -> &'static str {
 /// The most frequent reason, if the messages say more than the rule.
 pub(super) fn cause(trace: &Trace, broken: &Broken) -> Option<&'static str> {
     let has = |what: &What| broken.events.iter().any(|event| trace.events()[*event].what == *what);
+    let is_request = |message: &Message| message.kind != Kind::VoteResponse;
     let is_late = late_message(trace, broken).is_some();
     Some(match broken.rule {
         Rule::AcknowledgedStays | Rule::UpToDateCandidate if has(&What::Restarted) => t!(
@@ -181,6 +185,14 @@ pub(super) fn cause(trace: &Trace, broken: &Broken) -> Option<&'static str> {
         Rule::ElectedByMajority | Rule::OneLeader if !is_late => t!(
             "Usually votes are counted wrongly, or a former leader still sends heartbeats after its term has changed."
         ),
+        Rule::OneVote
+            if !has(&What::Restarted)
+                && broken.events.iter().any(|event| trace.message_at(*event).is_some_and(is_request)) =>
+        {
+            t!(
+                "Usually the node forgets its own vote, or a thread reads the term after the role has changed."
+            )
+        }
         Rule::OneVote if !has(&What::Restarted) => {
             t!("Usually the node forgets its vote, although its term has not changed.")
         }

@@ -27,7 +27,7 @@ const LATENCY: Duration = Duration::from_millis(4);
 const LINES_MAX: usize = 5_000;
 const BYTES_MAX: usize = 30_000_000;
 /// The same for one situation, or for each minute of random faults.
-const MESSAGES_MAX: usize = 100_000;
+const ALL_LINES_MAX: usize = 100_000;
 
 /// Clients use large numbers. So the term is the only small number in an entry that is a tuple.
 const FIRST_KEY: usize = 501;
@@ -64,6 +64,15 @@ struct Asked {
     ok: Option<bool>,
 }
 
+/// What the nodes have written: in all, and in the present second.
+#[derive(Default)]
+struct Load {
+    all_lines: usize,
+    second: usize,
+    lines: usize,
+    bytes: usize,
+}
+
 pub(super) struct Cluster {
     pub(super) recorder: Recorder,
     pub(super) policy: Policy,
@@ -83,8 +92,7 @@ pub(super) struct Cluster {
     heard: NodeSet,
     /// The time of the first request for votes.
     first_election: Option<Duration>,
-    /// The present second, and the lines and bytes in it.
-    load: (u64, usize, usize),
+    load: Load,
 }
 
 pub(super) const fn name(node: Node) -> &'static str {
@@ -125,7 +133,7 @@ impl Cluster {
             requests: Vec::new(),
             heard: NodeSet::default(),
             first_election: None,
-            load: (0, 0, 0),
+            load: Load::default(),
         })
     }
 
@@ -315,18 +323,21 @@ impl Cluster {
     }
 
     fn count(&mut self, line: &[u8]) -> Result<(), String> {
-        let second = self.clock().as_secs();
-        let (_, lines, bytes) = if self.load.0 == second { self.load } else { (second, 0, 0) };
-        self.load = (second, lines + 1, bytes + line.len());
+        let (second, load) = (self.clock().as_secs() as usize, &mut self.load);
+        if load.second != second {
+            *load = Load { all_lines: load.all_lines, second, ..Load::default() };
+        }
+        (load.all_lines, load.lines, load.bytes) =
+            (load.all_lines + 1, load.lines + 1, load.bytes + line.len());
         if line.len() >= LINE_MAX {
             return Err(format!(
                 "wrote a line of more than {} MB. Each message must end with a line break",
                 LINE_MAX / 1_000_000
             ));
         }
-        if lines > LINES_MAX
-            || bytes > BYTES_MAX
-            || self.messages().len() > MESSAGES_MAX * (1 + second as usize / 60)
+        if load.lines > LINES_MAX
+            || load.bytes > BYTES_MAX
+            || load.all_lines > ALL_LINES_MAX * (1 + second / 60)
         {
             return Err(
                 "floods the network. Check that it waits between heartbeats, and between elections".into()

@@ -11,7 +11,7 @@ impl Checker {
     pub(super) fn sent_vote_request(&mut self, seen: &Seen<'_>, term: Term) {
         self.wire.has_asked_for_votes = true;
         self.wire.member(seen.from, term).asked.get_or_insert(seen.id);
-        self.count_vote(seen, seen.from, term);
+        self.compare_votes(seen, term);
         let (Some(kept), Some(last)) = (self.wire.promise(seen.from, term), seen.message.last) else {
             return;
         };
@@ -63,6 +63,7 @@ impl Checker {
             && message.term <= Some(term)
         {
             self.count_vote(seen, candidate, term);
+            self.compare_votes(seen, term);
             self.compare_logs(seen, term);
         }
         self.wire.notes[seen.id.0] = Note::Means(meanings);
@@ -76,6 +77,37 @@ impl Checker {
                 t!("{node} voted for {first} and for {second} in term {term}.", node, first, second, term);
             self.prove(seen, Proof { rule: Rule::OneVote, what, earlier: vec![Some(event)], is_sure: true });
         }
+    }
+
+    /// A node that leads a term has voted for itself. A request for votes does not prove this: a thread can send it after
+    /// its node has stepped down, and a node can crash before it has saved or counted its own vote.
+    fn compare_votes(&mut self, seen: &Seen<'_>, term: Term) -> Option<()> {
+        let leads =
+            self.wire.in_term(term).leader.filter(|(leader, _)| *leader == seen.from).map(|(_, event)| event);
+        let member = *self.wire.member(seen.from, term);
+        let (other, voted) = member.vote?;
+        let asked = member.asked.and_then(|id| seen.trace.message(id).sent);
+        let own =
+            leads.or(asked.filter(|asked| self.wire.peers[seen.from.place()].restarted < Some(*asked)))?;
+        self.can_check(Rule::OneVote, seen).then_some(())?;
+        let (node, other) = (seen.sender(), seen.trace.name(other));
+        let what = match leads {
+            Some(_) => t!(
+                "{node} voted for {other} in term {term}, but was also leader of this term.",
+                node,
+                other,
+                term
+            ),
+            None => t!(
+                "{node} voted for {other} in term {term}, but also asked for votes in this term.",
+                node,
+                other,
+                term
+            ),
+        };
+        let earlier = vec![Some(voted), Some(own)];
+        self.prove(seen, Proof { rule: Rule::OneVote, what, earlier, is_sure: leads.is_some() });
+        Some(())
     }
 
     fn compare_logs(&mut self, seen: &Seen<'_>, term: Term) -> Option<()> {
@@ -113,6 +145,7 @@ impl Checker {
                 Proof { rule: Rule::OneLeader, what, earlier: vec![Some(event)], is_sure: true },
             );
         }
+        self.compare_votes(seen, term);
         let member = *self.wire.member(seen.from, term);
         let (votes, needed) = (member.voters.len() + 1, seen.majority());
         if self.wire.has_asked_for_votes && self.can_check(Rule::ElectedByMajority, seen) && votes < needed {

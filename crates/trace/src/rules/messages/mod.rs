@@ -84,6 +84,7 @@ struct InTerm {
 /// A node in a term.
 #[derive(Clone, Copy, Debug, Default)]
 struct Member {
+    /// Its first vote for another node.
     vote: Option<(Node, usize)>,
     /// Its first request for votes.
     asked: Option<MessageId>,
@@ -185,15 +186,6 @@ impl Wire {
         let peer = &mut self.peers[node.place()];
         peer.kept = peer.kept.filter(|kept| !kept.is_own);
         peer.term = None;
-        for in_term in self.terms.values_mut().rev() {
-            let vote = &mut in_term.nodes[node.place()].vote;
-            if in_term.leader.is_some_and(|(leader, _)| leader == node)
-                || vote.is_some_and(|(to, _)| to != node)
-            {
-                break;
-            }
-            *vote = None;
-        }
     }
 }
 
