@@ -150,21 +150,21 @@ impl Checker {
         if self.findings.has_any() { self.findings.first() } else { None }
     }
 
-    /// The keys and values, in order, that the committed entries give.
-    pub fn must_hold(&self) -> impl Iterator<Item = (&str, &Value)> {
-        self.store.values()
-    }
-
-    /// The last of a cluster's own entries that any node has ever committed. 0 if there is none.
+    /// The last index of a cluster's own log that some node has ever known to be committed, or 0 before the first.
     #[must_use]
-    pub fn last_committed(&self, cluster: ClusterId) -> Index {
+    pub fn ever_committed(&self, cluster: ClusterId) -> Index {
         self.ledgers.committed(cluster)
     }
 
-    /// The committed entry of a cluster at this index, if any node has ever committed one.
+    /// The entry that was committed at this index of a cluster's own log.
     #[must_use]
-    pub fn committed_at(&self, cluster: ClusterId, index: Index) -> Option<LogId> {
-        self.ledgers.committed_at(cluster, index)
+    pub fn committed_entry(&self, cluster: ClusterId, index: Index) -> Option<LogId> {
+        self.ledgers.committed_entry(cluster, index)
+    }
+
+    /// The keys and values, in order, that the committed entries give.
+    pub fn must_hold(&self) -> impl Iterator<Item = (&str, &Value)> {
+        self.store.values()
     }
 
     /// How often the check of a key's history stopped, because there were too many possible orders. Some

@@ -80,7 +80,7 @@ fn not_leader(node: NodeId, why: &NotLeader) -> String {
             )
         }
         NotLeader::LacksCommitted { other, at } => {
-            t!("{other} has committed entry {at}, but {node} does not have it.", at, other, node)
+            t!("{other} has committed entry {at}, but {node} does not have it.", other, at, node)
         }
         NotLeader::NoMajority(election) => {
             let Election { votes, later, longer, members } = (**election).clone();

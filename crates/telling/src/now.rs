@@ -7,6 +7,7 @@ mod writes;
 
 use recraft_protocol::config::{Configuration, Stage};
 use recraft_protocol::node::{Node, Role};
+use recraft_protocol::quorum::Count;
 use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet};
 use recraft_sim::world::World;
 use recraft_words::{t, tn};
@@ -15,7 +16,7 @@ use crate::facts::{ClusterFacts, Facts, NodeFacts, Standing};
 use crate::reach::Obstacle;
 use crate::situation::{Candidate, Situation, members};
 use crate::waiting::waiting_for;
-use crate::words::lists::{all_of, attempt, missing, sentence, time};
+use crate::words::lists::{all_of, attempt, duration, entries, missing, sentence, time};
 use crate::words::{checks, violations};
 
 /// If there are more voters than this, the text gives their number instead of their names.
@@ -47,7 +48,7 @@ impl Now {
     #[must_use]
     pub fn of(world: &World) -> Self {
         let facts = Facts::of(world);
-        if let Some(now) = broken_rule(world) {
+        if let Some(now) = lost_entries(&facts).or_else(|| broken_rule(world)) {
             return now;
         }
         let going_on: Vec<&ClusterFacts> =
@@ -76,7 +77,19 @@ impl Now {
 fn broken_rule(world: &World) -> Option<Now> {
     let first = world.checks().violations().min_by_key(|violation| violation.at_us)?;
     let rule = checks::title(first.property);
-    Some(Now::new(t!("A rule is broken: {rule}", rule), sentence(&violations::detail(&first.what))))
+    let mut why = sentence(&violations::detail(&first.what));
+    // The stage shows the present, in which the nodes may have other roles.
+    if world.now_us() > first.at_us {
+        why = t!("At {time}: {what}", time = duration(first.at_us), what = why);
+    }
+    Some(Now::new(t!("A rule is broken: {rule}", rule), why))
+}
+
+fn lost_entries(facts: &Facts) -> Option<Now> {
+    let (cluster, lost) = facts.lost_entries()?;
+    let entries = entries(*lost.start(), *lost.end());
+    let what = t!("Lost for ever: {entries} of {cluster}", entries, cluster);
+    Some(Now::new(what, t!("This part of the log was committed, but no disk has it any more.")))
 }
 
 fn beginning(facts: &Facts) -> Now {
@@ -160,7 +173,14 @@ fn of_cluster(world: &World, facts: &Facts, cluster: &ClusterFacts) -> (Weight, 
                 Some(waits) => format!("{waits} {}", lack(facts, &obstacle)),
                 None => lack(facts, &obstacle),
             };
-            (Weight::Stuck, Now::new(t!("No majority: nothing can be committed"), why))
+            let needs = cluster.configuration.election_quorum();
+            let what = match &needs.0[..] {
+                [count] if *count == Count::majority(&count.of) => {
+                    t!("No majority: nothing can be committed")
+                }
+                _ => t!("No quorum: nothing can be committed"),
+            };
+            (Weight::Stuck, Now::new(what, why))
         }
         Situation::Powerless { leader, is_heard } => {
             let what = t!("{node} still leads, but cannot commit anything", node = leader);
@@ -207,6 +227,7 @@ fn of_cluster(world: &World, facts: &Facts, cluster: &ClusterFacts) -> (Weight, 
             let now = two_leaders(facts, leader, &members)
                 .or_else(|| writes::retry(world))
                 .or_else(|| election_under_a_leader(leader, &members))
+                .or_else(|| without_own_entry(leader, &members))
                 .or_else(|| writes::replicates(world, leader, &members))
                 .unwrap_or_else(|| works(world, leader, &members));
             (Weight::Works, now)
@@ -272,7 +293,7 @@ fn change(facts: &Facts, cluster: &ClusterFacts) -> Now {
     let what = match &cluster.configuration.stage {
         Stage::Stable => t!("The merged cluster collects its data").to_owned(),
         Stage::SplitEntering(plan) | Stage::SplitLeaving(plan) => t!(
-            "{cluster} splits into {parts}",
+            "Joint phase: {cluster} splits into {parts}",
             cluster = plan.parent,
             parts = all_of(plan.subs.iter().map(|sub| sub.cluster))
         ),
@@ -313,6 +334,25 @@ fn election_under_a_leader(leader: &Node, members: &[&NodeFacts]) -> Option<Now>
 }
 
 /// Normal work: which node is the leader, and why.
+/// A leader that a scenario starts with has no no-op entry. So it can neither commit entries nor remove extra ones yet.
+fn without_own_entry(leader: &Node, members: &[&NodeFacts]) -> Option<Now> {
+    let (node, last) = (leader.id(), leader.log().last());
+    (last.at < leader.at()).then_some(())?;
+    let has_more = |member: &&&NodeFacts| member.log.last().index > last.index && member.log.holds(last);
+    let longer: NodeSet = members.iter().filter(has_more).map(|member| member.id).collect();
+    let why = match longer.len() {
+        0 => t!("{node} commits nothing until it has an entry of its own term. Write something.", node),
+        count => tn!(
+            count,
+            "{nodes} keeps its extra entries until {node} appends one. Write something.",
+            "{nodes} keep their extra entries until {node} appends one. Write something.",
+            nodes = all_of(longer.iter()),
+            node
+        ),
+    };
+    Some(Now::new(t!("{leader} leads {time}", leader = node, time = time(leader.at())), why))
+}
+
 fn works(world: &World, leader: &Node, members: &[&NodeFacts]) -> Now {
     let what = t!("{leader} leads {time}", leader = leader.id(), time = time(leader.at()));
     let latest = leader.log().slice(1, leader.commit()).rev().take(8);

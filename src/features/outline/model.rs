@@ -1,6 +1,7 @@
 //! The outline: the content of the stage in words, for screen readers. Browser tests read it, too.
 
 use recraft_protocol::log::Entry;
+use recraft_protocol::settings::Reads;
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, Index, NodeId};
 use recraft_sim::flight::{Cargo, Flight, FlightId};
 use recraft_sim::hash::stable_hash;
@@ -63,8 +64,15 @@ impl Outline {
         let logs_race = is_moving && world.load().clients > 0;
         let item = |id: NodeId| {
             let node = facts.node(id)?;
-            let mut details: Vec<String> =
-                facts.held(node, &asked).iter().map(|(key, held)| held.words(key)).collect();
+            let held = facts.held(node, &asked);
+            let mut details: Vec<String> = held.iter().map(|(key, held)| held.words(key)).collect();
+            let more = facts.held_besides(node, &asked, &held);
+            details.extend(
+                (more > 0).then(|| recraft_words::tn!(more, "{count} more value", "{count} more values")),
+            );
+            let seat = facts.seat(node).filter(|_| node.cluster.is_none());
+            details
+                .extend(seat.map(|cluster| t!("counts as a member of {cluster}, but has no data", cluster)));
             let lost = facts.lost_writes(node).into_iter().map(|(operation, _)| operation);
             details.extend(lost.map(|operation| t!("its log no longer has “{operation}”", operation)));
             details.extend(connections(&facts, node));
@@ -75,6 +83,11 @@ impl Outline {
                     Standing::Down => t!("commit index unknown while it is down").into(),
                     _ => t!("committed up to {commit}", commit = node.commit),
                 });
+                let ever = node
+                    .cluster
+                    .map(|cluster| facts.committed_up_to(cluster))
+                    .filter(|ever| *ever > node.commit);
+                details.extend(ever.map(|index| t!("its cluster has committed up to {index}", index)));
             }
             Some(node_item(world.server(id)?, world, details))
         };
@@ -110,6 +123,7 @@ fn message(flight: &Flight) -> String {
         }
         _ => content,
     };
+    let text = if flight.is_copy { t!("{text} (a copy)", text) } else { text };
     if flight.is_held() { t!("{id}, held: {text}", id, text) } else { format!("{id}: {text}") }
 }
 
@@ -117,6 +131,11 @@ fn message(flight: &Flight) -> String {
 fn connections(facts: &Facts, node: &NodeFacts) -> impl Iterator<Item = String> {
     let role = match &node.standing {
         Standing::Follower { leader: Some(leader) } => Some(t!("follows {leader}", leader)),
+        Standing::Candidate { votes, quorum } if quorum.0.len() > 1 => Some(t!(
+            "has votes from {votes}, and needs {quorum}",
+            votes = all_of(votes.iter()),
+            quorum = recraft_telling::words::lists::quorum(quorum)
+        )),
         Standing::Candidate { votes, quorum } => Some(t!(
             "has votes from {votes}, and needs {more} more",
             votes = all_of(votes.iter()),
@@ -140,7 +159,9 @@ fn waits(facts: &Facts, node: &NodeFacts, is_moving: bool) -> impl Iterator<Item
     let left = || duration(node.due_us.saturating_sub(facts.now_us));
     let timer = (node.timer.is_some() && !is_moving)
         .then(|| t!("its election timer runs out in {time}", time = left()));
-    [alarm, pull, parts, timer].into_iter().flatten()
+    let has_lease =
+        node.node.is_some_and(|node| node.settings().extensions.reads == Reads::Lease && node.has_lease());
+    [alarm, pull, parts, has_lease.then(|| t!("has a lease").to_owned()), timer].into_iter().flatten()
 }
 
 /// The end of a log: the term of each entry, and the name of each configuration.

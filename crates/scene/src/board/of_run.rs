@@ -116,7 +116,7 @@ fn bands(facts: &Facts, cluster: ClusterId) -> Vec<Committed> {
     for record in line_of(facts, cluster).collect::<Vec<_>>().into_iter().rev() {
         let (cluster, ends_epoch) = (record.cluster, record.ended_us.is_some());
         let (first, last) =
-            (bands.last().map_or(1, |band| band.last + 1), facts.checks.last_committed(cluster));
+            (bands.last().map_or(1, |band| band.last + 1), facts.checks.ever_committed(cluster));
         let labels = if ends_epoch {
             let ended = t!("{cluster}, epoch {epoch}: committed, and ended", cluster, epoch = record.epoch);
             vec![ended, name(facts, cluster, true).text, cluster.to_string()]
@@ -135,12 +135,12 @@ fn row<'a>(facts: &'a Facts<'a>, view: &View, node: &'a NodeFacts<'a>, cluster: 
     // A spare node can still have the log of a cluster that it has left.
     let (snapshot, last) = if node.cluster.is_some() { (log.first() - 1, log.last()) } else { (0, 0) };
     let leader = facts.cluster(cluster).and_then(|cluster| facts.node(cluster.leader?));
-    let committed = line_of(facts, cluster).map(|record| facts.checks.last_committed(record.cluster)).max();
+    let committed = line_of(facts, cluster).map(|record| facts.checks.ever_committed(record.cluster)).max();
     let entry = move |index: Index| {
         let page = log.at(index).filter(|_| index <= last)?;
         let id = page.entry.id;
         let of_leader = || leader.filter(|leader| leader.at >= id.at)?.log.id(index);
-        let right = facts.checks.committed_at(page.cluster, index).or_else(of_leader);
+        let right = facts.checks.committed_entry(page.cluster, index).or_else(of_leader);
         Some(Entry {
             term: Some(id.at.term),
             ink: if is_down { Ink::Down } else { facts.ink(page.cluster, id.at.term, Tone::Solid) },

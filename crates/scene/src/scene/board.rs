@@ -192,7 +192,7 @@ impl BoardMark {
                 CellKind::Entry if cell.is_known => Sign::Committed,
                 CellKind::Entry => Sign::Uncommitted,
             };
-            [Some(kind), cell.differs.then_some(Sign::Differs)]
+            [Some(kind), cell.differs.then_some(Sign::Outvoted)]
         };
         match self {
             Self::Band(band) => {

@@ -24,6 +24,8 @@ fn add(signs: &mut SmallSet<Sign>, mark: &Mark) {
             signs.extend(hull.selected.then_some(Sign::Selected));
         }
         Mark::Board(mark) => signs.extend(mark.signs()),
+        Mark::Remnant(_) => _ = signs.insert(Sign::Remnant),
+        Mark::Joint(_) => _ = signs.insert(Sign::Joint),
         Mark::Seam(_) => _ = signs.insert(Sign::Proposed),
         Mark::Cut(_) => _ = signs.insert(Sign::Cut),
         Mark::Link(link) => {
@@ -67,6 +69,8 @@ fn add_log(signs: &mut SmallSet<Sign>, strip: &Strip) {
             Look::Open => Sign::Uncommitted,
             Look::Missing => Sign::Missing,
         });
+        signs.extend(strip.band.filter(|(last, _)| cell.index <= *last).map(|_| Sign::Band));
+        signs.extend(cell.is_outvoted.then_some(Sign::Outvoted));
         signs.extend(cell.config.then_some(Sign::ConfigCell));
         signs.extend(cell.boundary.then_some(Sign::Boundary));
     }
@@ -77,6 +81,7 @@ fn add_node(signs: &mut SmallSet<Sign>, node: &NodeMark) {
         Face::Follower => Sign::Follower,
         Face::Leader { .. } => Sign::Leader,
         Face::Candidate { .. } => Sign::Candidate,
+        Face::PreCandidate => Sign::PreCandidate,
         Face::Down => Sign::Down,
         Face::Spare => Sign::Spare,
     });
