@@ -78,7 +78,8 @@ pub fn obstacle(trace: &Trace, gap: &Gap) -> Option<Obstacle> {
     let split = (split > 1).then_some(Obstacle::SplitVotes);
     // The logs of a program in production are often only a part of what it has written.
     let is_whole = trace.format != Format::Production;
-    let ignored = seen.votes_not_counted(trace).filter(|_| is_whole);
+    // Messages show a leader only after its votes, and a response can carry an earlier term.
+    let ignored = seen.votes_not_counted(trace).filter(|_| is_whole && !trace.only_messages);
     let gave_up = seen.gave_up(trace, gap).filter(|_| is_whole);
     seen.restarted.or(ignored).or(seen.behind).or(split).or(gave_up).or(seen.refused)
 }
