@@ -28,6 +28,8 @@ const LINES_MAX: usize = 5_000;
 const BYTES_MAX: usize = 30_000_000;
 /// The same for one situation, or for each minute of random faults.
 const ALL_LINES_MAX: usize = 100_000;
+/// The same for responses for which no client waits.
+const UNASKED_MAX: usize = 1_000;
 
 /// Clients use large numbers. So the term is the only small number in an entry that is a tuple.
 const FIRST_KEY: usize = 501;
@@ -68,6 +70,7 @@ struct Asked {
 #[derive(Default)]
 struct Load {
     all_lines: usize,
+    to_clients: usize,
     second: usize,
     lines: usize,
     bytes: usize,
@@ -325,7 +328,7 @@ impl Cluster {
     fn count(&mut self, line: &[u8]) -> Result<(), String> {
         let (second, load) = (self.clock().as_secs() as usize, &mut self.load);
         if load.second != second {
-            *load = Load { all_lines: load.all_lines, second, ..Load::default() };
+            (load.second, load.lines, load.bytes) = (second, 0, 0);
         }
         (load.all_lines, load.lines, load.bytes) =
             (load.all_lines + 1, load.lines + 1, load.bytes + line.len());
@@ -367,6 +370,10 @@ impl Cluster {
                     "sent a message to “{}”, but there are only n1, n2, n3 and clients",
                     printable(dest)
                 ));
+            }
+            self.load.to_clients += 1;
+            if self.load.to_clients > UNASKED_MAX + NODES.len() * self.requests.len() {
+                return Err("floods the network. It must answer each request of a client only once".into());
             }
             self.respond(node, dest, body);
             return Ok(());
