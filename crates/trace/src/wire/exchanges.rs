@@ -23,7 +23,7 @@ pub fn exchanges(trace: &Trace, event: usize) -> Vec<Exchange<'_>> {
     for (at, event) in events.iter().enumerate().rev().take(if trace.only_messages { EVENTS } else { 0 }) {
         match &event.what {
             What::Answered(response) if responses.len() + found.len() < CLIENTS => {
-                responses.push((at, &**response))
+                responses.push((at, &**response));
             }
             What::Asked(request) if request.key.is_some() => {
                 let fits = |(_, response): &(usize, &Response)| {
