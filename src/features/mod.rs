@@ -3,10 +3,10 @@
 
 pub mod charts;
 pub mod checks;
-pub mod comparison;
 pub mod dare;
 pub mod data;
 pub mod editor;
+pub mod environment;
 pub mod events;
 pub mod explorer;
 pub mod hall;
@@ -34,6 +34,7 @@ pub mod start_logs;
 pub mod tasks;
 pub mod timeline;
 pub mod tour;
+pub mod what_if;
 
 use std::rc::Rc;
 

@@ -109,6 +109,11 @@ pub enum Action {
     Select(Option<Selection>),
     /// Show another part of the past in the space-time diagram.
     LookAt(LookAt),
+    /// Let the charts sum up this part of the run.
+    SumUp {
+        from_us: u64,
+        until_us: u64,
+    },
     /// Select the previous or next event that belongs to the same item.
     Walk {
         onward: bool,

@@ -3,6 +3,7 @@
 
 mod access;
 mod begin;
+mod board;
 mod branches;
 mod by_hand;
 mod contrast;
@@ -39,6 +40,7 @@ mod time;
 mod tour;
 mod trace;
 mod views;
+mod what_if;
 mod why;
 mod words;
 mod worker;

@@ -22,6 +22,7 @@ mod logs;
 mod lost;
 mod nodes;
 mod parting;
+mod regions;
 mod remnants;
 mod traces;
 mod ways;
@@ -72,6 +73,7 @@ pub fn frame_with(
     let division = cut::Division::of(facts, motion, scene.unit);
     hulls::hulls(facts, view, motion, division.as_ref(), &mut scene);
     remnants::remnants(facts, motion, &mut scene);
+    regions::columns(facts, motion, &mut scene);
     cut::cut(facts, motion, division.as_ref(), &mut scene);
     lines::lines(facts, motion, &mut scene);
     clients::answers(facts, motion, &mut scene);
@@ -87,6 +89,7 @@ pub fn frame_with(
     bridge::bridges(facts, motion, &mut scene);
     joint::joints(facts, motion, &mut scene);
     headers::title_of_spares(facts, view, motion, &mut scene);
+    regions::names(facts, motion, &mut scene);
     broken::broken(facts, motion, &mut scene);
     lost::lost(facts, &mut scene);
     motion.show_changes(facts.now_us, view, dt_s, &mut scene);
