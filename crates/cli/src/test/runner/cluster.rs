@@ -44,6 +44,8 @@ pub(super) enum Stop {
     Interrupted,
     /// What did not happen in time. That proves nothing, and is never a failure.
     NotReached(String),
+    /// The timers of the nodes ran out in another order than the situation needs. A fresh cluster gets another try.
+    Missed,
     /// What is wrong with the program, in one sentence.
     Trouble(Node, String),
 }

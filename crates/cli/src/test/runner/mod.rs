@@ -17,6 +17,7 @@ use cluster::{Cluster, NODES, Played, Stop};
 
 const RANDOM: &str = "random";
 const RANDOM_US: u64 = 60_000_000;
+const ATTEMPTS: usize = 6;
 
 /// The values of `--only`.
 pub(super) fn names() -> impl Iterator<Item = &'static str> {
@@ -66,8 +67,14 @@ impl Runner<'_, '_> {
             return Ok(true);
         }
         let patience = self.options.patience.map(Duration::from_micros);
-        let mut cluster = Cluster::start(&self.options.command, name, self.report.folder()?, patience)?;
-        let played = play(&mut cluster);
+        let mut attempts = 1..ATTEMPTS;
+        let (cluster, played) = loop {
+            let mut cluster = Cluster::start(&self.options.command, name, self.report.folder()?, patience)?;
+            let played = play(&mut cluster);
+            if !matches!(played, Err(Stop::Missed)) || attempts.next().is_none() {
+                break (cluster, played);
+            }
+        };
         let has_sent = !cluster.messages().is_empty();
         self.has_elected |= cluster.messages().iter().any(|message| message.kind == Kind::Append);
         if cluster.has_served()
@@ -80,6 +87,9 @@ impl Runner<'_, '_> {
                 (Ending::Played(format!("{} messages", cluster.messages().len())), None, true)
             }
             Err(Stop::Interrupted) => (Ending::NotTested("you stopped it".into()), None, false),
+            Err(Stop::Missed) => {
+                (Ending::NotTested(format!("it did not come about in {ATTEMPTS} attempts")), None, true)
+            }
             Err(Stop::NotReached(why)) if !self.has_elected => {
                 let sentence = if has_sent {
                     "no node has sent an AppendEntries. A leader must send one with `term`, `prev_log_index` and `entries`"

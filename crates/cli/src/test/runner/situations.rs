@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-use recraft_trace::event::{Kind, Message, MessageId, Node};
+use recraft_trace::event::{Kind, Message, MessageId, Node, Role};
 
 use super::cluster::{Cluster, Fate, NODES, Played, Stop, name};
 
@@ -234,6 +234,11 @@ fn second_candidate(cluster: &mut Cluster) -> Played {
     });
     cluster.sees("a follower answers a leader", |message| message.kind == Kind::AppendResponse)?;
     cluster.until(&format!("{} asks for votes", name(second)), |cluster| !cluster.held.is_empty())?;
+    let (held, state) =
+        (&cluster.messages()[cluster.held[0].0], &cluster.recorder.trace().last_state().nodes[voter.place()]);
+    if held.kind == Kind::Vote && (held.term != state.term || state.role != Some(Role::Follower)) {
+        return Err(Stop::Missed);
+    }
     cluster.connect(&[second, voter]);
     cluster.release();
     let what = format!("{} or {} becomes leader", name(second), name(voter));

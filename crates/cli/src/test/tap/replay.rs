@@ -1,6 +1,6 @@
 //! Gives the calls of a test to a [`Recorder`].
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::io;
 
 use recraft_trace::event::{MessageId, Node, NodeSet};
@@ -12,26 +12,38 @@ use super::records::{Network, Payload, Records, Step};
 /// A tester needs at most this long to stop all servers at the end of a test.
 const TIDYING_US: u64 = 300_000;
 
-/// The servers of one Raft. Their names differ only in the number at their end.
+/// The servers of one Raft. They call each other, or their names differ only in the number at their end.
 pub(super) struct Group {
     pub(super) name: String,
     servers: Vec<usize>,
+    /// Whether the numbers in the names are those of the servers.
+    is_numbered: bool,
+}
+
+fn stem(name: &str) -> &str {
+    name.trim_end_matches(|c: char| c.is_ascii_digit())
 }
 
 /// The groups that have made calls. A test of a sharded service has several.
 pub(super) fn groups(network: &Network) -> Vec<Group> {
-    let mut groups = BTreeMap::<&str, Vec<usize>>::new();
-    for (server, name) in network.servers.iter().enumerate() {
-        groups.entry(name.trim_end_matches(|c: char| c.is_ascii_digit())).or_default().push(server);
+    let used: BTreeSet<usize> = network.calls.iter().filter_map(|call| call.end).collect();
+    let ends = || used.iter().map(|end| &network.ends[*end]);
+    let mut labels: Vec<&str> = network.servers.iter().map(|name| stem(name)).collect();
+    for end in ends() {
+        let Some(caller) = end.owner.map(|owner| network.instances[owner]) else { continue };
+        let (old, new) = (labels[end.server], labels[caller]);
+        labels.iter_mut().filter(|label| **label == old).for_each(|label| *label = new);
     }
-    let called: BTreeSet<usize> =
-        network.calls.iter().filter_map(|call| Some(network.ends[call.end?].server)).collect();
-    groups.retain(|_, servers| servers.iter().any(|server| called.contains(server)));
-    let group = |(name, mut servers): (&str, Vec<usize>)| {
-        servers.sort_by_key(|server| (network.servers[*server].len(), &network.servers[*server]));
-        Group { name: name.to_owned(), servers }
+    let group = |label: &str| {
+        let mut servers: Vec<usize> = (0..labels.len()).filter(|server| labels[*server] == label).collect();
+        let is_numbered = servers.iter().all(|server| stem(&network.servers[*server]) == label);
+        if is_numbered {
+            servers.sort_by_key(|server| (network.servers[*server].len(), &network.servers[*server]));
+        }
+        let name = if is_numbered { label } else { label.split('-').next().unwrap_or(label) };
+        Group { name: name.to_owned(), servers, is_numbered }
     };
-    groups.into_iter().map(group).collect()
+    ends().map(|end| labels[end.server]).collect::<BTreeSet<_>>().into_iter().map(group).collect()
 }
 
 impl Group {
@@ -40,8 +52,11 @@ impl Group {
     }
 
     pub(super) fn recorder(&self, network: &Network) -> Recorder {
-        let name = |server: &usize| format!("S{}", &network.servers[*server][self.name.len()..]).into();
-        Recorder::new(self.servers.iter().map(name).collect())
+        let name = |(place, server): (usize, &usize)| match self.is_numbered {
+            true => format!("S{}", &network.servers[*server][self.name.len()..]).into(),
+            false => format!("S{place}").into(),
+        };
+        Recorder::new(self.servers.iter().enumerate().map(name).collect())
     }
 
     /// Whether each call has a known caller. Otherwise a verdict could blame the wrong server.
