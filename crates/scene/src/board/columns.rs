@@ -77,7 +77,9 @@ impl Columns {
             (1..=end).map(|index| (index, index)).collect()
         } else {
             let open = unfolded.into_iter().flat_map(|last| (last.saturating_sub(window - 1)..=last).rev());
-            let latest = (1..end).rev().take(most);
+            let is_held =
+                |index: &Index| board.rows().any(|row| (row.snapshot + 1..=row.last).contains(index));
+            let latest = (1..end).rev().take(most).filter(is_held);
             choose(end, looked_at(board, view).chain(open).chain(important(board, end)).chain(latest), fits)
         };
 

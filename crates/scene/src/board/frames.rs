@@ -35,7 +35,8 @@ impl Table<'_> {
             }
             above = joined..bands.len();
         }
-        scene.marks.extend(bands.into_iter().map(|band| Mark::Board(BoardMark::Band(band))));
+        // Earlier bands are drawn later, so that nothing covers the bar at the end of an epoch.
+        scene.marks.extend(bands.into_iter().rev().map(|band| Mark::Board(BoardMark::Band(band))));
         self.seams(scene);
         self.cut(scene);
         for (nth, (group, frame)) in groups().enumerate() {
@@ -133,19 +134,21 @@ impl Table<'_> {
         let term = grid.term.min(grid.logs.0 - width(t!("term"), letters) / 2.0 - 0.2 * letters);
         let mut texts = vec![self.words(t!("term"), (term, y), Align::Middle, Ink::Muted)];
         texts.extend(grid.vote.map(|x| self.words(t!("vote"), (x, y), Align::Middle, Ink::Muted)));
-        let mut taken = grid.logs.0;
+        let (mut taken, key) = (grid.logs.0, self.key());
         for (nth, band) in group.bands.iter().enumerate() {
             let (left, right) = self.ends(band);
             let limit = if nth + 1 == group.bands.len() { grid.right - 0.5 * letters } else { right };
             let wide = |text: &str| BOLD * width(text, letters);
             let Some(label) = band.labels.iter().find(|label| left + wide(label) <= limit) else { continue };
-            let x = f32::midpoint(left, right).max(left + wide(label) / 2.0);
+            // The key needs the room on the right.
+            let x =
+                if key.is_empty() { f32::midpoint(left, right) } else { left }.max(left + wide(label) / 2.0);
             let ink = Ink::cluster(band.hue, 2, Tone::Word);
             texts.push(Words { bold: true, ..self.words(label, (x, y), Align::Middle, ink) });
             taken = x + wide(label) / 2.0;
         }
         let mut right = grid.right - 0.7 * letters;
-        for (symbol, text) in self.key() {
+        for (symbol, text) in key {
             let left = right - width(&text, letters);
             if left - 2.2 * letters > taken {
                 let words = self.words(text, (left, y), Align::Start, Ink::Text);
@@ -171,8 +174,12 @@ impl Table<'_> {
             (Some(_), _) => key.push((Symbol::Differs, t!("differs").into())),
             (None, _) => {}
         }
-        if self.board.rows().any(|row| row.believed.is_some()) {
-            key.extend([(Symbol::MatchIndex, "matchIndex".into()), (Symbol::NextIndex, "nextIndex".into())]);
+        let believed = || self.board.rows().filter_map(|row| row.believed);
+        if let Some(leader) = self.board.believer.filter(|_| believed().next().is_some()) {
+            key.push((Symbol::NextIndex, t!("nextIndex of {leader}", leader)));
+            key.extend(
+                believed().any(|it| it.matched > 0).then(|| (Symbol::MatchIndex, "matchIndex".into())),
+            );
         }
         key
     }

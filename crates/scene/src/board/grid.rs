@@ -231,6 +231,13 @@ impl Grid {
         let share = rows / (rows + 1.6) * if to.y < from.y { 0.8 } else { 1.15 } + 0.08 * lane as f32;
         let out = share.min(1.0) * (self.nodes - self.left - 1.5 * self.message_size());
         let control = pt(from.x.min(to.x).min(self.nodes) - 2.0 * out, f32::midpoint(from.y, to.y));
-        Bow { from, control: pt(control.x.max(2.0 * self.left - f32::midpoint(from.x, to.x)), control.y), to }
+        Bow {
+            from,
+            control: pt(
+                control.x.max(2.0 * (self.left + 1.5 * self.message_size()) - f32::midpoint(from.x, to.x)),
+                control.y,
+            ),
+            to,
+        }
     }
 }

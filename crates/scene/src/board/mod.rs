@@ -49,6 +49,8 @@ pub(crate) struct Board<'a> {
     pub check: Option<ConsistencyCheck>,
     /// The name of the leader with which entries after the band are compared.
     pub leader: Option<String>,
+    /// The leader whose `nextIndex` and `matchIndex` the rows have.
+    pub believer: Option<NodeId>,
     /// Whether the corner of the stage names changed rules.
     pub has_footnote: bool,
     /// What the program of a log adds to each index.

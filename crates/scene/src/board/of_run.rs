@@ -18,15 +18,16 @@ use crate::view::{Target, View};
 
 use super::{Believed, Board, Committed, ConsistencyCheck, Content, Entry, Group, Name, Row, Votes};
 
-/// The first of these items that is a leader.
+/// The leader among these items. If there are several, the board could not say whose beliefs it shows.
 #[must_use]
 pub fn leader_among(world: &World, targets: &[Target]) -> Option<NodeId> {
     let leads =
         |node: &NodeId| world.server(*node).and_then(|server| server.node()).is_some_and(Node::is_leader);
-    targets
+    let mut leaders = targets
         .iter()
         .filter_map(|target| if let Target::Node(node) = target { Some(*node) } else { None })
-        .find(leads)
+        .filter(leads);
+    leaders.next().filter(|_| leaders.next().is_none())
 }
 
 impl<'a> Board<'a> {
@@ -47,6 +48,7 @@ impl<'a> Board<'a> {
         }
         seated.sort_by(|a, b| a.0.cmp(&b.0));
         let believer = believer(facts, view);
+        board.believer = believer.map(|leader| leader.id);
         for same in seated.chunk_by(|a, b| a.0.cluster == b.0.cluster) {
             let cluster = same[0].0.cluster;
             let bands = if view.asks { Vec::new() } else { bands(facts, cluster) };
@@ -110,6 +112,8 @@ fn bands(facts: &Facts, cluster: ClusterId) -> Vec<Committed> {
         let (cluster, ends_epoch) = (record.cluster, record.ended_us.is_some());
         let (first, last) =
             (bands.last().map_or(1, |band| band.last + 1), facts.checks.ever_committed(cluster));
+        // The first entry of a merged cluster is committed from the start, without any leader.
+        let last = last.max(Index::from(record.parents.len() > 1));
         let labels = if ends_epoch {
             let ended = t!("{cluster}, epoch {epoch}: committed, and ended", cluster, epoch = record.epoch);
             vec![ended, name(facts, cluster, true).text, cluster.to_string()]

@@ -89,6 +89,14 @@ fn holds_the_logs(scene: &Scene, world: &World, what: &str) {
             let (first, last) = cell.indexes;
             assert_eq!(first, next, "{what}: {}", row.node);
             assert_eq!(cell.is_known, last <= node.commit(), "{what}: {} at {last}", row.node);
+            let is_in_band =
+                bands(scene).iter().any(|band| band.frame.grown(0.5).overlaps(&row.frame_of(cell)));
+            let is_sound = world.checks().first_violation().is_none();
+            assert!(
+                is_in_band || !cell.is_known || !is_sound,
+                "{what}: {} at {last} is outside the band",
+                row.node
+            );
             if cell.kind == CellKind::Entry {
                 let term = log.at(first).map(|page| page.entry.id.at.term.to_string());
                 assert_eq!(Some(&cell.text), term.as_ref(), "{what}: {} at {first}", row.node);
@@ -195,7 +203,7 @@ fn after_a_split_the_rows_part_and_a_lagging_node_stays_in_the_old_cluster() {
     );
     let scene = still(&world, &view((1280.0, 620.0)));
     assert_eq!(scene.hulls().map(|hull| hull.cluster.0).collect::<Vec<_>>(), [2, 3, 1]);
-    let bands = bands(&scene);
+    let bands: Vec<&Band> = bands(&scene).into_iter().rev().collect();
     assert_eq!(
         bands.iter().map(|band| (band.cluster.0, band.ends_epoch)).collect::<Vec<_>>(),
         [(1, true), (2, false), (3, false)]
