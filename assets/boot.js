@@ -56,7 +56,7 @@ const start = async (compiled, ready) => {
   // The program calls this for the files of a class. A browser shows what was dropped only during the event.
   globalThis.recraftHandIns = async ({ dataTransfer, target }) => {
     const things = dataTransfer ? [...dataTransfer.items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile()) : [...target.files];
-    return (await import(address("./hand-ins.js"))).unpack(things.filter(Boolean), address);
+    return (await import(address("./hand-ins.js"))).unpack(things.filter(Boolean), address, !dataTransfer && "table" in target.dataset);
   };
   await program.default({ module_or_path: module });
   // The program creates the page in the next task. Then it can receive messages.

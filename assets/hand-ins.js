@@ -36,16 +36,17 @@ const filesOf = async (thing, place) => {
  * What is in these files and folders, in a code that only the program reads.
  * @param {(File | FileSystemEntry)[]} things
  * @param {(file: string) => string} address
+ * @param {boolean} areTables whether the files are class lists
  * @returns {Promise<Uint8Array>}
  */
-export const unpack = async (things, address) => {
+export const unpack = async (things, address, areTables) => {
   // The name of one folder for everything says nothing. The names of several can say who the students are.
   const isAll = things.length === 1 && "isDirectory" in things[0] && things[0].isDirectory;
   const files = (await Promise.all(things.sort(byName).map((thing) => filesOf(thing, isAll ? "" : pathOf(thing))))).flat();
   const module = await WebAssembly.compile(await (await fetch(address("./unpacker_bg.wasm"))).arrayBuffer());
   const script = URL.createObjectURL(new Blob([WORKER], { type: "text/javascript" }));
   const worker = new Worker(script);
-  const given = [globalThis.recraftWords.table, files.map(({ place }) => place), files.map(({ file }) => file)];
+  const given = [globalThis.recraftWords.table, files.map(({ place }) => place), files.map(({ file }) => file), areTables];
   try {
     return await new Promise((done, fail) => {
       worker.addEventListener("message", ({ data }) => (typeof data === "string" ? fail(new Error(data)) : done(data)));

@@ -45,6 +45,7 @@ use crate::features::space_time::Canvas;
 use crate::features::stage::{Change, Stage};
 use crate::features::start_logs::StartLogs;
 use crate::features::tasks::hand_in::HandIn;
+use crate::features::teachers::Teachers;
 use crate::features::timeline::Scrubbing;
 use crate::features::tour::Tour;
 use crate::msg::{Dialog, Msg, SharingMsg, StageMsg, Tab};
@@ -75,6 +76,7 @@ pub struct App {
     editor: Editor,
     hand_in: HandIn,
     marks: Marks,
+    teachers: Teachers,
     explorer: Explorer,
     rules: RuleBook,
     comparison: Comparison,
@@ -222,6 +224,7 @@ impl App {
             Msg::Editor(msg) => self.editor.update(msg, page),
             Msg::HandIn(msg) => self.hand_in.update(msg, page),
             Msg::Marks(msg) => self.marks.update(msg, page, &self.lessons),
+            Msg::Teachers(msg) => self.teachers.update(msg, page, &self.lessons),
             Msg::Lessons(msg) => self.lessons.update(msg, page, self.hand_in.works()),
             Msg::Log(msg) => self.reader.update(msg, page, &self.stage),
             Msg::Present(presenting) => self.present(presenting),

@@ -15,7 +15,7 @@ use crate::work::Sent;
 pub use crate::activity::StartAt;
 pub use features::{
     ComparisonMsg, DiagramMsg, EditorMsg, ExplorerMsg, HandInMsg, LessonsMsg, Linked, LogMsg, MarksMsg,
-    RulesMsg, SharingMsg, Sheet, StageMsg, StartLogsMsg, TourMsg, Waits,
+    RulesMsg, SharingMsg, Sheet, StageMsg, StartLogsMsg, TeachersMsg, TourMsg, Waits,
 };
 pub use places::{Dialog, Tab};
 
@@ -67,6 +67,7 @@ pub enum Msg {
     Lessons(LessonsMsg),
     Log(LogMsg),
     Marks(MarksMsg),
+    Teachers(TeachersMsg),
     Tour(TourMsg),
     /// Open or close the legend.
     Legend,

@@ -14,6 +14,7 @@ use crate::features::sharing::qr::whole_screen;
 use crate::features::sharing::view::share;
 use crate::features::sharing::worksheet::worksheet;
 use crate::features::tasks::hand_in::hand_in;
+use crate::features::teachers::view::teachers;
 use crate::msg::Dialog;
 use crate::ui::dialog::dialog;
 use crate::ui::element::component;
@@ -47,6 +48,7 @@ impl App {
             Dialog::Course => course(&self.lessons, on),
             Dialog::HandIn => hand_in(&self.hand_in, on),
             Dialog::Marks => marks(&self.marks, on),
+            Dialog::Teachers => teachers(&self.teachers, &self.lessons, on),
             Dialog::Share => share(&self.sharing.form, on),
             Dialog::Code => whole_screen(&self.sharing.form, &self.page),
             Dialog::Worksheet => worksheet(&self.sharing.form, &self.page),

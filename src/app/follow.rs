@@ -83,7 +83,14 @@ impl App {
             Some(Dialog::Share | Dialog::Code | Dialog::Worksheet) => self.sharing.begin(&mut self.page),
             Some(Dialog::Course | Dialog::Search) => self.lessons.fetch(&self.page),
             Some(Dialog::HandIn) => self.hand_in.open(&self.page, self.lessons.practice.work()),
-            Some(Dialog::Marks) => self.marks.mark(&self.page, &self.lessons),
+            Some(Dialog::Marks) => {
+                self.lessons.fetch(&self.page);
+                self.marks.open(&self.page, &self.lessons);
+            }
+            Some(Dialog::Teachers) => {
+                self.lessons.fetch(&self.page);
+                self.teachers.open(&self.page);
+            }
             Some(Dialog::Writing) => {
                 self.lessons.fetch(&self.page);
                 self.editor.open(&self.page);

@@ -45,6 +45,7 @@ pub fn menu(
             "",
             Msg::OpenScenario(introductions::SPLIT.into()),
         ),
+        ("menu-teachers", Icon::Pen, t!("For teachers…"), "", open(Dialog::Teachers)),
         ("menu-tour", Icon::Forward, t!("Take the tour"), "", Msg::Tour(TourMsg::Start)),
         ("menu-help", Icon::Help, t!("Help and shortcuts"), "?", open(Dialog::Help)),
     ];

@@ -56,6 +56,11 @@ impl App {
         let is_of_run = |dialog| matches!(dialog, Dialog::Share | Dialog::Code | Dialog::Worksheet);
         let dialogs = DIALOGS.into_iter().filter(|&dialog| !is_of_run(dialog) || self.page.log().is_none());
         entries.extend(dialogs.map(|dialog| named(dialog.title(), t!("Page"), Msg::Open(Some(dialog)))));
+        entries.push(Entry {
+            about: t!("Links for students, a quiz, the student number, an exam to print, grades and marks")
+                .into(),
+            ..named(Dialog::Teachers.title(), t!("Page"), Msg::Open(Some(Dialog::Teachers)))
+        });
         entries.extend(self.page.activities.runs().map(|kept| Entry {
             title: kept.run.title().into(),
             about: about(kept),

@@ -72,6 +72,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         editor: Default::default(),
         hand_in: HandIn::stored(start.asks),
         marks: Default::default(),
+        teachers: Default::default(),
         explorer: Default::default(),
         rules: RuleBook::stored(),
         comparison: Default::default(),

@@ -1,4 +1,4 @@
-//! A second, small program that looks into zips, documents and mails. It has large libraries that only teachers need, so
+//! A second, small program that looks into zips, documents, workbooks and mails. It has large libraries that only teachers need, so
 //! `assets/hand-ins.js` loads it on request. It runs in a worker, because only a worker can wait for a part of a file.
 
 use std::io::{self, BufReader, Read, Seek, SeekFrom};
@@ -15,9 +15,10 @@ const CHUNK_BYTES: usize = 64 * 1024;
 
 fn main() {}
 
-/// Returns the pieces of these files, in the code in which the page and its workers talk. `words` is the table of texts.
+/// Returns the pieces of these files, in the code in which the page and its workers talk. `words` is the table of texts. With
+/// `are_tables`, the files are class lists.
 #[wasm_bindgen]
-pub fn unpack(words: String, places: Vec<String>, files: Vec<JsValue>) -> Vec<u8> {
+pub fn unpack(words: String, places: Vec<String>, files: Vec<JsValue>, are_tables: bool) -> Vec<u8> {
     // The page has already loaded the same table.
     let _ = recraft_words::load(words);
     let mut pieces: Vec<Piece> = Vec::new();
@@ -26,8 +27,8 @@ pub fn unpack(words: String, places: Vec<String>, files: Vec<JsValue>) -> Vec<u8
     let mut unpacker = Unpacker::new(&mut keep, || false);
     for (place, file) in places.into_iter().zip(files) {
         let file = file.dyn_into().map_err(|_| io::ErrorKind::NotFound.into());
-        unpacker
-            .add_file(&place, file.map(|blob| BufReader::with_capacity(CHUNK_BYTES, File { blob, at: 0 })));
+        let file = file.map(|blob| BufReader::with_capacity(CHUNK_BYTES, File { blob, at: 0 }));
+        if are_tables { unpacker.add_table(&place, file) } else { unpacker.add_file(&place, file) }
     }
     recraft_sim::code::write(&pieces)
 }

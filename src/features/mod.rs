@@ -32,6 +32,7 @@ pub mod space_time;
 pub mod stage;
 pub mod start_logs;
 pub mod tasks;
+pub mod teachers;
 pub mod timeline;
 pub mod tour;
 

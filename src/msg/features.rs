@@ -138,12 +138,40 @@ pub enum MarksMsg {
     Unpacked(Result<Vec<recraft_worker::Piece>, String>),
     /// What is in the file of the class list.
     Class(Result<Vec<recraft_worker::Piece>, String>),
+    /// What is in the files of the teacher's own tasks and lessons.
+    Own(Result<Vec<recraft_worker::Piece>, String>),
+    /// The task, lesson or quiz at this place counts, or no longer counts.
+    Count(usize),
+    /// The teacher decides an unclear case, or takes this decision back.
+    Choose {
+        case: usize,
+        choice: u32,
+    },
+    /// The column of the class list that gets the points.
+    Column(String),
     /// What a solved task and a right answer are worth.
     Points(u32),
     /// The worker has finished.
     Marked(Box<Sent>),
     Stop,
     Save(Sheet),
+}
+
+#[derive(Clone, Debug)]
+pub enum TeachersMsg {
+    /// What the students get: the value of an option in the list.
+    Work(String),
+    /// What a hand-in asks for: `number`, `mail`, or nothing.
+    Ask(String),
+    Questions(u32),
+    Variants(u32),
+    /// The kind of question at this place is asked, or no longer asked.
+    Kind(usize),
+    /// The part after `#` of the link to the teacher's own text.
+    Packed(String),
+    MakeExam,
+    /// The worker has made the exam.
+    Made(Box<Sent>),
 }
 
 /// The forms in which marks are saved.

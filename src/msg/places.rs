@@ -97,6 +97,8 @@ pub enum Dialog {
     HandIn,
     /// The marks for what students have handed in.
     Marks,
+    /// Links for students, quizzes, exams and marks.
+    Teachers,
 }
 
 impl Dialog {
@@ -116,6 +118,7 @@ impl Dialog {
             Self::Writing => t!("Write a lesson"),
             Self::HandIn => t!("Hand in your work"),
             Self::Marks => t!("Mark hand-ins"),
+            Self::Teachers => t!("For teachers"),
         }
     }
 }

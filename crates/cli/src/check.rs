@@ -1,11 +1,11 @@
-//! `recraft check`: checks scenarios without running them. Only the solutions of tasks are played.
+//! `recraft check`: checks scenarios without running them. Only tasks are played: with their solutions, and without any action.
 
 use std::path::{Path, PathBuf};
 
 use clap::Args;
 use recraft_protocol::types::NodeId;
 use recraft_script::model::{Scenario, Who};
-use recraft_script::task::{Task, solve};
+use recraft_script::task::{Task, needs_no_action, solve};
 
 use crate::files::{complain, load, print};
 use crate::verdict::Verdict;
@@ -29,7 +29,7 @@ pub(crate) fn run(options: &Options) -> Verdict {
                     (scenario.steps.len(), if scenario.steps.len() == 1 { "step" } else { "steps" });
                 print(&format!("{}: {title}, {count} {steps}\n", path.display()));
             }
-            for warning in &scenario.warnings {
+            for warning in scenario.warnings.iter().chain(&needs_no_action(&scenario)) {
                 eprintln!("{}: line {}: warning: {}", path.display(), warning.line, warning.what);
             }
             if scenario.task.is_some() { check_task(path, &scenario, options.quiet) } else { Verdict::Held }

@@ -9,11 +9,14 @@ use std::time::Instant;
 use clap::Args;
 use recraft_marks::containers::{self, Unpacker};
 use recraft_marks::table::{self, Points};
-use recraft_marks::{Assignment, ClassList, Course, Finder, Host};
+use recraft_marks::{Assignment, Class, ClassList, Course, Finder, Host, tally};
 
 use crate::files::{Bad, load, print, read};
 use crate::verdict::Verdict;
 use crate::{interrupt, library};
+
+/// Where Gradescope puts the files of one student.
+const SUBMISSION: &str = "/autograder/submission";
 
 #[derive(Debug, Args)]
 #[command(after_help = "\
@@ -28,7 +31,7 @@ pub(crate) struct Options {
     /// The tasks, lessons and quizzes, then the files and folders with the hand-ins; - is the standard input
     #[arg(required = true, value_name = "TASK… HAND-INS")]
     paths: Vec<PathBuf>,
-    /// The students of the class: a table from a learning platform or a spreadsheet, saved as CSV
+    /// The students of the class: a table from a learning platform or a spreadsheet, as CSV or as a workbook
     #[arg(long, value_name = "FILE.csv")]
     class: Option<PathBuf>,
     /// Write the class list with the points, to import it into Moodle or Canvas
@@ -43,9 +46,15 @@ pub(crate) struct Options {
     /// The same table for Excel in countries with a decimal comma
     #[arg(long, conflicts_with = "json")]
     excel: bool,
-    /// Write JSON for autograders such as Gradescope: one object for one student, or a list
+    /// Write JSON: one object for one student, or a list
     #[arg(long)]
     json: bool,
+    /// Write JSON for the submission of one student: always one object, as Gradescope needs it
+    #[arg(long, conflicts_with_all = ["csv", "excel", "gradebook"])]
+    gradescope: bool,
+    /// Write for each question how many students chose which answer
+    #[arg(long, conflicts_with_all = ["csv", "excel", "gradebook", "json", "gradescope"])]
+    answers: bool,
     /// The points for a solved task
     #[arg(long, value_name = "N", default_value = "1")]
     task_points: u32,
@@ -71,17 +80,33 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         stops: interrupt::asked,
         tells: tell,
     };
-    let marks = recraft_marks::grade(&course, finder.finish(), class.as_ref(), host);
+    let marks = recraft_marks::grade(
+        &course,
+        finder.finish(),
+        class.as_ref().map(|list| Class { list, chosen: &[] }),
+        host,
+    );
     let points = Points { task: options.task_points, answer: options.answer_points };
-    print(&if options.json {
+    let is_submission = options.gradescope || (options.json && places == [Path::new(SUBMISSION)]);
+    let mut remarks: Vec<String> = class.iter().filter_map(ClassList::remark).collect();
+    print(&if is_submission {
+        recraft_marks::json_of_one(&course, &marks, points)
+    } else if options.answers {
+        tally::text(&course, &marks)
+    } else if options.json {
         recraft_marks::json(&course, &marks, points)
     } else if options.csv || options.excel {
         table::csv(&course, &marks, points, if options.excel { ';' } else { ',' })
     } else if let Some(class) = class.as_ref().filter(|_| options.gradebook) {
-        table::gradebook(&course, &marks, class, options.column.as_deref(), points)
+        let gradebook = recraft_marks::gradebook(&course, &marks, class, options.column.as_deref(), points);
+        remarks.push(gradebook.remark);
+        gradebook.text
     } else {
         table::text(&course, &marks)
     });
+    remarks.extend(marks.warning());
+    remarks.extend(marks.unclear.iter().map(|case| format!("  {}", case.what)));
+    remarks.iter().for_each(|remark| eprintln!("{remark}"));
     eprintln!("{} ({:.1} s)", marks.summary(&course), began.elapsed().as_secs_f64());
     Ok(if interrupt::asked() { Verdict::Interrupted } else { Verdict::Held })
 }
@@ -96,7 +121,8 @@ fn tell(done: usize, all: usize) {
 
 fn class_list(path: &Path) -> Result<ClassList, String> {
     let bytes = read(path, containers::BYTES_MAX).map_err(|error| format!("{}: {error}", path.display()))?;
-    ClassList::read(&bytes).map_err(|why| format!("{}: {why}", path.display()))
+    let class = containers::table_of(&bytes).and_then(|text| ClassList::read(text.as_bytes()));
+    class.map_err(|why| format!("{}: {why}", path.display()))
 }
 
 /// Separates the tasks and lessons from the places of the hand-ins. A scenario without a task and without questions can

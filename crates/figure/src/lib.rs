@@ -65,19 +65,6 @@ impl Style {
     }
 }
 
-/// A picture for a question about this moment. It does not show what follows from the state of the nodes.
-#[must_use]
-pub fn question(report: &Report, at: Moment, title: &str, style: Style) -> String {
-    Animation::still(&asked(report, at, style)).svg(1, title, style.theme)
-}
-
-/// The marks of the picture for a [`question`].
-#[must_use]
-pub fn asked(report: &Report, at: Moment, style: Style) -> Scene {
-    let world = report.run.world_at(at);
-    still(&world, &View { captions: false, asks: true, ..style.view_in(report.layout_at(at), &world, &[]) })
-}
-
 /// A picture of one moment of a run. Screen readers read its title.
 #[must_use]
 pub fn picture(report: &Report, at: Moment, title: &str, style: Style) -> String {

@@ -1,158 +1,300 @@
-//! The students of a class, from a table in any of its usual forms, and the same table with their points.
+//! The students of a class, from a table in any of its usual forms.
 
 use csv_core::{ReadFieldResult, ReaderBuilder};
-use recraft_words::t;
+use recraft_words::{t, tn};
 
 use crate::containers::text_of;
+use crate::names::{likeness, words};
 use crate::table::clean;
 
-/// What the head of a column can contain, in several languages.
-const HEADS: [&str; 14] = [
-    "name",
+/// The head is among so many lines at the beginning.
+const HEAD_WITHIN: usize = 30;
+/// The words in the head of a column, in several languages. `*` stands for more letters.
+const NAME_HEADS: [&str; 11] = [
+    "*name",
+    "names",
     "nom",
-    "student",
-    "mail",
-    "id",
-    "number",
-    "nummer",
-    "matr",
-    "login",
-    "user",
-    "section",
-    "apellido",
+    "nome",
+    "nombre*",
+    "prenom",
+    "*naam",
+    "apellido*",
     "cognome",
-    "identifier",
+    "student*",
+    "alumn*",
+];
+const ID_HEADS: [&str; 16] = [
+    "id", "nr", "no", "uid", "dni", "mail", "email", "correo", "*number", "*nummer", "numero", "matr*",
+    "login", "user*", "usuario", "identif*",
+];
+/// Such a column has the name of something else.
+const OTHER_HEADS: [&str; 5] = ["section", "group*", "course*", "team*", "grupo"];
+/// The first word of a line with sums.
+const TOTALS: [&str; 12] = [
+    "*total",
+    "totals",
+    "sum",
+    "summe",
+    "suma",
+    "gesamt*",
+    "average",
+    "mean",
+    "count",
+    "anzahl",
+    "promedio",
+    "durchschnitt",
 ];
 
 /// A class list: the export of a learning platform, or any table with a line for each student.
 #[derive(Clone, Debug)]
 pub struct ClassList {
-    head: Vec<String>,
+    pub(crate) head: Vec<String>,
     /// The lines of the students.
     pub(crate) rows: Vec<Vec<String>>,
     /// Canvas adds a line with the points that are possible.
-    possible: Option<Vec<String>>,
+    pub(crate) possible: Option<Vec<String>>,
+    /// The columns with the names of the students.
+    pub(crate) names: Vec<usize>,
+    /// The words in the name of each student.
+    words: Vec<Vec<String>>,
+    /// The first cell of each line that is neither the head nor a student.
+    left_out: Vec<String>,
+}
+
+/// Whether a cell has one of these words.
+fn has_word(cell: &str, known: &[&str]) -> bool {
+    let fits = |word: &String, known: &str| match (known.strip_prefix('*'), known.strip_suffix('*')) {
+        (Some(end), _) => word.ends_with(end),
+        (_, Some(begin)) => word.starts_with(begin),
+        _ => word == known,
+    };
+    words(cell).iter().any(|word| known.iter().any(|known| fits(word, known)))
+}
+
+fn is_id(cell: &str) -> bool {
+    cell.contains(|c: char| c == '@' || c.is_ascii_digit())
+}
+
+/// How many cells of a line look like the head of a column about students.
+fn heads(row: &[String]) -> usize {
+    let is_head = |cell: &&String| !is_id(cell) && (has_word(cell, &NAME_HEADS) || has_word(cell, &ID_HEADS));
+    let count = row.iter().filter(is_head).count();
+    let is_number = |cell: &String| cell.len() >= 3 && cell.bytes().all(|byte| byte.is_ascii_digit());
+    let is_student = row.iter().any(|cell| cell.contains('@') || (count < 2 && is_number(cell)));
+    if is_student { 0 } else { count }
+}
+
+fn filled(row: &[String]) -> impl Iterator<Item = &String> {
+    row.iter().filter(|cell| !cell.is_empty())
+}
+
+/// The place of the head. Titles can stand above it.
+fn head_of(rows: &[Vec<String>]) -> Option<usize> {
+    let first = rows.iter().take(HEAD_WITHIN).enumerate().rev();
+    let (place, row) = first.max_by_key(|(_, row)| (heads(row), filled(row).count()))?;
+    let fullest = |rows: &[Vec<String>]| rows.iter().map(|row| filled(row).count()).max().unwrap_or(0);
+    // In a table without a head, a title or a student can have such a word.
+    let is_head = heads(row) > 1
+        || (heads(row) == 1 && fullest(rows) <= 2 * filled(row).count() && fullest(&rows[..place]) < 2);
+    is_head.then_some(place)
 }
 
 impl ClassList {
-    /// Reads a table whose cells are separated by commas, semicolons or tabs.
+    /// Reads a table whose cells are separated by commas, semicolons or tabs. For a workbook, see
+    /// [`table_of`](crate::containers::table_of).
     ///
     /// # Errors
     /// Says what is wrong with it.
     pub fn read(bytes: &[u8]) -> Result<Self, String> {
         let text = text_of(bytes);
+        // Old programs fill cells and end a file with control characters.
+        let text = text.replace(['\0', '\u{1a}'], "");
         let text = text.trim_start_matches('\u{feff}');
+        if text.contains(|c| c < '\t')
+            || text.trim_start().starts_with(['<', '{'])
+            || text.starts_with("%PDF")
+        {
+            return Err(t!("this is not a table. Save the list as CSV, or as a workbook").into());
+        }
         let text =
             text.strip_prefix("sep=").and_then(|rest| rest.split_once('\n')).map_or(text, |(_, rest)| rest);
-        let first = text.lines().next().unwrap_or_default();
-        let separator = [b',', b';', b'\t'];
-        let separator =
-            separator.into_iter().max_by_key(|&one| first.bytes().filter(|&byte| byte == one).count());
-        let mut rows = rows(text, separator.unwrap_or(b','));
-        let is_head = |row: &Vec<String>| {
-            let is_of_head = |cell: &String| HEADS.iter().any(|head| cell.to_lowercase().contains(head));
-            !row.iter().any(|cell| cell.contains('@')) && row.iter().any(is_of_head)
+        let fit = |rows: &Vec<Vec<String>>| {
+            let head = head_of(rows).map(|place| &rows[place]);
+            let width = |row: &Vec<String>| row.len().min(head.map_or(usize::MAX, Vec::len));
+            (head.map(|head| heads(head)), rows.iter().map(width).sum::<usize>())
         };
-        let head = if rows.first().is_some_and(is_head) { rows.remove(0) } else { Vec::new() };
-        let possible = rows.iter().position(|row| row[0].contains("Points Possible"));
+        let mut rows =
+            [b',', b';', b'\t'].map(|one| rows(text, one)).into_iter().max_by_key(fit).unwrap_or_default();
+        let mut above: Vec<_> = rows.drain(..head_of(&rows).map_or(0, |place| place + 1)).collect();
+        let head = above.pop().unwrap_or_default();
+        let possible = rows.iter().position(|row| row.iter().any(|cell| cell == "Points Possible"));
         let possible = possible.map(|place| rows.remove(place));
+        let is_name = |head: &String| {
+            has_word(head, &NAME_HEADS)
+                && !is_id(head)
+                && !has_word(head, &ID_HEADS)
+                && !has_word(head, &OTHER_HEADS)
+        };
+        let mut names: Vec<usize> = (0..head.len()).filter(|&column| is_name(&head[column])).collect();
+        let is_mostly = |column: usize, is: fn(&str) -> bool| {
+            2 * rows.iter().filter(|row| row.get(column).is_some_and(|cell| is(cell))).count() > rows.len()
+        };
+        let columns = 0..rows.iter().map(Vec::len).max().unwrap_or(0);
+        if head.is_empty() {
+            names.extend(
+                columns
+                    .clone()
+                    .filter(|&column| is_mostly(column, |cell| !cell.is_empty() && !is_id(cell)))
+                    .take(2),
+            );
+        }
+        let ids: Vec<usize> = columns.filter(|&column| is_mostly(column, is_id)).collect();
+        above.extend(rows.extract_if(.., |row| *row == head || !is_student(row, &names, &ids)));
         if rows.is_empty() {
             return Err(t!("there is no student in this table").into());
         }
-        Ok(Self { head, rows, possible })
+        let left_out = above.iter().filter_map(|row| filled(row).next().cloned()).collect();
+        let mut class = Self { head, rows, possible, names, words: Vec::new(), left_out };
+        class.words = (0..class.rows.len()).map(|row| words(&class.name(row))).collect();
+        Ok(class)
+    }
+
+    /// How the table was read, if it has more than a head and students.
+    #[must_use]
+    pub fn remark(&self) -> Option<String> {
+        let shown = |cell: &String| t!("“{line}”", line = clean(cell, 30));
+        let lines = self.left_out.iter().take(5).map(shown).collect::<Vec<_>>().join(", ");
+        (!lines.is_empty()).then(|| {
+            tn!(
+                self.left_out.len(),
+                "{count} line of the class list is not a student: {lines}.",
+                "{count} lines of the class list are not students: {lines}.",
+                lines
+            )
+        })
     }
 
     /// The name of a student for readers.
     pub(crate) fn name(&self, row: usize) -> String {
-        let is_name = |head: &String| {
-            let head = head.to_lowercase();
-            (head.contains("nam") || head.contains("nom") || head.contains("student"))
-                && !["user", "id", "number"].iter().any(|other| head.contains(other))
-        };
-        let cells = self.rows[row].iter();
-        let named = cells.clone().enumerate().filter(|(place, _)| self.head.get(*place).is_some_and(is_name));
-        let named: Vec<&str> = named.map(|(_, cell)| cell.as_str()).filter(|cell| !cell.is_empty()).collect();
-        if named.is_empty() { cells.take(1).cloned().collect() } else { named.join(" ") }
+        let cells = &self.rows[row];
+        let named = self.names.iter().filter_map(|&column| cells.get(column)).filter(|cell| !cell.is_empty());
+        let name = named.map(String::as_str).collect::<Vec<_>>().join(" ");
+        if name.is_empty() { filled(cells).take(1).cloned().collect() } else { name }
+    }
+
+    /// The same, with a number or a mail address if another student has this name, too.
+    pub(crate) fn full_name(&self, row: usize) -> String {
+        let is_own = |cell: &&String| is_id(cell) && self.with_id(cell) == [row];
+        match self.rows[row].iter().find(is_own) {
+            Some(id) if self.with_name(&self.name(row)).len() > 1 => format!("{} ({id})", self.name(row)),
+            _ => self.name(row),
+        }
+    }
+
+    /// Canvas begins with `Student` and `ID`. Its last column about students is `Section`, and each later one is an assignment.
+    pub(crate) fn canvas_width(&self) -> Option<usize> {
+        let is_canvas = self.head.first().is_some_and(|head| head == "Student" || head == "LastName");
+        self.head.iter().rposition(|head| head == "Section").filter(|_| is_canvas).map(|last| last + 1)
+    }
+
+    /// Whether it is the grading worksheet of a Moodle assignment. Its lines begin like `Participant 4711`.
+    pub(crate) fn is_worksheet(&self) -> bool {
+        self.head.first().is_some_and(|head| head == "Identifier") || self.participant(0).is_some()
+    }
+
+    /// The number that Moodle gives to a student in one assignment.
+    fn participant(&self, row: usize) -> Option<&str> {
+        let first = &self.rows[row][0];
+        let (word, number) = first.split_at(first.find(|c: char| c.is_ascii_digit())?);
+        has_word(word, &["particip*", "partecip*", "teilnehm*", "deelnem*"]).then_some(number)
+    }
+
+    pub(crate) fn with_participant(&self, number: &str) -> Vec<usize> {
+        self.places(|row| self.participant(row) == Some(number))
+    }
+
+    /// The cells that can say who a student is. Points cannot.
+    fn cells(&self, row: usize) -> impl Iterator<Item = &String> {
+        self.rows[row].iter().take(self.canvas_width().unwrap_or(usize::MAX))
     }
 
     /// The students with this number or mail address.
     pub(crate) fn with_id(&self, id: &str) -> Vec<usize> {
         let id = plain_id(id);
-        let is_it = |row: &&Vec<String>| !id.is_empty() && row.iter().any(|cell| plain_id(cell) == id);
-        self.places(|row| is_it(&row))
+        self.places(|row| !id.is_empty() && self.cells(row).any(|cell| plain_id(cell) == id))
     }
 
-    /// The students with this name. Its parts can have another order, and stand in two columns.
+    /// The students with this name. Its parts can have another order.
     pub(crate) fn with_name(&self, name: &str) -> Vec<usize> {
         let name = words(name);
+        let named = self.places(|row| !name.is_empty() && self.words[row] == name);
+        if !named.is_empty() || name.is_empty() {
+            return named;
+        }
+        // It can stand in a column that is not known as one with names, or in two.
         self.places(|row| {
-            let pairs = row.windows(2).map(|pair| pair.join(" "));
-            !name.is_empty() && row.iter().cloned().chain(pairs).any(|cell| words(&cell) == name)
+            let pairs = self.rows[row].windows(2).map(|pair| pair.join(" "));
+            self.cells(row).cloned().chain(pairs).any(|cell| words(&cell) == name)
         })
     }
 
-    /// The students whose number, mail address or name is a part of this path.
-    pub(crate) fn in_path(&self, path: &str) -> Vec<usize> {
-        let path = path.to_lowercase();
-        let parts: Vec<&str> = path.split(|c: char| !c.is_alphanumeric()).collect();
-        let by_id = self.places(|row| {
-            let is_id = |cell: &&String| cell.len() >= 3 && cell.chars().any(|c| c.is_ascii_digit());
-            row.iter().filter(is_id).any(|cell| {
+    /// The students whose names are most like this one: `Ben` for `Benny`.
+    pub(crate) fn like_name(&self, name: &str) -> Vec<usize> {
+        let name = words(name);
+        let most = self.words.iter().map(|own| likeness(own, &name)).max().filter(|most| *most > 0);
+        self.places(|row| Some(likeness(&self.words[row], &name)) == most)
+    }
+
+    /// The students whose number, mail address or name is in this name of a file or a folder.
+    pub(crate) fn in_file_name(&self, name: &str) -> Vec<usize> {
+        let (lower, parts) = (name.to_lowercase(), words(name));
+        let is_in = |cell: &String| {
+            cell.len() >= 3 && is_id(cell) && {
                 let cell = cell.to_lowercase();
-                parts.contains(&cell.as_str()) || (cell.contains('@') && path.contains(&cell))
-            })
-        });
+                parts.contains(&cell) || (cell.contains('@') && lower.contains(&cell))
+            }
+        };
+        let by_id = self.places(|row| self.cells(row).any(is_in));
         if !by_id.is_empty() {
             return by_id;
         }
-        self.places(|row| row.iter().any(|cell| cell.contains(' ') && path.contains(&cell.to_lowercase())))
+        let stem = words(name.rsplit_once('.').map_or(name, |(stem, _)| stem));
+        self.places(|row| match &self.words[row][..] {
+            own @ [_, _, ..] => own.iter().all(|word| parts.contains(word)),
+            own => !own.is_empty() && own == stem,
+        })
     }
 
-    fn places(&self, is_it: impl Fn(&Vec<String>) -> bool) -> Vec<usize> {
-        self.rows.iter().enumerate().filter(|(_, row)| is_it(row)).map(|(place, _)| place).collect()
+    fn places(&self, is_it: impl Fn(usize) -> bool) -> Vec<usize> {
+        (0..self.rows.len()).filter(|&row| is_it(row)).collect()
     }
+}
 
-    /// The table with the points of each student, which Moodle and Canvas import. `None` leaves a cell as it is.
-    ///
-    /// - The grading worksheet of a Moodle assignment has the columns `Identifier` and `Grade`. All its columns stay.
-    /// - The export of a Canvas gradebook begins with `Student` and `ID`, and its last column about students is
-    ///   `Section`. Each later column is an assignment.
-    /// - Everywhere else, the points are a new column.
-    #[must_use]
-    pub fn filled(&self, title: &str, column: Option<&str>, out_of: u32, points: &[Option<u32>]) -> String {
-        let is_canvas = self.head.first().is_some_and(|head| head == "Student" || head == "LastName");
-        let section = self.head.iter().rposition(|head| head == "Section").filter(|_| is_canvas);
-        let width = section.map_or_else(
-            || self.head.len().max(self.rows.iter().map(Vec::len).max().unwrap_or(0)),
-            |last| last + 1,
-        );
-        let is_column = |head: &String| match column {
-            Some(column) => head.eq_ignore_ascii_case(column),
-            // Canvas writes the number of an assignment after its title.
-            None => head == title || head.starts_with(&format!("{title} (")),
-        };
-        let known = self.head.iter().position(is_column);
-        let is_worksheet = column.is_none() && self.head.iter().any(|head| head == "Identifier");
-        let known = known.or_else(|| self.head.iter().position(|head| is_worksheet && head == "Grade"));
-        let name = known.map_or_else(|| column.unwrap_or(title).to_owned(), |place| self.head[place].clone());
-        let place = known.filter(|place| *place < width).unwrap_or(width);
-        let line = |row: &[String], value: Option<String>| {
-            let mut cells: Vec<String> =
-                (0..width.max(place + 1)).map(|place| row.get(place).cloned().unwrap_or_default()).collect();
-            let before = known.and_then(|known| row.get(known)).cloned();
-            cells[place] = value.or(before).unwrap_or_default();
-            cells
-        };
-        let mut lines = vec![line(&self.head, Some(name))];
-        lines.extend(self.possible.iter().map(|row| line(row, Some(out_of.to_string()))));
-        let rows = self.rows.iter().zip(points);
-        lines.extend(rows.map(|(row, points)| line(row, points.map(|points| points.to_string()))));
-        // Without a byte order mark: Canvas would take it for a part of the first head.
-        lines
-            .iter()
-            .map(|cells| cells.iter().map(|cell| quoted(cell)).collect::<Vec<_>>().join(",") + "\r\n")
-            .collect()
+/// Whether a line below the head is a student, and not a second head, a sum or a note. Most students have a number or a mail
+/// address in the columns `ids`.
+fn is_student(row: &[String], names: &[usize], ids: &[usize]) -> bool {
+    let cells = |columns: &[usize]| -> Vec<&String> {
+        columns.iter().filter_map(|&column| row.get(column)).filter(|cell| !cell.is_empty()).collect()
+    };
+    let (name, count) = (cells(names), filled(row).count());
+    let texts: Vec<&String> =
+        filled(row).filter(|cell| cell.contains(char::is_alphabetic) && !cell.starts_with('=')).collect();
+    if matches!(texts[..], [only] if has_word(only, &TOTALS) && (words(only).len() == 1 || has_word(only, &["total"])))
+    {
+        return false;
     }
+    if cells(ids).iter().any(|cell| is_id(cell)) && (count > 1 || names.is_empty()) {
+        return true;
+    }
+    let is_plain = |cell: &&String| {
+        cell.contains(char::is_alphanumeric)
+            && !is_id(cell)
+            && !cell.contains([':', '#', '*', '`'])
+            && words(cell).len() <= 6
+    };
+    let is_whole = name.len() >= names.len().min(2) && name.iter().all(is_plain);
+    // A student can lack a number, but then has nothing else in its place.
+    2 * heads(row) < count && is_whole && cells(ids).is_empty() && (!names.is_empty() || ids.is_empty())
 }
 
 /// The rows of a table that are not empty.
@@ -170,32 +312,76 @@ fn rows(text: &str, separator: u8) -> Vec<Vec<String>> {
             ReadFieldResult::Field { record_end } => {
                 row.push(String::from_utf8_lossy(&cell[..std::mem::take(&mut length)]).trim().to_owned());
                 if record_end {
-                    rows.extend(
-                        Some(std::mem::take(&mut row)).filter(|row| row.iter().any(|cell| !cell.is_empty())),
-                    );
+                    rows.extend(Some(std::mem::take(&mut row)).filter(|row| filled(row).next().is_some()));
                 }
             }
         }
     }
 }
 
-/// A cell of CSV, with quotation marks only where they are needed.
-fn quoted(cell: &str) -> String {
-    let cell = clean(cell, usize::MAX);
-    if cell.contains([',', '"']) { format!("\"{}\"", cell.replace('"', "\"\"")) } else { cell }
-}
-
-/// A number or a mail address without what spreadsheets and people change: capitals, spaces, and zeros at the beginning.
+/// A number or a mail address without what spreadsheets and people change: capitals, spaces, zeros at the beginning, signs
+/// around a number and between its thousands, and `.0` after it.
 fn plain_id(id: &str) -> String {
-    let id: String = id.to_lowercase().chars().filter(|c| !c.is_whitespace() && *c != '#').collect();
-    if id.bytes().all(|byte| byte.is_ascii_digit()) { id.trim_start_matches('0').to_owned() } else { id }
+    let id: String =
+        id.to_lowercase().chars().filter(|c| !c.is_whitespace() && !"#'=\"".contains(*c)).collect();
+    let whole = [".0", ".00", ",0", ",00"].iter().find_map(|end| id.strip_suffix(end)).unwrap_or(&id);
+    let mut groups = whole.split(['.', ',']);
+    let is_digits = |group: &str| group.bytes().all(|byte| byte.is_ascii_digit());
+    let is_number =
+        groups.next().is_some_and(is_digits) && groups.all(|group| group.len() == 3 && is_digits(group));
+    if is_number { whole.replace(['.', ','], "").trim_start_matches('0').to_owned() } else { id }
 }
 
-/// The words of a name in the order of the alphabet.
-fn words(name: &str) -> Vec<String> {
-    let is_between = |c: char| c.is_whitespace() || c == ',' || c == '.';
-    let mut words: Vec<_> =
-        name.to_lowercase().split(is_between).filter(|word| !word.is_empty()).map(str::to_owned).collect();
-    words.sort_unstable();
-    words
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn names(text: &str) -> Vec<String> {
+        let class = ClassList::read(text.as_bytes()).unwrap();
+        (0..class.rows.len()).map(|row| class.name(row)).collect()
+    }
+
+    #[test]
+    fn titles_second_heads_sums_and_notes_are_no_students() {
+        let head = "First name,Last name,ID number,Email address\n";
+        let (ida, sum) = ("Ida,Ismail,48001,ida@u.example\n", "Wing,Sum,48002,wing@u.example\n");
+        for text in [
+            format!("{head}{ida}{sum}"),
+            format!("{ida}{sum}"),
+            format!("Student list\n{ida}{sum}"),
+            format!("Student list, spring 2026\nExported: today\n,,,\n{head}{ida}{sum}"),
+            format!("Person,,Contact,\n{head}Vorname,Nachname,Nummer,Adresse\n{ida}{head}{sum}"),
+            format!(
+                "{head}(text),(text),(digits),(text)\n{ida}Group B\n{sum}Total,,96003,\nPrinted on 2 March\n"
+            ),
+        ] {
+            for separator in [",", ";", "\t"] {
+                assert_eq!(names(&text.replace(',', separator)), ["Ida Ismail", "Wing Sum"], "{text}");
+            }
+        }
+        assert_eq!(names(&format!("{head}{ida}{sum}Gus,Guest,,\n")).len(), 3);
+        assert_eq!(names("Name\nDavid Noma\nIda Yew\n"), ["David Noma", "Ida Yew"]);
+        assert_eq!(names("David Noma\nIda Yew\n"), ["David Noma", "Ida Yew"]);
+        let class = ClassList::read(format!("Class list\n{head}{ida}Total,,1,\n").as_bytes()).unwrap();
+        assert_eq!(
+            class.remark().unwrap(),
+            "2 lines of the class list are not students: “Class list”, “Total”."
+        );
+    }
+
+    #[test]
+    fn a_number_can_be_written_as_spreadsheets_do() {
+        for number in ["048001", "48001.0", "\"48,001\"", "48.001", "48 001", "'48001", "\"=\"\"48001\"\"\""]
+        {
+            let class = ClassList::read(format!("Name,Number\nAda,{number}\n").as_bytes()).unwrap();
+            assert_eq!(class.with_id("48001"), [0], "{number}");
+        }
+    }
+
+    #[test]
+    fn other_files_are_refused() {
+        for bytes in [&b"PK\x03\x04\x14\x00binary"[..], b"%PDF-1.7\n", b"<html><table>", b"Name,ID\n"] {
+            assert!(ClassList::read(bytes).is_err(), "{bytes:?}");
+        }
+    }
 }

@@ -4,12 +4,13 @@
 
 use std::io::{self, Cursor, Read, Seek};
 
+use calamine::Reader;
 use mail_parser::mailbox::mbox::{Message, MessageIterator};
 use mail_parser::{Address, MessageParser, PartType};
 use recraft_script::decode;
 use recraft_words::t;
 
-use crate::Piece;
+use crate::{ClassList, Piece};
 
 /// Larger files are not read. A file with all hand-ins of a class is far smaller.
 pub const BYTES_MAX: u64 = 32_000_000;
@@ -41,6 +42,20 @@ impl<'a> Unpacker<'a> {
     pub fn add_file(&mut self, place: &str, file: io::Result<impl Read + Seek>) {
         if let Err(error) = file.and_then(|file| self.read(place, file)) {
             self.fail(place, t!("This file cannot be read: {error}.", error = error.to_string()));
+        }
+    }
+
+    /// Reads a class list. Its only piece is its text, or the reason why it has none.
+    pub fn add_table(&mut self, place: &str, file: io::Result<impl Read>) {
+        let mut bytes = Vec::new();
+        let table = match file.and_then(|file| file.take(BYTES_MAX + 1).read_to_end(&mut bytes)) {
+            Ok(length) if length as u64 > BYTES_MAX => Err(too_large()),
+            Ok(_) => table_of(&bytes).map_err(|why| t!("The class list cannot be read: {why}.", why)),
+            Err(error) => Err(t!("This file cannot be read: {error}.", error = error.to_string())),
+        };
+        match table {
+            Ok(text) => self.add_text(place, "", text),
+            Err(why) => self.fail(place, why),
         }
     }
 
@@ -190,6 +205,34 @@ impl<'a> Unpacker<'a> {
             self.of_parts(place, sender, parts, depth);
         }
     }
+}
+
+/// A table as text for [`ClassList::read`]. Of a workbook, it is the sheet that looks most like a class list.
+///
+/// # Errors
+/// If it is a workbook that cannot be read.
+pub fn table_of(bytes: &[u8]) -> Result<String, String> {
+    // The second one is the beginning of a file of old versions of Excel.
+    if !is_zip(bytes) && !bytes.starts_with(b"\xd0\xcf\x11\xe0") {
+        return Ok(text_of(bytes));
+    }
+    let mut workbook = calamine::open_workbook_auto_from_rs(Cursor::new(bytes)).map_err(|_| {
+        t!("this is not a workbook, or it is damaged or has a password. Save the list as CSV")
+    })?;
+    let (mut best, mut best_fit) = (String::new(), None);
+    let sheets = workbook.sheets_metadata().to_vec();
+    for sheet in sheets.iter().filter(|sheet| sheet.visible == calamine::SheetVisible::Visible) {
+        let Ok(cells) = workbook.worksheet_range(&sheet.name) else { continue };
+        let quoted = |cell: &calamine::Data| format!("\"{}\"", cell.to_string().replace('"', "\"\""));
+        let text: String =
+            cells.rows().map(|row| row.iter().map(quoted).collect::<Vec<_>>().join(",") + "\n").collect();
+        let fit =
+            ClassList::read(text.as_bytes()).ok().map(|class| (!class.head.is_empty(), class.rows.len()));
+        if fit > best_fit {
+            (best, best_fit) = (text, fit);
+        }
+    }
+    Ok(best)
 }
 
 /// The text of a file: UTF-8, UTF-16, or the code of old versions of Excel.

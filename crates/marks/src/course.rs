@@ -18,8 +18,16 @@ pub struct Assignment {
     pub judge: Option<Judge>,
     /// For each question with choices: the number of the right choice, counted from 0. `None` for other questions.
     pub right: Vec<Option<u32>>,
+    pub(crate) asked: Vec<Asked>,
     /// For each question of a quiz: the name and the text of its template.
     pub templates: Vec<(String, String)>,
+}
+
+/// A question of a lesson.
+#[derive(Debug)]
+pub(crate) struct Asked {
+    pub(crate) text: String,
+    pub(crate) choices: Vec<String>,
 }
 
 impl Assignment {
@@ -34,19 +42,20 @@ impl Assignment {
         }
         let judge = scenario.task.is_some().then(|| Judge::new(scenario)).transpose()?;
         let title = scenario.title.clone().filter(|title| !title.trim().is_empty());
-        let right = if asks { right_choices(scenario) } else { Vec::new() };
+        let (asked, right) = if asks { questions(scenario) } else { Default::default() };
         Ok(Some(Self {
             title: title.unwrap_or_else(|| name.to_owned()),
             name: name.to_owned(),
             judge,
             right,
+            asked,
             templates: Vec::new(),
         }))
     }
 
     #[must_use]
     pub const fn quiz(name: String, title: String, templates: Vec<(String, String)>) -> Self {
-        Self { name, title, judge: None, right: Vec::new(), templates }
+        Self { name, title, judge: None, right: Vec::new(), asked: Vec::new(), templates }
     }
 
     /// The number of questions whose answers can be checked.
@@ -56,16 +65,18 @@ impl Assignment {
     }
 }
 
-fn right_choices(scenario: &Scenario) -> Vec<Option<u32>> {
-    let (mut right, mut asked) = (Vec::new(), Vec::new());
+/// The questions, and the right choice of each.
+fn questions(scenario: &Scenario) -> (Vec<Asked>, Vec<Option<u32>>) {
+    let (mut right, mut asked) = (Vec::new(), Vec::<Asked>::new());
     for beat in script(play_in_its_edition(scenario)).beats {
         match beat.says {
-            Says::Question { choices, .. } => {
+            Says::Question { text, choices, .. } => {
                 right.push(None);
-                asked = choices;
+                asked.push(Asked { text, choices });
             }
             Says::Answer { text, .. } => {
-                let choice = asked.iter().position(|choice| *choice == text);
+                let choice =
+                    asked.last().and_then(|asked| asked.choices.iter().position(|choice| *choice == text));
                 if let Some(last) = right.last_mut() {
                     *last = choice.and_then(|choice| u32::try_from(choice).ok());
                 }
@@ -73,7 +84,7 @@ fn right_choices(scenario: &Scenario) -> Vec<Option<u32>> {
             Says::Caption { .. } => {}
         }
     }
-    right
+    (asked, right)
 }
 
 /// The assignment that a work belongs to: by its name, or by the beginning of its run.

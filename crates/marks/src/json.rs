@@ -5,25 +5,41 @@ use serde_json::{Value, json};
 use crate::table::{self, Points, remarks};
 use crate::{Course, Marks, Student};
 
-/// What autograders such as Gradescope read from `results.json`. For several students, it is a list.
+/// One result for one student, and a list for several.
 #[must_use]
 pub fn json(course: &Course, marks: &Marks, points: Points) -> String {
-    // A submission is one student, also with files beside the code.
-    let with_work: Vec<&Student> = marks.students.iter().filter(|student| student.has_work()).collect();
-    let mut results: Vec<Value> = if let [only] = with_work[..] {
-        let mut only = only.clone();
-        let others = marks.students.iter().filter(|student| !student.has_work());
-        only.remarks.extend(
-            others.flat_map(|other| other.remarks.iter().map(|why| format!("{}: {why}", other.name))),
-        );
-        vec![result(course, &only, points)]
-    } else {
-        marks.students.iter().map(|student| result(course, student, points)).collect()
-    };
-    let value = match results.len() {
-        0 => json!({ "score": 0, "output": "There is no hand-in.", "tests": [] }),
-        1 => results.remove(0),
-        _ => Value::Array(results),
+    if marks.students.iter().filter(|student| student.has_work()).count() < 2 {
+        return json_of_one(course, marks, points);
+    }
+    let results = marks.students.iter().map(|student| result(course, student, points));
+    format!("{:#}\n", Value::Array(results.collect()))
+}
+
+/// What autograders such as Gradescope read from `results.json`: always one object. A submission is one student, also with
+/// files beside the code.
+#[must_use]
+pub fn json_of_one(course: &Course, marks: &Marks, points: Points) -> String {
+    let (with_work, others): (Vec<&Student>, Vec<&Student>) =
+        marks.students.iter().partition(|student| student.has_work());
+    let others =
+        others.iter().flat_map(|other| other.remarks.iter().map(|why| format!("{}: {why}", other.name)));
+    let nothing = |why: String| json!({ "score": 0, "output": why, "tests": [] });
+    let value = match (&with_work[..], &marks.students[..]) {
+        ([only], _) => {
+            let mut only = (*only).clone();
+            only.remarks.extend(others);
+            result(course, &only, points)
+        }
+        ([], [only]) => result(course, only, points),
+        ([], _) => nothing(
+            ["There is no hand-in.".to_owned()].into_iter().chain(others).collect::<Vec<_>>().join(" "),
+        ),
+        (several, _) => {
+            let names = several.iter().map(|student| &*student.name).collect::<Vec<_>>().join(", ");
+            nothing(format!(
+                "This submission has the codes of several students: {names}. Hand in only your own code."
+            ))
+        }
     };
     format!("{value:#}\n")
 }
@@ -48,6 +64,9 @@ fn result(course: &Course, student: &Student, points: Points) -> Value {
             test(format!("{}: questions", one.title), right * points.answer, all * points.answer, output);
         }
     }
-    let score = table::points(student, points);
+    if student.is_unclear {
+        tests.clear();
+    }
+    let score = if student.is_unclear { 0 } else { table::points(student, points) };
     json!({ "name": student.name, "score": score, "output": student.remarks.join(" "), "tests": tests })
 }

@@ -9,7 +9,7 @@ use recraft_share::hand_in::{Played, Practised};
 use recraft_sim::command::TimedCommand;
 use recraft_sim::run::Run;
 
-use crate::{Course, Host};
+use crate::{Course, Host, tally};
 
 /// Later parts of a run do not count: one hour of simulated time.
 const LASTS_US_MAX: u64 = 3_600_000_000;
@@ -45,6 +45,8 @@ pub(crate) enum Judged {
     Quiz {
         right: usize,
         foreign: usize,
+        /// See [`Mark::chosen`](crate::Mark::chosen).
+        chosen: Vec<Option<String>>,
     },
 }
 
@@ -78,16 +80,21 @@ pub(crate) fn judged(course: &Course, jobs: &[Job], host: Host) -> Vec<Judged> {
 
 /// Judges the answers to a quiz. An answer counts only for a question of the kind that the quiz has at this place, and only once.
 fn quiz(templates: &[(String, String)], answers: &[Practised]) -> Judged {
-    let (mut right, mut foreign) = (0, 0);
+    let (mut right, mut foreign, mut chosen) = (0, 0, vec![None; templates.len()]);
     for (place, ((name, template), own)) in templates.iter().zip(answers).enumerate() {
         let is_new = answers[..place].iter().all(|other| (&other.template, other.seed) != (name, own.seed));
         let question = (is_new && own.template == *name).then(|| with_seed(template, own.seed)).flatten();
         match question.filter(|question| question.fingerprint() == own.fingerprint) {
-            Some(question) => right += usize::from(own.answer == Some(question.right as u32)),
+            Some(question) => {
+                let is_right = own.answer == Some(question.right as u32);
+                right += usize::from(is_right);
+                let choice = own.answer.and_then(|answer| question.choices.get(answer as usize));
+                chosen[place] = choice.map(|choice| tally::of_quiz(choice, is_right));
+            }
             None => foreign += 1,
         }
     }
-    Judged::Quiz { right, foreign }
+    Judged::Quiz { right, foreign, chosen }
 }
 
 /// Judges one run. It ends when the task is solved, or when nothing can solve it any more.

@@ -3,7 +3,9 @@
 //! 1. [`containers`] takes the texts out of mails, documents, tables and zips, and [`Finder`] finds the codes in them.
 //! 2. [`Course`] has the tasks and lessons of the teacher, and [`ClassList`] the students.
 //! 3. [`grade`] decides who is who, plays each run again, and collects the [`Marks`].
-//! 4. [`table`] writes them as text, as CSV and for learning platforms.
+//! 4. [`table`] writes them as text and as CSV, and [`gradebook`] for learning platforms. [`tally`] counts the answers.
+//!
+//! [`exam`] makes an exam to print.
 //!
 //! One bad file never costs another student the mark: whatever cannot be read is a remark. Each run has a limit, which is
 //! a number of events and not a time, so all machines give the same marks.
@@ -11,19 +13,26 @@
 mod class;
 pub mod containers;
 mod course;
+pub mod exam;
 mod found;
+mod gradebook;
 #[cfg(feature = "files")]
 mod json;
 mod judged;
+mod names;
+mod owner;
 mod students;
 pub mod table;
+pub mod tally;
 
 pub use class::ClassList;
 pub use course::{Assignment, Course};
 pub use found::{Finder, Found, Piece};
+pub use gradebook::{Gradebook, gradebook};
 #[cfg(feature = "files")]
-pub use json::json;
+pub use json::{json, json_of_one};
 pub use judged::EVENTS_MAX;
+pub use owner::Unclear;
 pub use students::{Mark, Marks, Student};
 
 /// How the host follows and stops the work.
@@ -37,10 +46,19 @@ pub struct Host {
     pub tells: fn(usize, usize),
 }
 
-/// Gives the marks. Students are in the order of the class list, and then in that of their names.
+/// The students of a class, and what the teacher has decided.
+#[derive(Clone, Copy, Debug)]
+pub struct Class<'a> {
+    pub list: &'a ClassList,
+    /// For each [unclear case](Marks::unclear): the place of the teacher's choice.
+    pub chosen: &'a [Option<u32>],
+}
+
+/// Gives the marks. Students are in the order of the class list, and then in that of their names. Unclear hand-ins come first.
 #[must_use]
-pub fn grade(course: &Course, found: Vec<Found>, class: Option<&ClassList>, host: Host) -> Marks {
-    let (mut students, jobs) = students::sort_out(course, found, class);
+pub fn grade(course: &Course, found: Vec<Found>, class: Option<Class<'_>>, host: Host) -> Marks {
+    let (mut marks, jobs) = students::sort_out(course, found, class);
     let verdicts = judged::judged(course, &jobs, host);
-    students::note(course, &mut students, &jobs, verdicts)
+    students::note(course, &mut marks, &jobs, verdicts);
+    marks
 }

@@ -8,9 +8,11 @@ use recraft_share::hand_in::{Answer, HandIn};
 use recraft_sim::code;
 use recraft_words::{t, tn};
 
-use crate::course::{Assignment, Course, meant};
+use crate::course::{Asked, Assignment, Course, meant};
 use crate::judged::{Done, Job, Judged};
-use crate::{ClassList, Found};
+use crate::owner::{Owner, Owners, Unclear, typed};
+use crate::table::clean;
+use crate::{Class, Found};
 
 /// The marks of a class.
 #[derive(Clone, Debug, Default)]
@@ -18,6 +20,10 @@ pub struct Marks {
     pub students: Vec<Student>,
     /// The students who handed in the same run of the same task: the assignment, and their names.
     pub equal: Vec<(usize, Vec<String>)>,
+    /// The hand-ins whose owner the teacher must choose, or has chosen.
+    pub unclear: Vec<Unclear>,
+    /// The names of the lessons, tasks and quizzes that students have handed in, but that are not marked.
+    pub other_works: SmallSet<String>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -33,6 +39,8 @@ pub struct Student {
     pub remarks: Vec<String>,
     /// The line in the class list.
     pub row: Option<usize>,
+    /// Whether this is only a hand-in whose owner is unclear. It gives no points yet.
+    pub is_unclear: bool,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -44,6 +52,8 @@ pub struct Mark {
     pub endless: usize,
     /// The number of right answers, if the student answered any question.
     pub right: Option<usize>,
+    /// What the student chose for each question.
+    pub chosen: Vec<Option<String>>,
     /// The answers to a quiz whose questions cannot be made again.
     pub foreign: usize,
     /// The answers in the student's own words.
@@ -64,6 +74,12 @@ impl Mark {
         self.verdict.as_ref().is_some_and(Verdict::is_solved)
     }
 
+    fn keep_best(&mut self, right: usize, chosen: Vec<Option<String>>) {
+        if Some(right) > self.right {
+            (self.right, self.chosen) = (Some(right), chosen);
+        }
+    }
+
     fn answer(&mut self, assignment: &Assignment, answers: &[Answer]) {
         if answers.iter().all(|answer| *answer == Answer::Nothing) {
             return;
@@ -73,7 +89,11 @@ impl Mark {
             _ => false,
         };
         let right = answers.iter().zip(&assignment.right).filter(is_right).count();
-        self.right = self.right.max(Some(right));
+        let text = |(answer, asked): (&Answer, &Asked)| match answer {
+            Answer::Choice(choice) => asked.choices.get(*choice as usize).cloned(),
+            _ => None,
+        };
+        self.keep_best(right, answers.iter().zip(&assignment.asked).map(text).collect());
         self.words.extend(answers.iter().filter_map(|answer| match answer {
             Answer::Words(words) => Some(words.clone()),
             _ => None,
@@ -81,35 +101,134 @@ impl Mark {
     }
 }
 
+/// What makes a student one student.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Key {
+    Row(usize),
+    Id(String),
+    Name(String),
+    /// An unclear hand-in has a line of its own.
+    Case(usize),
+}
+
+/// The marks so far, and the runs that must be judged.
+struct Sorting<'a> {
+    course: &'a Course,
+    class: Option<Class<'a>>,
+    marks: Marks,
+    jobs: Vec<Job>,
+    known: Table<Key, usize>,
+    /// The lines of the class list to which an unclear hand-in can belong, with its file.
+    perhaps: Vec<(usize, String)>,
+}
+
 /// Finds out who is who, and which runs must be judged.
-pub(crate) fn sort_out(
-    course: &Course,
-    found: Vec<Found>,
-    class: Option<&ClassList>,
-) -> (Vec<Student>, Vec<Job>) {
-    let (mut students, mut jobs) = (Vec::<Student>::new(), Vec::new());
-    let mut known = Table::new();
-    // The students whose own number or mail address stands in a hand-in. Another number does not belong to them.
-    let ids = found.iter().filter_map(|one| class.zip(one.what.as_ref().ok()));
-    let claimed: SmallSet<usize> = ids.flat_map(|(class, hand_in)| class.with_id(&hand_in.id)).collect();
+pub(crate) fn sort_out(course: &Course, found: Vec<Found>, class: Option<Class<'_>>) -> (Marks, Vec<Job>) {
+    let owners = Owners::new(&found, class.map(|class| class.list));
+    let mut sorting = Sorting {
+        course,
+        class,
+        marks: Marks::default(),
+        jobs: Vec::new(),
+        known: Table::new(),
+        perhaps: Vec::new(),
+    };
     for found in found {
-        let person = Person::of(&found, class, &claimed);
-        let marks = || vec![Mark::default(); course.len()];
-        let student = *known.or_insert_with(person.key, || {
+        for student in sorting.students_of(&found, owners.of(&found)) {
+            sorting.add(student, found.clone());
+        }
+    }
+    for row in 0..class.map_or(0, |class| class.list.rows.len()) {
+        let student = sorting.student(Key::Row(row), "");
+        let own = &mut sorting.marks.students[student];
+        let files = sorting.perhaps.iter().filter(|(other, _)| *other == row);
+        own.remarks.extend(files.map(|(_, file)| t!("Unclear: {file} may belong to this student.", file)));
+        own.remarks
+            .extend((own.files.is_empty() && own.remarks.is_empty()).then(|| t!("No hand-in.").to_owned()));
+    }
+    for student in &mut sorting.marks.students {
+        let mut said = SmallSet::new();
+        student.remarks.retain(|remark| said.insert(remark.clone()));
+        // Nothing shows that these are not two people.
+        if student.id.is_empty() && student.row.is_none() && student.files.len() > 1 {
+            let files = student.files.join(", ");
+            student
+                .remarks
+                .push(t!("Several files have this name: {files}. Are they from one student?", files));
+        }
+    }
+    (sorting.marks, sorting.jobs)
+}
+
+impl Sorting<'_> {
+    /// The place of a student, who can be new. The class list has a better name than the typed one.
+    fn student(&mut self, key: Key, name: &str) -> usize {
+        let row = if let Key::Row(row) = key { Some(row) } else { None };
+        let students = &mut self.marks.students;
+        *self.known.or_insert_with(key, || {
+            let name =
+                self.class.zip(row).map_or_else(|| name.to_owned(), |(class, row)| class.list.name(row));
             students.push(Student {
-                name: person.name,
-                marks: marks(),
-                row: person.row,
+                name,
+                row,
+                marks: vec![Mark::default(); self.course.len()],
                 ..Student::default()
             });
             students.len() - 1
-        });
-        let own = &mut students[student];
-        let Found { place, what, .. } = found;
+        })
+    }
+
+    /// The students who get a hand-in.
+    fn students_of(&mut self, found: &Found, owner: Owner) -> Vec<usize> {
+        let (name, id) = typed(found);
+        let name = if name.is_empty() { found.place.clone() } else { name };
+        let doubt = match owner {
+            Owner::Listed(row) => return vec![self.student(Key::Row(row), "")],
+            Owner::Unlisted => {
+                let key =
+                    if id.is_empty() { Key::Name(name.to_lowercase()) } else { Key::Id(id.to_lowercase()) };
+                let student = self.student(key, &name);
+                self.marks.students[student]
+                    .remarks
+                    .extend(self.class.map(|_| t!("Not in the class list.").into()));
+                return vec![student];
+            }
+            Owner::Unclear(doubt) => doubt,
+        };
+        let case = self.marks.unclear.len();
+        let (choices, mut rows): (Vec<_>, Vec<_>) =
+            self.class.iter().flat_map(|class| doubt.choices(class.list)).unzip();
+        let chosen = self
+            .class
+            .and_then(|class| *class.chosen.get(case)?)
+            .filter(|&place| (place as usize) < rows.len());
+        let what = format!("{}: {}", clean(&found.place, 200), clean(&doubt.why, 400));
+        self.marks.unclear.push(Unclear { what, choices, chosen });
+        if let Some(chosen) = chosen {
+            let students: Vec<usize> = rows
+                .swap_remove(chosen as usize)
+                .into_iter()
+                .map(|row| self.student(Key::Row(row), ""))
+                .collect();
+            for &student in &students {
+                self.marks.students[student]
+                    .remarks
+                    .push(t!("You gave {file} to this student.", file = found.place));
+            }
+            return students;
+        }
+        self.perhaps.extend(doubt.rows.iter().map(|&row| (row, found.place.clone())));
+        let student = self.student(Key::Case(case), &name);
+        let own = &mut self.marks.students[student];
+        (own.is_unclear, own.remarks) = (true, vec![t!("Unclear: {why}", why = doubt.why)]);
+        vec![student]
+    }
+
+    fn add(&mut self, student: usize, Found { place, what, .. }: Found) {
+        let (own, course) = (&mut self.marks.students[student], self.course);
         if !own.files.contains(&place) {
             own.files.push(place);
         }
-        own.remarks.extend(person.remark);
         let hand_in = what.unwrap_or_else(|why| {
             own.remarks.push(why);
             HandIn::default()
@@ -127,101 +246,29 @@ pub(crate) fn sort_out(
         for work in hand_in.works {
             let Some(assignment) = meant(course, &work.of, work.played.as_ref()) else {
                 own.remarks.push(t!("“{name}” is not one of these tasks.", name = work.of));
+                self.marks.other_works.insert(work.of);
                 continue;
             };
             own.marks[assignment].answer(&course[assignment], &work.answers);
             let run = work.played.map(|played| Done::Run(Box::new(played)));
             let quiz = (!work.practised.is_empty()).then_some(Done::Quiz(work.practised));
-            jobs.extend(run.or(quiz).map(|done| Job { student, assignment, done }));
+            self.jobs.extend(run.or(quiz).map(|done| Job { student, assignment, done }));
         }
-    }
-    for student in &mut students {
-        let mut said = SmallSet::new();
-        student.remarks.retain(|remark| said.insert(remark.clone()));
-        // Nothing shows that these are not two people.
-        if student.id.is_empty() && student.row.is_none() && student.files.len() > 1 {
-            let files = student.files.join(", ");
-            student
-                .remarks
-                .push(t!("Several files have this name: {files}. Are they from one student?", files));
-        }
-    }
-    let missing = class.into_iter().flat_map(|class| (0..class.rows.len()).map(move |row| (class, row)));
-    for (class, row) in missing.filter(|(_, row)| !known.contains_key(&Key::Row(*row))) {
-        let marks = vec![Mark::default(); course.len()];
-        let remarks = vec![t!("No hand-in.").to_owned()];
-        students.push(Student {
-            name: class.name(row),
-            marks,
-            remarks,
-            row: Some(row),
-            ..Student::default()
-        });
-    }
-    (students, jobs)
-}
-
-/// What makes a student one student.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Key {
-    Row(usize),
-    Id(String),
-    Name(String),
-}
-
-struct Person {
-    key: Key,
-    name: String,
-    row: Option<usize>,
-    remark: Option<String>,
-}
-
-impl Person {
-    fn of(found: &Found, class: Option<&ClassList>, claimed: &SmallSet<usize>) -> Self {
-        let typed = found.what.as_ref().map_or("", |hand_in| hand_in.name.trim());
-        let id = found.what.as_ref().map_or("", |hand_in| hand_in.id.trim());
-        let typed = typed.split_whitespace().collect::<Vec<_>>().join(" ");
-        let name = if typed.is_empty() { found.place.clone() } else { typed.clone() };
-        let key = if id.is_empty() { Key::Name(name.to_lowercase()) } else { Key::Id(id.to_lowercase()) };
-        let unknown =
-            |remark: Option<String>| Self { key: key.clone(), name: name.clone(), row: None, remark };
-        let Some(class) = class else { return unknown(None) };
-        let (named, in_path) = (class.with_name(&typed), class.in_path(&found.place));
-        let both: Vec<usize> = named.iter().copied().filter(|row| in_path.contains(row)).collect();
-        let ways = [class.with_id(id), class.with_id(&found.sender), both, named.clone(), in_path];
-        let row = ways.iter().find(|rows| rows.len() == 1).map(|rows| rows[0]);
-        let is_of_other = |row: &usize| !id.is_empty() && claimed.contains(row) && !ways[0].contains(row);
-        let Some(row) = row.filter(|row| !is_of_other(row)) else {
-            let why = if named.len() > 1 {
-                t!("Several students in the class list have this name.")
-            } else {
-                t!("Not in the class list.")
-            };
-            return unknown(Some(why.into()));
-        };
-        let listed = class.name(row);
-        let is_other = !typed.is_empty() && !named.is_empty() && !named.contains(&row);
-        let remark =
-            is_other.then(|| t!("The number belongs to {listed}, but the name is “{typed}”.", listed, typed));
-        Self { key: Key::Row(row), name: listed, row: Some(row), remark }
     }
 }
 
 /// Adds the verdicts to the marks, and finds equal runs.
-pub(crate) fn note(
-    course: &Course,
-    students: &mut Vec<Student>,
-    jobs: &[Job],
-    verdicts: Vec<Judged>,
-) -> Marks {
+pub(crate) fn note(course: &Course, marks: &mut Marks, jobs: &[Job], verdicts: Vec<Judged>) {
+    let students = &mut marks.students;
     for (job, judged) in jobs.iter().zip(verdicts) {
         let mark = &mut students[job.student].marks[job.assignment];
         mark.runs += 1;
         match judged {
             Judged::Nothing => {}
             Judged::Endless => mark.endless += 1,
-            Judged::Quiz { right, foreign } => {
-                (mark.right, mark.foreign) = (mark.right.max(Some(right)), mark.foreign.max(foreign));
+            Judged::Quiz { right, foreign, chosen } => {
+                mark.keep_best(right, chosen);
+                mark.foreign = mark.foreign.max(foreign);
             }
             Judged::Run(verdict) => {
                 let is_best = mark.verdict.as_ref().is_none_or(|best| worth(&verdict) > worth(best));
@@ -229,12 +276,13 @@ pub(crate) fn note(
             }
         }
     }
-    let equal = equal_runs(course, jobs, students);
+    marks.equal = equal_runs(course, jobs, students);
     let mut sorted = Table::new();
     for (place, student) in students.drain(..).enumerate() {
-        sorted.insert((student.row.unwrap_or(usize::MAX), student.name.to_lowercase(), place), student);
+        let row = (!student.is_unclear).then_some(student.row.unwrap_or(usize::MAX));
+        sorted.insert((row, student.name.to_lowercase(), place), student);
     }
-    Marks { students: sorted.values_mut().map(std::mem::take).collect(), equal }
+    *students = sorted.values_mut().map(std::mem::take).collect();
 }
 
 /// The better of two verdicts has the greater value.
@@ -267,13 +315,27 @@ fn equal_runs(course: &Course, jobs: &[Job], students: &[Student]) -> Vec<(usize
 }
 
 impl Marks {
+    /// Says how many cases the teacher has not decided yet, if there are any.
+    #[must_use]
+    pub fn warning(&self) -> Option<String> {
+        let open = self.unclear.iter().filter(|case| case.chosen.is_none()).count();
+        (open > 0).then(|| {
+            tn!(
+                open,
+                "{count} hand-in is unclear. No student gets its points yet.",
+                "{count} hand-ins are unclear. No student gets their points yet."
+            )
+        })
+    }
+
     /// How many students have solved each assignment, or answered all its questions.
     #[must_use]
     pub fn summary(&self, course: &Course) -> String {
-        let many = tn!(self.students.len(), "{count} student", "{count} students");
+        let students = || self.students.iter().filter(|student| !student.is_unclear);
+        let many = tn!(students().count(), "{count} student", "{count} students");
         let solved = |(place, one): (usize, &Assignment)| {
             let count = |is_it: &dyn Fn(&Mark) -> bool| {
-                self.students.iter().filter(|student| is_it(&student.marks[place])).count()
+                students().filter(|student| is_it(&student.marks[place])).count()
             };
             let title = &one.title;
             if one.judge.is_some() {

@@ -1,8 +1,8 @@
-//! The marks as text for the terminal, as CSV, and for learning platforms.
+//! The marks as text for the terminal, and as CSV.
 
 use recraft_words::t;
 
-use crate::{Assignment, ClassList, Course, Mark, Marks, Student};
+use crate::{Assignment, Course, Mark, Marks, Student};
 
 /// The longest cells of the text table, in characters: the first columns, and the last one.
 const WIDTH_MAX: usize = 40;
@@ -87,6 +87,11 @@ fn answers(assignment: &Assignment, mark: &Mark) -> String {
     }
 }
 
+/// A question mark tells an unclear hand-in from the student with this name.
+fn shown(student: &Student) -> String {
+    if student.is_unclear { format!("? {}", student.name) } else { student.name.clone() }
+}
+
 /// The cells of a table with one line for each student and assignment. The first line is its head. Columns that would be
 /// empty are left out.
 #[must_use]
@@ -100,7 +105,7 @@ pub fn cells(course: &Course, marks: &Marks) -> Vec<Vec<String>> {
         if !student.has_work() && !student.remarks.is_empty() {
             let empty = String::new;
             rows.push(vec![
-                student.name.clone(),
+                shown(student),
                 empty(),
                 t!("no").into(),
                 empty(),
@@ -110,12 +115,12 @@ pub fn cells(course: &Course, marks: &Marks) -> Vec<Vec<String>> {
             continue;
         }
         for (place, (assignment, mark)) in course.iter().zip(&student.marks).enumerate() {
-            let mut remarks = remarks(assignment, mark);
-            if place == 0 {
-                remarks.extend(student.remarks.iter().cloned());
-            }
+            // What is unclear must not be cut off at the end of a long cell.
+            let general = if place == 0 { student.remarks.clone() } else { Vec::new() };
+            let own = remarks(assignment, mark);
+            let remarks = if student.is_unclear { [general, own] } else { [own, general] }.concat();
             rows.push(vec![
-                if place == 0 { student.name.clone() } else { String::new() },
+                if place == 0 { shown(student) } else { String::new() },
                 assignment.title.clone(),
                 solved(assignment, mark).into(),
                 actions(mark),
@@ -141,7 +146,7 @@ pub fn text(course: &Course, marks: &Marks) -> String {
     let rows = cells(course, marks);
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
     let widths: Vec<usize> = (0..rows[0].len()).map(width).collect();
-    let mut text = String::new();
+    let mut text = marks.warning().map(|warning| warning + "\n").unwrap_or_default();
     for row in &rows {
         let cells = row.iter().zip(&widths).map(|(cell, &width)| format!("{cell:<width$}"));
         text += cells.collect::<Vec<_>>().join("  ").trim_end();
@@ -161,26 +166,6 @@ pub fn points(student: &Student, points: Points) -> u32 {
 #[must_use]
 pub fn points_possible(course: &Course, points: Points) -> u32 {
     course.iter().map(|one| points_max(one, points)).sum()
-}
-
-/// The class list with the points, which Moodle and Canvas import: see [`ClassList::filled`]. Students who handed in
-/// nothing have no points.
-#[must_use]
-pub fn gradebook(
-    course: &Course,
-    marks: &Marks,
-    class: &ClassList,
-    column: Option<&str>,
-    worth: Points,
-) -> String {
-    let mut all = vec![None; class.rows.len()];
-    for student in marks.students.iter().filter(|student| !student.files.is_empty()) {
-        if let Some(row) = student.row {
-            all[row] = Some(points(student, worth));
-        }
-    }
-    let title = if let [only] = &course[..] { &*only.title } else { "ReCraft Lab" };
-    class.filled(title, column, points_possible(course, worth), &all)
 }
 
 fn points_of(mark: &Mark, points: Points) -> u32 {
@@ -220,9 +205,9 @@ pub fn csv(course: &Course, marks: &Marks, points: Points, separator: char) -> S
     let mut text = String::from("\u{feff}") + &line(&head);
     for student in &marks.students {
         let own = self::points(student, points);
-        let mut cells = vec![student.name.clone()];
+        let mut cells = vec![shown(student)];
         cells.extend(has_ids.then(|| student.id.clone()));
-        cells.extend([own.to_string(), all.to_string()]);
+        cells.extend([if student.is_unclear { String::new() } else { own.to_string() }, all.to_string()]);
         let mut notes = student.remarks.clone();
         for (one, mark) in course.iter().zip(&student.marks) {
             if one.judge.is_some() {

@@ -4,6 +4,7 @@ use recraft_words::t;
 
 use crate::Symbol;
 use crate::flaw::{Flaw, Span};
+use crate::parse::unsupported;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Token {
@@ -103,6 +104,10 @@ pub(crate) fn lex(text: &str, symbols: &mut Vec<Box<str>>) -> Result<Vec<Lexed>,
         let (token, length) = match first {
             '0'..='9' => number(rest, at)?,
             '"' | '\'' => quoted(rest, at, first, symbols)?,
+            '`' => return Err(Flaw::new(span(at, 1), unsupported(t!("a template string")))),
+            '~' => {
+                return Err(Flaw::new(span(at, 1), t!("“{word}” is not possible in a rule.", word = first)));
+            }
             _ if is_of_name(first) => {
                 let length = rest.find(|letter| !is_of_name(letter)).unwrap_or(rest.len());
                 let name = &rest[..length];

@@ -35,7 +35,8 @@
 //!
 //! There are `function`, `let`, `const`, `if`, `for`, `while`, `return`, `break`, `continue`, numbers, texts, lists,
 //! objects, the usual operators, `Math`, and the usual methods of lists, which take functions such as `n => n > 2`.
-//! Objects cannot change. There are no classes, no regular expressions, and no functions as values.
+//! Helpers can be arrow functions, and declarations can take objects and lists apart. Objects cannot change.
+//! There are no classes, no regular expressions, and no functions as values.
 
 mod flaw;
 mod heap;
@@ -53,7 +54,7 @@ mod witness;
 
 pub use flaw::{Flaw, Span};
 pub use heap::Value;
-pub use likeness::{Example, Likeness, likeness};
+pub use likeness::{Example, Likeness, likeness, without_body};
 pub use raft::{ChangedRules, text_of};
 pub use run::{Call, Seen, Trace};
 pub use witness::{Asked, Line, Witness};

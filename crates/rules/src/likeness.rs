@@ -1,12 +1,15 @@
 //! Recognises a text by what it does: its answers have the same effect as those of the right rule, or of a usual wrong
-//! answer, in many small situations.
+//! answer, in many situations.
 
-use recraft_protocol::rules::{Decision, Fact, NoAnswer, Rule};
+use std::ops::Range;
+
+use recraft_protocol::rules::{Decision, Fact, NoAnswer, Rule, Rules};
 use recraft_protocol::types::{LogId, NodeSet};
 
 use crate::flaw::Flaw;
 use crate::raft::{ChangedRules, text_of};
-use crate::situations::{Effect, SITUATIONS, effect, in_situation};
+use crate::run::is_exhausted;
+use crate::situations::{LARGE, SMALL, effect, in_situation};
 use crate::usual::{self, Usual};
 use crate::witness::readable_term;
 
@@ -43,7 +46,7 @@ impl ChangedRules {
     /// Why this rule has no answer, at least in one of the small situations. Then readers should not use it.
     #[must_use]
     pub fn flaw(&self, rule: Rule) -> Option<Flaw> {
-        (0..SITUATIONS).find_map(|nth| {
+        SMALL.into_iter().find_map(|nth| {
             in_situation(rule, nth, |facts| self.answer(rule, kind(rule), facts, false)?.0.err())
         })
     }
@@ -52,52 +55,70 @@ impl ChangedRules {
 /// Compares a text with the right one, and with the usual wrong ones.
 #[must_use]
 pub fn likeness(rule: Rule, text: &str) -> Likeness {
-    let other = || Likeness::Other(difference(rule, text));
-    let Some(own) = effects(rule, text) else { return other() };
-    if effects(rule, text_of(rule)).is_some_and(|right| right == own) {
-        return Likeness::Right;
-    }
-    let wrong = usual::ALL.iter().filter(|usual| usual.rule == rule);
-    let same = wrong.into_iter().find(|usual| effects(rule, usual.text).is_some_and(|wrong| wrong == own));
-    same.map_or_else(other, Likeness::Usual)
+    let own = ChangedRules::read(text).ok().filter(|own| own.replaces(rule));
+    let Some((own, papers)) = own.zip(ChangedRules::read(text_of(rule)).ok()) else {
+        return Likeness::Other(None);
+    };
+    // The example with the fewest values. Large situations count only if no small one shows the mistake.
+    let example = |situations: Range<u64>| {
+        let all = differences(rule, situations, &own, &papers);
+        all.min_by_key(|example| example.given.iter().map(|(_, value)| value.len()).sum::<usize>())
+    };
+    let Some(example) = example(SMALL).or_else(|| example(LARGE)) else { return Likeness::Right };
+    let is_like = |usual: &&Usual| {
+        let is_same = |wrong| differences(rule, SMALL.start..LARGE.end, &own, &wrong).next().is_none();
+        usual.rule == rule && ChangedRules::read(usual.text).is_ok_and(is_same)
+    };
+    usual::ALL.iter().find(is_like).map_or(Likeness::Other(Some(example)), Likeness::Usual)
 }
 
-/// The situation with the fewest values in which a text is wrong.
-fn difference(rule: Rule, text: &str) -> Option<Example> {
-    let (own, papers) = (ChangedRules::read(text).ok()?, ChangedRules::read(text_of(rule)).ok()?);
-    let differs = |facts: &[Fact<'_>]| {
-        let papers = papers.ask(rule, kind(rule), facts, false)?.0.ok()?;
-        let answer = own.ask(rule, kind(rule), facts, false)?.0;
-        let is_right =
-            answer.as_ref().is_ok_and(|own| effect(rule, facts, *own) == effect(rule, facts, papers));
-        (!is_right).then(|| Example { given: given(rule, facts), answer, papers })
-    };
-    let all = (0..SITUATIONS).filter_map(|nth| in_situation(rule, nth, differs));
-    all.min_by_key(|example| example.given.iter().map(|(_, value)| value.len()).sum::<usize>())
+/// The situations in which the answer of one text has another effect than that of a known text.
+fn differences(
+    rule: Rule,
+    situations: Range<u64>,
+    own: &ChangedRules,
+    known: &ChangedRules,
+) -> impl Iterator<Item = Example> {
+    situations.filter_map(move |nth| {
+        in_situation(rule, nth, |facts| {
+            let papers = known.ask(rule, kind(rule), facts, false)?.0.ok()?;
+            match own.answer(rule, kind(rule), facts, false)?.0 {
+                Ok(answer) if effect(rule, facts, answer) == effect(rule, facts, papers) => return None,
+                // A right rule can be too slow for a large situation.
+                Err(flaw) if LARGE.contains(&nth) && is_exhausted(&flaw) => return None,
+                _ => {}
+            }
+            Some(Example {
+                given: given(rule, facts),
+                answer: own.ask(rule, kind(rule), facts, false)?.0,
+                papers,
+            })
+        })
+    })
 }
 
-/// What the answers of a text do in all situations. `None` if one is missing.
-fn effects(rule: Rule, text: &str) -> Option<Vec<Effect>> {
-    let rules = ChangedRules::read(text).ok()?;
-    let of = |facts: &[Fact<'_>]| {
-        let answer = rules.ask(rule, kind(rule), facts, false)?.0.ok()?;
-        Some(effect(rule, facts, answer))
-    };
-    (0..SITUATIONS).map(|nth| in_situation(rule, nth, of)).collect()
+/// For a rule that returns a number: one that it can return without thinking.
+const fn plain_number(rule: Rule) -> Option<&'static str> {
+    Some(match rule {
+        Rule::Keep => "me.last.index",
+        Rule::Acknowledges => "message.previous.index",
+        Rule::RetryAfter | Rule::LearnsCommit => "me.commit",
+        Rule::Reached | Rule::QuorumAfterAdding | Rule::PullsUpTo => "1",
+        _ => return None,
+    })
 }
 
 /// An answer of the kind that this rule has.
 const fn kind(rule: Rule) -> Decision {
-    match rule {
-        Rule::Keep
-        | Rule::RetryAfter
-        | Rule::Acknowledges
-        | Rule::LearnsCommit
-        | Rule::Reached
-        | Rule::QuorumAfterAdding
-        | Rule::PullsUpTo => Decision::Number(0),
-        _ => Decision::Is(false),
-    }
+    if plain_number(rule).is_some() { Decision::Number(0) } else { Decision::Is(false) }
+}
+
+/// The function without its body, for readers who write the rule themselves. It has an answer, so that a run can show what
+/// happens without the rule.
+#[must_use]
+pub fn without_body(rule: Rule) -> String {
+    let head = text_of(rule).lines().next().unwrap_or_default();
+    format!("{head}\n  return {};\n}}\n", plain_number(rule).unwrap_or("false"))
 }
 
 /// The arguments of a rule for readers. They do not say which of them the right text looks at.
@@ -109,7 +130,13 @@ fn given(rule: Rule, facts: &[Fact<'_>]) -> Vec<(String, String)> {
         let entry = |id: LogId| format!("{{ index: {}, term: {} }}", id.index, readable_term(id.at));
         let nodes = |nodes: &NodeSet| format!("{:?}", nodes.iter().map(|node| node.0).collect::<Vec<_>>());
         let entries = |ids: &mut dyn Iterator<Item = LogId>| {
-            format!("[{}]", ids.map(entry).collect::<Vec<_>>().join(", "))
+            // Of a long row of entries with one term, only its ends.
+            let ids: Vec<LogId> = ids.collect();
+            let rows = ids.chunk_by(|one, next| one.at == next.at).map(|row| match row {
+                [first, _, _, .., last] => format!("{}, …, {}", entry(*first), entry(*last)),
+                _ => row.iter().copied().map(entry).collect::<Vec<_>>().join(", "),
+            });
+            format!("[{}]", rows.collect::<Vec<_>>().join(", "))
         };
         match fact {
             Fact::Me(me) => {
@@ -160,6 +187,9 @@ fn given(rule: Rule, facts: &[Fact<'_>]) -> Vec<(String, String)> {
 }
 
 #[cfg(test)]
+mod mutants;
+
+#[cfg(test)]
 mod tests {
     use super::*;
 
@@ -201,7 +231,27 @@ mod tests {
     }
 
     /// Other ways to write a right rule. They rely on what Raft promises.
-    const RIGHT: [(Rule, &str); 11] = [
+    const RIGHT: [(Rule, &str); 14] = [
+        (
+            Rule::Vote,
+            "function vote({ votedFor, last: mine }, { id, last }) {
+               return (votedFor ?? id) === id && (last.term - mine.term || last.index - mine.index) >= 0;
+             }",
+        ),
+        (
+            Rule::Wins,
+            "const majority = (all) => Math.floor(all.length / 2) + 1;
+             const wins = (votes, members) => votes.length >= majority(members);",
+        ),
+        // With a long log and a long message, this has too few steps.
+        (
+            Rule::Keep,
+            "function keep(me, message) {
+               const has = (entry) => me.log.some(own => own.index === entry.index && own.term === entry.term);
+               const first = message.entries.find(entry => !has(entry));
+               return first === undefined ? me.last.index : first.index - 1;
+             }",
+        ),
         (
             Rule::Vote,
             "function vote(me, candidate) {
@@ -265,6 +315,26 @@ mod tests {
         for (rule, text) in RIGHT {
             assert!(matches!(likeness(rule, text), Likeness::Right), "{text}: {:?}", likeness(rule, text));
             assert_eq!(ChangedRules::read(text).unwrap().flaw(rule), None);
+        }
+    }
+
+    #[test]
+    fn a_rule_that_works_only_up_to_some_size_is_wrong() {
+        let rank = |factor: u64| {
+            format!(
+                "function vote(me, candidate) {{
+                   const rank = (entry) => entry.term * {factor} + entry.index;
+                   return (me.votedFor ?? candidate.id) === candidate.id && rank(candidate.last) >= rank(me.last);
+                 }}"
+            )
+        };
+        let first =
+            |count: u32| text_of(Rule::Keep).replace(".entries", &format!(".entries.slice(0, {count})"));
+        let votes = [10, 100, 1_000, 1_000_000].map(|factor| (Rule::Vote, rank(factor)));
+        for (rule, text) in votes.into_iter().chain([3, 10, 64].map(|count| (Rule::Keep, first(count)))) {
+            let Likeness::Other(Some(example)) = likeness(rule, &text) else { panic!("{text}") };
+            let length: usize = example.given.iter().map(|(_, value)| value.len()).sum();
+            assert!(example.answer.is_ok() && length < 600, "{example:?}");
         }
     }
 

@@ -1,13 +1,18 @@
 //! Reads a program: first its functions and statements. `expression` reads what has a value.
 
 mod expression;
+mod pattern;
+
+use std::sync::Arc;
 
 use recraft_words::t;
 
 use crate::flaw::{Flaw, Span};
 use crate::lex::{Lexed, Token, lex};
 use crate::scope::Scopes;
-use crate::syntax::{Expression, Function, Kind, Loop, Operator, Slot, Statement};
+use crate::syntax::{Expression, Function, Helper, Kind, Loop, Operator, Slot, Statement};
+use pattern::Pattern;
+
 use crate::{MAX_BYTES, Program, Symbol, Words};
 
 /// How deeply blocks and expressions can be nested. The interpreter calls itself for each level.
@@ -22,6 +27,8 @@ struct Parser {
     /// The names of all functions. A function can be called before its text.
     functions: Vec<Symbol>,
     scopes: Scopes,
+    /// The functions in the present one, each with the place of its name.
+    helpers: Vec<(Slot, Arc<Helper>)>,
     /// How many loops are around this place, in the same function.
     loops: usize,
     depth: usize,
@@ -47,6 +54,7 @@ pub(crate) fn program(text: &str, words: Words) -> Read<Program> {
         symbols,
         functions,
         scopes: Scopes::default(),
+        helpers: Vec::new(),
         loops: 0,
         depth: 0,
         called: Vec::new(),
@@ -62,18 +70,68 @@ pub(crate) fn program(text: &str, words: Words) -> Read<Program> {
     Ok(Program { symbols: parser.symbols, functions: all, words, refusal: parser.refusal })
 }
 
-/// The names after the word `function`, which only stands outside of all functions.
-fn declared_functions(tokens: &[Lexed], symbols: &[Box<str>]) -> Read<Vec<Symbol>> {
+/// Says that JavaScript has this, and rules do not.
+pub(crate) fn unsupported(what: &str) -> String {
+    t!("This is JavaScript that rules do not support: {what}.", what)
+}
+
+/// The statement, after these others.
+fn preceded(mut before: Vec<Statement>, statement: Statement) -> Statement {
+    if before.is_empty() {
+        return statement;
+    }
+    before.push(statement);
+    Statement::Block(before)
+}
+
+/// How many tokens the first one is, with all that it encloses if it is an opening bracket.
+fn length_of_first(tokens: &[Lexed]) -> usize {
+    let mut depth = 0_usize;
+    let is_end = |lexed: &Lexed| {
+        match lexed.token {
+            Token::Sign("(" | "[" | "{") => depth += 1,
+            Token::Sign(")" | "]" | "}") => depth = depth.saturating_sub(1),
+            _ => {}
+        }
+        depth == 0
+    };
+    tokens.iter().position(is_end).map_or(tokens.len(), |last| last + 1)
+}
+
+/// Whether an arrow follows the first name or brackets.
+fn is_arrow(tokens: &[Lexed]) -> bool {
+    matches!(tokens.first(), Some(Lexed { token: Token::Name(_) | Token::Sign("("), .. }))
+        && tokens.get(length_of_first(tokens)).is_some_and(|lexed| lexed.token == Token::Sign("=>"))
+}
+
+/// Whether the tokens begin like `const name = (a) =>`.
+fn declares_arrow(tokens: &[Lexed]) -> bool {
+    let [word, _, sign, value @ ..] = tokens else { return false };
+    matches!(word.token, Token::Word("const" | "let")) && sign.token == Token::Sign("=") && is_arrow(value)
+}
+
+/// The names of the functions that stand outside of all others.
+fn declared_functions(mut tokens: &[Lexed], symbols: &[Box<str>]) -> Read<Vec<Symbol>> {
     let mut all = Vec::new();
-    for pair in tokens.windows(2) {
-        if let (Token::Word("function"), Token::Name(name)) = (pair[0].token, pair[1].token) {
+    let mut enclosed = 0..0;
+    let whole = tokens.len();
+    while let [first, second, ..] = tokens {
+        // The word `function` also counts inside of brackets, because one of them can be missing.
+        let place = whole - tokens.len();
+        let is_declared =
+            first.token == Token::Word("function") || (!enclosed.contains(&place) && declares_arrow(tokens));
+        if let (true, Token::Name(name)) = (is_declared, second.token) {
             let shown = &*symbols[name.0 as usize];
             if all.contains(&name) || shown == "Math" {
                 let what = t!("“{name}” is already declared. Choose another name.", name = shown);
-                return Err(Flaw::new(pair[1].at, what));
+                return Err(Flaw::new(second.at, what));
             }
             all.push(name);
         }
+        if !enclosed.contains(&place) {
+            enclosed = place..place + length_of_first(tokens);
+        }
+        tokens = &tokens[1..];
     }
     Ok(all)
 }
@@ -133,52 +191,40 @@ impl Parser {
         }
     }
 
-    /// Declares the name at this place. It has no value yet.
-    fn declare(&mut self, is_constant: bool) -> Read<Slot> {
-        let at = self.at();
-        let name = self.name()?;
-        let shown = self.shown(name).to_owned();
-        self.scopes.declare(name, &shown, is_constant).map_err(|what| Flaw::new(at, what))
-    }
-
-    /// Declares parameters up to the closing bracket.
-    fn parameters(&mut self) -> Read<Vec<Slot>> {
-        let mut slots = Vec::new();
-        while !self.takes(Token::Sign(")")) {
-            let slot = self.declare(false)?;
-            self.scopes.give_value(slot);
-            slots.push(slot);
-            if !self.takes(Token::Sign(",")) {
-                self.expect(")")?;
-                break;
-            }
-        }
-        Ok(slots)
-    }
-
     fn function(&mut self) -> Read<Function> {
         if self.token() == Token::Sign("}") {
             return self.fail(t!("This bracket closes nothing. Delete it."));
         }
-        if !self.takes(Token::Word("function")) {
+        let is_arrow = declares_arrow(&self.tokens[self.next..]);
+        if !is_arrow && self.token() != Token::Word("function") {
             return self.fail(t!("Only functions can stand here. Begin with “function”."));
         }
+        self.skip();
         let (name, at) = (self.name()?, self.last_at());
-        self.expect("(")?;
-        self.scopes = Scopes::default();
+        if is_arrow {
+            self.skip();
+        } else if self.token() != Token::Sign("(") {
+            self.expect("(")?;
+        }
+        (self.scopes, self.helpers) = (Scopes::default(), Vec::new());
         self.scopes.open();
         let from = self.next;
-        let parameters = self.parameters()?.len();
+        let (parameters, mut body) = self.parameters()?;
         let names = self.tokens[from..self.next].iter().filter_map(|lexed| match lexed.token {
             Token::Name(name) => Some(name),
             _ => None,
         });
         let names = names.collect();
-        self.expect("{")?;
-        let body = self.statements()?;
+        if is_arrow {
+            body.push(self.after_parameters()?);
+            self.end()?;
+        } else {
+            self.expect("{")?;
+            body.extend(self.statements()?);
+        }
         self.scopes.close();
         let slots = self.scopes.slots;
-        Ok(Function { name, at, names, parameters, slots, body, is_called: false })
+        Ok(Function { name, at, names, parameters: parameters.len(), slots, body, is_called: false })
     }
 
     /// Statements up to the closing bracket, in the scope that is open.
@@ -234,16 +280,26 @@ impl Parser {
     fn declaration(&mut self, is_constant: bool, all: &mut Vec<Statement>) -> Read<()> {
         self.skip();
         loop {
-            let slot = self.declare(is_constant)?;
-            let value = if self.takes(Token::Sign("=")) {
-                self.expression()?
-            } else if is_constant {
+            let pattern = self.pattern()?;
+            let declared = self.declare(&pattern, is_constant)?;
+            let has_value = self.takes(Token::Sign("="));
+            let is_name = matches!(pattern, Pattern::Name(..));
+            if has_value && is_name && self.is_function() {
+                let (parameters, body) = self.arrow()?;
+                self.helpers
+                    .push((declared.slot, Arc::new(Helper { parameters, body, first: declared.slot })));
+            } else if has_value {
+                all.push(Statement::Set(declared.slot, self.expression()?));
+            } else if is_constant || !is_name {
                 return self.fail(t!("A “const” needs a value: const name = value."));
             } else {
-                Expression { at: self.last_at(), kind: Kind::Undefined }
-            };
-            self.scopes.give_value(slot);
-            all.push(Statement::Set(slot, value));
+                all.push(Statement::Set(
+                    declared.slot,
+                    Expression { at: self.last_at(), kind: Kind::Undefined },
+                ));
+            }
+            self.give_values(&declared);
+            all.extend(declared.unpacks);
             if !self.takes(Token::Sign(",")) {
                 return Ok(());
             }
@@ -311,7 +367,9 @@ impl Parser {
                 Ok(if word == "break" { Statement::Break } else { Statement::Continue })
             }
             "let" | "const" => self.fail(t!("Put {{ }} around this declaration.")),
-            "function" => self.fail(t!("A function cannot stand in another one. Put it below.")),
+            "function" => {
+                self.fail(t!("Put this function below the other one, or write it as const name = (a) => a."))
+            }
             "true" | "false" | "null" | "undefined" => {
                 self.fail(t!("This line has no effect. Is “return” missing?"))
             }
@@ -365,19 +423,22 @@ impl Parser {
 
     /// Whether the word `of` follows the declared name.
     fn is_for_of(&self) -> bool {
-        let third = self.tokens.get(self.next + 2).map(|lexed| lexed.token);
-        matches!(third, Some(Token::Name(name)) if self.shown(name) == "of")
+        let rest = &self.tokens[self.next + 1..];
+        let after = rest.get(length_of_first(rest)).map(|lexed| lexed.token);
+        matches!(after, Some(Token::Name(name)) if self.shown(name) == "of")
     }
 
     fn for_of(&mut self) -> Read<Statement> {
         let is_constant = self.token() == Token::Word("const");
         self.skip();
-        let slot = self.declare(is_constant)?;
+        let pattern = self.pattern()?;
+        let declared = self.declare(&pattern, is_constant)?;
         self.skip();
         let list = self.expression()?;
-        self.scopes.give_value(slot);
+        self.give_values(&declared);
         self.expect(")")?;
-        Ok(Statement::ForOf(slot, list, Box::new(self.body_of_loop()?)))
+        let body = preceded(declared.unpacks, self.body_of_loop()?);
+        Ok(Statement::ForOf(declared.slot, list, Box::new(body)))
     }
 
     /// A call, or a change of a variable or an item.
@@ -401,6 +462,9 @@ impl Parser {
             "*=" => Some(Operator::Multiply),
             "/=" => Some(Operator::Divide),
             "%=" => Some(Operator::Remainder),
+            "&&=" | "||=" | "??=" | "**=" | "<<=" | ">>=" | ">>>=" => {
+                return self.fail(t!("“{word}” is not possible in a rule.", word = sign));
+            }
             _ => return self.effect(target),
         };
         self.skip();
@@ -411,7 +475,7 @@ impl Parser {
     fn effect(&self, value: Expression) -> Read<Statement> {
         let has_effect = match &value.kind {
             Kind::Chain(chain) => matches!(chain.kind, Kind::Method(..)),
-            kind => matches!(kind, Kind::Method(..) | Kind::Call(..)),
+            kind => matches!(kind, Kind::Method(..) | Kind::Call(..) | Kind::Helper(..)),
         };
         if has_effect {
             return Ok(Statement::Do(value));

@@ -137,13 +137,13 @@ impl<'p> Call<'p> {
     /// Takes some of the steps that are left.
     pub(crate) fn pay(&mut self, steps: usize, at: Span) -> Ran<()> {
         let left = self.steps_left.checked_sub(steps);
-        self.steps_left = left.ok_or_else(|| flaw(at, t!("This takes too long. Does a loop never end?")))?;
+        self.steps_left = left.ok_or_else(|| flaw(at, too_long()))?;
         Ok(())
     }
 
     fn deeper<T>(&mut self, at: Span, run: impl FnOnce(&mut Self) -> Ran<T>) -> Ran<T> {
         if self.depth >= MAX_DEPTH {
-            return Err(flaw(at, t!("This function calls itself too often.")));
+            return Err(flaw(at, too_deep()));
         }
         self.depth += 1;
         let result = run(self);
@@ -387,8 +387,12 @@ impl<'p> Call<'p> {
             }
             kind => {
                 let value = self.deeper(at, |call| call.computed(kind, at))?;
-                if let Kind::Field(..) | Kind::Item(..) | Kind::Chain(_) | Kind::Call(..) | Kind::Method(..) =
-                    kind
+                if let Kind::Field(..)
+                | Kind::Item(..)
+                | Kind::Chain(_)
+                | Kind::Call(..)
+                | Kind::Helper(..)
+                | Kind::Method(..) = kind
                 {
                     self.note(value, at);
                 }
@@ -446,11 +450,20 @@ impl<'p> Call<'p> {
             Kind::Field(of, name, missing) => self.field(of, *name, *missing, at),
             Kind::Item(item, missing) => self.item(&item[0], &item[1], *missing),
             Kind::Call(function, arguments) => {
-                let mut values = Vec::with_capacity(arguments.len());
-                for argument in arguments {
-                    values.push(self.value(argument)?);
-                }
+                let values = self.values(arguments)?;
                 self.call(*function, &values, at)
+            }
+            Kind::Helper(helper, arguments) => {
+                let values = self.values(arguments)?;
+                // Also while it helps to sort, it can set its own variables.
+                let around = self.compares;
+                let is_here = |frame| frame == self.frame;
+                self.compares = around.map(|(frame, first)| {
+                    (frame, if is_here(frame) { first.min(helper.first) } else { first })
+                });
+                let value = self.arrow(&helper.parameters, &helper.body, &values);
+                self.compares = around;
+                value
             }
             Kind::Method(of, name, arguments, missing) => {
                 let list = self.value(of)?;
@@ -464,6 +477,14 @@ impl<'p> Call<'p> {
             // `value` has computed the others.
             _ => Ok(Value::Undefined),
         }
+    }
+
+    fn values(&mut self, arguments: &'p [Expression]) -> Ran<Vec<Value>> {
+        let mut values = Vec::with_capacity(arguments.len());
+        for argument in arguments {
+            values.push(self.value(argument)?);
+        }
+        Ok(values)
     }
 
     /// The values of these items, and where they stand.
@@ -597,6 +618,19 @@ impl<'p> Call<'p> {
             Value::Object(_) => t!("an object").to_owned(),
         }
     }
+}
+
+fn too_long() -> &'static str {
+    t!("This takes too long. Does a loop never end?")
+}
+
+fn too_deep() -> &'static str {
+    t!("This function calls itself too often.")
+}
+
+/// Whether a call has only run out of steps or depth.
+pub(crate) fn is_exhausted(flaw: &Flaw) -> bool {
+    flaw.what == too_long() || flaw.what == too_deep()
 }
 
 fn only_compares(at: Span) -> Stop {

@@ -51,10 +51,17 @@ impl Scopes {
         if scope.from_outside.contains(&name) {
             return Err(t!("“{name}” is used before this line. Declare it first.", name = shown));
         }
+        let slot = self.unnamed()?;
+        let variable = Variable { name, slot, is_constant, has_value: false };
+        self.scopes.last_mut().into_iter().for_each(|scope| scope.variables.push(variable));
+        Ok(slot)
+    }
+
+    /// A place for a value that has no name. Fails with the reason.
+    pub(crate) fn unnamed(&mut self) -> Result<Slot, String> {
         let slot =
             Slot::try_from(self.slots).map_err(|_| t!("This function has too many variables.").to_owned())?;
         self.slots += 1;
-        scope.variables.push(Variable { name, slot, is_constant, has_value: false });
         Ok(slot)
     }
 

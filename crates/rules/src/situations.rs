@@ -1,6 +1,7 @@
-//! Small situations in which nodes ask the rules, and what an answer does there. Each situation can exist in a cluster.
+//! Situations in which nodes ask the rules, and what an answer does there. Each situation can exist in a cluster.
 //! So a rule that relies on the promises of Raft is right here, too.
 
+use std::ops::Range;
 use std::sync::Arc;
 
 use recraft_protocol::log::{Entry, Log, Payload};
@@ -9,8 +10,13 @@ use recraft_protocol::types::{EpochTerm, Index, LogId, NodeId, NodeSet};
 
 use crate::raft::WORDS;
 
-/// How many situations there are for each rule.
-pub(crate) const SITUATIONS: u64 = 400;
+/// The situations of each rule. The small ones make good examples. The others have long logs, long messages, high terms and
+/// large clusters: there, a rule is wrong that works only up to some size.
+pub(crate) const SMALL: Range<u64> = 0..400;
+pub(crate) const LARGE: Range<u64> = SMALL.end..1_400;
+
+/// The largest cluster. The ids of another cluster begin after so many.
+const MEMBERS_MAX: u64 = 80;
 
 /// What an answer does. Different answers can have the same effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,13 +27,35 @@ pub(crate) enum Effect {
 }
 
 /// Numbers that look random, but are the same each time.
-struct Dice(u64);
+struct Dice {
+    state: u64,
+    is_large: bool,
+}
 
 impl Dice {
     /// A number from 0 to `most`.
     fn up_to(&mut self, most: u64) -> u64 {
-        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        (self.0 >> 33) % (most + 1)
+        self.state =
+            self.state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        (self.state >> 33) % (most + 1)
+    }
+
+    /// A number from 0 to `small`, or in a large situation to `large`. Each order of magnitude is as likely as the others.
+    fn size(&mut self, small: u64, large: u64) -> u64 {
+        if !self.is_large {
+            return self.up_to(small);
+        }
+        let halvings = self.up_to(u64::from((large / small).ilog2()));
+        self.up_to(large >> halvings)
+    }
+
+    /// A number from 0 to `most`. In a large situation, it is often near `most`.
+    fn near(&mut self, most: u64) -> u64 {
+        if self.is_large && self.up_to(3) > 0 {
+            most.saturating_sub(self.size(2, 200))
+        } else {
+            self.up_to(most)
+        }
     }
 
     fn is(&mut self) -> bool {
@@ -39,7 +67,7 @@ impl Dice {
         if self.up_to(4) == 0 {
             EpochTerm::new(at.epoch + 1, 0)
         } else {
-            EpochTerm::new(at.epoch, at.term + 1 + self.up_to(1) as u32)
+            EpochTerm::new(at.epoch, at.term + 1 + self.size(1, 4) as u32)
         }
     }
 
@@ -50,12 +78,16 @@ impl Dice {
     /// Votes of these nodes. A candidate has its own vote.
     fn votes(&mut self, of: &NodeSet) -> NodeSet {
         let mut votes = self.nodes(of);
+        if self.is_large && self.is() {
+            // Just enough, or just too few.
+            votes = of.iter().take(of.len() / 2 + self.up_to(2) as usize).collect();
+        }
         of.first().into_iter().for_each(|own| _ = votes.insert(own));
         votes
     }
 
     fn members(&mut self, from: u32) -> NodeSet {
-        (from..=from + self.up_to(5) as u32).map(NodeId).collect()
+        (from..=from + self.size(5, MEMBERS_MAX - 1) as u32).map(NodeId).collect()
     }
 }
 
@@ -76,18 +108,19 @@ fn append(log: &mut Log, at: EpochTerm) {
 
 impl Logs {
     fn new(dice: &mut Dice) -> Self {
-        let mut now = EpochTerm::new(0, 1 + dice.up_to(1) as u32);
+        let mut now = EpochTerm::new(0, 1 + dice.size(1, 1_000_000) as u32);
         let mut mine = Log::default();
-        for _ in 0..dice.up_to(4) {
+        let term_length = if dice.is_large { dice.size(2, 1_000) } else { 2 };
+        for _ in 0..dice.size(4, 1_200) {
             append(&mut mine, now);
-            if dice.up_to(2) == 0 {
+            if dice.up_to(term_length) == 0 {
                 now = dice.after(now);
             }
         }
         let (common, mut theirs) = (mine.last().index, mine.clone());
         for _ in 0..dice.up_to(3) {
             let log = if dice.is() { &mut mine } else { &mut theirs };
-            (0..=dice.up_to(1)).for_each(|_| append(log, now));
+            (0..=dice.size(1, 200)).for_each(|_| append(log, now));
             now = dice.after(now);
         }
         Self { mine, theirs, common, now }
@@ -102,7 +135,8 @@ impl Logs {
 
 /// Makes the facts of a situation in which nodes ask this rule.
 pub(crate) fn in_situation<T>(rule: Rule, nth: u64, ask: impl FnOnce(&[Fact<'_>]) -> T) -> T {
-    let mut dice = Dice(nth.wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ 0x5eed);
+    let mut dice =
+        Dice { state: nth.wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ 0x5eed, is_large: LARGE.contains(&nth) };
     dice.up_to(1);
     let me = |log, at, commit| Me {
         id: NodeId(1),
@@ -116,10 +150,16 @@ pub(crate) fn in_situation<T>(rule: Rule, nth: u64, ask: impl FnOnce(&[Fact<'_>]
     match rule {
         Rule::Vote => {
             let Logs { mine, theirs, common, now } = Logs::new(&mut dice);
-            let candidate = NodeId(2 + dice.up_to(1) as u32);
-            let voted_for = if dice.is() { None } else { Some(NodeId(1 + dice.up_to(2) as u32)) };
+            let candidate = NodeId(2 + dice.size(1, MEMBERS_MAX) as u32);
+            let other = |dice: &mut Dice| NodeId(1 + dice.size(2, MEMBERS_MAX) as u32);
+            let voted_for = if dice.is() { None } else { Some(other(&mut dice)) };
+            let voted_for = voted_for.map(|other| if dice.is_large && dice.is() { candidate } else { other });
             let me = Me { voted_for, ..me(&mine, now, dice.up_to(common)) };
-            let theirs = if dice.up_to(5) == 0 { mine.last() } else { theirs.last() };
+            let mut theirs = if dice.up_to(5) == 0 { mine.last() } else { theirs.last() };
+            // A leader that is cut off can append any number of entries in its term.
+            if dice.is_large && theirs.index > 0 && dice.up_to(2) == 0 {
+                theirs.index += (1 + dice.up_to(8)) * 10_u64.pow(dice.up_to(12) as u32);
+            }
             ask(&[Fact::Me(me), Fact::Candidate(candidate, theirs)])
         }
         Rule::Wins => {
@@ -130,7 +170,7 @@ pub(crate) fn in_situation<T>(rule: Rule, nth: u64, ask: impl FnOnce(&[Fact<'_>]
             let Logs { mine, common, now, .. } = Logs::new(&mut dice);
             let voted_for = Some(NodeId(1 + dice.up_to(2) as u32));
             let me = Me { voted_for, ..me(&mine, now, dice.up_to(common)) };
-            let term = dice.up_to(u64::from(now.term) + 2) as u32;
+            let term = dice.near(u64::from(now.term) + 2) as u32;
             ask(&[Fact::Me(me), Fact::Time(EpochTerm::new(now.epoch, term))])
         }
         Rule::RestartsTimer => ask(&[Fact::Word(WORDS[0][nth as usize % WORDS[0].len()])]),
@@ -139,16 +179,17 @@ pub(crate) fn in_situation<T>(rule: Rule, nth: u64, ask: impl FnOnce(&[Fact<'_>]
             let Logs { mut mine, theirs, common, now } = Logs::new(&mut dice).led();
             let last = theirs.last().index;
             let previous = match rule {
+                Rule::Accepts if dice.is_large && dice.is() => dice.near(last.min(common + 1)),
                 Rule::Accepts => dice.up_to(last),
                 // The follower has refused this entry.
                 Rule::RetryAfter => common + 1 + dice.up_to(last - common - 1),
-                _ => dice.up_to(common),
+                _ => dice.near(common),
             };
-            let entries: Vec<_> = theirs.slice(previous + 1, previous + dice.up_to(3)).cloned().collect();
+            let entries: Vec<_> = theirs.slice(previous + 1, previous + dice.size(3, 400)).cloned().collect();
             let message = Append {
                 previous: theirs.id(previous).unwrap_or_default(),
                 entries: &entries,
-                commit: dice.up_to(last),
+                commit: dice.near(last),
             };
             // These rules are asked when the follower has the new entries.
             if let Rule::Acknowledges | Rule::LearnsCommit = rule
@@ -157,67 +198,95 @@ pub(crate) fn in_situation<T>(rule: Rule, nth: u64, ask: impl FnOnce(&[Fact<'_>]
                 mine.truncate(entries[new].id.index);
                 entries[new..].iter().for_each(|entry| mine.push(entry.clone()));
             }
-            ask(&[Fact::Me(me(&mine, now, dice.up_to(common))), Fact::Append(message)])
+            ask(&[Fact::Me(me(&mine, now, dice.near(common))), Fact::Append(message)])
         }
         Rule::Reached => {
-            let count = 1 + dice.up_to(5);
-            ask(&[Fact::Indexes((0..count).map(|_| dice.up_to(12)).collect())])
+            let count = 1 + dice.size(5, MEMBERS_MAX - 1);
+            let last = if dice.is_large { dice.size(12, 1_000_000_000) } else { 12 };
+            ask(&[Fact::Indexes((0..count).map(|_| dice.near(last)).collect())])
         }
         Rule::Commits => {
             let Logs { theirs, common, now, .. } = Logs::new(&mut dice).led();
             let commit = dice.up_to(common);
-            let reached = commit + 1 + dice.up_to(theirs.last().index - commit - 1);
+            let reached = commit + 1 + dice.near(theirs.last().index - commit - 1);
             let entry = theirs.id(reached).unwrap_or_default();
             ask(&[Fact::Me(me(&theirs, now, commit)), Fact::Entry(entry)])
         }
-        Rule::Applies => ask(&[Fact::Number(1 + dice.up_to(4)), Fact::Number(dice.up_to(5))]),
+        Rule::Applies => ask(&request(&mut dice)),
         Rule::MayRead => {
             ask(&[Fact::Reader { committed_in_term: nth & 1 == 1, confirmed_by_quorum: nth & 2 == 2 }])
         }
-        Rule::WinsDuringSplit => {
-            let (one, other) = (dice.members(1), dice.members(10));
-            let votes = dice.votes(&one).union(&dice.nodes(&other));
-            ask(&[Fact::Nodes(votes), Fact::Groups(vec![one, other])])
-        }
+        Rule::WinsDuringSplit => ask(&election_in_a_split(&mut dice)),
         Rule::QuorumAfterAdding => {
-            let old = 1 + dice.up_to(5) as usize;
-            let members = (1..=(old as u64 + 1 + dice.up_to(4)) as u32).map(NodeId).collect();
+            let old = 1 + dice.size(5, MEMBERS_MAX) as usize;
+            let members = (1..=(old as u64 + 1 + dice.size(4, MEMBERS_MAX)) as u32).map(NodeId).collect();
             ask(&[Fact::Nodes(members), Fact::Number(old as u64 / 2 + 1)])
         }
         Rule::MayReconfigure => {
             let Logs { theirs, now, .. } = Logs::new(&mut dice).led();
             let last = theirs.last().index;
-            let (commit, configuration) = (dice.up_to(last), dice.up_to(last));
+            let (commit, configuration) = (dice.near(last), dice.near(last));
             ask(&[Fact::Me(Me { configuration, ..me(&theirs, now, commit) })])
         }
         Rule::CommitsDuringSplit => ask(&entry_in_a_split(&mut dice)),
         Rule::PullsUpTo => ask(&pull(&mut dice)),
         Rule::DecidesMerge => ask(&votes_on_a_merge(&mut dice)),
         Rule::StartsMerged => {
-            let clusters = 2 + dice.up_to(6);
-            ask(&[1 + dice.up_to(clusters - 1), clusters].map(Fact::Number))
+            let clusters = 2 + dice.size(6, 60);
+            ask(&[1 + dice.near(clusters - 1), clusters].map(Fact::Number))
         }
     }
 }
 
+/// The members of the subcluster with this number, counted from 0.
+fn subcluster(dice: &mut Dice, nth: u64) -> NodeSet {
+    dice.members(1 + (nth * if dice.is_large { MEMBERS_MAX } else { 9 }) as u32)
+}
+
+fn election_in_a_split(dice: &mut Dice) -> [Fact<'static>; 2] {
+    let more = if dice.is_large { dice.size(1, 14) } else { 0 };
+    let all: Vec<NodeSet> = (0..2 + more).map(|nth| subcluster(dice, nth)).collect();
+    // With many subclusters, one of them decides. The others have given just enough votes.
+    let decides = dice.is_large.then(|| dice.up_to(1 + more) as usize);
+    let mut votes = NodeSet::default();
+    for (nth, members) in all.iter().enumerate() {
+        votes = votes.union(&match decides {
+            Some(decides) if decides != nth => members.iter().take(members.len() / 2 + 1).collect(),
+            None if nth > 0 => dice.nodes(members),
+            _ => dice.votes(members),
+        });
+    }
+    [Fact::Nodes(votes), Fact::Groups(all)]
+}
+
 fn entry_in_a_split(dice: &mut Dice) -> [Fact<'static>; 4] {
-    let (own, other) = (dice.members(1), dice.members(10));
+    let (own, other) = (subcluster(dice, 0), subcluster(dice, 1));
     let have = dice.votes(&own).union(&dice.nodes(&other));
     let step = Fact::Word(WORDS[2][usize::from(dice.is())]);
     [step, Fact::Nodes(have), Fact::Nodes(own.union(&other)), Fact::Nodes(own)]
 }
 
+fn request(dice: &mut Dice) -> [Fact<'static>; 2] {
+    let request = 1 + dice.size(4, 1_000_000);
+    let newest = if dice.is_large {
+        dice.near(request + 2) + dice.size(1, 1_000) * dice.up_to(1)
+    } else {
+        dice.up_to(5)
+    };
+    [request, newest].map(Fact::Number)
+}
+
 fn pull(dice: &mut Dice) -> [Fact<'static>; 2] {
-    let boundary = 2 + dice.up_to(2_000);
+    let boundary = 2 + dice.size(2_000, 1_000_000_000);
     let later = if dice.is() { dice.up_to(2) } else { dice.up_to(2_000) };
     [boundary, boundary + later].map(Fact::Number)
 }
 
 fn votes_on_a_merge(dice: &mut Dice) -> [Fact<'static>; 4] {
-    let (clusters, is_coordinator) = (2 + dice.up_to(6), dice.up_to(3) > 0);
+    let (clusters, is_coordinator) = (2 + dice.size(6, 60), dice.up_to(3) > 0);
     let no = u64::from(is_coordinator && dice.is());
     // Each cluster knows its own yes. The coordinator is asked when another vote has arrived.
-    let yes = if is_coordinator { 2 - no + dice.up_to(clusters - 2) } else { 1 };
+    let yes = if is_coordinator { 2 - no + dice.near(clusters - 2) } else { 1 };
     let [yes, no, clusters] = [yes, no, clusters].map(Fact::Number);
     [Fact::Word(WORDS[3][usize::from(!is_coordinator)]), yes, no, clusters]
 }

@@ -1,5 +1,7 @@
 //! A program after reading. Names of variables are already places in the frame of their function.
 
+use std::sync::Arc;
+
 use crate::Symbol;
 use crate::flaw::Span;
 
@@ -20,6 +22,15 @@ pub(crate) struct Function {
     pub(crate) body: Vec<Statement>,
     /// Whether the text calls it.
     pub(crate) is_called: bool,
+}
+
+/// A function in another one: `const rank = (entry) => …`. It cannot call itself, so its variables can be in the frame around it.
+#[derive(Debug)]
+pub(crate) struct Helper {
+    pub(crate) parameters: Vec<Slot>,
+    pub(crate) body: Statement,
+    /// The first place that belongs to it.
+    pub(crate) first: Slot,
 }
 
 #[derive(Debug)]
@@ -76,6 +87,7 @@ pub(crate) enum Kind {
     /// The whole chain after a `?.`, which ends early if the value before it is missing.
     Chain(Box<Expression>),
     Call(usize, Vec<Expression>),
+    Helper(Arc<Helper>, Vec<Expression>),
     /// A method of a list.
     Method(Box<Expression>, Symbol, Vec<Argument>, Missing),
     /// A function of `Math`.

@@ -21,7 +21,7 @@ use recraft_telling::words::{refusals, violations};
 use recraft_words::t;
 
 use crate::grammar::names::{kebab, kind_of};
-use crate::model::{Amount, Condition, End, IT, Names, Pool, Who};
+use crate::model::{Amount, Condition, End, IT, Names, NodeFact, Pool, Who};
 use crate::write;
 
 pub(crate) use chance::account;
@@ -92,6 +92,9 @@ fn pool_of(world: &World, names: Scope<'_>, pool: &Pool) -> Result<Vec<NodeId>, 
 fn is_met(world: &World, names: Scope<'_>, condition: &Condition) -> Met {
     match condition {
         Condition::Not(condition) => match is_met(world, names, condition) {
+            Ok(()) if let Condition::Node { node, fact: NodeFact::CanCommit } = &**condition => {
+                Err(t!("{node} can commit entries", node = the_node(world, names, node)?))
+            }
             Ok(()) => Err(t!("the condition after `not` is true").into()),
             Err(_) => Ok(()),
         },
@@ -173,6 +176,11 @@ fn is_met(world: &World, names: Scope<'_>, condition: &Condition) -> Met {
             Some(likeness) => {
                 wrong_rule(*rule, likeness).map_or(Ok(()), |why| Err(why.trim_end_matches('.').to_owned()))
             }
+            None if let Some(none) = world.failed_rule() => Err(t!(
+                "the rule `{rule}` had no answer: {why}",
+                rule = none.rule.name(),
+                why = none.what.trim_end_matches('.')
+            )),
             None => Err(t!("the run has no own text of the rule `{rule}`", rule = rule.name())),
         },
     }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::change::Change;
 use crate::event::{Cluster, Event, Line, Message, MessageId, Node, What};
-use crate::read::{Format, Found, Notice, Record, Records};
+use crate::read::{Format, Found, Notice, Record, Records, Unread};
 use crate::state::{Edit, NodeState};
 
 /// The messages with the same number that have not been received yet, and the last one that has.
@@ -48,6 +48,7 @@ pub struct Trace {
     /// Notes for the user about how the trace was read.
     pub notices: Vec<Notice>,
     pub lines_ignored: usize,
+    pub unread: Unread,
     nodes: Vec<Arc<str>>,
     /// The names of the nodes with their machines, or with their ids.
     full_names: Vec<Arc<str>>,

@@ -2,6 +2,7 @@
 
 use recraft_history::Moment;
 use recraft_history::lesson::Script;
+use recraft_marks::exam::Exam;
 use recraft_script::Completion;
 use recraft_search::search_job::{Report, SearchJob};
 use recraft_sim::command::Command;
@@ -45,6 +46,8 @@ pub enum Request {
     ReadLog { files: Vec<LogFile>, phrases: String },
     /// Mark the hand-ins of a class: [`Answer::Marked`], or [`Answer::Failed`] with the reason.
     Mark(Marking),
+    /// Make an exam: [`Answer::Written`] with its HTML, or [`Answer::Failed`] with the reason.
+    Exam(Exam),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -119,6 +122,7 @@ code_of_choice!(Request {
     10 => Line { run, at, text },
     11 => ReadLog { files, phrases },
     12 => Mark(marking),
+    20 => Exam(exam),
 });
 code_of_choice!(Answer {
     0 => Report(report),

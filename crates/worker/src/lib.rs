@@ -12,6 +12,7 @@
 //! This crate does not name the browser, and is tested natively.
 
 mod ask;
+mod exam;
 mod line;
 mod log;
 mod marking;
@@ -23,6 +24,8 @@ pub use ask::{Answer, Flaw, PlayedScenario, Request};
 pub use log::{LogFile, ReadLog, read_log};
 pub use marking::{Marked, Marking, Subject};
 pub use recraft_marks::Piece;
+pub use recraft_marks::exam::Exam;
+pub use recraft_marks::tally::{Share, Tally};
 pub use recraft_script::Completion;
 pub use serve::serve;
 pub use team::Team;

@@ -7,7 +7,7 @@ use recraft_trace::event::{
     Cause, Cluster, Config, Entry, Event, Facts, Kind, Line, Message, MessageId, Node, Operation, Position,
     Request, Response, Role, Term, Vote, What,
 };
-use recraft_trace::read::Notice;
+use recraft_trace::read::{Notice, Unread};
 use recraft_trace::rules::{Broken, Finding, Outcome, Rule};
 use recraft_trace::{Election, Format, Gap, GapKind, Reason, Report, Sign, Trace};
 
@@ -166,6 +166,7 @@ records! {
     Request { client, id, key, operation }
     Response { client, id, ok, value }
     Line { file, number }
+    Unread { count, lines }
     Event { line, time_us, node, what, facts }
     Broken { rule, what, events }
     Finding { rule, outcome }
@@ -223,6 +224,7 @@ choices! {
     Sign { 0 Begins, 1 Ends, 2 Vote }
     Cause {
         0 SlowDisk, 1 OtherClock, 2 BadCertificate, 3 OtherCluster, 4 RemovedMember, 5 NoMemory, 6 NoConnection,
+        7 LostLog,
     }
 }
 
@@ -233,6 +235,7 @@ impl Pack for Trace {
         [self.complete, self.durable, self.is_damaged].iter().for_each(|is| is.pack(out));
         self.notices.pack(out);
         self.lines_ignored.pack(out);
+        self.unread.pack(out);
         pack_all(self.nodes(), out);
         pack_all(self.full_names(), out);
         pack_all(self.clusters(), out);
@@ -247,6 +250,7 @@ impl Pack for Trace {
         }
         trace.notices = Pack::unpack(from)?;
         trace.lines_ignored = Pack::unpack(from)?;
+        trace.unread = Pack::unpack(from)?;
         let names = [Pack::unpack(from)?, Pack::unpack(from)?, Pack::unpack(from)?];
         trace.restore(names, Pack::unpack(from)?, Pack::unpack(from)?);
         Ok(trace)

@@ -1,9 +1,11 @@
 //! Carries out requests.
 
+use std::cell::Cell;
+
 use recraft_script::lesson::script;
 use recraft_script::model::Scenario;
-use recraft_script::player::Told;
-use recraft_script::task::solve;
+use recraft_script::player::{Player, Told};
+use recraft_script::task::{needs_no_action, solve};
 use recraft_script::{ScenarioError, Warning, complete, edition_note, parse, play_in_its_edition, write};
 use recraft_search::search_job::{Report, SearchJob};
 use recraft_sim::code;
@@ -30,6 +32,9 @@ pub fn serve(request: &[u8], now_ms: &dyn Fn() -> f64, answer: &mut dyn FnMut(&[
         Ok(Request::Complete { before }) => answer(Answer::Completed(complete(&before))),
         Ok(Request::ReadLog { files, phrases }) => answer(read_log(&files, &phrases)),
         Ok(Request::Mark(marking)) => answer(mark(marking).map_or_else(Answer::Failed, Answer::Marked)),
+        Ok(Request::Exam(exam)) => {
+            answer(crate::exam::page(&exam).map_or_else(Answer::Failed, Answer::Written));
+        }
         Err(_) => answer(Answer::Misunderstood),
     }
 }
@@ -53,11 +58,27 @@ fn check(text: &str) -> Answer {
         width: 1,
         what: t!("warning: {what}", what),
     };
-    match parse(text).map(|scenario| scenario.warnings) {
+    let warnings = |mut scenario: Scenario| {
+        let idle = (scenario.task.is_some() && is_short(&scenario)).then(|| needs_no_action(&scenario));
+        scenario.warnings.extend(idle.flatten());
+        scenario.warnings
+    };
+    match parse(text).map(warnings) {
         Ok(warnings) if warnings.is_empty() => Answer::Checked(Vec::new()),
         Ok(warnings) => Answer::Warned(warnings.into_iter().map(flaw).collect()),
         Err(errors) => Answer::Checked(flaws(errors)),
     }
+}
+
+/// Whether the scenario can be played while its author types.
+fn is_short(scenario: &Scenario) -> bool {
+    /// The player looks up after 4,096 events.
+    const LOOKS_MAX: u32 = 100;
+    thread_local!(static LOOKS: Cell<u32> = const { Cell::new(0) });
+    LOOKS.set(0);
+    let mut player = Player::new(scenario).stopped_by(|| LOOKS.replace(LOOKS.get() + 1) > LOOKS_MAX);
+    while LOOKS.get() <= LOOKS_MAX && player.step() {}
+    LOOKS.get() <= LOOKS_MAX
 }
 
 fn tell(text: &str) -> Answer {
@@ -108,8 +129,6 @@ pub(crate) fn flaws(errors: Vec<ScenarioError>) -> Vec<Flaw> {
 
 #[cfg(test)]
 mod tests {
-    use std::cell::Cell;
-
     use recraft_history::lesson::Script;
     use recraft_protocol::mistakes::{Mistake, Mistakes};
     use recraft_script::Completion;

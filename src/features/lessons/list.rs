@@ -40,7 +40,11 @@ pub fn course(state: &Lessons, on: &Callback<Msg>) -> Html {
             .id("write-lesson")
             .on_click(press(on, Msg::Open(Some(Dialog::Writing))))
             .child(Icon::Pen.draw())
-            .child(t!("Write a lesson"))))
+            .child(t!("Write a lesson")))
+        .child(button("button")
+            .id("course-teachers")
+            .on_click(press(on, Msg::Open(Some(Dialog::Teachers))))
+            .child(t!("For teachers…"))))
     .child(p("dim small")
         .child(t!("Your progress is saved only in this browser."))).into(),
     }

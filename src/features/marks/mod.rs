@@ -1,9 +1,10 @@
-//! Marks without a terminal: the teacher drops the hand-ins for the task, the lesson or the quiz on the stage.
+//! Marks without a terminal: the teacher drops the hand-ins, and chooses the tasks, lessons and quizzes that count.
 //!
 //! One worker unpacks the files, and another one judges them as `recraft grade` does. Nothing leaves the browser.
 
 pub mod view;
 
+use recraft_script::practice::quiz::Quiz;
 use recraft_words::t;
 use recraft_worker::{Answer, Marked, Marking, Piece, Request, Subject};
 
@@ -18,17 +19,32 @@ use crate::work::{Job, WorkFailure};
 /// A solved task can be worth so many points.
 const POINTS_MAX: u32 = 1_000;
 
+/// A task, a lesson or a quiz that can be marked.
+struct Assignment {
+    /// Its name in hand-ins.
+    name: String,
+    title: String,
+    subject: Subject,
+    counts: bool,
+}
+
 #[derive(Default)]
 pub struct Marks {
-    /// The title of what is marked. `None` if nothing on the stage can be handed in.
-    title: Option<String>,
+    /// What is on the stage, what the hand-ins contain, and the teacher's own files.
+    assignments: Vec<Assignment>,
+    /// The name of what was on the stage when the dialog opened.
+    on_stage: Option<String>,
     pieces: Vec<Piece>,
     /// The name and the text of the class list.
     class: Option<(String, String)>,
+    /// What the teacher has chosen in each unclear case.
+    chosen: Vec<Option<u32>>,
+    column: Option<String>,
     points: Option<u32>,
     /// Whether files are being unpacked.
     unpacks: bool,
     job: Option<Job>,
+    /// While a job runs, this is the result before it.
     marked: Option<Marked>,
     problem: Option<String>,
 }
@@ -39,75 +55,167 @@ impl Marks {
         match msg {
             MarksMsg::Unpacking => {
                 (self.pieces, self.marked, self.job, self.unpacks) = (Vec::new(), None, None, true);
-                page.places.open(Some(Dialog::Marks));
+                self.chosen.clear();
+                return page.places.open(Some(Dialog::Marks));
             }
-            MarksMsg::Unpacked(_) if !self.unpacks => {}
+            MarksMsg::Unpacked(_) if !self.unpacks => return,
             MarksMsg::Unpacked(pieces) => {
                 self.unpacks = false;
                 self.problem = pieces.as_ref().err().cloned();
                 self.pieces = pieces.unwrap_or_default();
-                self.mark(page, lessons);
+                self.look_at_stage(page, lessons);
             }
-            MarksMsg::Class(pieces) => match pieces.as_deref() {
-                Ok([Piece::Text { place, text, .. }]) => {
-                    self.class = Some((place.clone(), text.clone()));
-                    self.mark(page, lessons);
-                }
-                _ => self.problem = Some(t!("Save the class list as CSV, and choose that file.").into()),
-            },
-            MarksMsg::Points(points) => {
-                self.points = Some(points.clamp(1, POINTS_MAX));
-                self.mark(page, lessons);
+            MarksMsg::Class(pieces) => {
+                let Some(class) = self.texts(pieces).pop() else { return };
+                (self.class, self.chosen, self.column, self.marked) = (Some(class), Vec::new(), None, None);
             }
-            MarksMsg::Stop => (self.job, self.unpacks) = (None, false),
-            MarksMsg::Marked(sent) => match sent.to(&mut self.job) {
-                None => {}
-                Some(Ok(Answer::Marked(marked))) => self.marked = Some(marked),
-                Some(Ok(Answer::Failed(why))) => self.problem = Some(why),
-                Some(news) => {
-                    self.problem = Some(news.err().unwrap_or(WorkFailure::BrokeDown).words().into());
+            MarksMsg::Own(pieces) => {
+                for (name, text) in self.texts(pieces) {
+                    let name = name.trim_end_matches(".scenario").to_owned();
+                    self.put(Assignment {
+                        title: name.clone(),
+                        name,
+                        subject: Subject::Scenario(text),
+                        counts: true,
+                    });
                 }
-            },
-            MarksMsg::Save(sheet) => self.save(sheet),
+            }
+            MarksMsg::Count(place) => {
+                self.assignments.get_mut(place).into_iter().for_each(|one| one.counts ^= true)
+            }
+            MarksMsg::Choose { case, choice } => {
+                self.chosen.resize(self.chosen.len().max(case + 1), None);
+                self.chosen[case] = Some(choice).filter(|_| self.chosen[case] != Some(choice));
+            }
+            MarksMsg::Column(column) => self.column = Some(column),
+            MarksMsg::Points(points) => self.points = Some(points.clamp(1, POINTS_MAX)),
+            MarksMsg::Stop => return (self.job, self.marked, self.unpacks) = (None, None, false),
+            MarksMsg::Marked(sent) => {
+                let Some(news) = sent.to(&mut self.job) else { return };
+                self.marked = None;
+                match news {
+                    Ok(Answer::Marked(marked)) => self.take(marked, page, lessons),
+                    Ok(Answer::Failed(why)) => self.problem = Some(why),
+                    news => self.problem = Some(news.err().unwrap_or(WorkFailure::BrokeDown).words().into()),
+                }
+                return;
+            }
+            MarksMsg::Save(sheet) => return self.save(sheet),
+        }
+        self.mark(page);
+    }
+
+    /// The dialog has opened.
+    pub fn open(&mut self, page: &Page, lessons: &Lessons) {
+        if self.look_at_stage(page, lessons) || (self.marked.is_none() && self.job.is_none()) {
+            self.mark(page);
         }
     }
 
-    /// Marks the files for what is on the stage now.
-    pub fn mark(&mut self, page: &Page, lessons: &Lessons) {
-        let subject = subject(page, lessons);
-        (self.marked, self.job) = (None, None);
-        self.title = subject.as_ref().map(|(_, subject)| match subject {
-            Subject::Quiz { title, .. } => title.clone(),
-            Subject::Scenario(_) => page.session.title().to_string(),
+    /// What is on the stage now counts, instead of what was there before. Returns whether this is another assignment.
+    fn look_at_stage(&mut self, page: &Page, lessons: &Lessons) -> bool {
+        let Some(now) = on_stage(page, lessons) else { return false };
+        let is_known = self.assignments.iter().any(|one| one.name == now.name && one.subject == now.subject);
+        let before = self.on_stage.replace(now.name.clone());
+        if is_known && before == self.on_stage {
+            return false;
+        }
+        self.assignments.iter_mut().for_each(|one| one.counts &= Some(&one.name) != before.as_ref());
+        self.put(now);
+        true
+    }
+
+    fn put(&mut self, assignment: Assignment) {
+        self.assignments.retain(|other| other.name != assignment.name);
+        self.assignments.push(assignment);
+    }
+
+    /// The names and texts of files. If one cannot be read, this is the problem.
+    fn texts(&mut self, pieces: Result<Vec<Piece>, String>) -> Vec<(String, String)> {
+        let mut texts = Vec::new();
+        for piece in pieces.unwrap_or_else(|why| vec![Piece::Problem { place: String::new(), why }]) {
+            match piece {
+                Piece::Text { place, text, .. } => texts.push((place, text)),
+                Piece::Problem { why, .. } => self.problem = Some(why),
+                Piece::Begin | Piece::End { .. } => {}
+            }
+        }
+        texts
+    }
+
+    /// Offers what else the hand-ins contain. If the teacher has had nothing to choose from, all of it counts.
+    fn take(&mut self, marked: Marked, page: &Page, lessons: &Lessons) {
+        let is_first = self.assignments.is_empty();
+        for known in marked.other_works.iter().filter_map(|name| of_lab(name, lessons)) {
+            if self.assignments.iter().all(|other| other.name != known.name) {
+                self.assignments.push(Assignment { counts: is_first, ..known });
+            }
+        }
+        if is_first && !self.assignments.is_empty() {
+            self.mark(page);
+        } else if self.counted().next().is_some() {
+            self.marked = Some(marked);
+        } else {
+            self.problem = Some(
+                t!("Choose what counts. If your students got your own task, open it or add its file.").into(),
+            );
+        }
+    }
+
+    fn counted(&self) -> impl Iterator<Item = &Assignment> {
+        self.assignments.iter().filter(|one| one.counts)
+    }
+
+    fn mark(&mut self, page: &Page) {
+        self.job = None;
+        if self.pieces.is_empty() {
+            return;
+        }
+        let request = Request::Mark(Marking {
+            subjects: self.counted().map(|one| (one.name.clone(), one.subject.clone())).collect(),
+            pieces: self.pieces.clone(),
+            class: self.class.clone().map(|(_, text)| text),
+            chosen: self.chosen.clone(),
+            column: self.column.clone(),
+            points: self.points.unwrap_or(1),
         });
-        let Some((name, subject)) = subject.filter(|_| !self.pieces.is_empty()) else { return };
-        let (class, points) = (self.class.clone().map(|(_, text)| text), self.points.unwrap_or(1));
-        let request = Request::Mark(Marking { name, subject, pieces: self.pieces.clone(), class, points });
         page.start_job(&mut self.job, &request, |sent| Msg::Marks(MarksMsg::Marked(sent)));
     }
 
     fn save(&mut self, sheet: Sheet) {
-        let Some((marked, title)) = self.marked.as_ref().zip(self.title.as_ref()) else { return };
+        let Some(marked) = self.marked.as_ref().filter(|_| self.job.is_none()) else { return };
         let text = match sheet {
             Sheet::Csv => &marked.csv,
             Sheet::Excel => &marked.excel,
-            Sheet::Gradebook => marked.gradebook.as_ref().unwrap_or(&marked.csv),
+            Sheet::Gradebook => marked.gradebook.as_ref().map_or(&marked.csv, |gradebook| &gradebook.text),
         };
+        let title =
+            self.counted().next().filter(|_| self.counted().count() == 1).map_or("recraft", |one| &one.title);
         if !browser::save(&format!("marks-{}.csv", file_part(title)), "text/csv", text) {
             self.problem = Some(t!("This browser does not allow the page to save files.").into());
         }
     }
 }
 
-/// What students can hand in of that which is on the stage, with its name in their hand-ins.
-fn subject(page: &Page, lessons: &Lessons) -> Option<(String, Subject)> {
-    if let Some(quiz) = lessons.practice.quiz_on_stage(page.activity()) {
-        return Some(quiz);
+/// The lesson, the task or the quiz of the lab that has this name in hand-ins.
+fn of_lab(name: &str, lessons: &Lessons) -> Option<Assignment> {
+    let (name, title, subject) = if let Some(quiz) = Quiz::named(name) {
+        let templates = quiz.texts(&lessons.practice.kinds).ok()?;
+        (name, format!("{} ({name})", quiz.title()), Subject::Quiz { title: quiz.title(), templates })
+    } else {
+        let entry = lessons.all().iter().find(|entry| entry.name() == name || entry.title() == name)?;
+        (entry.name(), entry.title().to_owned(), Subject::Scenario(entry.text()))
+    };
+    Some(Assignment { name: name.to_owned(), title, subject, counts: true })
+}
+
+/// What students can hand in of that which is on the stage.
+fn on_stage(page: &Page, lessons: &Lessons) -> Option<Assignment> {
+    let (session, activity) = (&page.session, page.activity());
+    if let Some(name) = lessons.practice.quiz_on_stage(activity).or(activity.name_in_course()) {
+        return of_lab(name, lessons);
     }
-    let (session, name) = (&page.session, page.activity().name_in_course());
-    if let Some(entry) = lessons.all().iter().find(|entry| Some(entry.name()) == name) {
-        return Some((entry.name().to_owned(), Subject::Scenario(entry.text())));
-    }
-    let Handout::Scenario(text) = page.activity().handout(session)? else { return None };
-    Some((session.title().to_string(), Subject::Scenario(text.to_owned())))
+    let Handout::Scenario(text) = activity.handout(session)? else { return None };
+    let name = session.title().to_string();
+    Some(Assignment { title: name.clone(), name, subject: Subject::Scenario(text.to_owned()), counts: true })
 }

@@ -1,12 +1,13 @@
 //! The dialog in which a teacher chooses the hand-ins and the class list, and gets the table of marks.
 
 use recraft_words::t;
-use recraft_worker::Marked;
+use recraft_worker::{Marked, Piece, Share, Tally};
 use yew::prelude::*;
 
 use crate::browser::{unpack_hand_ins, value_of};
 use crate::msg::{MarksMsg, Msg, Sheet};
-use crate::ui::element::{Element, button, div, el, p};
+use crate::ui::checkbox::checkbox;
+use crate::ui::element::{Element, button, div, el, p, section, span};
 use crate::ui::press::press;
 
 use super::{Marks, POINTS_MAX};
@@ -19,18 +20,16 @@ pub fn take(event: &Event, on: &Callback<Msg>) {
 }
 
 pub fn marks(state: &Marks, on: &Callback<Msg>) -> Html {
-    let Some(title) = &state.title else {
-        return p("empty")
-            .id("marks")
-            .child(t!("First open the task, the lesson or the quiz that your students got. Then you can mark their hand-ins."))
-            .into();
-    };
-    let (told, class) = (on.clone(), on.reform(|pieces| Msg::Marks(MarksMsg::Class(pieces))));
+    let told = on.clone();
     let hand_ins = Callback::from(move |event: Event| take(&event, &told));
+    let unpacked = |msg: fn(Result<Vec<Piece>, String>) -> MarksMsg| {
+        let then = on.reform(move |pieces| Msg::Marks(msg(pieces)));
+        Callback::from(move |event: Event| unpack_hand_ins(&event, then.clone()))
+    };
     let field = |id, told| el("input").id(id).attr("type", "file").on_change(told);
-    let choose = |words: String, field: Element| el("label").class("button file").child(words).child(field);
-    let list =
-        state.class.as_ref().map_or_else(|| t!("Choose a class list…").into(), |(name, _)| name.clone());
+    let choose =
+        |words: &str, field: Element| el("label").class("button file").child(words.to_owned()).child(field);
+    let list = state.class.as_ref().map_or(t!("Choose a class list…"), |(name, _)| name);
     let points = el("input")
         .class("input")
         .id("marks-points")
@@ -41,30 +40,40 @@ pub fn marks(state: &Marks, on: &Callback<Msg>) -> Html {
         .on_change(
             on.reform(|event: Event| Msg::Marks(MarksMsg::Points(value_of(&event).parse().unwrap_or(1)))),
         );
+    let counts = state.assignments.iter().enumerate().map(|(place, one)| {
+        let change = on.reform(move |_: Event| Msg::Marks(MarksMsg::Count(place)));
+        checkbox(format!("marks-counts-{place}"), one.counts, change).child(&one.title)
+    });
     let is_busy = state.unpacks || state.job.is_some();
+    let done = state.marked.as_ref().filter(|_| !is_busy);
     div("marks stack")
         .id("marks")
-        .child(p("lead").child(title))
         .child(p("dim").child(t!(
             "Drop a folder, a zip, mails or a table with the codes of your students here. Nothing leaves your browser."
         )))
         .child(
             div("row")
-                .child(choose(t!("Choose files…").into(), field("marks-files", hand_ins.clone()).attr("multiple", true)))
-                .child(choose(t!("Choose a folder…").into(), field("marks-folder", hand_ins).attr("webkitdirectory", true)))
-                .child(choose(list, field("marks-class", Callback::from(move |event: Event| unpack_hand_ins(&event, class.clone()))))),
+                .child(choose(t!("Choose files…"), field("marks-files", hand_ins.clone()).attr("multiple", true)))
+                .child(choose(t!("Choose a folder…"), field("marks-folder", hand_ins).attr("webkitdirectory", true)))
+                .child(choose(list, field("marks-class", unpacked(MarksMsg::Class)).attr("data-table", true)))
+                .child(choose(t!("Add your own tasks…"), field("marks-own", unpacked(MarksMsg::Own)).attr("multiple", true))),
         )
+        .child((!state.assignments.is_empty()).then(|| {
+            div("row").role("group").label(t!("What counts")).child(el("strong").child(t!("What counts"))).children(counts)
+        }))
         .child(el("label").class("row").child(t!("Points for a solved task or a right answer")).child(points))
         .child(state.problem.as_ref().map(|why| p("note bad").role("alert").child(why)))
+        .child(state.marked.as_ref().filter(|marked| !marked.unclear.is_empty()).map(|marked| cases(marked, &state.chosen, on)))
         .child(
             div("stack")
                 .id("marks-said")
                 .role("status")
                 .child(is_busy.then(|| p("dim").child(t!("Marking…"))))
-                .children(state.marked.iter().flat_map(|marked| marked.remarks.iter().rev()).map(|remark| p("").child(remark))),
+                .child(done.and_then(|marked| marked.warning.as_ref()).map(|warning| p("note warn").child(warning)))
+                .children(done.iter().flat_map(|marked| &marked.remarks).map(|remark| p("").child(remark))),
         )
         .child(is_busy.then(|| action("marks-stop", t!("Cancel"), MarksMsg::Stop, on)))
-        .child(state.marked.as_ref().map(|marked| result(marked, on)))
+        .child(state.marked.as_ref().map(|marked| result(marked, is_busy, on)))
         .into()
 }
 
@@ -72,15 +81,58 @@ fn action(id: &'static str, words: &'static str, msg: MarksMsg, on: &Callback<Ms
     button("button").id(id).on_click(press(on, Msg::Marks(msg))).child(words)
 }
 
-fn result(marked: &Marked, on: &Callback<Msg>) -> Element {
-    let save = |id, words, sheet| action(id, words, MarksMsg::Save(sheet), on);
+/// The unclear hand-ins. A second press takes a choice back.
+fn cases(marked: &Marked, chosen: &[Option<u32>], on: &Callback<Msg>) -> Element {
+    let mut list = el("ul").class("cases stack").id("marks-cases");
+    for (case, unclear) in marked.unclear.iter().enumerate() {
+        let one = |(name, choice): (&String, u32)| {
+            let is_chosen = chosen.get(case) == Some(&Some(choice));
+            button("button")
+                .class_if("primary", is_chosen)
+                .truth("aria-pressed", is_chosen)
+                .on_click(press(on, Msg::Marks(MarksMsg::Choose { case, choice })))
+                .child(name)
+        };
+        let asks = if unclear.choices.is_empty() {
+            t!("With a class list, you can decide this here.")
+        } else {
+            t!("Who gets it?")
+        };
+        let choices = div("row").role("group").label(unclear.what.clone()).child(span("dim").child(asks));
+        list = list.child(
+            el("li")
+                .child(p("").child(&unclear.what))
+                .child(choices.children(unclear.choices.iter().zip(0..).map(one))),
+        );
+    }
+    section("stack").child(el("h3").child(t!("Unclear hand-ins"))).child(list)
+}
+
+fn result(marked: &Marked, is_old: bool, on: &Callback<Msg>) -> Element {
+    let save = |id, words, sheet| action(id, words, MarksMsg::Save(sheet), on).attr("disabled", is_old);
     let mut table = el("table").id("marks-table");
     for (place, row) in marked.rows.iter().enumerate() {
         table = table.child(
             el("tr").children(row.iter().map(|cell| el(if place == 0 { "th" } else { "td" }).child(cell))),
         );
     }
+    let column = marked.gradebook.as_ref().map(|gradebook| {
+        let option = |head: &String| {
+            el("option").value(head.clone()).attr("selected", *head == gradebook.column).child(head)
+        };
+        let chosen = on.reform(|event: Event| Msg::Marks(MarksMsg::Column(value_of(&event))));
+        let select = el("select")
+            .class("select")
+            .id("marks-column")
+            .on_change(chosen)
+            .children(gradebook.columns.iter().map(option));
+        div("row")
+            .child(el("label").class("row").child(t!("Column for the points")).child(select))
+            .child(span("dim").child(&gradebook.remark))
+    });
     div("stack")
+        .class_if("dim", is_old)
+        .child(column)
         .child(
             div("row")
                 .child(marked.gradebook.as_ref().map(|_| {
@@ -90,5 +142,34 @@ fn result(marked: &Marked, on: &Callback<Msg>) -> Element {
                 .child(save("marks-csv", t!("Save as CSV"), Sheet::Csv))
                 .child(save("marks-excel", t!("Save for Excel with decimal commas"), Sheet::Excel)),
         )
+        .child((!marked.tallies.is_empty()).then(|| tallies(&marked.tallies)))
         .child(div("sheet").attr("tabindex", "0").child(table))
+}
+
+/// For each question, a bar for each answer.
+fn tallies(tallies: &[Tally]) -> Element {
+    let mut all = el("details")
+        .class("tallies")
+        .child(el("summary").id("marks-answers").child(t!("Answers to each question")));
+    for (place, tally) in tallies.iter().enumerate() {
+        let students: u32 = tally.answers.iter().map(|share| share.students).sum();
+        let bar = |share: &Share| {
+            let right = share.is_right.then(|| {
+                span("good").child(" ✓").child(span("hidden-visually").child(t!("The right answer")))
+            });
+            el("li")
+                .child(
+                    span("bar")
+                        .class_if("right", share.is_right)
+                        .style(format!("--share:{}%", share.students * 100 / students.max(1))),
+                )
+                .child(el("strong").child(share.students.to_string()))
+                .child(span("").child(&share.answer).child(right))
+        };
+        all = all
+            .child((place == 0 || tallies[place - 1].of != tally.of).then(|| el("h3").child(&tally.of)))
+            .child(p("").child(&tally.question))
+            .child(el("ul").children(tally.answers.iter().map(bar)));
+    }
+    all
 }

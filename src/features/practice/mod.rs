@@ -9,7 +9,6 @@ use recraft_script::practice::quiz::{NAME, Quiz};
 use recraft_script::practice::{Question, new_question, question};
 use recraft_share::hand_in::Work;
 use recraft_words::t;
-use recraft_worker::Subject;
 
 use crate::activity::{self, Activity, Event, Opening};
 use crate::browser;
@@ -147,12 +146,8 @@ impl Practice {
     }
 
     /// The quiz with its name, if one of its questions is on the stage.
-    pub fn quiz_on_stage(&self, activity: &Activity) -> Option<(String, Subject)> {
-        let Taking { quiz, work, .. } = activity.question()?.in_quiz.and(self.quiz.as_ref())?;
-        Some((
-            work.of.clone(),
-            Subject::Quiz { title: quiz.title(), templates: quiz.texts(&self.kinds).ok()? },
-        ))
+    pub fn quiz_on_stage(&self, activity: &Activity) -> Option<&str> {
+        activity.question()?.in_quiz.and(self.quiz.as_ref()).map(|taking| &*taking.work.of)
     }
 
     /// The lesson that explains the question on the stage.

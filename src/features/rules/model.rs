@@ -178,7 +178,7 @@ impl Rules {
     /// What this text does wrong, if it is one of the usual mistakes. Or that it is like the rule of the papers.
     pub fn explanation(&self) -> String {
         wrong_rule(self.rule, &likeness(self.rule, &self.text)).unwrap_or_else(|| {
-            t!("In several hundred small situations, it also answers like the rule of the papers.").into()
+            t!("In more than a thousand situations, it also answers like the rule of the papers.").into()
         })
     }
 
@@ -193,18 +193,8 @@ impl Rules {
         run
     }
 
-    /// The function without its body, for readers who write the rule themselves. It has an answer, so that a run can
-    /// show what happens without the rule.
     pub fn without_body(&self) -> String {
-        let head = text_of(self.rule).lines().next().unwrap_or_default();
-        let answer = match self.rule {
-            Rule::Keep => "me.last.index",
-            Rule::Acknowledges => "message.previous.index",
-            Rule::RetryAfter | Rule::LearnsCommit => "me.commit",
-            Rule::Reached | Rule::QuorumAfterAdding | Rule::PullsUpTo => "1",
-            _ => "false",
-        };
-        format!("{head}\n  return {answer};\n}}\n")
+        recraft_rules::without_body(self.rule)
     }
 }
 

@@ -5,6 +5,7 @@ use recraft_scene::board::in_words;
 use recraft_scene::hand::{Hand, Phase};
 use recraft_scene::proposal::Proposal;
 use recraft_scene::view::View;
+use recraft_script::task::ActionKind;
 use recraft_sim::command::{Command, Part};
 use recraft_telling::words::lists::all_of;
 use recraft_words::{t, tn};
@@ -206,14 +207,20 @@ fn planned(draft: Option<&Draft>, only_cuts: Option<&str>, session: &Session, on
     let is_line = !matches!(draft, Some(Draft::Merge(_)));
     let result =
         draft.map_or_else(|| only_cuts.unwrap_or_default().to_owned(), |draft| result(draft, session));
+    // In a task, the main button is one that the task allows.
+    let forbidden = session.task_refuses(if is_line { ActionKind::Split } else { ActionKind::Merge });
     let cut = || {
-        button("button").id("cut-here").on_click(press(on, Msg::CutHere)).child(t!("Cut the network here"))
+        button("button")
+            .class_if("primary", forbidden.is_some())
+            .id("cut-here")
+            .on_click(press(on, Msg::CutHere))
+            .child(t!("Cut the network here"))
     };
     let cancel = match draft {
         Some(_) => Msg::Act(Action::Edit(None)),
         None => Msg::Stage(StageMsg::ForgetLine),
     };
-    let split = match only_cuts.filter(|_| draft.is_none()) {
+    let split = match only_cuts.filter(|_| draft.is_none()).or(forbidden.as_deref()) {
         Some(why) => {
             unless(button("button").id("plan").child(name.clone()), Some(why), Action::Edit(None), on)
         }

@@ -13,7 +13,7 @@ use serde_json::Value;
 use super::{err, out, recraft, root, scenarios_in};
 
 /// The work of a student who plays these lines after the start of a task.
-fn work(task: &str, lines: &str) -> Work {
+pub(crate) fn work(task: &str, lines: &str) -> Work {
     let text = fs::read_to_string(root().join(format!("tasks/{task}.scenario"))).expect("a task");
     let scenario = parse(&text).expect("it has no errors");
     let (start, _) = text.split_once("\ntask ").expect("a task");
@@ -23,19 +23,19 @@ fn work(task: &str, lines: &str) -> Work {
     Work { of, played: Some(Played { run: report.run, at }), ..Work::default() }
 }
 
-fn code(name: &str, works: Vec<Work>) -> String {
+pub(crate) fn code(name: &str, works: Vec<Work>) -> String {
     HandIn { name: name.into(), works, ..HandIn::default() }.write().expect("it is short")
 }
 
 /// An empty folder for the hand-ins of a test.
-fn folder(test: &str) -> PathBuf {
+pub(crate) fn folder(test: &str) -> PathBuf {
     let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(test);
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).expect("it can be created");
     folder
 }
 
-const SOLVED: &str = "crash n1 n2 n3\nafter 2s";
+pub(crate) const SOLVED: &str = "crash n1 n2 n3\nafter 2s";
 
 #[test]
 fn every_task_is_solved_by_its_solution() {
@@ -123,7 +123,7 @@ fn base64(bytes: &[u8]) -> String {
 }
 
 /// A zip with these files. The names of some can say that they have a password.
-fn zip(files: &[(&str, &[u8])], locked: &str) -> Vec<u8> {
+pub(crate) fn zip(files: &[(&str, &[u8])], locked: &str) -> Vec<u8> {
     let mut zip = zip::ZipWriter::new(std::io::Cursor::new(Vec::new()));
     for (name, bytes) in files {
         let options = zip::write::SimpleFileOptions::default();

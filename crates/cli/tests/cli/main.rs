@@ -1,5 +1,6 @@
 //! Tests of the command line, of the scenarios and lessons, and of the examples in the documentation.
 
+mod class;
 mod combine;
 mod commands;
 mod compare;
@@ -13,6 +14,7 @@ mod names;
 mod regressions;
 mod run_file;
 mod scenarios;
+mod tasks;
 mod trace;
 
 use std::path::PathBuf;

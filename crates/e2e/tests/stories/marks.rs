@@ -8,7 +8,7 @@ use recraft_e2e::{OrFail, Outcome, Page, in_each_browser};
 use recraft_history::Moment;
 use recraft_script::library::Entry;
 use recraft_script::{parse, play};
-use recraft_share::hand_in::{HandIn, Played, Work};
+use recraft_share::hand_in::{Answer, HandIn, Played, Work};
 use zip::write::SimpleFileOptions;
 
 use crate::scorm::recraft;
@@ -117,6 +117,77 @@ fn the_page_gives_the_same_marks_as_the_command_line() {
         assert!(
             gradebook.contains("ada@lab.example,1\r\n2,Müller; Ben,ben@lab.example,0\r\n"),
             "{gradebook}"
+        );
+        Ok(())
+    });
+}
+
+#[test]
+fn a_teacher_gives_out_work_and_decides_unclear_hand_ins() {
+    in_each_browser(|page| {
+        let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("teacher-{}", page.browser()));
+        let (work, class) = (folder.join("work.zip"), folder.join("class.csv"));
+        let answers =
+            Work { of: "02-leader-election".into(), answers: vec![Answer::Choice(0); 9], ..Work::default() };
+        let lesson = HandIn { name: "Di".into(), works: vec![answers], ..HandIn::default() }
+            .write()
+            .expect("it is short");
+        let copied = code("Ada L", "n1 n2 n3");
+        let files = [("Cy_3_assignsubmission_file/a.txt", copied.as_bytes()), ("b.txt", lesson.as_bytes())];
+        fs::create_dir_all(&folder)
+            .and_then(|()| fs::write(&work, zip(&files, SimpleFileOptions::default())))
+            .and_then(|()| fs::write(&class, CLASS))
+            .or_fail("a file cannot be written")?;
+        page.open("seed=1")?;
+        page.find("#menu-button")?.click()?;
+        page.find("#menu-teachers")?.click()?;
+        page.find("#teachers-kinds")?.click()?;
+        page.find("#teachers-kind-0")?.click()?;
+        page.wait_for_text("Kinds of questions: 16 of 17")?;
+        assert!(page.find("#teachers-link")?.value()?.ends_with("?practice=10:2-17&ask=number"));
+        page.expect_accessible("the place for teachers")?;
+        page.find("#teachers-marks")?.click()?;
+        page.find("#marks-class")?.choose_file(&class)?;
+        page.wait_for_text("class.csv")?;
+        page.find("#marks-files")?.choose_file(&work)?;
+        page.wait_for_text("1 hand-in is unclear.")?;
+        page.wait_for_text("The folder or file of Cy has the code of Ada L.")?;
+        page.find("#marks-answers")?.click()?;
+        page.expect_accessible("an unclear hand-in")?;
+        assert!(saved(page, "#marks-gradebook")?.contains("ada@lab.example,\r\n"));
+        page.find("#marks-cases button:nth-of-type(2)")?.click()?;
+        page.wait_for_text("“Stop a cluster” solved by 1")?;
+        let gradebook = saved(page, "#marks-gradebook")?;
+        assert!(
+            gradebook.contains("ada@lab.example,1\r\n") && gradebook.contains("cy@lab.example,\r\n"),
+            "{gradebook}"
+        );
+        Ok(())
+    });
+}
+
+#[test]
+fn a_teacher_saves_an_exam() {
+    in_each_browser(|page| {
+        page.open("seed=1")?;
+        page.find("#menu-button")?.click()?;
+        page.find("#menu-teachers")?.click()?;
+        page.wait_for_text("Kinds of questions: 17 of 17")?;
+        page.script::<()>(
+            "const address = URL.createObjectURL; URL.createObjectURL = (blob) => address(window.saved = blob);
+             HTMLAnchorElement.prototype.click = () => {};
+             for (const field of document.querySelectorAll('#teachers-questions, #teachers-variants')) {
+               field.value = 2;
+               field.dispatchEvent(new Event('change', { bubbles: true }));
+             }
+             return null;",
+        )?;
+        page.find("#teachers-exam")?.click()?;
+        page.wait_for_text("Open the file, read each question")?;
+        let exam: String = page.script("return window.saved.text();")?;
+        assert_eq!(
+            (exam.matches("<img src=\"data:image/svg").count(), exam.matches("class=\"key\"").count()),
+            (4, 2)
         );
         Ok(())
     });

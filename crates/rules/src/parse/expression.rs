@@ -2,7 +2,7 @@
 
 use recraft_words::t;
 
-use super::{Parser, Read};
+use super::{Parser, Read, is_arrow, preceded, unsupported};
 use crate::Symbol;
 use crate::flaw::Flaw;
 use crate::lex::{Token, intern};
@@ -23,6 +23,27 @@ const INHERITED: [&str; 12] = [
     "__defineSetter__",
     "__lookupGetter__",
     "__lookupSetter__",
+];
+
+/// What JavaScript has without a declaration.
+const GLOBALS: [&str; 17] = [
+    "Array",
+    "BigInt",
+    "Boolean",
+    "Date",
+    "Infinity",
+    "JSON",
+    "Map",
+    "NaN",
+    "Number",
+    "Object",
+    "Set",
+    "String",
+    "async",
+    "isFinite",
+    "isNaN",
+    "parseFloat",
+    "parseInt",
 ];
 
 /// The operators between two values. A higher number binds more.
@@ -116,7 +137,8 @@ impl Parser {
             Token::Sign("!=") => {
                 self.fail(t!("Compare with !==. In JavaScript, != also accepts other types."))
             }
-            Token::Sign(sign @ ("&" | "|" | "^" | "<<" | ">>" | ">>>" | "**")) => {
+            Token::Sign(sign @ ("&" | "|" | "^" | "<<" | ">>" | ">>>" | "**"))
+            | Token::Word(sign @ ("in" | "instanceof")) => {
                 self.fail(t!("“{word}” is not possible in a rule.", word = sign))
             }
             _ => Ok(value),
@@ -214,35 +236,34 @@ impl Parser {
         if !self.is_function() {
             return Ok(Argument::Value(self.expression()?));
         }
+        self.arrow().map(|(parameters, body)| Argument::Function(parameters, body))
+    }
+
+    /// A function with an arrow, inside of another function.
+    pub(super) fn arrow(&mut self) -> Read<(Vec<Slot>, Statement)> {
         self.deeper(|parser| {
             parser.scopes.open();
             let loops = std::mem::take(&mut parser.loops);
-            let read = parser.function_of_argument();
+            let read = parser
+                .parameters()
+                .and_then(|(slots, begin)| Ok((slots, preceded(begin, parser.after_parameters()?))));
             parser.loops = loops;
             parser.scopes.close();
-            let (parameters, body) = read?;
-            Ok(Argument::Function(parameters, body))
+            read
         })
     }
 
-    fn function_of_argument(&mut self) -> Read<(Vec<Slot>, Statement)> {
-        let parameters = if self.takes(Token::Sign("(")) {
-            self.parameters()?
-        } else {
-            let slot = self.declare(false)?;
-            self.scopes.give_value(slot);
-            vec![slot]
-        };
+    /// The arrow of a function, and its body.
+    pub(super) fn after_parameters(&mut self) -> Read<Statement> {
         if self.tokens[self.next].starts_line {
             self.refuse(t!("In JavaScript, “=>” must stand in the same line as the names before it."));
         }
         self.expect("=>")?;
-        let body = if self.takes(Token::Sign("{")) {
+        Ok(if self.takes(Token::Sign("{")) {
             Statement::Block(self.statements()?)
         } else {
             Statement::Return(Some(self.expression()?))
-        };
-        Ok((parameters, body))
+        })
     }
 
     /// Notes what earlier versions accepted at this place.
@@ -251,25 +272,17 @@ impl Parser {
     }
 
     /// Whether an arrow follows the name or the brackets at this place.
-    fn is_function(&self) -> bool {
-        let after = match self.token() {
-            Token::Name(_) => 1,
-            Token::Sign("(") => {
-                let rest = &self.tokens[self.next..];
-                let names = rest[1..]
-                    .iter()
-                    .take_while(|lexed| matches!(lexed.token, Token::Name(_) | Token::Sign(",")));
-                names.count() + 2
-            }
-            _ => return false,
-        };
-        self.tokens.get(self.next + after).is_some_and(|lexed| lexed.token == Token::Sign("=>"))
+    pub(super) fn is_function(&self) -> bool {
+        is_arrow(&self.tokens[self.next..])
     }
 
     /// A value without operators.
     fn single(&mut self) -> Read<Expression> {
         let begin = self.at();
         let token = self.token();
+        if self.is_function() {
+            return self.fail(unsupported(t!("a function as a value")));
+        }
         self.skip();
         let kind = match token {
             Token::Number(number) => Kind::Number(number),
@@ -289,7 +302,11 @@ impl Parser {
             _ => {
                 // The error is at this token, not at the next one.
                 let what = match token {
+                    Token::Word("function") => t!("Write this function with an arrow: (a) => a.").to_owned(),
                     Token::Word(word) => t!("“{word}” is not possible in a rule.", word),
+                    Token::Sign("...") => unsupported(t!("“...” in this place")),
+                    Token::Sign("/") => unsupported(t!("a regular expression")),
+                    Token::Sign("+" | "++" | "--") => unsupported(t!("this sign before a value")),
                     _ => t!("A value is missing here.").to_owned(),
                 };
                 return Err(Flaw::new(begin, what));
@@ -306,6 +323,9 @@ impl Parser {
             return self.math(begin);
         }
         if self.token() == Token::Sign("(") && !self.scopes.has(name) {
+            if GLOBALS.contains(&&*shown) && !self.functions.contains(&name) {
+                return Err(Flaw::new(begin, unsupported(&shown)));
+            }
             let Some(function) = self.functions.iter().position(|known| *known == name) else {
                 return Err(Flaw::new(begin, t!("There is no function “{name}”.", name = shown)));
             };
@@ -314,14 +334,26 @@ impl Parser {
             let arguments = self.values(")")?;
             return Ok(Expression { at: begin.until(self.last_at()), kind: Kind::Call(function, arguments) });
         }
-        let variable = self.scopes.find(name, &shown).map_err(|what| match &*shown {
+        let not_called =
+            || t!("“{name}” is a function. Say what it gets: item => {name}(item).", name = shown);
+        let found = self.scopes.find(name, &shown);
+        let variable = found.map_err(|what| match &*shown {
             "console" => t!("A rule cannot print. “See the rule” shows the values of a decision.").to_owned(),
-            _ if self.functions.contains(&name) => {
-                t!("“{name}” is a function. Say what it gets: item => {name}(item).", name = shown)
+            _ if self.functions.contains(&name) => not_called(),
+            _ if GLOBALS.contains(&&*shown) => unsupported(&shown),
+            _ if self.token() == Token::Sign("(") => {
+                unsupported(t!("a function in another one that calls itself"))
             }
             _ => what,
         });
         let variable = variable.map_err(|what| Flaw::new(begin, what))?;
+        if let Some((_, helper)) = self.helpers.iter().find(|(slot, _)| *slot == variable.slot).cloned() {
+            if !self.takes(Token::Sign("(")) {
+                return Err(Flaw::new(begin, not_called()));
+            }
+            let kind = Kind::Helper(helper, self.values(")")?);
+            return Ok(Expression { at: begin.until(self.last_at()), kind });
+        }
         Ok(Expression { at: begin, kind: Kind::Variable(variable.slot) })
     }
 
@@ -384,6 +416,8 @@ impl Parser {
                 Token::Name(name) => (name, true),
                 Token::Text(name) => (name, false),
                 Token::Word(word) => (intern(word, &mut self.symbols), false),
+                Token::Sign("...") => return self.fail(unsupported(t!("“...” in this place"))),
+                Token::Sign("[") => return self.fail(unsupported(t!("a computed name of a field"))),
                 _ => return self.fail(t!("A name is missing here.")),
             };
             self.skip();

@@ -81,3 +81,30 @@ fn a_text_that_earlier_versions_accepted_can_be_read_but_has_no_answer() {
     assert!(program.refusal().is_some_and(|flaw| flaw.at.place(text) == (2, 1)), "{:?}", program.refusal());
     assert!(run(text, &[]).is_err());
 }
+
+#[test]
+fn javascript_that_rules_do_not_have_is_named() {
+    for (body, words) in [
+        ("return `a`;", "template string"),
+        ("return /a/;", "regular expression"),
+        ("const g = (b = 1) => b;", "default value"),
+        ("const { b = 1 } = a;", "default value"),
+        ("const [b, ...c] = [a];", "“...”"),
+        ("return { ...a };", "“...”"),
+        ("return (b) => b;", "a function as a value"),
+        ("const g = (b) => g(b);", "calls itself"),
+        ("return a < Infinity;", "not support: Infinity"),
+        ("return Number(a);", "not support: Number"),
+        ("return +a;", "this sign"),
+        ("a ||= 1;", "not possible"),
+        ("return a in [1];", "not possible"),
+        ("return [a].map(function (b) { return b; });", "with an arrow"),
+        ("const g = (b) => b; return [a].map(g);", "item => g(item)"),
+        // In JavaScript, these are errors, too.
+        ("const { a: b } = b;", "no value yet"),
+        ("g(1); const g = (b) => b;", "no function"),
+    ] {
+        let (_, what) = error(&format!("function f(a) {{ {body} }}"));
+        assert!(what.contains(words), "{body}: {what}");
+    }
+}

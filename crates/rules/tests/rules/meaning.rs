@@ -113,3 +113,36 @@ fn loops_and_variables_work_as_in_javascript() {
     function add(a, b) { return a + b; }";
     assert_eq!(run(text, &[5.0]), Ok(Value::Number(15.0)));
 }
+
+#[test]
+fn helpers_with_an_arrow_and_names_for_parts_work_as_in_javascript() {
+    for (text, expected) in [
+        ("const f = (a) => twice(a) + 1; const twice = n => { return 2 * n }", 7.0),
+        ("function f(a) { const add = (n) => n + a; a = 10; return add(add(1)); }", 21.0),
+        ("function f(a) { let sum = 0; const add = n => { sum += n; }; add(a); add(a); return sum; }", 6.0),
+        (
+            "function f() { const key = n => { const m = -n; return m; }; return [1, 2].sort((a, b) => key(a) - key(b))[0]; }",
+            2.0,
+        ),
+        (
+            "function f(a) { const g = () => 1; return g() + h(); } function h() { const g = () => 2; return g(); }",
+            3.0,
+        ),
+        (
+            "function f(a) { const { b, c: { d: e } } = { b: a, c: { d: 4 } }, [g, h] = [5]; return b + e + g + (h ?? 1); }",
+            13.0,
+        ),
+        (
+            "function f(a) { return g({ b: 1 }, a, [10]); } function g({ b }, c, [d]) { return b + c + d; }",
+            14.0,
+        ),
+        (
+            "function f(a) { for (const { b } of [{ b: 2 }]) a *= b; return [{ c: a }].map(({ c }) => c)[0]; }",
+            6.0,
+        ),
+    ] {
+        assert_eq!(run(text, &[3.0]), Ok(Value::Number(expected)), "{text}");
+    }
+    let counts = "function f() { let n = 0; const key = a => { n++; return a; }; return [1, 2].sort((a, b) => key(a) - key(b)); }";
+    assert!(run(counts, &[]).is_err(), "each browser would count differently");
+}

@@ -72,7 +72,7 @@ impl Quiz {
 
 /// The kind of each question. The questions are spread over all kinds. With more questions than kinds, the kinds repeat.
 #[must_use]
-pub fn spread<'a>(kinds: &[&'a Entry], questions: usize) -> Vec<&'a Entry> {
+pub fn spread<'a, Kind>(kinds: &[&'a Kind], questions: usize) -> Vec<&'a Kind> {
     let many = kinds.len();
     let place = |question| if questions > many { question % many } else { question * many / questions };
     (0..questions).map(|question| kinds[place(question)]).collect()

@@ -13,7 +13,8 @@ use super::{ActionKind, Fault, Goal, Missing, Task, Verdict};
 use crate::check::check_goal;
 use crate::model::{Names, Scenario};
 use crate::player::{Report, Told};
-use crate::{play, play_in_its_edition};
+use crate::warning::Warning;
+use crate::{play, play_in_its_edition, write};
 
 /// Says whether a run solves a task. The same run always gets the same verdict.
 #[derive(Clone, Debug)]
@@ -103,7 +104,10 @@ impl Judge {
             text: goal.text.clone(),
             why: match check_goal(history.world(), &self.rules.names, &goal.condition) {
                 Err(why) => goal.otherwise.clone().unwrap_or(why),
-                Ok(()) => t!("this is true, but not for long enough yet").into(),
+                Ok(()) => t!(
+                    "this is true now, and must stay true for {time}. Let the run go on",
+                    time = write::time(goal.for_us)
+                ),
             },
         });
         verdict
@@ -255,6 +259,32 @@ impl Progress {
         let due_us = due_us.chain(end_us.map(|(end_us, _)| end_us)).filter(|due_us| *due_us > now_us);
         self.next_us = due_us.min().filter(|_| !self.is_over());
     }
+}
+
+/// A warning if the task, or its first goal, needs no action: a student only has to press Play.
+#[must_use]
+pub fn needs_no_action(scenario: &Scenario) -> Option<Warning> {
+    /// How long it waits. A run with many clients ends earlier.
+    const SECONDS: u64 = 20;
+    const EVENTS_MAX: u64 = 100_000;
+    let judge = Judge::new(scenario).ok()?;
+    let mut history = judge.watch(judge.start().clone());
+    history.play_to(judge.begins().at_us);
+    let begun = history.world().statistics().events;
+    for second in 1..=SECONDS {
+        if history.world().statistics().events - begun < EVENTS_MAX && !judge.verdict(&history).is_solved() {
+            history.play_to(judge.begins().at_us + second * 1_000_000);
+        }
+    }
+    let (verdict, task) = (judge.verdict(&history), judge.task());
+    let (line, what) = if verdict.is_solved() {
+        (task.line, t!("this task solves itself: the run reaches all goals without any action"))
+    } else {
+        let first =
+            task.goals.first().filter(|_| !verdict.reached.is_empty() && verdict.faults.is_empty())?;
+        (first.line, t!("the run reaches this goal without any action"))
+    };
+    Some(Warning { line, what: what.to_owned() })
 }
 
 /// The first step that failed, with its line.

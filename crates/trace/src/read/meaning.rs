@@ -43,6 +43,8 @@ named! {
         Log = "log",
         /// The node starts its election timer again.
         ResetsTimer = "resets timer",
+        /// The node knows no leader at the moment.
+        HasNoLeader = "has no leader",
         /// The node starts, for the first time or after a crash.
         Starts = "starts",
         Stops = "stops",
@@ -61,6 +63,8 @@ named! {
         LosesMajority = "loses majority",
         /// The node was leader until now.
         Led = "led",
+        /// A leader was elected a moment ago. The line does not say which node it is.
+        RecentElection = "recent election",
         HandsOver = "hands over",
         TakesOver = "takes over",
         /// A test has found several leaders in one term.
@@ -71,7 +75,8 @@ named! {
     }
 }
 
-const CAUSES: [(&str, Cause); 7] = [
+const CAUSES: [(&str, Cause); 8] = [
+    ("lost log", Cause::LostLog),
     ("slow disk", Cause::SlowDisk),
     ("other clock", Cause::OtherClock),
     ("bad certificate", Cause::BadCertificate),

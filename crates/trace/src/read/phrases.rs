@@ -84,7 +84,7 @@ impl Phrases {
     pub(super) fn say<'a>(&self, line: &'a str) -> Option<Said<'a>> {
         let by_words = || {
             let told = self.told(&words(&tokens(line)))?;
-            Some(Said { told, values: Values::default(), has_id: false, is_whole: false })
+            Some(Said { told, values: Values::default(), has_id: false, is_whole: false, mark: None })
         };
         if self.is_empty() { None } else { self.sentence(line, false).or_else(by_words) }
     }

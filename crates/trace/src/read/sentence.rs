@@ -1,8 +1,9 @@
 //! Sentences of programs, described in files: `{me} became leader at term {term} = leader`.
 //!
 //! A sentence is a text with holes. `…` or `...` stands for any text. After `=`, it has a [meaning](Told). A line that
-//! begins with `+` is a fact that can be anywhere in a line of this file: `+ raft_id={me}`. Indented lines are samples,
-//! which a test reads. So a new sentence needs no code, and a new program only a file in `formats/systems`.
+//! begins with `+` is a fact that can be anywhere in a line of this file: `+ raft_id={me}`. A line that begins with `?` is a
+//! text that all lines about Raft contain. Indented lines are samples, which a test reads.
+//! So a new sentence needs no code, and a new program only a file in `formats/systems`.
 
 use std::fmt;
 use std::sync::OnceLock;
@@ -19,6 +20,8 @@ named! {
         /// The same, if only a hexadecimal number can be its name.
         Id = "id",
         Term = "term",
+        /// The term that a candidate has just left.
+        TermBefore = "term before",
         Leader = "leader",
         /// The leader until now, and its term.
         OldLeader = "old leader",
@@ -29,6 +32,8 @@ named! {
         Vote = "vote",
         /// The Raft group, if a program is in several.
         Group = "group",
+        /// The same, if its name is one word.
+        GroupId = "group id",
         /// The same in `TiKV`, where each node has only one.
         Region = "region",
         Commit = "commit",
@@ -60,12 +65,13 @@ impl<'a> Values<'a> {
 
     /// `None` if this hole cannot have such a value, so the sentence does not fit.
     fn set(&mut self, hole: Hole, value: &'a str) -> Option<()> {
-        const NOBODY: [&str; 5] = ["OptionalInt.empty", "Optional.empty", "<nil>", "none", "-1"];
+        const NOBODY: [&str; 8] =
+            ["OptionalInt.empty", "Optional.empty", "<nil>", "none", "None", "null", "-1", "0.0.0.0:0"];
         let is_list =
             matches!(hole, Hole::Any | Hole::Group | Hole::Voters | Hole::Outgoing | Hole::Learners);
         let value = match hole {
             _ if is_list || hole == Hole::Facts => value,
-            Hole::Term | Hole::OldTerm | Hole::Commit => {
+            Hole::Term | Hole::TermBefore | Hole::OldTerm | Hole::Commit => {
                 let end = value.find(|c: char| !c.is_ascii_digit()).unwrap_or(value.len());
                 if end > 0 { &value[..end] } else { return None }
             }
@@ -74,9 +80,29 @@ impl<'a> Values<'a> {
             _ if value.contains(char::is_whitespace) => return None,
             _ => value,
         };
-        let place = if hole == Hole::Id { Hole::Me } else { hole };
+        let place = match hole {
+            Hole::Id => Hole::Me,
+            Hole::GroupId => Hole::Group,
+            _ => hole,
+        };
         self.0[place as usize].get_or_insert(value);
         Some(())
+    }
+
+    /// Forgets what stands in the place of a node, but is no name: `from=10.0.0.2`, `OptionalInt[3`. If nodes have
+    /// hexadecimal ids, 0 is no node.
+    fn keep_only_names(&mut self, has_id: bool) {
+        let is_name = |name: &&str| {
+            let is_closed =
+                |[open, close]: [char; 2]| name.matches(open).count() == name.matches(close).count();
+            name.contains(char::is_alphanumeric)
+                && !name.contains(['=', '"'])
+                && [['[', ']'], ['(', ')'], ['{', '}'], ['<', '>']].into_iter().all(is_closed)
+        };
+        for hole in [Hole::Me, Hole::Leader, Hole::OldLeader, Hole::Peer, Hole::Vote] {
+            let name = self.get(hole).map(|name| name.trim_end_matches('.')).filter(is_name);
+            self.0[hole as usize] = name.filter(|name| !has_id || hole == Hole::Me || *name != "0");
+        }
     }
 }
 
@@ -111,6 +137,8 @@ pub(super) struct Sentence {
 pub(super) struct Program {
     sentences: Vec<Sentence>,
     facts: Vec<Vec<Part>>,
+    /// See [`Said::mark`].
+    mark: Option<String>,
 }
 
 /// A line that fits a sentence.
@@ -122,6 +150,8 @@ pub(super) struct Said<'a> {
     pub(super) has_id: bool,
     /// Whether the line ends with the sentence.
     pub(super) is_whole: bool,
+    /// What all lines about Raft contain, if this program also has other leaders.
+    pub(super) mark: Option<&'static str>,
 }
 
 /// The words of a text, as a set: one bit for the first three letters of each. Most sentences differ from a line in
@@ -254,7 +284,9 @@ fn fill_from<'a>(
                 let place = if at == 0 { start } else { at + find(&lower[at..], words, open.is_some())? };
                 if let Some(hole) = open.take() {
                     let before = line[at..place].trim_end();
-                    values.set(hole, before.rsplit([' ', '"', '\t', ':']).next().unwrap_or_default())?;
+                    // Before `@`, a name can be an address with a port.
+                    let is_end = |c| matches!(c, ' ' | '"' | '\t') || (c == ':' && !words.starts_with('@'));
+                    values.set(hole, before.rsplit(is_end).next().unwrap_or_default())?;
                 }
                 (at, is_free) = (place + words.len(), false);
             }
@@ -276,9 +308,10 @@ impl Program {
     pub(super) fn of(text: &str) -> Self {
         let mut program = Self::default();
         for line in text.lines().filter(|line| !line.starts_with([' ', '#']) && !line.is_empty()) {
-            match line.strip_prefix("+ ") {
-                Some(fact) => program.facts.push(parts(fact)),
-                None => program.sentences.extend(sentence(line)),
+            match line.split_at_checked(2) {
+                Some(("+ ", fact)) => program.facts.push(parts(fact)),
+                Some(("? ", mark)) if !mark.contains('=') => program.mark = Some(mark.to_owned()),
+                _ => program.sentences.extend(sentence(line)),
             }
         }
         program
@@ -322,7 +355,7 @@ impl Program {
             let has_id = has(Hole::Id);
             let is_named = values.get(Hole::Me).is_some() || !(has_id || has(Hole::Me));
             let is_whole = line[end..].trim().is_empty();
-            is_named.then_some(Said { told: sentence.told, values, has_id, is_whole })
+            is_named.then_some(Said { told: sentence.told, values, has_id, is_whole, mark: None })
         })
     }
 }
@@ -349,7 +382,11 @@ pub(super) fn is_likely(words: u128) -> bool {
 /// What a line of a program in production says.
 pub(super) fn read(line: &str) -> Option<Said<'_>> {
     let (words, lower) = (words_of(line), plain(line));
-    programs().iter().find_map(|program| program.read(line, &lower, words))
+    programs().iter().find_map(|program| {
+        let mut said = program.read(line, &lower, words)?;
+        said.values.keep_only_names(said.has_id);
+        Some(Said { mark: program.mark.as_deref(), ..said })
+    })
 }
 
 #[cfg(test)]

@@ -9,7 +9,7 @@ use crate::elections::{Election, Gap, Sign};
 use crate::event::{Cause, Event, Kind, Node, Role, What};
 use crate::read::Format;
 use crate::trace::Trace;
-use crate::words::leaders::{is_leaderless, leaderless_end, periods};
+use crate::words::leaders::{Doubt, doubt, is_leaderless, leaderless_end, periods};
 
 /// How many terms are named.
 const TERMS: usize = 10;
@@ -23,6 +23,14 @@ pub fn answer(
     when: &dyn Fn(usize) -> String,
 ) -> Vec<String> {
     let mut said = vec![now(trace, elections, gaps, when)];
+    if trace.unread.count > 0 && (leaderless_end(gaps).is_none() || trace.clusters().len() > 1) {
+        said.push(tn!(
+            trace.unread.count,
+            "{count} later line was not understood, so the leader may have changed:",
+            "{count} later lines were not understood, so the leader may have changed:"
+        ));
+        said.extend(trace.unread.lines.iter().map(|line| t!("“{line}”", line)));
+    }
     let last = periods(trace, elections, gaps).last().map(|(event, _)| *event);
     let silent =
         if trace.clusters().len() > 1 { Vec::new() } else { silent(trace, last.unwrap_or(0), &mut said) };
@@ -71,13 +79,34 @@ fn now(trace: &Trace, elections: &[Election], gaps: &[Gap], when: &dyn Fn(usize)
     }
     let node = trace.full_name(last);
     let first = &trace.events()[event];
-    let doubt = gaps.iter().find(|gap| gap.until.is_none());
-    let now = match (end.or(doubt), sign) {
-        (Some(gap), _) if end.is_none() => t!(
-            "Perhaps {node} still leads, but another node has asked for votes since {time}.",
-            node,
-            time = when(gap.from)
-        ),
+    let open = gaps.iter().find(|gap| gap.until.is_none());
+    let now = match (end.or(open), sign) {
+        (Some(gap), _) if end.is_none() => {
+            let (other, time) = (trace.full_name(trace.events()[gap.from].node), when(gap.from));
+            match doubt(trace, gap) {
+                Doubt::Asks => {
+                    t!(
+                        "Perhaps {node} still leads, but another node has asked for votes since {time}.",
+                        node,
+                        time
+                    )
+                }
+                Doubt::HasNoLeader => {
+                    t!(
+                        "Perhaps {node} still leads, but {other} has had no leader since {time}.",
+                        node,
+                        other,
+                        time
+                    )
+                }
+                Doubt::LaterTerm => t!(
+                    "The last known leader was {node}. {other} has been in a later term since {time}.",
+                    node,
+                    other,
+                    time
+                ),
+            }
+        }
         (Some(gap), _) if trace.complete => {
             t!("There has been no leader since {time}. The last one was {node}.", time = when(gap.from), node)
         }
@@ -86,6 +115,14 @@ fn now(trace: &Trace, elections: &[Election], gaps: &[Gap], when: &dyn Fn(usize)
             t!("No leader is known since {time}. The last one was {node}.", time = when(gap.from), node)
         }
         (None, Sign::Vote) => t!("The leader is probably {node}.", node),
+        (None, _) if trace.unread.count > 0 => {
+            let shows = |event: &Event| {
+                event.facts.leader == Some(last)
+                    || (event.node == last && event.facts.role == Some(Role::Leader))
+            };
+            let latest = trace.events().iter().rposition(shows).unwrap_or(event);
+            t!("{node} was the leader at {time}.", node, time = when(latest))
+        }
         (None, _) if first.node == last && first.facts.role == Some(Role::Leader) => {
             t!("The leader is {node}, since {time}.", node, time = when(event))
         }
@@ -152,7 +189,7 @@ fn silent(trace: &Trace, from: usize, said: &mut Vec<String>) -> Vec<String> {
     silent
 }
 
-/// What the log complains about within a minute of the last change. Other complaints are usual.
+/// What the log complains about within a minute of the last change. Other complaints are usual, except a lost log.
 fn complaints(trace: &Trace, last: Option<usize>) -> BTreeSet<Cause> {
     const NEAR_US: u64 = 60_000_000;
     let time = |event: usize| trace.events()[event].time_us;
@@ -160,7 +197,7 @@ fn complaints(trace: &Trace, last: Option<usize>) -> BTreeSet<Cause> {
         last.and_then(|last| Some(time(last)?.abs_diff(time(event)?))).is_none_or(|us| us <= NEAR_US)
     };
     let causes = trace.events().iter().enumerate().filter_map(|(at, event)| Some((at, event.facts.cause?.0)));
-    set_of(causes.filter(|(at, _)| is_near(*at)).map(|(_, cause)| cause))
+    set_of(causes.filter(|(at, cause)| *cause == Cause::LostLog || is_near(*at)).map(|(_, cause)| cause))
 }
 
 /// `collect` would first keep and sort all items, although most of them are equal.
@@ -176,6 +213,10 @@ fn complaint(cause: Cause) -> (&'static str, &'static str) {
         Cause::NoMemory => (
             t!("A machine had no memory left, and killed the server."),
             t!("Check first which program on this machine needs so much memory."),
+        ),
+        Cause::LostLog => (
+            t!("A server has stopped, because it has lost entries that the leader has committed."),
+            t!("Check first whether its data was deleted. If so, remove this member, and add it again."),
         ),
         Cause::BadCertificate => (
             t!("The log complains about a certificate."),

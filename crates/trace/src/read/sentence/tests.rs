@@ -10,7 +10,7 @@ fn files() -> impl Iterator<Item = &'static str> {
 fn each_sample_is_read_by_the_sentence_above_it() {
     for file in files() {
         let (mut above, mut samples) = (None, 0);
-        for line in file.lines().filter(|line| !line.is_empty() && !line.starts_with(['#', '+'])) {
+        for line in file.lines().filter(|line| !line.is_empty() && !line.starts_with(['#', '+', '?'])) {
             match line.strip_prefix("    ") {
                 None => above = Some(sentence(line).unwrap_or_else(|| panic!("no meaning: {line}")).told),
                 Some(sample) => {
@@ -26,7 +26,7 @@ fn each_sample_is_read_by_the_sentence_above_it() {
 /// A line that fits a sentence.
 fn line_of(sentence: &Sentence) -> String {
     let value = |hole: Hole| match hole {
-        Hole::Term | Hole::OldTerm | Hole::Commit | Hole::Last | Hole::LastTerm => "7",
+        Hole::Term | Hole::TermBefore | Hole::OldTerm | Hole::Commit | Hole::Last | Hole::LastTerm => "7",
         Hole::PeerLast | Hole::PeerLastTerm => "6",
         Hole::Leader | Hole::OldLeader | Hole::Peer | Hole::Vote => "b2",
         Hole::Any | Hole::Facts => "x",

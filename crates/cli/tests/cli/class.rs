@@ -1,0 +1,227 @@
+//! Whose hand-in it is, and the points in a class list.
+
+use std::fs;
+use std::process::Output;
+
+use recraft_share::hand_in::{Answer, HandIn, Work};
+use serde_json::Value;
+
+use super::grade::{SOLVED, code, folder, work, zip};
+use super::{err, out, recraft};
+
+const CLASS: &str = "First name,Last name,ID number,Email address\nAda,Quill,48001,ada@u.example\nIda,Yew,48012,ida@u.example\n\
+                     Jon,Zed,48013,jon@u.example\nJörg,Müller,48014,jm@u.example\n";
+
+fn solved(name: &str, id: &str) -> String {
+    HandIn { name: name.into(), id: id.into(), works: vec![work("stop-a-cluster", SOLVED)] }
+        .write()
+        .expect("it is short")
+}
+
+/// Marks these files in a zip. An empty class list is none.
+fn grade(test: &str, files: &[(&str, &str)], class: &[u8], options: &[&str]) -> Output {
+    let folder = folder(test);
+    let (work, list) = (folder.join("work.zip"), folder.join("class"));
+    let files: Vec<_> = files.iter().map(|(name, text)| (*name, text.as_bytes())).collect();
+    fs::write(&work, zip(&files, "")).and_then(|()| fs::write(&list, class)).expect("they can be written");
+    let (work, list) = (work.to_str().expect("a path"), list.to_str().expect("a path"));
+    let class = if class.is_empty() { &[][..] } else { &["--class", list] };
+    recraft(&[&["grade", "stop-a-cluster", work], class, options].concat())
+}
+
+/// The first cells of the lines that have got a point.
+fn with_point(output: &Output) -> Vec<String> {
+    let lines = out(output);
+    lines
+        .lines()
+        .filter(|line| line.ends_with(",1"))
+        .filter_map(|line| Some(line.split(',').next()?.to_owned()))
+        .collect()
+}
+
+#[test]
+fn no_student_gets_the_point_if_number_name_sender_and_folder_disagree() {
+    let mail = format!("From: jon@u.example\r\nContent-Type: text/plain\r\n\r\n{}", solved("Ada Quill", ""));
+    for (file, text, why) in [
+        ("a.txt", solved("Jon Zed", "48012"), "The number belongs to Ida Yew, but the name is “Jon Zed”."),
+        ("a.txt", solved("Jonny", "48012"), "The number belongs to Ida Yew, but the name is “Jonny”."),
+        (
+            "a.txt",
+            solved("Gus Guest", "48012"),
+            "The number belongs to Ida Yew, but the name is “Gus Guest”.",
+        ),
+        (
+            "Jon Zed_7_assignsubmission_file/a.txt",
+            solved("Ada Quill", "48001"),
+            "file of Jon Zed has the code of Ada Quill.",
+        ),
+        ("zedjon_48013_9_a.txt", solved("Ada Quill", ""), "file of Jon Zed has the code of Ada Quill."),
+        ("a.eml", mail, "Jon Zed has sent the code of Ada Quill."),
+        ("a.txt", solved("Ada and Jon", "48001, 48013"), "together: Ada Quill, Jon Zed."),
+        ("a.txt", solved("Ada Quill & Jon Zed", "48001"), "together: Ada Quill, Jon Zed."),
+    ] {
+        let output = grade("class-unclear", &[(file, &text)], CLASS.as_bytes(), &["--gradebook"]);
+        assert!(with_point(&output).is_empty() && !out(&output).contains(",0\r"), "{why}: {}", out(&output));
+        assert!(
+            err(&output).contains("1 hand-in is unclear.") && err(&output).contains(why),
+            "{why}: {}",
+            err(&output)
+        );
+    }
+    let table =
+        out(&grade("class-unclear", &[("a.txt", &solved("Jon Zed", "48012"))], CLASS.as_bytes(), &[]));
+    assert!(table.starts_with("1 hand-in is unclear.") && table.contains("\n? Jon Zed "), "{table}");
+    assert_eq!(table.matches("a.txt may belong to this student.").count(), 2, "{table}");
+    let both = [("a.txt", &*solved("Ida Yew", "48012")), ("b.txt", &*solved("Jon Zed", "48012"))];
+    let table = out(&grade("class-unclear", &both, b"", &[]));
+    assert!(table.contains("Jon Zed and Ida Yew have typed the same number, 48012."), "{table}");
+}
+
+#[test]
+fn small_differences_are_no_doubt() {
+    for (file, name, id, owner) in [
+        ("a.txt", "Jonny", "48013", "Jon"),
+        ("a.txt", "zed, jon", "4801", "Jon"),
+        ("a.txt", "Jorg Muller", "", "Jörg"),
+        ("Jo\u{308}rg Mu\u{308}ller_7_assignsubmission_file/a.txt", "JM", "", "Jörg"),
+    ] {
+        let output = grade("class-clear", &[(file, &solved(name, id))], CLASS.as_bytes(), &["--gradebook"]);
+        assert_eq!(with_point(&output), [owner], "{name}: {}", err(&output));
+    }
+    // The number of the course is also that of a student.
+    let codes = ["Ada Quill", "Ida Yew", "Jon Zed", "Jörg Müller"].map(|name| {
+        (
+            format!("course 48001/{}", name.len() + name.bytes().map(usize::from).sum::<usize>()),
+            solved(name, ""),
+        )
+    });
+    let files = codes.each_ref().map(|(file, code)| (&**file, &**code));
+    assert_eq!(with_point(&grade("class-clear", &files, CLASS.as_bytes(), &["--gradebook"])).len(), 4);
+}
+
+#[test]
+fn a_cut_off_code_is_in_the_line_of_its_student() {
+    let files = [("Ida Yew.txt", &solved("Ida Yew", "")[..60])];
+    let table = out(&grade("class-cut", &files, CLASS.as_bytes(), &[]));
+    assert!(
+        table.lines().count() == 5
+            && table.lines().any(|row| row.starts_with("Ida Yew") && row.contains("incomplete")),
+        "{table}"
+    );
+    assert!(
+        out(&grade("class-cut", &files, CLASS.as_bytes(), &["--gradebook"])).contains("ida@u.example,\r\n")
+    );
+}
+
+#[test]
+fn points_fit_the_column_of_the_platform() {
+    let filled = |folder: &str, class: &str| {
+        let files = [(&*format!("{folder}/a.txt"), &*solved("Zoë Berg", ""))];
+        out(&grade("class-platforms", &files, class.as_bytes(), &["--gradebook"]))
+    };
+    let moodle = "Identifier,Full name,Grade,Maximum Grade,Feedback comments\r\nParticipant 7,Zoë Berg,,100.00,-\r\n\
+                  Participant 8,Zoë Berg,,100.00,\"- Good.\nSee me.\"\r\n";
+    assert_eq!(
+        filled("Zoë Berg_8_assignsubmission_file", moodle),
+        moodle.replace(",,100.00,\"", ",100,100.00,\"")
+    );
+    let anonymous = "Identificador,Calificación,Calificación máxima\r\nParticipante7,,\"7,50\"\r\nParticipante8,,\"7,50\"\r\n";
+    assert_eq!(
+        filled("Participante_7_assignsubmission_file", anonymous),
+        anonymous.replace("e7,,", "e7,\"7,50\",")
+    );
+    let canvas = "Student,ID,Section,Stop a cluster (retake) (82),Stop a cluster (81)\n,,,Manual Posting,\n\
+                  Points Possible,,,5.00,20.00\n\"Berg, Zoë\",101,A,,\n=1+1,102,A,,3\n";
+    assert_eq!(
+        filled("a", canvas),
+        "Student,ID,Section,Stop a cluster (81)\r\nPoints Possible,,,20.00\r\n\"Berg, Zoë\",101,A,20\r\n'=1+1,102,A,3\r\n"
+    );
+}
+
+#[test]
+fn a_class_list_can_be_a_workbook() {
+    let row = |cells: &[&str]| {
+        let cell = |text: &&str| match text.parse::<u32>() {
+            Ok(number) => format!("<c><v>{number}</v></c>"),
+            Err(_) => format!("<c t=\"inlineStr\"><is><t>{text}</t></is></c>"),
+        };
+        format!("<row>{}</row>", cells.iter().map(cell).collect::<String>())
+    };
+    let sheet = |rows: &[&[&str]]| {
+        format!(
+            "<worksheet><sheetData>{}</sheetData></worksheet>",
+            rows.iter().map(|cells| row(cells)).collect::<String>()
+        )
+    };
+    let relation = |id: &str, kind: &str, to: &str| {
+        format!(
+            "<Relationship Id=\"{id}\" Type=\"http://schemas.openxmlformats.org/officeDocument/2006/relationships/{kind}\" Target=\"{to}\"/>"
+        )
+    };
+    let parts = [
+        ("_rels/.rels", format!("<Relationships>{}</Relationships>", relation("w", "officeDocument", "xl/workbook.xml"))),
+        ("xl/workbook.xml", r#"<workbook xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"><sheets><sheet name="Notes" sheetId="1" r:id="a"/><sheet name="Class" sheetId="2" r:id="b"/></sheets></workbook>"#.into()),
+        (
+            "xl/_rels/workbook.xml.rels",
+            format!("<Relationships>{}{}</Relationships>", relation("a", "worksheet", "worksheets/a.xml"), relation("b", "worksheet", "worksheets/b.xml")),
+        ),
+        ("xl/worksheets/a.xml", sheet(&[&["Read me first"]])),
+        ("xl/worksheets/b.xml", sheet(&[&["Spring"], &["Name", "Number"], &["Ada Quill", "48001"], &["Ida Yew", "48012"]])),
+    ];
+    let workbook = zip(&parts.each_ref().map(|(name, text)| (*name, text.as_bytes())), "");
+    let files = [("a.txt", &*solved("Ada", "48001"))];
+    let output = grade("class-workbook", &files, &workbook, &["--gradebook"]);
+    assert_eq!(
+        out(&output),
+        "Name,Number,Stop a cluster\r\nAda Quill,48001,1\r\nIda Yew,48012,\r\n",
+        "{}",
+        err(&output)
+    );
+    let damaged = grade("class-workbook", &files, &workbook[..200], &[]);
+    assert!(
+        damaged.status.code() == Some(2) && err(&damaged).contains("Save the list as CSV"),
+        "{}",
+        err(&damaged)
+    );
+}
+
+#[test]
+fn gradescope_always_gets_one_object() {
+    let result = |files: &[(&str, &str)], option| -> Value {
+        serde_json::from_str(&out(&grade("class-gradescope", files, b"", &[option]))).expect("it is JSON")
+    };
+    assert_eq!(result(&[("a.txt", "no code"), ("b.txt", "no code")], "--json")["score"], 0);
+    let two = [("a.txt", &*solved("Ada", "")), ("b.txt", &*solved("Ben", ""))];
+    assert_eq!(result(&two[..1], "--gradescope")["score"], 1);
+    assert!(result(&two, "--gradescope")["output"].as_str().is_some_and(|why| why.contains("Ada, Ben")));
+    assert!(result(&two, "--json").is_array());
+}
+
+#[test]
+fn the_answers_of_a_class_are_counted() {
+    let lesson = "recraft scenario 1\ntitle \"Quiz\"\nnodes 3\nask \"How many?\" choices \"one\" | \"two\" | \"three\" answer \"two\"\n\
+                  ask \"Sure?\" choices \"yes\" | \"no\" answer \"yes\"\n";
+    let student = |(name, choices): (&str, &[u32])| {
+        code(
+            name,
+            vec![Work {
+                of: "Quiz".into(),
+                answers: choices.iter().copied().map(Answer::Choice).collect(),
+                ..Work::default()
+            }],
+        )
+    };
+    let file = folder("class-answers").join("codes.txt");
+    fs::write(&file, [("A", &[1, 0][..]), ("B", &[1]), ("C", &[2, 1])].map(student).join("\n"))
+        .expect("it can be written");
+    let output =
+        recraft(&["grade", &super::file("answers", lesson), file.to_str().expect("a path"), "--answers"]);
+    let lines: Vec<String> =
+        out(&output).lines().map(|line| line.split_whitespace().collect::<Vec<_>>().join(" ")).collect();
+    assert_eq!(
+        lines.join(", "),
+        "Quiz, 1. How many?, 0 one, 2 ✓ two, 1 three, 2. Sure?, 1 ✓ yes, 1 no, 1 No answer",
+        "{}",
+        err(&output)
+    );
+}

@@ -1,0 +1,48 @@
+//! Compares the names of people, as they type them and as lists have them.
+
+/// Letters with accents, and the letter that people type instead.
+const ACCENTS: [(&str, char); 12] = [
+    ("àáâãäåąă", 'a'),
+    ("çćč", 'c'),
+    ("èéêëęě", 'e'),
+    ("ìíîïı", 'i'),
+    ("ł", 'l'),
+    ("ñńň", 'n'),
+    ("òóôõöøő", 'o'),
+    ("ř", 'r'),
+    ("śšşș", 's'),
+    ("ùúûüůű", 'u'),
+    ("ýÿ", 'y'),
+    ("źżž", 'z'),
+];
+
+/// The words of a name, in small letters without accents, in the order of the alphabet.
+pub(crate) fn words(name: &str) -> Vec<String> {
+    let plain = |c: char| {
+        ACCENTS.iter().find(|(all, _)| !c.is_ascii() && all.contains(c)).map_or(c, |(_, plain)| *plain)
+    };
+    // In the names of files, macOS writes an accent as a character of its own.
+    let is_kept = |c: &char| !matches!(c, '\u{300}'..='\u{36f}' | '\'' | '’');
+    let name: String = name.to_lowercase().chars().filter(is_kept).map(plain).collect();
+    let mut words = Vec::<String>::new();
+    for word in name.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()) {
+        words.insert(words.partition_point(|other| **other < *word), word.to_owned());
+    }
+    words
+}
+
+/// How much two names have in common. A word counts more than the beginning of one. 0 means nothing.
+pub(crate) fn likeness(one: &[String], other: &[String]) -> usize {
+    let begins = |long: &String, short: &String| short.len() >= 3 && long.starts_with(&**short);
+    let worth = |word: &String| match word {
+        _ if word.len() > 1 && other.contains(word) => 2,
+        _ => usize::from(other.iter().any(|other| begins(word, other) || begins(other, word))),
+    };
+    one.iter().map(worth).sum()
+}
+
+/// Whether two names can belong to one person.
+pub(crate) fn are_alike(one: &str, other: &str) -> bool {
+    let (one, other) = (words(one), words(other));
+    one == other || one.is_empty() || other.is_empty() || likeness(&one, &other) > 0
+}

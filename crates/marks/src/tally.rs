@@ -1,0 +1,110 @@
+//! For each question, how many students chose which answer.
+
+use recraft_script::parse;
+use recraft_sim::code_of_record;
+use recraft_words::t;
+
+use crate::table::clean;
+use crate::{Assignment, Course, Marks};
+
+/// The answers of a class to one question.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Tally {
+    /// The title of the lesson or the quiz.
+    pub of: String,
+    pub question: String,
+    pub answers: Vec<Share>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Share {
+    pub answer: String,
+    pub is_right: bool,
+    pub students: u32,
+}
+
+code_of_record!(Tally { of, question, answers });
+code_of_record!(Share { answer, is_right, students });
+
+/// In a quiz, each student has another run. So the right answers count together, and so do the wrong ones that name a node.
+pub(crate) fn of_quiz(choice: &str, is_right: bool) -> String {
+    let is_node = |word: &str| word.strip_prefix('n').is_some_and(|number| number.parse::<u32>().is_ok());
+    if is_right {
+        right_answer().into()
+    } else if choice.split(|c: char| !c.is_alphanumeric()).any(is_node) {
+        t!("A wrong answer that names a node").into()
+    } else {
+        choice.to_owned()
+    }
+}
+
+fn right_answer() -> &'static str {
+    t!("The right answer")
+}
+
+/// The questions, each with its known answers and no students yet.
+fn questions(assignment: &Assignment) -> Vec<(String, Vec<Share>)> {
+    let share = |answer: &str, is_right| Share { answer: answer.to_owned(), is_right, students: 0 };
+    let of_lesson = assignment.asked.iter().zip(&assignment.right).map(|(asked, right)| {
+        let choices =
+            asked.choices.iter().zip(0..).map(|(choice, place)| share(choice, Some(place) == *right));
+        (asked.text.clone(), choices.collect())
+    });
+    let of_quiz = assignment.templates.iter().map(|(name, text)| {
+        let title = parse(text).ok().and_then(|template| template.title);
+        (title.unwrap_or_else(|| name.clone()), vec![share(right_answer(), true)])
+    });
+    of_lesson.chain(of_quiz).collect()
+}
+
+/// The questions with choices, in their order. A student who has handed in several times counts with the best answers.
+#[must_use]
+pub fn tallies(course: &Course, marks: &Marks) -> Vec<Tally> {
+    let mut all = Vec::new();
+    for (place, assignment) in course.iter().enumerate() {
+        let taken = || {
+            marks
+                .students
+                .iter()
+                .filter(|student| !student.is_unclear)
+                .map(|student| &student.marks[place])
+                .filter(|mark| mark.right.is_some())
+        };
+        for (nth, (question, mut answers)) in questions(assignment).into_iter().enumerate() {
+            if answers.is_empty() {
+                continue;
+            }
+            for mark in taken() {
+                let chosen = mark.chosen.get(nth).and_then(Option::as_deref).unwrap_or(t!("No answer"));
+                match answers.iter_mut().find(|share| share.answer == chosen) {
+                    Some(share) => share.students += 1,
+                    None => answers.push(Share { answer: chosen.to_owned(), is_right: false, students: 1 }),
+                }
+            }
+            all.push(Tally {
+                of: assignment.title.clone(),
+                question: format!("{}. {question}", nth + 1),
+                answers,
+            });
+        }
+    }
+    all
+}
+
+/// The same for the terminal.
+#[must_use]
+pub fn text(course: &Course, marks: &Marks) -> String {
+    let (mut text, mut title) = (String::new(), String::new());
+    for Tally { of, question, answers } in tallies(course, marks) {
+        if of != title {
+            text += &format!("{}\n", clean(&of, 200));
+            title = of;
+        }
+        text += &format!("  {}\n", clean(&question, 400));
+        for Share { answer, is_right, students } in answers {
+            text +=
+                &format!("  {students:>5} {} {}\n", if is_right { '✓' } else { ' ' }, clean(&answer, 200));
+        }
+    }
+    text
+}

@@ -1,0 +1,142 @@
+//! One place for teachers: the link that students get, an exam to print, and the way to the marks.
+
+pub mod view;
+
+use recraft_script::practice::quiz::QUESTIONS_MAX;
+use recraft_words::t;
+use recraft_worker::{Answer, Exam, Request};
+
+use crate::activity::Handout;
+use crate::browser;
+use crate::features::lessons::Lessons;
+use crate::features::sharing::model::NewLink;
+use crate::msg::{Msg, TeachersMsg};
+use crate::page::Page;
+use crate::work::{Job, WorkFailure};
+
+/// In the list of what students can get, a lesson or a task of the lab has its name. These are the other options.
+const QUIZ: &str = "quiz";
+const OWN: &str = "own";
+
+pub struct Teachers {
+    /// What the students get.
+    work: String,
+    /// The title of the teacher's own text on the stage, and the part of its link after `#`.
+    own: Option<(String, String)>,
+    /// What a hand-in asks for besides the name.
+    ask: String,
+    questions: u32,
+    variants: u32,
+    /// The places of the kinds of questions that are not asked.
+    left_out: Vec<usize>,
+    job: Option<Job>,
+    /// What has become of the exam.
+    said: &'static str,
+}
+
+impl Default for Teachers {
+    fn default() -> Self {
+        let (work, ask) = (QUIZ.into(), "number".into());
+        Self { work, own: None, ask, questions: 10, variants: 4, left_out: Vec::new(), job: None, said: "" }
+    }
+}
+
+impl Teachers {
+    /// The dialog has opened. It begins with what is on the stage.
+    pub fn open(&mut self, page: &Page) {
+        self.own = None;
+        if let Some(Handout::Scenario(text)) = page.activity().handout(&page.session) {
+            (self.work, self.own) = (OWN.into(), Some((page.session.title().to_string(), String::new())));
+            let on = page.on.clone();
+            NewLink::scenario(text).pack(move |link| on.emit(Msg::Teachers(TeachersMsg::Packed(link))));
+        } else if let Some(name) = page.activity().name_in_course() {
+            self.work = name.to_owned();
+        } else if self.work == OWN {
+            self.work = QUIZ.into();
+        }
+    }
+
+    pub fn update(&mut self, msg: TeachersMsg, page: &Page, lessons: &Lessons) {
+        self.said = "";
+        let kinds = &lessons.practice.kinds;
+        match msg {
+            TeachersMsg::Work(work) => self.work = work,
+            TeachersMsg::Ask(ask) => self.ask = ask,
+            TeachersMsg::Questions(count) => self.questions = count.clamp(1, QUESTIONS_MAX),
+            TeachersMsg::Variants(count) => self.variants = count.clamp(1, Exam::VARIANTS_MAX),
+            TeachersMsg::Kind(place) if self.left_out.contains(&place) => {
+                self.left_out.retain(|other| *other != place)
+            }
+            TeachersMsg::Kind(place) => self.left_out.push(place),
+            TeachersMsg::Packed(link) => self.own.iter_mut().for_each(|(_, own)| own.clone_from(&link)),
+            TeachersMsg::MakeExam => {
+                let asked = kinds.iter().enumerate().filter(|(place, _)| !self.left_out.contains(place));
+                let exam = Exam {
+                    title: t!("Raft and ReCraft").into(),
+                    templates: asked.map(|(_, kind)| (kind.name().to_owned(), kind.text())).collect(),
+                    questions: self.questions,
+                    variants: self.variants,
+                    seed: browser::fresh_seed(),
+                    replaced: Vec::new(),
+                };
+                page.start_job(&mut self.job, &Request::Exam(exam), |sent| {
+                    Msg::Teachers(TeachersMsg::Made(sent))
+                });
+            }
+            TeachersMsg::Made(sent) => {
+                self.said = match sent.to(&mut self.job) {
+                    None => "",
+                    Some(Ok(Answer::Written(html))) if browser::save("exam.html", "text/html", &html) => {
+                        t!("Saved to your downloads. Open the file, read each question, and print it.")
+                    }
+                    Some(Ok(Answer::Written(_))) => t!("This browser does not allow the page to save files."),
+                    Some(news) => news.err().unwrap_or(WorkFailure::BrokeDown).words(),
+                }
+            }
+        }
+    }
+
+    /// The link for the students, without the address of the lab. `kinds` is the number of all kinds of questions. `None` if
+    /// a quiz has none of them, or the teacher's own text is not packed yet.
+    fn link(&self, kinds: usize) -> Option<String> {
+        let ask = if self.ask.is_empty() { String::new() } else { format!("&ask={}", self.ask) };
+        Some(match (&*self.work, &self.own) {
+            (OWN, Some((_, link))) if link.is_empty() => return None,
+            (OWN, Some((_, link))) => format!("{}#{link}", ask.replace('&', "?")),
+            (QUIZ, _) if self.left_out.is_empty() => format!("?practice={}{ask}", self.questions),
+            (QUIZ, _) => {
+                let asked: Vec<usize> =
+                    (1..=kinds).filter(|number| !self.left_out.contains(&(number - 1))).collect();
+                let ranges = asked.chunk_by(|one, next| one + 1 == *next).map(|row| match row {
+                    [first, .., last] => format!("{first}-{last}"),
+                    _ => row[0].to_string(),
+                });
+                asked.first()?;
+                format!("?practice={}:{}{ask}", self.questions, ranges.collect::<Vec<_>>().join(","))
+            }
+            (name, _) => format!("?lesson={name}{ask}"),
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_link_has_the_work_and_what_a_hand_in_asks_for() {
+        let link = |teachers: Teachers| teachers.link(6);
+        let quiz = |left_out: &[usize]| Teachers { left_out: left_out.to_vec(), ..Teachers::default() };
+        assert_eq!(link(quiz(&[])).unwrap(), "?practice=10&ask=number");
+        assert_eq!(link(quiz(&[3, 5])).unwrap(), "?practice=10:1-3,5&ask=number");
+        assert_eq!(link(quiz(&[0, 1, 2, 3, 4, 5])), None);
+        let task = Teachers { work: "stop-a-cluster".into(), ask: String::new(), ..Teachers::default() };
+        assert_eq!(link(task).unwrap(), "?lesson=stop-a-cluster");
+        let own = Teachers {
+            work: OWN.into(),
+            own: Some((String::new(), "scenario=AQ".into())),
+            ..Teachers::default()
+        };
+        assert_eq!(link(own).unwrap(), "?ask=number#scenario=AQ");
+    }
+}

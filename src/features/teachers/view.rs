@@ -1,0 +1,142 @@
+//! The dialog “For teachers”.
+
+use recraft_script::practice::quiz::QUESTIONS_MAX;
+use recraft_words::t;
+use recraft_worker::Exam;
+use yew::prelude::*;
+
+use crate::browser::{self, Home, value_of};
+use crate::features::lessons::Lessons;
+use crate::msg::{Dialog, Msg, TeachersMsg};
+use crate::ui::checkbox::checkbox;
+use crate::ui::copy_field::{self, CopyField};
+use crate::ui::element::{Element, button, component, div, el, p, section, span};
+use crate::ui::press::press;
+
+use super::{OWN, QUIZ, Teachers};
+
+pub fn teachers(state: &Teachers, lessons: &Lessons, on: &Callback<Msg>) -> Html {
+    let part = |title: &'static str| section("stack").child(el("h3").child(title));
+    let opens = |id, words: &'static str, dialog| {
+        button("button").id(id).on_click(press(on, Msg::Open(Some(dialog)))).child(words)
+    };
+    let kinds = &lessons.practice.kinds;
+    let has_kinds = state.left_out.len() < kinds.len();
+    let asked = kinds.iter().enumerate().map(|(place, kind)| {
+        let change = on.reform(move |_: Event| Msg::Teachers(TeachersMsg::Kind(place)));
+        checkbox(format!("teachers-kind-{place}"), !state.left_out.contains(&place), change)
+            .child(kind.title().to_owned())
+    });
+    let summary = t!(
+        "Kinds of questions: {count} of {all}",
+        count = kinds.len().saturating_sub(state.left_out.len()),
+        all = kinds.len()
+    );
+    let questions = Number {
+        id: "teachers-questions",
+        value: state.questions,
+        most: QUESTIONS_MAX,
+        msg: TeachersMsg::Questions,
+    };
+    let variants = Number {
+        id: "teachers-variants",
+        value: state.variants,
+        most: Exam::VARIANTS_MAX,
+        msg: TeachersMsg::Variants,
+    };
+    let exam = button("button")
+        .id("teachers-exam")
+        .attr("disabled", !has_kinds)
+        .on_click(press(on, Msg::Teachers(TeachersMsg::MakeExam)))
+        .child(t!("Save an exam"));
+    div("teachers stack")
+        .id("teachers")
+        .child(part(t!("Give out work")).child(work(state, lessons, on)))
+        .child(
+            part(t!("Questions of a quiz or an exam"))
+                .child(p("dim").child(t!("Each student or variant gets the same kinds of questions, about other runs.")))
+                .child(el("details").child(el("summary").id("teachers-kinds").child(summary)).child(div("kinds").children(asked)))
+                .child(div("row").child(questions.field(t!("Questions"), on)).child(variants.field(t!("Variants of the exam"), on)).child(exam))
+                .child(p("dim").role("status").child(if state.job.is_some() { t!("Making the exam…") } else { state.said })),
+        )
+        .child(
+            part(t!("Marks"))
+                .child(p("dim").child(t!(
+                    "Mark one or several tasks, lessons and quizzes, fill in your class list, and see which answers your class chose."
+                )))
+                .child(
+                    div("row")
+                        .child(opens("teachers-marks", t!("Mark hand-ins…"), Dialog::Marks))
+                        .child(opens("teachers-write", t!("Write a lesson"), Dialog::Writing)),
+                ),
+        )
+        .into()
+}
+
+/// What the students get, and its link.
+fn work(state: &Teachers, lessons: &Lessons, on: &Callback<Msg>) -> Element {
+    let select =
+        |id: &'static str, chosen: &str, options: &[(&str, &str)], msg: fn(String) -> TeachersMsg| {
+            let option = |&(value, words): &(&str, &str)| {
+                el("option").value(value.to_owned()).attr("selected", value == chosen).child(words.to_owned())
+            };
+            let change = on.reform(move |event: Event| Msg::Teachers(msg(value_of(&event))));
+            el("select").class("select").id(id).on_change(change).children(options.iter().map(option))
+        };
+    let mut works = vec![(QUIZ, t!("A quiz with the questions below"))];
+    works.extend(state.own.iter().map(|(title, _)| (OWN, &**title)));
+    works.extend(lessons.all().iter().map(|entry| (entry.name(), entry.title())));
+    let asks = [
+        ("number", t!("Name and student number")),
+        ("mail", t!("Name and mail address")),
+        ("", t!("Only the name")),
+    ];
+    let link =
+        state.link(lessons.practice.kinds.len()).filter(|_| browser::home() != Home::Package).map(|link| {
+            component::<CopyField>(copy_field::Props {
+                id: "teachers-link",
+                label: t!("The link for your students"),
+                text: (browser::address() + &link).into(),
+                verb: t!("Copy link"),
+                is_primary: true,
+                next: None,
+            })
+        });
+    div("stack")
+        .child(
+            div("row")
+                .child(field(t!("Your students get"), select("teachers-work", &state.work, &works, TeachersMsg::Work)))
+                .child(field(t!("They hand in with"), select("teachers-ask", &state.ask, &asks, TeachersMsg::Ask))),
+        )
+        .child(link)
+        .child(p("dim").child(t!(
+            "Students can read the answers and hints in a link, but not the solution of your own task. So use links for homework, not for exams."
+        )))
+}
+
+fn field(words: &'static str, control: Element) -> Element {
+    el("label").class("field").child(span("").child(words)).child(control)
+}
+
+/// A field for a number from 1 to `most`.
+struct Number {
+    id: &'static str,
+    value: u32,
+    most: u32,
+    msg: fn(u32) -> TeachersMsg,
+}
+
+impl Number {
+    fn field(self, words: &'static str, on: &Callback<Msg>) -> Element {
+        let Self { id, value, most, msg } = self;
+        let input = el("input")
+            .class("input")
+            .id(id)
+            .attr("type", "number")
+            .attr("min", "1")
+            .attr("max", most.to_string());
+        let change =
+            on.reform(move |event: Event| Msg::Teachers(msg(value_of(&event).parse().unwrap_or(value))));
+        field(words, input.value(value.to_string()).on_change(change))
+    }
+}
