@@ -262,7 +262,7 @@ fn result(props: &Props) -> Html {
 }
 
 fn broken(promise: &str) -> Element {
-    p("bad").child(el("strong").child(t!("This rule violates a safety property: "))).child(promise.to_owned())
+    p("bad").child(el("strong").child(t!("With this rule, a run goes wrong: "))).child(promise.to_owned())
 }
 
 fn hints(rules: &Rules, on: &Callback<Msg>) -> Html {

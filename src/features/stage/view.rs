@@ -239,7 +239,10 @@ fn planned(draft: Option<&Draft>, only_cuts: Option<&str>, session: &Session, on
                 .on_click(press(on, cancel)),
         )
         .child(
-            draft.and_then(|draft| draft.warning(world)).map(|text| span("warns").role("status").child(text)),
+            draft
+                .filter(|_| forbidden.is_none())
+                .and_then(|draft| draft.warning(world))
+                .map(|text| span("warns").role("status").child(text)),
         )
         .into()
 }
