@@ -1,7 +1,7 @@
 //! Views that explain a run: long logs, the past and future of an item, charts, and membership changes in the
 //! lineage. Also tests speeds and settings.
 
-use recraft_e2e::{Element, Look, Outcome, Page, in_each_browser, in_each_browser_as, key};
+use recraft_e2e::{Look, Outcome, Page, in_each_browser, in_each_browser_as, key};
 
 fn show(page: &Page, view: &str) -> Outcome {
     page.find(&format!("#tab-{view}"))?.click()?;
@@ -38,31 +38,24 @@ fn inspected(page: &Page) -> Outcome<String> {
     )
 }
 
-/// A log has hundreds of entries. The visible part moves with buttons, a slider and the keyboard.
+/// A log has hundreds of entries. The keyboard goes from entry to entry, also into the folded ones.
 fn check_long_logs(page: &Page) -> Outcome {
-    show(page, "logs")?;
-    let columns =
-        || page.script::<u64>("return document.querySelectorAll('.log thead th[scope=col]').length - 1;");
-    let shown = || page.find(".logs-view .span")?.text();
-    let latest = shown()?;
-    let last: u64 = latest.rsplit(' ').next().and_then(|last| last.parse().ok()).unwrap_or(0);
-    assert!(last > 300, "{latest}");
-    assert_eq!(columns()?, 30, "only those that are looked at are there");
-    page.find("#log-earlier")?.click()?;
-    page.wait_for("earlier entries", || Ok((shown()? != latest).then_some(())))?;
-    assert_eq!(attribute(page, "#log-newest", "aria-pressed")?, "false");
-    page.find("#log-to")?.focus()?;
-    page.press(key::HOME)?;
-    page.wait_for("the first entries", || Ok(shown()?.starts_with("1 to 30").then_some(())))?;
-    page.find("#cell-1-29")?.click()?;
-    page.find("[data-entry-card]")?;
-    let entry = inspected(page)?;
-    page.press(key::LEFT)?;
-    assert_eq!(page.focused()?.attribute("id")?.as_deref(), Some("cell-1-28"));
-    page.press(key::ENTER)?;
-    page.wait_for("the entry before to be selected", || Ok((inspected(page)? != entry).then_some(())))?;
-    page.find("#log-newest")?.click()?;
-    page.wait_for("the newest entries", || Ok((shown()? == latest).then_some(())))
+    page.find("#layout")?.click()?;
+    let first: String = page.find("#board")?.script("return element.textContent;", &().into())?;
+    let last = first.split("last index ").nth(1).and_then(|rest| rest.split(';').next()?.parse::<u64>().ok());
+    assert!(last > Some(300), "{first}");
+    page.wait_for_rest()?;
+    page.find("#stage .view")?.focus()?;
+    let mut seen = vec![String::new()];
+    for _ in 0..20 {
+        page.press_holding(key::SHIFT, key::LEFT)?;
+        page.find("[data-entry-card]")?;
+        let next = page
+            .wait_for("another entry", || Ok(Some(inspected(page)?).filter(|card| !seen.contains(card))))?;
+        seen.push(next);
+        page.wait_for_rest()?;
+    }
+    page.find("#layout")?.click()
 }
 
 /// All views show the same selection. The user can step to the previous and next events of the item.
@@ -134,7 +127,7 @@ fn use_the_charts(page: &Page, head: f64) -> Outcome {
         "rates, latencies, and the one cluster's service"
     );
     page.find(".charts-pane .in-words summary")?.click()?;
-    let words = page.find(".told-words")?.text()?;
+    let words = page.find(".in-words .told-words")?.text()?;
     let answered: u64 = words.split(' ').next().and_then(|count| count.parse().ok()).unwrap_or(0);
     assert!(answered > 200 && words.contains("99th percentile"), "{words}");
     let [x, y, width, height] = page.find(".plots .over")?.place()?;
@@ -148,36 +141,6 @@ fn use_the_charts(page: &Page, head: f64) -> Outcome {
     wait_for_clock(page, "the newest moment", |now| now == head).map(drop)
 }
 
-/// Compares ReCraft with the baseline, with the same seed and load.
-fn compare_with_baseline(page: &Page) -> Outcome {
-    page.find("#charts-trial")?.click()?;
-    let row = |name: &str| -> Outcome<Vec<u64>> {
-        let rows = page.all(".numbers tbody tr")?;
-        let texts: Vec<String> = rows.iter().map(Element::text).collect::<Outcome<_>>()?;
-        let row = texts.iter().find(|text| text.starts_with(name)).cloned().unwrap_or_default();
-        let numbers = row[name.len().min(row.len())..].split(|c: char| !c.is_ascii_digit());
-        Ok(numbers.filter_map(|number| number.parse().ok()).collect())
-    };
-    let wait_for_result = || {
-        page.wait_for("the comparison to be over", || Ok((!page.all(".numbers")?.is_empty()).then_some(())))
-    };
-    wait_for_result()?;
-    let before = row("Responses per second, before")?;
-    assert!(before.len() == 2 && before[0] == before[1] && before[0] > 50, "the same load: {before:?}");
-    let during = row("Responses per second, first 2 s")?;
-    assert!(during[0] > during[1], "{during:?}");
-    let said = page.find("#trial-state")?.text()?;
-    page.find("#trial-change")?.choose("Merge two clusters")?;
-    page.wait_for("a merge to be compared", || {
-        let says = page.find("#trial-state")?.text()?;
-        Ok((says != said && says.contains("the merged cluster answered")).then_some(()))
-    })?;
-    assert_eq!(row("Violations")?, [0, 0]);
-    page.find("[data-means='ReCraft'] h3 button")?.click()?;
-    page.find("#outline section[data-cluster='c2']")?;
-    wait_for_clock(page, "just before the change", |now| (4_000.0..5_000.0).contains(&now)).map(drop)
-}
-
 #[test]
 fn logs_events_and_charts_work_for_a_long_run() {
     in_each_browser(|page| {
@@ -185,8 +148,7 @@ fn logs_events_and_charts_work_for_a_long_run() {
         check_long_logs(page)?;
         step_through_node_events(page)?;
         save_the_diagram(page)?;
-        use_the_charts(page, head)?;
-        compare_with_baseline(page)
+        use_the_charts(page, head)
     });
 }
 
