@@ -121,7 +121,8 @@ impl ClassList {
         let fit = |rows: &Vec<Vec<String>>| {
             let head = head_of(rows).map(|place| &rows[place]);
             let width = |row: &Vec<String>| row.len().min(head.map_or(usize::MAX, Vec::len));
-            (head.map(|head| heads(head)), rows.iter().map(width).sum::<usize>())
+            // One such word can also be in a title.
+            (head.map(|head| heads(head)).filter(|heads| *heads > 1), rows.iter().map(width).sum::<usize>())
         };
         let mut rows =
             [b',', b';', b'\t'].map(|one| rows(text, one)).into_iter().max_by_key(fit).unwrap_or_default();
@@ -136,8 +137,11 @@ impl ClassList {
                 && !has_word(head, &OTHER_HEADS)
         };
         let mut names: Vec<usize> = (0..head.len()).filter(|&column| is_name(&head[column])).collect();
+        // Notes and titles have a single cell.
+        let least = rows.iter().map(|row| filled(row).count().min(2)).max().unwrap_or(0);
+        let lines = || rows.iter().filter(|row| filled(row).count() >= least);
         let is_mostly = |column: usize, is: fn(&str) -> bool| {
-            2 * rows.iter().filter(|row| row.get(column).is_some_and(|cell| is(cell))).count() > rows.len()
+            2 * lines().filter(|row| row.get(column).is_some_and(|cell| is(cell))).count() > lines().count()
         };
         let columns = 0..rows.iter().map(Vec::len).max().unwrap_or(0);
         if head.is_empty() {
@@ -283,7 +287,7 @@ fn is_student(row: &[String], names: &[usize], ids: &[usize]) -> bool {
     {
         return false;
     }
-    if cells(ids).iter().any(|cell| is_id(cell)) && (count > 1 || names.is_empty()) {
+    if cells(ids).iter().any(|cell| is_id(cell)) && (count > 1 || names.iter().all(|name| ids.contains(name))) {
         return true;
     }
     let is_plain = |cell: &&String| {
@@ -361,6 +365,7 @@ mod tests {
         }
         assert_eq!(names(&format!("{head}{ida}{sum}Gus,Guest,,\n")).len(), 3);
         assert_eq!(names("Name\nDavid Noma\nIda Yew\n"), ["David Noma", "Ida Yew"]);
+        assert_eq!(names("Student\n48001\n48002\n"), ["48001", "48002"]);
         assert_eq!(names("David Noma\nIda Yew\n"), ["David Noma", "Ida Yew"]);
         let class = ClassList::read(format!("Class list\n{head}{ida}Total,,1,\n").as_bytes()).unwrap();
         assert_eq!(

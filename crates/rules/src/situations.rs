@@ -111,7 +111,8 @@ impl Logs {
         let mut now = EpochTerm::new(0, 1 + dice.size(1, 1_000_000) as u32);
         let mut mine = Log::default();
         let term_length = if dice.is_large { dice.size(2, 1_000) } else { 2 };
-        for _ in 0..dice.size(4, 1_200) {
+        let least = if dice.is_large && dice.up_to(19) == 0 { 1_000 } else { 0 };
+        for _ in 0..least + dice.size(4, 600) {
             append(&mut mine, now);
             if dice.up_to(term_length) == 0 {
                 now = dice.after(now);

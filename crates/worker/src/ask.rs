@@ -130,7 +130,7 @@ code_of_choice!(Request {
     10 => Line { run, at, text },
     11 => ReadLog { files, phrases },
     12 => Mark(marking),
-    20 => Exam(exam),
+    30 => Exam(exam),
 });
 code_of_choice!(Answer {
     0 => Report(report),

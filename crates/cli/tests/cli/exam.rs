@@ -17,7 +17,7 @@ fn an_exam_has_other_questions_in_each_variant_and_one_key_for_each() {
     let pictures = between(&page, "<img src=\"", "\"");
     assert_eq!(pictures.len(), 4);
     assert_ne!(pictures[0], pictures[2], "both variants ask about the same run");
-    let keys = between(&page, "<section class=\"key\">", "</section>");
+    let keys = between(&page, "<section class=\"key\"", "</section>");
     assert_eq!(keys.iter().map(|key| key.matches("<li><b>").count()).collect::<Vec<_>>(), [2, 2]);
     assert_eq!(page.matches("https://lab.example/#").count(), 4, "each question has a link");
     assert_eq!(exam(&[]), exam(&[]), "the same seed makes the same exam");

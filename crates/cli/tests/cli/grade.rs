@@ -270,8 +270,8 @@ fn a_class_list_says_who_is_who_and_gets_the_points() {
         )
     );
     // Excel with semicolons and Latin-1.
-    let excel = b"Nachname;Vorname;Nummer\r\nM\xfcller;Tim;0048001\r\n";
-    assert!(points(excel).ends_with("M\u{fc}ller,Tim,0048001,1\r\n"), "{}", points(excel));
+    let excel = b"Nachname;Vorname;Nummer\r\nZhang;W\xe9i;0048001\r\n";
+    assert!(points(excel).ends_with("Zhang,W\u{e9}i,0048001,1\r\n"), "{}", points(excel));
 }
 
 #[test]

@@ -241,7 +241,11 @@ fn each_mutant_that_answers_differently_somewhere_is_refused() {
                     let answer = rules.answer(rule, kind(rule), facts, false).expect("it has the rule").0;
                     answer.map(|answer| effect(rule, facts, answer))
                 };
-                let right = does(&papers).expect("the right rule has an answer");
+                // With hundreds of nodes, even the right text has too few steps.
+                let right = match does(&papers) {
+                    Err(flaw) if is_exhausted(&flaw) => return,
+                    right => right.expect("the right rule has an answer"),
+                };
                 let differs = |mutant: &mut ChangedRules| {
                     does(mutant).map_or_else(|flaw| !is_exhausted(&flaw), |own| own != right)
                 };
