@@ -287,7 +287,8 @@ fn is_student(row: &[String], names: &[usize], ids: &[usize]) -> bool {
     {
         return false;
     }
-    if cells(ids).iter().any(|cell| is_id(cell)) && (count > 1 || names.iter().all(|name| ids.contains(name))) {
+    if cells(ids).iter().any(|cell| is_id(cell)) && (count > 1 || names.iter().all(|name| ids.contains(name)))
+    {
         return true;
     }
     let is_plain = |cell: &&String| {
