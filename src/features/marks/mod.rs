@@ -81,7 +81,7 @@ impl Marks {
                 }
             }
             MarksMsg::Count(place) => {
-                self.assignments.get_mut(place).into_iter().for_each(|one| one.counts ^= true)
+                self.assignments.get_mut(place).into_iter().for_each(|one| one.counts ^= true);
             }
             MarksMsg::Choose { case, choice } => {
                 self.chosen.resize(self.chosen.len().max(case + 1), None);

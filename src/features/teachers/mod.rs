@@ -65,7 +65,7 @@ impl Teachers {
             TeachersMsg::Questions(count) => self.questions = count.clamp(1, QUESTIONS_MAX),
             TeachersMsg::Variants(count) => self.variants = count.clamp(1, Exam::VARIANTS_MAX),
             TeachersMsg::Kind(place) if self.left_out.contains(&place) => {
-                self.left_out.retain(|other| *other != place)
+                self.left_out.retain(|other| *other != place);
             }
             TeachersMsg::Kind(place) => self.left_out.push(place),
             TeachersMsg::Packed(link) => self.own.iter_mut().for_each(|(_, own)| own.clone_from(&link)),
