@@ -1,9 +1,11 @@
 //! Carries out requests.
 
+use std::cell::Cell;
+
 use recraft_script::lesson::script;
 use recraft_script::model::Scenario;
-use recraft_script::player::Told;
-use recraft_script::task::solve;
+use recraft_script::player::{Player, Told};
+use recraft_script::task::{needs_no_action, solve};
 use recraft_script::{ScenarioError, Warning, complete, edition_note, parse, play_in_its_edition, write};
 use recraft_search::search_job::{Report, SearchJob};
 use recraft_sim::code;
@@ -26,7 +28,9 @@ pub fn serve(request: &[u8], answer: &mut dyn FnMut(&[u8])) {
         Ok(Request::Line { run, at, text }) => line(&run, at, &text),
         Ok(Request::Complete { before }) => Answer::Completed(complete(&before)),
         Ok(Request::ReadLog { files, phrases }) => read_log(&files, &phrases),
-        Ok(Request::SearchJob(_) | Request::WhatIf(_) | Request::Mark(_)) | Err(_) => Answer::Misunderstood,
+        Ok(Request::SearchJob(_) | Request::WhatIf(_) | Request::Mark(_) | Request::Exam(_)) | Err(_) => {
+            Answer::Misunderstood
+        }
     }));
 }
 
@@ -38,16 +42,19 @@ pub fn serve_many_runs(request: &[u8], now_ms: &dyn Fn() -> f64, answer: &mut dy
         Ok(Request::SearchJob(search_job)) => go(&search_job, now_ms, &mut answer),
         Ok(Request::WhatIf(what_if)) => crate::what_if::serve(what_if, now_ms, &mut answer),
         Ok(Request::Mark(marking)) => answer(mark(marking).map_or_else(Answer::Failed, Answer::Marked)),
+        Ok(Request::Exam(exam)) => {
+            answer(crate::exam::page(&exam).map_or_else(Answer::Failed, Answer::Written));
+        }
         _ => answer(Answer::Misunderstood),
     }
 }
 
 impl Request {
-    /// Whether it is a search, an experiment or the marking of a class. Few readers need these, so their code is a program
-    /// of its own, which the page loads on request.
+    /// Whether it is a search, an experiment, an exam or the marking of a class. Few readers need these, so their code is a
+    /// program of its own, which the page loads on request.
     #[must_use]
     pub const fn plays_many_runs(&self) -> bool {
-        matches!(self, Self::SearchJob(_) | Self::WhatIf(_) | Self::Mark(_))
+        matches!(self, Self::SearchJob(_) | Self::WhatIf(_) | Self::Mark(_) | Self::Exam(_))
     }
 }
 
@@ -70,11 +77,27 @@ fn check(text: &str) -> Answer {
         width: 1,
         what: t!("warning: {what}", what),
     };
-    match parse(text).map(|scenario| scenario.warnings) {
+    let warnings = |mut scenario: Scenario| {
+        let idle = (scenario.task.is_some() && is_short(&scenario)).then(|| needs_no_action(&scenario));
+        scenario.warnings.extend(idle.flatten());
+        scenario.warnings
+    };
+    match parse(text).map(warnings) {
         Ok(warnings) if warnings.is_empty() => Answer::Checked(Vec::new()),
         Ok(warnings) => Answer::Warned(warnings.into_iter().map(flaw).collect()),
         Err(errors) => Answer::Checked(flaws(errors)),
     }
+}
+
+/// Whether the scenario can be played while its author types.
+fn is_short(scenario: &Scenario) -> bool {
+    /// The player looks up after 4,096 events.
+    const LOOKS_MAX: u32 = 100;
+    thread_local!(static LOOKS: Cell<u32> = const { Cell::new(0) });
+    LOOKS.set(0);
+    let mut player = Player::new(scenario).stopped_by(|| LOOKS.replace(LOOKS.get() + 1) > LOOKS_MAX);
+    while LOOKS.get() <= LOOKS_MAX && player.step() {}
+    LOOKS.get() <= LOOKS_MAX
 }
 
 fn tell(text: &str) -> Answer {
@@ -126,8 +149,6 @@ pub(crate) fn flaws(errors: Vec<ScenarioError>) -> Vec<Flaw> {
 
 #[cfg(test)]
 mod tests {
-    use std::cell::Cell;
-
     use recraft_history::lesson::Script;
     use recraft_protocol::mistakes::{Mistake, Mistakes};
     use recraft_script::Completion;
