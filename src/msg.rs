@@ -15,7 +15,7 @@ use crate::work::Sent;
 pub use crate::activity::StartAt;
 pub use features::{
     DiagramMsg, EditorMsg, ExplorerMsg, HandInMsg, LessonsMsg, Linked, LogMsg, MarksMsg, Pane, RulesMsg,
-    RunOfCase, SharingMsg, Sheet, StageMsg, StartLogsMsg, TourMsg, Waits, WhatIfMsg,
+    RunOfCase, SharingMsg, Sheet, StageMsg, StartLogsMsg, TeachersMsg, TourMsg, Waits, WhatIfMsg,
 };
 pub use places::{Dialog, Tab};
 
@@ -69,6 +69,7 @@ pub enum Msg {
     Lessons(LessonsMsg),
     Log(LogMsg),
     Marks(MarksMsg),
+    Teachers(TeachersMsg),
     Tour(TourMsg),
     /// Open or close the legend.
     Legend,

@@ -1,5 +1,6 @@
 //! Tests of the command line, of the scenarios and lessons, and of the examples in the documentation.
 
+mod class;
 mod combine;
 mod commands;
 mod compare;
@@ -10,9 +11,12 @@ mod grade;
 mod json;
 mod lessons;
 mod names;
+mod open;
+mod programs;
 mod regressions;
 mod run_file;
 mod scenarios;
+mod tasks;
 mod trace;
 mod what_if;
 

@@ -36,11 +36,6 @@ impl Column {
     }
 }
 
-/// `7`, or `1–40`.
-pub(super) fn span(first: Index, last: Index) -> String {
-    if first == last { first.to_string() } else { format!("{first}–{last}") }
-}
-
 /// How many empty columns follow the longest log.
 pub(super) fn room_to_write(view: &View) -> Index {
     if view.board.is_some_and(|board| board.has_room_to_write) { 2 } else { 0 }
@@ -72,7 +67,7 @@ impl Columns {
         let single = digits.max(width(&end.to_string(), letters))
             + if view.width < SMALL { 0.15 } else { 0.3 } * letters;
         let need = |&(first, last): &(Index, Index)| {
-            if first == last { single } else { width(&span(first, last), letters) + 0.6 * letters }
+            if first == last { single } else { width(&board.span(first, last), letters) + 0.6 * letters }
         };
         let fits =
             |spans: &[(Index, Index)]| spans.len() <= most && spans.iter().map(need).sum::<f32>() <= room;
@@ -82,7 +77,9 @@ impl Columns {
             (1..=end).map(|index| (index, index)).collect()
         } else {
             let open = unfolded.into_iter().flat_map(|last| (last.saturating_sub(window - 1)..=last).rev());
-            let latest = (1..end).rev().take(most);
+            let is_held =
+                |index: &Index| board.rows().any(|row| (row.snapshot + 1..=row.last).contains(index));
+            let latest = (1..end).rev().take(most).filter(is_held);
             choose(end, looked_at(board, view).chain(open).chain(important(board, end)).chain(latest), fits)
         };
 

@@ -17,6 +17,7 @@ mod joint;
 mod labels;
 mod lines;
 mod logged;
+mod logged_clients;
 mod logs;
 mod lost;
 mod nodes;
