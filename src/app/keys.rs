@@ -25,7 +25,7 @@ pub fn is_ours(press: &KeyPress) -> bool {
         key => {
             let mut letters = key.chars().map(|letter| letter.to_ascii_lowercase());
             let (Some(letter), None) = (letters.next(), letters.next()) else { return false };
-            "123456789abcefklnopqrsvwx".contains(letter) || acts::keys().any(|(own, _)| own == letter)
+            "0123456789abcefklnopqrsvwx".contains(letter) || acts::keys().any(|(own, _)| own == letter)
         }
     }
 }

@@ -105,7 +105,8 @@ pub fn lesson(
             el("header")
                 .child(el("h2").child(&card.lesson.title))
                 .child(activity.question().is_none().then(|| {
-                    span("count").attr("hidden", pages == 0)
+                    span("count")
+                        .attr("hidden", pages == 0)
                         .child((page + 1).min(pages))
                         .child(span("hidden-visually").child(t!(" of ")))
                         .child(el("span").attr("aria-hidden", "true").child("/"))
@@ -305,7 +306,9 @@ fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
     let end = match last.filter(|_| matches!(after, After::Again)) {
         // In another page, the author's last sentence stays.
         Some(last) => p("caption-text").child(last),
-        None if lesson.script.beats.is_empty() => p("asks").child(t!("This scenario has no captions. Press Play to run it.")),
+        None if lesson.script.beats.is_empty() => {
+            p("asks").child(t!("This scenario has no captions. Press Play to run it."))
+        }
         None if activity.is_scenario() => p("asks").child(t!("This is the end of the scenario.")),
         None => p("asks").child(t!("You have finished this lesson.")),
     };
