@@ -164,9 +164,9 @@ pub enum Shown {
     Layout(Layout),
 }
 
-/// The views of the page that a caption can open. `logs` is the board, and is no link.
-pub const VIEWS: [&str; 10] =
-    ["events", "space-time", "logs", "lineage", "quorums", "data", "charts", "checks", "explore", "rules"];
+/// The views of the page that a caption can open.
+pub const VIEWS: [&str; 9] =
+    ["events", "space-time", "lineage", "quorums", "data", "charts", "checks", "explore", "rules"];
 
 /// A lesson, a scenario or a view that a caption names, so that the reader can open it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -118,7 +118,7 @@ mod tests {
     use crate::grammar::nodes::VERBS;
 
     /// Earlier versions allowed these names, so they stay allowed.
-    const MAY_BE_NAMES: &[&str] = &["terms", "then", "see", "in", "for", "any", "every"];
+    const MAY_BE_NAMES: &[&str] = &["terms", "then", "see", "in", "for", "any", "every", "ring", "chances"];
 
     const HEAD: &str = "recraft scenario 1\nnodes 3\nuntil c1 has a leader\nlet boss be the leader of c1\n";
 

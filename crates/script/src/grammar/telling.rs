@@ -16,6 +16,7 @@ pub(super) fn say(line: &mut Line<'_>) -> Read<Instruction> {
     let text = quoted(line)?;
     let mut showing = if has(line, "showing") { nodes::list(line, shown)? } else { Vec::new() };
     let mut see = if has(line, "see") { nodes::list(line, link)? } else { Vec::new() };
+    // The board has replaced this view.
     if see.extract_if(.., |link| matches!(link, Link::View(name) if name == "logs")).count() > 0 {
         showing.push(Shown::Layout(Layout::Logs));
     }
@@ -32,7 +33,7 @@ fn link(line: &mut Line<'_>) -> Read<Link> {
         return word_as(line, Kind::Lesson, name).map(Link::Lesson);
     }
     if has(line, "view") {
-        let known = |word: &str| VIEWS.contains(&word).then(|| word.to_owned());
+        let known = |word: &str| (VIEWS.contains(&word) || word == "logs").then(|| word.to_owned());
         return word_as(line, Kind::View, known).map(Link::View);
     }
     words(line, "scenario")?;
