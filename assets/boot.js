@@ -35,11 +35,15 @@ const compile = () => {
   return compileFile(wasm);
 };
 
-// The program for searches, experiments and marks. Its name has no hash, so the name of the page's program keeps the file of another build out of
+// The programs that only some workers need. Their names have no hash, so the name of the page's program keeps the file of another build out of
 // the browser's cache. After a failure, the next worker tries again.
-/** @type {Promise<WebAssembly.Module | undefined> | undefined} */
-let manyRuns;
-const compileManyRuns = () => (manyRuns ??= compileFile(`./many_runs_bg.wasm?${wasm.split("/").pop()}`).catch(() => (manyRuns = undefined)));
+/** @type {Map<string, Promise<WebAssembly.Module | void>>} */
+const others = new Map();
+const compileOther = (name) => {
+  const forget = () => void others.delete(name);
+  if (!others.has(name)) others.set(name, compileFile(`./${name}_bg.wasm?${wasm.split("/").pop()}`).catch(forget));
+  return others.get(name);
+};
 
 // What runs in a worker. The page sends the compiled module, so nothing is compiled twice.
 const WORKER = `addEventListener("message", async ({ data: [script, module] }) => {
@@ -58,10 +62,10 @@ const start = async (compiled, ready) => {
   const [program, module] = await Promise.all([import(address(js)), compiled, ready]);
   // The program calls this to get a worker. Its script is a blob, because a page from the disk or in a sandbox may not start one from a file.
   const script = URL.createObjectURL(new Blob([WORKER], { type: "text/javascript" }));
-  globalThis.recraftWorker = (playsManyRuns) => {
+  globalThis.recraftWorker = (name) => {
     const worker = new Worker(script);
     const send = (file, program) => worker.postMessage([import.meta.resolve(address(file)), program]);
-    if (playsManyRuns) compileManyRuns().then((program) => send("./many_runs.js", program));
+    if (name) compileOther(name).then((program) => send(`./${name}.js`, program));
     else send(js, module);
     return worker;
   };

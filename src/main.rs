@@ -1,4 +1,4 @@
-//! ReCraft Lab: the page, and the workers that read its scenarios and logs.
+//! ReCraft Lab: the page, and the workers that read its scenarios.
 #![expect(
     unreachable_pub,
     reason = "a program has no outside; `pub` says what a module offers its neighbours"

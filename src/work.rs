@@ -10,7 +10,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use recraft_sim::code::{read_own, write};
-use recraft_worker::{Answer, Request, Team};
+use recraft_worker::{Answer, Program, Request, Team};
 
 use crate::browser::{Worker, cores};
 
@@ -72,7 +72,7 @@ impl Jobs {
         let crew =
             Rc::new(Crew { idle: self.idle.clone(), team: RefCell::new(team), busy: RefCell::default() });
         for (place, part) in parts.iter().enumerate() {
-            let Some(worker) = self.worker(part.plays_many_runs()) else {
+            let Some(worker) = self.worker(part.program()) else {
                 on_news(Err(WorkFailure::NoWorkers));
                 break;
             };
@@ -88,11 +88,11 @@ impl Jobs {
     }
 
     /// A worker with the right program: one that waits, or a new one.
-    fn worker(&self, plays_many_runs: bool) -> Option<Worker> {
+    fn worker(&self, program: Program) -> Option<Worker> {
         let mut idle = self.idle.borrow_mut();
         idle.retain(|worker| !worker.has_failed());
-        let waiting = idle.iter().rposition(|worker| worker.plays_many_runs == plays_many_runs);
-        waiting.map(|place| idle.remove(place)).or_else(|| Worker::start(plays_many_runs))
+        let waiting = idle.iter().rposition(|worker| worker.program == program);
+        waiting.map(|place| idle.remove(place)).or_else(|| Worker::start(program))
     }
 }
 
@@ -119,8 +119,7 @@ impl Crew {
             let worker = self.busy.borrow_mut().get_mut(place).and_then(Option::take);
             let mut idle = self.idle.borrow_mut();
             // One of each program is enough for most jobs, and each worker keeps its memory.
-            let worker =
-                worker.filter(|own| idle.iter().all(|other| other.plays_many_runs != own.plays_many_runs));
+            let worker = worker.filter(|own| idle.iter().all(|other| other.program != own.program));
             idle.extend(worker);
         }
         let news = self.team.borrow_mut().hear(place, answer);

@@ -1,4 +1,4 @@
-//! Web Workers: a second copy of the page's program, or the program for many runs, on its own thread. The page and the
+//! Web Workers: a [`Program`] on its own thread. The page and the
 //! worker exchange bytes.
 //!
 //! `assets/boot.js` starts the worker with a module that the page has compiled once. When the worker is
@@ -9,6 +9,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use recraft_words::t;
+use recraft_worker::Program;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::js_sys::Uint8Array;
@@ -18,8 +19,7 @@ use super::frame::performance;
 use super::listen::Listener;
 
 pub struct Worker {
-    /// Whether it has the program for many runs, and not that of the page.
-    pub plays_many_runs: bool,
+    pub program: Program,
     inner: Rc<Inner>,
     _listeners: [Listener; 2],
 }
@@ -60,8 +60,13 @@ struct Inner {
 
 impl Worker {
     /// Starts a worker. `None` if the browser does not support workers, or does not allow them on this page.
-    pub fn start(plays_many_runs: bool) -> Option<Self> {
-        let worker = start_worker(plays_many_runs).ok()?;
+    pub fn start(program: Program) -> Option<Self> {
+        let name = match program {
+            Program::Page => None,
+            Program::Logs => Some("log_reader"),
+            Program::ManyRuns => Some("many_runs"),
+        };
+        let worker = start_worker(name).ok()?;
         let inner = Rc::new(Inner {
             worker: worker.clone(),
             ready: Cell::default(),
@@ -81,7 +86,7 @@ impl Worker {
                 });
             }),
         ];
-        Some(Self { plays_many_runs, inner, _listeners: listeners })
+        Some(Self { program, inner, _listeners: listeners })
     }
 
     /// Sends a request. From now on, `hear` gets all messages of the worker. After a failure, there are no
@@ -166,7 +171,7 @@ pub fn cores() -> u64 {
 extern "C" {
     /// See `assets/boot.js`.
     #[wasm_bindgen(catch, js_name = recraftWorker)]
-    fn start_worker(plays_many_runs: bool) -> Result<web_sys::Worker, JsValue>;
+    fn start_worker(program: Option<&str>) -> Result<web_sys::Worker, JsValue>;
 }
 
 /// When the page was opened, in microseconds since 1970.

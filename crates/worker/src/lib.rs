@@ -28,6 +28,6 @@ pub use recraft_marks::Piece;
 pub use recraft_marks::exam::Exam;
 pub use recraft_marks::tally::{Share, Tally};
 pub use recraft_script::Completion;
-pub use serve::{serve, serve_many_runs};
+pub use serve::{Program, serve, serve_logs, serve_many_runs};
 pub use team::Team;
 pub use what_if::{Finding, WhatIf};

@@ -19,7 +19,7 @@ use crate::marking::mark;
 /// The shortest time between two messages about the progress of a search.
 pub(crate) const EVERY_MS: f64 = 150.0;
 
-/// Carries out a request that does not [play many runs](Request::plays_many_runs), and calls `answer` for each answer.
+/// Carries out a request for [`Program::Page`], and calls `answer` for each answer.
 pub fn serve(request: &[u8], answer: &mut dyn FnMut(&[u8])) {
     answer(&code::write(&match code::read_own(request) {
         Ok(Request::Check { text }) => check(&text),
@@ -34,7 +34,15 @@ pub fn serve(request: &[u8], answer: &mut dyn FnMut(&[u8])) {
     }));
 }
 
-/// The same for the other requests. `now_ms` is a clock in milliseconds. It only decides how often the worker reports the
+/// The same for [`Program::Logs`].
+pub fn serve_logs(request: &[u8], answer: &mut dyn FnMut(&[u8])) {
+    answer(&code::write(&match code::read_own(request) {
+        Ok(Request::ReadLog { files, phrases }) => read_log(&files, &phrases),
+        _ => Answer::Misunderstood,
+    }));
+}
+
+/// The same for [`Program::ManyRuns`]. `now_ms` is a clock in milliseconds. It only decides how often the worker reports the
 /// progress.
 pub fn serve_many_runs(request: &[u8], now_ms: &dyn Fn() -> f64, answer: &mut dyn FnMut(&[u8])) {
     let mut answer = |said: Answer| answer(&code::write(&said));
@@ -49,12 +57,29 @@ pub fn serve_many_runs(request: &[u8], now_ms: &dyn Fn() -> f64, answer: &mut dy
     }
 }
 
+/// The program that a worker runs. Few readers need the last two, so the page loads them on request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Program {
+    /// A copy of the page's own program. It reads and writes scenarios.
+    Page,
+    /// Reads the logs of other clusters.
+    Logs,
+    /// Searches, experiments and the marks of a class.
+    ManyRuns,
+}
+
 impl Request {
-    /// Whether it is a search, an experiment, an exam or the marking of a class. Few readers need these, so their code is a
-    /// program of its own, which the page loads on request.
     #[must_use]
-    pub const fn plays_many_runs(&self) -> bool {
-        matches!(self, Self::SearchJob(_) | Self::WhatIf(_) | Self::Mark(_) | Self::Exam(_))
+    pub const fn program(&self) -> Program {
+        match self {
+            Self::Check { .. }
+            | Self::Play { .. }
+            | Self::Write { .. }
+            | Self::Line { .. }
+            | Self::Complete { .. } => Program::Page,
+            Self::ReadLog { .. } => Program::Logs,
+            Self::SearchJob(_) | Self::WhatIf(_) | Self::Mark(_) => Program::ManyRuns,
+        }
     }
 }
 
@@ -163,10 +188,10 @@ mod tests {
         let (clock, mut answers) = (Cell::new(0.0), Vec::new());
         let now_ms = || clock.replace(clock.get() + step_ms);
         let mut hear = |bytes: &[u8]| answers.push(code::read_own(bytes).expect("an answer"));
-        if request.plays_many_runs() {
-            serve_many_runs(&code::write(request), &now_ms, &mut hear);
-        } else {
-            serve(&code::write(request), &mut hear);
+        match request.program() {
+            Program::Page => serve(&code::write(request), &mut hear),
+            Program::Logs => serve_logs(&code::write(request), &mut hear),
+            Program::ManyRuns => serve_many_runs(&code::write(request), &now_ms, &mut hear),
         }
         answers
     }
