@@ -27,10 +27,7 @@ pub fn serve(request: &[u8], answer: &mut dyn FnMut(&[u8])) {
         Ok(Request::Write { run, until_us }) => Answer::Written(write(&run, until_us)),
         Ok(Request::Line { run, at, text }) => line(&run, at, &text),
         Ok(Request::Complete { before }) => Answer::Completed(complete(&before)),
-        Ok(Request::ReadLog { files, phrases }) => read_log(&files, &phrases),
-        Ok(Request::SearchJob(_) | Request::WhatIf(_) | Request::Mark(_) | Request::Exam(_)) | Err(_) => {
-            Answer::Misunderstood
-        }
+        _ => Answer::Misunderstood,
     }));
 }
 
@@ -78,7 +75,7 @@ impl Request {
             | Self::Line { .. }
             | Self::Complete { .. } => Program::Page,
             Self::ReadLog { .. } => Program::Logs,
-            Self::SearchJob(_) | Self::WhatIf(_) | Self::Mark(_) => Program::ManyRuns,
+            Self::SearchJob(_) | Self::WhatIf(_) | Self::Mark(_) | Self::Exam(_) => Program::ManyRuns,
         }
     }
 }
@@ -305,8 +302,9 @@ mod tests {
         for bytes in [&[][..], &[9], &[2, 200, 1]] {
             let mut answers = Vec::new();
             serve(bytes, &mut |bytes| answers.push(code::read::<Answer>(bytes)));
+            serve_logs(bytes, &mut |bytes| answers.push(code::read::<Answer>(bytes)));
             serve_many_runs(bytes, &|| 0.0, &mut |bytes| answers.push(code::read::<Answer>(bytes)));
-            assert_eq!(answers, [Ok(Answer::Misunderstood), Ok(Answer::Misunderstood)], "{bytes:?}");
+            assert_eq!(answers, [const { Ok(Answer::Misunderstood) }; 3], "{bytes:?}");
         }
     }
 }
