@@ -86,6 +86,10 @@ fn lost_commit(members: &Members<'_>) -> Option<(NodeId, String)> {
         ));
     }
     let term = committed.last()?.term;
+    // With an even number of nodes, half of them are too few to win, and too few to commit.
+    if members.iter().filter(|(_, node)| node.log.starts_with(committed)).count() < majority(members.len()) {
+        return Some((knower, t!("entry {index} cannot be committed: no majority has it", index)));
+    }
     let (node, _) =
         members.iter().find(|(_, node)| !node.log.starts_with(committed) && last_term(node) > term)?;
     let is_proven = members

@@ -8,8 +8,9 @@ use recraft_script::task::{Judge, Verdict};
 use recraft_script::{parse, play};
 use recraft_sim::command::{Command, TimedCommand};
 
-/// In these tasks, one action is an answer. Under load, a follower can lag so much that it needs a snapshot.
-const ONE_ACTION: [&str; 3] = ["carried-out-twice", "send-a-snapshot", "two-leaders"];
+/// In these tasks, one action is an answer. Under load, a follower can lag so much that it needs a snapshot. To cut the
+/// leader off is the move that the lesson before “A leader without power” teaches.
+const ONE_ACTION: [&str; 4] = ["carried-out-twice", "leader-without-power", "send-a-snapshot", "two-leaders"];
 
 fn tasks() -> Vec<Entry> {
     Entry::all().into_iter().filter(|entry| entry.part() == Some(Part::Tasks)).collect()
@@ -43,6 +44,11 @@ fn no_task_is_solved_by_waiting_or_by_one_simple_action() {
             }
         }
     }
+    let without_power: Vec<_> = solved.iter().filter(|(name, _)| name == "leader-without-power").collect();
+    assert!(
+        matches!(without_power[..], [(_, command)] if command.contains("Partition")),
+        "{without_power:?}"
+    );
     solved.retain(|(name, command)| !ONE_ACTION.contains(&name.as_str()) || command == "None");
     assert!(solved.is_empty(), "{solved:#?}");
 }

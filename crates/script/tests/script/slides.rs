@@ -120,6 +120,7 @@ fn states_that_cannot_exist_are_refused_with_the_reason() {
              last entries have a later term.",
         ),
         ("1 1 |\n1\n1", "Entry 2 cannot be committed: n2 can win without it."),
+        ("1\n1\n1 1 |\n1 1", "Entry 2 cannot be committed: no majority has it."),
         ("1 2\n1 1 2\n1", "Term 2 starts at index 2 on n1, but at index 3 on n2."),
         (
             "1 2 | 3 6\n1 2 5\n1 2 7\n1 2\n1 4",
