@@ -69,6 +69,13 @@ const start = async (compiled, ready) => {
     else send(js, module);
     return worker;
   };
+  // The program calls this to read a log on a page that allows no workers.
+  globalThis.recraftReadLog = async (request, words) => {
+    const [reader, program] = await Promise.all([import(address("./log_reader.js")), compileOther("log_reader")]);
+    if (!program) throw new Error("no program");
+    await reader.default({ module_or_path: program });
+    return reader.answer(request, words);
+  };
   // The program calls this for the files of a class. A browser shows what was dropped only during the event.
   globalThis.recraftHandIns = async ({ dataTransfer, target }) => {
     const things = dataTransfer ? [...dataTransfer.items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile()) : [...target.files];

@@ -158,4 +158,10 @@ impl Page {
         *current = None;
         *current = Some(self.jobs.start(request, move |sent| on.emit(message(Box::new(sent)))));
     }
+
+    /// See [`Jobs::read_log_here`].
+    pub fn read_log_here(&self, request: &Request, message: fn(Box<Sent>) -> Msg) -> Job {
+        let on = self.on.clone();
+        self.jobs.read_log_here(request, move |sent| on.emit(message(Box::new(sent))))
+    }
 }

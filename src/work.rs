@@ -12,7 +12,7 @@ use std::rc::Rc;
 use recraft_sim::code::{read_own, write};
 use recraft_worker::{Answer, Program, Request, Team};
 
-use crate::browser::{Worker, cores};
+use crate::browser::{Worker, cores, read_log_here};
 
 pub use crate::browser::WorkFailure;
 
@@ -53,20 +53,19 @@ type Idle = Rc<RefCell<Vec<Worker>>>;
 /// A job in progress. Dropping it cancels the job.
 pub struct Job {
     number: u32,
-    crew: Rc<Crew>,
+    crew: Option<Rc<Crew>>,
 }
 
 impl Drop for Job {
     fn drop(&mut self) {
-        self.crew.stop(|_| true);
+        self.crew.iter().for_each(|crew| crew.stop(|_| true));
     }
 }
 
 impl Jobs {
     /// Starts a job. `on_news` gets the responses, up to the [last](Answer::is_last) one or a failure.
     pub fn start(&self, request: &Request, on_news: impl Fn(Sent) + 'static) -> Job {
-        let number = self.started.get() + 1;
-        self.started.set(number);
+        let number = self.next_number();
         let on_news = Rc::new(move |news| on_news(Sent { job: number, news }));
         let (team, parts) = Team::divide(request, cores().min(WORKERS_MAX));
         let crew =
@@ -84,7 +83,19 @@ impl Jobs {
             });
             crew.busy.borrow_mut().push(Some(worker));
         }
-        Job { number, crew }
+        Job { number, crew: Some(crew) }
+    }
+
+    /// Reads a log without a worker, because some pages do not allow workers.
+    pub fn read_log_here(&self, request: &Request, on_news: impl FnOnce(Sent) + 'static) -> Job {
+        let number = self.next_number();
+        read_log_here(write(request), move |heard| on_news(Sent { job: number, news: news_of(heard) }));
+        Job { number, crew: None }
+    }
+
+    fn next_number(&self) -> u32 {
+        self.started.update(|number| number + 1);
+        self.started.get()
     }
 
     /// A worker with the right program: one that waits, or a new one.
@@ -94,6 +105,11 @@ impl Jobs {
         let waiting = idle.iter().rposition(|worker| worker.program == program);
         waiting.map(|place| idle.remove(place)).or_else(|| Worker::start(program))
     }
+}
+
+fn news_of(heard: Result<Vec<u8>, WorkFailure>) -> News {
+    // A program of this build always sends valid responses.
+    heard.and_then(|bytes| read_own(&bytes).map_err(|_| WorkFailure::BrokeDown))
 }
 
 /// The workers of a job.
@@ -106,9 +122,7 @@ struct Crew {
 
 impl Crew {
     fn hear(&self, place: usize, heard: Result<Vec<u8>, WorkFailure>) -> Option<News> {
-        // A worker of this build always sends valid responses.
-        let answer = heard.and_then(|bytes| read_own::<Answer>(&bytes).map_err(|_| WorkFailure::BrokeDown));
-        let answer = match answer {
+        let answer = match news_of(heard) {
             Ok(answer) => answer,
             Err(failure) => {
                 self.stop(|_| true);

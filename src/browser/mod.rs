@@ -65,4 +65,4 @@ pub use stage::Stage;
 pub use storage::{forget, forget_in_tab, recall, recall_in_tab, remember, remember_in_tab};
 pub use text_area::{put_before_caret, replace_text, select_in, text_and_caret};
 pub use words::{choose_language, languages, lessons, load_words, reload, scenarios};
-pub use worker::{WorkFailure, Worker, cores, now_ms, opened_at_us, today};
+pub use worker::{WorkFailure, Worker, cores, now_ms, opened_at_us, read_log_here, today};

@@ -12,6 +12,7 @@ use recraft_words::t;
 use recraft_worker::Program;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::js_sys::Uint8Array;
 use web_sys::{Event, MessageEvent};
 
@@ -172,6 +173,18 @@ extern "C" {
     /// See `assets/boot.js`.
     #[wasm_bindgen(catch, js_name = recraftWorker)]
     fn start_worker(program: Option<&str>) -> Result<web_sys::Worker, JsValue>;
+
+    #[wasm_bindgen(catch, js_name = recraftReadLog)]
+    async fn read_log(request: Vec<u8>, words: Option<String>) -> Result<JsValue, JsValue>;
+}
+
+/// Runs [`Program::Logs`] without a worker. The page waits while it reads.
+pub fn read_log_here(request: Vec<u8>, hear: impl FnOnce(Result<Vec<u8>, WorkFailure>) + 'static) {
+    spawn_local(async move {
+        let answer = read_log(request, recraft_words::source().map(Into::into)).await;
+        let bytes = answer.ok().and_then(|bytes| bytes.dyn_into::<Uint8Array>().ok());
+        hear(bytes.map(|bytes| bytes.to_vec()).ok_or(WorkFailure::NotLoaded));
+    });
 }
 
 /// When the page was opened, in microseconds since 1970.

@@ -66,7 +66,7 @@ const IN_WEBKIT: [&str; 13] = [
     "time::buttons_keys_and_pointer_can_reach_any_moment",
     "tour::a_link_opens_its_run_without_the_tour",
     "tour::one_key_shows_all_panels_and_the_page_remembers_them",
-    "worker::a_search_does_not_load_the_program_again",
+    "worker::all_workers_of_a_search_share_one_copy_of_their_program",
 ];
 
 /// The tests of a part that run in this browser, as arguments of the test program. Without arguments, it runs all

@@ -11,7 +11,7 @@ use recraft_scene::svg::svg;
 use recraft_share::{Packing, text};
 use recraft_trace::plain;
 use recraft_words::t;
-use recraft_worker::{Answer, LogFile, Request, read_log};
+use recraft_worker::{Answer, LogFile, Request};
 use yew::AttrValue;
 
 use crate::activity::Opening;
@@ -42,6 +42,8 @@ pub struct LogReader {
     /// The files that the worker reads.
     reading: Vec<LogFile>,
     job: Option<Job>,
+    /// Whether no worker could start, so that the page reads them itself.
+    is_reading_here: bool,
     /// Why the last files could not be read, and these files.
     refused: Option<AttrValue>,
     refused_files: Vec<LogFile>,
@@ -113,6 +115,7 @@ impl LogReader {
     pub fn stop(&mut self) {
         (self.reading, self.job, self.refused) = (Vec::new(), None, None);
         (self.refused_files, self.writing) = (Vec::new(), None);
+        self.is_reading_here = false;
     }
 
     fn refuse(&mut self, why: String) {
@@ -122,14 +125,13 @@ impl LogReader {
 
     fn receive(&mut self, news: News, page: &mut Page) {
         let files = std::mem::take(&mut self.reading);
-        let answer = match news {
+        match news {
             // Some pages do not allow workers.
-            Err(WorkFailure::NoWorkers | WorkFailure::NotLoaded) => {
-                Ok(read_log(&files, &phrases::remembered()))
+            Err(WorkFailure::NoWorkers | WorkFailure::NotLoaded) if !self.is_reading_here => {
+                let request = Request::ReadLog { files: files.clone(), phrases: phrases::remembered() };
+                self.job = Some(page.read_log_here(&request, |sent| Msg::Log(LogMsg::Read(sent))));
+                (self.reading, self.is_reading_here) = (files, true);
             }
-            news => news,
-        };
-        match answer {
             Ok(Answer::LogRead(read)) => match Log::read(files, &read, &phrases::remembered()) {
                 Some(log) => {
                     page.open(Opening::Log(Box::new(LogSession::new(log))));

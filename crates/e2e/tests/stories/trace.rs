@@ -127,6 +127,19 @@ fn a_server_log_shows_its_leaders_first() {
     });
 }
 
+#[test]
+fn a_log_is_read_on_a_page_without_workers() {
+    in_each_browser(|page| {
+        page.before_documents("() => { window.Worker = undefined; }")?;
+        page.open_as_is("preset=five&panels=0")?;
+        page.find("#open-log")?.click()?;
+        page.find("#trace-text")?.fill(LOG)?;
+        page.find("#trace-read")?.click()?;
+        assert_eq!(page.find("#trace-verdict")?.text()?, "n1 and n3 were both leader in term 2.");
+        Ok(())
+    });
+}
+
 /// The page is the one that `recraft open` writes.
 #[test]
 fn a_recording_opens_from_the_disk_with_its_late_message() {
