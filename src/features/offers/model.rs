@@ -80,10 +80,17 @@ fn is_ready(facts: &Facts, cluster: &ClusterFacts) -> bool {
         && matches!(Situation::of(facts, cluster), Situation::Working { .. })
 }
 
+/// The clusters without heirs. A merged cluster exists as soon as the first of its parents has ended. Both buttons look at
+/// these clusters, so that one takes the place and the focus of the other at the same moment.
+fn latest<'a>(facts: &'a Facts<'a>) -> Vec<&'a ClusterFacts<'a>> {
+    let is_latest =
+        |cluster: &&ClusterFacts| !facts.has_heirs(cluster.id) && !facts.lineage.has_ended(cluster.id);
+    facts.clusters.iter().filter(is_latest).collect()
+}
+
 /// An even split of the only cluster. It cannot begin while it would have to wait for nodes that are down or cut off.
 fn split(session: &Session, facts: &Facts) -> Option<Act> {
-    let mut running = facts.clusters.iter().filter(|cluster| !facts.lineage.has_ended(cluster.id));
-    let (only, None) = (running.next()?, running.next()) else { return None };
+    let [only] = latest(facts)[..] else { return None };
     if only.configuration.members.len() < SPLIT_MIN {
         return None;
     }
@@ -100,12 +107,7 @@ fn split(session: &Session, facts: &Facts) -> Option<Act> {
 
 /// The first two clusters whose keys are next to each other, and which are ready for a merge.
 fn merge(facts: &Facts) -> Option<Act> {
-    // A merged cluster exists as soon as the first of its parents has ended.
-    let running: Vec<&ClusterFacts> = facts
-        .clusters
-        .iter()
-        .filter(|cluster| !facts.has_heirs(cluster.id) && !facts.lineage.has_ended(cluster.id))
-        .collect();
+    let running = latest(facts);
     let mut pairs = running.windows(2);
     let ready = pairs.find(|pair| pair.iter().all(|cluster| is_ready(facts, cluster)));
     let [first, second] = ready.or(running.get(..2))? else { return None };
@@ -191,6 +193,12 @@ mod tests {
         assert_eq!(merge.title, "Merge c2 and c3");
         session.act(merge.does.unwrap());
         assert_eq!(session.complaint(), None);
+        for ms in 4_001..5_000 {
+            session.history_mut().play_to(ms * 1_000);
+            let offers = Offers::of(&session).unwrap();
+            assert_ne!(offers.split.is_some(), offers.merge.is_some(), "one of the two buttons at {ms} ms");
+        }
+        assert_eq!(Offers::of(&session).unwrap().split.unwrap().title, "Split c4");
     }
 
     #[test]
