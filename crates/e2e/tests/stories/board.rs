@@ -65,7 +65,7 @@ fn captions_choose_the_layout_until_the_reader_does() {
     in_each_browser(|page| {
         page.open("lesson=05-repairing-logs&step=2")?;
         page.find("#lesson[data-place='1']")?;
-        board_says(page, "Committed in c1: entries 1 to 3")?;
+        board_says(page, "Committed in c1: entries 1–3")?;
         page.press("l")?;
         has_ring(page)?;
         page.press("q")?;

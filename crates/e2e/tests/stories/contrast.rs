@@ -22,10 +22,12 @@ fn texts_have_high_contrast_in_light_and_dark_colours() {
             })?;
             page.press(" ")?;
             page.wait_for(&format!("a stage of {stage:?}"), || Ok((corner(page)? == stage).then_some(())))?;
-            for tab in ["Diagram", "Logs", "Lineage", "Quorums", "Data", "Charts", "Checks", "Explore"] {
+            for tab in ["Diagram", "Lineage", "Quorums", "Data", "Charts", "Checks", "Explore"] {
                 page.by_role("tab", tab)?.click()?;
                 page.expect_high_contrast(&format!("the tab {tab}"))?;
             }
+            page.find("#layout")?.click()?;
+            page.expect_high_contrast("the board")?;
             page.press("1")?;
             page.expect_high_contrast("a node")?;
             for sheet in ["help-button", "lessons-button", "share-button"] {

@@ -40,7 +40,7 @@ fn network_and_timing_settings_and_a_partition_can_be_set() {
         toggle(page, "side-n1")?;
         toggle(page, "side-n2")?;
         page.find("#partition")?.click()?;
-        page.wait_for_text("Command: partition the network into {n1, n2}")?;
+        page.wait_for_text("Command: cut n1 and n2 off from the other nodes")?;
         page.find("#heal")?.click()?;
         page.wait_for_text("Command: heal the network")?;
         page.find("#library")?.click()?;

@@ -99,7 +99,7 @@ fn checkboxes_keep_all_fast_clicks() {
         page.find(".partition summary")?.click()?;
         tick("side")?;
         page.find("#partition:not([aria-disabled])")?.click()?;
-        page.wait_for_text("Command: partition the network into {n1, n2}")?;
+        page.wait_for_text("Command: cut n1 and n2 off from the other nodes")?;
         page.find("#heal")?.click()?;
         page.find("#play")?.click()?;
         page.leader("c1")?;
