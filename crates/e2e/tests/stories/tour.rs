@@ -59,7 +59,7 @@ fn the_tour_follows_the_user_and_never_moves_the_stage() {
         page.find("#offer-write")?.click()?;
         still("after a write")?;
         page.find("#offer-fault")?.click()?;
-        hint(page, "new leader")?;
+        hint(page, "works without this node")?;
         page.find("#offer-fault")?.click()?;
         hint(page, "cut the network")?;
         page.expect_accessible("the tour")?;
@@ -208,7 +208,7 @@ fn on_the_first_screen_a_client_writes_and_a_split_does_not_move_the_stage() {
 fn the_key_e_shows_all_terms_and_hides_them_again() {
     in_each_browser(|page| {
         page.open_as_is("scenario=watch-a-split")?;
-        page.wait_for_text("Six nodes keep them")?;
+        page.wait_for_text("Six nodes keep two fruits")?;
         let picture = || page.script::<String>("return document.querySelector('#stage canvas').toDataURL();");
         page.press("e")?;
         let with_terms = crate::lessons::still_picture(page)?;

@@ -12,6 +12,8 @@ const SAME_EVERYWHERE: &[&str] = &[
     "Lab",
     "Raft",
     "ReadIndex",
+    "etcd",
+    "TiKV",
     "Ctrl",
     "Shift",
     "Space",
