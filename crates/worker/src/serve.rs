@@ -39,8 +39,7 @@ pub fn serve_logs(request: &[u8], answer: &mut dyn FnMut(&[u8])) {
     }));
 }
 
-/// The same for [`Program::ManyRuns`]. `now_ms` is a clock in milliseconds. It only decides how often the worker reports the
-/// progress.
+/// The same for [`Program::ManyRuns`]. The clock `now_ms` only decides how often the worker reports the progress.
 pub fn serve_many_runs(request: &[u8], now_ms: &dyn Fn() -> f64, answer: &mut dyn FnMut(&[u8])) {
     let mut answer = |said: Answer| answer(&code::write(&said));
     match code::read_own(request) {

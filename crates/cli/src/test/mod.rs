@@ -1,4 +1,4 @@
-//! `recraft test`: judges somebody's own Raft by its messages.
+//! `recraft test`: judges a student's own Raft by its messages.
 //!
 //! There are two sources of messages. The [`tap`] listens while the tests of a course run. The [`runner`] starts
 //! programs that speak Maelstrom's protocol, and is their network. Both give the messages to a

@@ -1,7 +1,7 @@
 //! An experiment as sentences with fields, and the changes that make sense for it.
 //!
-//! The text stays the only state. A field is a part of it, and each offer is the whole text after its change. So whoever
-//! shows a form needs to know nothing about the language.
+//! The text stays the only state. A field is a part of it, and each offer is the whole text after its change. So the page
+//! can show a form without knowing the language.
 
 use std::ops::Range;
 

@@ -2,6 +2,7 @@
 //!
 //! After an error, reading continues with the next line, so that authors see all errors at once.
 
+mod book;
 mod conditions;
 mod environment;
 pub(crate) mod experiment;
@@ -14,22 +15,20 @@ mod telling;
 
 use std::borrow::Cow;
 
-use recraft_history::lesson::Layout;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::keys::KeyRanges;
-use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet, Term};
-use recraft_search::compare::{DATA_MAX, data};
+use recraft_search::compare::DATA_MAX;
 use recraft_sim::baseline::ManagerSetup;
 use recraft_sim::code::LASTS_US_MAX;
 use recraft_sim::command::Command;
-use recraft_sim::rng::Rng;
-use recraft_sim::setup::{ClusterSetup, SetupError};
+use recraft_sim::setup::ClusterSetup;
 use recraft_sim::stage::{NodeStage, StagedEntry};
 use recraft_words::t;
 use winnow::error::EmptyError;
 use winnow::stream::{LocatingSlice, Location, Stateful};
 
+use self::book::Book;
 use crate::error::{Problem, ScenarioError};
 use crate::expected::Kind;
 use crate::hint;
@@ -37,11 +36,8 @@ use crate::lex::{
     Line, Notes, Read, blanks, end, first_of, has, has_or_had, has_sign, maybe, number, quoted, time,
     word_as, words, wrong,
 };
-use crate::model::{Instruction, Order, Present, Says, Scenario, Step};
-use crate::plausible;
-use crate::start;
+use crate::model::{Instruction, Order, Present, Says, Scenario};
 use crate::typed::{self, Plain, is_blank};
-use crate::warning::{self, Warning};
 
 pub const VERSION: u32 = 1;
 /// The longest scenario that is read, in bytes.
@@ -534,200 +530,4 @@ fn name(line: &mut Line<'_>) -> Read<Instruction> {
     let nodes = nodes::group(line)?;
     line.state.names.borrow_mut().insert(name.clone());
     Ok(Instruction::Name { name, nodes })
-}
-
-/// The scenario as far as it has been read.
-struct Book {
-    scenario: Scenario,
-    present: Present,
-    errors: Vec<ScenarioError>,
-    /// The lines that set the initial states of nodes.
-    stage_lines: Table<NodeId, (usize, String)>,
-    /// The nodes whose line names their term.
-    with_term: NodeSet,
-    last_line: (usize, String),
-    /// What the seed chooses: the number of nodes of c1, and the number of terms in its past.
-    size: Option<(u32, u32)>,
-    terms: Option<(Term, Term)>,
-    data_bytes: u64,
-    /// The changes of the environment in the setup. They become the first steps, but the setup can continue after them.
-    arranged: Vec<Step>,
-}
-
-impl Book {
-    fn new() -> Self {
-        let mut scenario = Scenario::empty();
-        scenario.setup.clusters.clear();
-        Self {
-            scenario,
-            present: Present::default(),
-            errors: Vec::new(),
-            stage_lines: Table::new(),
-            with_term: NodeSet::new(),
-            last_line: (1, String::new()),
-            size: None,
-            terms: None,
-            data_bytes: 0,
-            arranged: Vec::new(),
-        }
-    }
-
-    const fn began(&self) -> bool {
-        !self.scenario.steps.is_empty()
-    }
-
-    /// Adds what a line says to the scenario.
-    fn take(&mut self, number: usize, text: &str, statement: Statement) {
-        self.last_line = (number, text.to_owned());
-        let Scenario {
-            title,
-            about,
-            after,
-            learned,
-            setup,
-            names_edition,
-            shows_terms,
-            layout,
-            steps,
-            task,
-            ..
-        } = &mut self.scenario;
-        if let [first, ..] = &steps[..]
-            && !matches!(
-                statement,
-                Statement::Story(_) | Statement::Task(_) | Statement::Seeds(_) | Statement::Published(..)
-            )
-        {
-            let first = first.line;
-            let what = t!("the setup must come before the first command, which is on line {first}", first);
-            return self.errors.push(whole_line(number, text, what));
-        }
-        match statement {
-            Statement::Title(says) => *title = Some(says),
-            Statement::About(says) => about.push(says),
-            Statement::After(lesson) => *after = Some(lesson),
-            Statement::Learned(says) => learned.push(says),
-            Statement::Seed(seed) => setup.seed = seed,
-            Statement::Edition(edition) => (setup.edition, *names_edition) = (edition, true),
-            Statement::ShowingTerms => *shows_terms = true,
-            Statement::ShowLogs => *layout = Layout::Logs,
-            Statement::Cluster(cluster) => setup.clusters.push(cluster),
-            Statement::Nodes(least, most) => {
-                setup.clusters.push(first_cluster(most.max(least)));
-                self.size = Some((least, most));
-            }
-            Statement::Plausible(least, most) => self.terms = Some((least, most)),
-            Statement::Spares(spares) => setup.spares = setup.spares.union(&spares),
-            Statement::Manager(manager) => setup.manager = manager,
-            Statement::Stage { node, stage, names_term } => {
-                if names_term {
-                    self.with_term.insert(node);
-                }
-                self.stage_lines.insert(node, self.last_line.clone());
-                if setup.stage.insert(node, stage).is_some() {
-                    let what = t!("the initial state of {node} has already been set", node);
-                    self.errors.push(whole_line(number, text, what));
-                }
-            }
-            Statement::Data(bytes) => self.data_bytes = bytes,
-            Statement::Seeds(seeds) => self.scenario.seeds = Some((number, seeds)),
-            Statement::Published(who, us) => self.scenario.published.push((who, us)),
-            Statement::Set(present, orders) => {
-                let step =
-                    |order| Step { line: number, instruction: Instruction::Do { order, trying: false } };
-                self.arranged.extend(orders.into_iter().map(step));
-                self.present = present;
-                (setup.settings, setup.network) = (present.settings, present.network);
-            }
-            Statement::Story(instructions) => {
-                let steps = task.as_mut().map_or(steps, |task| &mut task.solution);
-                for instruction in instructions {
-                    if let Instruction::Do { order: Order::Plain(command), .. } = &instruction {
-                        self.present.note(command);
-                    }
-                    steps.push(Step { line: number, instruction });
-                }
-            }
-            // They only say which line comes next.
-            Statement::Repeat(_) | Statement::End => {}
-            Statement::Task(line) => {
-                if let Err(what) = line.add_to(task, number) {
-                    self.errors.push(whole_line(number, text, what));
-                }
-            }
-        }
-    }
-
-    /// Lets the seed choose what the setup leaves open.
-    fn choose(&mut self) {
-        let setup = &mut self.scenario.setup;
-        let mut rng = Rng::new(setup.seed);
-        let mut between = |(least, most): (u32, u32)| rng.between(least.into(), most.into()) as u32;
-        let (size, terms) = (self.size.map(&mut between), self.terms.map(&mut between));
-        for cluster in &mut setup.clusters {
-            if let Some(size) = size.filter(|_| cluster.cluster == ClusterId(1)) {
-                *cluster = first_cluster(size);
-            }
-            for (node, stage) in
-                terms.iter().flat_map(|&terms| plausible::logs(&cluster.members, terms, &mut rng))
-            {
-                if !setup.stage.contains_key(&node) {
-                    setup.stage.insert(node, stage);
-                }
-            }
-        }
-    }
-
-    fn finish(mut self, lines: &[&str]) -> Result<Scenario, Vec<ScenarioError>> {
-        self.choose();
-        start::elect_leaders(&mut self.scenario.setup, &self.with_term);
-        let Scenario { setup, steps, has_drawn_setup, .. } = &mut self.scenario;
-        *has_drawn_setup = self.size.is_some() || self.terms.is_some();
-        steps.splice(..0, std::mem::take(&mut self.arranged));
-        for (node, stage) in data(&setup.clusters, self.data_bytes) {
-            setup.stage.or_insert_with(node, || stage);
-        }
-        if let Some(second) =
-            steps.iter().filter(|step| matches!(step.instruction, Instruction::Measure { .. })).nth(1)
-        {
-            let what = t!("a scenario can have only one `measure`").into();
-            self.errors.push(whole_line(second.line, lines.get(second.line - 1).unwrap_or(&""), what));
-        }
-        if self.errors.is_empty()
-            && let Err(error) = self.scenario.setup.check()
-        {
-            let place = match &error {
-                SetupError::Stage { node, .. } => self.stage_lines.get(node),
-                _ => None,
-            };
-            let (number, line) = place.unwrap_or(&self.last_line);
-            self.errors.push(whole_line(*number, line, crate::words::setup_error(&error)));
-        }
-        if let Some((line, what)) = telling::unrevealed(&self.scenario.steps) {
-            self.errors.push(whole_line(line, lines.get(line - 1).unwrap_or(&""), what));
-        }
-        if let Some(task) = &self.scenario.task
-            && task.goals.is_empty()
-        {
-            let what = t!("this task has no goal; add a line such as `goal c1 has no leader`").into();
-            self.errors.push(whole_line(task.line, lines.get(task.line - 1).unwrap_or(&""), what));
-        }
-        if !self.errors.is_empty() {
-            return Err(self.errors);
-        }
-        self.scenario.warnings = self.warnings();
-        Ok(self.scenario)
-    }
-
-    fn warnings(&self) -> Vec<Warning> {
-        let at_its_line = |(node, what)| {
-            let place = self.stage_lines.get(&node).or_else(|| self.stage_lines.values().next());
-            Warning { line: place.map_or(1, |(line, _)| *line), what }
-        };
-        let mut warnings: Vec<_> =
-            start::impossible(&self.scenario.setup).into_iter().map(at_its_line).collect();
-        warnings.extend(warning::of_names(&self.scenario.steps));
-        warnings.sort_by_key(|warning| warning.line);
-        warnings
-    }
 }
