@@ -48,6 +48,7 @@ use crate::features::teachers::Teachers;
 use crate::features::timeline::Scrubbing;
 use crate::features::tour::Tour;
 use crate::features::what_if::WhatIf;
+use crate::features::you::You;
 use crate::msg::{Dialog, Msg, SharingMsg, StageMsg, Tab};
 use crate::page::Page;
 use crate::page::device::Width;
@@ -80,6 +81,7 @@ pub struct App {
     explorer: Explorer,
     rules: RuleBook,
     what_if: WhatIf,
+    you: You,
     sharing: Sharing,
     tour: Tour,
     start_logs: StartLogs,
@@ -225,6 +227,7 @@ impl App {
             Msg::Editor(msg) => self.editor.update(msg, page),
             Msg::HandIn(msg) => self.hand_in.update(msg, page),
             Msg::Marks(msg) => self.marks.update(msg, page, &self.lessons),
+            Msg::Harm(sent) => self.you.hear(*sent, page),
             Msg::Teachers(msg) => self.teachers.update(msg, page, &self.lessons),
             Msg::Lessons(msg) => self.lessons.update(msg, page, self.hand_in.works()),
             Msg::Log(msg) => self.reader.update(msg, page, &self.stage),

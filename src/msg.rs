@@ -69,6 +69,8 @@ pub enum Msg {
     Lessons(LessonsMsg),
     Log(LogMsg),
     Marks(MarksMsg),
+    /// News of the search for the harm of an answer.
+    Harm(Box<Sent>),
     Teachers(TeachersMsg),
     Tour(TourMsg),
     /// Open or close the legend.

@@ -6,8 +6,15 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 /// The folders in the project. A name that is in several folders means the first one.
-const FOLDERS: [&str; 6] =
-    ["scenarios", "scenarios/mistakes", "scenarios/baseline", "scenarios/earlier", "lessons", "tasks"];
+const FOLDERS: [&str; 7] = [
+    "scenarios",
+    "scenarios/mistakes",
+    "scenarios/baseline",
+    "scenarios/earlier",
+    "lessons",
+    "tasks",
+    "levels",
+];
 
 fn main() -> Result<(), Box<dyn Error>> {
     write("scenarios.rs", &FOLDERS)?;

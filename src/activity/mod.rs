@@ -148,6 +148,7 @@ impl Activity {
     /// The layout that its author has chosen for the present moment.
     pub fn layout(&self, session: &Session) -> Layout {
         match (session.lesson(), self) {
+            _ if session.you().is_some() => Layout::Logs,
             (Some(card), _) => card.lesson.script.layout_at(card.place),
             (None, Self::Written(written)) => written.played.script.layout,
             (None, Self::Log(shown)) if shown.log.trace.only_messages => Layout::Logs,
@@ -156,9 +157,10 @@ impl Activity {
         }
     }
 
-    /// Whether a practice question is open. Then the page must not say what follows from the state of the nodes.
+    /// Whether a practice question is open, or the user must decide for a node. Then the page must not say what follows from the state of the nodes.
     pub fn hides_the_answer(&self, session: &Session) -> bool {
-        self.question().is_some() && session.lesson().is_some_and(|card| card.is_open())
+        session.is_alone()
+            || (self.question().is_some() && session.lesson().is_some_and(|card| card.is_open()))
     }
 
     pub fn name_in_course(&self) -> Option<&str> {

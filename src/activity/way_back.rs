@@ -62,13 +62,16 @@ impl Kept {
 }
 
 impl Activity {
-    /// How it begins again.
-    fn opening(&self, shelves: Shelves<'_>) -> Option<Opening> {
+    /// How it begins again. `seed` is that of its run.
+    fn opening(&self, shelves: Shelves<'_>, seed: u64) -> Option<Opening> {
         let named =
             |shelf: &[Rc<Entry>], name: &str| shelf.iter().find(|entry| entry.name() == name).cloned();
         Some(match self {
             Self::Free | Self::Example | Self::Log(_) => return None,
-            Self::Course(name) => Opening::Course { entry: named(shelves.course, name)?, place: 0 },
+            Self::Course(name) => {
+                let entry = named(shelves.course, name)?;
+                Opening::Course { entry: entry.game(seed).map_or(entry, Rc::new), place: 0 }
+            }
             Self::Library(name) => Opening::Library(named(shelves.library, name)?),
             Self::Written(written) => Opening::Written(written.clone(), StartAt::Beginning),
             Self::Practice(question) => {
@@ -116,7 +119,7 @@ impl Activities {
     /// Begins to bring a kept visit back. [`Self::go_on`] does the rest. Does nothing if there is no such visit.
     pub fn go_back(&mut self, number: u32, shelves: Shelves<'_>, session: &Session) {
         self.returning = self.kept(number).map(|kept| {
-            let opening = kept.visit.activity.opening(shelves);
+            let opening = kept.visit.activity.opening(shelves, kept.run.history().seed());
             let mut begun = opening.and_then(|opening| opening.begin(session, self.setting).ok());
             let script = |name: &str| {
                 let entry = shelves.library.iter().find(|entry| entry.name() == name)?;

@@ -31,6 +31,7 @@ impl App {
         self.follow_link();
         self.hear_events();
         self.what_if.follow(&mut self.page);
+        self.you.follow(&mut self.page);
         self.follow_dialog();
         let draft = self.start_logs.draft();
         self.stage.preview =
@@ -55,7 +56,7 @@ impl App {
     /// One voice at a time: a lesson speaks for itself.
     fn narrate(&mut self) {
         let lines = &self.panels.feed.lines;
-        if self.panels.lesson.as_ref().is_some_and(|card| !card.left) {
+        if self.panels.lesson.as_ref().is_some_and(|card| !card.left) || self.panels.you.is_some() {
             self.page.narrator.skip(lines);
         } else if !self.page.playback().is_moving() && std::mem::take(&mut self.page.has_travelled) {
             self.page.narrator.arrive(lines);

@@ -9,6 +9,7 @@ use crate::app::App;
 use crate::browser::{KeyPress, focus};
 use crate::features::hall::bar::{WRITE, follow_remote};
 use crate::features::outline::view::first_stop;
+use crate::features::you;
 use crate::msg::{Dialog, StageMsg, StartLogsMsg, TourMsg};
 use crate::page::device::Device;
 use crate::session::{Action, Selection, Travel, acts};
@@ -156,6 +157,9 @@ impl App {
 
     /// Handles a key during a lesson. Returns whether the key does anything.
     fn press_in_lesson(&mut self, key: &str) -> bool {
+        if self.page.session.you_card().is_some_and(|card| you::card::press(key, &card, &mut self.page)) {
+            return true;
+        }
         if matches!(key, "enter" | "pagedown" | "r" | "n") && self.lessons.practice.insists(&mut self.page) {
             return true;
         }

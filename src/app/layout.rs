@@ -29,11 +29,12 @@ use crate::features::tasks::tools::{all_tools, tools};
 use crate::features::timeline::branches::later_note;
 use crate::features::timeline::transport;
 use crate::features::what_if::view::watched;
+use crate::features::you;
 use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
 use crate::page::device::Width;
 use crate::page::embed::Embed;
 use crate::page::lesson_closed;
-use crate::session::TaskCard;
+use crate::session::{TaskCard, YouCard};
 use crate::ui::element::{Element, button, component, div, el, fragment, p, section, text};
 use crate::ui::memo::memo;
 use crate::ui::notice::notice;
@@ -55,7 +56,9 @@ impl App {
         }
         let width = self.page.device.width();
         let below = width == Width::Narrow || self.page.places.presenting;
-        let (teaches, tasks) = (self.panels.lesson.is_some(), self.panels.task.is_some());
+        let (teaches, tasks) = (self.is_telling(), self.panels.task.is_some());
+        // A node decides nothing until something happens.
+        let waits = matches!(self.panels.you, Some(YouCard::Waiting { .. }));
         let floats = !self.page.places.panels && !teaches && !tasks;
         let work = self
             .work("div")
@@ -63,10 +66,10 @@ impl App {
             .child(div("stage-area").child(self.stage()).child(floats.then(|| self.side(width, below))))
             .child(below.then(|| self.lesson()))
             .child((self.page.places.presenting && !tasks).then(|| hall::bar(&self.page)))
-            .child((floats || tasks).then(|| {
+            .child((floats || tasks || waits).then(|| {
                 // Beside a task, there is always a panel.
-                let more = (floats || width == Width::Narrow).then_some(self.page.places.more);
-                offers(self.panels.offers.as_ref(), more, tasks, &self.page.on)
+                let more = (floats || (tasks && width == Width::Narrow)).then_some(self.page.places.more);
+                offers(self.panels.offers.as_ref(), more, tasks || waits, &self.page.on)
             }))
             .child(self.transport())
             .child(self.shows_views(width).then(|| self.dock(width)));
@@ -96,6 +99,17 @@ impl App {
             .into()
     }
 
+    /// Whether a card says what happens, instead of the headline.
+    fn is_telling(&self) -> bool {
+        self.panels.lesson.is_some() || self.panels.you.is_some()
+    }
+
+    /// The note that replaces a panel while the user sees only what their node knows.
+    fn veiled(&self) -> Option<Html> {
+        let node = self.page.session.you().filter(|_| self.page.session.is_alone())?;
+        Some(p("empty small").child(t!("This stays hidden until you have decided for {node}.", node)).into())
+    }
+
     /// The page while the user types logs: only the board and their text.
     fn editor_of_logs(&self, draft: &Draft) -> Html {
         let work =
@@ -110,7 +124,7 @@ impl App {
 
     /// The column beside the stage: the lesson, the legend and the inspector.
     fn side(&self, width: Width, below: bool) -> Option<Html> {
-        let teaches = (self.panels.lesson.is_some() || self.panels.task.is_some()) && !below;
+        let teaches = (self.is_telling() || self.panels.task.is_some()) && !below;
         if width == Width::Narrow || !(teaches || self.shows_inspector()) {
             return None;
         }
@@ -122,9 +136,9 @@ impl App {
                 .child((!below).then(|| self.lesson()))
                 .child(self.explained())
                 .child(inspector.then(|| {
-                    el("section")
-                        .label(t!("Inspector"))
-                        .child(self.beside_lesson().unwrap_or_else(|| self.inspector()))
+                    el("section").label(t!("Inspector")).child(
+                        self.veiled().or_else(|| self.beside_lesson()).unwrap_or_else(|| self.inspector()),
+                    )
                 }))
                 .into(),
         )
@@ -174,10 +188,10 @@ impl App {
     pub fn app(&self) -> Element {
         let lesson = self.panels.lesson.as_ref();
         // The card of a lesson or task has its own button for the presenter view.
-        let has_card = self.page.log().is_none() && (lesson.is_some() || self.panels.task.is_some());
+        let has_card = self.page.log().is_none() && (self.is_telling() || self.panels.task.is_some());
         div("app")
             .class_if("presenting", self.page.places.presenting)
-            .class_if("telling", lesson.is_some())
+            .class_if("telling", self.is_telling())
             .class_if("planning", self.page.session.editor().is_some() && self.page.session.draft().is_some())
             .class_if("on-script", lesson.is_some_and(|card| !card.left))
             .class_if("tasked", self.panels.task.is_some())
@@ -215,6 +229,9 @@ impl App {
         if let Some(card) = &self.panels.task {
             return self.task(card);
         }
+        if let Some(card) = &self.panels.you {
+            return you::card::card(card, self.panels.lesson.as_ref(), &self.hands, &self.page);
+        }
         let activity = self.page.activity();
         let around = Around {
             activity,
@@ -233,6 +250,7 @@ impl App {
             stairs
                 .or_else(waits)
                 .or_else(dare)
+                .or_else(|| you::level::below(&self.you, card, &self.page.on))
                 .or_else(|| below(&self.lessons.practice, card, activity, &self.page.on))
         };
         let show = |card| {
@@ -348,6 +366,7 @@ impl App {
             })
         };
         let panel = match tab {
+            _ if let Some(note) = self.veiled() => note,
             Tab::Inspector => fragment().child(self.explained()).child(self.inspector()).into(),
             Tab::Events => events(),
             Tab::Explore => memo(
@@ -371,7 +390,8 @@ impl App {
             _ => self.open_view(),
         };
         // A rule and the result of its check need the whole width.
-        let beside = (width == Width::Wide && tab != Tab::Rules).then(events);
+        let beside =
+            (width == Width::Wide && tab != Tab::Rules && !self.page.session.is_alone()).then(events);
         memo(
             dock::dock,
             dock::Props {
@@ -408,7 +428,7 @@ impl App {
                     .child(self.notes())
                     .child(
                         self.work("main")
-                            .child(self.panels.lesson.is_none().then(|| self.title_or_now()))
+                            .child((!self.is_telling()).then(|| self.title_or_now()))
                             .child(div("stage-area").child(self.stage()))
                             .child(self.lesson())
                             .child(self.transport()),

@@ -12,6 +12,7 @@ use crate::features::rules::RuleBook;
 use crate::features::sharing::{self, Sharing};
 use crate::features::tasks::hand_in::HandIn;
 use crate::features::tour;
+use crate::features::you::You;
 use crate::msg::{LessonsMsg, Msg, Tab};
 use crate::page::device::Device;
 use crate::page::places::Places;
@@ -69,6 +70,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         diagram: Default::default(),
         timeline: Default::default(),
         lessons: Lessons::stored(),
+        you: You::default(),
         editor: Default::default(),
         hand_in: HandIn::stored(start.asks),
         marks: Default::default(),
@@ -156,6 +158,7 @@ impl App {
         self.open_scenario_of(start);
         let question = start.practice.clone().map(|question| LessonsMsg::Practise(Some(question)));
         if let Some(wanted) = question.or_else(|| start.lesson.clone().map(LessonsMsg::Begin)) {
+            self.lessons.seed = start.seed;
             self.lessons.update(wanted, &mut self.page, self.hand_in.works());
         } else if start.story.is_none() && !self.page.awaits_run {
             self.page.activities.set_address(browser::place());

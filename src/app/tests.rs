@@ -7,6 +7,7 @@ mod lessons;
 mod outline;
 mod tasks;
 mod time_travel;
+mod you;
 
 use crate::activity::{Activities, Setting};
 use crate::app::panels::Panels;

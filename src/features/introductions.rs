@@ -4,9 +4,10 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::activity::Activity;
+use crate::features::you::level;
 use crate::msg::Msg;
 use crate::session::LessonCard;
-use crate::ui::element::{Element, button, span};
+use crate::ui::element::{Element, button, el, span};
 use crate::ui::press::press;
 
 /// The scenario with all of Raft.
@@ -30,8 +31,8 @@ pub fn shows_waits(card: &LessonCard, activity: &Activity) -> bool {
     is(activity, SPLIT) && stands && card.place + 1 == card.lesson.script.beats.len()
 }
 
-/// The links to both, for the first screen.
-pub fn links(on: &Callback<Msg>) -> [Element; 2] {
+/// The links to both and to the first level, for the first screen.
+pub fn links(on: &Callback<Msg>) -> [Element; 3] {
     let link = |id: &'static str, name: &str, long: &'static str, short: &'static str| {
         button("link")
             .id(id)
@@ -41,8 +42,18 @@ pub fn links(on: &Callback<Msg>) -> [Element; 2] {
     };
     let raft = link("start-raft", RAFT, t!("All of Raft in five minutes"), t!("Raft in 5 minutes"));
     let split = link("start-split", SPLIT, t!("Watch a cluster split, 2 minutes"), t!("Watch a split"));
+    let begin = on.reform(|event: MouseEvent| {
+        event.prevent_default();
+        level::begin()
+    });
+    let levels = el("a")
+        .class("link")
+        .id("start-you")
+        .attr("href", format!("?lesson={}", level::FIRST))
+        .on_click(begin);
     [
         span("start").child(span("dim").child(t!("New to Raft?"))).child(raft),
         span("start").child(span("dim").child(t!("Know Raft?"))).child(split),
+        span("start").child(span("dim").child(t!("Want to play?"))).child(levels.child(t!("You are n3"))),
     ]
 }

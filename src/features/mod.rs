@@ -36,6 +36,7 @@ pub mod teachers;
 pub mod timeline;
 pub mod tour;
 pub mod what_if;
+pub mod you;
 
 use std::rc::Rc;
 

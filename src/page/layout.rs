@@ -7,7 +7,8 @@ use super::Page;
 impl Page {
     pub fn layout(&self) -> Layout {
         match (self.places.logs, self.activity().layout(&self.session)) {
-            (Some(false), _) => Layout::Ring,
+            // The ring cannot hide what a node does not know.
+            (Some(false), _) if !self.session.is_alone() => Layout::Ring,
             (Some(true), Layout::Ring) => Layout::Logs,
             (_, own) => own,
         }

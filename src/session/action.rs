@@ -77,6 +77,24 @@ pub enum LessonStep {
     Close,
 }
 
+/// A request of a user who is a node, or wants to be one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum YouStep {
+    Be(NodeId),
+    Stop,
+    /// Give the answer at this position.
+    Answer(usize),
+    /// Go back to the question.
+    Again,
+    /// Go back to the question. If it has two answers, give the other one.
+    Other,
+    /// Play the harm again.
+    Watch,
+    StopSearch,
+    /// Let the run continue with the answer.
+    GoOn,
+}
+
 /// A request to the task on the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TaskStep {
@@ -143,6 +161,7 @@ pub enum Action {
     Lesson(LessonStep),
     /// Control the task.
     Task(TaskStep),
+    You(YouStep),
     /// Go back to the user's own run, which the activities have kept.
     OpenOwnRun,
 }

@@ -7,7 +7,7 @@
 use recraft_history::{Kinds, Played};
 use recraft_sim::command::Command;
 
-use super::Session;
+use super::{Session, YouCard};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Hold {
@@ -27,9 +27,10 @@ impl Session {
         (messages > 0).then_some(Hold::Messages(messages))
     }
 
-    /// The same, unless a lesson holds it: Next continues the lesson, so nothing looks broken.
+    /// The same, unless a lesson or the harm of an answer holds it: their card goes on, so nothing looks broken.
     pub fn hold_to_explain(&self) -> Option<Hold> {
-        self.hold().filter(|_| !self.has_more_beats())
+        self.hold()
+            .filter(|_| !self.has_more_beats() && !matches!(self.you_card(), Some(YouCard::Verdict { .. })))
     }
 
     /// Whether some commands of the run are still to come.
@@ -44,7 +45,7 @@ impl Session {
             self.release_after_the_end();
             let now_us = self.world().now_us();
             let next_us = self.next_change_us().map_or(us, |next_us| next_us.max(now_us).min(us));
-            let played = self.history.play(next_us, happenings_max, stop);
+            let played = self.play_until_turn(next_us, happenings_max, stop);
             if played != Played::Through || next_us == us {
                 return played;
             }

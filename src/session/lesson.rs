@@ -458,7 +458,7 @@ impl Session {
             (self.on_script(), self.world().now_us(), self.playback.is_moving());
         let Some(player) = &mut self.player else { return };
         match step {
-            LessonStep::Close => self.player = None,
+            LessonStep::Close => (self.player, self.you) = Default::default(),
             LessonStep::Choose(choice) => {
                 if let Some(question) = player.question().filter(|&question| question == player.reading.place)
                 {
@@ -496,6 +496,12 @@ impl Session {
         }
     }
 
+    /// Chooses an answer that counts at once, because the run carries it out.
+    pub(super) fn commit_to_choice(&mut self, choice: usize) {
+        self.step_lesson(LessonStep::Choose(choice));
+        self.player.iter_mut().for_each(|player| player.report(true, true, &mut self.outbox));
+    }
+
     /// Whether the lesson has more beats after the cursor.
     pub fn has_more_beats(&self) -> bool {
         self.on_script() && self.player.as_ref().is_some_and(|player| player.reading.place < player.last())
@@ -510,7 +516,10 @@ impl Session {
         }
         let next = (player.reading.place + 1).min(player.last());
         let to = player.moment_of(next);
-        if to.at_us > now.at_us {
+        // The message of a turn arrives in the next microsecond. There is nothing to watch.
+        let is_turn =
+            player.lesson.script.beats.get(player.reading.place).is_some_and(|beat| beat.you().is_some());
+        if to.at_us > now.at_us && !is_turn {
             player.stretch = Some((now.at_us, to.at_us));
             self.playback.glide_within(now.at_us, to.at_us, STRETCH_MS);
             return;

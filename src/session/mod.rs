@@ -37,8 +37,9 @@ mod side_road;
 mod speed;
 mod task;
 mod time;
+mod you;
 
-pub use action::{Action, Editor, LessonStep, Selection, TaskStep, Travel};
+pub use action::{Action, Editor, LessonStep, Selection, TaskStep, Travel, YouStep};
 pub use event::Event;
 pub use hold::Hold;
 pub use lesson::LessonCard;
@@ -52,3 +53,4 @@ pub use saved::Saved;
 pub use selected::{selection_numbers, selection_of};
 pub use speed::Speed;
 pub use task::{Goal as TaskGoal, Solution, TaskCard, TaskPlayer};
+pub use you::{Search, Verdict, YouCard};

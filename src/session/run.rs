@@ -23,6 +23,7 @@ use super::record::Record;
 use super::selected::Selected;
 use super::speed::Speed;
 use super::task::TaskPlayer;
+use super::you::You;
 
 pub struct Session {
     /// The run with all its branches. The world is the state at the cursor.
@@ -35,6 +36,7 @@ pub struct Session {
     pub(super) player: Option<LessonPlayer>,
     /// The current task.
     pub(super) task: Option<TaskPlayer>,
+    pub(super) you: You,
     pub(super) record: Record,
     pub(super) past: Past,
     pub origin: Origin,
@@ -133,6 +135,7 @@ impl Session {
             draft: None,
             player: None,
             task: None,
+            you: You::default(),
             record,
             past: Past::default(),
             origin: Origin { preset, title: None, text: None, task: None, commands, awaits_client: false },
@@ -176,6 +179,7 @@ impl Session {
             Action::Read { key, at } => self.ask(Operation::Get { key: key.into() }, at),
             Action::Lesson(step) => self.step_lesson(step),
             Action::Task(step) => self.step_task(step),
+            Action::You(step) => self.step_you(step),
             // The page does this, because the run is not in this session.
             Action::OpenOwnRun => {}
         }

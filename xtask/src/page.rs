@@ -32,6 +32,7 @@ pub const SOURCES: &[&str] = &[
     "experiments",
     "index.html",
     "lessons",
+    "levels",
     "practice",
     "scenarios",
     "src",

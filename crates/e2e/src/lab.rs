@@ -23,6 +23,14 @@ impl Page {
         })
     }
 
+    /// Clicks a button of the selected message on the stage. These buttons move with the picture, which makes room when the note
+    /// about held messages comes or goes.
+    pub fn click_beside_message(&self, button: &str) -> Outcome {
+        let button = self.find(button)?;
+        self.wait_for_rest()?;
+        button.click()
+    }
+
     /// Steps until a message is in flight that is not in the list `but`. Returns its name.
     pub fn message_on_its_way(&self, but: &[&str]) -> Outcome<String> {
         self.wait_for("a message on its way", || {

@@ -25,11 +25,13 @@ pub enum Part {
     Puzzles,
     /// For readers who want to try what they know.
     Tasks,
+    /// For readers who want to be a node.
+    Levels,
 }
 
 impl Part {
     /// All parts, in the order of the course.
-    pub const ALL: [Self; 4] = [Self::Raft, Self::Recraft, Self::Puzzles, Self::Tasks];
+    pub const ALL: [Self; 5] = [Self::Raft, Self::Recraft, Self::Puzzles, Self::Tasks, Self::Levels];
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -86,6 +88,15 @@ impl Lesson {
 }
 
 impl Script {
+    /// The node that the reader is at this beat, if this is a level. That is the node of the next turn, or else of the last one.
+    #[must_use]
+    pub fn you_at(&self, place: usize) -> Option<NodeId> {
+        let is_answer = matches!(self.beats.get(place), Some(Beat { says: Says::Answer { .. }, .. }));
+        let (before, after) =
+            self.beats.split_at(place.saturating_sub(is_answer.into()).min(self.beats.len()));
+        after.iter().chain(before.iter().rev()).find_map(Beat::you)
+    }
+
     /// The layout at this beat. That of a caption stays until the next caption.
     #[must_use]
     pub fn layout_at(&self, place: usize) -> Layout {
@@ -110,6 +121,12 @@ impl Script {
 }
 
 impl Beat {
+    /// The node for which the reader decides here.
+    #[must_use]
+    pub const fn you(&self) -> Option<NodeId> {
+        if let Says::Question { you, .. } = self.says { you } else { None }
+    }
+
     /// The name of the scenario that follows this beat as a side road, and the text of its button.
     #[must_use]
     pub fn side_road(&self) -> Option<(&str, &str)> {
@@ -142,6 +159,8 @@ pub enum Says {
         text: String,
         /// The choices. Empty if students answer in their own words.
         choices: Vec<String>,
+        /// The node that the reader is, if this is its [turn](recraft_sim::turn::Turn). The choices are then the answers of the turn.
+        you: Option<NodeId>,
     },
     /// The answer to the last question.
     Answer {
@@ -196,7 +215,7 @@ code_of_record!(Script { run, beats, end, layout });
 code_of_record!(Beat { at, says });
 code_of_choice!(Says {
     0 => Caption { text, shows, see },
-    1 => Question { text, choices },
+    1 => Question { text, choices, you },
     2 => Answer { text, because, whys },
 });
 code_of_choice!(Link { 0 => Lesson(name), 1 => Scenario(name), 2 => View(name), 3 => SideRoad { name, button } });

@@ -89,6 +89,11 @@ impl SavedHistory {
         Self { setup: run.setup, branches: vec![branch], current: 0, at }
     }
 
+    #[must_use]
+    pub const fn seed(&self) -> u64 {
+        self.setup.seed
+    }
+
     /// The run of the open branch.
     #[must_use]
     pub fn run(&self) -> Run {

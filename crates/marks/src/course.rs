@@ -5,7 +5,8 @@ use recraft_script::lesson::script;
 use recraft_script::model::{Instruction, Scenario};
 use recraft_script::play_in_its_edition;
 use recraft_script::task::Judge;
-use recraft_share::hand_in::Played;
+use recraft_share::hand_in::{Answer, Played};
+use recraft_words::t;
 
 pub type Course = Vec<Assignment>;
 
@@ -21,6 +22,8 @@ pub struct Assignment {
     pub(crate) asked: Vec<Asked>,
     /// For each question of a quiz: the name and the text of its template.
     pub templates: Vec<(String, String)>,
+    /// A level in which each seed asks other questions. Then `asked` tells only right answers from wrong ones.
+    drawn: Option<Box<Scenario>>,
 }
 
 /// A question of a lesson.
@@ -36,13 +39,21 @@ impl Assignment {
     /// # Errors
     /// If the task cannot begin.
     pub fn new(name: &str, scenario: &Scenario) -> Result<Option<Self>, String> {
-        let asks = scenario.steps.iter().any(|step| matches!(step.instruction, Instruction::Ask(_)));
+        let asks = scenario.is_level()
+            || scenario.steps.iter().any(|step| matches!(step.instruction, Instruction::Ask(_)));
         if scenario.task.is_none() && !asks {
             return Ok(None);
         }
         let judge = scenario.task.is_some().then(|| Judge::new(scenario)).transpose()?;
         let title = scenario.title.clone().filter(|title| !title.trim().is_empty());
-        let (asked, right) = if asks { questions(scenario) } else { Default::default() };
+        let (mut asked, mut right) = if asks { questions(scenario) } else { Default::default() };
+        let drawn = (scenario.is_level() && scenario.has_drawn_setup).then(|| Box::new(scenario.clone()));
+        for (asked, right) in
+            asked.iter_mut().zip(&mut right).filter(|(_, right)| drawn.is_some() && right.is_some())
+        {
+            let choices = [t!("The right answer"), t!("A wrong answer")].map(str::to_owned).into();
+            (*asked, *right) = (Asked { text: t!("A decision").into(), choices }, Some(0));
+        }
         Ok(Some(Self {
             title: title.unwrap_or_else(|| name.to_owned()),
             name: name.to_owned(),
@@ -50,12 +61,29 @@ impl Assignment {
             right,
             asked,
             templates: Vec::new(),
+            drawn,
         }))
     }
 
     #[must_use]
     pub const fn quiz(name: String, title: String, templates: Vec<(String, String)>) -> Self {
-        Self { name, title, judge: None, right: Vec::new(), asked: Vec::new(), templates }
+        Self { name, title, judge: None, right: Vec::new(), asked: Vec::new(), templates, drawn: None }
+    }
+
+    /// For each question: which of its choices in `asked` the student has taken.
+    pub(crate) fn choices(&self, answers: &[Answer]) -> Vec<Option<u32>> {
+        let mut game: Option<(u64, Vec<Option<u32>>)> = None;
+        let choice = |(place, answer): (usize, &Answer)| match (answer, &self.drawn) {
+            (Answer::Choice(choice) | Answer::Decided { choice, .. }, None) => Some(*choice),
+            (&Answer::Decided { seed, choice }, Some(level)) => {
+                if game.as_ref().is_none_or(|(own, _)| *own != seed) {
+                    game = Some((seed, questions(&level.with_seed(seed)?).1));
+                }
+                Some(u32::from(*game.as_ref()?.1.get(place)? != Some(choice)))
+            }
+            _ => None,
+        };
+        answers.iter().take(self.asked.len()).enumerate().map(choice).collect()
     }
 
     /// The number of questions whose answers can be checked.

@@ -84,16 +84,11 @@ impl Mark {
         if answers.iter().all(|answer| *answer == Answer::Nothing) {
             return;
         }
-        let is_right = |(answer, right): &(&Answer, &Option<u32>)| match (answer, right) {
-            (Answer::Choice(choice), Some(right)) => choice == right,
-            _ => false,
-        };
-        let right = answers.iter().zip(&assignment.right).filter(is_right).count();
-        let text = |(answer, asked): (&Answer, &Asked)| match answer {
-            Answer::Choice(choice) => asked.choices.get(*choice as usize).cloned(),
-            _ => None,
-        };
-        self.keep_best(right, answers.iter().zip(&assignment.asked).map(text).collect());
+        let chosen = assignment.choices(answers);
+        let right =
+            chosen.iter().zip(&assignment.right).filter(|(own, right)| own.is_some() && own == right).count();
+        let text = |(own, asked): (&Option<u32>, &Asked)| asked.choices.get((*own)? as usize).cloned();
+        self.keep_best(right, chosen.iter().zip(&assignment.asked).map(text).collect());
         self.words.extend(answers.iter().filter_map(|answer| match answer {
             Answer::Words(words) => Some(words.clone()),
             _ => None,

@@ -21,6 +21,7 @@ pub(crate) fn gallery() -> String {
         ("Lessons: ReCraft", Some(Part::Recraft)),
         ("Puzzles", Some(Part::Puzzles)),
         ("Tasks", Some(Part::Tasks)),
+        ("Levels", Some(Part::Levels)),
     ];
     let mut out = String::new();
     for (title, part) in parts {

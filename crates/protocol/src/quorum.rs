@@ -113,7 +113,8 @@ impl Count {
 
     /// Whether a plain majority is enough. After a membership change, ReCraft needs more for a while. Changed
     /// rules about majorities are not asked then.
-    pub(crate) fn is_majority(&self) -> bool {
+    #[must_use]
+    pub fn is_majority(&self) -> bool {
         self.need == majority(self.of.len())
     }
 

@@ -89,6 +89,15 @@ pub struct BoardView {
     pub crowning: Option<Crowning>,
     /// Whether empty cells follow each log, as on a worksheet.
     pub has_room_to_write: bool,
+    pub you: Option<You>,
+}
+
+/// The node that the reader is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct You {
+    pub node: NodeId,
+    /// Whether the board shows only what this node knows.
+    pub is_alone: bool,
 }
 
 /// The user chooses the leader of a start state.

@@ -11,6 +11,8 @@ use crate::player::{Report, Telling, Told};
 const WORDS_A_MINUTE: usize = 130;
 /// The time to think about a question, in seconds.
 const THINKS_S: usize = 15;
+/// The time for all decisions of a level, in seconds. Only its run shows how many there are.
+const DECIDES_S: usize = 75;
 /// How long the page plays the run between two beats, in seconds.
 const PLAYS_S: usize = 5;
 
@@ -35,7 +37,10 @@ fn beats_of(told: Told, usual: Layout) -> Vec<Beat> {
             let choices = question.choices.into_iter().map(|choice| choice.text).collect();
             let because = question.because;
             let answer = question.answer.map(|text| Says::Answer { text, because, whys: Vec::new() });
-            [Says::Question { text: question.text, choices }].into_iter().chain(answer).collect()
+            [Says::Question { text: question.text, choices, you: question.you }]
+                .into_iter()
+                .chain(answer)
+                .collect()
         }
         Telling::Revealed { answer, because, whys } => vec![Says::Answer { text: answer, because, whys }],
         Telling::Expected(_) | Telling::Failed(_) => Vec::new(),
@@ -77,6 +82,10 @@ pub(crate) fn minutes(steps: &[Step]) -> u32 {
                 choices.chain([&*question.text]).chain(question.because.as_deref()).map(words).sum()
             }
             Instruction::Reveal { because } => because.as_deref().map_or(0, words),
+            Instruction::You(_) => {
+                seconds += DECIDES_S;
+                continue;
+            }
             Instruction::Name { .. } | Instruction::Expect(_) => continue,
             _ => {
                 plays = has_begun;

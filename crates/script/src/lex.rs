@@ -6,6 +6,7 @@
 use std::cell::{Cell, RefCell};
 
 use recraft_protocol::table::{SmallSet, Table};
+use recraft_protocol::types::NodeId;
 use recraft_words::t;
 use winnow::combinator::{opt, repeat};
 use winnow::error::EmptyError;
@@ -30,6 +31,8 @@ pub(crate) struct Notes {
     wrong: RefCell<Option<(usize, usize, String)>>,
     /// The names that the scenario has given to nodes so far.
     pub(crate) names: RefCell<SmallSet<String>>,
+    /// The node that each name means, after `mix names`.
+    pub(crate) swapped: RefCell<Table<NodeId, NodeId>>,
     /// Whether capitals do not matter. Otherwise, keys, values and names that differ from a word of the
     /// language only in a capital would change their meaning.
     any_case: Cell<bool>,

@@ -25,6 +25,7 @@
 //! - [`write`] turns any run into a scenario that gives the same run.
 //! - A scenario can end with a [`task`]: a goal and limits. Its [`Judge`](task::Judge) says whether a run solves it.
 //! - A scenario that measures something is an [`experiment`]: it is played with many seeds, in a few cases.
+//! - In a level, the reader is a node: `you are n3`. [`harm`] looks for what a wrong answer can lead to.
 //! - [`slide`] reads logs as they stand on a slide, and writes the scenario that starts from them.
 //! - [`complete`] suggests the next word while you write a scenario.
 //!
@@ -69,7 +70,7 @@ pub use error::{Problem, ScenarioError};
 pub use expected::{Expected, Kind};
 pub use grammar::names::{kebab, kinds_of_messages};
 pub use grammar::{TEXT_MAX, VERSION, parse};
-pub use player::{Report, play};
+pub use player::{Report, harm, play};
 pub use typed::decode;
 pub use warning::Warning;
 pub use words::setup_error;

@@ -91,7 +91,7 @@ pub fn library(mut entries: Vec<Entry>) -> Vec<Entry> {
     entries
 }
 
-/// The lessons of the course in their order, then the tasks.
+/// The lessons of the course in their order, then the tasks and the levels.
 #[must_use]
 pub fn course(mut entries: Vec<Entry>) -> Vec<Entry> {
     entries.retain(|entry| entry.part().is_some());
@@ -137,6 +137,13 @@ impl Entry {
         Self { path: path.into(), text: text.into(), head, scenario, lesson }
     }
 
+    /// The game that a level makes with this seed. `None` if it is no level.
+    #[must_use]
+    pub fn game(&self, seed: u64) -> Option<Self> {
+        let (header, rest) = self.text.split_once('\n').filter(|_| self.part() == Some(Part::Levels))?;
+        Some(Self::new(&self.path, &format!("{header}\nseed {seed}\n{rest}")))
+    }
+
     /// The name of the file without its ending.
     #[must_use]
     pub fn name(&self) -> &str {
@@ -179,6 +186,7 @@ impl Entry {
     pub fn part(&self) -> Option<Part> {
         match self.file() {
             ("tasks", _) => Some(Part::Tasks),
+            ("levels", _) => Some(Part::Levels),
             ("lessons", name) => {
                 let number: u32 = name.split('-').next()?.parse().ok()?;
                 PARTS.into_iter().find(|(last, _)| number <= *last).map(|(_, part)| part)
@@ -237,7 +245,11 @@ impl Entry {
     /// The number of beats.
     #[must_use]
     pub fn beats(&self) -> usize {
-        beats(&self.scenario().steps)
+        if self.scenario().is_level() {
+            self.lesson().script.beats.len()
+        } else {
+            beats(&self.scenario().steps)
+        }
     }
 
     /// The played scenario with its captions.

@@ -12,6 +12,7 @@ use recraft_sim::command::Command;
 use recraft_sim::environment::LinkSetup;
 use recraft_sim::flight::FlightId;
 use recraft_sim::setup::{NetworkSetup, Setup};
+use recraft_sim::turn::Answer;
 
 use crate::experiment::Quantity;
 use crate::task::Task;
@@ -41,7 +42,7 @@ pub struct Scenario {
     pub seeds: Option<(usize, u32)>,
     /// Medians that others have published for this case of an experiment: who, and the time in microseconds.
     pub published: Vec<(String, u64)>,
-    /// Whether the seed has chosen a part of the setup.
+    /// Whether the seed has chosen a part of the setup, or some of the lines.
     pub has_drawn_setup: bool,
     /// What is probably wrong, in the order of the lines.
     pub warnings: Vec<Warning>,
@@ -61,7 +62,7 @@ impl Scenario {
             about,
             after: None,
             learned,
-            setup: Setup::one_cluster(1, 1),
+            setup: Setup::one_cluster(1, crate::grammar::USUAL_SEED),
             names_edition: false,
             shows_terms: false,
             layout: lesson::Layout::Ring,
@@ -73,6 +74,18 @@ impl Scenario {
             task: None,
             text: String::new(),
         }
+    }
+
+    /// Whether the reader is a node in it.
+    #[must_use]
+    pub fn is_level(&self) -> bool {
+        self.steps.iter().any(|step| matches!(step.instruction, Instruction::You(Some(_))))
+    }
+
+    /// The same scenario with another seed.
+    #[must_use]
+    pub fn with_seed(&self, seed: u64) -> Option<Self> {
+        crate::grammar::parse_plain(&self.text, Some(seed)).ok()
     }
 
     /// The text that people may see who solve the task: everything before the line `solution`.
@@ -140,6 +153,8 @@ pub enum Instruction {
         until: Option<Condition>,
         within_us: u64,
     },
+    /// From now on, the reader decides for this node, or for none.
+    You(Option<Who>),
     Say(Caption),
     Ask(Question),
     /// Show the answer to the last question.
@@ -203,6 +218,8 @@ pub struct Question {
     pub is_answered_now: bool,
     /// Whether the seed chooses the order of the choices.
     pub is_mixed: bool,
+    /// The node that the reader is, if the question is its turn.
+    pub you: Option<NodeId>,
 }
 
 impl Question {
@@ -294,6 +311,8 @@ pub enum Handling {
     Arrive,
     /// Release held messages. With an index, they deliver only the entries up to this index.
     Deliver(Option<Index>),
+    /// Decide in the place of their receivers.
+    Decide(Answer),
 }
 
 /// A command of a scenario. [`Order::Plain`] is for orders that are exactly one command of the simulation.

@@ -3,8 +3,10 @@
 
 mod by_hand;
 mod choosing;
+pub mod harm;
 mod measuring;
 mod orders;
+mod turns;
 
 use std::cell::RefCell;
 
@@ -94,6 +96,10 @@ pub struct Player<'a> {
     /// Only an experiment has one.
     meter: Option<Box<Meter>>,
     window: Option<measuring::Window<'a>>,
+    /// The node for which the reader decides.
+    you: Option<NodeId>,
+    /// After this many rounds of messages, a step by hand fails.
+    rounds_max: usize,
 }
 
 /// A condition that must never be met for so long.
@@ -180,6 +186,8 @@ impl<'a> Player<'a> {
             stop: || false,
             meter: scenario.is_experiment().then(Box::default),
             window: None,
+            you: None,
+            rounds_max: by_hand::ROUNDS_MAX,
         }
     }
 
@@ -295,6 +303,7 @@ impl<'a> Player<'a> {
                 let nodes = self.nodes(nodes)?;
                 self.names.insert(name.clone(), nodes.into_iter().collect());
             }
+            Instruction::You(who) => self.you = who.as_ref().map(|who| self.node(who)).transpose()?,
             Instruction::Say(caption) => {
                 let showing = caption.showing.iter().filter_map(|shown| self.target(shown));
                 let showing = showing.collect::<Result<_, _>>()?;
@@ -424,7 +433,10 @@ impl<'a> Player<'a> {
                 self.look_for_never();
                 return Ok(false);
             }
-            self.world.step();
+            match due_us.filter(|_| self.you.is_some()) {
+                Some(due_us) => self.step_with_turns(due_us),
+                None => _ = self.world.step(),
+            }
             self.measure();
             if !self.dropping.is_empty() || !self.never.is_empty() {
                 self.drop_as_ordered();

@@ -21,7 +21,7 @@
 //! mail with line breaks and quotation marks, in a link, or in a table. It knows where a code ends, and notices each
 //! changed character.
 //!
-//! Version 1 has neither [`HandIn::id`] nor [`Work::practised`]. It is still read.
+//! Version 1 has neither [`HandIn::id`] nor [`Work::practised`], and version 2 has no [`Answer::Decided`]. Both are still read.
 
 use std::fmt;
 
@@ -37,7 +37,7 @@ use crate::stored::checksum;
 /// Every code begins with these letters.
 pub const MARK: &str = "ReCraftWork";
 /// The version in new codes.
-pub const VERSION: u8 = 2;
+pub const VERSION: u8 = 3;
 /// The longest code, in characters, without its mark.
 pub const CODE_MAX: usize = 1 << 16;
 /// The longest name of a student, in characters.
@@ -88,6 +88,8 @@ pub enum Answer {
     Choice(u32),
     /// The student's own words.
     Words(String),
+    /// The number of a choice in a level, and the seed of the game. Another seed can ask another question at this place.
+    Decided { seed: u64, choice: u32 },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -100,7 +102,7 @@ pub struct Played {
 code_of_record!(HandIn { name, id, works });
 code_of_record!(Work { of, answers, played, practised });
 code_of_record!(Practised { template, seed, fingerprint, answer });
-code_of_choice!(Answer { 0 => Nothing, 1 => Choice(choice), 2 => Words(words) });
+code_of_choice!(Answer { 0 => Nothing, 1 => Choice(choice), 2 => Words(words), 3 => Decided { seed, choice } });
 code_of_record!(Played { run, at });
 
 /// What version 1 contains.

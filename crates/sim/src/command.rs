@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use crate::environment::Change;
 use crate::flight::FlightId;
 use crate::setup::{NetworkSetup, TimeSetting};
+use crate::turn::Answer;
 
 /// A command with its time.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -219,6 +220,11 @@ pub enum Command {
     RestartRegion {
         region: String,
     },
+    /// Decide in the place of the node that gets this message: see [`crate::turn`]. This holds only for this message.
+    Decide {
+        flight: FlightId,
+        answer: Answer,
+    },
 }
 
 /// What a command is for.
@@ -278,6 +284,7 @@ impl Command {
             | Self::Compact { .. }
             | Self::SetSettings { .. }
             | Self::SetRules { .. }
+            | Self::Decide { .. }
             | Self::SetClock { .. }
             | Self::SetEnvironment { .. }
             | Self::SetElectionTimeout { .. } => CommandKind::Change,

@@ -33,6 +33,8 @@ pub struct RunRules {
     pub are_changed: bool,
     /// The deliberate mistake without which the node would not have done this.
     pub acted: Option<Mistake>,
+    /// Whether a person has decided in the place of the node.
+    pub is_decided: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

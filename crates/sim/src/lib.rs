@@ -19,6 +19,7 @@
 //!   the middle of its way.
 //! - With a [stage](stage), nodes start with terms, votes and logs, for example those of a figure in a paper.
 //!   You can also [hold](command::Command::Hold) the world, and play a scenario by hand, message by message.
+//! - A person can be a node. When it is their [turn], their answer replaces a rule for one message.
 //! - [`Clients`](client) have a session and one open request. They find the cluster that owns a key with
 //!   hints or by trying. If they get no response, they send the request again.
 //! - The [environment] has regions, links with their own latency, and disks that take time.
@@ -65,5 +66,6 @@ pub mod setup;
 pub mod stage;
 pub mod statistics;
 pub mod traffic;
+pub mod turn;
 pub mod view;
 pub mod world;

@@ -6,6 +6,7 @@
 //! can pass. The picture can show where a message was lost. Clients always reach every node that is up.
 
 use std::collections::VecDeque;
+use std::hash::{Hash, Hasher};
 
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::{NodeId, NodeSet};
@@ -103,7 +104,7 @@ pub(crate) struct Aloft {
 ///
 /// Their ids have the order in which they were sent, and they usually arrive in nearly that order. So a row
 /// with gaps contains them, from the oldest message on its way to the latest.
-#[derive(Clone, Debug, Default, Hash)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Flights {
     sent: u64,
     /// The id of the message at the start of the row.
@@ -115,6 +116,14 @@ pub(crate) struct Flights {
     free: Vec<u32>,
     /// The lost messages, with the time until which they stay visible.
     broken: SmallSet<(u64, FlightId)>,
+}
+
+// The place at which a message is stored decides nothing.
+impl Hash for Flights {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.sent, &self.broken).hash(state);
+        self.all().for_each(|aloft| aloft.hash(state));
+    }
 }
 
 impl Flights {

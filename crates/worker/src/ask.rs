@@ -3,11 +3,13 @@
 use recraft_history::Moment;
 use recraft_history::lesson::Script;
 use recraft_marks::exam::Exam;
+use recraft_protocol::types::NodeId;
 use recraft_script::Completion;
+use recraft_script::harm::Outcome;
 use recraft_search::search_job::{Report, SearchJob};
 use recraft_sim::command::Command;
 use recraft_sim::run::Run;
-use recraft_sim::{code_of_choice, code_of_record};
+use recraft_sim::{code_of_choice, code_of_record, turn};
 
 use crate::log::{LogFile, ReadLog};
 use crate::marking::{Marked, Marking};
@@ -51,6 +53,8 @@ pub enum Request {
     Mark(Marking),
     /// Make an exam: [`Answer::Written`] with its HTML, or [`Answer::Failed`] with the reason.
     Exam(Exam),
+    /// Look for the harm of a wrong answer, which is the last command of the run: [`Answer::Harm`].
+    Harm { run: Run, node: NodeId, right: turn::Answer },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -74,6 +78,7 @@ pub enum Answer {
     Completed(Completion),
     LogRead(ReadLog),
     Marked(Marked),
+    Harm(Outcome),
 }
 
 /// An error in the text of a scenario, with its place.
@@ -131,6 +136,7 @@ code_of_choice!(Request {
     11 => ReadLog { files, phrases },
     12 => Mark(marking),
     30 => Exam(exam),
+    31 => Harm { run, node, right },
 });
 code_of_choice!(Answer {
     0 => Report(report),
@@ -146,6 +152,7 @@ code_of_choice!(Answer {
     13 => LogRead(read),
     14 => Marked(marked),
     15 => Warned(warnings),
+    16 => Harm(outcome),
 });
 code_of_record!(Flaw { line, column, width, what });
 code_of_record!(PlayedScenario {

@@ -6,7 +6,9 @@ use recraft_script::lesson::script;
 use recraft_script::model::Scenario;
 use recraft_script::player::{Player, Told};
 use recraft_script::task::{needs_no_action, solve};
-use recraft_script::{ScenarioError, Warning, complete, edition_note, parse, play_in_its_edition, write};
+use recraft_script::{
+    ScenarioError, Warning, complete, edition_note, harm, parse, play_in_its_edition, write,
+};
 use recraft_search::search_job::{Report, SearchJob};
 use recraft_sim::code;
 use recraft_words::t;
@@ -27,6 +29,7 @@ pub fn serve(request: &[u8], answer: &mut dyn FnMut(&[u8])) {
         Ok(Request::Write { run, until_us }) => Answer::Written(write(&run, until_us)),
         Ok(Request::Line { run, at, text }) => line(&run, at, &text),
         Ok(Request::Complete { before }) => Answer::Completed(complete(&before)),
+        Ok(Request::Harm { run, node, right }) => Answer::Harm(harm::search(&run, node, right)),
         _ => Answer::Misunderstood,
     }));
 }
@@ -56,7 +59,7 @@ pub fn serve_many_runs(request: &[u8], now_ms: &dyn Fn() -> f64, answer: &mut dy
 /// The program that a worker runs. Few readers need the last two, so the page loads them on request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Program {
-    /// A copy of the page's own program. It reads and writes scenarios.
+    /// A copy of the page's own program. It reads and writes scenarios, and looks for the harm of an answer.
     Page,
     /// Reads the logs of other clusters.
     Logs,
@@ -72,6 +75,7 @@ impl Request {
             | Self::Play { .. }
             | Self::Write { .. }
             | Self::Line { .. }
+            | Self::Harm { .. }
             | Self::Complete { .. } => Program::Page,
             Self::ReadLog { .. } => Program::Logs,
             Self::SearchJob(_) | Self::WhatIf(_) | Self::Mark(_) | Self::Exam(_) => Program::ManyRuns,

@@ -465,7 +465,7 @@ fn a_key_never_contradicts_the_number_in_its_answer() {
         let mut lesson = (*lesson_2()).clone();
         let choices: Vec<String> = choices.iter().map(|&choice| choice.to_owned()).collect();
         let places = 0..choices.len();
-        lesson.script.beats[0].says = Says::Question { text: String::new(), choices };
+        lesson.script.beats[0].says = Says::Question { text: String::new(), choices, you: None };
         let card = card(&begin(&Rc::new(lesson)));
         places.filter_map(|place| card.key_of(place)).collect::<String>()
     };

@@ -21,6 +21,7 @@ use yew::prelude::*;
 
 use crate::activity::{Activity, Asker, Kept};
 use crate::features::hall::hands::Hands;
+use crate::features::you::level;
 use crate::features::{dare, introductions};
 use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
 use crate::page::library::scenario;
@@ -154,7 +155,11 @@ pub fn lesson(
                 .child(t!("Back to “{title}”", title = kept.run.title()))
         }))
         .child(choices(card, hands, on))
-        .child((matches!(after, After::Split) && card.is_over()).then(|| try_it("button", on)))
+        .child((matches!(after, After::Split) && card.is_over()).then(|| {
+            div("see")
+                .child(level::way_in("be-a-node", t!("You are n3: be a node yourself"), on))
+                .child(try_it("button", on))
+        }))
         .child((card.is_over() && activity.takes_answers(card) && !matches!(after, After::Again)).then(
             || {
                 button("button")
@@ -238,7 +243,7 @@ fn says(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
                 p("hidden-visually").child(t!("Highlighted on the stage: {names}.", names = shown(card)))
             }))
             .into(),
-        Says::Question { text, choices } => fragment()
+        Says::Question { text, choices, .. } => fragment()
             .child(p("asks").child(if choices.is_empty() {
                 t!("Question")
             } else {
@@ -309,6 +314,7 @@ fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
         None if lesson.script.beats.is_empty() => {
             p("asks").child(t!("This scenario has no captions. Press Play to run it."))
         }
+        None if lesson.script.you_at(0).is_some() => p("asks").child(t!("You have finished this level.")),
         None if activity.is_scenario() => p("asks").child(t!("This is the end of the scenario.")),
         None => p("asks").child(t!("You have finished this lesson.")),
     };
@@ -319,10 +325,16 @@ fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
                 el("ul").class("learnt").children(lesson.learned.iter().map(|what| el("li").child(what))),
             )
         }))
-        .child((!has_task && !matches!(after, After::Again | After::Split | After::TryIt)).then(|| {
-            p("dim")
-                .child(t!("Now try it yourself: crash something, and see whether all this is still true."))
-        }))
+        .child(
+            (!has_task
+                && lesson.script.you_at(0).is_none()
+                && !matches!(after, After::Again | After::Split | After::TryIt))
+            .then(|| {
+                p("dim").child(t!(
+                    "Now try it yourself: crash something, and see whether all this is still true."
+                ))
+            }),
+        )
         .into()
 }
 

@@ -22,6 +22,7 @@ pub fn part_title(part: Part) -> (&'static str, &'static str) {
         Part::Recraft => ("ReCraft", t!("If you already know Raft")),
         Part::Puzzles => (t!("Puzzles"), t!("One rule is broken on purpose. Can you find out which?")),
         Part::Tasks => (t!("Tasks"), t!("Reach a goal with a few actions")),
+        Part::Levels => (t!("You are n3"), t!("Be a node, and decide in its place")),
     }
 }
 

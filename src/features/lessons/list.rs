@@ -52,8 +52,8 @@ pub fn course(state: &Lessons, on: &Callback<Msg>) -> Html {
 
 fn shelf(part: Part, lessons: &[Rc<Entry>], progress: &Progress, on: &Callback<Msg>) -> Html {
     let (title, whom) = part_title(part);
-    // The tasks have numbers of their own.
-    let first = lessons.iter().position(|lesson| lesson.part() == Some(part)).filter(|_| part != Part::Tasks);
+    // Tasks and levels have numbers of their own.
+    let first = lessons.iter().position(|lesson| lesson.part() == Some(part)).filter(|_| part < Part::Tasks);
     let numbered = lessons_of(part, lessons).into_iter().zip(first.unwrap_or(0) + 1..);
     fragment()
         .child(el("h3").child(title).child(span("dim").child(": ").child(whom)))
@@ -72,7 +72,9 @@ fn one(number: usize, lesson: &Entry, reached: Option<Reached>, on: &Callback<Ms
         Some(Reached::End) if is_task => {
             span("reached good").child(Icon::Check.draw()).child(t!("Solved")).into()
         }
-        Some(Reached::Beat(_)) if is_task => span("reached").child(t!("Started")).into(),
+        Some(Reached::Beat(_)) if lesson.part() >= Some(Part::Tasks) => {
+            span("reached").child(t!("Started")).into()
+        }
         Some(Reached::End) => span("reached good").child(Icon::Check.draw()).child(t!("Done")).into(),
         Some(Reached::Beat(beat)) => span("reached")
             .child(t!("Step {beat} of {beats}", beat = beat + 1, beats = lesson.beats()))

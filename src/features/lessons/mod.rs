@@ -47,6 +47,8 @@ pub struct Lessons {
     pub shelf: Shelf,
     pub progress: Progress,
     pub practice: Practice,
+    /// The seed of the first level that begins, if the address has one.
+    pub seed: Option<u64>,
     /// What waits until the lessons are loaded.
     waiting: Option<LessonsMsg>,
     /// The view to which the shown caption refers.
@@ -121,7 +123,8 @@ impl Lessons {
     /// A link contains only the run of a lesson. The captions come from here.
     fn recognise(&self, page: &mut Page) {
         let run = page.session.history().run();
-        let lesson = self.all().iter().find(|entry| entry.beats() > 0 && entry.plays(&run)).cloned();
+        let with_seed = |entry: &Rc<Entry>| entry.game(run.setup.seed).map_or_else(|| entry.clone(), Rc::new);
+        let lesson = self.all().iter().map(with_seed).find(|entry| entry.plays(&run) && entry.beats() > 0);
         lesson.or_else(|| scenario_with(&run)).iter().for_each(|entry| page.recognise(entry));
     }
 
@@ -166,14 +169,19 @@ impl Lessons {
         }
     }
 
-    fn begin(&self, name: &str, page: &mut Page) {
+    fn begin(&mut self, name: &str, page: &mut Page) {
+        let seed = self.seed.take();
         let Some(entry) = self.named(name) else {
             return page.refuse(t!(
                 "There is no lesson called “{name}”. Open “Lessons” to see the full list.",
                 name
             ));
         };
-        page.open(Opening::Course { entry: entry.clone(), place: self.progress.place(name) });
+        page.open(match entry.game(seed.unwrap_or_else(browser::fresh_seed)) {
+            // Another seed is another game, so it begins at its start.
+            Some(game) => Opening::Course { entry: Rc::new(game), place: 0 },
+            None => Opening::Course { entry: entry.clone(), place: self.progress.place(name) },
+        });
     }
 
     /// Shows the first work of a hand-in.

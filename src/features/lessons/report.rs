@@ -7,7 +7,7 @@ use crate::activity::{Activity, Asker};
 use crate::browser;
 use crate::msg::Tab;
 use crate::page::Page;
-use crate::session::{Action, LessonCard, LessonStep};
+use crate::session::{Action, LessonCard, LessonStep, YouStep};
 
 use super::standing::Standing;
 use super::{Lessons, PROGRESS_KEY, Shelf};
@@ -78,6 +78,7 @@ impl Lessons {
 
     /// Whether a click comes so soon after the card has changed that it was meant for the previous card.
     pub fn is_hasty(&self, action: &Action) -> bool {
-        matches!(action, Action::Lesson(LessonStep::Choose(_))) && browser::now_ms() - self.shown.1 < HASTE_MS
+        matches!(action, Action::Lesson(LessonStep::Choose(_)) | Action::You(YouStep::Answer(_)))
+            && browser::now_ms() - self.shown.1 < HASTE_MS
     }
 }

@@ -14,6 +14,7 @@ use recraft_telling::node_log::NodeLog;
 use recraft_telling::words::environment::span;
 use recraft_telling::words::lists::{all_of, duration, missing};
 use recraft_telling::words::reconfiguration::{config_short, stage};
+use recraft_telling::words::turn::knowledge;
 use recraft_telling::words::{messages, roles};
 use recraft_words::t;
 
@@ -31,6 +32,8 @@ pub struct Outline {
     /// Each message in flight, with its text. Empty while time passes, because the list would change too fast
     /// to read.
     pub messages: Vec<(FlightId, String)>,
+    /// The node that the user is, and what it knows. While they must decide, the outline has nothing else.
+    pub alone: Option<(NodeId, String)>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -58,6 +61,12 @@ pub struct NodeItem {
 impl Outline {
     pub fn of(session: &Session) -> Self {
         let world = session.world();
+        if let Some(server) = session.you().filter(|_| session.is_alone()).and_then(|you| world.server(you)) {
+            let turn = world.next_turn(server.id());
+            let known =
+                knowledge(turn.as_ref().map_or(server.node_or_disk(), |turn| &turn.me), turn.as_ref());
+            return Self { alone: Some((server.id(), known.join(" "))), ..Self::default() };
+        }
         let facts = Facts::of(world);
         let asked = facts.asked_keys();
         let is_moving = session.playback().is_moving();
@@ -117,6 +126,7 @@ impl Outline {
             clients: facts.says().into_iter().map(client).collect(),
             flights: world.flights().count(),
             messages: if is_moving { Vec::new() } else { messages.collect() },
+            alone: None,
         }
     }
 }

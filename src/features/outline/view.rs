@@ -74,7 +74,10 @@ pub fn outline(props: &Props) -> Html {
                 }),
             )
         }))
-        .child(messages(outline, &stop, props))
+        .child(match &outline.alone {
+            Some((node, known)) => item(Selection::Node(*node), known.clone(), &stop, props).into(),
+            None => messages(outline, &stop, props),
+        })
         .into()
 }
 
@@ -153,7 +156,8 @@ fn ids(outline: &Outline) -> Vec<String> {
     let spares = outline.spares.iter().map(|node| id_of(Selection::Node(node.id)));
     let messages = outline.messages.iter().map(|(flight, _)| id_of(Selection::Flight(*flight)));
     let clients = outline.clients.iter().map(|(client, _)| id_of(Selection::Client(*client)));
-    clusters.chain(spares).chain(clients).chain(messages).collect()
+    let alone = outline.alone.iter().map(|(node, _)| id_of(Selection::Node(*node)));
+    clusters.chain(spares).chain(clients).chain(messages).chain(alone).collect()
 }
 
 pub(super) fn walk(event: &KeyboardEvent, order: &[String]) {

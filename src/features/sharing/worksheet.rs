@@ -30,7 +30,7 @@ pub fn worksheet(form: &Form, page: &Page) -> Html {
     let [now, afterwards] = pictures(world, &view);
     let card = session.lesson();
     let (task, choices) = match card.as_ref().and_then(|card| card.says()) {
-        Some(Says::Question { text, choices }) => (text.as_str(), &choices[..]),
+        Some(Says::Question { text, choices, .. }) => (text.as_str(), &choices[..]),
         _ => (t!("What happens next? Write the terms of the entries into the empty rows."), &[][..]),
     };
     let solution = match qr::code(&qr::address_of_moment(page, &form.link, true)) {

@@ -20,7 +20,7 @@ use recraft_scene::hit::key_at;
 use recraft_scene::layout::is_wide;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::{CellKind, Scene};
-use recraft_scene::view::{BoardView, Covered, Crowning, Grip, Labels, Target, View};
+use recraft_scene::view::{BoardView, Covered, Crowning, Grip, Labels, Target, View, You};
 use recraft_sim::command::Command;
 use recraft_sim::flight::{Flight, FlightId};
 use recraft_sim::world::World;
@@ -156,7 +156,8 @@ impl Stage {
         let layout = Some(page.layout()).filter(|layout| *layout != Layout::Ring)?;
         let captioned =
             page.session.lesson().and_then(|card| leader_among(page.session.world(), &card.shows()));
-        Some(BoardView { chances: layout == Layout::Chances, captioned, ..board })
+        let you = page.session.you().map(|node| You { node, is_alone: page.session.is_alone() });
+        Some(BoardView { chances: layout == Layout::Chances, captioned, you, ..board })
     }
 
     /// The world on the stage.

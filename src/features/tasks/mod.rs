@@ -4,4 +4,4 @@
 pub mod card;
 pub mod hand_in;
 pub mod tools;
-mod work;
+pub mod work;

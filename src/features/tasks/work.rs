@@ -13,7 +13,11 @@ pub fn on_stage(activity: &Activity, session: &Session) -> Option<Work> {
     if let Some(Solution { run, end }) = session.attempt() {
         return Some(Work { of, played: Some(Played { run, at: end }), ..Work::default() });
     }
-    let answer = |chosen: Option<usize>| chosen.map_or(Answer::Nothing, |place| Answer::Choice(place as u32));
+    let answer = |chosen: Option<usize>| match chosen.map(|place| place as u32) {
+        None => Answer::Nothing,
+        Some(choice) if session.you().is_some() => Answer::Decided { seed: session.seed(), choice },
+        Some(choice) => Answer::Choice(choice),
+    };
     Some(Work { of, answers: session.answers().into_iter().map(answer).collect(), ..Work::default() })
 }
 

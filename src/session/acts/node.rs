@@ -12,12 +12,12 @@ use recraft_telling::facts::Facts;
 use recraft_words::t;
 
 use super::{Act, Entry, entry, region};
-use crate::session::{Action, Session};
+use crate::session::{Action, Session, YouStep};
 
 const SECOND_US: u64 = 1_000_000;
 const SLOW_WRITE_US: u64 = 100_000;
 
-pub(super) const ACTS: [Entry<NodeId>; 12] = [
+pub(super) const ACTS: [Entry<NodeId>; 13] = [
     entry("crash", Some(('c', || t!("Crash or restart the selected node"))), |session, node| {
         Some(crash(session, node))
     }),
@@ -29,6 +29,13 @@ pub(super) const ACTS: [Entry<NodeId>; 12] = [
     }),
     entry("timeout", Some(('t', || t!("End the election timer of the selected node"))), |session, node| {
         Some(end_timer(session, node))
+    }),
+    entry("be", Some(('y', || t!("Be the selected node"))), |session, node| {
+        let about = t!("The run stops when this node must decide something, and you decide in its place.");
+        let act =
+            Act::new(t!("Be {node}", node), about, Action::You(YouStep::Be(node))).named(t!("Be this node"));
+        let is_guided = session.has_lesson() || session.has_task();
+        Some(act.unless(is_guided.then(|| t!("Close the lesson or the task first."))))
     }),
     entry("compact", None, |session, node| {
         let about =

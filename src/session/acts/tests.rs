@@ -68,6 +68,7 @@ places! {
     SetEnvironment => ById("own-disk"),
     CrashRegion => ById("crash-region"),
     RestartRegion => ById("crash-region"),
+    Decide => ById("be"),
 }
 
 #[test]

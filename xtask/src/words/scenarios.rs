@@ -11,7 +11,7 @@ use crate::project;
 
 /// The folders of each text.
 pub const LIBRARY: [&str; 3] = ["scenarios", "scenarios/earlier", "scenarios/mistakes"];
-pub const COURSE: [&str; 4] = ["lessons", "tasks", "practice", "experiments"];
+pub const COURSE: [&str; 5] = ["lessons", "tasks", "levels", "practice", "experiments"];
 
 /// Ends each scenario. `crates/script/src/library.rs` looks for the same character.
 const ENDS: char = '\u{c}';

@@ -237,6 +237,38 @@ fn a_lesson_has_marks_under_each_of_its_names() {
 }
 
 #[test]
+fn each_answer_to_a_level_is_judged_in_the_game_of_its_seed() {
+    let name = "level-2-whose-log";
+    let level = Entry::all().into_iter().find(|entry| entry.name() == name).expect("the level");
+    let rights = |seed: u64| -> Vec<Answer> {
+        let game = level.game(seed).expect("a game");
+        let choice = |timed: &recraft_sim::command::TimedCommand| match timed.command {
+            recraft_sim::command::Command::Decide { answer, .. } => Some(u32::from(answer.is_no())),
+            _ => None,
+        };
+        game.run().commands.iter().filter_map(choice).map(|choice| Answer::Decided { seed, choice }).collect()
+    };
+    let with_seed_1 = |answer| {
+        if let Answer::Decided { choice, .. } = answer { Answer::Decided { seed: 1, choice } } else { answer }
+    };
+    let copied = |seed| rights(seed).into_iter().map(with_seed_1).collect::<Vec<_>>();
+    let other = (2..50).find(|&seed| copied(seed) != rights(1)).expect("another order");
+    let folder = folder("grade-levels");
+    let marks = |answers| {
+        let work = Work { of: name.into(), answers, ..Work::default() };
+        fs::write(folder.join("work.txt"), code("Ada", vec![work])).expect("it can be written");
+        out(&recraft(&["grade", name, folder.to_str().expect("a path")]))
+    };
+    assert!(marks(rights(other)).contains("3 of 3"));
+    assert!(
+        marks([&rights(1)[..1], &rights(other)[1..]].concat()).contains("3 of 3"),
+        "a game that was left"
+    );
+    assert!(marks(copied(other)).contains("1 of 3"));
+    assert!(marks(vec![Answer::Choice(0); 3]).contains("0 of 3"));
+}
+
+#[test]
 fn a_class_list_says_who_is_who_and_gets_the_points() {
     let folder = folder("grade-class");
     let hand_in = |id: &str, lines: &str| {

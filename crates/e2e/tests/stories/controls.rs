@@ -72,11 +72,11 @@ fn the_message_panel_offers_every_message_action() {
         page.find("#hold:not(.primary)")?;
         page.find("#delay")?.click()?;
         page.wait_for_text(&format!("Command: delay message {name} by 50 ms"))?;
-        page.find("#tool-delay")?.click()?;
+        page.click_beside_message("#tool-delay")?;
         page.find("#duplicate")?.click()?;
         page.wait_for_text(&format!("Command: duplicate message {name}"))?;
-        page.find("#tool-hold[aria-label=Hold]")?.click()?;
-        page.find("#tool-hold[aria-label=Release]")?.click()?;
+        page.click_beside_message("#tool-hold[aria-label=Hold]")?;
+        page.click_beside_message("#tool-hold[aria-label=Release]")?;
         page.find("#hold:not(.primary)")?;
         page.find("#arrive")?.click()?;
         page.wait_for_text("It has arrived")?;

@@ -45,3 +45,4 @@ mod why;
 mod words;
 mod worker;
 mod writing;
+mod you;

@@ -112,16 +112,16 @@ fn selected_message_point(page: &Page) -> Outcome<At> {
 
 fn use_message_tools(page: &Page) -> Outcome {
     let name = select_a_message(page, &[])?;
-    page.find("#tool-hold")?.click()?;
+    page.click_beside_message("#tool-hold")?;
     page.wait_for_text("It is held. It does not move")?;
-    page.find("#tool-duplicate")?.click()?;
+    page.click_beside_message("#tool-duplicate")?;
     page.wait_for_text(&format!("Command: duplicate message {name}"))?;
-    page.find("#tool-arrive")?.click()?;
+    page.click_beside_message("#tool-arrive")?;
     page.wait_for_text("It has arrived")?;
 
     // A dropped message stays visible for a moment, but its buttons disappear.
     let lost = select_a_message(page, &[&name])?;
-    page.find("#tool-drop")?.click()?;
+    page.click_beside_message("#tool-drop")?;
     page.wait_for_text(&format!("Command: drop message {lost}"))?;
     wait_until(page, ".message-tools", false)?;
 

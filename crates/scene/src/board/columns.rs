@@ -137,10 +137,11 @@ fn choose(
     spans
 }
 
-/// The selected entry, and the one that the selected message asks about.
+/// The selected entry, and the one that the selected message or the reader's turn asks about.
 fn looked_at(board: &Board<'_>, view: &View) -> impl Iterator<Item = Index> {
     let entry = if let Some(Target::Entry(_, id)) = view.selection { Some(id.index) } else { None };
-    entry.into_iter().chain(board.check.map(|check| check.index))
+    let asked: Vec<Index> = board.veils.iter().map(|veil| veil.first).filter(|first| *first > 1).collect();
+    entry.into_iter().chain(board.check.map(|check| check.index)).chain(asked)
 }
 
 /// The indexes at which something begins or ends, the most important first.

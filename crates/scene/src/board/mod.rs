@@ -13,6 +13,7 @@ mod columns;
 mod frames;
 pub(crate) mod grid;
 mod of_log;
+mod of_node;
 mod of_run;
 mod rows;
 mod words;
@@ -28,6 +29,7 @@ use crate::scene::Scene;
 use crate::view::{Target, View};
 
 use columns::Columns;
+pub(crate) use of_node::Knowledge;
 pub use of_run::leader_among;
 pub use words::in_words;
 pub use worksheet::worksheet;
@@ -55,6 +57,18 @@ pub(crate) struct Board<'a> {
     pub has_footnote: bool,
     /// What the program of a log adds to each index.
     pub index_shift: i64,
+    /// The rows of which the reader knows only a part, or nothing.
+    pub veils: Vec<Veil>,
+}
+
+/// What the reader does not know of a log.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Veil {
+    pub node: NodeId,
+    /// The first entry that is known.
+    pub first: Index,
+    /// Whether the log may go on after the known entries.
+    pub goes_on: bool,
 }
 
 /// A cluster, as the board names it.
@@ -156,6 +170,10 @@ impl Board<'_> {
         if first == last { first.to_string() } else { format!("{first}–{last}") }
     }
 
+    fn veil(&self, node: NodeId) -> Option<&Veil> {
+        self.veils.iter().find(|veil| veil.node == node)
+    }
+
     fn rows(&self) -> impl Iterator<Item = &Row<'_>> {
         self.groups.iter().flat_map(|group| &group.rows)
     }
@@ -189,6 +207,7 @@ impl Board<'_> {
         let Some(ys) = self.groups.iter().map(place).collect::<Option<Vec<_>>>() else { return };
         let table = Table { board: self, grid, columns: Columns::of(self, grid, view), ys, view };
         table.frames(scene);
+        table.you(scene);
         table.rows(scene);
     }
 }

@@ -88,7 +88,7 @@ fn rank<'a>(facts: &'a Facts<'a>, node: NodeId, cluster: ClusterId) -> Rank<'a> 
     Rank { first_key, epoch: Reverse(own.map_or(0, |own| own.epoch)), cluster, node }
 }
 
-fn name(facts: &Facts, cluster: ClusterId, with_epoch: bool) -> Name {
+pub(super) fn name(facts: &Facts, cluster: ClusterId, with_epoch: bool) -> Name {
     let text = match facts.lineage.get(cluster) {
         _ if !facts.is_titled() => String::new(),
         Some(record) if with_epoch => t!("{cluster}, epoch {epoch}", cluster, epoch = record.epoch),

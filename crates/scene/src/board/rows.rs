@@ -144,7 +144,7 @@ impl Table<'_> {
         values: Values,
     ) -> Option<BoardCell> {
         let (first, last) = (column.first.max(row.snapshot + 1), column.last.min(row.last));
-        if first > last {
+        if first > last || self.board.veil(row.node).is_some_and(|veil| last < veil.first) {
             return None;
         }
         let unknown =

@@ -2,17 +2,21 @@
 
 use recraft_sim::world::World;
 use recraft_telling::words::lists::entries;
+use recraft_telling::words::turn::knowledge;
 use recraft_words::t;
 
 use crate::facts::Facts;
 use crate::view::View;
 
 use super::columns::first_difference;
-use super::{Board, Row};
+use super::{Board, Knowledge, Row};
 
 /// One line for each band and each row. The outline has the terms of the entries, so they are not here.
 #[must_use]
 pub fn in_words(world: &World, view: &View) -> Vec<String> {
+    if let Some(known) = Knowledge::of(world, view) {
+        return knowledge(known.me(), known.turn.as_ref());
+    }
     let facts = Facts::of(world);
     let board = Board::of_run(world, &facts, view);
     let mut lines = Vec::new();

@@ -37,9 +37,19 @@ const TIDY_MAX: usize = 6;
 const CROWD: f32 = 2.0;
 
 pub(super) fn flights(facts: &Facts, view: &View, motion: &Motion, scene: &mut Scene) {
+    only(facts.flights.clone(), facts, view, motion, scene);
+}
+
+/// Draws these messages, and no others.
+pub(super) fn only<'a>(
+    mut shown: Vec<&'a Flight>,
+    facts: &Facts<'a>,
+    view: &View,
+    motion: &Motion,
+    scene: &mut Scene,
+) {
     let (mut lanes, mut news) = (Table::new(), SmallSet::new());
     let size = motion.seen().grid.map_or((scene.unit * 0.2).max(5.5), |grid| grid.message_size());
-    let mut shown = facts.flights.clone();
     shown.retain(|flight| !is_dropped(flight) && !flickers(facts, view, flight));
     if view.tidy {
         tidy(&mut shown, facts, view);

@@ -3,6 +3,7 @@
 //! The marks are in drawing order, from the back to the front: hulls, lines and cuts, messages, nodes and logs,
 //! clients, bridges, words. Each file makes one kind of mark.
 
+mod alone;
 mod bridge;
 mod broken;
 mod captions;
@@ -31,8 +32,8 @@ pub(crate) use logged::glyph as glyph_of;
 pub use logged::{Logged, logged};
 use recraft_sim::world::World;
 
-use crate::board::Board;
 use crate::board::grid::Seating;
+use crate::board::{Board, Knowledge};
 use crate::facts::Facts;
 use crate::motion::Motion;
 use crate::proposal::Proposal;
@@ -64,6 +65,9 @@ pub fn frame_with(
     let mut facts = Facts::with(world, proposal);
     facts.asks = view.asks;
     motion.chosen_key().into_iter().for_each(|key| facts.show_key(key));
+    if let Some(known) = Knowledge::of(world, view) {
+        return alone::as_one_node_knows_it(&known, &facts, view, motion, dt_s);
+    }
     let facts = &facts;
     if view.board.is_some() {
         return on_board(world, facts, view, motion, dt_s);

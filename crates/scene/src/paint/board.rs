@@ -47,6 +47,16 @@ pub(super) fn mark(mark: &BoardMark, brush: &mut dyn Brush) {
             );
         }
         BoardMark::Crown(own) => crown(own, brush),
+        BoardMark::You(frame, label) => {
+            brush.begin();
+            brush.pill(*frame, 0.2 * frame.h);
+            brush.stroke(Stroke::new(Ink::Accent, 2.5));
+            let ground = label.bounds().grown(0.15 * label.size);
+            brush.plate(ground, 0.4 * ground.h, Ink::OnSolid, 1.0);
+            brush.stroke(Stroke::new(Ink::Accent, 1.5));
+            words(label, brush);
+        }
+        BoardMark::Veil(frame) => brush.plate(*frame, frame.h / 2.0, Ink::Muted, 0.18),
     }
 }
 

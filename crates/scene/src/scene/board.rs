@@ -32,6 +32,10 @@ pub enum BoardMark {
         size: f32,
     },
     Crown(Crown),
+    /// The frame around the row of the node that the reader is, and its label.
+    You(Rect, Words),
+    /// A part of a log that the reader does not know.
+    Veil(Rect),
 }
 
 /// The columns that some node has committed.
@@ -216,7 +220,7 @@ impl BoardMark {
         match self {
             Self::Row(row) => vec![row.frame],
             Self::Head(_, texts) => texts.iter().map(Words::bounds).collect(),
-            Self::Key(_, words) | Self::Side(words) => vec![words.bounds()],
+            Self::Key(_, words) | Self::Side(words) | Self::You(_, words) => vec![words.bounds()],
             _ => Vec::new(),
         }
     }
@@ -229,6 +233,8 @@ impl BoardMark {
             Self::Key(_, words) | Self::Side(words) => (format!("key {}", words.text), 0.0),
             Self::Row(row) => (format!("row {}", row.node), row.frame.y),
             Self::Hidden { cluster, .. } => (format!("hidden {cluster}"), 0.0),
+            Self::You(frame, _) => ("you".to_owned(), frame.y),
+            Self::Veil(frame) => (format!("veil {} {}", frame.x, frame.y), 0.0),
             Self::Check(_) | Self::Line(_) | Self::Crown(_) => ("check".to_owned(), 0.0),
         };
         (name, Point { x: 0.0, y })

@@ -14,3 +14,4 @@ mod stage;
 mod stages;
 mod steps;
 mod truth;
+mod you;

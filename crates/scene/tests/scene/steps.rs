@@ -63,7 +63,7 @@ fn steps(name: &str, script: &Script, is_practice: bool) -> Vec<Step> {
                 terms = shows.contains(&Shown::Terms);
                 text.clone()
             }
-            Says::Question { text, choices } => format!("{text} [{}]", choices.join(" | ")),
+            Says::Question { text, choices, .. } => format!("{text} [{}]", choices.join(" | ")),
             Says::Answer { text, because, whys } => {
                 format!("{text}. {} [{}]", because.as_deref().unwrap_or_default(), whys.join(" | "))
             }

@@ -8,6 +8,7 @@ use recraft_sim::rng::Rng;
 use recraft_sim::setup::SetupError;
 use recraft_words::t;
 
+use super::drawing::{Chance, Drawing};
 use super::{Statement, first_cluster, telling, whole_line};
 use crate::error::ScenarioError;
 use crate::model::{Instruction, Order, Present, Scenario, Step};
@@ -27,6 +28,9 @@ pub(super) struct Book {
     /// What the seed chooses: the number of nodes of c1, and the number of terms in its past.
     size: Option<(u32, u32)>,
     terms: Option<(Term, Term)>,
+    /// `None` if no line leaves anything else to the seed.
+    pub(super) chance: Option<Chance>,
+    stretches_terms: bool,
     data_bytes: u64,
     /// The changes of the environment in the setup. They become the first steps, but the setup can continue after them.
     arranged: Vec<Step>,
@@ -45,6 +49,8 @@ impl Book {
             last_line: (1, String::new()),
             size: None,
             terms: None,
+            chance: None,
+            stretches_terms: false,
             data_bytes: 0,
             arranged: Vec::new(),
         }
@@ -126,8 +132,9 @@ impl Book {
                     steps.push(Step { line: number, instruction });
                 }
             }
-            // They only say which line comes next.
-            Statement::Repeat(_) | Statement::End => {}
+            Statement::Draw(Drawing::StretchTerms) => self.stretches_terms = true,
+            // They only say which line comes next, or how it is read.
+            Statement::Draw(_) | Statement::Repeat(_) | Statement::End => {}
             Statement::Task(line) => {
                 if let Err(what) = line.add_to(task, number) {
                     self.errors.push(whole_line(number, text, what));
@@ -159,8 +166,11 @@ impl Book {
     pub(super) fn finish(mut self, lines: &[&str]) -> Result<Scenario, Vec<ScenarioError>> {
         self.choose();
         start::elect_leaders(&mut self.scenario.setup, &self.with_term);
+        if let Some(chance) = self.chance.as_mut().filter(|_| self.stretches_terms) {
+            chance.stretch_terms(&mut self.scenario.setup);
+        }
         let Scenario { setup, steps, has_drawn_setup, .. } = &mut self.scenario;
-        *has_drawn_setup = self.size.is_some() || self.terms.is_some();
+        *has_drawn_setup = self.size.is_some() || self.terms.is_some() || self.chance.is_some();
         steps.splice(..0, std::mem::take(&mut self.arranged));
         for (node, stage) in data(&setup.clusters, self.data_bytes) {
             setup.stage.or_insert_with(node, || stage);

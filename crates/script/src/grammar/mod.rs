@@ -4,6 +4,7 @@
 
 mod book;
 mod conditions;
+mod drawing;
 mod environment;
 pub(crate) mod experiment;
 pub(crate) mod names;
@@ -29,6 +30,7 @@ use winnow::error::EmptyError;
 use winnow::stream::{LocatingSlice, Location, Stateful};
 
 use self::book::Book;
+use self::drawing::{Chance, Drawing};
 use crate::error::{Problem, ScenarioError};
 use crate::expected::Kind;
 use crate::hint;
@@ -42,6 +44,8 @@ use crate::typed::{self, Plain, is_blank};
 pub const VERSION: u32 = 1;
 /// The longest scenario that is read, in bytes.
 pub const TEXT_MAX: usize = 1_000_000;
+/// The seed of a scenario that names none.
+pub(crate) const USUAL_SEED: u64 = 1;
 /// How long `until` waits if the scenario does not say it.
 pub(crate) const PATIENCE_US: u64 = 10_000_000;
 /// At most this many lines are read again, because `repeat` is before them.
@@ -82,6 +86,7 @@ enum Statement {
     Task(task::Line),
     /// Read the lines up to `end` this many times.
     Repeat(u32),
+    Draw(Drawing),
     End,
 }
 
@@ -131,7 +136,8 @@ pub(crate) fn parse_plain(text: &str, seed: Option<u64>) -> Result<Scenario, Vec
     let ((), header) = read(number, header_line, &notes, header).map_err(|error| vec![error])?;
     plain[number - 1] = header;
     let mut book = Book::new();
-    let numbered: Vec<(&str, usize)> = numbered.map(|(line, number)| (*line, number)).collect();
+    let mut numbered: Vec<(&str, usize)> = numbered.map(|(line, number)| (*line, number)).collect();
+    book.chance = Chance::choose(&mut numbered, seed).map_err(|error| vec![error])?;
     let (mut next, mut repeats, mut repeated) = (0, Vec::new(), 0);
     while let Some(&(line, number)) = numbered.get(next) {
         next += 1;
@@ -159,6 +165,10 @@ pub(crate) fn parse_plain(text: &str, seed: Option<u64>) -> Result<Scenario, Vec
                         }
                         Some(_) => _ = repeats.pop(),
                     },
+                    Statement::Draw(Drawing::SwapNames(nodes)) => {
+                        *notes.swapped.borrow_mut() =
+                            book.chance.as_mut().map(|chance| chance.names(&nodes)).unwrap_or_default();
+                    }
                     said => book.take(number, line, said),
                 }
             }
@@ -253,6 +263,9 @@ fn statement(line: &mut Line<'_>, book: &Book) -> Read<Statement> {
     let is_in_task = book.scenario.task.as_ref().is_some_and(|task| task.solution_line.is_none());
     if !is_in_task && let Some(repeat) = maybe(line, repeat) {
         return Ok(repeat);
+    }
+    if !is_in_task && let Some(drawing) = maybe(line, drawing::line) {
+        return Ok(Statement::Draw(drawing));
     }
     match &book.scenario.task {
         None => {
@@ -506,7 +519,10 @@ fn time_of_run(line: &mut Line<'_>) -> Read<u64> {
 }
 
 fn telling(line: &mut Line<'_>) -> Read<Instruction> {
-    first_of(line, &[telling::say, telling::ask, telling::reveal, expect, name, experiment::measure])
+    first_of(
+        line,
+        &[telling::say, telling::ask, telling::reveal, telling::you, expect, name, experiment::measure],
+    )
 }
 
 /// `expect n1 leads`, `expect c1 has a leader for 5s`, `expect never c1 has no leader for 2s`

@@ -21,7 +21,16 @@ use super::conditions;
 const LIST_MAX: u32 = 1_000;
 
 pub(super) fn node_id(line: &mut Line<'_>) -> Read<NodeId> {
+    written_id(line).map(|node| meant(line, node))
+}
+
+fn written_id(line: &mut Line<'_>) -> Read<NodeId> {
     numbered(line, "n", Kind::Node).map(NodeId)
+}
+
+/// The node that a name means after `mix names`.
+fn meant(line: &Line<'_>, node: NodeId) -> NodeId {
+    line.state.swapped.borrow().get(&node).copied().unwrap_or(node)
 }
 
 pub(super) fn cluster(line: &mut Line<'_>) -> Read<ClusterId> {
@@ -123,13 +132,13 @@ pub(super) fn stretch(line: &mut Line<'_>) -> Read<Group> {
 
 fn numbers(line: &mut Line<'_>) -> Read<Vec<NodeId>> {
     let from = line.current_token_start();
-    let first = node_id(line)?;
-    let upto = |line: &mut Line<'_>| words(line, "to").and_then(|()| node_id(line));
+    let first = written_id(line)?;
+    let upto = |line: &mut Line<'_>| words(line, "to").and_then(|()| written_id(line));
     let last = maybe(line, upto).unwrap_or(first);
     if last < first || last.0 - first.0 >= LIST_MAX {
         return wrong(line, from, t!("{first} to {last} is not a valid range of nodes", first, last));
     }
-    Ok((first.0..=last.0).map(NodeId).collect())
+    Ok((first.0..=last.0).map(|number| meant(line, NodeId(number))).collect())
 }
 
 /// Clusters: `c1 and c2`, `c1, c2`, `nobody`.

@@ -5,6 +5,7 @@ use recraft_rules::ChangedRules;
 use recraft_sim::command::{Command, Part};
 use recraft_sim::environment::Change;
 use recraft_sim::flight::FlightId;
+use recraft_sim::turn::Answer;
 use recraft_words::t;
 use winnow::stream::Location;
 
@@ -40,6 +41,7 @@ pub(super) fn order(line: &mut Line<'_>) -> Read<Order> {
             clock,
             by_hand,
             messages,
+            decide,
             fire,
             load,
             request,
@@ -178,6 +180,25 @@ fn messages(line: &mut Line<'_>) -> Read<Order> {
         other => other,
     };
     Ok(Order::Messages { handling, which })
+}
+
+/// `decide request-vote to n3: vote yes`, `decide m12: keep 2`
+fn decide(line: &mut Line<'_>) -> Read<Order> {
+    words(line, "decide")?;
+    let which = which(line)?;
+    sign(line, ":")?;
+    let answer = if has(line, "keep") {
+        Answer::Keep(number(line, Kind::Index)?)
+    } else {
+        let questions = [
+            ("vote", Answer::Vote as fn(bool) -> Answer),
+            ("accept", Answer::Accept),
+            ("commit", Answer::Commit),
+            ("lead", Answer::Lead),
+        ];
+        one_word(line, &questions)?(one_word(line, &[("yes", true), ("no", false)])?)
+    };
+    Ok(Order::Messages { handling: Handling::Decide(answer), which })
 }
 
 fn up_to(line: &mut Line<'_>) -> Read<Option<u64>> {

@@ -116,6 +116,12 @@ fn choice(line: &mut Line<'_>) -> Read<Choice> {
     Ok(Choice { text, when, among: None })
 }
 
+/// `you are n3`, `you are nobody`
+pub(super) fn you(line: &mut Line<'_>) -> Read<Instruction> {
+    words(line, "you are")?;
+    Ok(Instruction::You(if has(line, "nobody") { None } else { Some(nodes::chosen(line)?) }))
+}
+
 /// `reveal because "…"`
 pub(super) fn reveal(line: &mut Line<'_>) -> Read<Instruction> {
     words(line, "reveal")?;

@@ -15,7 +15,7 @@ use crate::model::Who;
 use super::Player;
 
 /// After this many rounds of messages, the step fails.
-const ROUNDS_MAX: usize = 400;
+pub(super) const ROUNDS_MAX: usize = 400;
 
 impl Player<'_> {
     pub(super) fn elect(&mut self, node: NodeId, reaching: &[Who]) -> Result<(), String> {
@@ -28,7 +28,7 @@ impl Player<'_> {
         if Some(server.durable().at) == before && !asks_first {
             return Err(t!("{node} does not start an election: {why}", node, why = describe_role(server)));
         }
-        for _ in 0..ROUNDS_MAX {
+        for _ in 0..self.rounds_max {
             let votes = self.standing(since, |flight| {
                 let kind = kind_of(&flight.cargo);
                 is_between(flight, node, &reaching) && kind.contains("vote") && !kind.starts_with("merge")
@@ -55,7 +55,7 @@ impl Player<'_> {
                 other
             ));
         }
-        for _ in 0..ROUNDS_MAX {
+        for _ in 0..self.rounds_max {
             let none_left = self.standing(since, |flight| is_between(flight, from, &to)).is_empty();
             if none_left {
                 self.give(Command::FireTimer { node: from, timer: Timer::Heartbeat })?;
@@ -92,7 +92,7 @@ impl Player<'_> {
 
     fn exchange(&mut self, nodes: &[NodeId]) -> Result<(), String> {
         let among = |end: Endpoint| matches!(end, Endpoint::Node(node) if nodes.contains(&node));
-        for _ in 0..ROUNDS_MAX {
+        for _ in 0..self.rounds_max {
             let said = self.standing(FlightId(0), |flight| among(flight.from) && among(flight.to));
             if said.is_empty() {
                 return Ok(());
@@ -130,7 +130,7 @@ impl Player<'_> {
     }
 
     /// The held messages after `since` for which `is_meant` is true.
-    fn standing(&self, since: FlightId, is_meant: impl Fn(&Flight) -> bool) -> Vec<FlightId> {
+    pub(super) fn standing(&self, since: FlightId, is_meant: impl Fn(&Flight) -> bool) -> Vec<FlightId> {
         let is_new = |flight: &&Flight| flight.id > since && flight.is_held();
         self.world
             .flights()
@@ -141,7 +141,7 @@ impl Player<'_> {
     }
 
     /// Releases messages, and waits until they have arrived.
-    fn let_through(&mut self, flights: Vec<FlightId>, up_to: Option<Index>) -> Result<(), String> {
+    pub(super) fn let_through(&mut self, flights: Vec<FlightId>, up_to: Option<Index>) -> Result<(), String> {
         let mut arrived_us = self.world.now_us();
         for flight in flights {
             self.give(Command::Deliver { flight, up_to })?;

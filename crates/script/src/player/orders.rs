@@ -194,6 +194,7 @@ impl Player<'_> {
                 Handling::Catch => Command::Catch { flight },
                 Handling::Arrive => Command::Arrive { flight },
                 Handling::Deliver(up_to) => Command::Deliver { flight, up_to },
+                Handling::Decide(answer) => Command::Decide { flight, answer },
             })
         })
     }

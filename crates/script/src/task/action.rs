@@ -112,6 +112,7 @@ impl ActionKind {
             | Command::SetEnvironment { .. }
             | Command::CrashRegion { .. }
             | Command::RestartRegion { .. }
+            | Command::Decide { .. }
             | Command::SetClock { .. }
             | Command::SetElectionTimeout { .. } => Self::Settings,
             Command::SetRules { .. } => Self::Rules,

@@ -3,6 +3,7 @@
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::types::{ClusterId, NodeSet};
 use recraft_sim::command::{Command, Part};
+use recraft_sim::turn::Answer;
 
 use crate::model::Present;
 
@@ -69,6 +70,7 @@ pub(crate) fn command(command: &Command, present: &mut Present) -> String {
         Command::SetEnvironment { change } => super::environment::change(change),
         Command::CrashRegion { region } => format!("crash region {region}"),
         Command::RestartRegion { region } => format!("restart region {region}"),
+        Command::Decide { flight, answer } => format!("decide {flight}: {}", decision(*answer)),
         Command::SetSettings { settings } => {
             let mut said = settings::settings(&before.settings, settings);
             if said.is_empty() {
@@ -77,6 +79,17 @@ pub(crate) fn command(command: &Command, present: &mut Present) -> String {
             format!("set {}", said.join(", "))
         }
     }
+}
+
+fn decision(answer: Answer) -> String {
+    let (question, yes) = match answer {
+        Answer::Keep(index) => return format!("keep {index}"),
+        Answer::Vote(yes) => ("vote", yes),
+        Answer::Accept(yes) => ("accept", yes),
+        Answer::Commit(yes) => ("commit", yes),
+        Answer::Lead(yes) => ("lead", yes),
+    };
+    format!("{question} {}", if yes { "yes" } else { "no" })
 }
 
 fn keeping(members: Option<&NodeSet>) -> String {

@@ -164,7 +164,7 @@ fn all_texts_of_a_lesson_are_short() {
         let Lesson { name, script, about, learned, .. } = &*lesson;
         let said = script.beats.iter().flat_map(|beat| match &beat.says {
             Says::Caption { text, .. } => vec![text],
-            Says::Question { text, choices } => choices.iter().chain([text]).collect(),
+            Says::Question { text, choices, .. } => choices.iter().chain([text]).collect(),
             Says::Answer { text, because, whys } => because.iter().chain([text]).chain(whys).collect(),
         });
         for text in said.chain(learned).chain([about]) {

@@ -10,6 +10,7 @@ mod errors;
 mod experiments;
 mod lasting;
 mod lessons;
+mod levels;
 mod library;
 mod manager;
 mod mistakes;

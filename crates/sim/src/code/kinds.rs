@@ -9,11 +9,12 @@ use recraft_protocol::machine::Operation;
 use recraft_protocol::settings::{Delay, Extensions, MembershipScheme, Reads, Settings, Timing};
 
 use crate::baseline::ManagerSetup;
-use crate::command::{Command, Part};
+use crate::command::{Command, Part, TimedCommand};
 use crate::environment::{Change, LinkSetup, Region, Site};
 use crate::run::Moment;
 use crate::setup::{ClusterSetup, NetworkSetup, Setup, UNRECORDED_EDITION};
 use crate::stage::{NodeStage, StagedEntry};
+use crate::turn::Answer;
 
 use super::{Code, Reader, Unreadable, write_number};
 
@@ -213,7 +214,11 @@ crate::code_of_choice!(Command {
     39 => SetEnvironment { change },
     40 => CrashRegion { region },
     41 => RestartRegion { region },
+    42 => Decide { flight, answer },
 });
+
+crate::code_of_record!(TimedCommand { at_us, command });
+crate::code_of_choice!(Answer { 0 => Vote(yes), 1 => Accept(yes), 2 => Keep(index), 3 => Commit(yes), 4 => Lead(yes) });
 
 crate::code_of_record!(Region { name, nodes });
 crate::code_of_record!(LinkSetup { latency, loss_ppm, bytes_per_second });

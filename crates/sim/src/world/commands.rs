@@ -109,6 +109,7 @@ impl World {
             Command::SetEnvironment { change } => self.set_environment(change),
             Command::CrashRegion { region } => self.switch_region(region, false),
             Command::RestartRegion { region } => self.switch_region(region, true),
+            Command::Decide { flight, answer } => self.decide(*flight, *answer),
         }
     }
 
@@ -131,6 +132,7 @@ impl World {
         self.stop_timers(node);
         self.paused.remove(&node);
         self.abandon_write(node);
+        self.forget_answers_in(node);
         self.changes += 1;
         if let Some(server) = self.servers.get_mut(&node) {
             server.go_down();

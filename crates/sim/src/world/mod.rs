@@ -22,6 +22,7 @@ mod notes;
 mod pause;
 mod right_step;
 mod traffic;
+mod turns;
 
 use std::sync::Arc;
 
@@ -118,6 +119,9 @@ pub struct World {
     rules: Option<Arc<ChangedRules>>,
     /// The rule that has failed. Since then, the nodes decide by the rules of the papers.
     failed_rule: Option<NoAnswer>,
+    decided: Vec<turns::Decided>,
+    /// Whether the present step follows the answers of a person.
+    is_deciding: bool,
 }
 
 impl World {
@@ -167,6 +171,8 @@ impl World {
             out: None,
             rules: None,
             failed_rule: None,
+            decided: Vec::new(),
+            is_deciding: false,
             lineage,
             setup: Arc::new(setup),
         };
@@ -483,8 +489,12 @@ impl World {
         if !self.recording {
             return;
         }
-        let rules =
-            RunRules { off: self.settings.mistakes, are_changed: self.rules.is_some(), acted: mistake };
+        let rules = RunRules {
+            off: self.settings.mistakes,
+            are_changed: self.rules.is_some(),
+            acted: mistake,
+            is_decided: self.is_deciding,
+        };
         self.events.push(Event { seq: self.last_seq, at_us: self.now_us, what: what(), is_overruled, rules });
         self.events.drop_front(EVENTS_KEPT);
     }

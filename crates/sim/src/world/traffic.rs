@@ -42,11 +42,14 @@ impl World {
     }
 
     pub(super) fn handle_now(&mut self, node: NodeId, input: Input) {
+        if self.handle_with_answers(node, &input) {
+            return;
+        }
         let right = self.without_mistakes(node, &|right, out| right.handle(input.clone(), out));
         self.run_node(node, &right, |server, _, out| server.handle(input, out));
     }
 
-    fn run_node(
+    pub(super) fn run_node(
         &mut self,
         id: NodeId,
         right: &[RightStep],
@@ -272,7 +275,8 @@ impl World {
         }
         if let (Endpoint::Node(node), Cargo::Message(message)) = (flight.to, &flight.cargo) {
             self.counted.note_arrival(node, message);
-            if !self.paused.contains_key(&node) && !self.has_slow_disk(node) {
+            let has_answers = Self::has_answers(&mut self.decided, id);
+            if !has_answers && !self.paused.contains_key(&node) && !self.has_slow_disk(node) {
                 // This is nearly every step. A message is large, so the node reads it where it is.
                 let right = self.without_mistakes(node, &|right, out| {
                     if let Some(Flight { cargo: Cargo::Message(message), .. }) = self.flights.get(id) {
@@ -329,6 +333,7 @@ impl World {
             self.traffic.end(id, End::Lost { at: self.moment(), way_permille, why });
         }
         self.flights.keep_broken(id);
+        self.forget_answers(id);
         self.statistics.messages_lost += 1;
         self.record(|| What::MessageLost { flight: id, from, to, why });
     }

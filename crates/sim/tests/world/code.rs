@@ -56,6 +56,7 @@ fn every_command() -> Vec<Command> {
         Command::ManagedMerge { clusters: vec![cluster, ClusterId(9)], members: Some(nodes) },
         Command::CrashManager,
         Command::RestartManager,
+        Command::Decide { flight, answer: recraft_sim::turn::Answer::Keep(7) },
         Command::CrashRegion { region: "east".into() },
         Command::RestartRegion { region: "east".into() },
         Command::SetEnvironment { change: recraft_sim::environment::Change::Patience { us: 9 } },

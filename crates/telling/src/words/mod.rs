@@ -28,6 +28,7 @@ pub mod roles;
 pub mod rules;
 mod run_rules;
 pub mod settings;
+pub mod turn;
 pub mod violations;
 pub mod worlds;
 

@@ -199,6 +199,9 @@ pub fn command_words(command: &Command) -> String {
         Command::SetEnvironment { change } => environment::change_words(change),
         Command::CrashRegion { region } => t!("crash the region {region}", region),
         Command::RestartRegion { region } => t!("restart the region {region}", region),
+        Command::Decide { flight, answer } => {
+            t!("answer message {flight} with “{answer}”", flight, answer = super::turn::choice(*answer))
+        }
     }
 }
 

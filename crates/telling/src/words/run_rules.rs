@@ -24,6 +24,13 @@ pub(super) fn of_this_run(usual: Sentence, observation: &Observation, event: &Ev
     // Sentences have the form “fact: reason”.
     let fact = usual.text.split(": ").next().unwrap_or_default();
     let what = match event.rules.acted {
+        _ if event.is_overruled && event.rules.is_decided => {
+            return Sentence {
+                text: t!("{fact}: you decided so", fact),
+                importance: Importance::Major,
+                ..usual
+            };
+        }
         _ if event.is_overruled => t!("{fact}: its changed rule says so", fact),
         Some(mistake) => {
             // Their reasons only name the nodes that were counted.

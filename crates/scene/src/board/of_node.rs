@@ -1,0 +1,156 @@
+//! Fills the board with what one node knows: its own row, and what the message of its turn says about the others.
+
+use std::sync::Arc;
+
+use recraft_protocol::config::Stage;
+use recraft_protocol::log::Entry as LogEntry;
+use recraft_protocol::message::Body;
+use recraft_protocol::node::Node;
+use recraft_protocol::types::{ClusterId, Index, NodeId};
+use recraft_sim::flight::{Endpoint, Flight};
+use recraft_sim::turn::{Answer, Turn};
+use recraft_sim::world::World;
+use recraft_words::t;
+
+use crate::facts::Facts;
+use crate::geometry::{Rect, pt};
+use crate::palette::{Ink, Tone};
+use crate::scene::{BoardMark, Mark, Scene, Words};
+use crate::view::View;
+
+use super::of_run::name;
+use super::{Board, Content, Entry, Group, Row, Table, Veil};
+
+/// The node that the reader is, while the board shows only what it knows.
+pub(crate) struct Knowledge<'a> {
+    node: &'a Node,
+    cluster: ClusterId,
+    pub turn: Option<Turn>,
+}
+
+impl<'a> Knowledge<'a> {
+    pub(crate) fn of(world: &'a World, view: &View) -> Option<Self> {
+        let you = view.board?.you.filter(|you| you.is_alone)?;
+        let node = world.server(you.node)?.node_or_disk();
+        Some(Self { node, cluster: node.cluster()?, turn: world.next_turn(you.node) })
+    }
+
+    /// Other messages can arrive in the same microsecond, before that of the turn.
+    pub(crate) fn me(&self) -> &Node {
+        self.turn.as_ref().map_or(self.node, |turn| &turn.me)
+    }
+
+    /// Whether the reader sees a message.
+    pub(crate) fn has(&self, flight: &Flight) -> bool {
+        match &self.turn {
+            Some(turn) => turn.flight == flight.id,
+            None => !flight.is_held() && [flight.from, flight.to].contains(&Endpoint::Node(self.node.id())),
+        }
+    }
+
+    pub(crate) fn board<'b>(&'b self, facts: &'b Facts<'b>) -> Board<'b> {
+        let (me, mut board) = (self.me(), Board::default());
+        let first_key = |node| match &me.configuration().stage {
+            Stage::SplitEntering(plan) | Stage::SplitLeaving(plan) => {
+                Some(plan.sub_of(node)?.ranges.ranges().first()?.start.as_str())
+            }
+            _ => None,
+        };
+        let met = self.turn.iter().map(|turn| turn.message.from).chain([me.id()]);
+        let known = me.configuration().everyone().union(&met.collect());
+        let mut nodes: Vec<NodeId> = known.iter().collect();
+        nodes.sort_by_key(|&node| first_key(node));
+        let mut rows = Vec::new();
+        for (nth, &node) in nodes.iter().enumerate() {
+            let (row, veil) = self.row(facts, node);
+            rows.push(Row { parts_here: nth > 0 && first_key(nodes[nth - 1]) != first_key(node), ..row });
+            board.veils.extend(veil);
+        }
+        board.groups.push(Group { name: name(facts, self.cluster, true), bands: Vec::new(), rows });
+        board
+    }
+
+    fn row<'b>(&'b self, facts: &'b Facts<'b>, node: NodeId) -> (Row<'b>, Option<Veil>) {
+        let me = self.me();
+        let entry = move |term, content| Entry {
+            term: Some(term),
+            ink: facts.ink(self.cluster, term, Tone::Solid),
+            content,
+            differs: false,
+            target: None,
+        };
+        let whole = move |own: &Arc<LogEntry>| entry(own.id.at.term, Content::Of(own.clone()));
+        let mut row = Row {
+            node,
+            term: String::new(),
+            vote: String::new(),
+            merged: Vec::new(),
+            snapshot: 0,
+            last: 0,
+            commit: 0,
+            compared: 0,
+            entry: Box::new(move |index| me.log().get(index).map(whole)),
+            parts_here: false,
+            believed: None,
+            chance: None,
+        };
+        if node == me.id() {
+            (row.term, row.vote) =
+                (me.at().term.to_string(), me.voted_for().map_or_else(|| "–".into(), |it| it.to_string()));
+            (row.snapshot, row.last, row.commit) =
+                (me.log().base().index, me.log().last().index, me.commit());
+            return (row, None);
+        }
+        let mut veil = Veil { node, first: 1, goes_on: true };
+        let Some(turn) = &self.turn else { return (row, Some(veil)) };
+        if turn.message.from == node || turn.votes().contains(node) {
+            row.term = turn.message.at.term.to_string();
+        }
+        match turn.right {
+            // The follower has said that its log is the same up to there.
+            Answer::Commit(_) => (row.last, veil.first) = (turn.matched(node), me.log().base().index + 1),
+            Answer::Lead(_) if turn.votes().contains(node) => row.vote = me.id().to_string(),
+            Answer::Vote(_) | Answer::Accept(_) | Answer::Keep(_) if turn.message.from == node => {
+                (row.last, veil.first) = (turn.sent(), turn.entry.index.max(1));
+                veil.goes_on = !matches!(turn.right, Answer::Vote(_));
+                row.entry = Box::new(move |index: Index| match &turn.message.body {
+                    _ if index == turn.entry.index => Some(entry(turn.entry.at.term, Content::Unknown)),
+                    Body::Append { entries, .. } => {
+                        entries.iter().find(|own| own.id.index == index).map(whole)
+                    }
+                    _ => None,
+                });
+            }
+            _ => {}
+        }
+        (row, Some(veil))
+    }
+}
+
+impl Table<'_> {
+    /// Marks the row of the reader, and what they do not know of the other rows.
+    pub(super) fn you(&self, scene: &mut Scene) {
+        let (grid, you) = (self.grid, self.view.board.and_then(|board| board.you));
+        let (gap, thick) = (0.3 * grid.letters, 0.45 * grid.cell_height());
+        for (row, y) in self.placed() {
+            if you.is_some_and(|you| you.node == row.node) {
+                let (left, high) = (grid.left + 3.0, grid.pitch - 2.0);
+                let frame = Rect::new(left, y - high / 2.0, grid.right - 3.0 - left, high);
+                let size = 0.8 * grid.letters;
+                let at = pt(f32::midpoint(grid.nodes, grid.term) + 0.6 * size, frame.y);
+                let label = Words { bold: true, ..Words::new(t!("you"), at, size.max(11.0), Ink::Text) };
+                scene.marks.push(Mark::Board(BoardMark::You(frame, label)));
+            }
+            let Some(veil) = self.board.veil(row.node) else { continue };
+            let is_shown = veil.first <= row.last;
+            let before = is_shown.then(|| (self.columns.after(0), self.columns.after(veil.first - 1)));
+            let after =
+                veil.goes_on.then(|| (self.columns.after(if is_shown { row.last } else { 0 }), grid.logs.1));
+            for (left, right) in before.into_iter().chain(after).filter(|(left, right)| right - left > thick)
+            {
+                let frame = Rect::new(left + gap, y - thick / 2.0, right - left - 2.0 * gap, thick);
+                scene.marks.push(Mark::Board(BoardMark::Veil(frame)));
+            }
+        }
+    }
+}

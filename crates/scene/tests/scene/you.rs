@@ -1,0 +1,43 @@
+//! While the reader decides for a node, the board has only what this node knows.
+
+use recraft_history::lesson::Part;
+use recraft_scene::compose::still;
+use recraft_scene::scene::{Face, Mark};
+use recraft_scene::view::{BoardView, View, You};
+use recraft_script::library::Entry;
+use recraft_sim::turn::Answer;
+
+#[test]
+fn other_rows_have_only_what_the_message_says() {
+    let levels = Entry::all().into_iter().filter(|entry| entry.part() == Some(Part::Levels));
+    let mut turns = 0;
+    for game in levels.flat_map(|level| (1..=4).map(move |seed| level.game(seed).expect("a level"))) {
+        let script = &game.lesson().script;
+        for (beat, node) in script.beats.iter().filter_map(|beat| Some((beat, beat.you()?))) {
+            let world = script.run.world_at(beat.at);
+            let turn = world.next_turn(node).expect("a turn");
+            let board = Some(BoardView { you: Some(You { node, is_alone: true }), ..BoardView::default() });
+            let scene = still(&world, &View { board, ..View::sized(390.0, 400.0) });
+            turns += 1;
+            assert_eq!(scene.flights().map(|flight| flight.id).collect::<Vec<_>>(), [turn.flight]);
+            for row in scene.rows() {
+                let known = match turn.right {
+                    _ if row.node == node => 1..=turn.me.log().last().index,
+                    Answer::Commit(_) => 1..=turn.matched(row.node),
+                    _ if row.node == turn.message.from => turn.entry.index.max(1)..=turn.sent(),
+                    _ => std::ops::RangeInclusive::new(1, 0),
+                };
+                let log = world.server(row.node).expect("a node").node_or_disk().log();
+                let real: Vec<_> =
+                    known.map(|index| (index, log.id(index).map(|id| id.at.term.to_string()))).collect();
+                let shown: Vec<_> =
+                    row.cells.iter().map(|cell| (cell.indexes.0, Some(cell.text.clone()))).collect();
+                assert_eq!(shown, real, "{} in {}", row.node, game.name());
+                assert!(row.cells.iter().all(|cell| !cell.differs && (row.node == node || !cell.is_known)));
+            }
+            let tells = |mark: &Mark| matches!(mark, Mark::Node(it) if ![node, turn.message.from].contains(&it.id) && it.face != Face::Follower);
+            assert!(!scene.marks.iter().any(tells), "{}", game.name());
+        }
+    }
+    assert_eq!(turns, 4 * 16);
+}

@@ -1,0 +1,34 @@
+//! After `you are n3`, each decision of this node is a question. The run itself goes on with the right answer.
+
+use recraft_sim::command::Command;
+use recraft_telling::words::turn::{choice, question, reason, situation};
+
+use crate::model::{Choice, Question};
+
+use super::{Player, Telling};
+
+impl Player<'_> {
+    /// Takes the next step of the world, which is due at this time. Before it, asks what the reader decides there.
+    pub(super) fn step_with_turns(&mut self, due_us: u64) {
+        let (line, mut answer) = (self.scenario.steps[..self.next].last().map_or(0, |step| step.line), None);
+        self.world.run_until(due_us.saturating_sub(1));
+        while let Some(turn) = self.you.and_then(|you| self.world.next_turn(you)) {
+            answer.take().into_iter().for_each(|answer| self.tell(line, answer));
+            let offer = |answer| Choice { text: choice(answer), when: None, among: None };
+            let asked = Question {
+                text: format!("{} {}", situation(&turn), question(&turn)),
+                choices: turn.answers().into_iter().map(offer).collect(),
+                you: self.you,
+                ..Question::default()
+            };
+            self.tell(line, Telling::Asked(asked));
+            if self.try_to(Command::Decide { flight: turn.flight, answer: turn.right }).is_err() {
+                break;
+            }
+            let because = Some(reason(&turn));
+            answer = Some(Telling::Revealed { answer: choice(turn.right), because, whys: Vec::new() });
+        }
+        self.world.step();
+        answer.into_iter().for_each(|answer| self.tell(line, answer));
+    }
+}

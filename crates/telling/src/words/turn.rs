@@ -1,0 +1,265 @@
+//! Sentences for a person who is a node: the question, the answers, and the reason for the right one.
+
+use recraft_protocol::config::Stage;
+use recraft_protocol::message::Body;
+use recraft_protocol::node::Node;
+use recraft_protocol::types::{Index, LogId, NodeId};
+use recraft_sim::turn::{Answer, Turn};
+use recraft_words::{t, tn};
+
+use super::lists::{all_of, entries, missing, quorum, time};
+
+#[must_use]
+pub fn role(turn: &Turn) -> String {
+    let node = turn.me.id();
+    match turn.right {
+        Answer::Vote(_) => t!("You are {node}, a voter", node),
+        Answer::Accept(_) | Answer::Keep(_) => t!("You are {node}, a follower", node),
+        Answer::Commit(_) => t!("You are {node}, the leader", node),
+        Answer::Lead(_) => t!("You are {node}, a candidate", node),
+    }
+}
+
+/// What the message says.
+#[must_use]
+pub fn situation(turn: &Turn) -> String {
+    let (from, now, index, then) =
+        (turn.message.from, time(turn.message.at), turn.entry.index, time(turn.entry.at));
+    let sent = entries(index + 1, turn.sent());
+    match turn.right {
+        Answer::Vote(_) if index == 0 => {
+            t!("{from} asks for your vote in {now}. Its log is empty.", from, now)
+        }
+        Answer::Vote(_) => t!(
+            "{from} asks for your vote in {now}. Its last entry has index {index} and {then}.",
+            from,
+            now,
+            index,
+            then
+        ),
+        Answer::Accept(_) if index == 0 => {
+            t!("{from} is the leader of {now}, and sends you {sent}. Its log begins there.", from, now, sent)
+        }
+        Answer::Accept(_) => t!(
+            "{from} is the leader of {now}, and sends you {sent}. In its log, entry {index} has {then}.",
+            from,
+            now,
+            sent,
+            index,
+            then
+        ),
+        Answer::Keep(_) => t!(
+            "{from} sends you {sent}, and you accept the message. Your own log already goes up to entry {last}.",
+            from,
+            sent,
+            last = turn.me.log().last().index
+        ),
+        Answer::Commit(_) => t!(
+            "You lead in {now}. {from} answers, and now {nodes} have entry {index}. It is from {then}.",
+            now,
+            from,
+            nodes =
+                all_of(turn.me.configuration().members.iter().filter(|&node| turn.matched(node) >= index)),
+            index,
+            then
+        ),
+        Answer::Lead(_) => {
+            let votes = t!(
+                "The vote of {from} arrives. Now you have the votes of {nodes}.",
+                from,
+                nodes = all_of(turn.votes().iter())
+            );
+            match subclusters(&turn.me) {
+                Some(groups) => t!("Your cluster is splitting into {groups}.", groups) + " " + &votes,
+                None => votes,
+            }
+        }
+    }
+}
+
+fn subclusters(me: &Node) -> Option<String> {
+    let (Stage::SplitEntering(plan) | Stage::SplitLeaving(plan)) = &me.configuration().stage else {
+        return None;
+    };
+    Some(all_of(plan.subs.iter().map(|sub| format!("{{{}}}", sub.members))))
+}
+
+#[must_use]
+pub fn question(turn: &Turn) -> String {
+    match turn.right {
+        Answer::Vote(_) => t!("Do you vote for {from}?", from = turn.message.from),
+        Answer::Accept(_) => t!("Do you accept {sent}?", sent = entries(turn.entry.index + 1, turn.sent())),
+        Answer::Keep(_) => t!("Which is the last entry of your own log that you keep?").into(),
+        Answer::Commit(_) => t!("Do you commit entry {index}?", index = turn.entry.index),
+        Answer::Lead(_) => t!("Are you elected?").into(),
+    }
+}
+
+/// The text of its button.
+#[must_use]
+pub fn choice(answer: Answer) -> String {
+    match answer {
+        Answer::Vote(true) => t!("Vote for it").into(),
+        Answer::Accept(true) => t!("Accept").into(),
+        Answer::Vote(false) | Answer::Accept(false) => t!("Refuse").into(),
+        Answer::Keep(0) => t!("Keep nothing").into(),
+        Answer::Keep(index) => t!("Entry {index}", index),
+        Answer::Commit(true) => t!("Commit it").into(),
+        Answer::Lead(true) => t!("Lead").into(),
+        Answer::Commit(false) | Answer::Lead(false) => t!("Wait").into(),
+    }
+}
+
+/// What the person has done.
+#[must_use]
+pub fn deed(turn: &Turn, answer: Answer) -> String {
+    match answer {
+        Answer::Vote(true) => t!("You voted for {from}", from = turn.message.from),
+        Answer::Accept(true) => t!("You accepted").into(),
+        Answer::Vote(false) | Answer::Accept(false) => t!("You refused").into(),
+        Answer::Keep(0) => t!("You kept nothing").into(),
+        Answer::Keep(index) => t!("You kept your log up to entry {index}", index),
+        Answer::Commit(true) => t!("You committed entry {index}", index = turn.entry.index),
+        Answer::Lead(true) => t!("You became leader").into(),
+        Answer::Commit(false) | Answer::Lead(false) => t!("You waited").into(),
+    }
+}
+
+/// What the papers do instead.
+#[must_use]
+pub fn correction(turn: &Turn) -> String {
+    let protocol = if turn.me.configuration().stage == Stage::Stable { "Raft" } else { "ReCraft" };
+    match turn.right {
+        Answer::Vote(true) => t!("Raft votes here.").into(),
+        Answer::Accept(true) => t!("Raft accepts here.").into(),
+        Answer::Vote(false) | Answer::Accept(false) => t!("Raft refuses here.").into(),
+        Answer::Keep(0) => t!("Raft keeps nothing here.").into(),
+        Answer::Keep(index) => t!("Raft keeps the log up to entry {index} here.", index),
+        Answer::Commit(true) => t!("Raft commits here.").into(),
+        Answer::Commit(false) => t!("Raft waits here.").into(),
+        Answer::Lead(true) => t!("In {protocol}, you are elected now.", protocol),
+        Answer::Lead(false) => t!("In {protocol}, you are not elected yet.", protocol),
+    }
+}
+
+/// Why the right answer is right.
+#[must_use]
+pub fn reason(turn: &Turn) -> String {
+    let (index, then, log) = (turn.entry.index, time(turn.entry.at), turn.me.log());
+    match turn.right {
+        Answer::Vote(_) => reason_of_vote(turn),
+        Answer::Accept(true) if index == 0 => t!("No entry comes before these, so nothing can differ.").into(),
+        Answer::Accept(true) => {
+            t!("Your entry {index} has {then}, too. So both logs are the same up to there.", index, then)
+        }
+        Answer::Accept(false) => match log.id(index) {
+            Some(own) => t!(
+                "Your entry {index} has {own}, not {then}. So the logs already differ before the new entries. The leader must begin earlier.",
+                index,
+                own = time(own.at),
+                then
+            ),
+            None => t!("You have no entry {index}, so your log would have a gap. The leader must begin earlier.", index),
+        },
+        Answer::Keep(keep) if keep < log.last().index => t!(
+            "Your entry {first} has another term than that of the leader. You delete it and all after it, but nothing before it.",
+            first = keep + 1
+        ),
+        Answer::Keep(keep) if keep > turn.sent() => t!(
+            "None of these entries conflicts with yours. The message may be late, and your later entries may be committed. So you delete nothing."
+        )
+        .into(),
+        Answer::Keep(_) => t!("None of these entries conflicts with yours, so you delete nothing.").into(),
+        Answer::Commit(true) => t!(
+            "Entry {index} is from your own term, and a quorum has it. This also commits all entries before it.",
+            index
+        ),
+        Answer::Commit(false) => t!(
+            "Entry {index} is from an earlier term. A node that you cannot see may have an entry of a later term there, and may still win an election. So a leader counts only for entries of its own term.",
+            index
+        ),
+        Answer::Lead(_) => {
+            let needed = turn.me.election_quorum();
+            let rule = match subclusters(&turn.me).filter(|_| needed.0.len() > 1) {
+                Some(_) => t!("During a split, you need a majority of every subcluster: {votes}.", votes = quorum(&needed)),
+                None => t!("You need these votes: {votes}.", votes = quorum(&needed)),
+            };
+            match missing(&needed, &turn.votes()) {
+                0 => rule + " " + t!("You have them."),
+                count => rule + " " + &tn!(count, "{count} vote is missing.", "{count} votes are missing."),
+            }
+        }
+    }
+}
+
+fn reason_of_vote(turn: &Turn) -> String {
+    let (from, theirs, mine) = (turn.message.from, turn.entry, turn.me.log().last());
+    if let Some(other) = turn.me.voted_for().filter(|_| turn.me.at() == turn.message.at) {
+        return t!(
+            "You have already voted for {other} in this term. Each node has one vote in a term, so only one candidate can get a majority.",
+            other
+        );
+    }
+    let (own, then) = (time(mine.at), time(theirs.at));
+    let logs = match theirs.at.cmp(&mine.at) {
+        _ if theirs == mine => t!("Both logs end in the same way.").into(),
+        _ if mine.index == 0 => t!("Your own log is empty.").into(),
+        _ if theirs.index == 0 => t!("The log of {from} is empty.", from),
+        std::cmp::Ordering::Equal if theirs.index > mine.index => {
+            t!("Both last entries have {own}, and the log of {from} is longer.", own, from)
+        }
+        std::cmp::Ordering::Equal => t!("Both last entries have {own}, and your log is longer.", own),
+        later if later.reverse() == theirs.index.cmp(&mine.index) => t!(
+            "Your last entry has {own}, and that of {from} has {then}. The later term wins, even against a longer log.",
+            own,
+            from,
+            then
+        ),
+        _ => t!(
+            "Your last entry has {own}, and that of {from} has {then}. The later term wins.",
+            own,
+            from,
+            then
+        ),
+    };
+    match turn.right {
+        Answer::Vote(true) => t!("You have not voted in this term.").to_owned() + " " + &logs,
+        _ => logs + " " + &t!("Your last entry may be committed, and {from} does not have it.", from),
+    }
+}
+
+/// Everything that a node knows, in lines for a screen reader. `turn` adds the entries that its message brings.
+#[must_use]
+pub fn knowledge(me: &Node, turn: Option<&Turn>) -> Vec<String> {
+    /// More entries would take too long to read out.
+    const ENTRIES_MAX: Index = 12;
+    let terms = |owner: NodeId, ids: Vec<LogId>| {
+        let terms: Vec<String> = ids.iter().map(|id| id.at.term.to_string()).collect();
+        let entries = entries(ids.first()?.index, ids.last()?.index);
+        Some(t!("Log of {owner}, terms of {entries}: {terms}", owner, entries, terms = terms.join(" ")))
+    };
+    let (node, now, last) = (me.id(), time(me.at()), me.log().last().index);
+    let first =
+        turn.map_or(last, |turn| turn.entry.index.min(last)).min((last + 1).saturating_sub(ENTRIES_MAX));
+    let own = terms(node, (first.max(1)..=last).filter_map(|index| me.log().id(index)).collect());
+    let sent = turn.and_then(|turn| match &turn.message.body {
+        Body::Append { entries, .. } => {
+            terms(turn.message.from, entries.iter().map(|entry| entry.id).collect())
+        }
+        _ => None,
+    });
+    let lines = [
+        Some(match me.voted_for() {
+            Some(other) => {
+                t!("You are {node}, in {now}. In this term, you have voted for {other}.", node, now, other)
+            }
+            None => t!("You are {node}, in {now}. In this term, you have not voted.", node, now),
+        }),
+        own.or_else(|| Some(t!("Your own log is empty.").into())),
+        (me.commit() > 0)
+            .then(|| t!("You know that the log is committed up to entry {index}.", index = me.commit())),
+        turn.map(situation),
+        sent,
+    ];
+    lines.into_iter().flatten().collect()
+}

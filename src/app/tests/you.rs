@@ -1,0 +1,191 @@
+//! The user is a node: in the levels, and in a run of their own.
+
+use std::rc::Rc;
+
+use recraft_history::lesson::Part;
+use recraft_protocol::types::NodeId;
+use recraft_script::harm::{self, Outcome};
+use recraft_script::library::Entry;
+use recraft_share::hand_in;
+use recraft_sim::command::Command;
+use recraft_sim::turn::{Answer, Turn};
+use recraft_worker::Request;
+
+use crate::activity::{Activities, Activity, Opening, Returned, Setting, Shelves};
+use crate::features::tasks::work::on_stage;
+use crate::features::you::level::{FIRST, LEVELS};
+use crate::msg::Tab;
+use crate::session::{Action, LessonStep, Preset, Search, Session, Travel, YouCard, YouStep};
+
+use super::panels_of;
+
+fn levels() -> Vec<Rc<Entry>> {
+    Entry::all().into_iter().filter(|entry| entry.part() == Some(Part::Levels)).map(Rc::new).collect()
+}
+
+fn game(level: &Entry, seed: u64) -> Session {
+    let mut session = Session::new(Preset::Five, 1);
+    session.play_lesson(level.game(seed).expect("a level").lesson().clone(), 0);
+    session
+}
+
+fn rest(session: &mut Session) {
+    for _ in 0..100_000 {
+        if !session.playback().is_moving() {
+            return;
+        }
+        session.advance(50.0);
+    }
+    panic!("the run does not stop");
+}
+
+/// Goes on to the next turn of a level. `None` at its end.
+fn next_turn(session: &mut Session) -> Option<Rc<Turn>> {
+    loop {
+        match session.you_card() {
+            Some(YouCard::Turn(turn)) => return Some(turn),
+            _ if session.lesson()?.is_over() => return None,
+            _ => session.act(Action::Lesson(LessonStep::Next)),
+        }
+        rest(session);
+    }
+}
+
+fn answer(session: &mut Session, turn: &Turn, is_right: bool) {
+    let place = turn.answers().iter().position(|answer| (*answer == turn.right) == is_right);
+    session.act(Action::You(YouStep::Answer(place.expect("there is such an answer"))));
+}
+
+/// Does what the worker does, and plays the result.
+fn search(session: &mut Session) -> Outcome {
+    let Some(Request::Harm { run, node, right }) = session.search_for_harm().map(|(_, request)| request())
+    else {
+        panic!("a wrong answer needs a search");
+    };
+    let outcome = harm::search(&run, node, right);
+    session.show_harm(outcome.clone());
+    rest(session);
+    outcome
+}
+
+#[test]
+fn all_levels_can_be_finished_and_only_first_answers_count() {
+    let levels = levels();
+    assert_eq!((levels.len(), levels[0].name()), (LEVELS, FIRST));
+    for level in &levels {
+        let (mut session, mut traps, mut turns) = (game(level, 5), 0, 0);
+        while let Some(turn) = next_turn(&mut session) {
+            turns += 1;
+            if turn.right.is_no() {
+                traps += 1;
+                answer(&mut session, &turn, false);
+                assert!(!session.is_alone() && session.world().checks().violations().count() <= 2);
+                let Outcome::Harm(harm) = search(&mut session) else { panic!("{} has harm", level.name()) };
+                assert!(session.world().checks().violations().any(|it| it.property == harm.property));
+                assert!(
+                    matches!(session.you_card(), Some(YouCard::Verdict { steps, .. }) if steps == harm.steps.len())
+                );
+                // A link has the wrong answer and its harm.
+                let replayed = session.run().world_at(session.history().moment());
+                assert_eq!(replayed.state_hash(), session.world().state_hash());
+                session.act(Action::You(YouStep::Again));
+                assert_eq!(session.you_card(), Some(YouCard::Turn(turn.clone())));
+            }
+            answer(&mut session, &turn, true);
+        }
+        assert_eq!(session.world().checks().violations().count(), 0);
+        assert_eq!(session.lesson().map(|card| (card.right, card.questions())), Some((turns - traps, turns)));
+        let work = on_stage(&Activity::Course(level.name().into()), &session).expect("a level is work");
+        assert!(work.answers.iter().all(|answer| matches!(answer, hand_in::Answer::Decided { seed: 5, .. })));
+    }
+}
+
+#[test]
+fn until_the_answer_the_outline_has_only_what_the_node_knows() {
+    let mut session = game(&levels()[1], 1);
+    assert!(session.is_alone(), "the first caption shows no other log");
+    let turn = next_turn(&mut session).expect("a turn");
+    let outline = panels_of(&mut session, Tab::Events).outline;
+    let (_, known) = outline.alone.clone().expect("the node");
+    assert!(outline.clusters.is_empty() && outline.messages.is_empty());
+    assert!(known.starts_with("You are n3") && known.contains("asks for your vote"), "{known}");
+    answer(&mut session, &turn, true);
+    assert_eq!(panels_of(&mut session, Tab::Events).outline.clusters[0].nodes.len(), 5);
+}
+
+#[test]
+fn a_room_can_try_the_other_answer_and_return() {
+    let mut session = game(&levels()[3], 2);
+    let turn = next_turn(&mut session).expect("a turn");
+    answer(&mut session, &turn, true);
+    session.act(Action::You(YouStep::Other));
+    assert!(
+        matches!(session.you_card(), Some(YouCard::Verdict { verdict, .. }) if verdict.answer == Answer::Commit(true))
+    );
+    session.act(Action::You(YouStep::StopSearch));
+    assert!(session.search_for_harm().is_none());
+    session.act(Action::You(YouStep::Other));
+    assert_eq!(session.lesson().map(|card| (card.left, card.right)), Some((false, 1)));
+}
+
+#[test]
+fn a_level_comes_back_with_its_seed_and_its_answers() {
+    let (course, mut activities) = (levels(), Activities::new(Setting::Page));
+    let mut session = Session::new(Preset::Five, 1);
+    let entry = Rc::new(course[0].game(77).expect("a level"));
+    activities.open(Opening::Course { entry, place: 0 }, &mut session).expect("it begins");
+    let turn = next_turn(&mut session).expect("a turn");
+    answer(&mut session, &turn, true);
+    let (number, next) = (activities.now().number, next_turn(&mut session).expect("a second turn"));
+    activities.open(Opening::Preset { preset: Preset::Five, seed: 1 }, &mut session).expect("it begins");
+    activities.go_back(number, Shelves { course: &course, ..Shelves::default() }, &session);
+    while activities.go_on(&mut session) != Some(Returned::Whole) {}
+    assert_eq!(session.you_card(), Some(YouCard::Turn(next)));
+    assert_eq!(session.lesson().map(|card| card.right), Some(1));
+}
+
+fn being(node: u32) -> (Session, Rc<Turn>) {
+    let mut session = Session::new(Preset::Five, 3);
+    session.act(Action::You(YouStep::Be(NodeId(node))));
+    rest(&mut session);
+    let Some(YouCard::Turn(turn)) = session.you_card() else { panic!("n{node} is asked") };
+    (session, turn)
+}
+
+#[test]
+fn in_any_run_right_answers_change_nothing_and_undo_asks_again() {
+    for node in 1..=5 {
+        let (mut session, turn) = being(node);
+        session.act(Action::TogglePlay);
+        rest(&mut session);
+        assert_eq!(session.you_card(), Some(YouCard::Turn(turn.clone())), "the run waits for the answer");
+        answer(&mut session, &turn, true);
+        assert!(
+            matches!(session.you_card(), Some(YouCard::Verdict { verdict, .. }) if verdict.search == Search::Needless)
+        );
+        session.act(Action::Travel(Travel::Undo));
+        assert_eq!(session.you_card(), Some(YouCard::Turn(turn.clone())));
+        answer(&mut session, &turn, true);
+        session.act(Action::You(YouStep::GoOn));
+        rest(&mut session);
+        assert!(matches!(session.you_card(), Some(YouCard::Turn(next)) if next != turn));
+        session.act(Action::You(YouStep::Stop));
+        session.play_to(2_000_000);
+        assert_eq!(session.world().full_hash(), Preset::Five.run(3).play(2_000_000).full_hash());
+    }
+}
+
+#[test]
+fn a_wrong_refusal_is_carried_out_and_shows_no_harm() {
+    let voter = (1..=5).map(being).find(|(_, turn)| turn.right == Answer::Vote(true));
+    let (mut session, turn) = voter.expect("a node votes");
+    answer(&mut session, &turn, false);
+    let told = panels_of(&mut session, Tab::Events).feed.lines;
+    assert!(format!("{told:?}").contains("you decided so"), "{told:?}");
+    assert_eq!(search(&mut session), Outcome::NotFound { steps: harm::STEPS_MAX });
+    assert_eq!(session.world().server(turn.me.id()).and_then(|server| server.durable().voted_for), None);
+    assert!(matches!(
+        session.history().last_command().map(|timed| &timed.command),
+        Some(Command::Decide { .. })
+    ));
+}
