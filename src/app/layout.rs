@@ -107,7 +107,11 @@ impl App {
     /// The note that replaces a panel while the user sees only what their node knows.
     fn veiled(&self) -> Option<Html> {
         let node = self.page.session.you().filter(|_| self.page.session.is_alone())?;
-        Some(p("empty small").child(t!("This stays hidden until you have decided for {node}.", node)).into())
+        Some(
+            p("empty small")
+                .child(t!("The details of the run stay hidden until you have decided for {node}.", node))
+                .into(),
+        )
     }
 
     /// The page while the user types logs: only the board and their text.
@@ -307,7 +311,8 @@ impl App {
     fn beside_lesson(&self) -> Option<Html> {
         let card = self.panels.lesson.as_ref()?;
         let activity = self.page.activity();
-        let follows = !card.left && (card.asks() || !activity.is_scenario() || introductions::has(activity));
+        let follows = (!card.left || self.panels.you.is_some())
+            && (card.asks() || !activity.is_scenario() || introductions::has(activity));
         if !follows || self.page.session.selection().is_some() {
             return None;
         }

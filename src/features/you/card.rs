@@ -141,9 +141,13 @@ fn judged(verdict: &Verdict, steps: usize, on: &Callback<Msg>) -> Element {
                     *steps,
                     "The lab found no harm within {count} step. This is not a proof.",
                     "The lab found no harm within {count} steps. This is not a proof.",
-                    count = steps
                 ))
-                .child(verdict.answer.is_no().then(|| format!(" {}", t!("Saying no costs time: the cluster must try again.")))),
+                .child(
+                    verdict
+                        .answer
+                        .is_no()
+                        .then(|| format!(" {}", t!("Saying no costs time: the cluster must try again."))),
+                ),
         },
     };
     let why = p("caption-text").child(el("strong").child(words::correction(turn))).child(" ").child(reason);

@@ -11,6 +11,7 @@ use recraft_protocol::table::Table;
 use recraft_words::t;
 use recraft_worker::Answer;
 
+use crate::browser::focused_id;
 use crate::msg::Msg;
 use crate::page::Page;
 use crate::page::opening::FORWARD;
@@ -59,7 +60,8 @@ impl You {
         }
         // In a free run, a turn can come while the user types.
         match card {
-            Some(YouCard::Turn(_)) if page.session.has_chosen_node() => {}
+            Some(YouCard::Turn(_))
+                if page.session.has_chosen_node() && focused_id().as_deref() != Some(FORWARD) => {}
             Some(YouCard::Turn(_)) => page.places.focus(card::SAYS),
             _ if page.session.you().is_some() => page.places.focus(FORWARD),
             _ => {}

@@ -26,7 +26,7 @@ pub(super) const PAD: f32 = 0.25;
 const FOOTNOTE: f32 = 58.0;
 /// On a small stage, the logs need the whole width. So the toolbar is a row below them, at most this high.
 const TOOLBAR: f32 = 58.0;
-/// A narrower stage does not show votes.
+/// A narrower stage shows votes only to a reader who is a node.
 const WITH_VOTES: f32 = 600.0;
 /// With more voters, their number stands in the place of their row.
 const PIPS_MAX: usize = 9;
@@ -46,6 +46,8 @@ pub(crate) struct Seating {
     has_footnote: bool,
     /// Whether crowns stand in the place of the messages.
     has_crowns: bool,
+    /// Whether the reader is a node.
+    has_you: bool,
     is_large: bool,
 }
 
@@ -90,6 +92,7 @@ impl Seating {
             longest: [longest(|row| row.term.len()), longest(|row| row.vote.chars().count()).max(3)],
             has_footnote: board.has_footnote,
             has_crowns: view.board.is_some_and(|board| board.crowning.is_some()),
+            has_you: view.board.is_some_and(|board| board.you.is_some()),
             is_large: view.large,
         }
     }
@@ -156,15 +159,16 @@ impl Seating {
                 5.0
             } * letters;
         let mut x = nodes + 2.0 * radius + 0.2 * letters;
+        let has_votes = area.w >= WITH_VOTES || self.has_you;
         let mut column = |title: &str, characters: usize| {
             // On a narrow stage, the title reaches over the nodes.
-            let title = if is_narrow { 0.0 } else { width(title, letters) + 0.7 * letters };
+            let title = if is_narrow && !has_votes { 0.0 } else { width(title, letters) + 0.7 * letters };
             let wide = (0.62 * letters * characters as f32 + 0.2 * letters).max(title);
             x += wide;
             x - wide / 2.0
         };
         let term = column(t!("term"), self.longest[0]);
-        let vote = (area.w >= WITH_VOTES).then(|| column(t!("vote"), self.longest[1]));
+        let vote = has_votes.then(|| column(t!("vote"), self.longest[1]));
         let pips = |voters: usize| {
             (voters as f32 + 1.0) * PIP_PITCH * letters + 1.15 * width(t!("can win"), letters)
         };

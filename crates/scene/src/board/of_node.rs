@@ -137,7 +137,7 @@ impl Table<'_> {
                 let (left, high) = (grid.left + 3.0, grid.pitch - 2.0);
                 let frame = Rect::new(left, y - high / 2.0, grid.right - 3.0 - left, high);
                 let size = 0.8 * grid.letters;
-                let at = pt(f32::midpoint(grid.nodes, grid.term) + 0.6 * size, frame.y);
+                let at = pt(frame.right() - 2.2 * size, frame.y);
                 let label = Words { bold: true, ..Words::new(t!("you"), at, size.max(11.0), Ink::Text) };
                 scene.marks.push(Mark::Board(BoardMark::You(frame, label)));
             }

@@ -43,7 +43,6 @@ pub(super) fn as_one_node_knows_it(
             _ => Face::Follower,
         };
     }
-    // The message of the turn has reached the node. Its whole way shows where it comes from.
     let selection = turn.map(|turn| Target::Flight(turn.flight));
     let seen = facts.flights.iter().copied().filter(|flight| known.has(flight)).collect();
     flights::only(
@@ -53,6 +52,12 @@ pub(super) fn as_one_node_knows_it(
         motion,
         &mut scene,
     );
+    // The message of the turn has reached the node, which would hide it. On its way, it shows where it comes from.
+    for mark in scene.marks.iter_mut().filter(|_| turn.is_some()) {
+        if let Mark::Flight(flight) = mark {
+            (flight.share, flight.at, flight.label) = (0.5, flight.path.at(0.5), None);
+        }
+    }
     scene.hush();
     scene.sink_messages();
     scene
