@@ -12,8 +12,8 @@ use crate::typed::Plain;
 
 /// No rule accepts this character, so the error lists everything that the grammar expects in its place.
 const NOTHING: char = '\u{203d}';
-/// The largest number of words that are offered.
-const WORDS_MAX: usize = 50;
+/// The largest number of words that are offered. All words with which a line can begin must fit.
+const WORDS_MAX: usize = 120;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Completion {

@@ -3,7 +3,7 @@
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::still;
 use recraft_scene::scene::{Face, LinkKind, Look, Mark, Scene};
-use recraft_scene::view::View;
+use recraft_scene::view::{BoardView, View, You};
 use recraft_sim::command::Command;
 use recraft_sim::flight::Endpoint;
 
@@ -78,6 +78,17 @@ fn compare(scene: &Scene, session: &Session, place: &str) -> usize {
     scene.marks.iter().filter(is_compared).count()
 }
 
+/// A reader who is a node hears its log, and not those of the others.
+fn compare_own_row(node: NodeId, session: &Session) {
+    let board = Some(BoardView { you: Some(You { node, is_alone: true }), ..BoardView::default() });
+    let scene = still(session.world(), &View { board, ..View::sized(1200.0, 700.0) });
+    let outline = Outline::of(session);
+    let (_, known) = outline.alone.as_ref().expect("the outline has the node");
+    let row = scene.rows().find(|row| row.node == node).expect("the board has the node");
+    let terms: Vec<&str> = row.cells.iter().map(|cell| cell.text.as_str()).collect();
+    assert!(outline.clusters.is_empty() && known.contains(&terms.join(" ")), "{terms:?}: {known}");
+}
+
 #[test]
 fn at_each_step_of_the_course_the_outline_says_what_the_stage_shows() {
     let mut compared = 0;
@@ -85,6 +96,10 @@ fn at_each_step_of_the_course_the_outline_says_what_the_stage_shows() {
         let mut session = Session::new(Preset::Five, 1);
         for beat in 0..lesson.script.beats.len() {
             session.play_lesson(lesson.clone(), beat);
+            if let Some(node) = session.you().filter(|_| session.is_alone()) {
+                compare_own_row(node, &session);
+                continue;
+            }
             let scene = still(session.world(), &View::sized(1200.0, 700.0));
             compared += compare(&scene, &session, &format!("{}, step {beat}", lesson.name));
         }

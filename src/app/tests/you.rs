@@ -12,8 +12,9 @@ use recraft_sim::turn::{Answer, Turn};
 use recraft_worker::Request;
 
 use crate::activity::{Activities, Activity, Opening, Returned, Setting, Shelves};
+use crate::features::introductions::FIRST_LEVEL;
 use crate::features::tasks::work::on_stage;
-use crate::features::you::level::{FIRST, LEVELS};
+use crate::features::you::level::LEVELS;
 use crate::msg::Tab;
 use crate::session::{Action, LessonStep, Preset, Search, Session, Travel, YouCard, YouStep};
 
@@ -71,7 +72,7 @@ fn search(session: &mut Session) -> Outcome {
 #[test]
 fn all_levels_can_be_finished_and_only_first_answers_count() {
     let levels = levels();
-    assert_eq!((levels.len(), levels[0].name()), (LEVELS, FIRST));
+    assert_eq!((levels.len(), levels[0].name()), (LEVELS, FIRST_LEVEL));
     for level in &levels {
         let (mut session, mut traps, mut turns) = (game(level, 5), 0, 0);
         while let Some(turn) = next_turn(&mut session) {

@@ -21,7 +21,6 @@ use yew::prelude::*;
 
 use crate::activity::{Activity, Asker, Kept};
 use crate::features::hall::hands::Hands;
-use crate::features::you::level;
 use crate::features::{dare, introductions};
 use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
 use crate::page::library::scenario;
@@ -157,7 +156,7 @@ pub fn lesson(
         .child(choices(card, hands, on))
         .child((matches!(after, After::Split) && card.is_over()).then(|| {
             div("see")
-                .child(level::way_in("be-a-node", t!("You are n3: be a node yourself"), on))
+                .child(introductions::way_to_levels("be-a-node", t!("You are n3: be a node yourself"), on))
                 .child(try_it("button", on))
         }))
         .child((card.is_over() && activity.takes_answers(card) && !matches!(after, After::Again)).then(

@@ -1,19 +1,17 @@
-//! What a level adds to the card of a lesson, and the ways into the levels.
+//! What a level adds to the card of a lesson.
 
 use recraft_history::lesson::{Beat, Part};
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::msg::{LessonsMsg, Msg};
+use crate::features::introductions::way_to_levels;
+use crate::msg::Msg;
 use crate::session::LessonCard;
-use crate::ui::element::{Element, button, div, el, p};
-use crate::ui::press::press;
+use crate::ui::element::{div, el, p};
 
 use super::You;
 use super::card::other_answer;
 
-/// The name of the first level, and the number of levels.
-pub const FIRST: &str = "level-1-one-vote";
 pub const LEVELS: usize = 5;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -26,15 +24,6 @@ impl Score {
     pub fn of(card: &LessonCard) -> Self {
         Self { right: card.right, all: card.questions() }
     }
-}
-
-pub fn begin() -> Msg {
-    Msg::Lessons(LessonsMsg::Begin(FIRST.into()))
-}
-
-/// The button that leads to the first level.
-pub fn way_in(id: &'static str, text: &'static str, on: &Callback<Msg>) -> Element {
-    button("button").id(id).on_click(press(on, begin())).child(text)
 }
 
 /// The number in the name of a level of the course.
@@ -61,6 +50,6 @@ pub fn below(you: &You, card: &LessonCard, on: &Callback<Msg>) -> Option<Html> {
     let Score { right, all } = you.scores.values().fold(Score::default(), sum);
     let total = (is_last && you.scores.len() == LEVELS)
         .then(|| p("came").id("game-score").child(t!("In all five levels: {right} of {all}.", right, all)));
-    let again = is_last.then(|| div("see").child(way_in("level-again", t!("Play another game"), on)));
+    let again = is_last.then(|| div("see").child(way_to_levels("level-again", t!("Play another game"), on)));
     Some(div("level-end").child(own).child(total).child(again).into())
 }

@@ -137,7 +137,8 @@ impl Table<'_> {
                 let (left, high) = (grid.left + 3.0, grid.pitch - 2.0);
                 let frame = Rect::new(left, y - high / 2.0, grid.right - 3.0 - left, high);
                 let size = 0.8 * grid.letters;
-                let at = pt(frame.right() - 2.2 * size, frame.y);
+                // Cells would cover it further right, and titles above.
+                let at = pt(f32::midpoint(grid.term, grid.vote.unwrap_or(grid.term)), frame.y + high);
                 let label = Words { bold: true, ..Words::new(t!("you"), at, size.max(11.0), Ink::Text) };
                 scene.marks.push(Mark::Board(BoardMark::You(frame, label)));
             }

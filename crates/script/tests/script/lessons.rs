@@ -53,7 +53,8 @@ fn every_part_has_complete_lessons_of_5_to_10_minutes() {
         let (name, learned) = (lesson.name(), &lesson.scenario().learned);
         assert!(!lesson.title().is_empty() && lesson.about().ends_with(['.', '?']), "{name}");
         assert!(!learned.is_empty() && learned.iter().all(|says| says.ends_with('.')), "{name}");
-        assert!((5..=10).contains(&lesson.minutes()), "{name} takes {} minutes", lesson.minutes());
+        let minutes = if lesson.part() == Some(Part::Levels) { 2..=3 } else { 5..=10 };
+        assert!(minutes.contains(&lesson.minutes()), "{name} takes {} minutes", lesson.minutes());
     }
 }
 
@@ -87,12 +88,18 @@ fn captions_point_only_to_things_that_exist_at_that_time() {
 /// The moments at which the player shows a caption, a question or an answer, each with the hash of the state.
 fn moments_told(scenario: &Scenario) -> Vec<(Moment, u64)> {
     let mut player = Player::new(scenario);
+    let run = play(scenario).run;
+    let is_level = scenario.steps.iter().any(|step| matches!(step.instruction, Instruction::You(_)));
     let mut moments = Vec::new();
     let mut known = 0;
     while player.step() {
         for told in &player.told()[known..] {
             if !matches!(told.what, Telling::Expected(_) | Telling::Failed(_)) {
-                moments.push((told.at, player.world().full_hash()));
+                // A turn of a level is in the middle of a step, so the player has already passed it.
+                let is_turn = matches!(told.what, Telling::Asked(_) | Telling::Revealed { .. }) && is_level;
+                let hash =
+                    if is_turn { run.world_at(told.at).full_hash() } else { player.world().full_hash() };
+                moments.push((told.at, hash));
             }
         }
         known = player.told().len();

@@ -252,7 +252,7 @@ fn clusters_and_faults() -> [Item; 17] {
             Mark::Remnant,
             t!("Another cluster"),
             t!(
-                "An outline around one node. The node is still in its old cluster, or it is the first in a new one."
+                "A border around one node. The node is still in its old cluster, or it is the first in a new one."
             ),
         ),
         item(

@@ -55,7 +55,7 @@ pub fn situation(turn: &Turn) -> String {
             last = turn.me.log().last().index
         ),
         Answer::Commit(_) => t!(
-            "You lead in {now}. {from} answers, and now {nodes} have entry {index}. It is from {then}.",
+            "You lead in {now}, and {from} answers. Now {nodes} have entry {index}, which is from {then}.",
             now,
             from,
             nodes =
@@ -65,7 +65,7 @@ pub fn situation(turn: &Turn) -> String {
         ),
         Answer::Lead(_) => {
             let votes = t!(
-                "The vote of {from} arrives. Now you have the votes of {nodes}.",
+                "With the answer of {from}, you now have the votes of {nodes}.",
                 from,
                 nodes = all_of(turn.votes().iter())
             );
@@ -175,13 +175,13 @@ pub fn reason(turn: &Turn) -> String {
             index
         ),
         Answer::Commit(false) => t!(
-            "Entry {index} is from an earlier term. A node that you cannot see may have an entry of a later term there, and may still win an election. So a leader counts only for entries of its own term.",
+            "Entry {index} is from an earlier term. Another node may have an entry of a later term there, and may still win an election. So a leader counts only for entries of its own term.",
             index
         ),
         Answer::Lead(_) => {
             let needed = turn.me.election_quorum();
             let rule = match subclusters(&turn.me).filter(|_| needed.0.len() > 1) {
-                Some(_) => t!("During a split, you need a majority of every subcluster: {votes}.", votes = quorum(&needed)),
+                Some(_) => t!("During a split, you need a majority of every subcluster. That means {votes}.", votes = quorum(&needed)),
                 None => t!("You need these votes: {votes}.", votes = quorum(&needed)),
             };
             match missing(&needed, &turn.votes()) {
