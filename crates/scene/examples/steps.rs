@@ -7,7 +7,10 @@ use std::error::Error;
 use std::fs;
 use std::path::Path;
 
+use recraft_history::lesson::Layout;
 use recraft_scene::svg::svg;
+use recraft_scene::view::BoardView;
+use recraft_script::library::Entry;
 
 #[path = "../tests/scene/steps.rs"]
 mod steps;
@@ -15,9 +18,16 @@ mod steps;
 fn main() -> Result<(), Box<dyn Error>> {
     let folder = std::env::args().nth(1).ok_or("say into which folder")?;
     let names: Vec<String> = std::env::args().skip(2).collect();
-    for step in
+    let entries = Entry::all();
+    for mut step in
         steps::all().filter(|step| names.is_empty() || names.iter().any(|name| step.name.contains(name)))
     {
+        let (name, number) = step.name.rsplit_once('.').ok_or("a step has no number")?;
+        if let Some(entry) = entries.iter().find(|entry| entry.name() == name && !entry.is_earlier()) {
+            let layout = entry.lesson().script.layout_at(number.parse::<usize>()? - 1);
+            let board = BoardView { chances: layout == Layout::Chances, ..BoardView::default() };
+            step.view.board = (layout != Layout::Ring).then_some(board);
+        }
         let file = |ending: &str| Path::new(&folder).join(format!("{}.{ending}", step.name));
         fs::write(file("txt"), &step.text)?;
         for (size, word) in steps::STAGES.into_iter().zip(["wide.svg", "phone.svg"]) {

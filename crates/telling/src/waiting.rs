@@ -247,7 +247,7 @@ fn entry_to_commit(
         more => match asked(facts, quorum, &holders, &NodeSet::new()) {
             None => {
                 t!(
-                    "waiting for {entry}: {have} of {need} required nodes have it, {more} more needed",
+                    "waiting for {entry}: {have} of {need} required nodes have answered, {more} more needed",
                     entry = name,
                     have,
                     need,
@@ -255,7 +255,7 @@ fn entry_to_commit(
                 )
             }
             Some(nodes) => t!(
-                "waiting for {entry}: {have} of {need} required nodes have it, {more} more needed: {nodes}",
+                "waiting for {entry}: {have} of {need} required nodes have answered, {more} more needed: {nodes}",
                 entry = name,
                 have,
                 need,

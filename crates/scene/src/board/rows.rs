@@ -5,6 +5,7 @@ use recraft_protocol::types::Index;
 use recraft_telling::node_log::brief_content;
 use recraft_words::t;
 
+use crate::compose::logs::sign;
 use crate::geometry::{Rect, pt};
 use crate::layout::LEAST_LETTERS;
 use crate::palette::{Ink, Tone};
@@ -183,8 +184,11 @@ impl Table<'_> {
             Content::Text(text) if room > 0.0 => text.to_string(),
             _ => String::new(),
         };
+        let value = fitted(value, self.value_letters(), room);
+        let fits = |sign: &char| value.is_empty() && BOLD * width(&format!("{text}{sign}"), letters) < cell.w;
         Some(BoardCell {
-            value: fitted(value, self.value_letters(), room),
+            sign: content.and_then(|content| sign(content.config()?)).filter(fits),
+            value,
             is_config: content.is_some_and(|content| content.config().is_some()),
             is_selected: entry.target.is_some() && entry.target == self.view.selection,
             target: entry.target,

@@ -212,7 +212,7 @@ fn cell(facts: &Facts, node: &NodeFacts, cluster: ClusterId, index: u64, x: f32,
 }
 
 /// The letter for a step of a split or a merge. The legend explains them.
-const fn sign(entry: &ConfigEntry) -> Option<char> {
+pub(crate) const fn sign(entry: &ConfigEntry) -> Option<char> {
     match entry {
         ConfigEntry::SplitJoint(_) => Some('J'),
         ConfigEntry::SplitNew(_) | ConfigEntry::MergeNew(_) => Some('N'),

@@ -19,7 +19,7 @@ mod labels;
 mod lines;
 mod logged;
 mod logged_clients;
-mod logs;
+pub(crate) mod logs;
 mod lost;
 mod nodes;
 mod parting;

@@ -201,7 +201,9 @@ fn title(row: &RowMark, cell: &BoardCell, brush: &mut dyn Brush) {
         _ => middle,
     };
     let face = Face { bold: cell.kind == CellKind::Entry, ..Face::middle(Ink::Text, size) };
-    if !cell.text.is_empty() {
+    if let Some(sign) = cell.sign {
+        write(cell, &format!("{}{sign}", cell.text), at, face, brush);
+    } else if !cell.text.is_empty() {
         write(cell, &cell.text, at, face, brush);
     }
 }

@@ -115,6 +115,8 @@ pub struct BoardCell {
     pub differs: bool,
     pub is_noop: bool,
     pub is_config: bool,
+    /// The letter of a step of a split or a merge. It follows the term where the name of the step has no room.
+    pub sign: Option<char>,
     pub is_selected: bool,
     pub target: Option<Target>,
 }
@@ -134,6 +136,7 @@ impl BoardCell {
             differs: false,
             is_noop: false,
             is_config: false,
+            sign: None,
             is_selected: false,
             target: None,
         }

@@ -215,6 +215,13 @@ fn after_a_split_the_rows_part_and_a_lagging_node_stays_in_the_old_cluster() {
 }
 
 #[test]
+fn without_room_for_their_names_the_steps_of_a_split_keep_their_letters() {
+    let script = script("watch-a-split");
+    let picture = svg(&still(&script.run.world_at(script.beats[4].at), &view((390.0, 500.0))));
+    assert_eq!([">1J<", ">1N<"].map(|cell| picture.matches(cell).count()), [6, 6]);
+}
+
+#[test]
 fn after_a_merge_the_old_logs_stand_before_index_1() {
     let world = played(
         "cluster c1 of n1 n2 n3 with keys up to m\ncluster c2 of n4 n5 n6 with keys from m\n\
