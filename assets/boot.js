@@ -145,7 +145,7 @@ const earlyPlay = () => {
   return play;
 };
 /** @type {(text: string, values?: Record<string, unknown>) => string} */
-let t = (text) => text;
+let t = (text, values) => text.replace("{error}", () => String(values?.error));
 try {
   const language = await import(address("./words.js"));
   t = language.t;

@@ -156,8 +156,7 @@ export const embed = ({ t, options, words, compile, start, wasm, early }) => {
     if (!link) return;
     event.preventDefault();
     const { search, hash } = new URL(/** @type {HTMLAnchorElement} */ (link).href);
-    // A window that this frame opens has the strict policy of the frame, and the lab could not start there.
-    parent.open(location.href.split("#")[0] + hash, search);
+    window.open(location.href.split("#")[0] + hash, search);
   };
   if (location.protocol === "blob:") addEventListener("click", openAgain);
 

@@ -163,6 +163,8 @@ export interface LabAttributes {
   trace?: string;
   /** A time such as `640ms` or `1.5s`. */
   at?: string | number;
+  /** The caption or question to begin with, counted from 1. */
+  step?: string | number;
   link?: string;
   /** `all`, `none`, or some of `title,caption,play,step,timeline,speed,clock,tools`. */
   controls?: string;

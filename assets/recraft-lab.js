@@ -13,10 +13,17 @@
   if (typeof document === "undefined") return;
   const VERSION = 1;
   const own = /** @type {HTMLScriptElement} */ (document.currentScript)?.src || "";
-  const OPTIONS = ["controls", "size", "start", "autoplay", "preset", "seed", "speed", "play", "load", "lesson", "lang", "layout"];
+  const OPTIONS = ["controls", "size", "start", "autoplay", "preset", "seed", "speed", "play", "load", "lesson", "lang", "layout", "step"];
   // These attributes are on without a value. `false` turns them off, because frameworks such as React write it.
   const FLAGS = ["autoplay", "play", "sandbox"];
   const WATCHED = ["src", "scenario", "code", "href", "trace", "at", "link", "theme", "sandbox", "title", ...OPTIONS];
+  /** The values of the attributes that the element reads itself. The frame explains wrong values of the others. */
+  const VALUES = {
+    size: ["small", "medium", "large", "fill"],
+    theme: ["light", "dark", "system", "contrast", "auto"],
+    start: ["view", "press"],
+    keys: ["page"],
+  };
   /** The attributes that name a run. */
   const RUNS = ["scenario", "lesson", "preset", "seed", "load", "link", "code", "href", "trace"];
   /** Attributes that any element can have, and those of frameworks, such as data-v-7 or @click. */
@@ -38,7 +45,7 @@
   const CAPTIONS = 80;
   const NARROW = 600;
   /** The lines of a scenario that are shown as captions. */
-  const SAYS = /^\s*(say|ask)\b/m;
+  const SAYS = /^[^#"\n]*\b((say|ask)\s*["“]|you are\b)/im;
   /** What Markdown tools leave in a text that they have taken for Markdown. */
   const MARKUP = /<\/?(p|br|em|strong|code|a|ul|ol|li|h\d)\b[^>]*>|&(quot|amp|lt|gt|#\d+);/;
   /** The npm package has the page inside. It leaves here how to open it: see npm/own-page.js. */
@@ -108,10 +115,34 @@
     return value === "true" || value === name ? "" : value;
   };
 
-  /** A time as scenarios write it, such as 640ms or 1.5s, in milliseconds. A plain number is milliseconds. */
+  /** A time as scenarios write it, such as 640ms or 1.5s, in milliseconds. A plain number is milliseconds. @param {string | null} text */
   const milliseconds = (text) => {
-    const [, number, unit] = /^\s*(\d+(?:\.\d+)?)\s*(ms|s)?\s*$/.exec(text ?? "") ?? [];
-    return Number(number ?? 0) * (unit === "s" ? 1000 : 1);
+    const [, number, unit = "ms"] = /^\s*(\d+(?:\.\d+)?)\s*(us|ms|s|min)?\s*$/.exec(text ?? "") ?? [];
+    return number === undefined ? undefined : Number(number) * { us: 0.001, ms: 1, s: 1000, min: 60_000 }[unit];
+  };
+
+  /** A sentence with the word that differs from a wrong one by one typing mistake, if there is one. @type {(wrong: string, words: string[]) => string} */
+  const suggestion = (wrong, words) => {
+    const shortened = (word) => [word, ...Array.from(word, (_, place) => word.slice(0, place) + word.slice(place + 1))];
+    const forms = shortened(wrong.slice(0, 40).toLowerCase());
+    const meant = words.find((word) => word !== wrong && shortened(word).some((form) => form.length > 2 && forms.includes(form)));
+    return meant ? ` Did you mean “${meant}”?` : "";
+  };
+
+  /** What is wrong in the attributes of an element. @param {HTMLElement} element */
+  const mistakes = (element) => {
+    // A page can have attributes of its own. A code block names its unknown options in data-unknown.
+    const mistyped = element.getAttributeNames().filter((name) => !WATCHED.includes(name) && !COMMON.test(name) && suggestion(name, WATCHED));
+    const unknown = [...mistyped, ...(element.dataset.unknown?.split(" ") ?? [])];
+    const found = unknown.map((name) => `There is no option “${name}”.${suggestion(name, [...WATCHED, "animate", "text"]) || " Remove it."}`);
+    for (const [name, values] of Object.entries(VALUES)) {
+      const value = element.getAttribute(name);
+      if (value && !values.includes(value))
+        found.push(`${name} cannot be “${value}”.${suggestion(value, values) || ` Write one of ${values.join(", ")}.`}`);
+    }
+    const at = element.getAttribute("at");
+    if (at && milliseconds(at) === undefined) found.push(`at cannot be “${at}”. Write a time such as 300ms, 1.5s or 1min.`);
+    return found;
   };
 
   const isScenario = (node) => node?.localName === "script" && (node.type === "text/recraft" || (!node.src && SCENARIO.test(node.textContent)));
@@ -129,6 +160,8 @@
     /** The place of what the author has put inside. If there is nothing, it can have the first picture of the scenario. */
     #inner;
     #problem;
+    /** Mistakes of the author that do not keep the lab from showing its run. */
+    #warnings;
     #slot;
     #start;
     /** What the author has asked for. The frame starts again only if this changes. */
@@ -167,6 +200,9 @@
       this.#problem = document.createElement("p");
       this.#problem.className = "problem";
       this.#problem.setAttribute("role", "alert");
+      this.#warnings = document.createElement("p");
+      this.#warnings.className = "problem";
+      this.#warnings.setAttribute("role", "status");
       this.#start = document.createElement("button");
       this.#start.className = "start";
       this.#start.hidden = true;
@@ -174,7 +210,7 @@
         this.#start.textContent = this.#words.loading;
         this.play().catch(() => {});
       });
-      root.append(frame, this.#before, this.#start, this.#problem);
+      root.append(frame, this.#before, this.#start, this.#problem, this.#warnings);
       this.#ready = new Promise((resolve) => (this.#isReady = resolve));
     }
 
@@ -277,7 +313,8 @@
     #open() {
       const address = this.#address();
       this.#scheme = this.#chosenTheme();
-      address.searchParams.set("theme", this.#scheme);
+      if (this.#scheme !== "auto") address.searchParams.set("theme", this.#scheme);
+      for (const message of mistakes(this)) this.#warn({ code: "field", message });
       this.#origin = address.origin;
       const frame = document.createElement("iframe");
       frame.slot = "frame";
@@ -333,7 +370,7 @@
       if (this.#hasPoster()) frame.style.setProperty("visibility", "hidden", "important");
       else if (this.#keeps()) frame.style.setProperty("opacity", "0", "important");
       // A scenario of the author's own runs when the lab has started.
-      if (this.#isWritten() || this.#from || this.#level) this.#ready.then(() => this.#tellOwn()).catch(() => {});
+      if (this.#isWritten() || this.hasAttribute("at") || this.#from || this.#level) this.#ready.then(() => this.#tellOwn()).catch(() => {});
     }
 
     /** Shows the first moment of a library scenario. The page itself, which draws it elsewhere, is not loaded yet. */
@@ -368,7 +405,7 @@
     /** What to say about an element without a run. */
     #nothing() {
       const unknown = this.getAttributeNames().find((name) => !WATCHED.includes(name) && !COMMON.test(name));
-      const first = unknown ? `It has no attribute “${unknown}”.` : "It does not say what to show.";
+      const first = unknown ? `It has no attribute “${unknown}”.${suggestion(unknown, WATCHED)}` : "It does not say what to show.";
       return { code: "field", message: `${first} Write scenario="merge", preset="five" or a scenario of your own into <recraft-lab>.` };
     }
 
@@ -406,19 +443,19 @@
 
     async #loadOwn() {
       const from = this.#from;
+      // A run with captions begins at the first one, and a log at its first broken rule, unless a moment is given.
+      const ms = from?.ms ?? milliseconds(this.getAttribute("at"));
       if (this.#level) await this.#ask({ type: "events", level: this.#level });
       if (this.#isWritten()) {
         const autoplays = flag(this, "autoplay") !== null && !matchMedia("(prefers-reduced-motion: reduce)").matches;
         const what = this.hasAttribute("trace") ? { trace: await this.#file(this.getAttribute("trace")) } : { code: (await this.#text()).trim() };
         if (MARKUP.test(what.code) && SCENARIO.test(what.code)) throw this.#changed(what.code);
-        // A run with captions begins at the first one, and a log at its first broken rule, unless a moment is given.
-        const ms = from?.ms ?? (this.hasAttribute("at") ? milliseconds(this.getAttribute("at")) : undefined);
         await this.#ask({ type: "load", ...what, ms, play: from?.playing ?? (autoplays || flag(this, "play") !== null) });
       } else {
         const link = this.getAttribute("link");
         // The run is in the address of the frame. Only a link is also sent as a request, because its answer comes when the run has loaded.
         if (link && !/(scenario|log)=/.test(link)) await this.#ask({ type: "load", link });
-        if (from) await this.#ask({ type: "seek", ms: from.ms });
+        if (from || (ms !== undefined && this.hasAttribute("scenario"))) await this.#ask({ type: "seek", ms });
         if (from?.playing) await this.#ask({ type: "play" });
         return;
       }
@@ -455,6 +492,12 @@
       this.#report(error);
     }
 
+    /** Says below the lab what its author must correct. @param {{ code: string, message: string }} error */
+    #warn(error) {
+      this.#warnings.append(`${error.message}\n`);
+      this.#report(error);
+    }
+
     /** Tells the author, in the console and in the page's own script. */
     #report({ code, message }) {
       console.error("recraft-lab:", message, this);
@@ -475,6 +518,7 @@
       clearTimeout(this.#silence);
       this.#frame = this.#reach = null;
       this.#inner.replaceChildren();
+      this.#warnings.replaceChildren();
       this.#slot.style.minHeight = "";
       this.#mend();
       this.#before.className = "before";
@@ -558,7 +602,7 @@
         if (!this.#isWritten() && !this.#slot.hidden) this.#reveal();
         this.#tell("ready", {});
       } else if (data.type === "error") {
-        if (data.shown) this.#report(data.error);
+        if (data.shown) this.#warn(data.error);
         else this.#fail(data.error);
       } else if (data.type === "moment") {
         this.#moment = data.moment;
@@ -653,6 +697,7 @@
       const own = this.#frame ? this.#tellOwn() : null;
       if (message.type !== "load") await own;
       else await own?.catch(() => {});
+      if (message.type === "load") this.#warnings.replaceChildren();
       const state = await this.#ask(message);
       if (message.type === "load") this.#mend();
       return state;
@@ -716,8 +761,8 @@
     }
   }
 
-  // Two attributes have the same names as methods. React and Vue set a property instead of an attribute if there is one with its name.
-  for (const name of ["play", "load"]) {
+  // These attributes have the same names as methods. React and Vue set a property instead of an attribute if there is one with its name.
+  for (const name of ["play", "load", "step"]) {
     const method = RecraftLab.prototype[name];
     Object.defineProperty(RecraftLab.prototype, name, {
       configurable: true,

@@ -13,10 +13,9 @@ const load = async () => {
   // The page looks for its files beside this address. It has them all inside.
   const base = document.createElement("base");
   base.href = new URL(".", document.baseURI).href;
-  return file(
-    html.replace("<head>", () => "<head>" + base.outerHTML),
-    "text/html",
-  );
+  // A window that a figure opens has the policy of the figure before it reads this tag. A later <base> has no effect, so the rule is not needed.
+  const page = html.replace("base-uri 'none'; ", "").replace("<head>", () => "<head>" + base.outerHTML);
+  return file(page, "text/html");
 };
 
 /** @type {(frame: HTMLIFrameElement, hash: string) => Promise<void>} */

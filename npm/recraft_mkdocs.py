@@ -1,6 +1,6 @@
 """For MkDocs: a fenced block with the language recraft is a live figure.
 
-Put the lab into the docs (`npx recraft-lab copy docs/lab`), and write `hooks: [docs/lab/recraft_mkdocs.py]` in mkdocs.yml.
+Put the lab into the docs (`npx ./recraft-lab.tgz copy docs/lab`), and write `hooks: [docs/lab/recraft_mkdocs.py]` in mkdocs.yml.
 """
 
 import html
@@ -11,6 +11,10 @@ from textwrap import dedent
 SCRIPT = "recraft-lab.js"
 # A block of any language, with its fence. So a block inside a longer fence stays text.
 BLOCK = re.compile(r"^( *)(`{3,}|~{3,})([^\n]*)\n(.*?)^\1\2[`~]*[ \t]*$", re.DOTALL | re.MULTILINE)
+# fence.js and crates/figure/src/options.rs read the same options.
+ATTRIBUTES = ["scenario", "size", "controls", "theme", "layout", "start", "autoplay", "speed", "play", "at", "step", "title", "lang", "keys", "sandbox"]
+FOR_PICTURES = ["animate", "from", "to"]
+OPTION = re.compile(r"""([^\s,=]+)(?:=(?:"([^"]*)"|'([^']*)'|(\S*)))?""")
 
 
 def on_config(config):
@@ -26,11 +30,15 @@ def on_page_markdown(markdown, **_):
 
 def figure(block):
     indent, _, info, code = block.groups()
-    language, *options = info.split() or [""]
+    (language, _), *pairs = [(name, "".join(values)) for name, *values in OPTION.findall(info)] or [("", "")]
+    options = dict(pairs)
     if language != "recraft" or "text" in options:
         return block[0]
-    pairs = [option.partition("=") for option in options]
-    attributes = {"size": "small", **{name: value for name, _, value in pairs}, "code": dedent(code)}
+    attributes = {"size": "small", **{name: value for name, value in pairs if name in ATTRIBUTES}}
+    if unknown := [name for name in options if name not in ATTRIBUTES + FOR_PICTURES]:
+        attributes["data-unknown"] = " ".join(unknown)
+    if code.strip() or "scenario" not in options:
+        attributes["code"] = dedent(code)
     # A blank line would end the HTML.
     written = (f'{name}="{html.escape(value).replace(chr(10), "&#10;")}"' for name, value in attributes.items())
     return f"{indent}<div><recraft-lab {' '.join(written)}></recraft-lab></div>"

@@ -16,7 +16,7 @@ use crate::features::you::You;
 use crate::msg::{LessonsMsg, Msg, Tab};
 use crate::page::device::Device;
 use crate::page::places::Places;
-use crate::page::{Page, embed};
+use crate::page::{Page, embed, library};
 use crate::session::link::{Start, parse};
 use crate::session::{Action, Session, measure};
 
@@ -175,6 +175,8 @@ impl App {
                 self.page.session.pass_captions();
             }
             play(start, &mut self.page.session);
+        } else if self.page.embedded.is_some() {
+            self.page.refuse(library::unknown(name, &library::scenarios()));
         } else {
             self.page.refuse(t!("This link asks for a scenario that is not in the library. “More scenarios…” lists the ones that are."));
         }

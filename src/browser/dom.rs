@@ -77,9 +77,13 @@ fn set_root_attribute(name: &str, value: Option<&str>) {
     };
 }
 
-/// Moves the keyboard focus to the element with this id. Returns whether this worked.
+/// Moves the keyboard focus to the element with this id. Returns whether this worked. An embedded lab does not take the
+/// focus from the page around it, which would also scroll to the figure.
 pub fn focus(id: &str) -> bool {
-    element::<HtmlElement>(id).is_some_and(|element| element.focus().is_ok())
+    let is_outside = super::is_embedded()
+        && super::is_framed()
+        && document().is_some_and(|document| document.has_focus() == Ok(false));
+    !is_outside && element::<HtmlElement>(id).is_some_and(|element| element.focus().is_ok())
 }
 
 /// The current value of the field, slider or menu that has caused an event.

@@ -21,7 +21,7 @@ pub const PLACE: usize = 3;
 pub fn is_open(card: &LessonCard, activity: &Activity) -> bool {
     introductions::is(activity, introductions::SPLIT)
         && card.fork.is_none()
-        && card.place == PLACE
+        && card.place == card.lesson.place_of(PLACE)
         && !card.moving
 }
 

@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use recraft_script::library::{Entry, library};
+use recraft_script::most_similar;
 use recraft_sim::run::Run;
+use recraft_words::t;
 
 use crate::browser;
 
@@ -29,6 +31,20 @@ pub fn scenarios() -> Vec<Rc<Entry>> {
 /// The one with this name.
 pub fn scenario(name: &str) -> Option<Rc<Entry>> {
     SCENARIOS.with(|entries| entries.iter().find(|entry| entry.name() == name).cloned())
+}
+
+/// Says that none of these scenarios or lessons has a name, and which name would work. A figure has no menu that lists them.
+pub fn unknown(name: &str, entries: &[Rc<Entry>]) -> String {
+    let name: String = name.chars().take(80).collect();
+    let mut names = entries.iter().map(|entry| entry.name());
+    match most_similar(&name, names.clone()).or_else(|| names.clone().find(|own| own.contains(&name))) {
+        Some(meant) => t!("“{name}” is not in the library. Did you mean “{meant}”?", name, meant),
+        None => t!(
+            "“{name}” is not in the library. Use a name from the gallery of the manual, such as “{example}”.",
+            name,
+            example = names.next().unwrap_or_default()
+        ),
+    }
 }
 
 #[cfg(test)]

@@ -33,7 +33,7 @@ impl Page {
         let was_in_dialog = self.places.dialog.is_some();
         self.begin_again();
         if let Some((beat, card)) = self.awaits_beat.take().zip(self.session.lesson()) {
-            self.session.act(Action::Lesson(LessonStep::To(beat.min(card.lesson.script.beats.len()))));
+            self.session.act(Action::Lesson(LessonStep::To(card.lesson.place_of(beat))));
         }
         self.enter_address(renews);
         // The controls for these are in the menu and in the views, and the user may want to press them again.

@@ -1,32 +1,15 @@
-//! A scenario in a document: this checks it, runs it, and reads its options.
+//! A scenario in a document: this checks it, and runs it.
 
 use recraft_history::Moment;
 use recraft_scene::svg::escape;
+use recraft_script::library::{Entry, library};
 use recraft_script::model::Scenario;
 use recraft_script::player::Telling;
-use recraft_script::{Report, parse, play_in_its_edition};
+use recraft_script::{Report, lesson, most_similar, parse, play_in_its_edition};
 use recraft_share::{Shared, text};
 
 use crate::fences::{Block, Piece, pieces};
-use crate::{moment, moment_at};
-
-/// Options that become attributes of the element `<recraft-lab>`.
-const ATTRIBUTES: [&str; 9] =
-    ["size", "controls", "theme", "layout", "start", "autoplay", "speed", "play", "title"];
-
-/// The options after the language of a block.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Options<'a> {
-    pub attributes: Vec<(&'a str, &'a str)>,
-    pub at_us: Option<u64>,
-    /// The beginning of an animation.
-    pub from_us: Option<u64>,
-    /// The end of an animation.
-    pub to_us: Option<u64>,
-    pub animate: bool,
-    /// Whether the document shows the block as text.
-    pub is_text: bool,
-}
+use crate::{Options, moment_at};
 
 /// A scenario that has been run and has passed.
 #[derive(Debug)]
@@ -34,39 +17,14 @@ pub struct Told<'a> {
     pub options: Options<'a>,
     pub scenario: Scenario,
     pub report: Report,
+    /// The moment that the option `at` or `step` chooses.
+    pub at: Option<Moment>,
 }
 
-impl<'a> Options<'a> {
-    /// Whether the figure shows the logs as rows, whatever its scenario says.
+impl Told<'_> {
     #[must_use]
-    pub fn shows_logs(&self) -> bool {
-        self.attributes.contains(&("layout", "logs"))
-    }
-
-    /// Reads `size=small at=300ms`.
-    ///
-    /// # Errors
-    /// Names the option that does not exist.
-    pub fn read(text: &'a str) -> Result<Self, String> {
-        let mut options = Self::default();
-        for word in text.split([' ', ',', '\t']).filter(|word| !word.is_empty()) {
-            let (name, value) = word.split_once('=').unwrap_or((word, "1"));
-            match name {
-                "text" => options.is_text = true,
-                "animate" => options.animate = true,
-                "at" => options.at_us = Some(moment(value)?),
-                "from" => options.from_us = Some(moment(value)?),
-                "to" => options.to_us = Some(moment(value)?),
-                _ if ATTRIBUTES.contains(&name) => options.attributes.push((name, value)),
-                _ => {
-                    return Err(format!(
-                        "there is no option {name}; the options are {}, at, animate, from, to and text",
-                        ATTRIBUTES.join(", ")
-                    ));
-                }
-            }
-        }
-        Ok(options)
+    pub fn title(&self) -> &str {
+        self.options.attribute("title").or(self.scenario.title.as_deref()).unwrap_or("A scenario")
     }
 }
 
@@ -98,9 +56,9 @@ pub fn with_figures(
 
 /// Reads and runs a block.
 fn told<'a>(block: &'a Block<'_>) -> Result<Told<'a>, Vec<String>> {
-    let options =
-        Options::read(&block.options).map_err(|wrong| vec![format!("{}:1: {wrong}", block.line)])?;
-    let scenario = parse(&block.text).map_err(|errors| {
+    let in_options = |wrong: String| vec![format!("{}:1: {wrong}", block.line)];
+    let options = Options::read(&block.options).map_err(in_options)?;
+    let scenario = parse(&source(block, &options).map_err(in_options)?).map_err(|errors| {
         let column = |column| block.indentation() + column;
         let wrong = errors
             .iter()
@@ -116,7 +74,38 @@ fn told<'a>(block: &'a Block<'_>) -> Result<Told<'a>, Vec<String>> {
             .unforeseen()
             .map(|violation| format!("{}:1: in this run, {} is violated", block.line, violation.property)),
     );
-    if failures.is_empty() { Ok(Told { options, scenario, report }) } else { Err(failures) }
+    if !failures.is_empty() {
+        return Err(failures);
+    }
+    let step = options
+        .attribute("step")
+        .map(|step| moment_of_step(&report, step))
+        .transpose()
+        .map_err(in_options)?;
+    let at = options.at_us.map(|us| moment_at(&report, us)).or(step);
+    Ok(Told { options, scenario, report, at })
+}
+
+/// The text of a block, or of the library's scenario that it names.
+fn source(block: &Block<'_>, options: &Options<'_>) -> Result<String, String> {
+    let Some(name) = options.attribute("scenario") else { return Ok(block.text.clone()) };
+    if !block.text.trim().is_empty() {
+        return Err("this block has a text and the option scenario; remove one of them".into());
+    }
+    let library = library(Entry::all());
+    library.iter().find(|entry| entry.name() == name).map(Entry::text).ok_or_else(|| {
+        match most_similar(name, library.iter().map(Entry::name)) {
+            Some(meant) => format!("{name} is not in the library; did you mean {meant}?"),
+            None => format!("{name} is not in the library; `recraft list` shows its scenarios"),
+        }
+    })
+}
+
+fn moment_of_step(report: &Report, step: &str) -> Result<Moment, String> {
+    let beats = lesson::script(report.clone()).beats;
+    let beat = step.parse::<usize>().ok().and_then(|step| beats.get(step.checked_sub(1)?));
+    beat.map(|beat| beat.at)
+        .ok_or_else(|| format!("there is no step {step}; this scenario has {}", beats.len()))
 }
 
 /// The part of a link after the `#`, which opens the run of a scenario at a moment. If the scenario has captions or a

@@ -10,6 +10,7 @@ mod film;
 mod log;
 mod markdown;
 mod moments;
+mod options;
 mod stage;
 mod strip;
 mod time;
@@ -29,12 +30,13 @@ use recraft_sim::run::Moment;
 use recraft_sim::world::World;
 
 pub use address::{data_address, path_address};
-pub use block::{Options, Told, fragment, html, link, with_figures};
+pub use block::{Told, fragment, html, link, with_figures};
 pub use fences::Block;
 pub use film::film;
 pub use log::{log_diagram, log_film, log_picture};
 pub use markdown::{Document, Settings, lab_of};
 pub use moments::{captioned, evenly, moment_at, moment_or_end};
+pub use options::Options;
 pub use strip::strip;
 pub use time::{moment, readable};
 

@@ -40,7 +40,7 @@ impl Document {
         if block.text.contains("-->") {
             return Err("a scenario in a Markdown file cannot contain `-->`".into());
         }
-        let title = told.scenario.title.as_deref().unwrap_or("A scenario");
+        let title = told.title();
         let (end_us, style) = (report.world.now_us(), Style { logs: options.shows_logs(), ..settings.style });
         let (svg, at) = if let Some(chart) = crate::experiment(&told.scenario) {
             (chart, moment_at(report, 0))
@@ -51,7 +51,7 @@ impl Document {
                 moment_at(report, from_us),
             )
         } else {
-            let at = moment_or_end(report, options.at_us);
+            let at = told.at.unwrap_or_else(|| moment_or_end(report, None));
             (picture(report, at, title, style), at)
         };
         let name = self.name(&format!("{}-{}", settings.name, slug(title)));
@@ -150,6 +150,18 @@ mod tests {
             let wrong = document(&made.text.replace("nodes 3", "nodes lots")).unwrap_err();
             assert!(wrong[0].starts_with(&format!("6:{}: ", others.len() + 7)), "{wrong:?}");
         }
+    }
+
+    #[test]
+    fn a_block_can_name_a_step_of_the_library() {
+        let block = |options: &str| document(&format!("```recraft {options}\n```\n"));
+        let joint = block("scenario=watch-a-split step=4 title=\"The dare\" lang=es").unwrap();
+        assert_eq!(joint.pictures[0].0, "readme-the-dare.svg");
+        assert!(joint.pictures[0].1.contains("AND"));
+        assert!(!block("scenario=watch-a-split step=1").unwrap().pictures[0].1.contains("AND"));
+        assert_eq!(document(&joint.text).unwrap(), joint);
+        assert!(block("scenario=merg").unwrap_err()[0].ends_with("did you mean merge?"));
+        assert!(block("scenario=watch-a-split step=9").unwrap_err()[0].ends_with("this scenario has 8"));
     }
 
     #[test]

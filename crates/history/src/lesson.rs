@@ -47,6 +47,8 @@ pub struct Lesson {
     /// What students know after the lesson. One sentence for each item.
     pub learned: Vec<String>,
     pub script: Script,
+    /// Whether a figure has put a beat with the title before those of the author.
+    pub has_opening: bool,
 }
 
 /// A run and its beats.
@@ -83,7 +85,14 @@ impl Lesson {
             about: String::new(),
             learned: Vec::new(),
             script,
+            has_opening: false,
         }
+    }
+
+    /// The place of the beat that has this place among those of the author.
+    #[must_use]
+    pub fn place_of(&self, written: usize) -> usize {
+        written.saturating_add(self.has_opening.into()).min(self.script.beats.len())
     }
 }
 

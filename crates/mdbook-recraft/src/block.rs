@@ -5,16 +5,23 @@ use recraft_scene::svg::{escape, svg};
 
 const PICTURE: (f32, f32) = (720.0, 340.0);
 
-/// The lab as an HTML element. Its link contains the run.
+/// The lab as an HTML element. Its link contains the run and the moment, unless the block names a scenario of the library.
 pub(crate) fn element(told: &Told<'_>) -> Result<String, String> {
-    let at = moment_at(&told.report, told.options.at_us.unwrap_or(0));
+    let at = told.at.unwrap_or_else(|| moment_at(&told.report, 0));
+    let is_named = told.options.attribute("scenario").is_some();
     let attributes: String = told
         .options
         .attributes
         .iter()
+        .filter(|(name, _)| *name != "title" && (is_named || *name != "at"))
         .map(|(name, value)| format!(" {name}=\"{}\"", escape(value)))
         .collect();
-    let title = escape(told.scenario.title.as_deref().unwrap_or("A scenario"));
+    let link = if is_named {
+        String::new()
+    } else {
+        format!(" link=\"{}\"", escape(&fragment(&told.scenario.text, &told.report, at)?))
+    };
+    let title = escape(told.title());
     // The picture is in light colours, because it is also for print.
     let style = Style { size: PICTURE, theme: None, logs: told.options.shows_logs() };
     let stage = || svg(&scene(&told.report, at, style));
@@ -22,8 +29,6 @@ pub(crate) fn element(told: &Told<'_>) -> Result<String, String> {
     let chart = |chart: String| format!("<img src=\"{}\" alt=\"{title}\">", data_address(&chart));
     let picture = experiment(&told.scenario).map_or_else(stage, chart);
     Ok(format!(
-        "<div><recraft-lab{attributes} title=\"{title}\" link=\"{}\"><figure>{}<figcaption>{title}</figcaption></figure></recraft-lab></div>\n",
-        escape(&fragment(&told.scenario.text, &told.report, at)?),
-        picture,
+        "<div><recraft-lab{attributes} title=\"{title}\"{link}><figure>{picture}<figcaption>{title}</figcaption></figure></recraft-lab></div>\n",
     ))
 }

@@ -92,13 +92,17 @@ fn any_of(expected: &[Expected]) -> String {
     }
 }
 
-/// The expected word that is most similar to the word found, if the difference can be a typing mistake.
 fn nearest<'a>(found: &str, expected: &'a [Expected]) -> Option<&'a str> {
     let found = found.strip_prefix('`')?.strip_suffix('`')?;
     let words = expected.iter().filter_map(|expected| match expected {
         Expected::Word(word) => Some(word.as_str()),
         Expected::Kind(_) => None,
     });
+    most_similar(found, words)
+}
+
+/// The word that is most similar to the word found, if the difference can be a typing mistake.
+pub fn most_similar<'a>(found: &str, words: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let near = words.map(|word| (distance(found, word), word));
     let (distance, word) = near.min_by_key(|(distance, _)| *distance)?;
     (distance <= found.chars().count() / 3).then_some(word)

@@ -66,7 +66,7 @@ mod write;
 pub use check::holds;
 pub use complete::{Completion, complete};
 pub use edition::{edition_note, play_in_its_edition, play_in_its_edition_until};
-pub use error::{Problem, ScenarioError};
+pub use error::{Problem, ScenarioError, most_similar};
 pub use expected::{Expected, Kind};
 pub use grammar::names::{kebab, kinds_of_messages};
 pub use grammar::{TEXT_MAX, VERSION, parse};

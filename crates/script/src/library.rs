@@ -257,6 +257,7 @@ impl Entry {
     pub fn lesson(&self) -> &Rc<Lesson> {
         self.lesson.get_or_init(|| {
             Rc::new(Lesson {
+                has_opening: false,
                 name: self.name().into(),
                 part: self.part(),
                 title: self.title().into(),

@@ -11,6 +11,7 @@ use crate::features::sharing::Outcome;
 use crate::features::sharing::model::NewLink;
 use crate::msg::{Msg, StartAt, Waits};
 use crate::page::embed::Embed;
+use crate::page::library;
 use crate::session::{Action, Travel};
 use crate::work::{News, Sent, WorkFailure};
 
@@ -192,7 +193,7 @@ impl App {
             What::Story(name) => {
                 self.make_way(then.0)?;
                 if !self.page.open_library(&name) {
-                    return Err(Refusal::new("unknown", t!("The library has no scenario with this name.")));
+                    return Err(Refusal::new("unknown", library::unknown(&name, &library::scenarios())));
                 }
             }
             What::Trace(text) => {

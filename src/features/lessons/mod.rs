@@ -18,7 +18,7 @@ use crate::activity::{Activity, Opening, Shelves};
 use crate::browser;
 use crate::msg::{LessonsMsg, Msg, Tab};
 use crate::page::Page;
-use crate::page::library::{scenario, scenario_with};
+use crate::page::library::{scenario, scenario_with, unknown};
 use crate::session::{Action, LessonCard, LessonStep, TaskStep};
 
 use card::NowYou;
@@ -172,6 +172,9 @@ impl Lessons {
     fn begin(&mut self, name: &str, page: &mut Page) {
         let seed = self.seed.take();
         let Some(entry) = self.named(name) else {
+            if page.embedded.is_some() {
+                return page.refuse(unknown(name, self.all()));
+            }
             return page.refuse(t!(
                 "There is no lesson called “{name}”. Open “Lessons” to see the full list.",
                 name

@@ -20,6 +20,11 @@ fn alert(page: &Page, lab: &str) -> Outcome<String> {
     })
 }
 
+/// What the element says below its lab.
+fn warnings(page: &Page) -> Outcome<String> {
+    page.script("return document.querySelector('#a').shadowRoot.querySelector('[role=status]').innerText;")
+}
+
 /// The element shows only what its author has put inside, and says why. The console has the same message.
 fn expect_refused(page: &Page, why: &str) -> Outcome {
     let said = alert(page, "#a")?;
@@ -49,13 +54,33 @@ fn an_element_without_a_run_shows_none() {
 fn an_unknown_scenario_is_not_replaced_by_another_run() {
     in_each_browser(|page| {
         for (attribute, why) in [
-            ("scenario=mrge", "not in the library"),
+            ("scenario=mrge", "not in the library. Did you mean “merge”?"),
             ("lesson=99-none", "99-none"),
             ("preset=nine", "preset=nine"),
         ] {
             open(page, "unknown", &format!("<recraft-lab id=a {attribute}>{OWN}</recraft-lab>"))?;
             expect_refused(page, why)?;
             assert_eq!(ask(page, "#a", "state()")?["code"], "unknown", "{attribute}");
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn a_wrong_option_or_time_is_said_below_a_figure_that_works() {
+    in_each_browser(|page| {
+        for (attributes, ms, said) in [
+            ("at=1min width=700 theme=system", 60_000, ""),
+            ("at=soon", 0, "at cannot be “soon”. Write a time such as 300ms, 1.5s or 1min."),
+            ("sise=large", 0, "There is no option “sise”. Did you mean “size”?"),
+            ("size=lagre", 0, "size cannot be “lagre”. Did you mean “large”?"),
+            ("data-unknown=colour", 0, "There is no option “colour”. Remove it."),
+        ] {
+            let code = "recraft scenario 1\nnodes 3\nafter 1min";
+            open(page, "options", &format!("<recraft-lab id=a {attributes} code='{code}'></recraft-lab>"))?;
+            assert_eq!(ask(page, "#a", "state()")?["ms"], json!(ms), "{attributes}");
+            assert_eq!(warnings(page)?.trim(), said);
+            page.forget_reports()?;
         }
         Ok(())
     });
@@ -190,6 +215,7 @@ fn a_figure_that_does_not_go_as_written_says_so() {
                 let said: String = page.script("return document.querySelector('#a').dataset.wrong;")?;
                 Ok((!said.is_empty()).then_some(said))
             })?;
+            assert!(warnings(page)?.contains(&said), "{name}: {said}");
             assert!(said.contains("ine 3") && said.contains(why), "{name}: {said}");
             assert!(page.trouble()?.iter().any(|report| report.text.contains(&said)), "{name}: {said}");
             page.forget_reports()?;
