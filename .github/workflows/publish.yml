@@ -42,7 +42,11 @@ jobs:
         with:
           path: target/tools
           key: tools-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'xtask/src/setup/*') }}
+      - id: pages
+        uses: actions/configure-pages@v5
       - run: cargo xtask book
+        env:
+          RECRAFT_LAB: ${{ steps.pages.outputs.base_url }}
       - name: Put the lab at the root, and the book under book/
         run: |
           cp -r dist site

@@ -12,7 +12,7 @@ use std::fs;
 use std::path::Path;
 
 use crate::failure::{Failure, OrFail, Outcome};
-use crate::project;
+use crate::{preview, project};
 
 const LABEL: &str =
     "<label id=\"mdbook-sidebar-toggle\" class=\"icon-button\" for=\"mdbook-sidebar-toggle-anchor\"";
@@ -49,7 +49,7 @@ fn page(page: &str) -> Option<String> {
     if page.contains("http-equiv=\"refresh\"") {
         return Some(page.to_owned());
     }
-    with_late_scripts(&with_button(&inside(page))?)
+    preview::with_address(&with_late_scripts(&with_button(&inside(page))?)?).ok()
 }
 
 fn inside(page: &str) -> String {

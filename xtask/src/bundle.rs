@@ -103,10 +103,13 @@ pub fn document(dist: &Path) -> Outcome<String> {
             meta.after(&first, ContentType::Html);
             Ok(())
         }))
-        .append_element_content_handler(element!("link:not([rel=icon])", |link| {
-            link.remove();
-            Ok(())
-        }))
+        .append_element_content_handler(element!(
+            "link:not([rel=icon]), meta[property^='og:image']",
+            |link| {
+                link.remove();
+                Ok(())
+            }
+        ))
         .append_element_content_handler(element!("link[rel=icon]", |link| {
             link.set_attribute("href", &icon)?;
             Ok(())

@@ -3,6 +3,7 @@
 //! - the tables of texts, one for each language;
 //! - smaller scripts and styles;
 //! - `embed.html`, the page for embedded labs, and the pictures that it shows before it starts;
+//! - the essay;
 //! - the service worker, which stores the page for use without a network.
 
 use std::env;
@@ -18,7 +19,7 @@ use crate::failure::{Failure, OrFail, Outcome};
 use crate::page::Form;
 use crate::process::{cargo_natively, command, run_aside};
 use crate::setup::{minified, minify, minify_scripts};
-use crate::{offline, project, words};
+use crate::{essay, offline, preview, project, words};
 
 /// The tag with the content security policy of the page.
 pub const POLICY: &str = "meta[http-equiv=Content-Security-Policy]";
@@ -50,13 +51,14 @@ pub fn complete(form: Form, folder: &Path) -> Outcome {
     let page = fs::read_to_string(folder.join("index.html")).or_fail("the built page cannot be read")?;
     let page = if form == Form::Release { with_smaller_styles(&page, folder)? } else { page };
     fs::write(folder.join("embed.html"), embedded(&page)?).or_fail("embed.html cannot be written")?;
+    essay::add(folder)?;
     if form == Form::Quick {
         return offline::add_nothing(folder);
     }
     minify_scripts(folder)?;
     eprintln!("Drawing the pictures of embedded labs");
     add_posters(folder)?;
-    fs::write(folder.join("index.html"), with_posters(&page, folder)?)
+    fs::write(folder.join("index.html"), preview::with_address(&with_posters(&page, folder)?)?)
         .or_fail("the page cannot be written")?;
     // This script contains a list of all other files, which must be complete.
     offline::add(folder)?;

@@ -5,7 +5,7 @@
 //!
 //! - [`setup`] finds or installs every tool;
 //! - [`page`] builds the page: [`assemble`] follows `index.html`, and [`complete`] adds the files that are made
-//!   of the sources;
+//!   of the sources, such as the [`essay`];
 //! - [`site`] serves a folder, and [`serve`] builds and serves the page;
 //! - [`test`] runs the parts of the test suite: [`stories`] runs the browser tests, [`scripts`] checks the
 //!   JavaScript and the workflows, and [`trunk`] compares the two ways to build the page. [`controls`] and
@@ -25,12 +25,14 @@ pub mod bundle;
 pub mod complete;
 pub mod controls;
 pub mod digest;
+pub mod essay;
 pub mod failure;
 pub mod long_files;
 pub mod offline;
 pub mod options;
 pub mod package;
 pub mod page;
+pub mod preview;
 pub mod process;
 pub mod programs;
 pub mod project;

@@ -8,7 +8,7 @@ use serde_json::json;
 
 use crate::digest;
 use crate::failure::{OrFail, Outcome};
-use crate::project;
+use crate::{essay, preview, project};
 
 const SCRIPT: &str = include_str!("../../assets/offline.js");
 /// The name of the service worker.
@@ -31,7 +31,11 @@ fn write(folder: &Path, files: &[(String, String)]) -> Outcome {
 
 /// The files to store, with their hashes. The service worker itself and files for other pages are left out.
 fn kept(folder: &Path) -> Outcome<Vec<(String, String)>> {
-    let is_for_others = |path: &str| path.starts_with("posters/") || path.starts_with("recraft-lab.");
+    let is_for_others = |path: &str| {
+        ["posters/", "recraft-lab.", essay::NAME, preview::PICTURE]
+            .iter()
+            .any(|begin| path.starts_with(begin))
+    };
     let mut kept = Vec::new();
     for file in project::files(folder)? {
         let path = file.strip_prefix(folder).unwrap_or(&file).to_string_lossy().replace('\\', "/");

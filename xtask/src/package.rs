@@ -140,7 +140,18 @@ fn npm(page: &Path, version: &str) -> Outcome<PathBuf> {
     files.extend(licences("package/")?);
     files.extend(entries(page, "package/page/")?);
     files.push(Entry::read(format!("package/page/{HOOK}"), &source.join(HOOK))?);
+    unpack(&files, &project::root().join("target/npm")).or_fail("the npm package cannot be written")?;
     write("recraft-lab.tgz", &tar(&files)?)
+}
+
+/// npm takes the package from this folder when it installs from a git address: see `package.json`.
+fn unpack(files: &[Entry], folder: &Path) -> std::io::Result<()> {
+    let _ = fs::remove_dir_all(folder);
+    files.iter().try_for_each(|file| {
+        let place = folder.join(file.path.trim_start_matches("package/"));
+        fs::create_dir_all(place.parent().unwrap_or(folder))?;
+        fs::write(place, &file.bytes)
+    })
 }
 
 /// The first pictures of the scenarios, each in a module of its own, so that a site loads only those that it shows.
@@ -270,6 +281,17 @@ mod tests {
         assert_eq!((&written["name"], &written["version"]), (&"recraft-lab".into(), &"1.2.0".into()));
         assert_eq!(version(Some("2.0.0-beta.1")), "2.0.0-beta.1");
         assert_eq!([None, Some(""), Some("spring-course"), Some("v1.2")].map(version), [VERSION; 4]);
+    }
+
+    #[test]
+    fn a_git_address_gives_the_same_exports_as_the_package() {
+        let read = |text: &str| serde_json::from_str::<serde_json::Value>(text).unwrap();
+        let from_git = read(&include_str!("../../package.json").replace("target/npm/", ""));
+        let packed = read(include_str!("../../npm/package.json"));
+        for field in ["name", "bin", "exports", "types", "engines"] {
+            assert_eq!(from_git[field], packed[field], "{field}");
+        }
+        assert_eq!(from_git["version"], VERSION);
     }
 
     /// This test is compiled as usual, so it needs the C library of this system.

@@ -7,9 +7,9 @@ use std::thread;
 use std::time::SystemTime;
 
 use crate::failure::{OrFail, Outcome};
-use crate::{assemble, complete, project, setup, words};
+use crate::{assemble, complete, preview, project, setup, words};
 
-/// The files from which the page is built. Tests, tools and documents do not belong to it.
+/// The files from which the page is built. Tests, tools and most documents do not belong to it.
 pub const SOURCES: &[&str] = &[
     "Cargo.lock",
     "Cargo.toml",
@@ -29,6 +29,8 @@ pub const SOURCES: &[&str] = &[
     "crates/trace",
     "crates/words",
     "crates/worker",
+    "docs/how-a-cluster-splits",
+    "docs/how-a-cluster-splits.md",
     "experiments",
     "index.html",
     "lessons",
@@ -41,7 +43,9 @@ pub const SOURCES: &[&str] = &[
     "words",
     "xtask/src/assemble.rs",
     "xtask/src/complete.rs",
+    "xtask/src/essay.rs",
     "xtask/src/offline.rs",
+    "xtask/src/preview.rs",
     "xtask/src/words",
 ];
 
@@ -136,7 +140,7 @@ pub fn last_change() -> Option<SystemTime> {
 
 fn built_with(form: Form) -> String {
     match form {
-        Form::Release => setup::optimiser().unwrap_or_else(|| "no optimiser".to_owned()),
+        Form::Release => format!("{:?} for {:?}", setup::optimiser(), preview::lab()),
         Form::Quick => "nothing else".to_owned(),
     }
 }

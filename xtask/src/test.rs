@@ -79,8 +79,8 @@ pub fn test(options: &Tests) -> Outcome {
         browsers: parts.iter().flat_map(|&part| options.browsers(part)).collect(),
         script_checks: parts.contains(&Part::Scripts),
         languages: parts.contains(&Part::Programs),
-        bundlers: parts.contains(&Part::EndToEnd),
-        generators: parts.contains(&Part::Sites),
+        bundlers: parts.contains(&Part::EndToEnd) || parts.contains(&Part::Sites),
+        generators: parts.contains(&Part::Sites) && setup::generators::has_new_node(),
     })?;
     let results: Vec<Result> = parts.iter().map(|&part| run(part, options)).collect();
     print!("\n{}", summary(&results));
@@ -100,6 +100,9 @@ fn run(part: Part, options: &Tests) -> Result {
 fn check(part: Part, options: &Tests) -> Outcome<Verdict> {
     if matches!(part, Part::Scripts | Part::Stories | Part::EndToEnd | Part::Sites) && !setup::has_npm() {
         return Ok(Verdict::Skipped("it needs Node.js and npm".into()));
+    }
+    if part == Part::Sites && !setup::generators::has_new_node() {
+        return Ok(Verdict::Skipped("it needs Node.js 24 or later".into()));
     }
     match part {
         Part::Format => process::run(cargo().args(["fmt", "--all", "--check"]))?,

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use crate::failure::{OrFail, Outcome};
-use crate::process::{command, output, run_aside};
+use crate::process::{command, output, run_aside, version_numbers};
 use crate::project;
 
 use super::{Need, npm};
@@ -23,6 +23,12 @@ pub fn site(generator: &str) -> PathBuf {
 /// The folder in which a generator is installed.
 pub fn installed(generator: &str) -> PathBuf {
     project::tools().join("sites").join(generator)
+}
+
+/// Astro needs a later Node.js than the lab does.
+pub fn has_new_node() -> bool {
+    let version = output(command("node").args(["--print", "process.versions.node"]));
+    version.is_some_and(|version| version_numbers(&version).first() >= Some(&24))
 }
 
 /// The packages of Debian that bring Python's own installer, if it is missing.

@@ -10,6 +10,7 @@ mod contrast;
 mod controls;
 mod embed;
 mod embed_mistakes;
+mod essay;
 mod everywhere;
 mod explore;
 mod figure_3;

@@ -143,6 +143,19 @@ fn expect_bundled(site: &Running, page: &Page) -> Outcome {
     Ok(())
 }
 
+/// The arrow of the first figure opens the whole lab, with the captions of its scenario.
+fn expect_whole_lab(page: &Page) -> Outcome {
+    page.within(&frame(page, "#first")?, |page| {
+        page.script::<()>("const { open } = window; window.open = (...all) => (window.whole = open(...all));")?;
+        page.find("#open-in-lab")?.click()?;
+        page.wait_for("the whole lab", || {
+            let script = "return window.whole?.document.querySelector('.app:not(.embedded) .says')?.textContent ?? '';";
+            Ok(page.script::<String>(script)?.contains("There is no leader yet.").then_some(()))
+        })?;
+        page.script("window.whole.close();")
+    })
+}
+
 #[test]
 fn the_npm_package_works_with_vite() {
     in_each_browser(|page| {
@@ -156,7 +169,8 @@ fn the_npm_package_works_with_webpack() {
     in_each_browser(|page| {
         // The new script replaces its source, so the same page loads it.
         let options = ["--mode=production", "--entry=./main.js", "--output-path=.", "--no-stats"];
-        expect_bundled(&built(("bundlers", "webpack"), ("webpack-cli/bin/cli.js", &options), ".")?, page)
+        expect_bundled(&built(("bundlers", "webpack"), ("webpack-cli/bin/cli.js", &options), ".")?, page)?;
+        expect_whole_lab(page)
     });
 }
 
@@ -234,7 +248,7 @@ fn a_code_block_is_a_figure_in_docusaurus() {
 #[ignore = "cargo xtask test sites"]
 fn a_code_block_is_a_figure_in_astro() {
     in_each_browser(|page| {
-        expect_figures(page, &built(("astro", "astro"), ("astro/astro.js", &["build"]), "dist")?)
+        expect_figures(page, &built(("astro", "astro"), ("astro/bin/astro.mjs", &["build"]), "dist")?)
     });
 }
 
@@ -249,7 +263,7 @@ fn the_npm_package_works_with_next() {
 #[test]
 #[ignore = "cargo xtask test sites"]
 fn a_code_block_is_a_figure_in_mkdocs_with_instant_navigation() {
-    const OWN: &str = "recraft-lab:not(#first)";
+    const OWN: &str = "recraft-lab[title=\"Two nodes stay\"]";
     in_each_browser(|page| {
         page.go_to(&mkdocs()?.url())?;
         frame(page, "#first")?;
@@ -273,7 +287,15 @@ fn a_code_block_is_a_figure_in_mkdocs_with_instant_navigation() {
 fn the_npm_package_works_in_vitepress_and_follows_a_framework() {
     in_each_browser(|page| {
         let vitepress = ("vitepress/bin/vitepress.js", &["build"][..]);
-        page.go_to(&built(("vitepress", "vitepress"), vitepress, ".vitepress/dist")?.url())?;
+        let site = built(("vitepress", "vitepress"), vitepress, ".vitepress/dist")?;
+        page.go_to(&format!("{}plain.html", site.url()))?;
+        page.script::<()>("return customElements.whenDefined('recraft-lab').then(() => {});")?;
+        let bytes: u32 = page.script(LOADED)?;
+        assert!(bytes < 250_000, "a page without a figure loads {bytes} bytes");
+        page.go_to(&format!("{}script.html", site.url()))?;
+        expect_own(page, "#script")?;
+        expect_own(page, "[title=\"A node stops\"]")?;
+        page.go_to(&site.url())?;
         frame(page, "#first")?;
         next_page(page)?;
         page.find("#own")?;
@@ -348,5 +370,23 @@ fn a_code_block_is_a_figure_in_mdbook() {
         run_aside(command("mdbook").arg("build").arg(&folder))?;
         page.go_to(&Site::new(folder.join("book")).start(0)?.url())?;
         page.within(&frame(page, "recraft-lab")?, |page| page.wait_for_text("n2 has crashed."))
+    });
+}
+
+/// This builds the last commit from nothing, as a user does.
+#[test]
+#[ignore = "cargo xtask test sites"]
+fn npm_installs_the_lab_from_a_git_address() {
+    in_each_browser(|page| {
+        let folder = sources("bundlers", "git")?;
+        write(&folder, &[("package.json", "{}"), ("package-lock.json", "{}")])?;
+        let address = format!("git+file://{}", project::root().display());
+        run_aside(command("npm").args(["install", "--no-audit", &address]).current_dir(&folder))?;
+        run_aside(command("npx").args(["--no", "recraft-lab", "copy", "lab"]).current_dir(&folder))?;
+        page.go_to(&Site::new(folder.join("lab")).start(0)?.url())?;
+        page.find("#start-essay")?;
+        let vite = generators::installed("bundlers").join("node_modules/vite/bin/vite.js");
+        run_aside(command("node").arg(vite).args(["build", "--logLevel=error"]).current_dir(&folder))?;
+        expect_bundled(&Site::new(folder.join("dist")).start(0)?, page)
     });
 }
