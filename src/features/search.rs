@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use recraft_telling::order::Order as _;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -175,7 +176,7 @@ fn found<'a>(entries: &'a [Entry], wanted: &str) -> Vec<&'a Entry> {
     let mut found: Vec<_> = entries.iter().map(|entry| (place(entry), entry)).collect();
     let least = found.iter().map(|((missing, _), _)| *missing).min().unwrap_or(0);
     found.retain(|((missing, _), _)| *missing == least && (least == 0 || least < words.len()));
-    found.sort_by_key(|(place, _)| *place);
+    found.order_by_key(|(place, _)| *place);
     found.into_iter().map(|(_, entry)| entry).take(SHOWN_MAX).collect()
 }
 

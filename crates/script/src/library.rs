@@ -9,6 +9,7 @@ use std::rc::Rc;
 use recraft_history::lesson::{Lesson, Part};
 use recraft_protocol::mistakes::Mistake;
 use recraft_sim::run::Run;
+use recraft_telling::order::Order as _;
 use recraft_telling::words::settings::{mistake_meaning, mistake_title};
 
 use crate::lesson::{beats, minutes, script};
@@ -87,7 +88,7 @@ pub struct Entry {
 #[must_use]
 pub fn library(mut entries: Vec<Entry>) -> Vec<Entry> {
     entries.retain(|entry| entry.shelf().is_some());
-    entries.sort_by(|a, b| (a.shelf(), a.name()).cmp(&(b.shelf(), b.name())));
+    entries.order_by(|a, b| (a.shelf(), a.name()).cmp(&(b.shelf(), b.name())));
     entries
 }
 

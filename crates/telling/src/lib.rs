@@ -26,6 +26,7 @@ pub mod facts;
 pub mod glyph;
 pub mod node_log;
 pub mod now;
+pub mod order;
 pub mod reach;
 pub mod situation;
 pub mod target;

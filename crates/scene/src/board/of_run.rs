@@ -9,6 +9,7 @@ use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_sim::flight::{Cargo, Endpoint, Flight};
 use recraft_sim::world::World;
 use recraft_telling::node_log::NodeLog;
+use recraft_telling::order::Order as _;
 use recraft_words::t;
 
 use crate::facts::{Facts, NodeFacts, Standing};
@@ -46,7 +47,7 @@ impl<'a> Board<'a> {
                 None => board.spares.push(node.id),
             }
         }
-        seated.sort_by(|a, b| a.0.cmp(&b.0));
+        seated.order_by(|a, b| a.0.cmp(&b.0));
         let believer = believer(facts, view);
         board.believer = believer.map(|leader| leader.id);
         for same in seated.chunk_by(|a, b| a.0.cluster == b.0.cluster) {

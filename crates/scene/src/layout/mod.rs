@@ -22,6 +22,7 @@ use std::cmp::Reverse;
 
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
+use recraft_telling::order::Order as _;
 
 use crate::board::grid::Grid;
 use crate::contour::Contour;
@@ -277,7 +278,7 @@ pub(crate) fn plan(facts: &Facts, captions: bool, parted: bool) -> Plan {
     let spares = facts.nodes.iter().map(|node| node.id).filter(is_alone).collect();
     let owned: Vec<KeyRanges> = groups.iter().map(|group| ranges(facts, group)).collect();
     let mut requests: Vec<_> = facts.requests.iter().collect();
-    requests.sort_by_key(|(_, request)| Reverse(request.since_us));
+    requests.order_by_key(|(_, request)| Reverse(request.since_us));
     let door = |key: &str| owned.iter().position(|ranges| ranges.contains(key)).unwrap_or(0);
     let waiting =
         requests.iter().filter(|(_, request)| request.answer.is_none()).map(|(id, _)| *id).collect();
@@ -354,7 +355,7 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
         let at = along(beside, number, spares.len(), spare_radius * 2.6, scale.word * 1.6);
         places.spots.push(Spot { node, at, radius: spare_radius });
     }
-    places.spots.sort_by_key(|spot| spot.node);
+    places.spots.order_by_key(|spot| spot.node);
     places.seats = doors::seats(plan, &places);
     places
 }

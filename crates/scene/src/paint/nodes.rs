@@ -2,6 +2,7 @@
 
 use std::f32::consts::{FRAC_PI_2, TAU};
 
+use recraft_telling::order::Order as _;
 use recraft_words::t;
 
 use crate::geometry::{Point, Rect, pt};
@@ -35,7 +36,7 @@ pub(super) fn nodes(marks: &[Mark], brush: &mut dyn Brush) {
     let all = marks.iter().filter_map(|mark| if let Mark::Node(node) = mark { Some(node) } else { None });
     let (mut followers, others): (Vec<&NodeMark>, Vec<&NodeMark>) =
         all.partition(|node| marks.len() > SEPARATE && node.face == Face::Follower);
-    followers.sort_by_key(|node| style(node));
+    followers.order_by_key(|node| style(node));
     followers.iter().for_each(|node| halo(node, brush));
     rings(&followers, brush);
     for follower in followers {
@@ -44,7 +45,7 @@ pub(super) fn nodes(marks: &[Mark], brush: &mut dyn Brush) {
     others.into_iter().for_each(|other| node(other, brush));
 }
 
-/// Draws what changes on nodes all the time, or covers it: election timers, and marks for missing data.
+/// Draws what changes on nodes all the time, or covers it: election timers, the text on the rim, and marks for missing data.
 pub(super) fn moving(marks: &[Mark], brush: &mut dyn Brush) {
     let nodes =
         || marks.iter().filter_map(|mark| if let Mark::Node(node) = mark { Some(node) } else { None });
@@ -58,7 +59,12 @@ pub(super) fn moving(marks: &[Mark], brush: &mut dyn Brush) {
             brush.stroke(Stroke::new(Ink::Faint, timer(node).width + COVERS));
         }
     }
-    nodes().for_each(|node| extras(node, brush));
+    for node in nodes() {
+        if let Some(text) = on_rim(node) {
+            tag(&text, node.at.plus(pt(0.0, node.radius - 0.3 * LEAST_LETTERS)), line(node), brush);
+        }
+        extras(node, brush);
+    }
 }
 
 fn node(node: &NodeMark, brush: &mut dyn Brush) {
@@ -211,17 +217,13 @@ fn fitting_line(node: &NodeMark, down: f32, wished: f32) -> Option<(String, f32)
 /// Writes the name, with the data and a text below it.
 fn letters(node: &NodeMark, ink: Ink, brush: &mut dyn Brush) {
     let (r, at) = (node.radius, node.at);
-    let has_data = !node.things.is_empty() && r >= NodeMark::TINY;
-    let (name_size, up, last) = match (has_data, r >= NodeMark::ROOMY) {
-        (true, true) => (0.34, 0.52, Some((0.54, 0.215))),
-        (true, false) => (0.38, 0.44, None),
-        (false, _) => (0.56, 0.2, (r >= 2.0 * LEAST_LETTERS).then_some((0.33, 0.3))),
+    let has_data = shows_data(node);
+    let (name_size, up) = match (has_data, r >= NodeMark::ROOMY) {
+        (true, true) => (0.34, 0.52),
+        (true, false) => (0.38, 0.44),
+        (false, _) => (0.56, 0.2),
     };
-    let last = last.filter(|_| node.name_size.is_none());
-    let last = last.and_then(|(down, size)| Some((down * r, fitting_line(node, down * r, size * r)?)));
-    let on_rim = on_rim(node, last.as_ref().map(|(_, (text, _))| text.as_str()));
-    let on_rim = on_rim.filter(|_| node.name_size.is_none());
-    let last = last.filter(|_| on_rim.is_none());
+    let last = inner_line(node).filter(|_| on_rim(node).is_none());
     let (text, size) = name(node, name_size * r);
     if width(&text, size) <= 2.0 * r {
         let up = if has_data || last.is_some() { up * r } else { 0.0 };
@@ -235,9 +237,6 @@ fn letters(node: &NodeMark, ink: Ink, brush: &mut dyn Brush) {
         let bold = matches!(node.face, Face::Candidate { needed: 1.., .. });
         brush.text(&text, pt(at.x, at.y + down), Lettering { bold, ..face });
     }
-    if let Some(text) = on_rim {
-        tag(&text, pt(at.x, at.y + r - 0.3 * LEAST_LETTERS), line(node), brush);
-    }
     if has_data && node.more > 0 {
         tag(
             &format!("+{}", node.more),
@@ -248,12 +247,30 @@ fn letters(node: &NodeMark, ink: Ink, brush: &mut dyn Brush) {
     }
 }
 
-/// The text for the lower rim of a node, if there is more room for it than `inside`.
-fn on_rim(node: &NodeMark, inside: Option<&str>) -> Option<String> {
+fn shows_data(node: &NodeMark) -> bool {
+    !node.things.is_empty() && node.radius >= NodeMark::TINY
+}
+
+/// How far below its middle the last line inside a node is, with its text and size.
+fn inner_line(node: &NodeMark) -> Option<(f32, (String, f32))> {
+    let r = node.radius;
+    let (least, down, size) =
+        if shows_data(node) { (NodeMark::ROOMY, 0.54, 0.215) } else { (2.0 * LEAST_LETTERS, 0.33, 0.3) };
+    if r < least || node.name_size.is_some() {
+        return None;
+    }
+    Some((down * r, fitting_line(node, down * r, size * r)?))
+}
+
+/// The text for the lower rim of a node, if there is more room for it than inside.
+fn on_rim(node: &NodeMark) -> Option<String> {
     let is_needed = node.needs_term || (node.things.is_empty() && node.radius >= 2.0 * LEAST_LETTERS);
+    if !is_needed || node.name_size.is_some() {
+        return None;
+    }
     let fits = |text: &String| !text.is_empty() && width(text, LEAST_LETTERS) + 6.0 <= 2.4 * node.radius;
     let longest = last_line(node).into_iter().find(fits);
-    longest.filter(|text| is_needed && inside != Some(text))
+    longest.filter(|text| inner_line(node).is_none_or(|(_, (inside, _))| inside != *text))
 }
 
 /// A short text on a background of its own.

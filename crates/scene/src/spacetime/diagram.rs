@@ -5,6 +5,7 @@ use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::flight::{Endpoint, Fate, Flight, FlightId};
 use recraft_sim::traffic::{End, Sent};
 use recraft_sim::world::World;
+use recraft_telling::order::Order as _;
 use recraft_words::t;
 
 use crate::geometry::{Point, pt};
@@ -160,7 +161,7 @@ impl Diagram {
 fn order(world: &World) -> Vec<NodeId> {
     let mut nodes: Vec<(Option<ClusterId>, NodeId)> =
         world.servers().map(|server| (server.node_or_disk().cluster(), server.id())).collect();
-    nodes.sort_by_key(|&(cluster, node)| (cluster.is_none(), cluster, node));
+    nodes.order_by_key(|&(cluster, node)| (cluster.is_none(), cluster, node));
     nodes.into_iter().map(|(_, node)| node).collect()
 }
 
@@ -318,7 +319,7 @@ impl<'a> Plan<'a> {
         diagram.lines.extend(kept.filter_map(|(_, sent)| self.line(sent)));
         diagram.left_out = all.saturating_sub(diagram.lines.len());
         // Sort lines by their look, so that similar ones are drawn together. The selected line is on top.
-        diagram.lines.sort_by_key(|line| (line.chosen, !line.dim, line.weight, line.hue, line.id));
+        diagram.lines.order_by_key(|line| (line.chosen, !line.dim, line.weight, line.hue, line.id));
     }
 
     fn line(&self, sent: &Sent) -> Option<Line> {

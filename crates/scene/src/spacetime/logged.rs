@@ -5,6 +5,7 @@
 
 use recraft_protocol::types::NodeId;
 use recraft_sim::flight::FlightId;
+use recraft_telling::order::Order as _;
 use recraft_trace::event::{Cluster, Message, MessageId, Role, Term, What};
 use recraft_trace::short;
 use recraft_trace::state::NodeState;
@@ -181,7 +182,7 @@ impl<'a> Plan<'a> {
                 diagram.lines.extend(self.line(id, message));
             }
         }
-        diagram.lines.sort_by_key(|line| (line.chosen, line.weight, line.hue, line.id));
+        diagram.lines.order_by_key(|line| (line.chosen, line.weight, line.hue, line.id));
     }
 
     fn line(&self, id: MessageId, message: &Message) -> Option<Line> {

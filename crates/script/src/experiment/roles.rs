@@ -15,6 +15,7 @@ use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
+use recraft_telling::order::Order as _;
 use recraft_words::t;
 
 use crate::check::{is_request, last_refusal};
@@ -239,7 +240,7 @@ impl Writer<'_> {
     /// Names the nodes of all sides except the largest one.
     fn partition(&mut self, played: &World) {
         let mut sides = played.partition().unwrap_or_default().to_vec();
-        sides.sort_by_key(NodeSet::len);
+        sides.order_by_key(NodeSet::len);
         sides.pop();
         let mut written = Vec::new();
         for side in sides {

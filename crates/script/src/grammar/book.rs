@@ -6,6 +6,7 @@ use recraft_protocol::types::{ClusterId, NodeId, NodeSet, Term};
 use recraft_search::compare::data;
 use recraft_sim::rng::Rng;
 use recraft_sim::setup::SetupError;
+use recraft_telling::order::Order as _;
 use recraft_words::t;
 
 use super::drawing::{Chance, Drawing};
@@ -215,7 +216,7 @@ impl Book {
         let mut warnings: Vec<_> =
             start::impossible(&self.scenario.setup).into_iter().map(at_its_line).collect();
         warnings.extend(warning::of_names(&self.scenario.steps));
-        warnings.sort_by_key(|warning| warning.line);
+        warnings.order_by_key(|warning| warning.line);
         warnings
     }
 }
