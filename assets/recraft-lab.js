@@ -304,7 +304,10 @@
       watcher.observe(this, { childList: true, characterData: true, subtree: true });
       watcher.observe((this.closest("p") ?? this).parentNode, { childList: true });
       signal.addEventListener("abort", () => watcher.disconnect());
-      if (this.#hasRun()) return this.#open();
+      if (this.#hasRun()) {
+        for (const message of mistakes(this)) this.#warn({ code: "field", message });
+        return this.#open();
+      }
       const empty = setTimeout(() => this.#frame || this.#fail(this.#nothing()), EMPTY_MS);
       signal.addEventListener("abort", () => clearTimeout(empty));
     }
@@ -314,7 +317,6 @@
       const address = this.#address();
       this.#scheme = this.#chosenTheme();
       if (this.#scheme !== "auto") address.searchParams.set("theme", this.#scheme);
-      for (const message of mistakes(this)) this.#warn({ code: "field", message });
       this.#origin = address.origin;
       const frame = document.createElement("iframe");
       frame.slot = "frame";

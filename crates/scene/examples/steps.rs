@@ -3,6 +3,7 @@
 //! `cargo run -p recraft-scene --example steps -- FOLDER [NAME…]` writes `NAME.STEP.wide.svg`, `NAME.STEP.phone.svg`, and the
 //! caption as `NAME.STEP.txt`.
 
+use std::collections::BTreeSet;
 use std::error::Error;
 use std::fs;
 use std::path::Path;
@@ -18,7 +19,7 @@ mod steps;
 fn main() -> Result<(), Box<dyn Error>> {
     let folder = std::env::args().nth(1).ok_or("say into which folder")?;
     let names: Vec<String> = std::env::args().skip(2).collect();
-    let entries = Entry::all();
+    let (entries, mut written) = (Entry::all(), BTreeSet::new());
     for mut step in
         steps::all().filter(|step| names.is_empty() || names.iter().any(|name| step.name.contains(name)))
     {
@@ -27,6 +28,10 @@ fn main() -> Result<(), Box<dyn Error>> {
             let layout = entry.lesson().script.layout_at(number.parse::<usize>()? - 1);
             let board = BoardView { chances: layout == Layout::Chances, ..BoardView::default() };
             step.view.board = (layout != Layout::Ring).then_some(board);
+        }
+        // Two folders can have scenarios of the same name.
+        if !written.insert(step.name.clone()) {
+            step.name.insert_str(0, "second-");
         }
         let file = |ending: &str| Path::new(&folder).join(format!("{}.{ending}", step.name));
         fs::write(file("txt"), &step.text)?;

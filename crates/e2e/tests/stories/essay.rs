@@ -1,11 +1,15 @@
 //! The essay beside the lab, and figures with captions as its readers meet them.
 
-use recraft_e2e::{Look, Size, in_each_browser, in_each_browser_as};
+use recraft_e2e::{Element, Look, Outcome, Page, Size, in_each_browser, in_each_browser_as};
 
 use super::host::{ask, frame, open};
 
-fn figure(number: usize) -> String {
-    format!("recraft-lab:nth-of-type({number})")
+/// The frame of a figure. The driver does not answer about a lazy frame that has not loaded, so this starts it first.
+fn figure(page: &Page, number: usize) -> Outcome<Element<'_>> {
+    let lab = format!("recraft-lab:nth-of-type({number})");
+    page.find(&format!("{lab} > iframe"))?;
+    ask(page, &lab, "state()")?;
+    frame(page, &lab)
 }
 
 #[test]
@@ -18,14 +22,10 @@ fn the_first_screen_leads_to_the_essay_and_its_dare_can_be_won() {
                 "return [...document.images].filter((image) => image.naturalWidth > 0 && image.alt).length;";
             Ok((page.script::<usize>(script).ok() == Some(7)).then_some(()))
         })?;
-        page.within(&frame(page, &figure(1))?, |page| {
-            page.wait_for_text("Both clients ask the leader, n1.")
-        })?;
-        page.within(&frame(page, &figure(7))?, |page| {
-            page.wait_for_text("The median is lower for “ReCraft")
-        })?;
+        page.within(&figure(page, 1)?, |page| page.wait_for_text("Both clients ask the leader, n1."))?;
+        page.within(&figure(page, 7)?, |page| page.wait_for_text("The median is lower for “ReCraft"))?;
         assert_eq!(page.script::<String>("return document.activeElement.localName;")?, "body");
-        page.within(&frame(page, &figure(4))?, |page| {
+        page.within(&figure(page, 4)?, |page| {
             page.wait_for_text("Can you get two apples?")?;
             page.find("#dare-try")?.click()?;
             page.wait_for_text("fails at the AND")?;

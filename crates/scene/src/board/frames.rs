@@ -138,7 +138,7 @@ impl Table<'_> {
         for (nth, band) in group.bands.iter().enumerate() {
             let (left, right) = self.ends(band);
             let limit = if nth + 1 == group.bands.len() { grid.right - 0.5 * letters } else { right };
-            let wide = |text: &str| BOLD * width(text, letters);
+            let wide = |text: &str| BOLD * width(text, letters) + 0.5 * letters;
             let Some(label) = band.labels.iter().find(|label| left + wide(label) <= limit) else { continue };
             // The key needs the room on the right.
             let x =
@@ -166,8 +166,11 @@ impl Table<'_> {
             let committed = group.bands.last().map_or(0, |band| band.last);
             let differs =
                 move |row: &super::Row<'_>, index| (row.entry)(index).is_some_and(|entry| entry.differs);
-            let rows = group.rows.iter().filter(move |row| differs(row, row.last.min(row.compared)));
-            rows.map(move |row| differs(row, row.last.min(committed)))
+            // After a violation, a log can differ in the middle, and agree at its end.
+            group.rows.iter().flat_map(move |row| {
+                let shown = self.columns.all.iter().map(move |column| column.last.min(row.last));
+                shown.filter(move |&index| differs(row, index)).map(move |index| index <= committed)
+            })
         });
         match (differing.max(), &self.board.leader) {
             (Some(false), Some(leader)) => key.push((Symbol::Differs, t!("differs from {leader}", leader))),

@@ -185,10 +185,14 @@ impl Table<'_> {
             _ => String::new(),
         };
         let value = fitted(value, self.value_letters(), room);
-        let fits = |sign: &char| value.is_empty() && BOLD * width(&format!("{text}{sign}"), letters) < cell.w;
+        let fits = |sign: &char| {
+            (value.is_empty() || value.ends_with('…'))
+                && BOLD * width(&format!("{text}{sign}"), letters) < cell.w
+        };
+        let sign = content.and_then(|content| sign(content.config()?)).filter(fits);
         Some(BoardCell {
-            sign: content.and_then(|content| sign(content.config()?)).filter(fits),
-            value,
+            sign,
+            value: if sign.is_some() { String::new() } else { value },
             is_config: content.is_some_and(|content| content.config().is_some()),
             is_selected: entry.target.is_some() && entry.target == self.view.selection,
             target: entry.target,

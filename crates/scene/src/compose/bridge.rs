@@ -19,7 +19,7 @@ use recraft_telling::waiting::yes_votes;
 /// How far a merge is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Phase {
-    /// The user is still planning it.
+    /// The user is still planning it, or the coordinator has not committed its plan.
     Planned,
     Asked,
     Agreed,
@@ -128,8 +128,9 @@ fn merges(facts: &Facts) -> Vec<((ClusterId, ClusterId), Phase)> {
             Stage::MergePrepared(plan) if plan.coordinator == cluster.id => {
                 let leader = cluster.leader.and_then(|leader| facts.node(leader)?.node);
                 let yes = leader.map(yes_votes).unwrap_or_default();
+                let open = if has_promised(facts, cluster) { Phase::Asked } else { Phase::Planned };
                 for part in plan.participants.iter().filter(|part| part.cluster != cluster.id) {
-                    let phase = if yes.contains(&part.cluster) { Phase::Agreed } else { Phase::Asked };
+                    let phase = if yes.contains(&part.cluster) { Phase::Agreed } else { open };
                     add((cluster.id, part.cluster), phase);
                 }
             }

@@ -120,7 +120,7 @@ fn speech(facts: &Facts, view: &View, says: &Says) -> (Vec<Part>, Voice) {
             parts.push(Part::Thing(got));
         }
         Some(Response::Value(None) | Response::Unchanged(None)) => {
-            parts.push(Part::Word(t!("nothing").to_owned()));
+            parts.push(Part::Word(format!("({})", t!("none"))));
         }
         Some(Response::WrongShard | Response::Superseded) => {
             parts.push(Part::Word(t!("not done").to_owned()));

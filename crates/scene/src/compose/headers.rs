@@ -62,11 +62,18 @@ pub(super) fn key_lines_and_titles(facts: &Facts, view: &View, motion: &Motion, 
         let room = Rect::new(left, home.cell.y, (right - left).max(0.0), places.head.key);
         let neighbours = [before, after].map(|other| other.and_then(|other| ranges.get(other)));
         let planned = facts.proposal.and_then(|proposal| proposal.part(group.cluster));
+        let can_commit = |cluster| {
+            facts
+                .cluster(cluster)
+                .and_then(|it| it.leader)
+                .is_some_and(|leader| view.asks || facts.can_commit(leader))
+        };
         let served = match planned {
             Some(_) => false,
             None if is_future(facts, group) => facts
                 .cluster(group.shell)
-                .is_some_and(|old| old.leader.is_some() && !old.configuration.is_leaving()),
+                .is_some_and(|old| can_commit(old.id) && !old.configuration.is_leaving()),
+            None if *doing == Doing::VotesNo => can_commit(group.cluster),
             None => serves(doing),
         };
         let piece = keys(facts, group, (room, served), &ranges[place], neighbours);
@@ -113,7 +120,6 @@ const fn serves(doing: &Doing) -> bool {
         Doing::Hidden
             | Doing::Answers
             | Doing::WaitsFor { serves: true, .. }
-            | Doing::VotesNo
             | Doing::VotesYes
             | Doing::AsksToMerge
     )

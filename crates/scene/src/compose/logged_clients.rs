@@ -40,7 +40,7 @@ pub(super) fn clients(moment: &Logged<'_>, places: &Places) -> Vec<Mark> {
         };
         let got = exchange.response.map(|(_, response)| match (response.ok, &response.value) {
             (Some(false), _) => t!("error").to_owned(),
-            (_, Some(value)) => value.as_deref().unwrap_or(t!("nothing")).to_owned(),
+            (_, Some(value)) => value.as_deref().unwrap_or(t!("no value")).to_owned(),
             (_, None) => "\u{2713}".to_owned(),
         });
         let is_wrong =

@@ -72,7 +72,11 @@ pub(super) fn nodes(facts: &Facts, view: &View, motion: &Motion, scene: &mut Sce
 fn term(facts: &Facts, view: &View, node: &NodeFacts) -> (String, String) {
     let term = node.at.term;
     match node.standing {
-        Standing::Spare if facts.seat(node).is_some() => (t!("no data").to_owned(), String::new()),
+        Standing::Spare if facts.seat(node).is_some() => {
+            // A node that was removed and is added again still has its log.
+            let text = if node.disk.log.last().index == 0 { t!("no data") } else { t!("returning") };
+            (text.to_owned(), String::new())
+        }
         Standing::Down | Standing::Spare => Default::default(),
         _ if view.terms && facts.is_titled() => {
             (t!("epoch {epoch}, term {term}", epoch = node.at.epoch, term), time_in_brief(node.at))

@@ -222,6 +222,13 @@ fn without_room_for_their_names_the_steps_of_a_split_keep_their_letters() {
 }
 
 #[test]
+fn a_leader_does_not_differ_from_itself() {
+    let script = script("figure-8-mistake");
+    let picture = svg(&still(&script.run.world_at(script.beats[4].at), &view((1100.0, 700.0))));
+    assert!(picture.contains(">differs<") && !picture.contains("differs from"));
+}
+
+#[test]
 fn after_a_merge_the_old_logs_stand_before_index_1() {
     let world = played(
         "cluster c1 of n1 n2 n3 with keys up to m\ncluster c2 of n4 n5 n6 with keys from m\n\

@@ -253,3 +253,20 @@ fn a_partition_into_two_sides_is_one_line() {
         assert_eq!(ends.iter().filter(is_loose).count(), 2, "{side} of {nodes}");
     }
 }
+
+#[test]
+fn labels_claim_only_what_has_happened() {
+    let cases = [
+        ("12-one-at-a-time-and-joint.15", ">returning<", ">no data<"),
+        ("21-puzzle-the-lost-write.09", ">(none)<", ">nothing<"),
+        ("merge-coordinator-dies-before-prepare.01", ">Merge?<", "c1 asks c2"),
+    ];
+    let steps: Vec<Step> = all().collect();
+    let scene = |name: &str| steps.iter().find(|step| step.name == name).expect(name).picture(STAGES[0]);
+    for (name, right, wrong) in cases {
+        let picture = recraft_scene::svg::svg(&scene(name));
+        assert!(picture.contains(right) && !picture.contains(wrong), "{name}");
+    }
+    let served = |name| scene(name).keys().filter(|keys| keys.served).count();
+    assert_eq!(["split-votes-from-every-group.01", "split-votes-from-every-group.02"].map(served), [3, 0]);
+}

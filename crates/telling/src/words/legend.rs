@@ -107,7 +107,7 @@ fn nodes_and_logs() -> [Item; 16] {
             Mark::Leader,
             t!("Leader"),
             t!(
-                "Solid, with a crown. The crown has the number of its term. While it cannot reach a majority, it is grey, and its crown is hollow."
+                "Solid, with a crown. A large crown has the number of its term. While it cannot reach a majority, it is grey, and its crown is hollow."
             ),
         ),
         item(
@@ -155,7 +155,7 @@ fn nodes_and_logs() -> [Item; 16] {
             Mark::Spare,
             t!("Spare"),
             t!(
-                "Dotted: the node has no data. At the edge, it does not belong to any cluster. Inside a cluster, it counts as a member."
+                "Dotted: the node knows no cluster. At the edge, it does not belong to any cluster. Inside a cluster, it counts as a member."
             ),
         ),
         item(

@@ -217,7 +217,7 @@ pub fn missing_rule(mistake: Mistake) -> &'static str {
         Mistake::AddWithoutLargerQuorum => t!("more members, more votes"),
         Mistake::ElectSplitWithOldQuorum => t!("votes from every group"),
         Mistake::ElectByAppendedSplitNew => t!("no election before C_new is committed"),
-        Mistake::CommitJointWithOneSub => t!("every group must have C_joint"),
+        Mistake::CommitJointWithOneSub => t!("a majority must have C_joint"),
         Mistake::CarryTermAcrossBoundary => t!("elect again after a split"),
         Mistake::LeaveJointEarly => t!("first commit C_joint, then C_new"),
         Mistake::PullPastBoundary => t!("help only up to the end of the epoch"),
