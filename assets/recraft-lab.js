@@ -112,7 +112,7 @@
   const flag = (element, name) => {
     const value = element.getAttribute(name);
     if (value === "false" || value === "0") return null;
-    return value === "true" || value === name ? "" : value;
+    return value === "true" || value === "1" || value === name ? "" : value;
   };
 
   /** A time as scenarios write it, such as 640ms or 1.5s, in milliseconds. A plain number is milliseconds. @param {string | null} text */
@@ -225,6 +225,8 @@
       const arrive = () => {
         if (!this.isConnected || this.#asked !== null) return;
         this.#release();
+        // npm/fence.js says why a code block writes this value twice.
+        if (this.getAttribute("controls") === "" && this.dataset.controls) this.setAttribute("controls", this.dataset.controls);
         this.#begin();
       };
       // The browser adds the content of the element only while it reads the page.

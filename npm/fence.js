@@ -25,7 +25,8 @@ const OPTION = /([^\s,=]+)(?:=(?:"([^"]*)"|'([^']*)'|(\S*)))?/g;
  * @param {string | null | undefined} info What stands after the fence. @param {string} code @returns {Record<string, string> | null}
  */
 export const figure = (info, code) => {
-  const [language, ...options] = [...(info ?? "").matchAll(OPTION)].map(([, name, ...values]) => [name, values.join("")]);
+  // Astro drops `autoplay` if it has no value.
+  const [language, ...options] = [...(info ?? "").matchAll(OPTION)].map(([, name, ...values]) => [name, values.join("") || "true"]);
   const names = options.map(([name]) => name);
   if (language?.[0] !== "recraft" || names.includes("text")) return null;
   const unknown = names.filter((name) => !ATTRIBUTES.includes(name) && !FOR_PICTURES.includes(name)).join(" ");
@@ -43,5 +44,7 @@ export const figure = (info, code) => {
  */
 export const figureNode = ({ lang, meta, value }) => {
   const hProperties = figure(`${lang} ${meta ?? ""}`, value);
+  // In MDX, Astro takes `controls` for the flag of a video, and drops its value.
+  if (hProperties?.controls) hProperties["data-controls"] = hProperties.controls;
   return hProperties ? { type: "recraftLab", children: [], data: { hName: "recraft-lab", hProperties } } : undefined;
 };

@@ -18,8 +18,11 @@ const LABEL: &str =
     "<label id=\"mdbook-sidebar-toggle\" class=\"icon-button\" for=\"mdbook-sidebar-toggle-anchor\"";
 const BUTTON: &str = "<button id=\"mdbook-sidebar-toggle\" class=\"icon-button\" type=\"button\"";
 /// Links out of the book, and the pages of the book with the same content.
-const OUTSIDE: [(&str, &str); 2] =
-    [("../CONTRIBUTING.html", "contributing.html"), ("../ARCHITECTURE.html", "architecture.html")];
+const OUTSIDE: [(&str, &str); 3] = [
+    ("\"CONTRIBUTING.html", "\"contributing.html"),
+    ("../CONTRIBUTING.html", "contributing.html"),
+    ("../ARCHITECTURE.html", "architecture.html"),
+];
 const UNLOAD: &str = "window.onunload = function() { };";
 
 /// Changes the pages in this folder. Call it before the lab is copied there.
@@ -95,6 +98,7 @@ mod tests {
     #[test]
     fn links_out_of_the_book_lead_to_its_own_pages() {
         assert_eq!(inside("<a href=\"../CONTRIBUTING.html#test\">"), "<a href=\"contributing.html#test\">");
+        assert_eq!(inside("<a href=\"CONTRIBUTING.html\">"), "<a href=\"contributing.html\">");
     }
 
     #[test]

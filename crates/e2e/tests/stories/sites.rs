@@ -76,6 +76,9 @@ fn built(
 ) -> Outcome<Running> {
     let folder = sources(generator, name)?;
     install(&folder)?;
+    // Astro looks there for the packages that it must compile.
+    fs::copy(generators::site(generator).join("package.json"), folder.join("package.json"))
+        .or_fail("the site cannot be written")?;
     let program = generators::installed(generator).join("node_modules").join(program);
     let mut node = command("node");
     node.env("ASTRO_TELEMETRY_DISABLED", "1").env("NEXT_TELEMETRY_DISABLED", "1");
