@@ -63,6 +63,10 @@ pub(crate) fn list(_: &Options) -> Verdict {
     let mut folder = "";
     for (path, text) in SCENARIOS.iter().chain(EXPERIMENTS).chain(PRACTICE) {
         let own = path.rsplit_once('/').map_or("", |(folder, _)| folder);
+        // These are kept only for old links.
+        if own == "scenarios/earlier" {
+            continue;
+        }
         if own != folder {
             print(&format!("{}{own}:\n", if folder.is_empty() { "" } else { "\n" }));
             folder = own;

@@ -1,5 +1,7 @@
 //! Checks the examples in the documentation.
 
+use recraft_figure::with_figures;
+use recraft_script::player::Telling;
 use recraft_script::{parse, play};
 
 /// The code blocks of this kind in a page, with the numbers of their first lines.
@@ -35,6 +37,42 @@ fn all_scenarios_in_the_documentation_pass() {
 }
 
 #[test]
+fn each_figure_has_an_expectation_at_the_moment_that_it_shows() {
+    let (mut figures, mut wrong) = (0, Vec::new());
+    for (name, page) in crate::names::pages() {
+        let checked = with_figures(&page, |block, figure| {
+            figures += 1;
+            // These have other tests: their solutions, their figures, or the tests of the library.
+            if figure.scenario.task.is_some() || figure.scenario.is_experiment() || block.text.is_empty() {
+                return Ok(String::new());
+            }
+            let mut expected =
+                figure.report.told.iter().filter(|told| matches!(told.what, Telling::Expected(_)));
+            let is_held = expected.any(|told| figure.at.is_none_or(|at| at.at_us == told.at.at_us));
+            is_held.then(String::new).ok_or_else(|| "add `expect` with what the text claims".to_owned())
+        });
+        wrong.extend(checked.err().into_iter().flatten().map(|why| format!("{name}:{why}")));
+    }
+    assert!(wrong.is_empty() && figures > 30, "{figures} figures: {wrong:#?}");
+}
+
+/// Other systems can round a sine differently.
+#[test]
+#[cfg(target_os = "linux")]
+fn the_pictures_in_the_repository_are_those_of_this_program() {
+    for (page, folder) in
+        [("README.md", "docs/pictures"), ("docs/how-a-cluster-splits.md", "how-a-cluster-splits")]
+    {
+        let file = crate::root().join(page);
+        let checked = crate::recraft(&["markdown", &file.to_string_lossy(), "--pictures", folder, "--check"]);
+        assert!(
+            checked.status.success(),
+            "run: cargo run -p recraft-cli -- markdown {page} --pictures {folder}"
+        );
+    }
+}
+
+#[test]
 fn the_gallery_names_every_scenario_with_its_title() {
     let page = std::fs::read_to_string(crate::root().join("docs/gallery.md")).expect("there is a page");
     let scenarios = std::fs::read_dir(crate::root().join("scenarios")).expect("there are scenarios");
@@ -42,7 +80,7 @@ fn the_gallery_names_every_scenario_with_its_title() {
     for path in scenarios.map(|entry| entry.expect("it can be read").path()).filter(|path| path.is_file()) {
         let scenario = parse(&std::fs::read_to_string(&path).expect("it is a text")).expect("it can be read");
         let name = path.file_stem().unwrap_or_default().to_string_lossy();
-        let row = format!("| `{name}` | {} |", scenario.title.unwrap_or_default());
+        let row = format!("| `{name}` | {} | {} |", scenario.title.unwrap_or_default(), scenario.about[0]);
         assert!(page.lines().any(|line| line == row), "this row is missing in docs/gallery.md: {row}");
         rows += 1;
     }
@@ -104,7 +142,7 @@ fn every_example_in_the_reference_tables_can_be_read() {
     };
     all("### Settings", "set ");
     all("### Time", "");
-    all("### Orders", "");
+    all("### Commands", "");
     all("### By hand", "");
     all("## Conditions", "expect ");
     assert!(read >= 90, "only {read} pieces were found");

@@ -9,8 +9,9 @@ use recraft_protocol::rules::Rule;
 use crate::{out, recraft, root, scenarios_in};
 
 /// The other programs whose commands the manual shows.
-const OTHER_PROGRAMS: [&str; 14] = [
+const OTHER_PROGRAMS: [&str; 15] = [
     "cargo",
+    "chromium",
     "npx",
     "node",
     "etcd",
@@ -30,7 +31,7 @@ const OTHER_OPTIONS: [&str; 2] = ["--logger-log-level", "--throttling.cpuSlowdow
 /// Files that readers make, and files of other programs.
 const OTHER_FILES: [&str; 10] = [
     "conf.py",
-    "config.js",
+    "config.mjs",
     "crash.scenario",
     "docusaurus.config.js",
     "recraft.html",
@@ -49,7 +50,7 @@ fn files(folder: &Path) -> Vec<PathBuf> {
     entries.filter(is_own).flat_map(|path| if path.is_dir() { files(&path) } else { vec![path] }).collect()
 }
 
-fn pages() -> Vec<(String, String)> {
+pub(crate) fn pages() -> Vec<(String, String)> {
     let others =
         ["README.md", "CONTRIBUTING.md", "ARCHITECTURE.md", "npm/README.md"].map(|name| root().join(name));
     let all = files(&root().join("docs"))
