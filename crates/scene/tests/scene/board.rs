@@ -217,8 +217,10 @@ fn after_a_split_the_rows_part_and_a_lagging_node_stays_in_the_old_cluster() {
 #[test]
 fn without_room_for_their_names_the_steps_of_a_split_keep_their_letters() {
     let script = script("watch-a-split");
-    let picture = svg(&still(&script.run.world_at(script.beats[4].at), &view((390.0, 500.0))));
-    assert_eq!([">1J<", ">1N<"].map(|cell| picture.matches(cell).count()), [6, 6]);
+    for (width, joint) in [(390.0, ">C_joint<"), (320.0, ">1J<")] {
+        let picture = svg(&still(&script.run.world_at(script.beats[4].at), &view((width, 500.0))));
+        assert_eq!([joint, ">1N<"].map(|cell| picture.matches(cell).count()), [6, 6], "{width}");
+    }
 }
 
 #[test]
