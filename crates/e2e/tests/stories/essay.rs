@@ -1,15 +1,21 @@
 //! The essay beside the lab, and figures with captions as its readers meet them.
 
-use recraft_e2e::{Element, Look, Outcome, Page, Size, in_each_browser, in_each_browser_as};
+use recraft_e2e::{Look, Outcome, Page, Size, in_each_browser, in_each_browser_as};
 
 use super::host::{ask, frame, open};
 
-/// The frame of a figure. The driver does not answer about a lazy frame that has not loaded, so this starts it first.
-fn figure(page: &Page, number: usize) -> Outcome<Element<'_>> {
-    let lab = format!("recraft-lab:nth-of-type({number})");
-    page.find(&format!("{lab} > iframe"))?;
-    ask(page, &lab, "state()")?;
-    frame(page, &lab)
+/// Waits until a script is true for the `document` of a figure. Chromium's driver does not answer inside the last frame of this
+/// page, so the page looks into its frames.
+fn in_figure(page: &Page, number: usize, script: &str) -> Outcome {
+    page.wait_for(script, || {
+        let is_true: bool = page.script(&format!(
+            "const lab = window.document.querySelector('recraft-lab:nth-of-type({number})');
+             lab.scrollIntoView({{ block: 'center' }});
+             const document = lab.querySelector('iframe')?.contentDocument;
+             return Boolean(document?.body && ({script}));"
+        ))?;
+        Ok(is_true.then_some(()))
+    })
 }
 
 #[test]
@@ -22,16 +28,26 @@ fn the_first_screen_leads_to_the_essay_and_its_dare_can_be_won() {
                 "return [...document.images].filter((image) => image.naturalWidth > 0 && image.alt).length;";
             Ok((page.script::<usize>(script).ok() == Some(7)).then_some(()))
         })?;
-        page.within(&figure(page, 1)?, |page| page.wait_for_text("Both clients ask the leader, n1."))?;
-        page.within(&figure(page, 7)?, |page| page.wait_for_text("The median is lower for “ReCraft"))?;
+        let says = |number, text: &str| {
+            in_figure(page, number, &format!("document.body.innerText.includes('{text}')"))
+        };
+        let press = |id: &str| {
+            in_figure(
+                page,
+                4,
+                &format!(
+                    "[...document.querySelectorAll('{id}:not([aria-disabled])')].map((it) => it.click()).length"
+                ),
+            )
+        };
+        says(1, "Both clients ask the leader, n1.")?;
+        says(7, "The median is lower for “ReCraft")?;
         assert_eq!(page.script::<String>("return document.activeElement.localName;")?, "body");
-        page.within(&figure(page, 4)?, |page| {
-            page.wait_for_text("Can you get two apples?")?;
-            page.find("#dare-try")?.click()?;
-            page.wait_for_text("fails at the AND")?;
-            page.find("#dare-off")?.click()?;
-            page.wait_for_text("You win")
-        })
+        says(4, "Can you get two apples?")?;
+        press("#dare-try")?;
+        says(4, "fails at the AND")?;
+        press("#dare-off")?;
+        says(4, "You win")
     });
 }
 
