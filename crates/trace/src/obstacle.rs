@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::elections::Gap;
 use crate::event::{Event, Kind, Message, Node, Position, Role, Term, What};
+use crate::gap::Gap;
 use crate::read::Format;
 use crate::trace::Trace;
 
@@ -58,6 +58,7 @@ pub fn obstacle(trace: &Trace, gap: &Gap) -> Option<Obstacle> {
         }
         if event.facts.role == Some(Role::Candidate)
             && let Some(term) = event.facts.term
+            && !gap.is_decided(Some(term))
         {
             let candidates = seen.candidates.entry(term.term).or_default();
             if !candidates.contains(&event.node) {
@@ -65,7 +66,10 @@ pub fn obstacle(trace: &Trace, gap: &Gap) -> Option<Obstacle> {
             }
             seen.last_candidate = Some((event.node, at));
         }
+        let is_decided =
+            |message: &Message| message.kind == Kind::VoteResponse && gap.is_decided(message.term);
         match event.what {
+            What::Sent(id) | What::Received(id) if is_decided(trace.message(id)) => {}
             What::Sent(id) => seen.message(trace.message(id), event.node, event.facts.last),
             What::Received(id) => seen.message(trace.message(id), event.node, None),
             _ => {}

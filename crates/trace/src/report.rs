@@ -1,6 +1,7 @@
 //! A log that has been read, and what it proves.
 
-use crate::elections::{Election, Gap, elections};
+use crate::elections::{Election, elections};
+use crate::gap::Gap;
 use crate::rules::{Finding, check};
 use crate::trace::Trace;
 

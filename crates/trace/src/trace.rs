@@ -4,7 +4,10 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use crate::change::Change;
+use crate::clock::{clock, shown};
+use crate::crowns::Crowns;
 use crate::event::{Cluster, Event, Line, Message, MessageId, Node, What};
+use crate::gap::Timers;
 use crate::read::{Format, Found, Notice, Record, Records, Unread};
 use crate::state::{Edit, NodeState};
 use crate::wire::Picture;
@@ -51,6 +54,11 @@ pub struct Trace {
     pub only_messages: bool,
     /// What the program adds to an index that is counted from 1.
     pub index_shift: i64,
+    /// Whether some lines have a time without a fraction of a second.
+    pub has_whole_seconds: bool,
+    /// What the log adds to [`Event::time_us`] for its times of day, because of its time zone.
+    pub zone_us: Option<u64>,
+    pub timers: Option<Timers>,
     /// Notes for the user about how the trace was read.
     pub notices: Vec<Notice>,
     pub lines_ignored: usize,
@@ -68,6 +76,8 @@ pub struct Trace {
     messages: Vec<Message>,
     same: Vec<Same>,
     picture: Picture,
+    /// Only for the logs of servers.
+    crowns: Option<Crowns>,
     /// The state after the last event.
     now: ClusterState,
     /// The state after some of the events, each with the number of these events.
@@ -132,6 +142,29 @@ impl Trace {
     #[must_use]
     pub fn events(&self) -> &[Event] {
         &self.events
+    }
+
+    pub(crate) fn time_us(&self, event: usize) -> Option<u64> {
+        self.events.get(event)?.time_us
+    }
+
+    pub(crate) fn time_between(&self, first: usize, second: usize) -> Option<u64> {
+        Some(self.time_us(second)?.saturating_sub(self.time_us(first)?))
+    }
+
+    /// Whether the log of a node goes on after this event.
+    pub(crate) fn has_later_event(&self, node: Node, event: usize) -> bool {
+        self.now.nodes[node.place()].event > Some(event)
+    }
+
+    /// The time of day of an event, written as in its line. The logs of all servers use one clock and one time zone for this.
+    #[must_use]
+    pub fn clock(&self, event: usize, line: &str) -> Option<String> {
+        let written = clock(line)?;
+        Some(match (self.time_us(event), self.zone_us) {
+            (Some(time_us), Some(zone_us)) => shown(time_us.saturating_add(zone_us), written),
+            _ => written.to_owned(),
+        })
     }
 
     #[must_use]
@@ -225,6 +258,9 @@ impl Trace {
         self.only_messages =
             records.only_messages && matches!(self.format, Format::Common | Format::Maelstrom);
         self.index_shift = records.index_shift;
+        self.has_whole_seconds = records.has_whole_seconds;
+        self.zone_us = records.zone.map(|zone| zone.offset_us);
+        self.timers = records.settings.timers();
         let has_holes = self.only_messages && self.format == Format::Common && self.lines_ignored > 0;
         self.is_damaged = records.is_damaged || has_holes;
         self.notices.clone_from(&records.notices);
@@ -247,6 +283,13 @@ impl Trace {
         for record in records.list.drain(..) {
             self.push(record);
         }
+        self.crown();
+    }
+
+    fn crown(&mut self) {
+        if self.format == Format::Production {
+            self.crowns = Some(Crowns::of(self));
+        }
     }
 
     fn make_room(&mut self) {
@@ -260,6 +303,7 @@ impl Trace {
         self.messages = messages;
         self.make_room();
         events.into_iter().for_each(|event| self.add(event));
+        self.crown();
     }
 
     fn push(&mut self, record: Record) {
@@ -339,7 +383,14 @@ impl Trace {
 
     fn receive(&mut self, message: Message, same: usize) -> MessageId {
         let same = &mut self.same[same];
-        same.received = same.waiting.pop_front().or(same.received);
+        same.received = if self.format == Format::Production {
+            // Such a log has few messages and no numbers, and many requests go to nodes that are down.
+            let fits = |id: &MessageId| self.messages[id.0].can_be(&message);
+            let back = same.waiting.iter().rev().take(EQUAL_MAX).position(fits);
+            back.and_then(|back| same.waiting.remove(same.waiting.len() - 1 - back))
+        } else {
+            same.waiting.pop_front().or(same.received)
+        };
         let Some(id) = same.received else {
             return self.add_message(Message { request: None, ..message });
         };
@@ -377,6 +428,9 @@ impl Trace {
         }
         flights.retain(|&message| self.is_in_flight(message, after));
         self.stop_silent(after, &mut nodes);
+        if let Some(crowns) = &self.crowns {
+            crowns.show(after.saturating_sub(1), &mut nodes);
+        }
         ClusterState { nodes, flights }
     }
 
@@ -444,7 +498,17 @@ fn request_of<'a>(messages: &'a [Message], response: &Message) -> Option<&'a Mes
 /// To find it, at most this many later messages are checked.
 const OVERTAKEN_WITHIN: usize = 2_000;
 
+/// A received message is compared with at most this many equal ones that were sent.
+const EQUAL_MAX: usize = 8;
+
 impl Message {
+    /// Whether another line can be about the same message, because nothing differs that both lines name.
+    fn can_be(&self, other: &Self) -> bool {
+        let has_other_last = self.last.zip(other.last).is_some_and(|(one, other)| one.index != other.index);
+        let has_other_answer = self.ok.zip(other.ok).is_some_and(|(one, other)| one != other);
+        !has_other_last && !has_other_answer
+    }
+
     /// Adds what another line says about the same message.
     fn fill_in(&mut self, other: Self) {
         self.from = self.from.or(other.from);

@@ -1,7 +1,11 @@
 //! Damaged files are read as far as possible, and never make the reader, the timeline or the rules panic.
 
+mod story;
+
 use recraft_trace::rules::check;
-use recraft_trace::{Source, elections, open, plain};
+use recraft_trace::{Source, elections, plain};
+
+use story::open;
 
 fn samples() -> Vec<(String, Vec<u8>)> {
     let folder = format!("{}/tests/samples", env!("CARGO_MANIFEST_DIR"));

@@ -1,8 +1,12 @@
 //! Logs of several machines show who was leader, when there was none, and which nodes had stopped.
 
+mod story;
+
 use recraft_trace::event::{Node, Role};
 use recraft_trace::rules::{Outcome, check};
-use recraft_trace::{Change, Reason, Source, Trace, elections, open, words};
+use recraft_trace::{Change, Length, Reason, Source, Trace, elections, words};
+
+use story::open;
 
 const N1: &str = "\
 2026-12-20 06:58:35.1 I | embed: name = anna
@@ -40,11 +44,12 @@ fn a_leader_that_logs_nothing_until_its_restart_has_stopped() {
 }
 
 #[test]
-fn a_time_without_a_leader_begins_with_the_first_candidate() {
+fn a_time_without_a_leader_begins_between_its_last_sign_and_the_first_candidate() {
     let trace = two_machines();
     let (_, gaps) = elections(&trace);
-    let times: Vec<_> = gaps.iter().map(|gap| (gap.duration_us(&trace), gap.until.is_some())).collect();
-    assert_eq!(times, [(Some(2_000_000), true)]);
+    let times: Vec<_> = gaps.iter().map(|gap| (gap.length, gap.until.is_some())).collect();
+    // The first candidate comes at 41, the leader at 43, and the last sign of the old one at 36: each in whole seconds.
+    assert_eq!(times, [(Some(Length { min_us: 1_000_000, max_us: Some(8_000_000) }), true)]);
 }
 
 #[test]

@@ -1,8 +1,12 @@
 //! "The leader is X" is about the end of the log. It needs more than the last line that was understood.
 
+mod story;
+
 use recraft_trace::rules::{broken, check, suspected};
 use recraft_trace::words::answer::answer;
-use recraft_trace::{Source, elections, open};
+use recraft_trace::{Source, elections};
+
+use story::open;
 
 /// The answer, with the numbers of lines as moments. Each line gets a time, one minute after the line before it.
 fn said(lines: &[&str]) -> String {
@@ -30,7 +34,12 @@ fn later_lines_that_are_not_understood_are_shown() {
         "a1 was the leader at line 2. 1 later line was not understood, so the leader may have changed: \
          “2026-01-01 10:02:00,000 a1 gives up its leadership”"
     );
-    for harmless in ["compacted the store", "agent.leader: started routine", "request done leader-id=a1"] {
+    for harmless in [
+        "compacted the store",
+        "agent.leader: started routine",
+        "request done leader-id=a1",
+        r#"{"msg":"trace[7] put","steps":[]}"#,
+    ] {
         assert_eq!(said(&[unknown, leads, harmless]), "The leader is a1, since line 2.");
     }
     let kafka =

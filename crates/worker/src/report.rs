@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use recraft_sim::code::{Reader, Unreadable, write_number};
 use recraft_trace::event::{
-    Cause, Cluster, Config, Entry, Event, Facts, Kind, Line, Message, MessageId, Node, NodeSet, Operation,
-    Position, Request, Response, Role, Term, Vote, What,
+    Cause, Cluster, Config, Connection, Entry, Event, Facts, Kind, Line, Message, MessageId, Node, NodeSet,
+    Operation, Position, Request, Response, Role, Term, Vote, What,
 };
 use recraft_trace::read::{Notice, Unread};
 use recraft_trace::rules::{Broken, Finding, Outcome, Rule};
-use recraft_trace::{Election, Format, Gap, GapKind, Reason, Report, Sign, Trace};
+use recraft_trace::{Election, Format, Gap, GapKind, Length, Reason, Report, Sign, Timers, Trace};
 
 /// Like [`recraft_sim::code::Code`], for types of another crate.
 trait Pack: Sized {
@@ -160,7 +160,7 @@ records! {
     Config { voters, outgoing, learners, quorum }
     Facts {
         fresh, is_guessed, cluster, role, term, vote, leader, has_lost_majority, has_lost_leader, old_leader,
-        cause, rivals_in, has_reset_timer, log, last, on_disk, commit, commit_before, snapshot, config,
+        cause, connection, rivals_in, has_reset_timer, log, last, on_disk, commit, commit_before, snapshot, config,
         cut,
     }
     Message {
@@ -174,7 +174,9 @@ records! {
     Broken { rule, what, events }
     Finding { rule, outcome }
     Election { cluster, term, candidates, leader, sign, rivals, replaced }
-    Gap { cluster, from, until, kind, elections }
+    Gap { cluster, from, until, kind, elections, length, term_before, term_after }
+    Length { min_us, max_us }
+    Timers { heartbeat_us, shortest_timeout_us, longest_timeout_us }
     Report { trace, findings, elections, gaps }
 }
 
@@ -223,8 +225,9 @@ choices! {
     }
     Outcome { 0 Broken(broken), 1 Suspected(broken), 2 Holds { checked }, 3 Unknown }
     Reason { 0 Removed, 1 Transferred, 2 Stopped, 3 Emptied, 4 NoMajority, 5 Unreachable }
-    GapKind { 0 Sure, 1 Stopped, 2 Doubtful }
-    Sign { 0 Begins, 1 Ends, 2 Vote }
+    GapKind { 0 Sure, 1 Doubtful }
+    Connection { 0 Opened(peer), 1 Lost(peer), 2 Closed(peer), 3 ClosedByLeader }
+    Sign { 0 Begins, 1 Ends, 2 Vote, 3 Past }
     Cause {
         0 SlowDisk, 1 OtherClock, 2 BadCertificate, 3 OtherCluster, 4 RemovedMember, 5 NoMemory, 6 NoConnection,
         7 LostLog,
@@ -237,6 +240,9 @@ impl Pack for Trace {
         self.format.pack(out);
         [self.complete, self.durable, self.is_damaged, self.only_messages].iter().for_each(|is| is.pack(out));
         self.index_shift.pack(out);
+        self.has_whole_seconds.pack(out);
+        self.zone_us.pack(out);
+        self.timers.pack(out);
         self.notices.pack(out);
         self.lines_ignored.pack(out);
         self.unread.pack(out);
@@ -253,6 +259,9 @@ impl Pack for Trace {
             *is = Pack::unpack(from)?;
         }
         trace.index_shift = Pack::unpack(from)?;
+        trace.has_whole_seconds = Pack::unpack(from)?;
+        trace.zone_us = Pack::unpack(from)?;
+        trace.timers = Pack::unpack(from)?;
         trace.notices = Pack::unpack(from)?;
         trace.lines_ignored = Pack::unpack(from)?;
         trace.unread = Pack::unpack(from)?;

@@ -9,7 +9,7 @@ use recraft_trace::read::phrases;
 use recraft_trace::rules::{Broken, Finding, broken, suspected};
 use recraft_trace::state::NodeState;
 use recraft_trace::words::answer::answer;
-use recraft_trace::{Change, Election, Gap, Report, Trace, clock, words};
+use recraft_trace::{Change, Election, Gap, Report, Trace, words};
 use recraft_words::t;
 use recraft_worker::{LogFile, ReadLog};
 
@@ -81,7 +81,7 @@ impl Log {
     pub fn first_trouble(&self) -> Option<usize> {
         // A test makes times without a leader on purpose. If it fails, the trouble is at its end.
         let gaps = if self.trace.is_recording() { &[] } else { &self.gaps[..] };
-        let gap = || gaps.iter().find(|gap| gap.is_long(&self.trace)).map(|gap| gap.from);
+        let gap = || gaps.iter().find(|gap| gap.is_long()).map(|gap| gap.from);
         self.verdict().or(self.suspicion()).map(Broken::at).or_else(gap)
     }
 
@@ -215,14 +215,16 @@ impl Log {
         Some(self.trace.message_at(event)?.own.as_deref()?.to_owned())
     }
 
-    /// The time of an event, as it is in the log. If the log has no time of day, the time since its
+    /// The time of day of an event. If the log has no time of day, the time since its
     /// beginning.
     pub fn time(&self, event: usize) -> Option<String> {
         const DAY_US: u64 = 86_400_000_000;
         let found = self.trace.events().get(event)?;
         let line = self.line(event, found.line.number as usize);
-        if let Some(clock) = clock(line).filter(|_| !self.trace.is_recording()) {
-            return Some(clock.to_owned());
+        if !self.trace.is_recording()
+            && let Some(clock) = self.trace.clock(event, line)
+        {
+            return Some(clock);
         }
         let time_us = found.time_us?;
         let begin_us = self.trace.events().iter().find_map(|event| event.time_us)?;

@@ -3,7 +3,7 @@
 use recraft_history::{Kinds, MarkKind};
 use recraft_scene::palette::step_of_term;
 use recraft_trace::event::What;
-use recraft_trace::{Election, Gap, GapKind, Trace};
+use recraft_trace::{Election, Gap, Sign, Trace};
 
 /// The marks at which a skip stops.
 pub const IMPORTANT: Kinds =
@@ -27,7 +27,8 @@ pub fn marks(trace: &Trace, elections: &[Election], evidence: &[usize]) -> Vec<(
     let happened = |is: fn(&What) -> bool| {
         (0..).zip(trace.events()).filter(move |(_, event)| is(&event.what)).map(|(at, _)| at)
     };
-    let led = elections.iter().filter_map(|election| election.leader).map(|(_, event)| event);
+    let led = elections.iter().filter(|election| election.sign != Sign::Past);
+    let led = led.filter_map(|election| election.leader).map(|(_, event)| event);
     let kinds: [(MarkKind, Vec<usize>); 4] = [
         (MarkKind::Election, led.collect()),
         (MarkKind::Mend, happened(|what| *what == What::Restarted).collect()),
@@ -45,7 +46,7 @@ pub fn stretches(trace: &Trace, elections: &[Election], gaps: &[Gap]) -> Vec<Str
         (0..count).map(|cluster| Stretch { cluster, from: 0, until: last, step: None }).collect();
     // The last stretch of each cluster.
     let mut latest: Vec<usize> = (0..count).collect();
-    for election in elections {
+    for election in elections.iter().filter(|election| election.sign != Sign::Past) {
         let Some((_, from)) = election.leader else { continue };
         let cluster = election.cluster.map_or(0, |cluster| cluster.0 as usize);
         let step = Some(election.term.map_or(0, |term| step_of_term(term.term as u32)));
@@ -58,7 +59,7 @@ pub fn stretches(trace: &Trace, elections: &[Election], gaps: &[Gap]) -> Vec<Str
             before.step = step;
         }
     }
-    for gap in gaps.iter().filter(|gap| count == 1 && gap.kind != GapKind::Doubtful) {
+    for gap in gaps.iter().filter(|gap| count == 1 && !gap.is_open_doubt()) {
         let (from, until) = (gap.from, gap.until.unwrap_or(last));
         let includes = |stretch: &Stretch| stretch.from < from && from < stretch.until;
         if let Some(place) = stretches.iter().position(includes) {

@@ -299,7 +299,7 @@ fn found(trace: &Trace, broken: &Broken, result: Result) -> Found {
 /// Who led when, and who waits for what at the end.
 fn course_of_events(trace: &Trace) -> Vec<String> {
     let (elections, gaps) = elections(trace);
-    let (shown, left_out) = leaders::excerpt(trace, leaders::periods(trace, &elections, &gaps));
+    let (shown, left_out) = leaders::excerpt(leaders::periods(trace, &elections, &gaps));
     let period = |(event, period)| {
         let what = match period {
             Period::Leader(election, node) | Period::Rival(election, node) => {

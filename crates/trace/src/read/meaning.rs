@@ -63,7 +63,7 @@ named! {
         LosesMajority = "loses majority",
         /// The node was leader until now.
         Led = "led",
-        /// A leader was elected a moment ago. The line does not say which node it is.
+        /// A leader was elected a moment ago. If the line names it, this can be another name than in other lines.
         RecentElection = "recent election",
         HandsOver = "hands over",
         TakesOver = "takes over",
@@ -72,6 +72,18 @@ named! {
         Members = "members",
         /// The same, with decimal numbers as names.
         DecimalMembers = "decimal members",
+        /// The line contains the name of the server, or the id that other lines use instead of this name.
+        HasName = "has name",
+        HasId = "has id",
+        /// The line contains timers. The election timeout is random, between this value and its double.
+        HasTimers = "has timers",
+        /// See [`Connection`](crate::event::Connection).
+        GetsConnection = "gets connection",
+        LosesConnection = "loses connection",
+        PeerClosesConnection = "peer closes connection",
+        LeaderClosesConnection = "leader closes connection",
+        /// The line has words about leaders, but is usual in a healthy cluster. It is no event.
+        Usual = "usual",
     }
 }
 

@@ -45,6 +45,8 @@ named! {
         Voters = "voters",
         Outgoing = "outgoing",
         Learners = "learners",
+        Heartbeat = "heartbeat",
+        ElectionTimeout = "election timeout",
         /// The part of the line in which the facts with `+` are.
         Facts = "facts",
     }
@@ -152,6 +154,14 @@ pub(super) struct Said<'a> {
     pub(super) is_whole: bool,
     /// What all lines about Raft contain, if this program also has other leaders.
     pub(super) mark: Option<&'static str>,
+}
+
+impl<'a> Said<'a> {
+    /// The same sentence, as if it named this group.
+    pub(super) fn in_group(mut self, group: &'a str) -> Self {
+        self.values.0[Hole::Group as usize] = Some(group);
+        self
+    }
 }
 
 /// The words of a text, as a set: one bit for the first three letters of each. Most sentences differ from a line in

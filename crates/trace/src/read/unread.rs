@@ -49,13 +49,23 @@ pub(super) struct Skipped {
     events: usize,
 }
 
-/// Whether a line has a word about leaders. Names of fields and of loggers do not count: `leader-id=`, `agent.leader`.
+/// Whether a line has a word about leaders. Names of fields and of loggers do not count: `leader-id=`, `"steps":`,
+/// `agent.leader`.
 pub(super) fn is_about_leaders(line: &str) -> bool {
-    line.split(|c: char| !c.is_ascii_alphanumeric() && !"._-=/".contains(c)).any(|word| {
+    let is_border = |c: char| !c.is_ascii_alphanumeric() && !"._-=/".contains(c);
+    let mut rest = line;
+    while !rest.is_empty() {
+        let (word, after) = rest.split_at(rest.find(is_border).unwrap_or(rest.len()));
         let word = word.trim_end_matches('.');
         // Some programs name the function: `onLeaderStop`
-        word.starts_with("onLeader") || TOPICS.iter().any(|topic| topic.eq_ignore_ascii_case(word))
-    })
+        let is_topic =
+            word.starts_with("onLeader") || TOPICS.iter().any(|topic| topic.eq_ignore_ascii_case(word));
+        if is_topic && !after.starts_with("\":") && !after.starts_with("\\\":") {
+            return true;
+        }
+        rest = after.trim_start_matches(is_border);
+    }
+    false
 }
 
 impl Records {

@@ -5,11 +5,13 @@ use std::collections::BTreeSet;
 
 use recraft_words::{t, tn};
 
-use crate::elections::{Election, Gap, Sign};
-use crate::event::{Cause, Event, Kind, Node, Role, What};
+use crate::elections::{Election, Sign};
+use crate::event::{Cause, Connection, Event, Role, What};
+use crate::gap::{Gap, GapKind, Length};
 use crate::read::Format;
 use crate::trace::Trace;
-use crate::words::leaders::{Doubt, doubt, is_leaderless, leaderless_end, periods};
+use crate::words::leaders::{Doubt, doubt, is_leaderless, leaderless_end, length, periods};
+use crate::words::members::silent;
 
 /// How many terms are named.
 const TERMS: usize = 10;
@@ -31,11 +33,12 @@ pub fn answer(
         ));
         said.extend(trace.unread.lines.iter().map(|line| t!("“{line}”", line)));
     }
+    said.extend(outages(trace, elections, gaps));
     let last = periods(trace, elections, gaps).last().map(|(event, _)| *event);
     let silent =
         if trace.clusters().len() > 1 { Vec::new() } else { silent(trace, last.unwrap_or(0), &mut said) };
     let mut causes = complaints(trace, last);
-    if !silent.is_empty() {
+    if !silent.is_empty() || has_recovered(trace, gaps, last) {
         causes.remove(&Cause::NoConnection);
     }
     said.extend(causes.iter().map(|cause| complaint(*cause).0.to_owned()));
@@ -63,7 +66,8 @@ fn now(trace: &Trace, elections: &[Election], gaps: &[Gap], when: &dyn Fn(usize)
         return t!("The log shows several leaders at once in term {terms}.", terms = terms.join(", "));
     }
     let end = leaderless_end(gaps);
-    let leaders = || elections.iter().filter_map(|election| Some((election.leader?, election.sign)));
+    let in_order = || elections.iter().filter(|election| election.sign != Sign::Past);
+    let leaders = || in_order().filter_map(|election| Some((election.leader?, election.sign)));
     let Some(((last, event), sign)) = leaders().max_by_key(|((_, event), _)| *event) else {
         return match end {
             Some(_) if trace.complete => t!("No node became leader.").into(),
@@ -142,53 +146,43 @@ fn now(trace: &Trace, elections: &[Election], gaps: &[Gap], when: &dyn Fn(usize)
     }
 }
 
-/// Says how many members answered from this event on, as far as the log shows it. Returns the names of the others.
-fn silent(trace: &Trace, from: usize, said: &mut Vec<String>) -> Vec<String> {
-    const PATIENCE_US: u64 = 1_000_000;
-    let (mut heard, mut asked) = (BTreeSet::new(), BTreeSet::new());
-    let end_us = trace.events().last().and_then(|last| last.time_us);
-    // Until the end of the log, there must be time for a response.
-    let is_late = |event: &Event| {
-        end_us.zip(event.time_us).is_some_and(|(end, asked)| end.saturating_sub(asked) >= PATIENCE_US)
+/// The sum of the times without a leader, if there are several. The list of leaders can be too long to show them all.
+fn outages(trace: &Trace, elections: &[Election], gaps: &[Gap]) -> Option<String> {
+    if trace.format != Format::Production || trace.clusters().len() > 1 {
+        return None;
+    }
+    let (mut count, mut sum) = (0, Length::exactly(0));
+    // Every cluster begins without a leader.
+    let first_leader = elections.iter().filter_map(|election| Some(election.leader?.1)).min()?;
+    for gap in gaps.iter().filter(|gap| gap.until > Some(first_leader) && gap.kind == GapKind::Sure) {
+        let length = gap.length?;
+        count += 1;
+        sum.min_us = sum.min_us.saturating_add(length.min_us);
+        sum.max_us = sum.max_us.zip(length.max_us).map(|(sum_us, us)| sum_us.saturating_add(us));
+    }
+    if count < 2 {
+        return None;
+    }
+    Some(t!(
+        "{count} times without a leader have ended. Together, they took {time}.",
+        count,
+        time = length(sum)?
+    ))
+}
+
+/// Whether there is a leader, and the complaints about connections have ended with the last change, or when a server
+/// came back. [`silent`] looks at the complaints that name a member.
+fn has_recovered(trace: &Trace, gaps: &[Gap], last_change: Option<usize>) -> bool {
+    let Some(last_change) = last_change else { return false };
+    if gaps.iter().any(|gap| gap.until.is_none()) {
+        return false;
+    }
+    let since = trace.events()[last_change..].iter().rev();
+    let is_back = |event: &Event| {
+        event.what == What::Restarted || matches!(event.facts.connection, Some(Connection::Opened(_)))
     };
-    for event in &trace.events()[from.min(trace.events().len())..] {
-        match event.what {
-            What::Received(id) => heard.extend(trace.message(id).from),
-            What::Sent(id)
-                if is_late(event) && matches!(trace.message(id).kind, Kind::Vote | Kind::PreVote) =>
-            {
-                asked.extend(trace.message(id).to);
-            }
-            _ => {}
-        }
-        if event.what != What::Crashed {
-            heard.insert(event.node);
-        }
-        if let Some((Cause::NoConnection, peer)) = event.facts.cause {
-            asked.extend(peer);
-        }
-    }
-    let end = trace.state(trace.events().len());
-    let voters = end.nodes.iter().find_map(|node| Some(set_of(node.config.as_ref()?.voters.iter().copied())));
-    let has_config = voters.is_some();
-    let all: BTreeSet<Node> = voters.unwrap_or_else(|| set_of(heard.union(&asked).copied()));
-    let silent: Vec<String> = all
-        .iter()
-        .filter(|node| asked.contains(node) && !heard.contains(node))
-        .map(|node| trace.full_name(*node).to_owned())
-        .collect();
-    if !silent.is_empty() {
-        said.push(tn!(
-            silent.len(),
-            "{count} of {members} known members does not answer: {nodes}.",
-            "{count} of {members} known members do not answer: {nodes}.",
-            members = all.len(),
-            nodes = silent.join(", ")
-        ));
-    } else if has_config && all.len() > 1 && all.is_subset(&heard) && trace.format == Format::Production {
-        said.push(t!("All {members} members answer.", members = all.len()));
-    }
-    silent
+    let mut since = since.take_while(|event| !is_back(event));
+    since.all(|event| event.facts.cause != Some((Cause::NoConnection, None)))
 }
 
 /// What the log complains about within a minute of the last change. Other complaints are usual, except a lost log.

@@ -1,0 +1,102 @@
+//! Which lines about a leader count. A node's word about itself is stronger than the word of a follower, and the word of a
+//! follower is stronger than a guess.
+
+use std::collections::BTreeMap;
+
+use crate::event::{Cluster, Node, Role, Term};
+use crate::read::Format;
+use crate::reign::is_late;
+use crate::trace::Trace;
+
+/// How sure it is that a node leads. The weakest comes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Strength {
+    Guess,
+    Follower,
+    Own,
+}
+
+/// An event says that a node leads.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Claim {
+    pub(crate) leader: Node,
+    pub(crate) term: Option<Term>,
+    pub(crate) strength: Strength,
+}
+
+/// What the whole log says about leaders.
+#[derive(Default)]
+pub(crate) struct Testimony {
+    /// For each term, the nodes that the strongest lines name, each with its first such line.
+    terms: BTreeMap<(Option<Cluster>, Term), Strongest>,
+    /// The nodes that say at some time that they lead, each with its first event.
+    speakers: BTreeMap<Node, usize>,
+}
+
+struct Strongest {
+    strength: Strength,
+    leaders: BTreeMap<Node, usize>,
+}
+
+impl Testimony {
+    /// Only the logs of servers need this. Other traces have each event of each node, in a sure order.
+    pub(crate) fn of(trace: &Trace) -> Self {
+        let mut testimony = Self::default();
+        if trace.format != Format::Production {
+            return testimony;
+        }
+        let mut first_events = vec![None; trace.nodes().len()];
+        for (at, event) in trace.events().iter().enumerate() {
+            let first_event = *first_events[event.node.place()].get_or_insert(at);
+            let facts = &event.facts;
+            let (leader, strength) = match facts.leader {
+                _ if facts.role == Some(Role::Leader) => (event.node, Strength::Own),
+                Some(leader) if facts.is_guessed => (leader, Strength::Guess),
+                Some(leader) => (leader, Strength::Follower),
+                None => continue,
+            };
+            if strength == Strength::Own {
+                testimony.speakers.insert(leader, first_event);
+            }
+            let Some(term) = facts.term else { continue };
+            let key = (facts.cluster.or(trace.first_cluster(event.node)), term);
+            let known =
+                testimony.terms.entry(key).or_insert(Strongest { strength, leaders: BTreeMap::new() });
+            if strength > known.strength {
+                *known = Strongest { strength, leaders: BTreeMap::new() };
+            }
+            if strength == known.strength {
+                known.leaders.entry(leader).or_insert(at);
+            }
+        }
+        testimony
+    }
+
+    /// Whether a stronger line says something else, or says the same in a moment. `is_present` means that the claim is
+    /// about the present leader.
+    pub(crate) fn overrules(
+        &self,
+        trace: &Trace,
+        at: usize,
+        cluster: Option<Cluster>,
+        claim: Claim,
+        is_present: bool,
+    ) -> bool {
+        if claim.strength == Strength::Own {
+            return false;
+        }
+        let Some(term) = claim.term else {
+            // If this node had become leader, its own log would say so.
+            let is_logged = self.speakers.get(&claim.leader).is_some_and(|first| *first < at);
+            return !is_present && is_logged && trace.has_later_event(claim.leader, at);
+        };
+        let Some(known) = self.terms.get(&(cluster, term)) else { return false };
+        if known.strength <= claim.strength {
+            return false;
+        }
+        match known.leaders.get(&claim.leader) {
+            Some(&stronger) => stronger > at && !is_late(trace, at, stronger),
+            None => true,
+        }
+    }
+}
