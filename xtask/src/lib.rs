@@ -8,8 +8,8 @@
 //!   of the sources, such as the [`essay`];
 //! - [`site`] serves a folder, and [`serve`] builds and serves the page;
 //! - [`test`] runs the parts of the test suite: [`stories`] runs the browser tests, [`scripts`] checks the
-//!   JavaScript and the workflows, and [`trunk`] compares the two ways to build the page. [`controls`] and
-//!   [`long_files`] only report;
+//!   JavaScript and the workflows, [`etcd`] tests the reader of logs against a real server, and [`trunk`] compares the
+//!   two ways to build the page. [`controls`] and [`long_files`] only report;
 //! - [`size`] measures the page, [`bundle`] packs it into one file, and [`package`] makes the packages of a release;
 //! - [`book`] builds the book, and [`book_pages`] changes its pages;
 //! - [`words`] updates the message files.
@@ -26,6 +26,7 @@ pub mod complete;
 pub mod controls;
 pub mod digest;
 pub mod essay;
+pub mod etcd;
 pub mod failure;
 pub mod long_files;
 pub mod offline;

@@ -8,7 +8,7 @@ use crate::failure::{Failure, Outcome};
 use crate::options::Tests;
 use crate::process::{self, cargo, cargo_natively};
 use crate::setup::{self, ForTests};
-use crate::{long_files, programs, scripts, size, stories, trunk, words};
+use crate::{etcd, long_files, programs, scripts, size, stories, trunk, words};
 
 /// A part of the checks. The fast and most useful ones come first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -36,6 +36,8 @@ pub enum Part {
     EndToEnd,
     /// The lab in sites that Docusaurus, Astro and other generators build
     Sites,
+    /// The reader of logs, against a real etcd whose leaders are killed, frozen and stopped. Install etcd for this
+    Etcd,
     /// Whether Trunk builds the same release page. Install Trunk for this
     Trunk,
 }
@@ -126,6 +128,7 @@ fn check(part: Part, options: &Tests) -> Outcome<Verdict> {
         Part::Scripts => scripts::check()?,
         Part::Size => size::size(false)?,
         Part::Stories | Part::EndToEnd | Part::Sites => return stories::run(part, options),
+        Part::Etcd => return etcd::test(),
         Part::Trunk => return trunk::compare(),
     }
     Ok(Verdict::Passed)

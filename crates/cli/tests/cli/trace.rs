@@ -45,6 +45,21 @@ fn the_leaders_come_first_with_times_and_lines() {
 }
 
 #[test]
+fn an_outage_whose_beginning_is_not_in_the_log_has_bounds() {
+    let logs = ["m1", "m2", "m3"].map(|name| format!("crates/trace/tests/real/logs/etcd-3/{name}.log.gz"));
+    let document: Value =
+        serde_json::from_str(&out(&recraft(&["trace", &logs[0], &logs[1], &logs[2], "--json"])))
+            .expect("it is JSON");
+    let bounds = |place: usize| {
+        let gap = &document["leaders"][place];
+        (gap["seconds"].as_f64().expect("a number"), gap["seconds_at_most"].as_f64().expect("a number"))
+    };
+    let (kill, freeze) = (bounds(1), bounds(3));
+    assert!(kill.0 > 0.8 && kill.0 == kill.1, "{kill:?}");
+    assert!(freeze.0 >= 0.8 && freeze.1 > freeze.0 + 1.0, "{freeze:?}");
+}
+
+#[test]
 fn a_log_can_be_compressed() {
     let packed = file("server-log.gz", "");
     let mut encoder = GzEncoder::new(File::create(&packed).expect("a file"), Compression::fast());

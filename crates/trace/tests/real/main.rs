@@ -1,0 +1,100 @@
+//! The whole logs of real programs, against what was done to these programs and what they have said about themselves.
+//!
+//! Each folder in `logs` has one file for each server, and `faults.csv`. The test in `etcd` makes such logs.
+
+#[cfg(unix)]
+mod etcd;
+mod faults;
+#[path = "../story/mod.rs"]
+mod story;
+
+use std::io::Read;
+use std::path::Path;
+
+use flate2::read::GzDecoder;
+use recraft_trace::read::Notice;
+use recraft_trace::{GapKind, Trace, elections};
+
+use faults::{Fault, Log, judge, read};
+
+fn folder(name: &str) -> (Vec<Log>, Vec<Fault>) {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/real/logs").join(name);
+    let mut logs = Vec::new();
+    for file in std::fs::read_dir(&folder).expect("there is such a folder") {
+        let path = file.expect("it can be read").path();
+        let Some(name) = path.file_name().and_then(|name| name.to_str()?.strip_suffix(".gz")) else {
+            continue;
+        };
+        let mut text = String::new();
+        GzDecoder::new(std::fs::File::open(&path).unwrap()).read_to_string(&mut text).unwrap();
+        logs.push(Log { name: name.to_owned(), text });
+    }
+    logs.sort_by(|one, other| one.name.cmp(&other.name));
+    let faults = std::fs::read_to_string(folder.join("faults.csv")).unwrap();
+    (logs, faults.lines().skip(1).map(Fault::from_row).collect())
+}
+
+const FOLDERS: [&str; 6] = ["etcd-3", "etcd-5", "etcd-3-plain", "nats", "nats-debug", "rabbitmq"];
+
+#[test]
+fn each_outage_is_told_with_its_length_and_no_other() {
+    for name in FOLDERS {
+        let (mut logs, faults) = folder(name);
+        judge(name, &logs, &faults);
+        logs.reverse();
+        judge(name, &logs, &faults);
+    }
+}
+
+#[test]
+fn a_server_whose_lines_do_not_name_it_is_one_node() {
+    for (name, own_name) in [("nats", "Name:  "), ("rabbitmq", "node           :")] {
+        let (mut logs, faults) = folder(name);
+        for log in &mut logs {
+            log.text =
+                log.text.lines().filter(|line| !line.contains(own_name)).collect::<Vec<_>>().join("\n");
+            log.text = log.text.replace("Node:  ", "");
+        }
+        judge(name, &logs, &faults);
+    }
+}
+
+/// [`story::open`] checks each story.
+#[test]
+fn any_part_of_the_logs_has_a_story_without_contradictions() {
+    for name in FOLDERS {
+        let (logs, faults) = folder(name);
+        let mut parts = vec![logs[1..].to_vec()];
+        parts.extend(logs.iter().map(|log| vec![log.clone()]));
+        for part in parts {
+            let trace = read(&part);
+            assert!(!trace.notices.contains(&Notice::ClocksDiffer), "{name}");
+            let gaps = elections(&trace).1;
+            let outages = gaps.iter().filter(|gap| gap.kind == GapKind::Sure && gap.until.is_some()).count();
+            let groups = trace.clusters().len().max(1);
+            assert!(outages <= faults.len() * groups, "{name}: {gaps:#?}");
+        }
+    }
+}
+
+/// The leaders with their times in milliseconds.
+fn leaders(trace: &Trace) -> Vec<(String, u64)> {
+    let leaders = elections(trace).0.into_iter().filter_map(|election| election.leader);
+    leaders
+        .map(|(node, event)| (trace.name(node).to_owned(), trace.events()[event].time_us.unwrap() / 1_000))
+        .collect()
+}
+
+#[test]
+fn a_clock_that_is_really_behind_is_named_and_corrected() {
+    let (mut logs, _) = folder("etcd-3");
+    let right = leaders(&read(&logs));
+    logs[1].text = logs[1].text.replace("\"ts\":\"20", "\"ts\":\"19").replace("\"ts\":\"192", "\"ts\":\"198");
+    let trace = read(&logs);
+    assert!(trace.notices.contains(&Notice::ClocksDiffer));
+    let told = leaders(&trace);
+    assert_eq!(told.len(), right.len());
+    for ((leader, time_ms), (right_leader, right_ms)) in told.iter().zip(&right) {
+        assert!(leader == right_leader && time_ms.abs_diff(*right_ms) < 100, "{told:?} {right:?}");
+    }
+}
