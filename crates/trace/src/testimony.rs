@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::event::{Cluster, Node, Role, Term};
 use crate::read::Format;
-use crate::reign::is_late;
+use crate::reign::are_far_apart;
 use crate::trace::Trace;
 
 /// How sure it is that a node leads. The weakest comes first.
@@ -95,7 +95,7 @@ impl Testimony {
             return false;
         }
         match known.leaders.get(&claim.leader) {
-            Some(&stronger) => stronger > at && !is_late(trace, at, stronger),
+            Some(&stronger) => stronger > at && !are_far_apart(trace, at, stronger),
             None => true,
         }
     }

@@ -71,6 +71,45 @@ fn a_node_that_wakes_up_says_nothing_about_the_present() {
 }
 
 #[test]
+fn a_leader_that_wakes_up_does_not_lead_again() {
+    let woken = ["90 etcdserver: failed to send out heartbeat on time", "90.1 a1 became follower at term 3"];
+    assert!(said(&[&woken, &B_WINS]).starts_with("The leader is b2, since 10:01:00.010."));
+}
+
+#[test]
+fn a_killed_leader_is_missed_at_the_end_of_the_log() {
+    let leader = ["0 a1 switched to configuration voters=(161 178)", A_LEADS];
+    let killed = [
+        "0.1 raft.node: b2 elected leader a1 at term 2",
+        "58.5 failed to read a1 on stream Message (unexpected EOF)",
+    ];
+    assert!(
+        said(&[&leader, &killed]).contains("In the last second of the log, the connection to a1 is lost.")
+    );
+    let later = said(&[&leader, &[killed[0], killed[1], B_WINS[0]]]);
+    assert!(later.starts_with("No leader is known since 10:00:58.500. The last one was a1."), "{later}");
+}
+
+#[test]
+fn a_member_that_is_cut_off_is_named_and_not_the_members_that_it_misses() {
+    let leader =
+        ["0 a1 switched to configuration voters=(161 178 195)", A_LEADS, "15 peer c3 became inactive"];
+    let quiet = ["0.1 raft.node: b2 elected leader a1 at term 2"];
+    let cut_off = [
+        "11 c3 became pre-candidate at term 2",
+        "15 peer a1 became inactive",
+        "15 peer b2 became inactive",
+        "17 c3 became pre-candidate at term 2",
+    ];
+    let said = said(&[&leader, &quiet, &cut_off]);
+    assert!(
+        said.ends_with("Cut off from most other members: c3. Check first whether c3 can be reached."),
+        "{said}"
+    );
+    assert!(!said.contains("not answer"), "{said}");
+}
+
+#[test]
 fn a_follower_does_not_overrule_the_leader() {
     let follower = [
         "60.005 raft.node: c3 elected leader a1 at term 3",
@@ -126,6 +165,8 @@ fn an_outage_has_a_length_if_the_log_shows_its_beginning_and_otherwise_bounds() 
     let closed = "58.5 failed to read a1 on stream Message (unexpected EOF)";
     assert_eq!(outage(&[], &[]), "no leader for 10 ms to 59.9 s");
     assert_eq!(outage(&TIMERS, &[]), "no leader for 810 ms to 2.0 s");
+    let starts = "59 newRaft b2 [peers: [], term: 2, commit: 9, applied: 9, lastindex: 9, lastterm: 2]";
+    assert_eq!(outage(&TIMERS, &[starts]), "no leader for 10 ms to 59.9 s", "its timer has not run before");
     assert_eq!(outage(&[], &[closed]), "no leader for 1.5 s");
     assert_eq!(outage(&[], &[closed, "58.6 peer a1 became active"]), "no leader for 10 ms to 59.9 s");
     let complains = "58.6 peer b2 became inactive";
@@ -228,6 +269,10 @@ fn one_server_is_one_node() {
     ];
     assert_eq!(nodes(&[&leads, &follows]), ["10.0.0.1:8300", "10.0.0.2:8300"]);
     assert_eq!(told(&[&follows]), ["one leads"]);
+    let lost = "30 raft: heartbeat timeout reached, starting election: last-leader-addr=10.0.0.1:8300";
+    assert_eq!(nodes(&[&[follows[0], follows[1], lost]]), ["10.0.0.2:8300", "10.0.0.1:8300"]);
+    let perhaps_the_same = "40 consul: New leader elected: three";
+    assert_eq!(nodes(&[&[follows[0], lost, perhaps_the_same]]), ["10.0.0.2:8300", "10.0.0.1:8300"]);
 }
 
 #[test]

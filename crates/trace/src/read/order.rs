@@ -133,11 +133,26 @@ fn correct_clocks(records: &mut [Record], deliveries: &[Delivery], nodes: usize)
             }
         }
         if !has_changed {
-            for record in records {
-                record.time_us = record.time_us.map(|us| us.saturating_add(behind_us[record.node.place()]));
-            }
-            return;
+            return shift(records, deliveries, &behind_us);
         }
+    }
+}
+
+/// Most clocks are probably right, so the one in the middle stays. So do those of nodes without any such message.
+fn shift(records: &mut [Record], deliveries: &[Delivery], behind_us: &[u64]) {
+    let mut is_known = vec![false; behind_us.len()];
+    for place in deliveries.iter().flat_map(|delivery| [delivery.sent, delivery.received]) {
+        is_known[records[place].node.place()] = true;
+    }
+    let mut known: BinaryHeap<u64> =
+        (0..behind_us.len()).filter(|node| is_known[*node]).map(|node| behind_us[node]).collect();
+    for _ in 0..known.len() / 2 {
+        known.pop();
+    }
+    let middle_us = known.pop().unwrap_or(0);
+    for record in records.iter_mut().filter(|record| is_known[record.node.place()]) {
+        let behind_us = behind_us[record.node.place()];
+        record.time_us = record.time_us.map(|us| us.saturating_add(behind_us).saturating_sub(middle_us));
     }
 }
 

@@ -37,6 +37,11 @@ impl Reign {
             !self.cut_off.contains(&doubt.node) && (!doubt.is_only_term || trace.format == Format::Production)
         };
         let doubt = self.doubts.iter().find(counts)?;
+        if self.is_own
+            && let Some(killed) = self.killed(doubt.node)
+        {
+            return Some(Gap::new(trace, killed, None, GapKind::Sure));
+        }
         Some(Gap::new(trace, doubt.event, None, GapKind::Doubtful))
     }
 
@@ -50,42 +55,56 @@ impl Reign {
             return Some(Outage::since(trace, self.ended_at().map_or(event, |end| end.min(event)), next));
         }
         let doubts = self.doubts_in_silence(trace, next);
-        let first = doubts.first().map(|doubt| doubt.event);
-        let of_winner = doubts.iter().find(|doubt| doubt.node == next.node).map(|doubt| doubt.event);
+        let first = doubts.first().copied();
+        let of_winner = doubts.iter().copied().find(|doubt| doubt.node == next.node);
         let is_restarted = self.end.is_some_and(|end| end.kind == EndKind::Restarted);
         if trace.format != Format::Production && !is_restarted {
             // These logs come from tests, which show their faults or take only moments.
-            return Some(Outage::since(trace, self.ended_at().or(of_winner).or(first)?, next));
+            let from = self.ended_at().or(of_winner.or(first).map(|doubt| doubt.event))?;
+            return Some(Outage::since(trace, from, next));
         }
-        let failure = match self.end {
+        let mut failure = Failure {
+            shown: next.event,
+            is_timeout: false,
+            first_doubt: first.map(|doubt| doubt.event),
+            first_timeout: doubts.iter().find(|doubt| !doubt.is_after_restart).map(|doubt| doubt.event),
+        };
+        match self.end {
             Some(End { event, kind: EndKind::SteppedDown | EndKind::Crashed }) => {
-                let had_timed_out = self.has_lost_majority && trace.timers.is_some();
-                if first.is_none_or(|first| first >= event) && !had_timed_out {
+                let was_missed = first.is_some_and(|doubt| doubt.event < event);
+                // A leader waits for its majority as long as a follower waits for its leader.
+                let has_waited = self.has_lost_majority && trace.timers.is_some();
+                if !was_missed && !has_waited {
                     return Some(Outage::since(trace, event, next));
                 }
-                Failure {
-                    shown: event,
-                    is_timeout: had_timed_out,
-                    first_timeout: first.filter(|first| *first < event),
+                (failure.shown, failure.is_timeout) = (event, has_waited);
+                if has_waited && failure.first_timeout.is_none_or(|timeout| timeout > event) {
+                    failure.first_timeout = Some(event);
                 }
             }
-            Some(End { event, .. }) => {
-                let doubt = of_winner.or(first).filter(|doubt| *doubt < event);
-                Failure { shown: doubt.unwrap_or(event), is_timeout: doubt.is_some(), first_timeout: first }
-            }
-            None => Failure {
-                shown: of_winner.unwrap_or(next.event),
-                is_timeout: of_winner.is_some(),
-                first_timeout: first,
+            Some(End { event, .. }) => match of_winner.or(first) {
+                Some(doubt) if doubt.event < event => failure.show(doubt),
+                _ => failure.shown = event,
             },
-        };
+            None => {
+                if let Some(doubt) = of_winner {
+                    failure.show(doubt);
+                }
+            }
+        }
         self.bounded(trace, failure, next)
     }
 
     /// Only a follower names the next leader, which can have begun long before.
     fn outage_for(&self, trace: &Trace, witness: Node, next: Successor) -> Option<Outage> {
         let of_witness = self.doubts.iter().find(|doubt| doubt.node == witness && doubt.event < next.event);
-        let from = self.ended_at().into_iter().chain(of_witness.map(|doubt| doubt.event)).min()?;
+        let signs_of_loss = [
+            self.ended_at(),
+            of_witness.map(|doubt| doubt.event),
+            self.closed.get(&witness).copied(),
+            self.restarted.get(&witness).copied(),
+        ];
+        let from = signs_of_loss.into_iter().flatten().min()?;
         if from == next.event {
             return None;
         }
@@ -94,7 +113,7 @@ impl Reign {
 
     /// The event that shows that the process of the leader has ended: its connections close, and it logs nothing more. If
     /// only the network had failed, the leader would complain, too.
-    fn killed(&self, winner: Node) -> Option<usize> {
+    pub(super) fn killed(&self, winner: Node) -> Option<usize> {
         let last_line = self.lines.last().copied();
         let is_proof = |(node, event): &(&Node, &usize)| {
             if self.is_own { Some(**event) > last_line } else { **node == winner }
@@ -126,7 +145,7 @@ impl Reign {
     }
 
     fn bounded(&self, trace: &Trace, failure: Failure, next: Successor) -> Option<Outage> {
-        let first_event = failure.first_timeout.map_or(failure.shown, |first| first.min(failure.shown));
+        let first_event = failure.first_doubt.map_or(failure.shown, |first| first.min(failure.shown));
         let mut gap = Gap::new(trace, failure.shown, Some(next.event), GapKind::Sure);
         let (Some(shown_us), Some(until_us)) = (trace.time_us(failure.shown), trace.time_us(next.event))
         else {
@@ -136,8 +155,10 @@ impl Reign {
         let mut earliest_us = last_sign.and_then(|sign| trace.time_us(*sign));
         let mut silence_us = 0;
         if let Some(timers) = trace.timers {
-            let timeout = failure.first_timeout.or(failure.is_timeout.then_some(failure.shown));
-            if let Some(timeout_us) = timeout.and_then(|timeout| trace.time_us(timeout)) {
+            // If no line shows that the leader works, the log can begin after the first timeout.
+            if last_sign.is_some()
+                && let Some(timeout_us) = failure.first_timeout.and_then(|timeout| trace.time_us(timeout))
+            {
                 let heard_us = timeout_us.saturating_sub(timers.longest_timeout_us).min(shown_us);
                 earliest_us = earliest_us.max(Some(heard_us));
             }
@@ -158,6 +179,14 @@ struct Failure {
     shown: usize,
     /// Whether an election timeout has passed without a message before this event.
     is_timeout: bool,
-    /// The first event at which a node misses the leader. At most one election timeout earlier, it has heard from it.
+    /// The first event at which a node misses the leader.
+    first_doubt: Option<usize>,
+    /// The same for the nodes that have run all the time. At most one election timeout earlier, the leader has worked.
     first_timeout: Option<usize>,
+}
+
+impl Failure {
+    const fn show(&mut self, doubt: Doubt) {
+        (self.shown, self.is_timeout) = (doubt.event, !doubt.is_after_restart);
+    }
 }

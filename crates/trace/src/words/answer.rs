@@ -11,7 +11,7 @@ use crate::gap::{Gap, GapKind, Length};
 use crate::read::Format;
 use crate::trace::Trace;
 use crate::words::leaders::{Doubt, doubt, is_leaderless, leaderless_end, length, periods};
-use crate::words::members::silent;
+use crate::words::members::{Members, names};
 
 /// How many terms are named.
 const TERMS: usize = 10;
@@ -35,21 +35,24 @@ pub fn answer(
     }
     said.extend(outages(trace, elections, gaps));
     let last = periods(trace, elections, gaps).last().map(|(event, _)| *event);
-    let silent =
-        if trace.clusters().len() > 1 { Vec::new() } else { silent(trace, last.unwrap_or(0), &mut said) };
+    let members =
+        if trace.clusters().len() > 1 { Members::default() } else { Members::of(trace, last.unwrap_or(0)) };
+    said.extend(members.sentences(trace));
+    let missing = members.missing();
     let mut causes = complaints(trace, last);
-    if !silent.is_empty() || has_recovered(trace, gaps, last) {
+    if !missing.is_empty() || members.all_answer || has_recovered(trace, gaps, last) {
         causes.remove(&Cause::NoConnection);
     }
     said.extend(causes.iter().map(|cause| complaint(*cause).0.to_owned()));
     let has_trouble = leaderless_end(gaps).is_some() && trace.format == Format::Production;
     said.extend(match causes.first() {
-        Some(cause) => Some(complaint(*cause).1.to_owned()),
-        None if !silent.is_empty() => {
-            Some(t!("Check first whether {nodes} can be reached.", nodes = silent.join(", ")))
+        // A slow disk or a wrong clock does not explain why a member is missing.
+        Some(cause) if missing.is_empty() || *cause < Cause::SlowDisk => Some(complaint(*cause).1.to_owned()),
+        _ if !missing.is_empty() => {
+            Some(t!("Check first whether {nodes} can be reached.", nodes = names(trace, &missing)))
         }
-        None if has_trouble => Some(t!("Check first what the logs of the other servers say.").into()),
-        None => None,
+        _ if has_trouble => Some(t!("Check first what the logs of the other servers say.").into()),
+        _ => None,
     });
     said.extend(super::waiting::waiting(trace, when));
     said.extend(super::messages::unclear(trace));
@@ -163,15 +166,11 @@ fn outages(trace: &Trace, elections: &[Election], gaps: &[Gap]) -> Option<String
     if count < 2 {
         return None;
     }
-    Some(t!(
-        "{count} times without a leader have ended. Together, they took {time}.",
-        count,
-        time = length(sum)?
-    ))
+    Some(t!("The cluster had no leader {count} times, for {time} in total.", count, time = length(sum)?))
 }
 
 /// Whether there is a leader, and the complaints about connections have ended with the last change, or when a server
-/// came back. [`silent`] looks at the complaints that name a member.
+/// came back. [`Members`] looks at the complaints that name a member.
 fn has_recovered(trace: &Trace, gaps: &[Gap], last_change: Option<usize>) -> bool {
     let Some(last_change) = last_change else { return false };
     if gaps.iter().any(|gap| gap.until.is_none()) {

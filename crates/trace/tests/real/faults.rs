@@ -84,6 +84,26 @@ pub(crate) fn judge(name: &str, logs: &[Log], faults: &[Fault]) {
     }
 }
 
+/// The logs begin later than the cluster. Each outage in their story must still be a real one.
+pub(crate) fn judge_part(name: &str, logs: &[Log], faults: &[Fault]) {
+    let sources: Vec<Source<'_>> =
+        logs.iter().map(|log| Source { name: &log.name, text: &log.text }).collect();
+    let Ok(trace) = story::open(&sources) else { return };
+    let (elections, gaps) = elections(&trace);
+    let first_leader = elections.iter().filter_map(|election| Some(election.leader?.1)).min();
+    for gap in gaps.iter().filter(|gap| gap.kind == GapKind::Sure && Some(gap.from) >= first_leader) {
+        let place = format!("{name}: {gap:?}");
+        let elected_us = trace.events()[gap.until.expect(&place)].time_us.expect(&place);
+        let is_its = |fault: &&Fault| {
+            (fault.signal_us..=fault.seen_us + ROUNDING_US).contains(&(elected_us + ROUNDING_US))
+        };
+        let real_us = elected_us.saturating_sub(faults.iter().find(is_its).expect(&place).signal_us);
+        let length = gap.length.expect(&place);
+        assert!(length.min_us <= real_us + 2 * ROUNDING_US, "{place}");
+        assert!(length.max_us.is_none_or(|max_us| real_us <= max_us + NOTICE_US), "{place}");
+    }
+}
+
 fn fits(trace: &Trace, gap: &Gap, fault: &Fault, place: &str) {
     let Event { node, time_us, facts, .. } = &trace.events()[gap.until.expect(place)];
     assert_eq!(trace.name(*node).split(' ').next(), Some(&*fault.leader), "{place}");

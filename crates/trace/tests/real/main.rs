@@ -77,6 +77,31 @@ fn any_part_of_the_logs_has_a_story_without_contradictions() {
     }
 }
 
+/// Logs are rotated, and people copy only the last minutes.
+#[test]
+fn logs_that_begin_at_any_moment_show_no_other_outage() {
+    let time = |line: &str| Some(line.split_once("\"ts\":\"")?.1.split_once('"')?.0.to_owned());
+    for name in ["etcd-3", "etcd-5"] {
+        let (logs, faults) = folder(name);
+        let mut beginnings: Vec<String> =
+            logs.iter().flat_map(|log| log.text.lines().filter_map(time)).collect();
+        beginnings.sort();
+        // One beginning in each second.
+        beginnings.dedup_by_key(|time| time[..19].to_owned());
+        for beginning in beginnings {
+            let cut = |log: &Log| {
+                let lines = log.text.lines().filter(|line| time(line).is_some_and(|time| time >= beginning));
+                Log { name: log.name.clone(), text: lines.collect::<Vec<_>>().join("\n") }
+            };
+            faults::judge_part(
+                &format!("{name} from {beginning}"),
+                &logs.iter().map(cut).collect::<Vec<_>>(),
+                &faults,
+            );
+        }
+    }
+}
+
 /// The leaders with their times in milliseconds.
 fn leaders(trace: &Trace) -> Vec<(String, u64)> {
     let leaders = elections(trace).0.into_iter().filter_map(|election| election.leader);
@@ -86,15 +111,18 @@ fn leaders(trace: &Trace) -> Vec<(String, u64)> {
 }
 
 #[test]
-fn a_clock_that_is_really_behind_is_named_and_corrected() {
-    let (mut logs, _) = folder("etcd-3");
+fn a_clock_that_is_really_wrong_is_corrected() {
+    let (logs, _) = folder("etcd-3");
     let right = leaders(&read(&logs));
-    logs[1].text = logs[1].text.replace("\"ts\":\"20", "\"ts\":\"19").replace("\"ts\":\"192", "\"ts\":\"198");
-    let trace = read(&logs);
-    assert!(trace.notices.contains(&Notice::ClocksDiffer));
-    let told = leaders(&trace);
-    assert_eq!(told.len(), right.len());
-    for ((leader, time_ms), (right_leader, right_ms)) in told.iter().zip(&right) {
-        assert!(leader == right_leader && time_ms.abs_diff(*right_ms) < 100, "{told:?} {right:?}");
+    for decade in ["198", "212"] {
+        let mut logs = logs.clone();
+        logs[1].text = logs[1].text.replace("\"ts\":\"202", &format!("\"ts\":\"{decade}"));
+        let trace = read(&logs);
+        assert!(trace.notices.contains(&Notice::ClocksDiffer));
+        let told = leaders(&trace);
+        assert_eq!(told.len(), right.len());
+        for ((leader, time_ms), (right_leader, right_ms)) in told.iter().zip(&right) {
+            assert!(leader == right_leader && time_ms.abs_diff(*right_ms) < 100, "{told:?} {right:?}");
+        }
     }
 }

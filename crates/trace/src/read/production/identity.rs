@@ -29,6 +29,8 @@ pub(in crate::read) struct Identities {
     pub(super) programs: BTreeMap<String, String>,
     /// The usual name for each nickname.
     pub(super) nicknames: BTreeMap<String, String>,
+    /// Whether another nickname can mean a server that the log knows by its usual name.
+    pub(super) has_unclear_nicknames: bool,
 }
 
 /// How often an unknown server and a name have appeared together.
@@ -37,11 +39,13 @@ type Counts<'a> = BTreeMap<(&'a str, &'a str), usize>;
 impl Identities {
     /// The events must still be in the order in which they were read.
     pub(in crate::read) fn of(out: &Records) -> Self {
-        Self { programs: winners(&programs(out)), nicknames: winners(&nicknames(out)) }
+        let nicknames = winners(&nicknames(out));
+        let has_unclear_nicknames = has_unclear_nicknames(out, &nicknames);
+        Self { programs: winners(&programs(out)), nicknames, has_unclear_nicknames }
     }
 
     pub(in crate::read) fn is_empty(&self) -> bool {
-        self.programs.is_empty() && self.nicknames.is_empty()
+        self.programs.is_empty() && self.nicknames.is_empty() && !self.has_unclear_nicknames
     }
 }
 
@@ -134,6 +138,13 @@ fn nicknames(out: &Records) -> Counts<'_> {
     let mut all = BTreeSet::new();
     all.extend(nicknames.values().copied());
     for record in &out.list {
+        // A follower has lost the leader that was elected last.
+        if let (Some((old, _)), Some(time_us)) = (record.facts.old_leader, record.time_us)
+            && let Some((_, nickname)) = nicknames.range(..time_us).next_back()
+            && !out.nameless.contains_key(&old)
+        {
+            *counts.entry((nickname, server(out, old))).or_default() += 1;
+        }
         let leader =
             if record.facts.role == Some(Role::Leader) { Some(record.node) } else { record.facts.leader };
         let (Some(leader), Some(time_us)) = (leader, record.time_us) else { continue };
@@ -147,6 +158,18 @@ fn nicknames(out: &Records) -> Counts<'_> {
         }
     }
     counts
+}
+
+/// A server whose own lines are in the log would have said that it was elected. Any other one can have any nickname.
+fn has_unclear_nicknames(out: &Records, known: &BTreeMap<String, String>) -> bool {
+    if out.nicknames.iter().all(|nickname| known.contains_key(&nickname.name)) {
+        return false;
+    }
+    let mut explained = BTreeSet::new();
+    explained.extend(out.nicknames.iter().map(|nickname| nickname.name.as_str()));
+    explained.extend(known.values().map(String::as_str));
+    explained.extend(out.list.iter().map(|record| server(out, record.node)));
+    (0..out.nodes.list.len() as u32).any(|node| !explained.contains(server(out, Node(node))))
 }
 
 /// The pairs that have appeared more often than each other pair with the same server or the same name.
