@@ -6,6 +6,7 @@ use crate::event::{Event, Kind, Message, Node, Position, Role, Term, What};
 use crate::gap::Gap;
 use crate::read::Format;
 use crate::trace::Trace;
+use crate::wire::ballots::tally;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Obstacle {
@@ -79,6 +80,7 @@ pub fn obstacle(trace: &Trace, gap: &Gap) -> Option<Obstacle> {
         }
     }
     let split = seen.candidates.values().filter(|candidates| candidates.len() > 1).count();
+    let split = if trace.is_recording() { tally(trace, gap).split_terms } else { split };
     let split = (split > 1).then_some(Obstacle::SplitVotes);
     // The logs of a program in production are often only a part of what it has written.
     let is_whole = trace.format != Format::Production;

@@ -36,6 +36,42 @@ impl Envelope {
     }
 }
 
+/// What a message lacks, so that it is not understood.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Missing {
+    Term,
+    /// A list of entries.
+    Entries,
+    PreviousIndex,
+    SnapshotIndex,
+    /// The yes or no of a response.
+    Answer,
+    /// Its fields fit no kind of message, or several.
+    Kind,
+}
+
+impl Missing {
+    fn of(fields: &Fields<'_>, name: &str) -> Self {
+        let has_entries = fields.names_entries() || fields.previous().is_some();
+        let is_append = has_entries || has_any(name, &["append", "heartbeat", "entr", "replicat"]);
+        if fields.has_answer() {
+            Self::Kind
+        } else if is_response(name) {
+            Self::Answer
+        } else if fields.term().is_none() {
+            Self::Term
+        } else if is_append && fields.entries().is_none() {
+            Self::Entries
+        } else if is_append && fields.previous().is_none() {
+            Self::PreviousIndex
+        } else if name.contains("snapshot") && fields.snapshot().or_else(|| fields.last()).is_none() {
+            Self::SnapshotIndex
+        } else {
+            Self::Kind
+        }
+    }
+}
+
 /// A request that can get a response.
 #[derive(Clone, Debug)]
 struct Call {
@@ -63,6 +99,8 @@ pub(crate) struct Dialect {
     ids_repeat: bool,
     /// For each node: its latest term as leader, and the entries that it has sent in this term.
     sent: Vec<(Term, Log)>,
+    /// About the first message that was not understood.
+    pub(super) missing: Option<Missing>,
 }
 
 impl Dialect {
@@ -108,6 +146,7 @@ impl Dialect {
             _ => self.request(&mut message, &fields, &name).is_some(),
         };
         if !is_understood {
+            self.missing.get_or_insert_with(|| Missing::of(&fields, &name));
             let Message { from, to, term, own, .. } = message;
             return Message { own, is_unclear: true, ..Message::new(other, from, to, term) };
         }

@@ -33,6 +33,31 @@ const LAST: &[&str] = &["last", "candidatelast"];
 const LOG: &[&str] = &["", "log", "entry", "logentry"];
 const INDEX: &[&str] = &["index", "idx", "ind"];
 const SNAPSHOT: &[&str] = &["lastincluded", "lastinclude", "snapshot", "lastsnapshot", "snapshotlast"];
+/// The parts of a long name for the term of the sender. Any other word can mean the term of an entry.
+const SENDER: &[&str] = &[
+    "",
+    "my",
+    "own",
+    "sender",
+    "sending",
+    "request",
+    "requester",
+    "requesting",
+    "response",
+    "responder",
+    "responding",
+    "reply",
+    "replying",
+    "leader",
+    "leaders",
+    "candidate",
+    "candidates",
+    "follower",
+    "followers",
+    "voter",
+];
+const NODE: &[&str] = &["", "peer", "server", "node"];
+const CURRENT: &[&str] = &["", "current", "cur", "curr"];
 
 /// The fields of a message by their plain names. The fields of an object inside have both names.
 pub(super) struct Fields<'a>(Vec<(String, &'a Value)>);
@@ -67,7 +92,9 @@ impl<'a> Fields<'a> {
 
     pub(super) fn term(&self) -> Option<u64> {
         let whose = &["current", "cur", "curr", "leader", "candidate", "reply", "follower"];
-        self.number(&[&["term"]]).or_else(|| self.number(&[whose, &["term"]]))?.try_into().ok()
+        let plain = self.number(&[&["term"]]).or_else(|| self.number(&[whose, &["term"]]));
+        let long = || self.number(&[SENDER, NODE, CURRENT, &["term"], &["", "id", "num", "number"]]);
+        plain.or_else(long)?.try_into().ok()
     }
 
     pub(super) fn previous(&self) -> Option<i64> {
@@ -139,7 +166,7 @@ impl<'a> Fields<'a> {
 
 fn is_answer(name: &str) -> bool {
     let yes = &["granted", "grant", "vote", "voted", "success", "sucess", "succeeded", "ok", "accepted"];
-    spells(name, &[&["", "is"], &["", "vote"], yes])
+    spells(name, &[&["", "is"], &["", "vote"], yes, &["", "infavour", "infavor"]])
 }
 
 fn is_entries(name: &str) -> bool {

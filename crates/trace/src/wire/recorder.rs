@@ -14,7 +14,7 @@ use crate::read::Format;
 use crate::rules::{Checker, Finding};
 use crate::trace::Trace;
 
-use super::{Dialect, Envelope};
+use super::{Dialect, Envelope, Missing};
 
 /// A network that sees every message of a cluster, from its start with empty logs.
 #[derive(Clone, Debug)]
@@ -22,7 +22,7 @@ pub struct Recorder {
     trace: Trace,
     dialect: Dialect,
     checker: Checker,
-    /// The time of the next events. It is only shown, and decides nothing.
+    /// The time of the next events. No rule depends on it.
     pub now_us: u64,
 }
 
@@ -50,6 +50,12 @@ impl Recorder {
     #[must_use]
     pub const fn trace(&self) -> &Trace {
         &self.trace
+    }
+
+    /// Why the first message that is not understood is unclear.
+    #[must_use]
+    pub const fn missing(&self) -> Option<Missing> {
+        self.dialect.missing
     }
 
     /// The results for all rules so far.

@@ -54,6 +54,7 @@ pub fn answer(
         _ if has_trouble => Some(t!("Check first what the logs of the other servers say.").into()),
         _ => None,
     });
+    said.extend(super::messages::questions(trace, when));
     said.extend(super::waiting::waiting(trace, when));
     said.extend(super::messages::unclear(trace));
     said

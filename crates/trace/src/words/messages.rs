@@ -5,7 +5,7 @@ use recraft_words::{t, tn};
 use crate::event::{Kind, Message, MessageId, Node, NodeSet, Operation, Request, Response, What};
 use crate::rules::{Broken, Rule};
 use crate::trace::Trace;
-use crate::words;
+use crate::{wire, words};
 
 /// An event in one sentence, without a full stop.
 #[must_use]
@@ -90,6 +90,9 @@ fn sent(trace: &Trace, message: &Message) -> String {
                 None => sends,
             }
         }
+        (Kind::Snapshot, _, Some(last), _) => {
+            t!("{node} sends a snapshot up to entry {last} to {to}", node, last = own(last.index), to)
+        }
         _ => t!("{node} sends {message} to {to}", node, message = name(message), to),
     }
 }
@@ -119,6 +122,7 @@ fn received(trace: &Trace, id: MessageId) -> String {
         (Kind::AppendResponse, Some(true), Some(last)) => {
             t!("{node} learns that {from} has the entries up to {last}", node, from, last)
         }
+        (Kind::Vote, ..) => t!("{node} receives a RequestVote of term {term} from {from}", node, term, from),
         _ => t!("{node} receives {message} from {from}", node, message = name(message), from),
     }
 }
@@ -148,6 +152,13 @@ fn late_message(trace: &Trace, broken: &Broken) -> Option<usize> {
     broken.events.iter().copied().find(is_delivery).filter(|_| trace.only_messages)
 }
 
+/// The questions about progress, each with the moment of its example. `when` names the moment of an event.
+pub(super) fn questions(trace: &Trace, when: &dyn Fn(usize) -> String) -> Vec<String> {
+    let words =
+        |found: &wire::Question| format!("{}: {} {}", when(found.at()), found.what, found.stall.question());
+    wire::questions(trace).iter().map(words).collect()
+}
+
 /// Why a safe program can do this, too.
 pub(super) fn doubt(broken: &Broken) -> &'static str {
     match broken.rule {
@@ -172,6 +183,13 @@ pub(super) fn cause(trace: &Trace, broken: &Broken) -> Option<&'static str> {
         Rule::AcknowledgedStays | Rule::UpToDateCandidate if has(&What::Restarted) => t!(
             "The entry was gone when the node started again. Usually it was not on disk yet, or the node does not read its whole log from there."
         ),
+        Rule::AcknowledgedStays if !is_late => t!(
+            "No late message and no restart explains this. Check where the node shortens its log, and how it calculates its last index."
+        ),
+        // The proof is only the request and its response.
+        Rule::ReadsSeeWrites if broken.events.len() <= 2 => {
+            t!("Check how the node applies a write, and which value it puts into its response.")
+        }
         Rule::UpToDateCandidate if is_late => {
             t!(
                 "Either the late message has deleted entries, or the node does not compare the logs correctly."

@@ -1,11 +1,13 @@
 //! The rules on messages alone: what they prove, and what a safe program may do without a verdict.
 
-use recraft_trace::event::{MessageId, Node, NodeSet, Operation, Request, Response};
+mod explanations;
+mod progress;
+
+use recraft_trace::event::{MessageId, Node, Operation, Request, Response};
 use recraft_trace::rules::{Outcome, Rule, broken, check, suspected};
 use recraft_trace::wire::{Envelope, Recorder};
 use recraft_trace::words::messages::{said, unclear};
-use recraft_trace::words::waiting::waiting;
-use recraft_trace::{Source, open};
+use recraft_trace::{Source, Trace, open};
 use serde_json::{Value, json};
 
 /// Three nodes. Node 0 is leader of term 1, with the vote of node 1.
@@ -16,8 +18,16 @@ struct Net {
 }
 
 impl Net {
+    fn of(nodes: usize) -> Self {
+        Self { recorder: Recorder::new((0..nodes).map(|node| format!("n{node}").into()).collect()), shift: 0 }
+    }
+
+    fn without_leader() -> Self {
+        Self::of(3)
+    }
+
     fn shifted(shift: i64) -> Self {
-        let mut net = Self { recorder: Recorder::new(["n0", "n1", "n2"].map(Into::into).to_vec()), shift };
+        let mut net = Self { shift, ..Self::without_leader() };
         net.elect(0, 1, 1, (0, 0));
         net
     }
@@ -71,6 +81,24 @@ impl Net {
         self.send(from, to, json!({ "type": "x", "term": term, "prevIdx": index, "prevTerm": previous.1, "log": entries, "commit": commit }))
     }
 
+    /// A heartbeat that is accepted.
+    fn heartbeat(&mut self, link: (u32, u32), term: u64) {
+        let request = self.append(link, term, (0, 0), &[], 0);
+        let response = self.answer(request, term, true);
+        self.deliver(response);
+    }
+
+    const fn wait(&mut self, time_ms: u64) {
+        self.recorder.now_us += time_ms * 1_000;
+    }
+
+    /// The trace as it is read from its file.
+    fn reread(&self) -> Trace {
+        let mut file = Vec::new();
+        self.recorder.write(usize::MAX, &mut file).unwrap();
+        open(&[Source { name: "trace", text: &String::from_utf8(file).unwrap() }]).unwrap()
+    }
+
     /// The leader of term 1 learns that node 1 has so many entries.
     fn replicate(&mut self, count: usize) {
         let request = self.append((0, 1), 1, (0, 0), &vec![1; count], 0);
@@ -80,9 +108,8 @@ impl Net {
 
     /// The broken rules and the questions. The file must give the same trace.
     fn verdicts(&mut self) -> (Vec<Rule>, Vec<Rule>) {
-        let (findings, mut file) = (self.recorder.findings(), Vec::new());
-        self.recorder.write(usize::MAX, &mut file).unwrap();
-        let read = open(&[Source { name: "trace", text: &String::from_utf8(file).unwrap() }]).unwrap();
+        let findings = self.recorder.findings();
+        let read = self.reread();
         let trace = self.recorder.trace();
         assert_eq!(
             (read.events(), read.messages(), check(&read)),
@@ -371,26 +398,4 @@ fn each_entry_is_kept_once_and_a_follower_gets_all() {
     let trace = net.recorder.trace();
     assert_eq!((trace.message(again).count(), trace.message(again).entries.as_deref()), (100, Some(&[][..])));
     assert_eq!(trace.last_state().nodes[2].log.entries().count(), 100);
-}
-
-#[test]
-fn the_end_of_a_recording_says_who_waits_for_what() {
-    let mut net = Net::new();
-    net.replicate(1);
-    for _ in 0..3 {
-        let heartbeat = net.append((0, 1), 1, (1, 1), &[], 0);
-        net.deliver(heartbeat);
-    }
-    net.recorder.cut(Node(2), NodeSet(0b11));
-    net.ask(2, 0, 2, (0, 0));
-    net.breaks(&[]);
-    assert_eq!(
-        waiting(net.recorder.trace(), &|_| "then".into()),
-        [
-            "A majority has acknowledged entry 1, but no message of n0 says that it is committed.",
-            "Since then, n1 has received 3 requests, and has not answered any. Check whether it waits for a lock.",
-            "At the end, n2 cannot reach any other node.",
-            "n2 waits for votes in term 2. It has 1, and needs 2.",
-        ]
-    );
 }
