@@ -1,6 +1,6 @@
 //! Programs with all their children. None of them outlives this program.
 
-use std::ffi::OsString;
+use std::ffi::OsStr;
 use std::io::{self, ErrorKind};
 use std::process::{Child, Command, Stdio};
 
@@ -12,26 +12,21 @@ pub(super) struct Family {
     pub(super) children: Vec<Child>,
 }
 
-pub(super) fn command(words: &[OsString]) -> Command {
-    let mut command = Command::new(&words[0]);
-    command.args(&words[1..]);
-    command
+/// Starts a shell in a new process group, on Unix. It runs the script when its input is closed, with `argument` as `$0`.
+pub(super) fn guard(script: &str, argument: &OsStr) -> Result<Option<Child>, String> {
+    if !cfg!(unix) {
+        return Ok(None);
+    }
+    let mut guard = Command::new("/bin/sh");
+    guard.args(["-c", &format!("read line; {script}")]).arg(argument);
+    guard.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null());
+    join(&mut guard, 0);
+    guard.spawn().map(Some).map_err(|error| format!("/bin/sh cannot be started: {error}"))
 }
 
 impl Family {
     pub(super) fn new() -> Result<Self, String> {
-        let mut guard = Command::new("/bin/sh");
-        guard
-            .args(["-c", "read line; kill -s KILL 0"])
-            .stdin(Stdio::piped())
-            .stdout(Stdio::null())
-            .stderr(Stdio::null());
-        join(&mut guard, 0);
-        let guard = cfg!(unix).then(|| guard.spawn()).transpose();
-        Ok(Self {
-            guard: guard.map_err(|error| format!("/bin/sh cannot be started: {error}"))?,
-            children: Vec::new(),
-        })
+        Ok(Self { guard: guard("kill -s KILL 0", "sh".as_ref())?, children: Vec::new() })
     }
 
     pub(super) fn start(&mut self, command: &mut Command) -> Result<&mut Child, String> {

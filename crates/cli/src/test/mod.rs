@@ -5,12 +5,14 @@
 //! [`Recorder`](recraft_trace::wire::Recorder), so the terminal and the page use the same rules.
 
 mod family;
+mod invocation;
 mod report;
 mod runner;
+mod scratch;
 mod tap;
 
 use std::ffi::OsString;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use clap::Args;
 use clap::builder::PossibleValuesParser;
@@ -20,6 +22,7 @@ use crate::embed::Lab;
 use crate::interrupt;
 use crate::verdict::Verdict;
 
+use invocation::Invocation;
 use report::Report;
 
 /// The usual folder for the traces.
@@ -28,10 +31,11 @@ pub(crate) const FOLDER: &str = "recraft-test";
 #[derive(Debug, Args)]
 #[command(after_help = "\
 Examples:
-  recraft test -- go test -run 3B       the labs of MIT 6.5840, and of courses that use its labrpc
-  recraft test -- python3 raft.py       a program that speaks Maelstrom's protocol
+  recraft test -- make RUN=\"-run 3B\" raft1   the labs of MIT 6.5840 since 2026, in the folder src
+  recraft test -- go test -run 3B            earlier labs, and other courses that use labrpc
+  recraft test -- python3 raft.py            a program that speaks Maelstrom's protocol
 
-Exit status: that of the course's tests if they fail. Otherwise 1 if a rule is broken, 2 if nothing could be tested, and 0.
+Exit status: that of the course's tests if they fail. Otherwise 1 if a rule is broken, 2 if anything was not tested, and 0.
 Ask your course whether it allows such help.")]
 pub(crate) struct Options {
     /// The tests of your course, or the command that starts one node
@@ -63,33 +67,41 @@ pub(crate) struct Options {
 }
 
 impl Options {
-    fn is_course(&self) -> bool {
-        let program = Path::new(&self.command[0]).file_stem().unwrap_or_default();
-        let is_go_test = program == "go" && self.command.iter().any(|word| word == "test");
-        is_go_test || program == "make" || self.labrpc.is_some()
+    fn has_options_of_node(&self) -> bool {
+        !self.only.is_empty() || self.random.is_some() || self.patience.is_some()
+    }
+
+    fn is_course(&self, invocation: &Invocation) -> bool {
+        if invocation.runs_go_test() || self.labrpc.is_some() {
+            return true;
+        }
+        // `make` can also start a node.
+        invocation.runs_make() && !self.has_options_of_node() && (self.late || tap::labrpc(self).is_ok())
     }
 }
 
 pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
-    let is_for_node = !options.only.is_empty() || options.random.is_some() || options.patience.is_some();
-    if options.is_course() && is_for_node {
+    let invocation = Invocation::read(&options.command)?;
+    let is_course = options.is_course(&invocation);
+    if is_course && options.has_options_of_node() {
         return Err(
             "--only, --random and --patience are for a node. The tests of a course make their own faults"
                 .into(),
         );
     }
-    if !options.is_course() && options.late {
+    if !is_course && options.late {
         return Err(
             "--late is for the tests of a course. If a script starts them, add --labrpc FILE.go".into()
         );
     }
     interrupt::listen();
-    let mut report = Report::new(options);
-    let status = if options.is_course() {
-        tap::run(options, &mut report)?
+    let mut report = Report::new(options, if is_course { "test" } else { "situation" });
+    let mut status = None;
+    if is_course {
+        status = tap::run(options, &invocation, &mut report)?;
     } else {
-        runner::run(options, &mut report).map(|()| None)?
-    };
+        runner::run(options, &invocation.with_silent_make(), &mut report)?;
+    }
     let verdict = report.end();
     Ok(status.map_or(verdict, Verdict::OfCommand))
 }

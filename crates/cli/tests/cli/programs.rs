@@ -4,11 +4,13 @@
 #![cfg(unix)]
 
 use std::collections::BTreeMap;
+use std::fs;
 use std::io::{BufRead as _, BufReader, Read as _};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
+use std::time::{Duration, SystemTime};
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::{err, out, recraft, root};
 
@@ -42,7 +44,14 @@ fn node(options: &[&str], switches: &[&str]) -> Vec<Value> {
     let program = [&["python3", "../../node.py"], switches].concat();
     let output = test(&switches.join("+"), &[options, &["--json"]].concat(), &program);
     let tests = json(&output)["tests"].as_array().cloned().unwrap_or_default();
-    assert_eq!(output.status.code() == Some(1), tests.iter().any(|test| test["result"] == "broken"));
+    let is_broken = tests.iter().any(|test| test["result"] == "broken");
+    let is_complete = tests.iter().all(|test| test["ending"] == "completed");
+    let status = match (is_broken, is_complete) {
+        (true, _) => 1,
+        (false, false) => 2,
+        (false, true) => 0,
+    };
+    assert_eq!(output.status.code(), Some(status), "{switches:?}: {}", err(&output));
     tests
 }
 
@@ -101,16 +110,200 @@ fn correct_nodes_get_neither_a_verdict_nor_a_question() {
             scope.spawn(move || {
                 let tests = node(&["--random", "3s"], switches);
                 assert!(tests.iter().any(|test| test["result"] == "no-mistake"), "{tests:#?}");
-                assert!(tests.iter().all(|test| test["findings"] == Value::Array(Vec::new())), "{tests:#?}");
+                assert!(tests.iter().all(raises_nothing), "{tests:#?}");
             });
         }
     });
 }
 
+fn raises_nothing(test: &Value) -> bool {
+    test["findings"] == json!([]) && test["questions"] == json!([])
+}
+
+#[test]
+#[ignore = "needs Python"]
+fn a_correct_node_on_an_overloaded_machine_gets_no_question() {
+    let tests = node(&["--only", "late-response,figure-8,random", "--random", "20s"], &["overloaded"]);
+    assert!(tests.len() == 3 && tests.iter().all(raises_nothing), "{tests:#?}");
+}
+
+#[test]
+#[ignore = "needs Python"]
+fn each_stall_of_a_node_raises_its_question() {
+    std::thread::scope(|scope| {
+        for (switch, kind) in [
+            ("timer-runs-on", "timer-not-restarted"),
+            ("silent-winner", "late-first-heartbeat"),
+            ("never-commits", "commit-stays"),
+        ] {
+            scope.spawn(move || {
+                // Without commits, the first step of this situation lasts for several terms.
+                let switches =
+                    if switch == "never-commits" { vec![switch] } else { vec![switch, "never-commits"] };
+                let raises_it = |test: &Value| {
+                    let questions = test["questions"].as_array().expect("it is a list");
+                    test["result"] == "question" && questions.iter().any(|question| question["kind"] == kind)
+                };
+                let options = ["--only", "late-append", "--patience", "5s"];
+                assert!((0..ATTEMPTS).any(|_| node(&options, &switches).iter().any(raises_it)), "{switch}");
+            });
+        }
+    });
+}
+
+#[test]
+#[ignore = "needs Python"]
+fn a_crash_in_a_later_situation_is_no_success() {
+    let starts = fresh_folder("later-starts");
+    // The first three processes are the nodes of the first situation.
+    let script =
+        r#"for n in 1 2 3; do mkdir "$0/$n" 2>/dev/null && exec python3 ../../node.py; done; exit 3"#;
+    let options = ["--only", "late-append,late-vote,figure-8"];
+    let output = test("later", &options, &["sh", "-c", script, &starts.to_string_lossy()]);
+    let text = out(&output);
+    for part in [
+        "– a vote arrives when the candidate is in a later term: not tested: n",
+        "has crashed (exit status: 3).\nThe testing ended early. Not started: figure-8.\n",
+    ] {
+        assert!(text.contains(part), "{part}\n{text}");
+    }
+    assert_eq!(output.status.code(), Some(2));
+}
+
+#[test]
+#[ignore = "needs Python and make"]
+fn make_can_start_a_node() {
+    let here = fresh_folder("make-node");
+    let recipe = format!("run:\n\tpython3 '{}' $(MISTAKE)\n", programs().join("node.py").display());
+    fs::write(here.join("Makefile"), recipe).expect("it is written");
+    let is_found = (0..ATTEMPTS).any(|_| {
+        let output = run_in(&here, &[], &["MISTAKE=cuts-log", "make", "run"]);
+        assert!(!err(&output).contains("labrpc") && !err(&output).contains("printed"), "{}", err(&output));
+        out(&output).starts_with("✗ an AppendEntries arrives after a later one")
+    });
+    assert!(is_found);
+}
+
+fn fresh_folder(name: &str) -> PathBuf {
+    let _ = fs::remove_dir_all(folder(name));
+    fs::create_dir_all(folder(name)).expect("it is made");
+    folder(name).canonicalize().expect("it is there")
+}
+
+fn run_in(here: &Path, options: &[&str], program: &[&str]) -> Output {
+    let name = here.strip_prefix(folder("").canonicalize().expect("it is there")).expect("it is inside");
+    let name = format!("{}/traces", name.display());
+    command(&name, options, program).current_dir(here).output().expect("it starts")
+}
+
+/// A copy of the course. `change` gets each path and each text, and returns the new one.
+fn changed_course(name: &str, change: impl Fn(&str) -> String) -> PathBuf {
+    let course = programs().join("course");
+    let copy = fresh_folder(name);
+    for (path, bytes) in files(&course) {
+        let path = copy.join(change(&path.strip_prefix(&course).expect("it is inside").to_string_lossy()));
+        fs::create_dir_all(path.parent().expect("it has a folder")).expect("it is made");
+        fs::write(path, change(&String::from_utf8_lossy(&bytes))).expect("it is written");
+    }
+    copy
+}
+
+#[test]
+#[ignore = "needs Go"]
+fn other_forms_of_a_course_and_of_its_command_work() {
+    let course = changed_course("other-course", |text| {
+        let text = text.replace("labrpc", "rpc").replace("type reqMsg struct {", "type (\nreqMsg struct {");
+        text.replace("}\n\ntype replyMsg", "}\n)\n\ntype replyMsg")
+    });
+    for before in [&["X=1"][..], &["time"], &["env", "GOFLAGS=-v"], &["nice"]] {
+        let output =
+            run_in(&course.join("raft"), &[], &[before, &["go", "test", "-run", "Restart"]].concat());
+        let text = out(&output);
+        assert!(text.contains("✓ TestRestart: no rule was broken in 4 calls"), "{text}{}", err(&output));
+        assert_eq!(text.contains("=== RUN"), before.contains(&"GOFLAGS=-v"));
+    }
+}
+
+#[test]
+#[ignore = "needs Go"]
+fn a_message_without_a_known_term_names_this_field() {
+    let course = changed_course("no-term", |text| {
+        text.replace("struct{ Term, Cand", "struct{ Epoch, Cand").replace("Ballot{Term:", "Ballot{Epoch:")
+    });
+    let text = out(&run_in(&course.join("raft"), &[], &["go", "test", "-run", "Restart"]));
+    assert!(text.contains("No field for the term was found in it. Call this field `Term`"), "{text}");
+}
+
+#[test]
+#[ignore = "needs Go"]
+fn a_failed_test_ends_with_a_next_step() {
+    let output = test("advice", &[], &["sh", "-c", "go test -run 'Backup|Panics' | cat"]);
+    let text = out(&output);
+    for part in [
+        "! TestBackup2B: the test failed, before a Raft server called another one\n  The test ended with: “one(7) failed to reach agreement”\n  Too few servers applied",
+        "but not whether a server applied it.\n  For this test, check: After a refusal, the leader goes back",
+        "! TestPanics: the tests ended here with an error, but no rule was broken in 1 call\n",
+        "The program crashed: “panic: runtime error: index out of range [0] with length 0”, in raft/mistake.go:5\n",
+    ] {
+        assert!(text.contains(part), "{part}\n{text}{}", err(&output));
+    }
+    // The pipe has hidden the status of the tests.
+    assert_eq!(output.status.code(), Some(2));
+}
+
+#[test]
+#[ignore = "needs Go"]
+fn a_stopped_test_is_not_tested_and_leaves_no_temporary_folder() {
+    for signal in ["INT", "TERM", "KILL"] {
+        let temporary = fresh_folder(&format!("temporary-{signal}"));
+        let mut recraft = command("stopped", &[], &["go", "test", "-run", "Hangs"]);
+        let mut child = recraft.env("TMPDIR", &temporary).stdout(Stdio::piped()).spawn().expect("it starts");
+        let mut pipe = BufReader::new(child.stdout.take().expect("it has a pipe"));
+        assert!(pipe.by_ref().lines().map_while(Result::ok).any(|line| line == "waiting"));
+        let entries = || fs::read_dir(&temporary).expect("it is a folder").count();
+        assert_eq!(entries(), 1);
+        send_signal(signal, child.id());
+        let mut text = String::new();
+        pipe.read_to_string(&mut text).expect("it ends");
+        child.wait().expect("it ends");
+        assert_eq!(text.contains("– TestHangs: not tested: you stopped it"), signal == "INT", "{text}");
+        let is_removed = (0..600).any(|_| {
+            std::thread::sleep(Duration::from_millis(100));
+            entries() == 0
+        });
+        assert!(is_removed, "{signal}");
+    }
+}
+
+#[test]
+fn servers_that_only_make_builds_must_not_be_older_than_the_code() {
+    let course = changed_course("servers", |text| text.replace("raft/", "raft1/"));
+    let (server, source) = (course.join("main/raft1d"), course.join("raft1/mistake.go"));
+    fs::create_dir(course.join("main")).expect("it is made");
+    fs::write(server.with_extension("go"), "").expect("it is written");
+    // No such Go exists, so the command ends as soon as it gets that far.
+    let complaint = || {
+        let output = run_in(&course.join("raft1"), &[], &["/no/go", "test", "-run", "3B"]);
+        assert_eq!(output.status.code(), Some(2));
+        err(&output)
+    };
+    let advice =
+        "Only make builds it, so use this command:\n    recraft test -- make -C .. RUN=\"-run 3B\" raft1\n";
+    assert!(complaint().ends_with(&format!("main/raft1d, which is not built yet. {advice}")));
+    fs::write(&server, "").expect("it is written");
+    assert!(complaint().contains("/no/go was not found"));
+    let later = SystemTime::now() + Duration::from_secs(60);
+    fs::File::open(source).and_then(|file| file.set_modified(later)).expect("its time is set");
+    assert!(complaint().ends_with(&format!("main/raft1d, which is older than your code. {advice}")));
+}
+
+fn send_signal(signal: &str, process: u32) {
+    Command::new("sh").args(["-c", &format!("kill -s {signal} {process}")]).status().expect("it starts");
+}
+
 fn files(folder: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
-    let paths =
-        std::fs::read_dir(folder).expect("it is a folder").map(|entry| entry.expect("it is there").path());
-    let inside = |path: PathBuf| match std::fs::read(&path) {
+    let paths = fs::read_dir(folder).expect("it is a folder").map(|entry| entry.expect("it is there").path());
+    let inside = |path: PathBuf| match fs::read(&path) {
         Ok(bytes) => BTreeMap::from([(path, bytes)]),
         Err(_) => files(&path),
     };
@@ -140,9 +333,7 @@ fn the_output_and_the_failure_of_a_course_pass_through_and_its_files_stay() {
         )
     );
     assert!(
-        std::fs::read_to_string(trace)
-            .expect("it is saved")
-            .contains(r#"{"index":2,"term":1,"value":"x = 2"}"#)
+        fs::read_to_string(trace).expect("it is saved").contains(r#"{"index":2,"term":1,"value":"x = 2"}"#)
     );
     assert_eq!((output.status.code(), files(&programs()) == before), (Some(1), true));
     let script =
@@ -179,6 +370,12 @@ fn a_program_that_does_not_work_gets_one_sentence_and_its_error_output() {
         ("crashes", "exit 3", "60s", "has crashed (exit status: 3)."),
         ("ends", "true", "60s", "has ended."),
         ("prints", "echo hello; sleep 600", "60s", "printed “hello”"),
+        (
+            "glued",
+            r#"m='{"dest":"n2","body":{}}'; echo "$m$m"; sleep 600"#,
+            "60s",
+            "several messages on one line.",
+        ),
         ("floods", flood, "60s", "floods the network."),
         ("endless", "cat /dev/zero", "60s", "wrote a line of more than 4 MB."),
     ] {
@@ -212,10 +409,7 @@ fn no_process_outlives_the_command() {
         let mut child = shell.stdout(Stdio::piped()).spawn().expect("it starts");
         let mut pipe = BufReader::new(child.stdout.take().expect("it has a pipe"));
         assert_eq!(pipe.by_ref().lines().take(3).count(), 3);
-        Command::new("sh")
-            .args(["-c", &format!("kill -s {signal} {}", child.id())])
-            .status()
-            .expect("it starts");
+        send_signal(signal, child.id());
         pipe.read_to_end(&mut Vec::new()).expect("it ends");
         assert_eq!(child.wait().expect("it ends").code(), status);
     }

@@ -13,10 +13,14 @@ MISTAKES = {
     "local-read": "answers reads from its own store as long as it believes that it leads",
     "obeys-old-leader": "accepts AppendEntries of an earlier term",
     "heartbeat-unchecked": "does not compare the previous entry if there are no entries",
+    "timer-runs-on": "does not restart its timer when a leader writes to it",
+    "silent-winner": "waits for a long time before its first heartbeat",
+    "never-commits": "does not raise its commit index",
 }
 VARIANTS = {  # These are correct. A checker must not complain about them.
     "no-op": "a new leader appends an empty entry",
     "shuffled-output": "writes its messages late and out of order, as threads do",
+    "overloaded": "is often paused, also after its timer has run out and before it notices that",
     "slow": "election timeouts of 2 to 4 seconds, as many programs have",
     "renamed": "uses other names for messages and fields",
     "from-0": "gives its first entry the index 0",
@@ -135,14 +139,18 @@ class Node:
                 self.next, self.match = dict.fromkeys(self.peers, len(self.log)), dict.fromkeys(self.peers, 0)
                 if "no-op" in ON:
                     self.log.append({"term": self.term})
-                self.replicate()
+                if "silent-winner" in ON:
+                    self.deadline = time.monotonic() + 4 * TIMEOUT
+                else:
+                    self.replicate()
 
     def on_append_entries(self, message, body):
         prev, entries = body["prev_log_index"], body["entries"]
         if body["term"] < self.term and "obeys-old-leader" not in ON:
             return self.reply(message, "append_entries_res", term=self.term, success=False, length=len(self.log))
         self.role, self.leader = "follower", message["src"]
-        self.wait()
+        if "timer-runs-on" not in ON:
+            self.wait()
         if "forgets-vote" in ON:
             self.vote = None
         fits = prev < len(self.log) and self.log[prev]["term"] == body["prev_log_term"]
@@ -170,7 +178,7 @@ class Node:
         self.next[peer] = self.match[peer] + 1
         for index in range(self.commit + 1, len(self.log)):
             own = self.log[index]["term"] == self.term or "commits-old-term" in ON
-            if own and self.is_majority(1 + sum(match >= index for match in self.match.values())):
+            if own and "never-commits" not in ON and self.is_majority(1 + sum(match >= index for match in self.match.values())):
                 self.commit = index
 
     def on_client(self, message, body):
@@ -200,15 +208,23 @@ class Node:
             self.reply(request, kind, **fields)
 
 
+def pause():
+    if "overloaded" in ON and random.random() < 0.03:
+        time.sleep(random.random() * 3 * TIMEOUT)
+
+
 node, rest = Node(), b""
 while True:
+    pause()
+    was_due = "overloaded" in ON and node.role == "follower" and time.monotonic() >= node.deadline
     due = min([node.deadline, time.monotonic() + 1] + [at for at, _ in node.outbox])
     if select.select([0], [], [], max(0, due - time.monotonic()))[0]:
         *lines, rest = (rest + (os.read(0, 1 << 16) or sys.exit())).split(b"\n")
         for line in lines:
             node.on_message(json.loads(line))
-    if time.monotonic() >= node.deadline:
+    if was_due or time.monotonic() >= node.deadline:
         node.on_timer()
+    pause()
     now = time.monotonic()
     sys.stdout.write("".join(line + "\n" for at, line in node.outbox if at <= now))
     sys.stdout.flush()

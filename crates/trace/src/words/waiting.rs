@@ -3,8 +3,8 @@
 
 use recraft_words::{t, tn};
 
-use crate::elections::Gap;
 use crate::event::{Kind, Message, Node, NodeSet, Role, Term, What};
+use crate::gap::Gap;
 use crate::state::NodeState;
 use crate::trace::Trace;
 use crate::wire::ballots::{ballots, majority, tally};

@@ -1,7 +1,6 @@
 //! Three processes, with this program as their network and their clients.
 
 use std::collections::{BTreeSet, HashMap};
-use std::ffi::OsString;
 use std::path::Path;
 use std::process::Stdio;
 use std::sync::mpsc::{Receiver, sync_channel};
@@ -13,10 +12,11 @@ use recraft_trace::wire::{Envelope, Recorder};
 use serde_json::{Value, json};
 
 use crate::interrupt;
-use crate::test::family::{Family, command};
-use crate::test::report::progress;
+use crate::test::family::Family;
+use crate::test::invocation::Invocation;
+use crate::test::report::{printable, progress};
 
-use super::process::{LINE_MAX, Output, Process, printable};
+use super::process::{LINE_MAX, Output, Process};
 
 pub(super) const NODES: [Node; 3] = [Node(0), Node(1), Node(2)];
 const NAMES: [&str; 3] = ["n1", "n2", "n3"];
@@ -106,7 +106,7 @@ pub(super) const fn name(node: Node) -> &'static str {
 
 impl Cluster {
     pub(super) fn start(
-        program: &[OsString],
+        program: &Invocation,
         situation: &str,
         folder: &Path,
         patience: Option<Duration>,
@@ -114,7 +114,7 @@ impl Cluster {
         let ((output, outputs), mut family, mut processes) = (sync_channel(16), Family::new()?, Vec::new());
         for node in NODES {
             let child = family.start(
-                command(program).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()),
+                program.command().stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()),
             )?;
             let log = folder.join(format!("{situation}.{}.log", name(node)));
             let process =
@@ -313,6 +313,7 @@ impl Cluster {
     }
 
     fn ending(&mut self, node: Node) -> String {
+        self.recorder.crash(node);
         let child = &mut self.family.children[node.place()];
         let status = (0..100).find_map(|_| {
             std::thread::sleep(Duration::from_millis(10));
@@ -360,10 +361,7 @@ impl Cluster {
         self.heard = self.heard.with(node);
         let message: Value = serde_json::from_slice(&line).unwrap_or_default();
         let (Some(dest), body @ Value::Object(_)) = (message["dest"].as_str(), &message["body"]) else {
-            let text = printable(&String::from_utf8_lossy(&line));
-            return Err(format!(
-                "printed “{text}”, which is not a message with `dest` and `body`. Print other text to the standard error"
-            ));
+            return Err(not_a_message(&line));
         };
         // The sender is the process. A forwarded request can keep the client as its `src`.
         let Some(to) = NODES.into_iter().find(|other| name(*other) == dest) else {
@@ -397,6 +395,20 @@ impl Cluster {
         self.lines.insert(id, line);
         Ok(())
     }
+}
+
+/// What is wrong with a line that is not one message.
+fn not_a_message(line: &[u8]) -> String {
+    let values = serde_json::Deserializer::from_slice(line).into_iter::<Value>();
+    let messages = values.map_while(Result::ok).take_while(|value| value["body"].is_object());
+    if messages.count() > 1 {
+        return "wrote several messages on one line. Write each message together with its line break, under a lock"
+            .into();
+    }
+    let text = printable(&String::from_utf8_lossy(line));
+    format!(
+        "printed “{text}”, which is not a message with `dest` and `body`. Print other text to the standard error"
+    )
 }
 
 fn is_nothing(value: &Value) -> bool {

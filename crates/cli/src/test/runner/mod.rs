@@ -9,9 +9,10 @@ mod situations;
 
 use std::time::Duration;
 
-use recraft_trace::event::{Kind, Node};
+use recraft_trace::event::{Kind, Message, Node};
 
 use super::Options;
+use super::invocation::Invocation;
 use super::report::{Ending, Report, Run};
 use cluster::{Cluster, NODES, Played, Stop};
 
@@ -26,6 +27,7 @@ pub(super) fn names() -> impl Iterator<Item = &'static str> {
 
 struct Runner<'a, 'b> {
     options: &'a Options,
+    program: &'a Invocation,
     report: &'a mut Report<'b>,
     has_elected: bool,
     /// Whether the program has carried out a request. `None` before the first attempt.
@@ -33,22 +35,28 @@ struct Runner<'a, 'b> {
     has_had_trouble: bool,
 }
 
-pub(super) fn run(options: &Options, report: &mut Report<'_>) -> Result<(), String> {
-    let is_named = |name: &str| options.only.iter().any(|only| only == name);
-    let mut runner = Runner { options, report, has_elected: false, serves: None, has_had_trouble: false };
-    for situation in
-        situations::ALL.iter().filter(|situation| options.only.is_empty() || is_named(situation.name))
-    {
-        if !runner.play((situation.name, situation.title), situation.needs_clients, &situation.play)? {
-            return Ok(());
+pub(super) fn run(options: &Options, program: &Invocation, report: &mut Report<'_>) -> Result<(), String> {
+    let is_chosen = |name: &&str| match *name {
+        _ if options.only.iter().any(|only| only == name) => true,
+        RANDOM => options.random.is_some(),
+        _ => options.only.is_empty(),
+    };
+    let time = Duration::from_micros(options.random.unwrap_or(RANDOM_US));
+    let mut runner =
+        Runner { options, program, report, has_elected: false, serves: None, has_had_trouble: false };
+    let mut chosen = names().filter(is_chosen);
+    for name in chosen.by_ref() {
+        let goes_on = match situations::ALL.iter().find(|situation| situation.name == name) {
+            Some(it) => runner.play((name, it.title), it.needs_clients, &it.play)?,
+            None => runner.play((name, "random partitions, delays and losses"), false, &|cluster| {
+                random::play(cluster, time)
+            })?,
+        };
+        if !goes_on {
+            break;
         }
     }
-    if options.random.is_some() || is_named(RANDOM) {
-        let time = Duration::from_micros(options.random.unwrap_or(RANDOM_US));
-        runner.play((RANDOM, "random partitions, delays and losses"), false, &|cluster| {
-            random::play(cluster, time)
-        })?;
-    }
+    report.not_started = chosen.collect();
     Ok(())
 }
 
@@ -63,19 +71,18 @@ impl Runner<'_, '_> {
         let run = |ending| Run { name: name.to_owned(), title: title.to_owned(), ending };
         if needs_clients && self.serves == Some(false) {
             let ending = Ending::NotTested("the program does not answer `write` with `write_ok`".into());
-            self.report.add(run(ending), &mut recraft_trace::wire::Recorder::new(Vec::new()));
+            self.report.add(&run(ending), &mut recraft_trace::wire::Recorder::new(Vec::new()));
             return Ok(true);
         }
         let patience = self.options.patience.map(Duration::from_micros);
         let mut attempts = 1..ATTEMPTS;
         let (cluster, played) = loop {
-            let mut cluster = Cluster::start(&self.options.command, name, self.report.folder()?, patience)?;
+            let mut cluster = Cluster::start(self.program, name, self.report.folder()?, patience)?;
             let played = play(&mut cluster);
             if !matches!(played, Err(Stop::Missed)) || attempts.next().is_none() {
                 break (cluster, played);
             }
         };
-        let has_sent = !cluster.messages().is_empty();
         self.has_elected |= cluster.messages().iter().any(|message| message.kind == Kind::Append);
         if cluster.has_served()
             || (needs_clients && self.serves.is_none() && matches!(played, Err(Stop::NotReached(_))))
@@ -91,11 +98,7 @@ impl Runner<'_, '_> {
                 (Ending::NotTested(format!("it did not come about in {ATTEMPTS} attempts")), None, true)
             }
             Err(Stop::NotReached(why)) if !self.has_elected => {
-                let sentence = if has_sent {
-                    "no node has sent an AppendEntries. A leader must send one with `term`, `prev_log_index` and `entries`"
-                } else {
-                    "no node has asked for votes. A node must start an election when its timer runs out"
-                };
+                let sentence = why_no_leader(cluster.messages());
                 (Ending::NotTested(why), Some(with_errors(&cluster, NODES[0], sentence)), false)
             }
             Err(Stop::NotReached(why)) => (Ending::NotTested(why), None, true),
@@ -108,11 +111,25 @@ impl Runner<'_, '_> {
             }
         };
         let mut recorder = cluster.end();
-        if has_sent {
-            self.report.add(run(ending), &mut recorder);
+        self.report.add(&run(ending), &mut recorder);
+        if let Some(trouble) = trouble {
+            self.report.complain(trouble);
         }
-        trouble.into_iter().for_each(|trouble| self.report.complain(trouble));
         Ok(goes_on)
+    }
+}
+
+/// The first step of an election that these messages do not show.
+fn why_no_leader(messages: &[Message]) -> &'static str {
+    let has = |is_it: fn(&Message) -> bool| messages.iter().any(is_it);
+    if has(|message| message.is_unclear) {
+        "no AppendEntries was recognised. A leader must send one with `term`, `prev_log_index` and `entries`"
+    } else if !has(situations::asks) {
+        "no node has asked for votes. A node must start an election when its timer runs out"
+    } else if !has(|message| message.kind == Kind::VoteResponse && message.ok != Some(false)) {
+        "no node has granted a vote. Check how a node answers a request for its vote"
+    } else {
+        "no node has sent an AppendEntries. A leader must send one with `term`, `prev_log_index` and `entries`"
     }
 }
 

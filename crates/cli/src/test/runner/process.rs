@@ -12,6 +12,8 @@ use std::time::Duration;
 
 use recraft_trace::event::Node;
 
+use crate::test::report::printable;
+
 /// The longest message, and the most error output that is saved, in bytes.
 pub(super) const LINE_MAX: usize = 4_000_000;
 const ERRORS_MAX: usize = 10_000_000;
@@ -55,11 +57,6 @@ impl Process {
         let lines: Vec<String> = String::from_utf8_lossy(&bytes).trim_end().lines().map(printable).collect();
         lines[lines.len().saturating_sub(TAIL_LINES)..].to_vec()
     }
-}
-
-/// The beginning of a line, without the characters that control a terminal.
-pub(super) fn printable(line: &str) -> String {
-    line.chars().filter(|c| !c.is_control() || *c == '\t').take(160).collect()
 }
 
 /// A program that combines `select` with a buffered reader does not notice a second line. So each line waits until

@@ -1,7 +1,6 @@
 //! The copy of `labrpc.go` with the tap in it. Go's option `-overlay` compiles it in place of the student's file.
 
 const TAP: &str = include_str!("tap.go");
-const PACKAGE: &str = "package labrpc";
 const METHOD: &str = "func (rn *Network) ";
 
 /// Every line keeps its number, so that the messages of Go point to the right line of the student's file.
@@ -16,6 +15,9 @@ pub(super) fn with_tap(source: &str) -> Result<String, String> {
         tap.split_once("import (").and_then(|(_, rest)| rest.split_once(')')).unwrap_or_default();
     let imports: Vec<&str> = imports.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
     let mut text = source.to_owned();
+    // Courses give the package other names.
+    let package = source.lines().find(|line| line.starts_with("package ")).ok_or("package")?;
+    let package = package.split(['/', ';']).next().unwrap_or_default().trim_end();
     let mut insert = |place: &str, offset: usize, new: &str| {
         text.insert_str(find(&text, place)? + offset, new);
         Ok::<(), String>(())
@@ -24,9 +26,10 @@ pub(super) fn with_tap(source: &str) -> Result<String, String> {
         insert(&format!("{METHOD}{name}("), METHOD.len(), "recraft")?;
     }
     for (place, new) in [
-        ("type Network struct {", " recraft recraftNetwork;"),
-        ("type reqMsg struct {", " recraft int;"),
-        (PACKAGE, &format!("; import ({})", imports.join("; "))),
+        // In a group of types, the word `type` does not stand before the name.
+        ("Network struct {", " recraft recraftNetwork;"),
+        ("reqMsg struct {", " recraft int;"),
+        (package, &format!("; import ({})", imports.join("; "))),
     ] {
         insert(place, place.len(), new)?;
     }
@@ -40,9 +43,12 @@ pub(super) fn with_tap(source: &str) -> Result<String, String> {
     Ok(text + body)
 }
 
-/// The first place of some code. Comments do not count.
+/// The first place of some code. Comments and the ends of longer names do not count.
 fn find(text: &str, code: &str) -> Result<usize, String> {
-    let is_code = |at: &usize| !text[..*at].rsplit('\n').next().unwrap_or_default().contains("//");
+    let is_code = |at: &usize| {
+        let before = text[..*at].rsplit('\n').next().unwrap_or_default();
+        !before.contains("//") && !before.ends_with(char::is_alphanumeric)
+    };
     text.match_indices(code).map(|(at, _)| at).find(is_code).ok_or_else(|| code.to_owned())
 }
 
@@ -58,6 +64,19 @@ mod tests {
         let changed = SOURCE.lines().zip(copy.lines()).filter(|(old, new)| old != new);
         assert!(changed.clone().all(|(_, new)| new.contains("recraft")));
         assert_eq!(changed.count(), 9);
+    }
+
+    #[test]
+    fn another_package_name_and_a_group_of_types_are_found() {
+        let source = SOURCE
+            .replace("package labrpc", "package rpc // of another course\ntype OtherNetwork struct {}")
+            .replace("type reqMsg struct {", "type (\n\treqMsg struct {");
+        let copy = with_tap(&source).unwrap();
+        for part in
+            ["package rpc; import (", "\treqMsg struct { recraft int;", "type Network struct { recraft "]
+        {
+            assert!(copy.contains(part), "{part}");
+        }
     }
 
     #[test]

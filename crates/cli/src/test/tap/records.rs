@@ -55,6 +55,7 @@ pub(super) enum Step {
     Handle { call: usize },
     Reply { call: usize, is_alive: bool, reply: Payload },
     Return { call: usize },
+    Gone { server: usize },
 }
 
 pub(super) struct Records {
@@ -154,6 +155,7 @@ impl Network {
             ["reply", number, is] => {
                 Step::Reply { call: call(number)?, is_alive: is == "true", reply: payload }
             }
+            ["gone", number] => Step::Gone { server: self.ends[self.calls[call(number)?].end?].server },
             ["return", number, is] => {
                 self.calls[call(number)?].has_succeeded = Some(is == "true");
                 Step::Return { call: call(number)? }

@@ -106,11 +106,33 @@ pub(super) fn replay(
         calls: 0,
     };
     let begin_us = network.steps.first().map_or(0, |(time_us, _)| *time_us);
-    for (time_us, step) in without_tidying(network) {
+    let steps = without_tidying(network);
+    let crashes = crashes(network, steps);
+    for (place, (time_us, step)) in steps.iter().enumerate() {
         replay.recorder.now_us = time_us.saturating_sub(begin_us);
-        replay.step(*step)?;
+        match *step {
+            Step::Gone { server } if crashes[server] == Some(place) => replay.set_alive(server, None),
+            step => replay.step(step)?,
+        }
     }
     Ok(replay.calls)
+}
+
+/// For each server: the step from which on its process is gone. One that replies later was only not ready yet.
+fn crashes(network: &Network, steps: &[(u64, Step)]) -> Vec<Option<usize>> {
+    let mut crashes = vec![None; network.servers.len()];
+    for (place, (_, step)) in steps.iter().enumerate() {
+        match *step {
+            Step::Gone { server } => _ = crashes[server].get_or_insert(place),
+            Step::Reply { call, .. } => {
+                if let Some(end) = network.calls[call].end {
+                    crashes[network.ends[end].server] = None;
+                }
+            }
+            _ => {}
+        }
+    }
+    crashes
 }
 
 /// Some testers stop all servers at the end. The last picture must show the test, not this.
@@ -145,7 +167,7 @@ impl Replay<'_> {
             Step::Return { call } if self.network.calls[call].has_succeeded == Some(true) => {
                 self.flying[call].into_iter().for_each(|id| self.recorder.deliver(id));
             }
-            Step::Return { .. } => {}
+            Step::Return { .. } | Step::Gone { .. } => {}
         }
         Ok(())
     }

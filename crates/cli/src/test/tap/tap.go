@@ -147,6 +147,9 @@ func (rn *Network) recraftDispatch(req reqMsg, server *Server, dispatch func() r
 	}
 	if reply.ok {
 		rn.recraftWrite(reply.reply, "reply", req.recraft, isAlive)
+	} else if isAlive {
+		// The server has a process of its own, and this is gone.
+		rn.recraftWrite(nil, "gone", req.recraft)
 	}
 	return reply
 }

@@ -155,6 +155,22 @@ func TestStuck(t *testing.T) {
 	t.Fatal("no agreement")
 }
 
+func TestBackup2B(t *testing.T) {
+	t.Fatal("one(7) failed to reach agreement")
+}
+
+func TestPanics(t *testing.T) {
+	newStage(true)
+	go first(nil)
+	time.Sleep(time.Hour)
+}
+
+func TestHangs(t *testing.T) {
+	newStage(true)
+	fmt.Println("waiting")
+	time.Sleep(time.Hour)
+}
+
 func TestMany(t *testing.T) {
 	s := newStage(true)
 	calls, _ := strconv.Atoi(os.Getenv("CALLS"))

@@ -1,0 +1,194 @@
+//! The results of `recraft test`, in words and as JSON, and the traces on disk.
+
+mod tested;
+
+use std::collections::BTreeMap;
+use std::fs::{self, File};
+use std::io::{BufWriter, IsTerminal as _};
+use std::path::{Path, PathBuf};
+
+use recraft_trace::rules::{Broken, Finding, broken, suspected};
+use recraft_trace::wire::{Recorder, questions};
+
+use crate::files::print;
+use crate::verdict::Verdict;
+use crate::{interrupt, open};
+
+use super::Options;
+use tested::{End, Mark, Tested};
+
+/// A longer trace ends soon after its last broken rule, so that the page can still open it.
+const EVENTS_MAX: usize = 100_000;
+const EVENTS_AFTER: usize = 500;
+
+/// A test of a course, or a situation, that has ended.
+pub(super) struct Run {
+    /// Also the name of its file.
+    pub(super) name: String,
+    /// How its line begins.
+    pub(super) title: String,
+    pub(super) ending: Ending,
+}
+
+pub(super) enum Ending {
+    /// With a few words about its size.
+    Played(String),
+    Failed(Failure),
+    /// Why it proves nothing.
+    NotTested(String),
+}
+
+/// A test of a course that has failed.
+pub(super) struct Failure {
+    /// In one sentence.
+    pub(super) text: String,
+    /// What the output of the tests says about it.
+    pub(super) output: Vec<String>,
+    pub(super) next_steps: Vec<String>,
+    pub(super) has_crashed: bool,
+}
+
+pub(super) struct Report<'a> {
+    options: &'a Options,
+    /// What a run is called.
+    noun: &'static str,
+    tested: Vec<Tested>,
+    /// How often each name was used.
+    names: BTreeMap<String, usize>,
+    /// What was wrong with the program, apart from its messages.
+    troubles: Vec<String>,
+    /// The situations that were left out after that.
+    pub(super) not_started: Vec<&'static str>,
+}
+
+/// The beginning of a line, without the characters that control a terminal.
+pub(super) fn printable(line: &str) -> String {
+    line.chars().filter(|c| !c.is_control() || *c == '\t').take(160).collect()
+}
+
+/// Shows what is going on, in a line that the next one replaces. An empty text removes it.
+pub(super) fn progress(text: &str) {
+    if std::io::stderr().is_terminal() {
+        eprint!("\r\x1b[K{}", text.chars().take(78).collect::<String>());
+    }
+}
+
+impl<'a> Report<'a> {
+    pub(super) const fn new(options: &'a Options, noun: &'static str) -> Self {
+        Self {
+            options,
+            noun,
+            tested: Vec::new(),
+            names: BTreeMap::new(),
+            troubles: Vec::new(),
+            not_started: Vec::new(),
+        }
+    }
+
+    /// The folder for the traces. If it is new, git ignores it.
+    pub(super) fn folder(&self) -> Result<&'a Path, String> {
+        let folder = &self.options.out;
+        if !folder.is_dir() {
+            fs::create_dir_all(folder).and_then(|()| fs::write(folder.join(".gitignore"), "*\n")).map_err(
+                |error| format!("{}: {error}. Choose another folder with --out", folder.display()),
+            )?;
+        }
+        Ok(folder)
+    }
+
+    pub(super) fn say(&self, text: &str) {
+        progress("");
+        if !self.options.json {
+            print(text);
+        }
+    }
+
+    /// Says what is wrong with the program, or why nothing can be tested.
+    pub(super) fn complain(&mut self, trouble: String) {
+        progress("");
+        eprintln!("recraft: {trouble}");
+        self.troubles.push(trouble);
+    }
+
+    /// Judges a run, saves its trace, and prints its result.
+    pub(super) fn add(&mut self, run: &Run, recorder: &mut Recorder) {
+        let findings = recorder.findings();
+        let mut tested = Tested::new(run, recorder, &findings, &questions(recorder.trace()));
+        tested.trace = self.save(&run.name, recorder, &findings);
+        self.say(&tested.words(&run.title));
+        self.tested.push(tested);
+    }
+
+    /// A result is worth more than its file, so an error here is only printed.
+    fn save(&mut self, name: &str, recorder: &Recorder, findings: &[Finding]) -> Option<PathBuf> {
+        recorder.trace().messages().first()?;
+        let name: String =
+            name.chars().map(|c| if c.is_alphanumeric() || c == '_' { c } else { '-' }).collect();
+        let times = *self.names.entry(name.clone()).and_modify(|times| *times += 1).or_insert(1);
+        let file = if times == 1 { format!("{name}.jsonl") } else { format!("{name}-{times}.jsonl") };
+        let last = broken(findings).chain(suspected(findings)).map(Broken::at).max();
+        let events = last.map_or(usize::MAX, |last| EVENTS_MAX.max(last + EVENTS_AFTER));
+        let saved = self.folder().and_then(|folder| {
+            let path = folder.join(file);
+            let written =
+                File::create(&path).and_then(|file| recorder.write(events, &mut BufWriter::new(file)));
+            written.map_err(|error| format!("{}: {error}", path.display())).map(|()| path)
+        });
+        saved.map_err(|why| eprintln!("recraft: {why}")).ok()
+    }
+
+    /// Prints the sum, and how to watch the most important run.
+    pub(super) fn end(self) -> Verdict {
+        if self.options.json {
+            let document = serde_json::json!({
+                "format": "recraft-test-report", "version": 1, "tests": self.tested,
+                "trouble": self.troubles.last(), "not_started": self.not_started,
+            });
+            print(&format!("{document:#}\n"));
+        } else if !self.tested.is_empty() {
+            self.say(&format!("\n{}\n{}", self.sum(), self.invitation().unwrap_or_default()));
+        }
+        // A question can hide how a run has ended, so the results do not decide this.
+        let is_complete = self.tested.iter().all(|tested| tested.ending == End::Completed);
+        if self.tested.iter().any(|tested| tested.result == Mark::Broken) {
+            Verdict::Failed
+        } else if interrupt::asked() {
+            Verdict::Interrupted
+        } else if self.tested.is_empty() || !is_complete || !self.troubles.is_empty() {
+            Verdict::BadInput
+        } else {
+            Verdict::Held
+        }
+    }
+
+    fn sum(&self) -> String {
+        let mut counts = BTreeMap::<_, usize>::new();
+        for tested in &self.tested {
+            *counts.entry((tested.result, tested.predicates())).or_default() += 1;
+        }
+        let sentence = |((_, [one, many]), count): ((Mark, [&str; 2]), usize)| match count {
+            1 => format!("1 {} {one}.", self.noun),
+            _ => format!("{count} {}s {many}.", self.noun),
+        };
+        let sentences: Vec<String> = counts.into_iter().map(sentence).collect();
+        let mut lines = vec![sentences.join(" ")];
+        for trouble in &self.troubles {
+            lines.push(format!("Trouble: {}", trouble.lines().next().unwrap_or_default()));
+        }
+        if !self.not_started.is_empty() {
+            lines.push(format!("The testing ended early. Not started: {}.", self.not_started.join(", ")));
+        }
+        lines.join("\n")
+    }
+
+    fn invitation(&self) -> Option<String> {
+        let with_trace = self.tested.iter().filter(|tested| tested.trace.is_some());
+        let path = with_trace.min_by_key(|tested| tested.result)?.trace.as_ref()?;
+        let link = self.options.lab.lab.as_ref().and_then(|lab| open::link_to_log(lab, path));
+        let link = link.map(|link| format!("In your lab: {link}\n")).unwrap_or_default();
+        let path = path.display().to_string();
+        let is_plain = path.chars().all(|c| c.is_alphanumeric() || "/\\:._-".contains(c));
+        let path = if is_plain { path } else { format!("\"{path}\"") };
+        Some(format!("{link}Watch it: recraft open {path}\n"))
+    }
+}

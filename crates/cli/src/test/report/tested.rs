@@ -1,0 +1,293 @@
+//! The result of one test or situation.
+
+use std::fmt::Write as _;
+use std::path::PathBuf;
+
+use recraft_trace::rules::{Broken, Finding, Outcome, Rule, broken, counts, suspected};
+use recraft_trace::wire::{Missing, Question, Recorder, Stall};
+use recraft_trace::words::leaders::{self, Period};
+use recraft_trace::words::messages::{said, unclear};
+use recraft_trace::words::waiting::waiting;
+use recraft_trace::{Trace, elections, words};
+use serde::Serialize;
+
+use super::{Ending, Run};
+
+/// The most important one comes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum Mark {
+    Broken,
+    Question,
+    Failed,
+    NotTested,
+    NoMistake,
+}
+
+impl Mark {
+    const fn sign(self) -> char {
+        match self {
+            Self::Broken => '✗',
+            Self::Question => '?',
+            Self::Failed => '!',
+            Self::NotTested => '–',
+            Self::NoMistake => '✓',
+        }
+    }
+}
+
+/// How a run has ended, whatever its messages show.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum End {
+    Completed,
+    Failed,
+    NotTested,
+}
+
+#[derive(Serialize)]
+pub(super) struct Tested {
+    name: String,
+    pub(super) result: Mark,
+    text: String,
+    pub(super) ending: End,
+    ending_text: String,
+    messages: usize,
+    pub(super) trace: Option<PathBuf>,
+    /// Who led when, who waits for what, and what was not understood.
+    facts: Vec<String>,
+    findings: Vec<Found>,
+    questions: Vec<Asked>,
+    not_checked: Vec<Rule>,
+    output: Vec<String>,
+    next_steps: Vec<String>,
+}
+
+#[derive(Serialize)]
+struct Found {
+    rule: Rule,
+    result: Mark,
+    text: String,
+    usual_cause: &'static str,
+    lesson: &'static str,
+    evidence: Vec<Evidence>,
+}
+
+/// A question about progress.
+#[derive(Serialize)]
+struct Asked {
+    kind: Stall,
+    text: String,
+    question: &'static str,
+    evidence: Vec<Evidence>,
+}
+
+#[derive(Serialize)]
+struct Evidence {
+    line: u32,
+    seconds: f64,
+    text: String,
+    /// In the words of the program.
+    message: Option<String>,
+}
+
+impl Tested {
+    pub(super) fn new(run: &Run, recorder: &Recorder, findings: &[Finding], questions: &[Question]) -> Self {
+        let trace = recorder.trace();
+        let (ending, ending_text) = match &run.ending {
+            Ending::Failed(failure) => (End::Failed, failure.text.clone()),
+            Ending::NotTested(why) => (End::NotTested, format!("not tested: {why}")),
+            Ending::Played(_) if counts(findings).1 == findings.len() => {
+                (End::NotTested, "not tested: no rule could be checked".into())
+            }
+            Ending::Played(size) => (End::Completed, size.clone()),
+        };
+        let sure = broken(findings).map(|it| found(trace, it, Mark::Broken));
+        let found: Vec<Found> =
+            sure.chain(suspected(findings).map(|it| found(trace, it, Mark::Question))).collect();
+        let questions: Vec<Asked> = questions.iter().map(|question| asked(trace, question)).collect();
+        let (result, text) = match (found.first(), questions.first(), ending) {
+            (Some(first), ..) => (first.result, first.text.clone()),
+            (None, Some(first), _) => (Mark::Question, first.text.clone()),
+            (None, None, End::Failed) => (Mark::Failed, ending_text.clone()),
+            (None, None, End::NotTested) => (Mark::NotTested, ending_text.clone()),
+            (None, None, End::Completed) => (Mark::NoMistake, ending_text.clone()),
+        };
+        let failure = if let Ending::Failed(failure) = &run.ending { Some(failure) } else { None };
+        // A broken rule is the better explanation.
+        let needs_help = result != Mark::Broken && !matches!(run.ending, Ending::Played(_));
+        let mut facts = Vec::new();
+        let mut next_steps = Vec::new();
+        if needs_help {
+            facts = leaders_in_order(trace);
+            // After a crash, all that waits is only its effect.
+            if !failure.is_some_and(|failure| failure.has_crashed) {
+                facts.extend(state_at_the_end(trace));
+            }
+            next_steps.extend(failure.iter().flat_map(|failure| failure.next_steps.clone()));
+        }
+        facts.extend(unclear(trace));
+        facts.extend(recorder.missing().map(|missing| missing_field(missing).to_owned()));
+        let unknown = findings.iter().filter(|finding| finding.outcome == Outcome::Unknown);
+        Self {
+            name: run.name.clone(),
+            result,
+            text,
+            ending,
+            ending_text,
+            messages: trace.messages().len(),
+            trace: None,
+            facts,
+            findings: found,
+            questions,
+            not_checked: unknown.map(|finding| finding.rule).collect(),
+            output: failure.map(|failure| failure.output.clone()).unwrap_or_default(),
+            next_steps,
+        }
+    }
+
+    /// What the sum says about one such run, and about several.
+    pub(super) const fn predicates(&self) -> [&'static str; 2] {
+        match (self.result, self.ending) {
+            (Mark::Broken, _) => ["shows a broken rule", "show a broken rule"],
+            (Mark::Question, End::Completed) => ["raises a question", "raise a question"],
+            (Mark::Question, End::Failed) => {
+                ["did not pass, and raises a question", "did not pass, and raise a question"]
+            }
+            (Mark::Question, End::NotTested) => [
+                "was not tested to its end, and raises a question",
+                "were not tested to their end, and raise a question",
+            ],
+            (Mark::Failed, _) => ["did not pass, and no rule explains it"; 2],
+            (Mark::NotTested, _) => ["was not tested", "were not tested"],
+            (Mark::NoMistake, _) => ["showed no mistake"; 2],
+        }
+    }
+
+    pub(super) fn words(&self, title: &str) -> String {
+        let mut out = format!("{} {title}", self.result.sign());
+        match (self.result, self.ending) {
+            (Mark::Broken, _) | (Mark::Question, End::Completed) => out.push('\n'),
+            _ => _ = writeln!(out, ": {}", self.ending_text),
+        }
+        if let [first, others @ ..] = &self.findings[..] {
+            let _ = writeln!(out, "  {}", first.text);
+            write_evidence(&mut out, &first.evidence);
+            let _ = writeln!(out, "  Rule: {}\n  {}", words::rule(first.rule), first.usual_cause);
+            for other in others {
+                let _ = writeln!(out, "  {} {}", other.result.sign(), other.text);
+            }
+        }
+        for Asked { text, question, evidence, .. } in &self.questions {
+            if self.result == Mark::Broken {
+                let _ = writeln!(out, "  ? {text} {question}");
+            } else {
+                let _ = writeln!(out, "  {text}");
+                write_evidence(&mut out, evidence);
+                let _ = writeln!(out, "  {question}");
+            }
+        }
+        for fact in &self.facts {
+            let _ = writeln!(out, "    {fact}");
+        }
+        for line in self.output.iter().chain(&self.next_steps) {
+            let _ = writeln!(out, "  {line}");
+        }
+        if let Some(path) = &self.trace
+            && self.result != Mark::NoMistake
+        {
+            let _ = writeln!(out, "  Trace: {}", path.display());
+        }
+        out
+    }
+}
+
+fn write_evidence(out: &mut String, evidence: &[Evidence]) {
+    for Evidence { seconds, text, message, .. } in evidence {
+        let _ = writeln!(out, "    {seconds:6.2} s  {text}");
+        if let Some(message) = message {
+            let _ = writeln!(out, "{:16}{message}", "");
+        }
+    }
+}
+
+fn seconds(trace: &Trace, event: usize) -> f64 {
+    trace.events()[event].time_us.unwrap_or(0) as f64 / 1e6
+}
+
+fn evidence(trace: &Trace, events: &[usize]) -> Vec<Evidence> {
+    let one = |&event: &usize| Evidence {
+        line: trace.events()[event].line.number,
+        seconds: seconds(trace, event),
+        text: said(trace, event),
+        message: trace.message_at(event).and_then(|message| message.own.as_deref()).map(str::to_owned),
+    };
+    events.iter().map(one).collect()
+}
+
+fn found(trace: &Trace, broken: &Broken, result: Mark) -> Found {
+    let doubt = (result == Mark::Question).then(|| format!(" {}", words::doubt(trace, broken)));
+    Found {
+        rule: broken.rule,
+        result,
+        text: broken.what.clone() + &doubt.unwrap_or_default(),
+        usual_cause: words::cause(trace, broken),
+        lesson: words::lesson(broken.rule),
+        evidence: evidence(trace, &broken.events),
+    }
+}
+
+fn asked(trace: &Trace, question: &Question) -> Asked {
+    Asked {
+        kind: question.stall,
+        text: question.what.clone(),
+        question: question.stall.question(),
+        evidence: evidence(trace, &question.events),
+    }
+}
+
+/// Who led when.
+fn leaders_in_order(trace: &Trace) -> Vec<String> {
+    let (elections, gaps) = elections(trace);
+    let (shown, left_out) = leaders::excerpt(leaders::periods(trace, &elections, &gaps));
+    let period = |(event, period)| {
+        let what = match period {
+            Period::Leader(election, node) | Period::Rival(election, node) => {
+                leaders::leads(trace, node, election.term)
+            }
+            Period::NoLeader(gap) => leaders::no_leader(trace, gap),
+        };
+        format!("{:6.2} s  {what}", seconds(trace, event))
+    };
+    let mut facts: Vec<String> = shown.into_iter().map(period).collect();
+    facts.extend((left_out > 0).then(|| format!("{left_out} lines between them are left out.")));
+    facts
+}
+
+/// Why there is no leader, and who waits for what.
+fn state_at_the_end(trace: &Trace) -> Vec<String> {
+    let (_, gaps) = elections(trace);
+    let mut facts = Vec::new();
+    facts.extend(leaders::leaderless_end(&gaps).and_then(|gap| leaders::no_progress(trace, gap)));
+    facts.extend(waiting(trace, &|event| format!("{:.2} s", seconds(trace, event))));
+    facts
+}
+
+const fn missing_field(missing: Missing) -> &'static str {
+    match missing {
+        Missing::Term => "No field for the term was found in it. Call this field `Term`, with a number.",
+        Missing::Entries => "No list of entries was found in it. Call this field `Entries`.",
+        Missing::PreviousIndex => {
+            "No field for the index before its entries was found in it. Call this field `PrevLogIndex`."
+        }
+        Missing::SnapshotIndex => {
+            "No field for the last index of the snapshot was found in it. Call this field `LastIncludedIndex`."
+        }
+        Missing::Answer => {
+            "No field for yes or no was found in it. Call this field `Success` or `VoteGranted`, with true or false."
+        }
+        Missing::Kind => {
+            "Its fields do not show which message of Raft it is. Use the names of Figure 2 in the Raft paper."
+        }
+    }
+}
