@@ -39,7 +39,7 @@ pub(crate) fn still_hears(trace: &Trace, node: Node, leader: Node, events: std::
     }
     let Some(&last) = arrivals.first() else { return false };
     let interval_us = arrivals.get(1).map_or(0, |&before| elapsed_us(trace, before, last));
-    let is_overdue = elapsed_us(trace, last, now) >= TIMEOUT_US.max(2 * interval_us);
+    let is_overdue = elapsed_us(trace, last, now) >= TIMEOUT_US.max(interval_us.saturating_mul(2));
     // One message can still be on its way.
     missing < 2 && !is_overdue
 }

@@ -12,7 +12,7 @@ use crate::Net;
 
 impl Net {
     fn at_the_end(&self) -> String {
-        waiting(self.recorder.trace(), &|_| "then".into()).join(" ")
+        waiting(&self.reread(), &|_| "then".into()).join(" ")
     }
 
     /// The trace goes on for so long.
@@ -23,14 +23,14 @@ impl Net {
     }
 
     fn why_no_leader(&self) -> String {
-        let trace = self.recorder.trace();
-        leaders::no_progress(trace, elections(trace).1.last().unwrap()).unwrap()
+        let trace = self.reread();
+        leaders::no_progress(&trace, elections(&trace).1.last().unwrap()).unwrap()
     }
 
     fn why_replaced(&mut self) -> Option<Reason> {
         self.elect(1, 2, 2, (0, 0));
         self.heartbeat((1, 2), 2);
-        elections(self.recorder.trace()).0.last()?.replaced.map(|(_, reason)| reason)
+        elections(&self.reread()).0.last()?.replaced.map(|(_, reason)| reason)
     }
 
     fn cause(&mut self, rule: Rule) -> &'static str {

@@ -2,13 +2,17 @@
 
 mod explanations;
 mod progress;
+#[path = "../story/mod.rs"]
+mod story;
 
 use recraft_trace::event::{MessageId, Node, Operation, Request, Response};
 use recraft_trace::rules::{Outcome, Rule, broken, check, suspected};
 use recraft_trace::wire::{Envelope, Recorder};
 use recraft_trace::words::messages::{said, unclear};
-use recraft_trace::{Source, Trace, open};
+use recraft_trace::{Source, Trace};
 use serde_json::{Value, json};
+
+use story::open;
 
 /// Three nodes. Node 0 is leader of term 1, with the vote of node 1.
 struct Net {
@@ -92,7 +96,7 @@ impl Net {
         self.recorder.now_us += time_ms * 1_000;
     }
 
-    /// The trace as it is read from its file.
+    /// The trace as it is read from its file. This also checks its story.
     fn reread(&self) -> Trace {
         let mut file = Vec::new();
         self.recorder.write(usize::MAX, &mut file).unwrap();
