@@ -55,9 +55,15 @@ impl Invocation {
         let go = words.iter().position(|word| is(word.as_ref(), "go"))?;
         match &words[go + 1..] {
             [test, rest @ ..] if test == "test" => Some(rest.to_vec()),
-            [option, folder, test, rest @ ..] if option == "-C" && test == "test" => {
+            [option, folder, test, rest @ ..] if is_change_of_folder(option) && test == "test" => {
                 Some([std::slice::from_ref(folder), rest].concat())
             }
+            [setting, test, rest @ ..] if test == "test" => match setting.split_once('=') {
+                Some((option, folder)) if is_change_of_folder(option) => {
+                    Some([&[folder.to_owned()], rest].concat())
+                }
+                _ => None,
+            },
             _ => None,
         }
     }
@@ -92,11 +98,15 @@ fn is(word: &OsStr, program: &str) -> bool {
     name.strip_suffix(".exe").unwrap_or(&name) == program
 }
 
+fn is_change_of_folder(option_of_go: &str) -> bool {
+    matches!(option_of_go, "-C" | "--C")
+}
+
 fn assignment(word: &OsStr) -> Option<(String, String)> {
     let (name, value) = word.to_str()?.split_once('=')?;
     let is_name = name.starts_with(|c: char| !c.is_ascii_digit())
         && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
-    is_name.then(|| (name.to_owned(), value.to_owned()))
+    if is_name { Some((name.to_owned(), value.to_owned())) } else { None }
 }
 
 #[cfg(test)]
@@ -114,7 +124,14 @@ mod tests {
             assert_eq!(invocation.words(), ["go", "test"], "{line}");
             assert_eq!(invocation.variable("X").as_deref(), Some("1"), "{line}");
         }
-        for line in ["timeout,60,go,test", "time,-p,go,test", "go,-C,raft,test", "sh,-c,go test | tee out"] {
+        for line in [
+            "timeout,60,go,test",
+            "time,-p,go,test",
+            "go,-C,raft,test",
+            "go,-C=raft,test",
+            "go,--C,raft,test",
+            "sh,-c,go test | tee out",
+        ] {
             assert!(read(line).unwrap().runs_go_test(), "{line}");
         }
     }

@@ -69,7 +69,7 @@ fn rules(test: &Value) -> Vec<String> {
 #[test]
 #[ignore = "needs Python"]
 fn each_mistake_of_a_node_is_named() {
-    let cases: [(&[&str], &str, &str); 12] = [
+    let cases: [(&[&str], &str, &str); 13] = [
         (&["cuts-log"], "late-append", "acknowledged-stays"),
         (&["cuts-log", "renamed", "from-0", "tuples"], "late-append", "acknowledged-stays"),
         (&["votes-for-any-log"], "stale-candidate", "up-to-date-candidate"),
@@ -78,6 +78,7 @@ fn each_mistake_of_a_node_is_named() {
         (&["counts-old-votes"], "late-vote", "elected-by-majority"),
         (&["counts-old-votes", "unpaired"], "late-vote", "elected-by-majority"),
         (&["commits-old-term"], "figure-8", "commits-own-term"),
+        (&["commits-old-term", "pre-vote"], "figure-8", "commits-own-term"),
         (&["match-is-own-length"], "late-response", "committed-by-majority"),
         (&["local-read"], "deposed-leader", "reads-see-writes"),
         (&["obeys-old-leader"], "deposed-leader", "refuses-old-leader"),
@@ -114,6 +115,23 @@ fn correct_nodes_get_neither_a_verdict_nor_a_question() {
             });
         }
     });
+}
+
+#[test]
+#[ignore = "needs Python"]
+fn a_node_with_pre_vote_can_be_tested_to_the_end() {
+    let passes = |_| node(&["--only", "figure-8"], &["pre-vote"])[0]["result"] == "no-mistake";
+    assert!((0..ATTEMPTS).any(passes));
+}
+
+#[test]
+#[ignore = "needs Python"]
+fn a_node_whose_elections_are_not_understood_is_told_so_at_once() {
+    let says_it = (0..ATTEMPTS).any(|_| {
+        let tests = node(&["--patience", "3s"], &["hides-term"]);
+        tests.len() == 1 && tests[0]["text"] == "not tested: a message was not understood"
+    });
+    assert!(says_it);
 }
 
 fn raises_nothing(test: &Value) -> bool {
@@ -184,6 +202,30 @@ fn make_can_start_a_node() {
     assert!(is_found);
 }
 
+#[test]
+#[ignore = "needs make"]
+fn make_outside_of_a_lab_says_where_to_go() {
+    let output = run_in(&fresh_folder("make-nothing"), &[], &["make", "raft1"]);
+    assert!(err(&output).contains("go to the folder of your lab"), "{}", err(&output));
+}
+
+#[test]
+#[ignore = "needs Python"]
+fn random_faults_without_a_leader_are_no_test() {
+    let options = ["--only", "random", "--random", "1s", "--patience", "3s"];
+    assert_eq!(node(&options, &["never-leads"])[0]["ending"], "not-tested");
+}
+
+#[test]
+#[ignore = "needs Python"]
+fn a_situation_that_does_not_come_about_says_what_to_do() {
+    let says_it = (0..ATTEMPTS).any(|_| {
+        let tests = node(&["--only", "late-response"], &["never-commits", "renamed"]);
+        tests[0]["next_steps"][0].as_str().is_some_and(|step| step.contains("`--only late-response`"))
+    });
+    assert!(says_it);
+}
+
 fn fresh_folder(name: &str) -> PathBuf {
     let _ = fs::remove_dir_all(folder(name));
     fs::create_dir_all(folder(name)).expect("it is made");
@@ -228,10 +270,34 @@ fn other_forms_of_a_course_and_of_its_command_work() {
 #[ignore = "needs Go"]
 fn a_message_without_a_known_term_names_this_field() {
     let course = changed_course("no-term", |text| {
-        text.replace("struct{ Term, Cand", "struct{ Epoch, Cand").replace("Ballot{Term:", "Ballot{Epoch:")
+        let text = text.replace("struct{ Term, Cand", "struct{ Epoch, Cand");
+        // The puppets decode each request as entries, and Go needs a common field for that.
+        text.replace("Ballot{Term:", "Ballot{Epoch:")
+            .replace("Term, PreLogIndex,", "Term, Epoch, PreLogIndex,")
     });
-    let text = out(&run_in(&course.join("raft"), &[], &["go", "test", "-run", "Restart"]));
-    assert!(text.contains("No field for the term was found in it. Call this field `Term`"), "{text}");
+    let output = run_in(&course.join("raft"), &[], &["go", "test", "-run", "Restart"]);
+    let text = out(&output);
+    for part in [
+        "– TestRestart: not tested: a message was not understood\n",
+        "No field for the term was found in it. Call this field `Term`",
+        "\nNot tested: TestRestart.\n",
+    ] {
+        assert!(text.contains(part), "{part}\n{text}");
+    }
+    assert_eq!(output.status.code(), Some(2));
+}
+
+#[test]
+#[ignore = "needs Go"]
+fn a_script_cannot_hide_tests_that_were_not_built() {
+    let script = r"go test -run Restart; printf 'FAIL\tcourse/other [build failed]\n'";
+    let output = test("unbuilt", &[], &["sh", "-c", script]);
+    assert!(
+        out(&output).contains("Trouble: Go could not build the tests of course/other."),
+        "{}",
+        out(&output)
+    );
+    assert_eq!(output.status.code(), Some(2));
 }
 
 #[test]
@@ -295,6 +361,19 @@ fn servers_that_only_make_builds_must_not_be_older_than_the_code() {
     let later = SystemTime::now() + Duration::from_secs(60);
     fs::File::open(source).and_then(|file| file.set_modified(later)).expect("its time is set");
     assert!(complaint().ends_with(&format!("main/raft1d, which is older than your code. {advice}")));
+}
+
+#[test]
+fn a_script_cannot_hide_which_servers_it_needs() {
+    let course = changed_course("script-servers", str::to_owned);
+    fs::create_dir(course.join("main")).expect("it is made");
+    fs::write(course.join("main/raft1d.go"), "").expect("it is written");
+    let complaint = |package: &str| {
+        let script = format!(r"printf 'ok  \tcourse/{package}\t1s\n'");
+        err(&run_in(&course, &["--labrpc", "labrpc/labrpc.go"], &["sh", "-c", &script]))
+    };
+    assert!(complaint("raft1").contains("recraft test -- make raft1\n"));
+    assert!(!complaint("other").contains("make"));
 }
 
 fn send_signal(signal: &str, process: u32) {

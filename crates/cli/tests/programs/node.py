@@ -15,10 +15,13 @@ MISTAKES = {
     "heartbeat-unchecked": "does not compare the previous entry if there are no entries",
     "timer-runs-on": "does not restart its timer when a leader writes to it",
     "silent-winner": "waits for a long time before its first heartbeat",
+    "hides-term": "calls the term in a request for votes `epoch`",
+    "never-leads": "does not count its votes",
     "never-commits": "does not raise its commit index",
 }
 VARIANTS = {  # These are correct. A checker must not complain about them.
     "no-op": "a new leader appends an empty entry",
+    "pre-vote": "asks for pre-votes first, and stays leader while it is cut off",
     "shuffled-output": "writes its messages late and out of order, as threads do",
     "overloaded": "is often paused, also after its timer has run out and before it notices that",
     "slow": "election timeouts of 2 to 4 seconds, as many programs have",
@@ -42,6 +45,8 @@ SHIFT = ("from-2" in ON) - ("from-0" in ON)
 def translate(body, is_sent):
     """Turns a message between nodes into the chosen dialect, or back."""
     names = (NAMES if "renamed" in ON else {}) | ({"in_reply_to": "about"} if "unpaired" in ON else {})
+    if "hides-term" in ON and body["type"] == "request_vote":
+        names |= {"term": "epoch"}
     if not is_sent:
         names = {new: old for old, new in names.items()}
     rename = lambda body: {names.get(name, name): value for name, value in body.items()} | {"type": names.get(body["type"], body["type"])}
@@ -85,10 +90,19 @@ class Node:
     def on_timer(self):
         if self.role == "leader":
             return self.replicate()
+        if "pre-vote" not in ON:
+            return self.start_election()
+        self.role = "pre-candidate"
+        self.ask("pre_vote", self.term + 1)
+
+    def start_election(self):
         self.role, self.term, self.vote, self.votes, self.leader = "candidate", self.term + 1, self.me, {self.me}, None
+        self.ask("request_vote", self.term)
+
+    def ask(self, kind, term):
         self.wait()
         for peer in self.peers:
-            self.send(peer, {"type": "request_vote", "term": self.term, "candidate_id": self.me,
+            self.send(peer, {"type": kind, "term": term, "candidate_id": self.me,
                              "last_log_index": len(self.log) - 1, "last_log_term": self.log[-1]["term"]}, True)
 
     def replicate(self, peers=None):
@@ -104,7 +118,7 @@ class Node:
         if message["src"] in self.peers:
             message["body"] = translate(message["body"], False)
         body, self.term_before = message["body"], self.term
-        if body.get("term", 0) > self.term:
+        if body.get("term", 0) > self.term and body["type"] != "pre_vote":
             if self.role == "leader":
                 self.wait()
             self.role, self.term, self.vote, self.leader = "follower", body["term"], None, None
@@ -119,8 +133,20 @@ class Node:
         self.wait()
         self.reply(message, "init_ok")
 
+    def is_up_to_date(self, body):
+        return (body["last_log_term"], body["last_log_index"]) >= (self.log[-1]["term"], len(self.log) - 1)
+
+    def on_pre_vote(self, message, body):
+        granted = body["term"] > self.term and self.is_up_to_date(body)
+        self.reply(message, "pre_vote_res", term=self.term, vote_granted=granted)
+
+    def on_pre_vote_res(self, message, body):
+        current = self.calls.pop(body["in_reply_to"])["term"] == self.term + 1
+        if self.role == "pre-candidate" and current and body["vote_granted"]:
+            self.start_election()
+
     def on_request_vote(self, message, body):
-        fit = (body["last_log_term"], body["last_log_index"]) >= (self.log[-1]["term"], len(self.log) - 1)
+        fit = self.is_up_to_date(body)
         if "longer-log-wins" in ON:
             fit = body["last_log_index"] >= len(self.log) - 1
         fit |= "votes-for-any-log" in ON
@@ -132,7 +158,7 @@ class Node:
 
     def on_request_vote_res(self, message, body):
         current = self.calls.pop(body["in_reply_to"])["term"] == self.term or "counts-old-votes" in ON
-        if self.role == "candidate" and current and body["vote_granted"]:
+        if self.role == "candidate" and current and body["vote_granted"] and "never-leads" not in ON:
             self.votes.add(message["src"])
             if self.is_majority(len(self.votes)):
                 self.role = "leader"

@@ -36,6 +36,8 @@ pub(super) enum Ending {
     Failed(Failure),
     /// Why it proves nothing.
     NotTested(String),
+    /// The same for a situation that can come about in another attempt.
+    NotReached(String),
 }
 
 /// A test of a course that has failed.
@@ -70,6 +72,15 @@ pub(super) fn printable(line: &str) -> String {
 pub(super) fn progress(text: &str) {
     if std::io::stderr().is_terminal() {
         eprint!("\r\x1b[K{}", text.chars().take(78).collect::<String>());
+    }
+}
+
+/// The first line of a trouble, with the command that it announces.
+fn gist(trouble: &str) -> String {
+    let lines: Vec<&str> = trouble.lines().take(2).collect();
+    match lines[..] {
+        [first, _] if !first.ends_with(':') => first.to_owned(),
+        _ => lines.join("\n"),
     }
 }
 
@@ -172,8 +183,13 @@ impl<'a> Report<'a> {
         };
         let sentences: Vec<String> = counts.into_iter().map(sentence).collect();
         let mut lines = vec![sentences.join(" ")];
+        let untested = self.tested.iter().filter(|tested| tested.ending == End::NotTested);
+        let untested: Vec<&str> = untested.map(|tested| tested.name.as_str()).collect();
+        if !untested.is_empty() {
+            lines.push(format!("Not tested: {}.", untested.join(", ")));
+        }
         for trouble in &self.troubles {
-            lines.push(format!("Trouble: {}", trouble.lines().next().unwrap_or_default()));
+            lines.push(format!("Trouble: {}", gist(trouble)));
         }
         if !self.not_started.is_empty() {
             lines.push(format!("The testing ended early. Not started: {}.", self.not_started.join(", ")));
@@ -190,5 +206,16 @@ impl<'a> Report<'a> {
         let is_plain = path.chars().all(|c| c.is_alphanumeric() || "/\\:._-".contains(c));
         let path = if is_plain { path } else { format!("\"{path}\"") };
         Some(format!("{link}Watch it: recraft open {path}\n"))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_summary_keeps_a_command_but_not_the_error_output() {
+        assert_eq!(gist("use this command:\n    make"), "use this command:\n    make");
+        assert_eq!(gist("n1 has crashed.\nIts output ends with:\n    oh"), "n1 has crashed.");
     }
 }

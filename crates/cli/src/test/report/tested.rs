@@ -47,7 +47,7 @@ pub(super) enum End {
 
 #[derive(Serialize)]
 pub(super) struct Tested {
-    name: String,
+    pub(super) name: String,
     pub(super) result: Mark,
     text: String,
     pub(super) ending: End,
@@ -96,7 +96,12 @@ impl Tested {
         let trace = recorder.trace();
         let (ending, ending_text) = match &run.ending {
             Ending::Failed(failure) => (End::Failed, failure.text.clone()),
-            Ending::NotTested(why) => (End::NotTested, format!("not tested: {why}")),
+            Ending::NotTested(why) | Ending::NotReached(why) => {
+                (End::NotTested, format!("not tested: {why}"))
+            }
+            Ending::Played(_) if recorder.missing().is_some() => {
+                (End::NotTested, "not tested: a message was not understood".into())
+            }
             Ending::Played(_) if counts(findings).1 == findings.len() => {
                 (End::NotTested, "not tested: no rule could be checked".into())
             }
@@ -124,7 +129,7 @@ impl Tested {
             if !failure.is_some_and(|failure| failure.has_crashed) {
                 facts.extend(state_at_the_end(trace));
             }
-            next_steps.extend(failure.iter().flat_map(|failure| failure.next_steps.clone()));
+            next_steps = steps_after(run);
         }
         facts.extend(unclear(trace));
         facts.extend(recorder.missing().map(|missing| missing_field(missing).to_owned()));
@@ -202,6 +207,20 @@ impl Tested {
     }
 }
 
+fn steps_after(run: &Run) -> Vec<String> {
+    match &run.ending {
+        Ending::Failed(failure) => failure.next_steps.clone(),
+        Ending::NotReached(_) => vec![
+            format!(
+                "Try it again with `--only {}`. If your node is slow or the machine is busy, add `--patience 60s`.",
+                run.name
+            ),
+            "If it stops at the same step each time, look in the trace for what your node does there.".into(),
+        ],
+        Ending::Played(_) | Ending::NotTested(_) => Vec::new(),
+    }
+}
+
 fn write_evidence(out: &mut String, evidence: &[Evidence]) {
     for Evidence { seconds, text, message, .. } in evidence {
         let _ = writeln!(out, "    {seconds:6.2} s  {text}");
@@ -226,11 +245,15 @@ fn evidence(trace: &Trace, events: &[usize]) -> Vec<Evidence> {
 }
 
 fn found(trace: &Trace, broken: &Broken, result: Mark) -> Found {
-    let doubt = (result == Mark::Question).then(|| format!(" {}", words::doubt(trace, broken)));
+    let text = if result == Mark::Question {
+        format!("{} {}", broken.what, words::doubt(trace, broken))
+    } else {
+        broken.what.clone()
+    };
     Found {
         rule: broken.rule,
         result,
-        text: broken.what.clone() + &doubt.unwrap_or_default(),
+        text,
         usual_cause: words::cause(trace, broken),
         lesson: words::lesson(broken.rule),
         evidence: evidence(trace, &broken.events),
@@ -260,7 +283,9 @@ fn leaders_in_order(trace: &Trace) -> Vec<String> {
         format!("{:6.2} s  {what}", seconds(trace, event))
     };
     let mut facts: Vec<String> = shown.into_iter().map(period).collect();
-    facts.extend((left_out > 0).then(|| format!("{left_out} lines between them are left out.")));
+    if left_out > 0 {
+        facts.push(format!("{left_out} lines between them are left out."));
+    }
     facts
 }
 

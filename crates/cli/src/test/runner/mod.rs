@@ -36,10 +36,10 @@ struct Runner<'a, 'b> {
 }
 
 pub(super) fn run(options: &Options, program: &Invocation, report: &mut Report<'_>) -> Result<(), String> {
-    let is_chosen = |name: &&str| match *name {
-        _ if options.only.iter().any(|only| only == name) => true,
-        RANDOM => options.random.is_some(),
-        _ => options.only.is_empty(),
+    let is_chosen = |name: &&str| {
+        let is_named = options.only.iter().any(|only| only == name);
+        let is_implied = if *name == RANDOM { options.random.is_some() } else { options.only.is_empty() };
+        is_named || is_implied
     };
     let time = Duration::from_micros(options.random.unwrap_or(RANDOM_US));
     let mut runner =
@@ -95,15 +95,23 @@ impl Runner<'_, '_> {
             }
             Err(Stop::Interrupted) => (Ending::NotTested("you stopped it".into()), None, false),
             Err(Stop::Missed) => {
-                (Ending::NotTested(format!("it did not come about in {ATTEMPTS} attempts")), None, true)
+                (Ending::NotReached(format!("it did not come about in {ATTEMPTS} attempts")), None, true)
             }
             Err(Stop::NotReached(why)) if !self.has_elected => {
                 let sentence = why_no_leader(cluster.messages());
                 (Ending::NotTested(why), Some(with_errors(&cluster, NODES[0], sentence)), false)
             }
-            Err(Stop::NotReached(why)) => (Ending::NotTested(why), None, true),
+            // Each further situation would wait for this request in vain.
+            Err(Stop::NotReached(_)) if hides_its_elections(cluster.messages()) => {
+                let sentence = "no RequestVote was recognised. A candidate must send one with `term` and `last_log_index`.";
+                (Ending::NotTested("a message was not understood".into()), Some(sentence.into()), false)
+            }
+            Err(Stop::NotReached(why)) => (Ending::NotReached(why), None, true),
             Err(Stop::Trouble(node, what)) => {
-                let sentence = format!("{} {what}", cluster::name(node));
+                let mut sentence = format!("{} {what}", cluster::name(node));
+                if self.program.runs_make() && !self.has_elected {
+                    sentence += ". If make starts the tests of a course, go to the folder of your lab, or add --labrpc FILE.go";
+                }
                 // A program can fail in one situation only.
                 let goes_on = cluster.has_served() && !std::mem::replace(&mut self.has_had_trouble, true);
                 let why = format!("{} could not go on", cluster::name(node));
@@ -117,6 +125,10 @@ impl Runner<'_, '_> {
         }
         Ok(goes_on)
     }
+}
+
+fn hides_its_elections(messages: &[Message]) -> bool {
+    messages.iter().any(|message| message.is_unclear) && !messages.iter().any(situations::asks)
 }
 
 /// The first step of an election that these messages do not show.

@@ -3,7 +3,7 @@
 use std::hash::{BuildHasher as _, RandomState};
 use std::time::Duration;
 
-use recraft_trace::event::Node;
+use recraft_trace::event::{Kind, Message, Node};
 
 use crate::test::report::progress;
 
@@ -62,6 +62,12 @@ pub(super) fn play(cluster: &mut Cluster, time: Duration) -> Played {
         let ask = if luck() < 0.5 { Cluster::read } else { Cluster::write };
         requests = ask(cluster, any_node(), requests / REQUESTS_PER_KEY);
         cluster.within(around(pace / 12).min(left), |_| false)?;
+    }
+    // Nodes that never have a leader cannot break most rules, so that would be no test.
+    let is_append = |message: &Message| message.kind == Kind::Append;
+    if !cluster.messages().iter().any(is_append) {
+        cluster.connect(&NODES);
+        cluster.sees("a leader sends AppendEntries", is_append)?;
     }
     Ok(())
 }

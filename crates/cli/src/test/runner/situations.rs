@@ -70,6 +70,10 @@ const fn answers_candidate(message: &Message) -> bool {
     matches!(message.kind, Kind::VoteResponse | Kind::PreVoteResponse)
 }
 
+const fn belongs_to_pre_vote(message: &Message) -> bool {
+    matches!(message.kind, Kind::PreVote | Kind::PreVoteResponse)
+}
+
 fn is(message: &Message, kind: &Kind, from: Node) -> bool {
     message.kind == *kind && message.from == Some(from)
 }
@@ -192,6 +196,18 @@ impl Cluster {
         self.sees_many(1, &what, is_free).map(drop)
     }
 
+    /// Waits until one of two nodes that are cut off starts an election, and returns it. It does not win.
+    fn lets_one_leave_its_term(&mut self, nodes: [Node; 2]) -> Played<Node> {
+        if self.sees_election_of(nodes[0])?.kind == Kind::Vote {
+            return Ok(nodes[0]);
+        }
+        // With Pre-Vote, a node does not reach a later term alone.
+        self.connect_only(&nodes, belongs_to_pre_vote);
+        let what = format!("{} or {} starts an election", name(nodes[0]), name(nodes[1]));
+        let request = self.sees(&what, |message| nodes.iter().any(|node| is(message, &Kind::Vote, *node)))?;
+        Ok(request.from.unwrap_or_default())
+    }
+
     /// A read shows whether a client sees any damage.
     fn ends_with(&mut self, group: &[Node]) -> Played {
         self.connect(group);
@@ -256,7 +272,7 @@ fn late_vote(cluster: &mut Cluster) -> Played {
     let Message { to, term, .. } = cluster.messages()[vote.0];
     let (candidate, term) = (to.unwrap_or_default(), term.max(cluster.term(to.unwrap_or_default())));
     // With Pre-Vote, a node does not reach a later term alone.
-    cluster.connect_only(&NODES, |message| matches!(message.kind, Kind::PreVote | Kind::PreVoteResponse));
+    cluster.connect_only(&NODES, belongs_to_pre_vote);
     let what = format!("{} starts the next election", name(candidate));
     cluster.sees(&what, |message| is(message, &Kind::Vote, candidate) && message.term > term)?;
     cluster.keep_held(|id, _| id == vote);
@@ -283,12 +299,16 @@ fn late_response(cluster: &mut Cluster) -> Played {
 }
 
 fn figure_8(cluster: &mut Cluster) -> Played {
-    let (leader, [follower, _]) = cluster.settle()?;
+    let (leader, followers) = cluster.settle()?;
     let term = cluster.term(leader);
     cluster.connect(&[]);
     cluster.write(leader, 0);
-    cluster.sees_election_of(follower)?;
-    cluster.connect_only(&[leader, follower], |message| asks(message) || answers_candidate(message));
+    let follower = cluster.lets_one_leave_its_term(followers)?;
+    cluster.connect_only(&[leader, follower], move |message| {
+        // The leader can also learn of the later term from a refusal.
+        let is_outdated = is(message, &Kind::Append, leader) && message.term <= term;
+        asks(message) || answers_candidate(message) || is_outdated || message.kind == Kind::AppendResponse
+    });
     let what = format!("{} is leader again", name(leader));
     cluster.sees(&what, |message| is(message, &Kind::Append, leader) && message.term > term)?;
     cluster.connect(&[leader, follower]);

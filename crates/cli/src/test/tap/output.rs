@@ -47,6 +47,10 @@ pub(super) struct Output {
     pub(super) unnoticed_panic: Option<Incident>,
     /// The course prints this only once, but it concerns all tests.
     pub(super) lower_case_field: Option<String>,
+    /// The packages whose tests have run.
+    pub(super) packages: Vec<String>,
+    /// The first package whose tests could not start.
+    pub(super) unbuilt: Option<String>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -116,6 +120,7 @@ impl Reader<'_> {
     fn line(&mut self, line: &str) {
         let text = line.trim_start();
         let logged = std::mem::replace(&mut self.logged, without_date(line).map(printable));
+        self.note_package(line);
         if let Some((_, rest)) = line.split_once("--- FAIL: ") {
             self.fail(rest.split([' ', '/']).next().unwrap_or_default());
         } else if ["=== RUN", "--- PASS", "... Passed"].iter().any(|start| text.starts_with(start)) {
@@ -155,6 +160,17 @@ impl Reader<'_> {
             }
         } else {
             self.stack_line(text);
+        }
+    }
+
+    /// Go ends each package with a line such as `ok  \tlab/raft\t2.1s` or `FAIL\tlab/raft [build failed]`.
+    fn note_package(&mut self, line: &str) {
+        let Some(("ok  " | "FAIL", rest)) = line.split_once('\t') else { return };
+        let package = printable(rest.split(['\t', ' ']).next().unwrap_or_default());
+        if line.ends_with(" failed]") {
+            self.output.unbuilt.get_or_insert(package);
+        } else if !self.output.packages.contains(&package) {
+            self.output.packages.push(package);
         }
     }
 
@@ -353,6 +369,13 @@ lab/raft.(*Raft).Start(0xc0)
     fn a_long_command_does_not_hide_the_end_of_the_sentence() {
         let output = read(&format!("Fatal: one({}) failed\n--- FAIL: TestA (1s)\n", "x".repeat(5_000)));
         assert_eq!(output.failed["TestA"].sentence, Some(format!("one({}… failed", "x".repeat(36))));
+    }
+
+    #[test]
+    fn the_packages_are_known() {
+        let output = read("ok  \tlab/a\t1s\nFAIL\tlab/b [build failed]\nFAIL\tlab/c\t1s\nok  \tlab/a\t1s\n");
+        assert_eq!(output.packages, ["lab/a", "lab/c"]);
+        assert_eq!(output.unbuilt.as_deref(), Some("lab/b"));
     }
 
     #[test]
