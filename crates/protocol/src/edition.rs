@@ -6,6 +6,7 @@
 //! | 1 | |
 //! | 2 | A follower gets heartbeats while its snapshot is on its way, and the leader keeps the entries after it. A cluster remembers its past. The term of a removed node does not depose a leader |
 //! | 3 | A node does not wait for a certain machine or a single message if the present members can help |
+//! | 4 | A slow transfer is not given up while it makes progress. A leader sends what is waiting after any answer. A new member does not leave because of older facts |
 //!
 //! All editions are safe. They differ only in how long a cluster can wait.
 //!
@@ -29,8 +30,10 @@ impl Edition {
     pub const PROGRESS: Self = Self(2);
     /// Edition 3: the present members help a node that waits.
     pub const RECOVERY: Self = Self(3);
+    /// Edition 4: slow does not mean gone, and nothing waits for a timer if an answer has come.
+    pub const PATIENCE: Self = Self(4);
     /// The edition with all corrections.
-    pub const LATEST: Self = Self::RECOVERY;
+    pub const LATEST: Self = Self::PATIENCE;
 
     /// The editions before this one, the latest first.
     pub fn earlier(self) -> impl Iterator<Item = Self> {
