@@ -43,6 +43,10 @@ pub struct Durable {
     /// How the node left clusters that continued without it. If it forgot this, it could help to bring back
     /// an old configuration.
     pub left: Table<ClusterId, Left>,
+    /// The end of the leader's log before the entry that added this node to its cluster. The snapshot with which the node
+    /// joined can be older. A report that the node is not a member counts only if it names a later entry.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub added_after: Option<LogId>,
     /// Clusters whose data this node has promised never to need, although it did not cross their epoch
     /// boundary.
     pub ended: SmallSet<ClusterId>,

@@ -382,6 +382,13 @@ pub fn node_waits_for(node: &Node) -> Vec<String> {
         if node.edition() < Edition::RECOVERY {
             return t!("it has {held} of {of} merge snapshots, and asks the nodes of the old clusters in turn", held, of);
         }
+        if node.edition() >= Edition::PATIENCE {
+            return t!(
+                "it has {held} of {of} merge snapshots, and asks the nodes of the old clusters and its leader in turn",
+                held,
+                of
+            );
+        }
         t!(
             "it has {held} of {of} merge snapshots, and asks the nodes of the old clusters in turn. If none answers, a leader sends it the data",
             held,

@@ -283,13 +283,18 @@ impl Node {
         let within = self.configuration().includes(self.id);
         let known = if self.volatile.configs[0].1.includes(self.id) {
             last <= by || !within
+        } else if self.is_patient() && self.volatile.configs.len() == 1 {
+            last < by // The node has just joined. The entry that adds it comes after the end of its log.
         } else {
             // A node that has just joined may not have the entry that adds it yet. So only a removal at the
             // end of its log or later counts. If the missing entry still arrives, the spare node returns to
             // the cluster (`rejoin`).
             last < by || (!within && (last == by || self.volatile.configs.len() > 1))
         };
-        let news = known && by > self.added_by();
+        // The sender may not have the entry that adds this node yet. Then it reports only what was true before.
+        let is_after_joining =
+            by > self.added_by() && self.durable.added_after.is_none_or(|before| by > before);
+        let news = known && is_after_joining;
         if cluster == self.cluster() && news && !matches!(self.volatile.role, Role::Spare) {
             self.become_follower(None, out);
             self.become_spare(Some(left), out);

@@ -6,7 +6,7 @@
 //! - Earlier epoch: the node refuses the request and sends its own epoch, so the sender learns that it is
 //!   lagging. If the message is only an answer, the node sends a `NotifyCommit` for the epoch boundary.
 //! - Later epoch: the node never votes and never accepts entries. It pulls the entries that it needs. It
-//!   enters an epoch only by committing the entry that ends its own.
+//!   enters an epoch only by committing the entry that ends its own. Then it handles the request again (`early`).
 //!
 //! Pulls and messages about a merge name their cluster themselves, so these rules do not apply to them.
 
@@ -35,7 +35,9 @@ impl Node {
     /// Handles a message like [`Node::handle`], but the caller keeps it.
     pub fn receive(&mut self, message: &Message, out: &mut Output) {
         if message.to == self.id && message.from != self.id && message.could_be() {
+            self.keep_if_early(message);
             self.on_message(message, out);
+            self.handle_early_request(out);
         }
     }
 
@@ -52,7 +54,7 @@ impl Node {
         }
     }
 
-    fn on_message(&mut self, message: &Message, out: &mut Output) {
+    pub(super) fn on_message(&mut self, message: &Message, out: &mut Output) {
         let from = message.from;
         match message.body {
             Body::NotifyCommit { .. } => self.on_notify_commit(message, out),

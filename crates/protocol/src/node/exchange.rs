@@ -4,7 +4,8 @@
 //! only when it has all snapshots. So each leader has all data, and a quorum has all data when an entry
 //! commits. This is our choice; see the crate's documentation.
 //!
-//! The nodes with the snapshots may all be gone. Then the member gets the present data from the leader.
+//! The nodes with the snapshots may all be gone. So the member also asks its leader. A leader that does not have the
+//! snapshot sends the present data instead. The time that has passed decides nothing: a snapshot may only be slow.
 //!
 //! A node that is not a member of the merged cluster keeps its snapshot until no member needs it any more.
 
@@ -22,7 +23,7 @@ use crate::rules::{Fact, Rule};
 use crate::snapshot::Snapshot;
 use crate::types::{ClusterId, NodeId, TxId};
 
-/// How often a member asks each node for a snapshot of the merge, before it asks the leader for the present data.
+/// In edition 3: how often a member asks each node for a snapshot of the merge, before it asks for the present data.
 const TRIES_FOR_EACH_NODE: usize = 2;
 
 impl Node {
@@ -30,7 +31,7 @@ impl Node {
     pub(super) fn refusal_during_exchange(&self) -> Option<AppendRefusal> {
         let Exchange { decision, held, of } = self.exchange()?;
         let has_asked_all = self.volatile.rounds as usize > TRIES_FOR_EACH_NODE * decision.everyone().len();
-        Some(if has_asked_all && self.recovers() {
+        Some(if has_asked_all && self.recovers() && !self.is_patient() {
             AppendRefusal::NeedsSnapshot
         } else {
             AppendRefusal::MissingParts { held, of }
@@ -66,8 +67,14 @@ impl Node {
         if self.starts_merged(out) {
             return self.complete_merge(&decision, out);
         }
+        let mut members = decision.members.clone();
+        if let Some(leader) = self.leader()
+            && self.is_patient()
+        {
+            members.insert(leader);
+        }
         for participant in decision.participants.iter().filter(|part| !self.holds_part(part.cluster)) {
-            let (own, others) = (&participant.members, decision.members.without(&participant.members));
+            let (own, others) = (&participant.members, members.without(&participant.members));
             let count = if round < own.len() { own.len() } else { own.len() + others.len() };
             if let Some(whom) = own.iter().chain(others.iter()).nth((start + round) % count.max(1)) {
                 let body = Body::PullSnapshot { part: participant.cluster, decision: decision.clone() };
@@ -84,7 +91,7 @@ impl Node {
     }
 
     /// Sends the requested snapshot. If the node did not know of the decision to merge, it learns it from
-    /// this request.
+    /// this request. The leader of the merged cluster sends the present data if it does not have the snapshot.
     pub(super) fn on_pull_part(
         &mut self,
         from: NodeId,
@@ -94,6 +101,9 @@ impl Node {
     ) {
         if let Some(snapshot) = self.kept_part(part).cloned() {
             return self.send(from, Body::PartSnapshot { txid: decision.txid, snapshot }, out);
+        }
+        if self.is_patient() && self.is_leader() && self.cluster() == Some(decision.into) {
+            return self.on_needs_snapshot(from, out);
         }
         if self.cluster().is_some_and(|cluster| decision.participant(cluster).is_some()) {
             self.on_outcome(from, decision.txid, &Outcome::Committed(decision.clone()), out);

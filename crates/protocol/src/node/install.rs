@@ -5,8 +5,10 @@
 //! needs it.
 //!
 //! A snapshot can take longer than an election timeout. Until it arrives, the follower gets heartbeats, and the leader
-//! keeps the entries after it. Both have limits: the pause before the leader repeats the snapshot, and the number of
-//! entries that it keeps.
+//! keeps the entries after it. The pause before the leader repeats the snapshot has a limit. When it is reached, the
+//! snapshot is *overdue*: it may never arrive, and the log must not grow for ever. So the leader keeps the entries only
+//! while they are smaller than the snapshot. If a snapshot arrives too late, the follower is slow and not gone. Next
+//! time, the leader keeps twice as many entries as this follower would have needed.
 
 use alloc::sync::Arc;
 
@@ -26,8 +28,10 @@ use crate::types::{Index, LogId, NodeId};
 const ELECTIONS_PER_SNAPSHOT: u32 = 4;
 /// The longest pause before a leader repeats a snapshot or a chunk, in election timeouts.
 const ELECTIONS_PER_SNAPSHOT_MAX: u32 = 32;
-/// How many entries a leader keeps for a follower whose snapshot is overdue: its pause has reached the limit.
-const KEPT_ENTRIES_MAX: Index = 800;
+/// How many entries a leader keeps at least for a follower whose snapshot is overdue. Before edition 4, it never keeps more.
+const KEPT_ENTRIES: Index = 800;
+/// The size of a typical entry, to compare a number of entries with a snapshot.
+const ENTRY_BYTES: usize = 100;
 
 /// The part of a snapshot that one message contains, as in [`Body::InstallSnapshot`].
 #[derive(Clone, Copy)]
@@ -59,7 +63,7 @@ impl Node {
         }
         let kept = self.leading().and_then(|leading| leading.snapshots.get(&peer)).cloned();
         let Some((snapshot, offset)) = kept.or_else(|| Some((Arc::new(self.snapshot()?), 0))) else { return };
-        self.note_sending(peer, snapshot.last.index);
+        self.note_sending(peer, &snapshot);
         let Some(chunk) = self.settings.extensions.chunk.map(|chunk| chunk.max(1)) else {
             let whole = Body::InstallSnapshot { snapshot, offset: 0, done: true, membership };
             return self.send(peer, whole, out);
@@ -95,7 +99,8 @@ impl Node {
     }
 
     /// A leader cannot know how long a snapshot takes. It waits longer before each repetition.
-    fn note_sending(&mut self, peer: NodeId, last: Index) {
+    fn note_sending(&mut self, peer: NodeId, snapshot: &Snapshot) {
+        let last = snapshot.last.index;
         let elections = if self.settings.extensions.chunk.is_some() { 1 } else { ELECTIONS_PER_SNAPSHOT };
         let patience = self.beats_in_an_election_timeout().saturating_mul(elections);
         let longest = self.longest_pause();
@@ -103,6 +108,35 @@ impl Node {
         let sending = leading.rare.sending.or_insert_with(peer, || Sending { last, beats_left: 0, patience });
         sending.beats_left = sending.patience;
         sending.patience = sending.patience.saturating_mul(2).min(longest);
+        if sending.patience == longest {
+            let bytes: usize = snapshot.machine.data.iter().map(|(key, value)| key.len() + value.len()).sum();
+            self.keep_at_least(peer, (bytes / ENTRY_BYTES) as Index);
+        }
+    }
+
+    /// `peer` has the entries up to `last`. If this answers a snapshot that arrived too late, the leader learns from it.
+    pub(super) fn note_arrival_of_snapshot(&mut self, peer: NodeId, last: Index) {
+        let sending = self.leading().and_then(|leading| leading.sending(peer));
+        let has_arrived = sending.is_some_and(|sending| last >= sending.last);
+        if has_arrived && last < self.durable.log.base().index {
+            let needed = self.volatile.applied.saturating_sub(last);
+            self.keep_at_least(peer, needed.saturating_mul(2));
+        }
+    }
+
+    fn keep_at_least(&mut self, peer: NodeId, entries: Index) {
+        if self.is_patient()
+            && entries > self.entries_kept_for(peer)
+            && let Some(leading) = self.leading()
+        {
+            leading.rare.kept_entries.insert(peer, entries);
+        }
+    }
+
+    /// How many entries the leader keeps after an overdue snapshot for `peer`.
+    fn entries_kept_for(&self, peer: NodeId) -> Index {
+        let Role::Leader(leading) = &self.volatile.role else { return KEPT_ENTRIES };
+        leading.rare.kept_entries.get(&peer).copied().unwrap_or(KEPT_ENTRIES)
     }
 
     /// The longest pause before a snapshot is repeated, in heartbeats.
@@ -112,9 +146,9 @@ impl Node {
     }
 
     /// Whether the leader no longer keeps the entries after this snapshot. If it still arrives, another one follows.
-    fn is_given_up(&self, sending: Sending) -> bool {
+    fn is_given_up(&self, peer: NodeId, sending: Sending) -> bool {
         let kept = self.volatile.applied.saturating_sub(sending.last);
-        sending.patience >= self.longest_pause() && kept > KEPT_ENTRIES_MAX
+        sending.patience >= self.longest_pause() && kept > self.entries_kept_for(peer)
     }
 
     /// Counts a heartbeat for each snapshot on its way. A node that has crashed has lost its snapshot.
@@ -135,7 +169,7 @@ impl Node {
         }
         let answering = leading.progress.iter().filter(|(peer, progress)| {
             !self.is_silent(progress)
-                && !leading.sending(**peer).is_some_and(|sending| self.is_given_up(sending))
+                && !leading.sending(**peer).is_some_and(|sending| self.is_given_up(**peer, sending))
         });
         let has = |(peer, progress): (&NodeId, &Progress)| {
             leading.rare.sending.get(peer).map_or(0, |sending| sending.last).max(progress.matched)
@@ -181,6 +215,7 @@ impl Node {
     /// continues after it.
     pub(super) fn on_snapshot_taken(&mut self, from: NodeId, last: LogId, out: &mut Output) {
         let known = self.durable.log.holds(last);
+        self.note_arrival_of_snapshot(from, last.index);
         let Some(leading) = self.leading() else { return };
         leading.snapshots.remove(&from);
         leading.rare.sending.remove(&from);
@@ -231,6 +266,9 @@ impl Node {
             Ok(snapshot) => {
                 let (from, last) = (message.from, snapshot.last.index);
                 self.join(message, &snapshot, out);
+                if self.is_patient() {
+                    self.durable.added_after = Some(LogId { at: message.at, index: membership });
+                }
                 self.acknowledge(from, last, last, Echo { round: NO_ROUND, membership }, out);
             }
             Err(next) => {

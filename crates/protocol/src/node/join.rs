@@ -34,6 +34,7 @@ impl Node {
         self.restore_vote(snapshot.cluster);
         self.volatile.role = Role::Follower { leader: Some(from) };
         self.durable.spare = false;
+        self.durable.added_after = None;
         // If a merge has freed it, it stops offering its snapshot. It still has it, and sends it to whoever asks.
         self.durable.keeping.take_if(|_| self.edition >= Edition::RECOVERY);
         out.observations.push(Observation::Joined { cluster: snapshot.cluster, last, from });

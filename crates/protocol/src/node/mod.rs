@@ -11,6 +11,7 @@ mod client;
 mod commit;
 mod compaction;
 mod dispatch;
+mod early;
 mod election;
 mod exchange;
 mod install;
@@ -125,6 +126,11 @@ impl Node {
     /// Whether the node has the corrections of [`Edition::RECOVERY`].
     fn recovers(&self) -> bool {
         self.edition >= Edition::RECOVERY
+    }
+
+    /// Whether the node has the corrections of [`Edition::PATIENCE`].
+    fn is_patient(&self) -> bool {
+        self.edition >= Edition::PATIENCE
     }
 
     /// Sets the commit index to `commit`, but not beyond the end of the log. Call [`Node::start`] next.

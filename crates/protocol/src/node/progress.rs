@@ -106,6 +106,16 @@ impl Progress {
         news
     }
 
+    /// Like [`Self::accepted`], but only the answer to the open message makes room for the next one. If the answer to a
+    /// heartbeat or to a copy did, the leader would send the same entries again, and more often with each heartbeat.
+    pub(super) fn accepted_while_probing(&mut self, matched: Index, window: u32) -> bool {
+        let answers_probe = matched > self.matched || matched >= self.next;
+        let outstanding = if answers_probe { 0 } else { self.outstanding };
+        let news = self.accepted(matched, window);
+        self.outstanding = outstanding;
+        news
+    }
+
     /// The node refused the entries after `at`, and suggests to continue after `try_after`. The leader's log
     /// has the entries after `base`, up to `last`. Returns whether the leader should send again now.
     pub(super) fn mismatched(&mut self, at: Index, try_after: Index, base: Index, last: Index) -> bool {
@@ -150,6 +160,18 @@ mod tests {
             peer.sent(1);
         }
         assert!(!peer.has_room(4) && peer.next == 11);
+    }
+
+    #[test]
+    fn only_the_answer_to_the_open_message_makes_room() {
+        let mut peer = Progress::new(4);
+        peer.accepted_while_probing(4, 1);
+        peer.sent(2);
+        peer.accepted_while_probing(4, 1);
+        assert!(!peer.has_room(1), "this answers a heartbeat");
+        peer.sent(2);
+        peer.accepted_while_probing(6, 1);
+        assert!(peer.has_room(1), "the copy does not need an answer");
     }
 
     #[test]

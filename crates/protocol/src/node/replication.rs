@@ -1,8 +1,8 @@
 //! Log replication, as the leader runs it: it sends the entries that a follower does not have (Raft §5.3). The
 //! follower's half is in `append`, and the commit rule in `commit`.
 //!
-//! With a window of 1, each follower has at most one message without an answer, and each heartbeat repeats
-//! it. With a larger window, the leader sends more without waiting (`progress`). If the leader has already
+//! With a window of 1, each follower has at most one message with entries that it has not answered, and each heartbeat
+//! repeats it. With a larger window, the leader sends more without waiting (`progress`). If the leader has already
 //! compacted the entries, it sends a snapshot.
 
 use alloc::sync::Arc;
@@ -109,6 +109,7 @@ impl Node {
     /// Sends the next entries to `peer`. If it already has all entries, the message is an empty heartbeat.
     pub(super) fn send_append(&mut self, peer: NodeId, out: &mut Output) {
         let batch = Index::from(self.settings.extensions.batch.max(1));
+        let is_patient = self.is_patient();
         let Role::Leader(leading) = &mut self.volatile.role else { return };
         let Some(progress) = leading.progress.get_mut(&peer) else { return };
         let next = progress.next;
@@ -119,7 +120,10 @@ impl Node {
         };
         let last = self.durable.log.last().index.min(next + batch - 1);
         let entries = self.durable.log.slice(next, last).cloned().collect::<Entries>();
-        progress.sent(entries.len());
+        // While the leader probes, only one message is open. A heartbeat must not take its place.
+        if !entries.is_empty() || progress.streaming || !is_patient {
+            progress.sent(entries.len());
+        }
         let (round, membership) = (leading.reads.round, progress.membership);
         let commit = self.volatile.commit;
         self.send(peer, Body::Append { previous, entries, commit, round, membership }, out);
@@ -131,6 +135,8 @@ impl Node {
             return;
         }
         let (last, window) = (self.durable.log.last().index, self.settings.extensions.window);
+        let is_patient = self.is_patient();
+        self.note_arrival_of_snapshot(from, matched);
         let Some(leading) = self.leading() else { return };
         let answers_heartbeat = matched == NOTHING_MATCHED && leading.sending(from).is_some();
         let Some(progress) = leading.progress.get_mut(&from) else { return };
@@ -142,7 +148,11 @@ impl Node {
         if leading.rare.sending.get(&from).is_some_and(|sending| matched >= sending.last) {
             leading.rare.sending.remove(&from);
         }
-        let news = progress.accepted(matched.min(last), window);
+        let news = if is_patient && !progress.streaming {
+            progress.accepted_while_probing(matched.min(last), window)
+        } else {
+            progress.accepted(matched.min(last), window)
+        };
         if leading.snapshots.get(&from).is_some_and(|(snapshot, _)| matched >= snapshot.last.index) {
             leading.snapshots.remove(&from);
         }
@@ -152,7 +162,7 @@ impl Node {
         self.release_if_told(from, out);
         self.confirm_reads(out);
         self.send_timeout_now_if_ready(from, out);
-        self.send_more(from, news, out);
+        self.send_more(from, news || is_patient, out);
     }
 
     /// An answer from before the node left the cluster and returned does not count ([`Progress::membership`]).
@@ -161,16 +171,16 @@ impl Node {
             || self.settings.makes(Mistake::CountEarlierMembership)
     }
 
-    /// Sends more entries to `peer`, as far as its window allows.
+    /// Sends the entries that are waiting to `peer`, as far as its window allows. Lost messages are repeated with the
+    /// next heartbeat.
     ///
-    /// While the leader probes, it sends more only after a success. Lost messages are repeated with the next
-    /// heartbeat.
-    fn send_more(&mut self, peer: NodeId, news: bool, out: &mut Output) {
+    /// Before edition 4, a leader that probes sends more only after an answer with news.
+    fn send_more(&mut self, peer: NodeId, may_probe: bool, out: &mut Output) {
         let window = self.settings.extensions.window;
         loop {
             let last = self.durable.log.last().index;
             let lacks = |progress: &Progress| {
-                progress.has_room(window) && progress.next <= last && (news || progress.streaming)
+                progress.has_room(window) && progress.next <= last && (may_probe || progress.streaming)
             };
             let progress = self.leading().and_then(|leading| leading.progress.get(&peer));
             if !progress.is_some_and(lacks) {

@@ -11,6 +11,7 @@ use crate::durable::{Durable, Left};
 use crate::keys::KeyRanges;
 use crate::log::Log;
 use crate::machine::{Command, Machine};
+use crate::message::Message;
 use crate::node::Progress;
 use crate::snapshot::Snapshot;
 use crate::table::{SmallSet, Table};
@@ -105,6 +106,9 @@ impl Leading {
 pub struct Rare {
     /// The snapshots on their way, by the node that receives them.
     pub sending: Table<NodeId, Sending>,
+    /// How many entries the leader keeps after an overdue snapshot, for the nodes that need more than usual.
+    #[serde(skip_serializing_if = "Table::is_empty")]
+    pub kept_entries: Table<NodeId, Index>,
     /// The aborted merges of earlier leaders that every cluster has acknowledged to this leader.
     pub acknowledged: SmallSet<TxId>,
 }
@@ -200,6 +204,9 @@ pub struct Volatile {
     pub hears_leader: bool,
     /// A snapshot that arrives in chunks, and the number of items so far.
     pub receiving: Option<(Snapshot, u32)>,
+    /// The latest request that arrived before the node was ready for it, after a split or a merge.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub early_request: Option<Box<Message>>,
 }
 
 /// The reads that wait until the leader has confirmed its leadership (dissertation, §6.4).

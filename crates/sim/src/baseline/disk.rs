@@ -61,6 +61,7 @@ pub(crate) fn retire(mut disk: Durable, ended: &[ClusterId]) -> Durable {
         spare: true,
         exchange: None,
         keeping: None,
+        added_after: None,
         ..disk
     }
 }

@@ -53,12 +53,25 @@ impl Disks {
 /// Whether both disks have the same content. Two logs of one node with the same ends are the same, so this does not read
 /// them.
 fn is_same(one: &Durable, other: &Durable) -> bool {
-    let Durable { at, voted_for, base, log, ballots, left, ended, spare, exchange, keeping, passed, parts } =
-        one;
+    let Durable {
+        at,
+        voted_for,
+        base,
+        log,
+        ballots,
+        left,
+        added_after,
+        ended,
+        spare,
+        exchange,
+        keeping,
+        passed,
+        parts,
+    } = one;
     (at, voted_for, log.base(), log.last())
         == (&other.at, &other.voted_for, other.log.base(), other.log.last())
-        && (base, ballots, left, ended, spare)
-            == (&other.base, &other.ballots, &other.left, &other.ended, &other.spare)
+        && (base, ballots, left, added_after, ended, spare)
+            == (&other.base, &other.ballots, &other.left, &other.added_after, &other.ended, &other.spare)
         && (exchange, keeping, passed, parts)
             == (&other.exchange, &other.keeping, &other.passed, &other.parts)
 }
