@@ -5,6 +5,7 @@
 //! response, it sends the request with the same number to another node. All clients share their knowledge
 //! about the clusters in a [`Directory`], like the client library of an application. A node may say *wrong
 //! shard* without knowing the right cluster. Then clients look up the present clusters, as in a name service.
+//! The module `leader_search` says in which order a client asks the nodes.
 
 use recraft_checks::lineage::{ClusterRecord, Lineage};
 use recraft_protocol::keys::KeyRanges;
@@ -14,6 +15,7 @@ use recraft_protocol::text::Text;
 use recraft_protocol::types::{ClientId, ClusterId, Epoch, LogId, NodeId, NodeSet};
 use serde::Serialize;
 
+use crate::leader_search::LeaderSearch;
 use crate::queue::Ticket;
 use crate::rng::Rng;
 use crate::server::Server;
@@ -69,6 +71,8 @@ pub(crate) struct Client {
     pub(crate) ticket: Option<Ticket>,
     /// How often the client has searched for a node without a hint, for the present request.
     pub(crate) searches: u32,
+    /// `None` before edition 4, in which the client searches in a fixed order.
+    pub(crate) search: Option<LeaderSearch>,
     /// How many hints in a row the client has followed without a pause.
     pub(crate) hops: u32,
     /// The node from a hint, to which the client sends the request next.
@@ -80,7 +84,7 @@ pub(crate) struct Client {
 impl Client {
     pub(crate) const fn new(client: ClientId) -> Self {
         let view = ClientView { client, outstanding: None, answered: 0, asked: 0, under_load: false };
-        Self { view, ticket: None, searches: 0, hops: 0, hint: None, merge_waits: 0 }
+        Self { view, ticket: None, searches: 0, search: None, hops: 0, hint: None, merge_waits: 0 }
     }
 }
 
@@ -140,7 +144,21 @@ impl Directory {
         }
     }
 
-    /// The node to ask about `key` without a hint. `nth` is the number of the search for the same request.
+    /// The next node of a search for the leader of the cluster that owns `key`.
+    pub(crate) fn next_of(&mut self, search: &mut LeaderSearch, key: &Text, all: &NodeSet) -> Option<NodeId> {
+        match self.route(key) {
+            Some(route) => search.next(&route.members, route.leader, all),
+            None => search.next(all, None, all),
+        }
+    }
+
+    /// A member of the cluster that owns `key`, if the search allows one.
+    pub(crate) fn member_for(&mut self, search: &LeaderSearch, key: &Text) -> Option<NodeId> {
+        let route = self.route(key)?;
+        search.first_of(&route.members, route.leader)
+    }
+
+    /// Before edition 4: the node to ask about `key` without a hint. `nth` is the number of the search for the same request.
     /// The first is the known leader, then each member follows, and then each node of the run.
     pub(crate) fn whom_to_ask(
         &mut self,

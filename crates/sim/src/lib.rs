@@ -54,6 +54,7 @@ pub mod environment;
 pub mod event;
 pub mod flight;
 pub mod hash;
+mod leader_search;
 pub mod like;
 mod network;
 pub mod presets;

@@ -12,10 +12,40 @@ fn all_regression_scenarios_pass() {
     let mut files: Vec<String> = files.map(|file| file.display().to_string()).collect();
     files.sort();
     assert!(!files.is_empty());
-    let arguments: Vec<&str> =
-        ["run", "--edition", "latest"].into_iter().chain(files.iter().map(String::as_str)).collect();
-    let output = recraft(&arguments);
-    assert!(output.status.success(), "{}{}", out(&output), err(&output));
+    let names_edition =
+        |file: &&str| fs::read_to_string(file).expect("it can be read").contains("\nedition ");
+    let (named, others): (Vec<&str>, Vec<&str>) = files.iter().map(String::as_str).partition(names_edition);
+    for arguments in
+        [[&["run"], &named[..]].concat(), [&["run", "--edition", "latest"], &others[..]].concat()]
+    {
+        let output = recraft(&arguments);
+        assert!(output.status.success(), "{}{}", out(&output), err(&output));
+    }
+}
+
+fn assert_fails_in_edition(name: &str, edition: &str) {
+    let file = format!("{}/tests/regressions/{name}.scenario", env!("CARGO_MANIFEST_DIR"));
+    let output = recraft(&["run", "--edition", edition, &file]);
+    assert_eq!(output.status.code(), Some(1), "{name}: {}{}", out(&output), err(&output));
+    assert!(out(&output).contains(&format!("uses edition {edition} of the protocol")), "{}", out(&output));
+}
+
+#[test]
+fn the_faults_that_edition_4_corrects_are_still_in_edition_3() {
+    for name in [
+        "client-in-a-circle",
+        "first-entry-overtakes-the-merge-snapshot",
+        "first-entry-overtakes-the-notice",
+        "new-member-leaves-again",
+        "removal-from-before-the-joining",
+        "slow-exchange",
+        "slow-snapshot-is-given-up",
+        "snapshot-arrives-too-late",
+        "voters-have-not-split-yet",
+        "write-waits-for-the-next-heartbeat",
+    ] {
+        assert_fails_in_edition(name, "3");
+    }
 }
 
 #[test]
@@ -30,10 +60,7 @@ fn the_faults_that_edition_3_corrects_are_still_in_edition_2() {
         "snapshot-that-does-not-end",
         "two-cancelled-merges",
     ] {
-        let file = format!("{}/tests/regressions/{name}.scenario", env!("CARGO_MANIFEST_DIR"));
-        let output = recraft(&["run", "--edition", "2", &file]);
-        assert_eq!(output.status.code(), Some(1), "{name}: {}{}", out(&output), err(&output));
-        assert!(out(&output).contains("uses edition 2 of the protocol"), "{}", out(&output));
+        assert_fails_in_edition(name, "2");
     }
 }
 

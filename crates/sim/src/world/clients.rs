@@ -1,9 +1,11 @@
 //! How clients work: they send requests, follow hints and try again.
 
+use recraft_protocol::edition::Edition;
 use recraft_protocol::io::{ClientReply, ClientResult};
 use recraft_protocol::log::{Entry, Log, Payload};
 use recraft_protocol::machine::{Command, Operation};
-use recraft_protocol::types::{ClientId, LogId, NodeId, NodeSet};
+use recraft_protocol::text::Text;
+use recraft_protocol::types::{ClientId, ClusterId, LogId, NodeId, NodeSet};
 
 use crate::client::{
     Client, FIRST_LOAD_CLIENT, MAX_CLIENTS, Outstanding, Proposed, RETRY_PAUSE_US, random_operation,
@@ -11,6 +13,7 @@ use crate::client::{
 use crate::command::CommandError;
 use crate::event::What;
 use crate::flight::{Cargo, Endpoint};
+use crate::leader_search::LeaderSearch;
 use crate::queue::Happening;
 use crate::requests::Answer;
 use crate::setup::LONGEST_US;
@@ -82,6 +85,9 @@ impl World {
         let Some(client) = self.clients.get_mut(&id) else { return };
         client.ticket = None;
         client.hops = 0;
+        if let Some(search) = &mut client.search {
+            search.note_timer();
+        }
         let searching = client.hint.is_none();
         let Some(outstanding) = &client.view.outstanding else {
             if client.view.under_load {
@@ -102,8 +108,11 @@ impl World {
         client.view.asked += 1;
         (client.hops, client.searches, client.hint, client.merge_waits) = (0, 0, None, 0);
         let seq = client.view.asked;
-        let known = || self.directory.whom_to_ask(operation.key(), 0, &self.servers);
-        let Some(node) = of.or_else(known) else { return };
+        if self.setup.edition >= Edition::PATIENCE {
+            client.search = Some(LeaderSearch::new(&(self.setup.seed, id, seq)));
+        }
+        let Some(node) = of.or_else(|| self.next_to_ask(id, operation.key())) else { return };
+        let Some(client) = self.clients.get_mut(&id) else { return };
         if !client.view.under_load {
             self.requests.ask(id, &operation, of, self.now_us);
         }
@@ -113,17 +122,29 @@ impl World {
         self.send_request(id);
     }
 
+    /// The node that a client asks about `key` without a hint.
+    fn next_to_ask(&mut self, id: ClientId, key: &Text) -> Option<NodeId> {
+        let client = self.clients.get_mut(&id)?;
+        match &mut client.search {
+            Some(search) => self.directory.next_of(search, key, &self.servers.keys().copied().collect()),
+            None => self.directory.whom_to_ask(key, client.searches, &self.servers),
+        }
+    }
+
     /// Sends the request again, with the same number. It goes to the node that a hint named, or to the next
     /// node that may know.
     fn try_again(&mut self, id: ClientId) {
         let Some(client) = self.clients.get_mut(&id) else { return };
-        let Some(outstanding) = &mut client.view.outstanding else { return };
+        let Some(outstanding) = &client.view.outstanding else { return };
+        let key = outstanding.operation.key().clone();
         let hint = client.hint.take().filter(|node| self.servers.contains_key(node));
-        let key = outstanding.operation.key();
         if hint.is_none() {
             client.searches = client.searches.saturating_add(1);
         }
-        if let Some(node) = hint.or_else(|| self.directory.whom_to_ask(key, client.searches, &self.servers)) {
+        let next = hint.or_else(|| self.next_to_ask(id, &key));
+        let Some(client) = self.clients.get_mut(&id) else { return };
+        let Some(outstanding) = &mut client.view.outstanding else { return };
+        if let Some(node) = next {
             outstanding.node = node;
         }
         outstanding.attempt = outstanding.attempt.saturating_add(1);
@@ -138,9 +159,16 @@ impl World {
         if self.checking && attempt == 1 {
             self.checker.asked(id, seq, &operation, self.last_seq);
         }
+        if let Some(search) = self.search_of(id) {
+            search.note_request(node);
+        }
         let cargo = Cargo::Request(Command { client: id, seq, operation });
         self.send(Endpoint::Client(id), Endpoint::Node(node), cargo);
         self.wake(id, self.environment.patience_us);
+    }
+
+    fn search_of(&mut self, id: ClientId) -> Option<&mut LeaderSearch> {
+        self.clients.get_mut(&id)?.search.as_mut()
     }
 
     /// A response has arrived. If the request was not applied, the response counts only if it is from the
@@ -150,6 +178,11 @@ impl World {
         let Some(outstanding) = outstanding.filter(|asked| asked.seq == reply.seq) else { return };
         let key = outstanding.operation.key().to_owned();
         let asked = outstanding.node;
+        if let Some(search) = self.search_of(id)
+            && from == asked
+        {
+            search.note_response();
+        }
         match reply.result {
             ClientResult::Applied { .. } => {
                 self.directory.note_leader(&key, from);
@@ -159,6 +192,9 @@ impl World {
             ClientResult::NotLeader { leader } => {
                 self.directory.forget_leader(&key, from);
                 self.follow_hint(id, leader.filter(|&leader| leader != from));
+            }
+            ClientResult::WrongShard { owner } if self.setup.edition >= Edition::PATIENCE => {
+                self.go_to_owner(id, &key, owner.map(|(cluster, _)| cluster));
             }
             ClientResult::WrongShard { owner } => {
                 match owner.as_ref().and_then(|(cluster, _)| self.lineage.get(*cluster)) {
@@ -170,6 +206,18 @@ impl World {
             }
             ClientResult::Merging => self.wait_for_merge(id, from),
         }
+    }
+
+    /// A leader does not own `key`, and may have named the `owner`. If this cluster has ended since, the client looks up
+    /// the present ones. Then it asks a member of the right cluster.
+    fn go_to_owner(&mut self, id: ClientId, key: &Text, owner: Option<ClusterId>) {
+        match owner.and_then(|cluster| self.lineage.get(cluster)) {
+            Some(record) if record.ended_us.is_none() => self.directory.learn(record),
+            _ => self.lineage.live().for_each(|record| self.directory.learn(record)),
+        }
+        let search = self.clients.get(&id).and_then(|client| client.search.as_ref());
+        let member = search.and_then(|search| self.directory.member_for(search, key));
+        self.follow_hint(id, member);
     }
 
     /// The leader `from` responds that its cluster is being merged. The client asks it again after a pause,
@@ -191,12 +239,13 @@ impl World {
         self.rng.pick(&others).copied()
     }
 
-    /// Sends the request at once to the node that a hint named. Without a hint, or after too many hints in a
-    /// row, the client pauses and then searches for the leader itself.
+    /// Sends the request at once to the node that a hint named. Without a hint that the search allows, or after too
+    /// many hints in a row, the client pauses and then searches for the leader itself.
     fn follow_hint(&mut self, id: ClientId, hint: Option<NodeId>) {
         let Some(client) = self.clients.get_mut(&id) else { return };
         client.hops += 1;
-        client.hint = hint.filter(|_| client.hops <= HOPS);
+        let may_ask = |node: &NodeId| client.search.as_ref().is_none_or(|search| search.may_ask(*node));
+        client.hint = if client.hops <= HOPS { hint.filter(may_ask) } else { None };
         if client.hint.is_some() {
             self.try_again(id);
         } else {
