@@ -55,6 +55,10 @@ pub(crate) struct Options {
     /// or add the freed machines
     #[arg(long, conflicts_with_all = ["mistake", "rules", "baseline", "no_pauses"])]
     recovery: bool,
+    /// End each run with a situation in which slow can look like gone: the leader of a new member crashes, large data
+    /// crosses a slow link, or a cluster with long timers splits
+    #[arg(long, conflicts_with_all = ["mistake", "rules", "baseline", "no_pauses", "recovery"])]
+    waits: bool,
     /// Give all runs disks that take time, regions and bad links, and let leaders read with a lease
     #[arg(long, conflicts_with_all = ["mistake", "rules", "no_pauses"])]
     disks: bool,
@@ -101,8 +105,13 @@ impl Options {
             None if self.baseline => Knobs::of_baseline(),
             None => Knobs::default(),
         };
-        let knobs =
-            Knobs { recovery: self.recovery, disks_and_leases: self.disks, edition: self.edition, ..knobs };
+        let knobs = Knobs {
+            recovery: self.recovery,
+            waits: self.waits,
+            disks_and_leases: self.disks,
+            edition: self.edition,
+            ..knobs
+        };
         Ok(if self.no_pauses { knobs.without_pauses() } else { knobs })
     }
 
@@ -113,9 +122,10 @@ impl Options {
         let pauses = if self.no_pauses { " --no-pauses" } else { "" };
         let rules = self.rules.as_ref().map(|file| format!(" --rules '{}'", file.display()));
         let recovery = if self.recovery { " --recovery" } else { "" };
+        let waits = if self.waits { " --waits" } else { "" };
         let edition = self.edition.map(|edition| format!(" --edition {edition}")).unwrap_or_default();
         let disks = if self.disks { " --disks" } else { "" };
-        mistake + baseline + pauses + recovery + disks + &edition + &rules.unwrap_or_default()
+        mistake + baseline + pauses + recovery + waits + disks + &edition + &rules.unwrap_or_default()
     }
 }
 

@@ -190,14 +190,15 @@ impl Hunt {
             }
             let (run, at_us) = (explorer.run, explorer.world.now_us());
             let find = Find { nth, run: run.clone(), at_us, what: Found::Shown(wish) };
-            return Some((find, run, Aim { goal, kind: None, recovers: false }));
+            return Some((find, run, Aim { goal, kind: None, last_phase: None }));
         }
         let outcome = explore_with(knobs, seed, goal);
         let failure = outcome.failure.clone()?;
         if matches!(goal, Goal::Violation(_)) && !matches!(failure, Failure::Unsafe(_)) {
             return None;
         }
-        let (part, aim) = (outcome.failing_part(), Aim { goal, kind: Some(failure.kind()), recovers: false });
+        let (part, aim) =
+            (outcome.failing_part(), Aim { goal, kind: Some(failure.kind()), last_phase: None });
         let find = Find { nth, run: outcome.run, at_us: outcome.world.now_us(), what: failure.into() };
         Some((find, part, aim))
     }

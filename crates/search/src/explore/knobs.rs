@@ -11,6 +11,7 @@ use recraft_protocol::table::Table;
 use recraft_sim::rng::Rng;
 use serde::{Deserialize, Serialize};
 
+use super::LastPhase;
 use super::random_action::RandomAction;
 
 /// The minimum and the maximum of a number that is drawn for each run.
@@ -74,6 +75,10 @@ pub struct Knobs {
     /// Whether each run ends with merges in which nodes are dead, members are replaced, and one kind of message is lost.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub recovery: bool,
+    /// Whether each run ends with a new member whose leader crashes, with large data on a slow link, or with long timers.
+    /// It has no effect together with `recovery`.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub waits: bool,
     /// The edition of the protocol, if it is not the latest one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub edition: Option<Edition>,
@@ -118,6 +123,7 @@ impl Default for Knobs {
             environment_percent: 15,
             disks_and_leases: false,
             recovery: false,
+            waits: false,
             edition: None,
             clients: Span::new(1, 5),
             client_pause_us: Span::new(10_000, 120_000),
@@ -133,6 +139,16 @@ impl Default for Knobs {
 }
 
 impl Knobs {
+    pub(super) const fn last_phase(&self) -> Option<LastPhase> {
+        if self.recovery {
+            Some(LastPhase::Recovery)
+        } else if self.waits {
+            Some(LastPhase::Waits)
+        } else {
+            None
+        }
+    }
+
     /// One cluster with the plain protocol and a few clients. Messages are not lost at random. Every run allows
     /// only these actions, and the actions that undo faults.
     #[must_use]

@@ -4,7 +4,8 @@
 //! restart, or are paused, links fail, and clusters split, merge and change their members, while clients
 //! write and read. The safety checks look at every step. In the *quiet* phase, all faults end. The run must
 //! then settle in a limited time: see [`settle`]. In some runs, a third phase checks that the clusters keep going while
-//! nodes are away or gone: see `progress`. On request, a phase with merges takes its place: see `recovery`.
+//! nodes are away or gone: see `progress`. On request, a phase with merges takes its place: see `recovery`. Or one
+//! with slow snapshots and long timers: see `waits`.
 //!
 //! Each run switches a random part of the faults on (swarm testing), because some faults can hide the effects
 //! of a mistake. The explorer only uses [commands](recraft_sim::command::Command). So a failing run is a
@@ -27,6 +28,7 @@ pub mod shrink;
 mod storm;
 pub mod summary;
 mod surroundings;
+mod waits;
 
 use recraft_checks::Violation;
 use recraft_protocol::table::Table;
@@ -75,8 +77,14 @@ pub struct Outcome {
     pub actions: Table<RandomAction, u64>,
     /// Why the run failed, if it did.
     pub failure: Option<Failure>,
-    /// Whether the phase of `recovery` belongs to the run.
-    recovers: bool,
+    last_phase: Option<LastPhase>,
+}
+
+/// A phase that follows on request, in the place of that of `progress`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum LastPhase {
+    Recovery,
+    Waits,
 }
 
 #[must_use]
@@ -99,8 +107,8 @@ struct Explorer {
     watch: Option<Watch>,
     /// Whether the phase of [`progress`] follows when the run has settled.
     keeps_going: bool,
-    /// Whether the phase of `recovery` follows instead.
-    recovers: bool,
+    /// The phase that follows instead.
+    last_phase: Option<LastPhase>,
     /// In that phase, the last request of each client that went to a node which was away.
     searching: Table<ClientId, u64>,
 }
@@ -125,7 +133,7 @@ impl Explorer {
             goal,
             watch,
             keeps_going: false,
-            recovers: false,
+            last_phase: None,
             searching: Table::new(),
         }
     }
@@ -143,8 +151,8 @@ impl Explorer {
     fn after_storm(knobs: &Knobs, seed: u64, goal: Goal) -> Self {
         let mut rng = Rng::new(seed);
         let plan = Plan::draw(knobs, &mut rng);
-        let (keeps_going, recovers) = (plan.keeps_going, knobs.recovery);
-        let mut explorer = Self { rng, keeps_going, recovers, ..Self::replaying(plan.setup.clone(), goal) };
+        let (keeps_going, last_phase) = (plan.keeps_going, knobs.last_phase());
+        let mut explorer = Self { rng, keeps_going, last_phase, ..Self::replaying(plan.setup.clone(), goal) };
         if !knobs.rules.is_empty() {
             explorer.command(Command::SetRules { text: knobs.rules.clone() });
         }
@@ -237,7 +245,7 @@ fn explore_with(knobs: &Knobs, seed: u64, goal: Goal) -> Outcome {
         failure = explorer.violation().cloned().map(Failure::Unsafe).or(failure);
     }
     let Explorer { world, run, actions, .. } = explorer;
-    Outcome { seed, run, world, storm_ended_us, actions, failure, recovers: knobs.recovery }
+    Outcome { seed, run, world, storm_ended_us, actions, failure, last_phase: knobs.last_phase() }
 }
 
 impl Explorer {
@@ -245,10 +253,15 @@ impl Explorer {
     /// the run does not settle, or if its data is wrong.
     fn quiet(&mut self) -> Option<Failure> {
         let failure = self.settle();
-        if failure.is_some() || !(self.keeps_going || self.recovers) {
+        if failure.is_some() {
             return failure;
         }
-        let progress = if self.recovers { self.recover() } else { self.keep_going() };
+        let progress = match self.last_phase {
+            Some(LastPhase::Recovery) => self.recover(),
+            Some(LastPhase::Waits) => self.try_waits(),
+            None if self.keeps_going => self.keep_going(),
+            None => return None,
+        };
         progress.err().or_else(|| self.settle())
     }
 

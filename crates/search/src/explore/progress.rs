@@ -21,8 +21,10 @@ use super::{Explorer, Failure, LOOK_EVERY_US};
 
 /// How many times a node is away.
 const ABSENCES: u32 = 2;
-/// How long a node that returns may take to catch up, in microseconds.
+/// After this time, a node that returns must have caught up, or must be getting entries. In microseconds.
 const CATCH_UP_WITHIN_US: u64 = 20_000_000;
+/// How long a node that is getting entries may be without a new one, in microseconds.
+const NEXT_ENTRY_WITHIN_US: u64 = 1_000_000;
 /// How long clients may wait while a cluster needs an election, in microseconds.
 const ELECTED_WITHIN_US: u64 = 10_000_000;
 /// How far a node that has caught up may be behind the leader, in entries.
@@ -41,6 +43,12 @@ pub(super) struct Patience {
     since_us: u64,
     /// A client that asks this node gets no response, and has to search for the leader. This is not the cluster's fault.
     away: Option<NodeId>,
+}
+
+impl Patience {
+    pub(super) const fn since(since_us: u64, wait_us: u64) -> Self {
+        Self { wait_us, since_us, away: None }
+    }
 }
 
 /// While a cluster needs an election.
@@ -105,15 +113,43 @@ impl Explorer {
     }
 
     /// Plays on until every node that is up has caught up.
+    ///
+    /// A correct node can stay behind for any time, if clients write as fast as it gets entries. So the time limit asks
+    /// only for progress. If there is progress, the clients pause until the node has caught up.
     pub(super) fn catch_up(&mut self, patience: Patience) -> Progress {
         let began_us = self.world.now_us();
+        let load = self.world.load();
         while let Some(what) = behind(&self.world).filter(|_| self.goes_on()) {
-            if self.world.now_us() - began_us > CATCH_UP_WITHIN_US {
+            if self.world.now_us() - began_us <= CATCH_UP_WITHIN_US {
+                self.go_on_for(LOOK_EVERY_US, patience)?;
+            } else if !self.lagging_nodes_get_entries(patience)? {
                 return Err(Failure::Late(what));
+            } else if self.world.load().clients > 0 {
+                self.command(Command::Load { clients: 0, pause_us: load.pause_us });
             }
-            self.go_on_for(LOOK_EVERY_US, patience)?;
+        }
+        if self.world.load() != load {
+            self.command(Command::Load { clients: load.clients, pause_us: load.pause_us });
         }
         Ok(())
+    }
+
+    /// Plays on for a moment. Returns whether some nodes were behind, and each of them has applied more entries. A new
+    /// snapshot does not count: a node that needs one after the other never catches up.
+    fn lagging_nodes_get_entries(&mut self, patience: Patience) -> Result<bool, Failure> {
+        let state = |world: &World, node: NodeId| {
+            let applied = world.server(node).and_then(Server::node).map_or(0, Node::applied);
+            (applied, world.snapshots_received(node))
+        };
+        let views = self.world.clusters();
+        let lagging = views.iter().flat_map(|view| lagging_nodes(&self.world, view));
+        let before: Vec<_> = lagging.map(|node| (node, state(&self.world, node))).collect();
+        self.go_on_for(NEXT_ENTRY_WITHIN_US, patience)?;
+        let got_entries = |&(node, (applied, snapshots)): &(NodeId, (Index, u64))| {
+            let (applied_now, snapshots_now) = state(&self.world, node);
+            applied_now > applied && snapshots_now == snapshots
+        };
+        Ok(!before.is_empty() && before.iter().all(got_entries))
     }
 
     /// A cluster with at least this number of members, which are all up, and one of its followers.
@@ -219,6 +255,13 @@ impl Explorer {
     }
 }
 
+/// The nodes of a cluster that are up, and lack more than the latest entries of its leader.
+fn lagging_nodes(world: &World, view: &ClusterView) -> Vec<NodeId> {
+    let Some(leader) = view.leader.and_then(|leader| world.server(leader)?.node()) else { return Vec::new() };
+    let up = view.nodes.iter().filter_map(|node| world.server(node)?.node());
+    up.filter(|node| node.applied() + BEHIND_MAX < leader.commit()).map(Node::id).collect()
+}
+
 /// What the clusters still lack, although a majority of each is up: a leader, the end of a reconfiguration, or a node
 /// that is up and has all but the latest entries.
 fn behind(world: &World) -> Option<String> {
@@ -228,12 +271,12 @@ fn behind(world: &World) -> Option<String> {
         if let (true, Some(node)) = (view.ended, up.first()) {
             return Some(t!("{node} is still in {cluster}, which has ended", node = node.id(), cluster));
         }
-        let Some(leader) = view.leader.and_then(|leader| world.server(leader)?.node()) else {
+        if view.leader.and_then(|leader| world.server(leader)?.node()).is_none() {
             if up.is_empty() {
                 continue;
             }
             return Some(t!("{cluster} has no leader", cluster));
-        };
+        }
         if view.configuration.stage != Stage::Stable {
             return Some(t!("a reconfiguration of {cluster} is in progress", cluster));
         }
@@ -241,7 +284,7 @@ fn behind(world: &World) -> Option<String> {
         let is_up = |&node: &NodeId| world.server(node).is_some_and(Server::is_up);
         let strange = up.iter().map(|node| node.id()).find(|&node| !members.contains(node));
         let missing = members.iter().filter(is_up).find(|&node| !view.nodes.contains(node));
-        let slow = up.iter().find(|node| node.applied() + BEHIND_MAX < leader.commit()).map(|node| node.id());
+        let slow = lagging_nodes(world, &view).first().copied();
         if let Some(node) = strange.or(missing).or(slow) {
             return Some(t!("{node} does not catch up with {cluster}", node, cluster));
         }

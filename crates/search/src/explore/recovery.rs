@@ -50,24 +50,24 @@ impl Explorer {
         self.pause_and_catch_up()
     }
 
-    fn live_clusters(&self) -> Vec<ClusterView> {
+    pub(super) fn live_clusters(&self) -> Vec<ClusterView> {
         self.world.clusters().into_iter().filter(|view| !view.ended).collect()
     }
 
-    fn pause_and_catch_up(&mut self) -> Progress {
+    pub(super) fn pause_and_catch_up(&mut self) -> Progress {
         self.go_on_for(LOOK_EVERY_US, ENDLESS)?;
         self.catch_up(ENDLESS)
     }
 
     /// A machine that has never been in a cluster.
-    fn new_machine(&mut self) -> NodeId {
+    pub(super) fn new_machine(&mut self) -> NodeId {
         let node = NodeId(self.world.everyone().iter().map(|node| node.0).max().unwrap_or(0) + 1);
         self.command(Command::AddSpare { node });
         node
     }
 
     /// A merge needs two clusters without learners. One of them must have three members, so that one can be dead.
-    fn prepare_two_clusters(&mut self) -> Progress {
+    pub(super) fn prepare_two_clusters(&mut self) -> Progress {
         let views = self.live_clusters();
         for view in views.iter().filter(|view| !view.configuration.learners.is_empty()) {
             let remove = view.configuration.learners.clone();
@@ -163,7 +163,7 @@ impl Explorer {
     }
 
     /// Plays the events of the next moment, if it is before this time. Returns whether it did, and the run can continue.
-    fn step_before(&mut self, until_us: u64) -> bool {
+    pub(super) fn step_before(&mut self, until_us: u64) -> bool {
         self.world.next_event_us().is_some_and(|due_us| due_us < until_us && self.go_on_to(due_us))
     }
 }

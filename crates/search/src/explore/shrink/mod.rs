@@ -23,7 +23,7 @@ use crate::search_job::Report;
 
 use super::failure::{Failure, Kind};
 use super::hunt::Goal;
-use super::{Explorer, Outcome};
+use super::{Explorer, LastPhase, Outcome};
 
 /// How much work is allowed to make a run shorter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,8 +59,8 @@ pub(super) struct Aim {
     pub(super) goal: Goal,
     /// How the run fails. `None` if the goal is a situation.
     pub(super) kind: Option<Kind>,
-    /// Whether the phase of recovery follows the quiet phase.
-    pub(super) recovers: bool,
+    /// The phase that follows the quiet phase on request.
+    pub(super) last_phase: Option<LastPhase>,
 }
 
 impl Aim {
@@ -87,7 +87,7 @@ pub(super) struct Showing {
 #[must_use]
 pub fn shrink(outcome: &Outcome, limits: Limits) -> Option<Shrunk> {
     let kind = Some(outcome.failure.as_ref()?.kind());
-    let aim = Aim { goal: Goal::AnythingWrong, kind, recovers: outcome.recovers };
+    let aim = Aim { goal: Goal::AnythingWrong, kind, last_phase: outcome.last_phase };
     let (part, mut ignore) = (outcome.failing_part(), |_| {});
     let small = shrink_to(&part, aim, outcome.world.now_us(), limits, &mut ignore)?;
     let Showing { run, failure, ended_us, .. } = small.best;
@@ -234,7 +234,7 @@ fn judge(run: &Run, aim: Aim, until_us: u64) -> Option<Showing> {
     run.setup.check().ok()?;
     let mut explorer = Explorer::replaying(run.setup.clone(), aim.goal);
     explorer.keeps_going = aim.kind == Some(Kind::Late);
-    explorer.recovers = aim.recovers;
+    explorer.last_phase = aim.last_phase;
     explorer.replay(&run.commands);
     let stormy = explorer.run.commands.len();
     let failure = if aim.shows_at_once() {
