@@ -33,20 +33,54 @@ pub(super) const fn reconfigures(command: &Command) -> bool {
         || matches!(command, Command::ManagedSplit { .. } | Command::ManagedMerge { .. })
 }
 
-/// Whether a command is about a single message, which does not exist with another seed.
+/// Whether a command is about a single message, which does not exist with another seed. It names all commands, so that a
+/// new one cannot be forgotten here.
 const fn is_by_hand(command: &Command) -> bool {
-    use Command::{Arrive, Catch, Delay, Deliver, Drop, Duplicate, Hold, Release};
-    matches!(
-        command,
-        Drop { .. }
-            | Delay { .. }
-            | Duplicate { .. }
-            | Catch { .. }
-            | Arrive { .. }
-            | Deliver { .. }
-            | Hold
-            | Release
-    )
+    match command {
+        Command::Drop { .. }
+        | Command::Delay { .. }
+        | Command::Duplicate { .. }
+        | Command::Catch { .. }
+        | Command::Arrive { .. }
+        | Command::Deliver { .. }
+        | Command::Decide { .. }
+        | Command::Hold
+        | Command::Release => true,
+        Command::Crash { .. }
+        | Command::Restart { .. }
+        | Command::Pause { .. }
+        | Command::Resume { .. }
+        | Command::LoseDisk { .. }
+        | Command::Compact { .. }
+        | Command::Timeout { .. }
+        | Command::Partition { .. }
+        | Command::CutLink { .. }
+        | Command::MendLink { .. }
+        | Command::SetNetwork { .. }
+        | Command::FireTimer { .. }
+        | Command::Request { .. }
+        | Command::RequestAt { .. }
+        | Command::Load { .. }
+        | Command::AddSpare { .. }
+        | Command::ChangeMembers { .. }
+        | Command::Split { .. }
+        | Command::Merge { .. }
+        | Command::ManagedSplit { .. }
+        | Command::ManagedMerge { .. }
+        | Command::CancelMerge { .. }
+        | Command::TransferLeadership { .. }
+        | Command::ChangeLearners { .. }
+        | Command::SetSettings { .. }
+        | Command::SetRules { .. }
+        | Command::SetClock { .. }
+        | Command::SetElectionTimeout { .. }
+        | Command::SetEnvironment { .. }
+        | Command::CrashRegion { .. }
+        | Command::RestartRegion { .. }
+        | Command::Heal
+        | Command::CrashManager
+        | Command::RestartManager => false,
+    }
 }
 
 /// The text of an experiment that does what the run did. If the run has no fault, the leader crashes.
