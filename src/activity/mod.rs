@@ -14,6 +14,7 @@ mod tests;
 mod way_back;
 
 use recraft_history::lesson::Layout;
+use recraft_protocol::edition::Edition;
 use recraft_share::hand_in::Practised;
 use recraft_worker::PlayedScenario;
 
@@ -51,6 +52,13 @@ pub struct Written {
     pub asker: Asker,
 }
 
+impl Written {
+    /// The edition of the protocol in which the scenario was played.
+    const fn edition(&self) -> Edition {
+        self.played.script.run.setup.edition
+    }
+}
+
 /// Who has asked for a written scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Asker {
@@ -65,7 +73,7 @@ pub enum Asker {
 /// A practice question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
-    /// How a link names it: `03-winner-4711`, or `10` in a quiz.
+    /// How a link names it: `03-winner-4711-e4`, or `10` in a quiz.
     pub link: String,
     pub template: String,
     pub seed: u64,
@@ -77,10 +85,10 @@ pub struct Question {
 }
 
 impl Question {
-    /// The question with an answer, as a hand-in has it.
-    pub fn answered(&self, chosen: Option<usize>) -> Practised {
+    /// The question with an answer, as a hand-in has it. `edition` is that of its run.
+    pub fn answered(&self, chosen: Option<usize>, edition: Edition) -> Practised {
         let Self { template, seed, fingerprint, .. } = self.clone();
-        Practised { template, seed, fingerprint, answer: chosen.map(|place| place as u32) }
+        Practised { template, seed, edition, fingerprint, answer: chosen.map(|place| place as u32) }
     }
 }
 
@@ -89,8 +97,8 @@ impl Question {
 pub enum Handout<'a> {
     /// An option of the address, such as `lesson=02-leader-election`.
     Option(String),
-    /// The text of a scenario, without the solution of its task.
-    Scenario(&'a str),
+    /// The text of a scenario, without the solution of its task, and the edition in which the teacher sees it.
+    Scenario { text: &'a str, edition: Edition },
 }
 
 impl Activity {
@@ -107,8 +115,8 @@ impl Activity {
     pub fn handout<'a>(&self, session: &'a Session) -> Option<Handout<'a>> {
         match self {
             Self::Course(_) | Self::Practice(_) => self.option().map(Handout::Option),
-            Self::Written(_) if session.has_lesson() || session.has_task() => {
-                session.origin.text.as_deref().map(Handout::Scenario)
+            Self::Written(written) if session.has_lesson() || session.has_task() => {
+                Some(Handout::Scenario { text: session.origin.text.as_deref()?, edition: written.edition() })
             }
             Self::Free
             | Self::Example

@@ -214,6 +214,7 @@ impl Written {
             lesson = with_opening(lesson);
         }
         let with_task = parse(&self.played.text).ok().filter(|scenario| scenario.task.is_some());
+        let with_task = with_task.map(|scenario| scenario.as_of(self.edition()));
         let judge = with_task.as_ref().map(Judge::new).transpose();
         let problem = judge.as_ref().err();
         let problem = problem.map(|why| t!("The task cannot begin, because its start fails: {why}.", why));

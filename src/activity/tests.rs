@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use recraft_history::Moment;
+use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
 use recraft_script::library::{Entry, course, library};
 use recraft_script::practice::question;
@@ -98,8 +99,12 @@ fn written(asker: Asker) -> Opening {
 }
 
 fn of_text(text: &str, asker: Asker) -> Opening {
+    as_of(text, Edition::LATEST, asker)
+}
+
+fn as_of(text: &str, edition: Edition, asker: Asker) -> Opening {
     let mut answer = None;
-    let request = code::write(&Request::Play { text: text.into() });
+    let request = code::write(&Request::Play { text: text.into(), edition });
     serve(&request, &mut |bytes| answer = code::read_own(bytes).ok());
     let Some(Answer::Played(played)) = answer else { panic!("{answer:?}") };
     Opening::Written(Box::new(Written { played, asker }), StartAt::Beginning)
@@ -428,7 +433,7 @@ fn students_get_what_is_on_the_stage() {
         lab.open(way(&lab));
         lab.activity().handout(&lab.session).map(|handout| match handout {
             Handout::Option(option) => option,
-            Handout::Scenario(text) => text.lines().nth(1).unwrap().to_owned(),
+            Handout::Scenario { text, .. } => text.lines().nth(1).unwrap().to_owned(),
         })
     });
     let (lesson, task, own) = (format!("lesson={LESSON}"), format!("lesson={TASK}"), "title \"Mine\"");
@@ -487,4 +492,62 @@ fn the_page_says_that_it_plays_an_earlier_edition() {
     };
     assert!(said(old).is_some_and(|note| note.contains("uses edition 1")));
     assert_eq!(said(OWN_LESSON), None);
+}
+
+/// The file has what commit ecf027c4 stored in a tab, and then what that page showed of each visit.
+#[test]
+fn visits_of_an_earlier_edition_come_back_with_their_lessons_and_tasks() {
+    let mut lines = include_str!("kept-by-ecf027c4.txt").lines();
+    let (_, stored) = recraft_share::text::read(lines.next().unwrap()).unwrap();
+    let mut lab = Lab::new(Setting::Page);
+    assert!(lab.activities.read(&stored.into_iter().map(char::from).collect::<String>()));
+    for line in lines {
+        lab.go_back(line.split(' ').next().unwrap().parse().unwrap());
+        let Seen { option, lesson, task, .. } = lab.seen();
+        let lesson = lesson.map(|card| (card.place, card.right, card.fork.is_some()));
+        let task = task.map(|card| (card.actions.len(), card.has_solution));
+        let hash = lab.session.world().state_hash();
+        assert_eq!(format!("{} {hash:016x} {option:?} {lesson:?} {task:?}", lab.number()), line);
+    }
+}
+
+/// Its start takes another time in each edition.
+const TASK_BY_CHANCE: &str = include_str!("../../crates/cli/tests/saved/own-lesson.scenario");
+
+#[test]
+fn a_text_from_a_link_keeps_its_edition_in_its_task_and_for_students() {
+    let mut lab = Lab::new(Setting::Page);
+    assert_eq!(lab.open(as_of(TASK_BY_CHANCE, Edition::RECOVERY, Asker::Reader)).problem, None);
+    assert_eq!(lab.session.edition(), Edition::RECOVERY);
+    lab.act(Action::Task(TaskStep::Begin));
+    assert_eq!((lab.session.has_task(), lab.session.edition()), (true, Edition::RECOVERY));
+    let handout = lab.activity().handout(&lab.session);
+    assert!(matches!(handout, Some(Handout::Scenario { edition: Edition::RECOVERY, .. })), "{handout:?}");
+}
+
+#[test]
+fn an_attempt_of_an_earlier_edition_goes_on_and_its_solution_can_be_watched() {
+    let begin = |edition| {
+        let mut lab = Lab::new(Setting::Page);
+        lab.open(as_of(TASK_BY_CHANCE, edition, Asker::Reader));
+        lab.act(Action::Task(TaskStep::Begin));
+        lab
+    };
+    let mut earlier = begin(Edition::RECOVERY);
+    (1..=4).for_each(|node| earlier.act(crash(node)));
+    let mut lab = begin(Edition::LATEST);
+    assert_ne!(lab.session.task_begins(), earlier.session.task_begins());
+    lab.session.continue_attempt(earlier.session.attempt().unwrap());
+    assert_eq!(lab.seen().hash, earlier.seen().hash);
+    lab.reload();
+    assert_eq!(lab.session.task(), earlier.session.task());
+    lab.act(crash(5));
+    lab.act(Action::TogglePlay);
+    assert!(lab.session.task().unwrap().has_solution);
+    let solution = lab.session.attempt().unwrap();
+    let mut teacher = begin(Edition::LATEST);
+    teacher.session.show_attempt(solution.clone());
+    assert_eq!(teacher.session.history().moment(), earlier.session.task_begins().unwrap());
+    teacher.session.reach(solution.end.at_us);
+    assert!(teacher.session.task().unwrap().is_solved);
 }

@@ -7,7 +7,8 @@ use std::rc::Rc;
 
 use recraft_history::Restoring;
 use recraft_script::library::Entry;
-use recraft_script::practice::with_seed;
+use recraft_script::practice::again;
+use recraft_sim::setup::Setup;
 
 use crate::session::{Saved, Session};
 
@@ -62,21 +63,17 @@ impl Kept {
 }
 
 impl Activity {
-    /// How it begins again. `seed` is that of its run.
-    fn opening(&self, shelves: Shelves<'_>, seed: u64) -> Option<Opening> {
-        let named =
-            |shelf: &[Rc<Entry>], name: &str| shelf.iter().find(|entry| entry.name() == name).cloned();
+    /// How it begins again. `setup` is that of its run, which can be from an earlier edition of the protocol.
+    fn opening(&self, shelves: Shelves<'_>, setup: &Setup) -> Option<Opening> {
+        let named = |shelf, name| entry_for(setup, shelf, name);
         Some(match self {
             Self::Free | Self::Example | Self::Log(_) => return None,
-            Self::Course(name) => {
-                let entry = named(shelves.course, name)?;
-                Opening::Course { entry: entry.game(seed).map_or(entry, Rc::new), place: 0 }
-            }
+            Self::Course(name) => Opening::Course { entry: named(shelves.course, name)?, place: 0 },
             Self::Library(name) => Opening::Library(named(shelves.library, name)?),
             Self::Written(written) => Opening::Written(written.clone(), StartAt::Beginning),
             Self::Practice(question) => {
                 let template = shelves.templates.iter().find(|entry| entry.name() == question.template)?;
-                let made = with_seed(&template.text(), question.seed);
+                let made = again(&template.text(), question.seed, setup.edition);
                 Opening::Practice {
                     title: template.title().into(),
                     made: Box::new(made.filter(|made| made.fingerprint() == question.fingerprint)?),
@@ -90,6 +87,10 @@ impl Activity {
             }
         })
     }
+}
+
+fn entry_for(setup: &Setup, shelf: &[Rc<Entry>], name: &str) -> Option<Rc<Entry>> {
+    shelf.iter().find(|entry| entry.name() == name).map(|entry| entry.for_setup(setup))
 }
 
 impl Activities {
@@ -119,12 +120,10 @@ impl Activities {
     /// Begins to bring a kept visit back. [`Self::go_on`] does the rest. Does nothing if there is no such visit.
     pub fn go_back(&mut self, number: u32, shelves: Shelves<'_>, session: &Session) {
         self.returning = self.kept(number).map(|kept| {
-            let opening = kept.visit.activity.opening(shelves, kept.run.history().seed());
+            let setup = kept.run.history().setup();
+            let opening = kept.visit.activity.opening(shelves, setup);
             let mut begun = opening.and_then(|opening| opening.begin(session, self.setting).ok());
-            let script = |name: &str| {
-                let entry = shelves.library.iter().find(|entry| entry.name() == name)?;
-                Some(entry.lesson().script.clone())
-            };
+            let script = |name: &str| Some(entry_for(setup, shelves.library, name)?.lesson().script.clone());
             begun.take_if(|begun| !begun.session.prepare_for(&kept.run, script));
             let replay = kept.run.replay(begun.as_ref().map(|begun| &begun.session));
             // From one run of their own to the next, the user comes past all of them.

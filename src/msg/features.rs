@@ -1,5 +1,6 @@
 //! The messages of single features.
 
+use recraft_protocol::edition::Edition;
 use recraft_protocol::rules::Rule;
 use recraft_scene::hand::Pointer;
 use recraft_script::experiment::Quantity;
@@ -308,8 +309,11 @@ pub enum SharingMsg {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Linked {
     Run,
-    /// A scenario with its captions, and the moment to show.
-    Scenario(StartAt),
+    /// A scenario with its captions, the edition that the link has recorded, and the moment to show.
+    Scenario {
+        edition: Edition,
+        start: StartAt,
+    },
     Log,
 }
 

@@ -17,10 +17,14 @@ fn entries() -> Vec<Entry> {
     if cfg!(test) { Entry::all() } else { Entry::read(&browser::scenarios()) }
 }
 
-/// The scenario with this run. It can be an earlier version, which the library no longer lists.
+/// The scenario with this run, in the edition of the run. It can be an earlier version, which the library no longer lists.
 pub fn scenario_with(run: &Run) -> Option<Rc<Entry>> {
     let earlier = entries().into_iter().filter(Entry::is_earlier).map(Rc::new);
-    scenarios().into_iter().chain(earlier).find(|entry| entry.plays(run))
+    scenarios()
+        .into_iter()
+        .chain(earlier)
+        .map(|entry| entry.for_setup(&run.setup))
+        .find(|entry| entry.plays(run))
 }
 
 /// All of them, sorted by shelf.
@@ -50,6 +54,15 @@ pub fn unknown(name: &str, entries: &[Rc<Entry>]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn runs_of_an_earlier_edition_keep_their_captions() {
+        for entry in scenarios() {
+            let earlier = entry.in_edition(recraft_protocol::edition::Edition::RECOVERY);
+            let found = scenario_with(earlier.run());
+            assert!(found.is_some_and(|found| found.run() == earlier.run()), "{}", entry.name());
+        }
+    }
 
     #[test]
     fn runs_of_rewritten_stories_keep_their_captions() {

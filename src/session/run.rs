@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use recraft_history::History;
+use recraft_protocol::edition::Edition;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, ClusterId};
 use recraft_sim::presets::Preset;
@@ -271,6 +272,11 @@ impl Session {
         let is_whole = self.history.branch().commands().count() == self.origin.commands;
         let is_same = is_whole && if self.has_lesson() { self.on_script() } else { !self.is_changed() };
         self.origin.text.as_deref().filter(|_| is_same && !self.is_on_side_road())
+    }
+
+    /// The edition of the protocol in which the run is played.
+    pub fn edition(&self) -> Edition {
+        self.world().setup().edition
     }
 
     /// Whether time has passed in the run.

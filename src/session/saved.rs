@@ -121,6 +121,7 @@ impl Session {
         }
         if let (Some(task), Some(trying)) = (&mut self.task, &saved.task) {
             task.trying = trying.clone();
+            task.follow_edition(saved.history.setup().edition);
         }
         let player = self.player.take().zip(saved.lesson.clone()).map(|(player, reading)| player.at(reading));
         self.player = match saved.side_road.clone() {

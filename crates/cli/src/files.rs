@@ -5,9 +5,10 @@ use std::path::{Path, PathBuf};
 
 use flate2::read::MultiGzDecoder;
 use recraft_script::model::Scenario;
-use recraft_script::{ScenarioError, TEXT_MAX, decode, parse, setup_error, write};
+use recraft_script::{ScenarioError, TEXT_MAX, decode, parse, parse_as_of, setup_error, write};
 use recraft_share::file::{self, RunFile, Wrong};
 
+use crate::link::Source;
 use crate::verdict::Verdict;
 use crate::{library, link};
 
@@ -22,7 +23,7 @@ pub(crate) enum Bad {
 pub(crate) fn load(path: &Path) -> Result<Scenario, Bad> {
     let linked = path.to_str().filter(|_| !path.exists()).and_then(link::scenario);
     if let Some(linked) = linked {
-        return parse(&linked.map_err(Bad::File)?).map_err(Bad::Text);
+        return parsed(&linked.map_err(Bad::File)?);
     }
     // Read only as much as a scenario can have, so that the error for a huge file comes at once. In UTF-16,
     // most characters take twice as many bytes.
@@ -40,18 +41,22 @@ pub(crate) fn load(path: &Path) -> Result<Scenario, Bad> {
         let what = format!("a scenario can have at most {TEXT_MAX} bytes, and this one has more");
         return Err(Bad::File(what));
     }
-    parse(&scenario_of(text)?).map_err(Bad::Text)
+    parsed(&scenario_of(text)?)
+}
+
+fn parsed(Source { text, edition }: &Source) -> Result<Scenario, Bad> {
+    edition.map_or_else(|| parse(text), |edition| parse_as_of(text, edition)).map_err(Bad::Text)
 }
 
 /// If the text begins with a brace, it is a run file in JSON. If it is one line with an address, it is a link. This
 /// turns both into a scenario.
-fn scenario_of(text: String) -> Result<String, Bad> {
+fn scenario_of(text: String) -> Result<Source, Bad> {
     let is_link = text.trim_start().starts_with("http") && text.trim().lines().count() == 1;
     if let Some(linked) = is_link.then(|| link::scenario(&text)).flatten() {
         return linked.map_err(Bad::File);
     }
     if !text.trim_start().starts_with('{') {
-        return Ok(text);
+        return Ok(text.into());
     }
     let RunFile { title, run, at } = file::read(&text).map_err(|bad| {
         let why = if let Wrong::Setup(error) = &bad.what {
@@ -62,7 +67,7 @@ fn scenario_of(text: String) -> Result<String, Bad> {
         Bad::File(format!("line {}, column {}: {}{why}", bad.line, bad.column, bad.what))
     })?;
     let text = write(&run, run.last_command_us().max(at.at_us));
-    Ok(match title {
+    let text = match title {
         // In the scenario language, a title is one line without quotation marks.
         Some(title) => {
             let title: String =
@@ -70,7 +75,8 @@ fn scenario_of(text: String) -> Result<String, Bad> {
             text.replacen('\n', &format!("\ntitle \"{title}\"\n"), 1)
         }
         None => text,
-    })
+    };
+    Ok(text.into())
 }
 
 /// Reads at most `limit` bytes from a file, or from the standard input if the path is `-`.

@@ -4,31 +4,44 @@ use std::path::Path;
 
 use recraft_figure::moment_at;
 use recraft_history::Moment;
+use recraft_protocol::edition::Edition;
 use recraft_script::{Report, write};
-use recraft_share::{Shared, text};
+use recraft_share::scenario::{self, ScenarioLink};
+use recraft_share::{Bad, Shared, text};
 
 use crate::library;
 
 /// At most this many characters of a link are shown.
 const SHOWN_MAX: usize = 60;
 
+/// The text of a scenario that is not read yet.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Source {
+    pub(crate) text: String,
+    /// The edition that a link has recorded for the text.
+    pub(crate) edition: Option<Edition>,
+}
+
+impl From<String> for Source {
+    fn from(text: String) -> Self {
+        Self { text, edition: None }
+    }
+}
+
 /// The scenario to which a link leads. `None` if this is not a link. People copy the whole address, or only the part
 /// after `#` or `?`.
 ///
 /// # Errors
 /// Says why the link does not lead to a scenario.
-pub(crate) fn scenario(link: &str) -> Option<Result<String, String>> {
+pub(crate) fn scenario(link: &str) -> Option<Result<Source, String>> {
     let (address, fragment) = parts(link);
     if let Some(code) = fragment.strip_prefix("r=") {
-        return Some(run(code));
+        return Some(run(code).map(Source::from));
     }
-    if let Some(code) =
-        fragment.strip_prefix("scenario=").filter(|code| library::text(Path::new(code)).is_none())
+    if let Some(link) =
+        fragment.strip_prefix(scenario::BEGINS).filter(|link| library::text(Path::new(link)).is_none())
     {
-        let code = code.split('&').next().unwrap_or_default();
-        return Some(
-            unpacked(code).and_then(|text| String::from_utf8(text).map_err(|_| "it is damaged".into())),
-        );
+        return Some(written(link));
     }
     for (begin, instead) in [
         ("log=", "it contains a log. Save the log in the lab, and read it with `recraft trace`"),
@@ -42,9 +55,11 @@ pub(crate) fn scenario(link: &str) -> Option<Result<String, String>> {
     let query = address.split_once('?').map_or("", |(_, query)| query);
     let mut named = [query, fragment].into_iter().flat_map(|part| part.split('&'));
     match named.find_map(|pair| pair.split_once('=').filter(is_name)) {
-        Some((_, name)) => Some(library::text(Path::new(name)).map(str::to_owned).ok_or_else(|| {
-            format!("there is no scenario or lesson called {name}. `recraft list` shows them")
-        })),
+        Some((_, name)) => {
+            Some(library::text(Path::new(name)).map(|text| text.to_owned().into()).ok_or_else(|| {
+                format!("there is no scenario or lesson called {name}. `recraft list` shows them")
+            }))
+        }
         None if address.contains("://") => {
             Some(Err("it does not contain a run. In the lab, press Share, and copy the whole link".into()))
         }
@@ -64,10 +79,9 @@ pub(crate) fn shown(path: &Path) -> String {
 /// The moment that a link to this scenario shows, if the link names one.
 pub(crate) fn moment(link: &Path, report: &Report) -> Option<Moment> {
     let (_, fragment) = parts(link.to_str()?);
-    let code = fragment.strip_prefix("scenario=")?;
-    let value = |name| code.split('&').find_map(|pair| pair.strip_prefix(name));
-    let at = moment_at(report, value("us=")?.parse().ok()?);
-    let given = value("given=").and_then(|given| given.parse().ok());
+    let ScenarioLink { at_us, given, .. } =
+        ScenarioLink::read(fragment.strip_prefix(scenario::BEGINS)?).ok()?;
+    let at = moment_at(report, at_us?);
     // Earlier commands have always been given.
     let earlier = report.run.commands.iter().filter(|timed| timed.at_us < at.at_us).count();
     Some(Moment { given: given.filter(|&given| given >= earlier).unwrap_or(at.given), ..at })
@@ -86,14 +100,24 @@ fn parts(link: &str) -> (&str, &str) {
 fn unpacked(code: &str) -> Result<Vec<u8>, String> {
     text::read(code)
         .and_then(|(packing, packed)| text::unpack(packing, packed))
-        .map_err(|bad| format!("this link cannot be opened. {bad}"))
+        .map_err(|bad| cannot_open(&bad))
+}
+
+fn cannot_open(bad: &Bad) -> String {
+    format!("this link cannot be opened. {bad}")
+}
+
+/// The text in a link.
+fn written(link: &str) -> Result<Source, String> {
+    let link = ScenarioLink::read(link).map_err(|bad| cannot_open(&bad))?;
+    let text = String::from_utf8(unpacked(link.code)?).map_err(|_| "it is damaged")?;
+    Ok(Source { text, edition: Some(link.edition) })
 }
 
 /// The run of a link as a scenario, up to the moment that the link shows.
 fn run(code: &str) -> Result<String, String> {
     let library = recraft_share::library::read(include_str!("../../../assets/library-runs.txt"));
-    let shared = Shared::read(&unpacked(code)?, &library)
-        .map_err(|bad| format!("this link cannot be opened. {bad}"))?;
+    let shared = Shared::read(&unpacked(code)?, &library).map_err(|bad| cannot_open(&bad))?;
     if shared.compared.is_some() {
         eprintln!("recraft: This link compares two branches. The command line uses the one that was open.");
     }
@@ -113,7 +137,7 @@ mod tests {
 
     #[test]
     fn a_link_can_be_copied_in_several_forms() {
-        let merge = library::text(Path::new("merge")).map(str::to_owned);
+        let merge = library::text(Path::new("merge")).map(|text| Source::from(text.to_owned()));
         for link in [
             "https://lab.example/?scenario=merge",
             "https://lab.example/index.html?lang=de&story=merge#",
@@ -132,7 +156,10 @@ mod tests {
             format!("#scenario={code}&us=300000"),
             format!("scenario={code}&us=300000"),
         ] {
-            assert_eq!(scenario(&link), Some(Ok(text.to_owned())));
+            assert_eq!(
+                scenario(&link),
+                Some(Ok(Source { text: text.into(), edition: Some(Edition::RECOVERY) }))
+            );
             let report = recraft_script::play(&recraft_script::parse(text).unwrap());
             assert_eq!(moment(Path::new(&link), &report).map(|at| at.at_us), Some(300_000));
         }
@@ -161,6 +188,7 @@ mod tests {
         assert!(why("https://lab.example/").contains("press Share"));
         assert!(why("https://lab.example/#r=AQ").contains("Copy the whole link"), "{}", why("#r=AQ"));
         assert!(why("https://lab.example/#log=AQ").contains("recraft trace"));
+        assert!(why("#scenario=AQ&edition=99").contains("edition 99"));
         assert!(why("#work=AQ").contains("recraft grade"));
         assert!(why("?scenario=merg").contains("recraft list"));
     }

@@ -1,11 +1,13 @@
 //! A scenario in a document: this checks it, and runs it.
 
 use recraft_history::Moment;
+use recraft_protocol::edition::Edition;
 use recraft_scene::svg::escape;
 use recraft_script::library::{Entry, library};
 use recraft_script::model::Scenario;
 use recraft_script::player::Telling;
 use recraft_script::{Report, lesson, most_similar, parse, play_in_its_edition};
+use recraft_share::scenario::ScenarioLink;
 use recraft_share::{Shared, text};
 
 use crate::fences::{Block, Piece, pieces};
@@ -117,17 +119,20 @@ pub fn fragment(scenario: &str, report: &Report, at: Moment) -> Result<String, S
     let Moment { at_us, given } = at;
     let given = report.run.commands.iter().take(given).filter(|timed| timed.at_us <= at_us).count();
     let task = parse(scenario).ok().filter(|scenario| scenario.task.is_some());
+    let is_experiment = report.measured.is_some();
     let tells = report.told.iter().any(|told| matches!(told.what, Telling::Said { .. } | Telling::Asked(_)));
-    if let Some(written) = task
-        .map(|task| task.without_solution())
-        .or_else(|| (tells || report.measured.is_some()).then(|| scenario.into()))
+    if let Some(written) =
+        task.map(|task| task.without_solution()).or_else(|| (tells || is_experiment).then(|| scenario.into()))
     {
         let (packing, packed) = text::pack(written.into());
         // The time is enough, unless commands follow a caption at this time.
         let is_plain =
             report.run.commands.get(moment_at(report, at_us).given).is_none_or(|next| next.at_us > at_us);
-        let given = if is_plain { String::new() } else { format!("&given={given}") };
-        return Ok(format!("scenario={}&us={at_us}{given}", text::write(packing, &packed)));
+        let given = if is_plain { None } else { Some(given) };
+        // The report is only the first run of an experiment, which is never tried in an earlier edition as a whole.
+        let edition = if is_experiment { Edition::LATEST } else { report.run.setup.edition };
+        let code = &text::write(packing, &packed);
+        return Ok(ScenarioLink { code, edition, at_us: Some(at_us), given }.write());
     }
     let shared = Shared::new(report.run.clone(), Moment { at_us, given }, &report.run.world_at(at));
     let code = shared.write().map_err(|bad| format!("the run is too long for a link: {bad}"))?;

@@ -90,8 +90,8 @@ impl SavedHistory {
     }
 
     #[must_use]
-    pub const fn seed(&self) -> u64 {
-        self.setup.seed
+    pub const fn setup(&self) -> &Setup {
+        &self.setup
     }
 
     /// The run of the open branch.

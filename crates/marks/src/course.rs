@@ -1,12 +1,17 @@
 //! The tasks and lessons of a teacher, with the right answers to their questions.
 
+use std::sync::OnceLock;
+
 use recraft_history::lesson::Says;
+use recraft_protocol::edition::Edition;
 use recraft_script::lesson::script;
 use recraft_script::model::{Instruction, Scenario};
 use recraft_script::play_in_its_edition;
 use recraft_script::task::Judge;
 use recraft_share::hand_in::{Answer, Played};
 use recraft_words::t;
+
+use crate::tally::{right_answer, wrong_answer};
 
 pub type Course = Vec<Assignment>;
 
@@ -22,12 +27,39 @@ pub struct Assignment {
     pub(crate) asked: Vec<Asked>,
     /// For each question of a quiz: the name and the text of its template.
     pub templates: Vec<(String, String)>,
-    /// A level in which each seed asks other questions. Then `asked` tells only right answers from wrong ones.
-    drawn: Option<Box<Scenario>>,
+    lesson: Option<Box<Lesson>>,
+}
+
+/// A scenario with questions.
+#[derive(Debug)]
+struct Lesson {
+    scenario: Scenario,
+    /// One for each edition of the protocol. An edition is played when the first answer needs it.
+    keys: Vec<(Edition, OnceLock<Key>)>,
+}
+
+/// The questions of a run, and the right choice of each.
+#[derive(Clone, Debug, Default)]
+struct Key {
+    asked: Vec<Asked>,
+    right: Vec<Option<u32>>,
+}
+
+/// A level, as one student has played it.
+struct Game {
+    seed: u64,
+    edition: Edition,
+    key: Key,
+}
+
+/// A student's choice in one question.
+pub(crate) struct Chosen {
+    pub(crate) text: String,
+    pub(crate) is_right: bool,
 }
 
 /// A question of a lesson.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Asked {
     pub(crate) text: String,
     pub(crate) choices: Vec<String>,
@@ -46,13 +78,15 @@ impl Assignment {
         }
         let judge = scenario.task.is_some().then(|| Judge::new(scenario)).transpose()?;
         let title = scenario.title.clone().filter(|title| !title.trim().is_empty());
-        let (mut asked, mut right) = if asks { questions(scenario) } else { Default::default() };
-        let drawn = (scenario.is_level() && scenario.has_drawn_setup).then(|| Box::new(scenario.clone()));
-        for (asked, right) in
-            asked.iter_mut().zip(&mut right).filter(|(_, right)| drawn.is_some() && right.is_some())
-        {
-            let choices = [t!("The right answer"), t!("A wrong answer")].map(str::to_owned).into();
-            (*asked, *right) = (Asked { text: t!("A decision").into(), choices }, Some(0));
+        let lesson = asks.then(|| Box::new(Lesson::new(scenario)));
+        let key = lesson.as_ref().and_then(|lesson| lesson.key(scenario.setup.edition));
+        let Key { mut asked, mut right } = key.cloned().unwrap_or_default();
+        if lesson.as_ref().is_some_and(|lesson| lesson.is_drawn()) {
+            for (asked, right) in asked.iter_mut().zip(&mut right).filter(|(_, right)| right.is_some()) {
+                let choices = [right_answer(), wrong_answer()].map(str::to_owned).into();
+                *asked = Asked { text: t!("A decision").into(), choices };
+                *right = Some(0);
+            }
         }
         Ok(Some(Self {
             title: title.unwrap_or_else(|| name.to_owned()),
@@ -61,29 +95,42 @@ impl Assignment {
             right,
             asked,
             templates: Vec::new(),
-            drawn,
+            lesson,
         }))
     }
 
     #[must_use]
     pub const fn quiz(name: String, title: String, templates: Vec<(String, String)>) -> Self {
-        Self { name, title, judge: None, right: Vec::new(), asked: Vec::new(), templates, drawn: None }
+        Self { name, title, judge: None, right: Vec::new(), asked: Vec::new(), templates, lesson: None }
     }
 
-    /// For each question: which of its choices in `asked` the student has taken.
-    pub(crate) fn choices(&self, answers: &[Answer]) -> Vec<Option<u32>> {
-        let mut game: Option<(u64, Vec<Option<u32>>)> = None;
-        let choice = |(place, answer): (usize, &Answer)| match (answer, &self.drawn) {
-            (Answer::Choice(choice) | Answer::Decided { choice, .. }, None) => Some(*choice),
-            (&Answer::Decided { seed, choice }, Some(level)) => {
-                if game.as_ref().is_none_or(|(own, _)| *own != seed) {
-                    game = Some((seed, questions(&level.with_seed(seed)?).1));
-                }
-                Some(u32::from(*game.as_ref()?.1.get(place)? != Some(choice)))
-            }
-            _ => None,
+    /// What the student has chosen in each question. An answer is judged in the edition in which it was given.
+    pub(crate) fn choices(&self, answers: &[Answer]) -> Vec<Option<Chosen>> {
+        let mut last_game = None;
+        answers.iter().enumerate().map(|(place, answer)| self.chosen(place, answer, &mut last_game)).collect()
+    }
+
+    /// The answers of a level usually belong to one game, so `last_game` saves playing it again.
+    fn chosen(&self, place: usize, answer: &Answer, last_game: &mut Option<Game>) -> Option<Chosen> {
+        let lesson = self.lesson.as_deref()?;
+        let (choice, edition, seed) = match *answer {
+            Answer::Choice { choice, edition } => (choice, edition, None),
+            Answer::Decided { seed, choice, edition } => (choice, edition, Some(seed)),
+            Answer::Nothing | Answer::Words(_) => return None,
         };
-        answers.iter().take(self.asked.len()).enumerate().map(choice).collect()
+        let key = lesson.key(edition)?;
+        let right = *key.right.get(place)?;
+        if !lesson.is_drawn() {
+            let text = key.asked[place].choices.get(choice as usize)?.clone();
+            return Some(Chosen { text, is_right: right == Some(choice) });
+        }
+        let seed = seed?;
+        if last_game.as_ref().is_none_or(|game| (game.seed, game.edition) != (seed, edition)) {
+            let key = Key::of(&lesson.scenario.with_seed(seed)?.as_of(edition));
+            *last_game = Some(Game { seed, edition, key });
+        }
+        let is_right = right.is_some() && *last_game.as_ref()?.key.right.get(place)? == Some(choice);
+        Some(Chosen { text: if is_right { right_answer() } else { wrong_answer() }.into(), is_right })
     }
 
     /// The number of questions whose answers can be checked.
@@ -93,36 +140,55 @@ impl Assignment {
     }
 }
 
-/// The questions, and the right choice of each.
-fn questions(scenario: &Scenario) -> (Vec<Asked>, Vec<Option<u32>>) {
-    let (mut right, mut asked) = (Vec::new(), Vec::<Asked>::new());
-    for beat in script(play_in_its_edition(scenario)).beats {
-        match beat.says {
-            Says::Question { text, choices, .. } => {
-                right.push(None);
-                asked.push(Asked { text, choices });
-            }
-            Says::Answer { text, .. } => {
-                let choice =
-                    asked.last().and_then(|asked| asked.choices.iter().position(|choice| *choice == text));
-                if let Some(last) = right.last_mut() {
-                    *last = choice.and_then(|choice| u32::try_from(choice).ok());
-                }
-            }
-            Says::Caption { .. } => {}
+impl Lesson {
+    fn new(scenario: &Scenario) -> Self {
+        let editions = std::iter::once(Edition::LATEST).chain(Edition::LATEST.earlier());
+        Self {
+            scenario: scenario.clone(),
+            keys: editions.map(|edition| (edition, OnceLock::new())).collect(),
         }
     }
-    (asked, right)
+
+    /// Whether it is a level in which each seed asks other questions. Then a tally tells only right answers from wrong ones.
+    fn is_drawn(&self) -> bool {
+        self.scenario.is_level() && self.scenario.has_drawn_setup
+    }
+
+    fn key(&self, edition: Edition) -> Option<&Key> {
+        let (_, key) = self.keys.iter().find(|(own, _)| *own == edition)?;
+        Some(key.get_or_init(|| Key::of(&self.scenario.clone().as_of(edition))))
+    }
+}
+
+impl Key {
+    fn of(scenario: &Scenario) -> Self {
+        let (mut right, mut asked) = (Vec::new(), Vec::<Asked>::new());
+        for beat in script(play_in_its_edition(scenario)).beats {
+            match beat.says {
+                Says::Question { text, choices, .. } => {
+                    right.push(None);
+                    asked.push(Asked { text, choices });
+                }
+                Says::Answer { text, .. } => {
+                    let choice = asked
+                        .last()
+                        .and_then(|asked| asked.choices.iter().position(|choice| *choice == text));
+                    if let Some(last) = right.last_mut() {
+                        *last = choice.and_then(|choice| u32::try_from(choice).ok());
+                    }
+                }
+                Says::Caption { .. } => {}
+            }
+        }
+        Self { asked, right }
+    }
 }
 
 /// The assignment that a work belongs to: by its name, or by the beginning of its run.
 pub(crate) fn meant(course: &Course, of: &str, played: Option<&Played>) -> Option<usize> {
     let is_named = |one: &Assignment| one.name == of || one.title == of;
     let begins_so = |one: &Assignment| {
-        one.judge.as_ref().zip(played).is_some_and(|(judge, Played { run, .. })| {
-            let start = judge.start();
-            start.setup.is_like(&run.setup) && run.commands.starts_with(&start.commands)
-        })
+        one.judge.as_ref().zip(played).is_some_and(|(judge, played)| judge.is_attempt(&played.run))
     };
     course.iter().position(is_named).or_else(|| course.iter().position(begins_so))
 }

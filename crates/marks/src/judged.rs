@@ -3,7 +3,7 @@
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use recraft_script::practice::with_seed;
+use recraft_script::practice::again;
 use recraft_script::task::{Judge, Verdict};
 use recraft_share::hand_in::{Played, Practised};
 use recraft_sim::command::TimedCommand;
@@ -83,7 +83,8 @@ fn quiz(templates: &[(String, String)], answers: &[Practised]) -> Judged {
     let (mut right, mut foreign, mut chosen) = (0, 0, vec![None; templates.len()]);
     for (place, ((name, template), own)) in templates.iter().zip(answers).enumerate() {
         let is_new = answers[..place].iter().all(|other| (&other.template, other.seed) != (name, own.seed));
-        let question = (is_new && own.template == *name).then(|| with_seed(template, own.seed)).flatten();
+        let question =
+            (is_new && own.template == *name).then(|| again(template, own.seed, own.edition)).flatten();
         match question.filter(|question| question.fingerprint() == own.fingerprint) {
             Some(question) => {
                 let is_right = own.answer == Some(question.right as u32);
@@ -99,6 +100,8 @@ fn quiz(templates: &[(String, String)], answers: &[Practised]) -> Judged {
 
 /// Judges one run. It ends when the task is solved, or when nothing can solve it any more.
 fn one(judge: &Judge, Played { run, at }: &Played, host: Host) -> Judged {
+    let of_edition = judge.of_other_edition(run.setup.edition);
+    let judge = of_edition.as_ref().unwrap_or(judge);
     let end_us = (at.at_us + GRACE_US).min(LASTS_US_MAX);
     // Commands after the last moment were undone.
     let is_given = |timed: &&TimedCommand| timed.at_us <= at.at_us;

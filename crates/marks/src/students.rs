@@ -8,11 +8,11 @@ use recraft_share::hand_in::{Answer, HandIn};
 use recraft_sim::code;
 use recraft_words::{t, tn};
 
-use crate::course::{Asked, Assignment, Course, meant};
+use crate::course::{Assignment, Chosen, Course, meant};
 use crate::judged::{Done, Job, Judged};
 use crate::owner::{Owner, Owners, Unclear, typed};
 use crate::table::clean;
-use crate::{Class, Found};
+use crate::{Class, Found, tally};
 
 /// The marks of a class.
 #[derive(Clone, Debug, Default)]
@@ -85,10 +85,10 @@ impl Mark {
             return;
         }
         let chosen = assignment.choices(answers);
-        let right =
-            chosen.iter().zip(&assignment.right).filter(|(own, right)| own.is_some() && own == right).count();
-        let text = |(own, asked): (&Option<u32>, &Asked)| asked.choices.get((*own)? as usize).cloned();
-        self.keep_best(right, chosen.iter().zip(&assignment.asked).map(text).collect());
+        let right = chosen.iter().flatten().filter(|chosen| chosen.is_right).count();
+        let text =
+            |(place, chosen): (usize, Option<Chosen>)| Some(tally::of_lesson(assignment, place, chosen?));
+        self.keep_best(right, chosen.into_iter().enumerate().map(text).collect());
         self.words.extend(answers.iter().filter_map(|answer| match answer {
             Answer::Words(words) => Some(words.clone()),
             _ => None,

@@ -4,6 +4,7 @@ use recraft_script::parse;
 use recraft_sim::code_of_record;
 use recraft_words::t;
 
+use crate::course::Chosen;
 use crate::table::clean;
 use crate::{Assignment, Course, Marks};
 
@@ -38,8 +39,24 @@ pub(crate) fn of_quiz(choice: &str, is_right: bool) -> String {
     }
 }
 
-fn right_answer() -> &'static str {
+/// The tally of a lesson marks the right choice of the latest edition. If the student's edition had another one, the
+/// answer counts apart.
+pub(crate) fn of_lesson(assignment: &Assignment, place: usize, chosen: Chosen) -> String {
+    let right = assignment.right.get(place).copied().flatten();
+    let right = right.and_then(|right| assignment.asked[place].choices.get(right as usize));
+    match (chosen.is_right, right == Some(&chosen.text)) {
+        (true, false) => right_answer().into(),
+        (false, true) => wrong_answer().into(),
+        _ => chosen.text,
+    }
+}
+
+pub(crate) fn right_answer() -> &'static str {
     t!("The right answer")
+}
+
+pub(crate) fn wrong_answer() -> &'static str {
+    t!("A wrong answer")
 }
 
 /// The questions, each with its known answers and no students yet.
@@ -78,7 +95,10 @@ pub fn tallies(course: &Course, marks: &Marks) -> Vec<Tally> {
                 let chosen = mark.chosen.get(nth).and_then(Option::as_deref).unwrap_or(t!("No answer"));
                 match answers.iter_mut().find(|share| share.answer == chosen) {
                     Some(share) => share.students += 1,
-                    None => answers.push(Share { answer: chosen.to_owned(), is_right: false, students: 1 }),
+                    None => {
+                        let is_right = chosen == right_answer();
+                        answers.push(Share { answer: chosen.to_owned(), is_right, students: 1 });
+                    }
                 }
             }
             all.push(Tally {

@@ -3,12 +3,18 @@
 //! A correction of the protocol can change a run, so that a scenario no longer goes as it expects. If the scenario does
 //! not name its edition, the earlier ones are tried. This is only for people's files. [`play`](crate::play) never does
 //! it, so it cannot hide a fault from the tests.
+//!
+//! A link or an answer records the edition in which it was made. Its scenario begins with that edition instead of the
+//! latest one: see [`Scenario::as_of`].
 
 use recraft_protocol::edition::Edition;
 use recraft_words::t;
 
+use crate::error::ScenarioError;
+use crate::grammar::parse;
 use crate::model::Scenario;
 use crate::player::{Player, Report};
+use crate::typed;
 
 impl Scenario {
     /// The same scenario, as if it named this edition.
@@ -18,6 +24,46 @@ impl Scenario {
         scenario.setup.edition = edition;
         scenario
     }
+
+    /// The same scenario, as if this edition were the latest one. An edition that it names stays.
+    #[must_use]
+    pub fn as_of(mut self, latest: Edition) -> Self {
+        if !self.names_edition {
+            self.setup.edition = latest;
+        }
+        self
+    }
+}
+
+/// Reads a text [as of](Scenario::as_of) an edition. An experiment is read again from its text for each case, so its text
+/// gets a line with the edition.
+///
+/// # Errors
+/// As [`parse`].
+pub fn parse_as_of(text: &str, latest: Edition) -> Result<Scenario, Vec<ScenarioError>> {
+    let scenario = parse(text)?;
+    if scenario.is_experiment() { parse(&with_edition(text, latest)) } else { Ok(scenario.as_of(latest)) }
+}
+
+/// The text with a line that names this edition, unless it has such a line for all its cases.
+#[must_use]
+pub fn with_edition(text: &str, edition: Edition) -> String {
+    let begins_with = |line: &str, word: &str| {
+        let first = line.split(typed::is_blank).find(|first| !first.is_empty());
+        first.is_some_and(|first| first.eq_ignore_ascii_case(word))
+    };
+    let mut lines = typed::lines(text);
+    let mut before_cases = lines.iter().take_while(|line| !begins_with(line, "vary"));
+    if before_cases.any(|line| begins_with(line, "edition")) {
+        return text.to_owned();
+    }
+    let Some(header) = lines.iter().position(|line| begins_with(line, "recraft")) else {
+        return text.to_owned();
+    };
+    // Before all other lines, so that a case can still name its own edition.
+    let line = format!("edition {edition}");
+    lines.insert(header + 1, &line);
+    lines.join("\n") + "\n"
 }
 
 /// Plays a scenario in the edition that it names, or else in the latest one in which it passes. If it passes in none, this
@@ -51,7 +97,7 @@ pub fn edition_note(scenario: &Scenario, report: &Report) -> Option<String> {
     if edition == latest {
         return None;
     }
-    Some(if scenario.names_edition {
+    Some(if edition == scenario.setup.edition {
         t!(
             "This run uses edition {edition} of the protocol. The latest edition is {latest}.",
             edition,
@@ -61,7 +107,7 @@ pub fn edition_note(scenario: &Scenario, report: &Report) -> Option<String> {
         t!(
             "This run uses edition {edition} of the protocol, because the scenario does not go as it expects in edition {latest}.",
             edition,
-            latest
+            latest = scenario.setup.edition
         )
     })
 }

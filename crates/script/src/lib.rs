@@ -65,7 +65,7 @@ mod write;
 
 pub use check::holds;
 pub use complete::{Completion, complete};
-pub use edition::{edition_note, play_in_its_edition, play_in_its_edition_until};
+pub use edition::{edition_note, parse_as_of, play_in_its_edition, play_in_its_edition_until, with_edition};
 pub use error::{Problem, ScenarioError, most_similar};
 pub use expected::{Expected, Kind};
 pub use grammar::names::{kebab, kinds_of_messages};

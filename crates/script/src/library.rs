@@ -7,14 +7,16 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 
 use recraft_history::lesson::{Lesson, Part};
+use recraft_protocol::edition::Edition;
 use recraft_protocol::mistakes::Mistake;
 use recraft_sim::run::Run;
+use recraft_sim::setup::Setup;
 use recraft_telling::order::Order as _;
 use recraft_telling::words::settings::{mistake_meaning, mistake_title};
 
 use crate::lesson::{beats, minutes, script};
 use crate::model::Scenario;
-use crate::{parse, play};
+use crate::{parse, play, with_edition};
 
 /// The path of each scenario in the project, and its text in English. `build.rs` writes this list. It is for native
 /// programs. The page loads the scenarios in the reader's language.
@@ -143,6 +145,19 @@ impl Entry {
     pub fn game(&self, seed: u64) -> Option<Self> {
         let (header, rest) = self.text.split_once('\n').filter(|_| self.part() == Some(Part::Levels))?;
         Some(Self::new(&self.path, &format!("{header}\nseed {seed}\n{rest}")))
+    }
+
+    /// The same entry, played in this edition of the protocol.
+    #[must_use]
+    pub fn in_edition(&self, edition: Edition) -> Self {
+        Self::new(&self.path, &with_edition(&self.text, edition))
+    }
+
+    /// The entry as it was played for a run with this setup: in its edition, and a level with its seed.
+    #[must_use]
+    pub fn for_setup(self: &Rc<Self>, setup: &Setup) -> Rc<Self> {
+        let game = self.game(setup.seed).map_or_else(|| self.clone(), Rc::new);
+        if setup.edition == Edition::LATEST { game } else { Rc::new(game.in_edition(setup.edition)) }
     }
 
     /// The name of the file without its ending.

@@ -31,7 +31,8 @@ pub struct Scenario {
     /// What students know after the scenario, with one sentence in each string.
     pub learned: Vec<String>,
     pub setup: Setup,
-    /// Whether the edition in the setup comes from a line of the scenario. If not, it is the latest one.
+    /// Whether the edition in the setup comes from a line of the scenario. If not, it is the latest one, or that of
+    /// [a link or an answer](Self::as_of).
     pub names_edition: bool,
     /// Whether each caption shows the terms of all nodes and entries.
     pub shows_terms: bool,

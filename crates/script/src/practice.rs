@@ -8,6 +8,7 @@ pub mod quiz;
 
 use std::hash::Hasher;
 
+use recraft_protocol::edition::Edition;
 use recraft_protocol::table::SmallSet;
 use recraft_sim::code::write_run;
 use recraft_sim::command::Command;
@@ -19,7 +20,7 @@ use recraft_telling::order::Order as _;
 
 use crate::model::{Choice, Instruction, Scenario, Step};
 use crate::player::Telling;
-use crate::{Report, parse, play};
+use crate::{Report, parse, play, with_edition};
 
 /// Of so many questions, one has the answer that chance has chosen, or the template has no such answer.
 const CANDIDATES: usize = 24;
@@ -30,7 +31,7 @@ const GOLDEN: u64 = 0x9e37_79b9_7f4a_7c15;
 
 #[derive(Clone, Debug)]
 pub struct Question {
-    /// The whole scenario with its seed. So a link with this text shows the same question in later versions.
+    /// The whole scenario with its seed. So a link with this text and its edition shows the same question in later versions.
     pub text: String,
     pub asks: String,
     pub choices: Vec<String>,
@@ -43,7 +44,13 @@ pub struct Question {
 }
 
 impl Question {
-    /// The seed of its run. With it, [`with_seed`] makes this question again.
+    /// The edition of the protocol in which its run was played.
+    #[must_use]
+    pub const fn edition(&self) -> Edition {
+        self.scenario.setup.edition
+    }
+
+    /// The seed of its run. With it and the edition, [`again`] makes this question again.
     #[must_use]
     pub const fn seed(&self) -> u64 {
         self.scenario.setup.seed
@@ -128,6 +135,12 @@ pub fn new_question(template: &str, seed: u64, seen: &[u64]) -> Option<(u64, Que
         }
     }
     found
+}
+
+/// A question that was asked before. Another edition can make another question from the same seed.
+#[must_use]
+pub fn again(template: &str, seed: u64, edition: Edition) -> Option<Question> {
+    with_seed(&with_edition(template, edition), seed)
 }
 
 /// The question whose run has this seed, if the seed makes one.

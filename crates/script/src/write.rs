@@ -7,7 +7,6 @@ mod settings;
 
 use std::fmt::Write as _;
 
-use recraft_protocol::edition::Edition;
 use recraft_sim::baseline::ManagerSetup;
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
@@ -66,7 +65,6 @@ pub(crate) fn short_setup(start: &Setup) -> Vec<String> {
     let is_plain = start.clusters == Setup::one_cluster(count, 0).clusters;
     let shorter = |line: &str| match line.split(' ').next()? {
         "seed" => None,
-        "edition" if start.edition == Edition::LATEST => None,
         "cluster" if is_plain => Some(format!("nodes {count}")),
         _ => Some(line.replace(", loss 0%", "").replace(", duplication 0%", "")),
     };

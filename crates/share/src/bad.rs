@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use recraft_protocol::edition::Edition;
 use recraft_sim::code::Unreadable;
 use recraft_words::t;
 
@@ -19,6 +20,8 @@ pub enum Bad {
     /// It cannot be unpacked, because it is damaged or its end is missing.
     Spoilt,
     Version(u8),
+    /// It names an edition of the protocol that this version does not have.
+    Edition(u32),
     /// It is packed, and this browser cannot unpack it.
     Packed,
     /// It refers to a scenario that the library does not have.
@@ -55,6 +58,11 @@ impl fmt::Display for Bad {
                 "It has version {version}, but this page supports version {own}. Reload the page to get the latest version.",
                 version,
                 own = VERSION
+            )),
+            Self::Edition(edition) => f.write_str(&t!(
+                "It needs edition {edition} of the protocol, but this lab has the editions 1 to {latest}. Use the latest version of ReCraft Lab.",
+                edition,
+                latest = Edition::LATEST
             )),
             Self::Packed => {
                 f.write_str(t!("It is compressed, and this browser cannot decompress it. Open it in a newer browser."))

@@ -6,7 +6,7 @@
 //! ```
 //! use recraft_share::hand_in::{Answer, HandIn, Work, read};
 //!
-//! let answers = vec![Answer::Choice(1), Answer::Words("A majority is up.".into())];
+//! let answers = vec![Answer::choice(1), Answer::Words("A majority is up.".into())];
 //! let work = Work { of: "02-leader-election".into(), answers, ..Work::default() };
 //! let hand_in = HandIn { name: "Ada".into(), id: "48001".into(), works: vec![work] };
 //! let code = hand_in.write().expect("it is short");
@@ -21,12 +21,17 @@
 //! mail with line breaks and quotation marks, in a link, or in a table. It knows where a code ends, and notices each
 //! changed character.
 //!
-//! Version 1 has neither [`HandIn::id`] nor [`Work::practised`], and version 2 has no [`Answer::Decided`]. Both are still read.
+//! Each answer records its edition of the protocol, because another edition can have another right answer. The browser
+//! keeps the first answer to each question, so one work can have answers of several editions. All earlier versions are still
+//! read.
+
+mod earlier;
 
 use std::fmt;
 
 use base64ct::{Base64UrlUnpadded, Encoding};
 use recraft_history::Moment;
+use recraft_protocol::edition::Edition;
 use recraft_sim::code::{self, LASTS_US_MAX, Reader, Unreadable, write_number};
 use recraft_sim::run::Run;
 use recraft_sim::{code_of_choice, code_of_record};
@@ -37,7 +42,7 @@ use crate::stored::checksum;
 /// Every code begins with these letters.
 pub const MARK: &str = "ReCraftWork";
 /// The version in new codes.
-pub const VERSION: u8 = 3;
+pub const VERSION: u8 = 4;
 /// The longest code, in characters, without its mark.
 pub const CODE_MAX: usize = 1 << 16;
 /// The longest name of a student, in characters.
@@ -74,7 +79,8 @@ pub struct Practised {
     pub template: String,
     /// The seed of the question's run.
     pub seed: u64,
-    /// Shows whether the reader makes the same question from template and seed as the student's page did.
+    pub edition: Edition,
+    /// Shows whether the reader makes the same question from template, seed and edition as the student's page did.
     pub fingerprint: u32,
     /// The number of the choice, counted from 0. `None` if the student looked at the answer without choosing one.
     pub answer: Option<u32>,
@@ -85,11 +91,19 @@ pub enum Answer {
     /// The student did not answer this question.
     Nothing,
     /// The number of a choice, counted from 0.
-    Choice(u32),
+    Choice { choice: u32, edition: Edition },
     /// The student's own words.
     Words(String),
     /// The number of a choice in a level, and the seed of the game. Another seed can ask another question at this place.
-    Decided { seed: u64, choice: u32 },
+    Decided { seed: u64, choice: u32, edition: Edition },
+}
+
+impl Answer {
+    /// A choice in the latest edition.
+    #[must_use]
+    pub const fn choice(choice: u32) -> Self {
+        Self::Choice { choice, edition: Edition::LATEST }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -101,31 +115,14 @@ pub struct Played {
 
 code_of_record!(HandIn { name, id, works });
 code_of_record!(Work { of, answers, played, practised });
-code_of_record!(Practised { template, seed, fingerprint, answer });
-code_of_choice!(Answer { 0 => Nothing, 1 => Choice(choice), 2 => Words(words), 3 => Decided { seed, choice } });
+code_of_record!(Practised { template, seed, edition, fingerprint, answer });
+code_of_choice!(Answer {
+    0 => Nothing,
+    1 => Choice { choice, edition },
+    2 => Words(words),
+    3 => Decided { seed, choice, edition },
+});
 code_of_record!(Played { run, at });
-
-/// What version 1 contains.
-struct FirstHandIn {
-    name: String,
-    works: Vec<FirstWork>,
-}
-
-struct FirstWork {
-    of: String,
-    answers: Vec<Answer>,
-    played: Option<Played>,
-}
-
-code_of_record!(FirstHandIn { name, works });
-code_of_record!(FirstWork { of, answers, played });
-
-impl From<FirstHandIn> for HandIn {
-    fn from(first: FirstHandIn) -> Self {
-        let work = |FirstWork { of, answers, played }| Work { of, answers, played, practised: Vec::new() };
-        Self { name: first.name, id: String::new(), works: first.works.into_iter().map(work).collect() }
-    }
-}
 
 /// Why a hand-in cannot be written or read. The message says what to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -249,7 +246,8 @@ fn one(text: &str) -> Result<HandIn, Bad> {
         return Err(Bad::Damaged);
     }
     let hand_in = match version {
-        1 => code::read(content).map(|first: FirstHandIn| first.into()),
+        1 => earlier::read_version_1(content),
+        2 | 3 => earlier::read_version_3(content),
         _ => code::read(content),
     };
     let mut hand_in: HandIn = hand_in.map_err(|_: Unreadable| Bad::Damaged)?;

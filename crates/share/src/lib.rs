@@ -17,6 +17,8 @@
 //! 3. [`text`]: one byte for the version, one for the packing, and then the packed code. All are in base64url
 //!    (RFC 4648), which addresses can contain.
 //!
+//! A link can also contain the text of a [`scenario`], with its captions.
+//!
 //! # Files
 //!
 //! You can also save a run as a [`file`] in JSON (feature `file`). It is longer, but people and other
@@ -49,6 +51,7 @@ pub mod file;
 pub mod hand_in;
 pub mod library;
 pub mod origin;
+pub mod scenario;
 mod shared;
 pub mod stored;
 pub mod text;

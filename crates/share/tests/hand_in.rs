@@ -18,8 +18,14 @@ fn hand_in() -> HandIn {
     };
     run.commands.extend((1..=3).map(crash));
     let at = Moment { at_us: 9_000_000, given: 3 };
-    let answers = vec![Answer::Choice(2), Answer::Nothing, Answer::Words("Müller’s majority".into())];
-    let practised = vec![Practised { template: "fate".into(), seed: 4711, fingerprint: 7, answer: Some(2) }];
+    let answers = vec![Answer::choice(2), Answer::Nothing, Answer::Words("Müller’s majority".into())];
+    let practised = vec![Practised {
+        template: "fate".into(),
+        seed: 4711,
+        edition: Edition::LATEST,
+        fingerprint: 7,
+        answer: Some(2),
+    }];
     HandIn {
         name: "Zoë Müller".into(),
         id: "48001".into(),
@@ -35,6 +41,7 @@ fn hand_in() -> HandIn {
 fn first_version() -> HandIn {
     let mut hand_in = HandIn { id: String::new(), ..hand_in() };
     hand_in.works.pop();
+    hand_in.works[0].answers[0] = Answer::Choice { choice: 2, edition: Edition::RECOVERY };
     hand_in.works[1].played.as_mut().expect("it is a task").run.setup.edition = Edition::PROGRESS;
     hand_in
 }

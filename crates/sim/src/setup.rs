@@ -18,6 +18,8 @@ pub const LONGEST_US: u64 = 3_600_000_000;
 
 /// The edition of a saved run that does not name one: the last edition before runs did.
 pub const UNRECORDED_EDITION: Edition = Edition::PROGRESS;
+/// The same for what is saved without its run: links to texts, experiments and answers. They recorded their edition later.
+pub const UNRECORDED_EDITION_OF_TEXTS: Edition = Edition::RECOVERY;
 
 /// The start of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]

@@ -3,6 +3,7 @@
 use recraft_history::Moment;
 use recraft_history::lesson::Script;
 use recraft_marks::exam::Exam;
+use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
 use recraft_script::Completion;
 use recraft_script::harm::Outcome;
@@ -24,7 +25,11 @@ pub enum Request {
     /// Check a scenario for errors: [`Answer::Checked`], or [`Answer::Warned`] if it has only warnings.
     Check { text: String },
     /// Play a scenario: [`Answer::Played`], or [`Answer::Checked`] if it has errors.
-    Play { text: String },
+    Play {
+        text: String,
+        /// The latest edition of the protocol, or the one that a link has recorded.
+        edition: Edition,
+    },
     /// Write a run as a scenario: [`Answer::Written`].
     Write {
         run: Run,
@@ -96,7 +101,7 @@ pub struct Flaw {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PlayedScenario {
-    /// The scenario itself.
+    /// The scenario itself. An experiment has a line with its edition.
     pub text: String,
     pub title: Option<String>,
     /// The description, with one string for each paragraph.
@@ -129,7 +134,7 @@ code_of_choice!(Request {
     0 => SearchJob(search_job),
     20 => WhatIf(what_if),
     1 => Check { text },
-    2 => Play { text },
+    2 => Play { text, edition },
     3 => Write { run, until_us },
     4 => Complete { before },
     10 => Line { run, at, text },

@@ -2,12 +2,13 @@
 
 use std::cell::Cell;
 
+use recraft_protocol::edition::Edition;
 use recraft_script::lesson::script;
 use recraft_script::model::Scenario;
 use recraft_script::player::{Player, Told};
 use recraft_script::task::{needs_no_action, solve};
 use recraft_script::{
-    ScenarioError, Warning, complete, edition_note, harm, parse, play_in_its_edition, write,
+    ScenarioError, Warning, complete, edition_note, harm, parse, parse_as_of, play_in_its_edition, write,
 };
 use recraft_search::search_job::{Report, SearchJob};
 use recraft_sim::code;
@@ -25,7 +26,7 @@ pub(crate) const EVERY_MS: f64 = 150.0;
 pub fn serve(request: &[u8], answer: &mut dyn FnMut(&[u8])) {
     answer(&code::write(&match code::read_own(request) {
         Ok(Request::Check { text }) => check(&text),
-        Ok(Request::Play { text }) => tell(&text),
+        Ok(Request::Play { text, edition }) => tell(&text, edition),
         Ok(Request::Write { run, until_us }) => Answer::Written(write(&run, until_us)),
         Ok(Request::Line { run, at, text }) => line(&run, at, &text),
         Ok(Request::Complete { before }) => Answer::Completed(complete(&before)),
@@ -125,8 +126,8 @@ fn is_short(scenario: &Scenario) -> bool {
     LOOKS.get() <= LOOKS_MAX
 }
 
-fn tell(text: &str) -> Answer {
-    let scenario = match parse(text) {
+fn tell(text: &str, edition: Edition) -> Answer {
+    let scenario = match parse_as_of(text, edition) {
         Ok(scenario) => scenario,
         Err(errors) => return Answer::Checked(flaws(errors)),
     };
@@ -136,11 +137,13 @@ fn tell(text: &str) -> Answer {
     };
     let mut failings: Vec<Flaw> = report.told.iter().filter_map(failing).collect();
     failings.extend(wrong_solution(&scenario));
+    let is_experiment = scenario.is_experiment();
+    let fell_back = report.run.setup.edition != scenario.setup.edition;
     Answer::Played(PlayedScenario {
-        text: text.to_owned(),
+        text: if is_experiment { scenario.text.clone() } else { text.to_owned() },
         failings,
-        edition_note: edition_note(&scenario, &report).filter(|_| !scenario.names_edition),
-        is_experiment: scenario.is_experiment(),
+        edition_note: if fell_back { edition_note(&scenario, &report) } else { None },
+        is_experiment,
         script: script(report),
         title: scenario.title,
         about: scenario.about,
@@ -200,7 +203,7 @@ mod tests {
                         until c1 has a leader\nlet first be the leader of c1\ncrash first\nafter 50ms\nexpect first leads\n";
 
     fn tale_of(text: &str) -> PlayedScenario {
-        match ask(&Request::Play { text: text.to_owned() }, 0.0).pop() {
+        match ask(&Request::Play { text: text.to_owned(), edition: Edition::LATEST }, 0.0).pop() {
             Some(Answer::Played(played)) => played,
             other => panic!("{other:?}"),
         }
@@ -226,7 +229,11 @@ mod tests {
         let [Answer::Checked(flaws)] = &checked[..] else { panic!("{checked:?}") };
         assert_eq!((flaws[0].line, flaws[0].column, flaws[0].width), (9, 1, 5));
         assert!(flaws[0].what.contains("did you mean `crash`?"), "{}", flaws[0].what);
-        assert_eq!(ask(&Request::Play { text }, 0.0), checked, "it is not told either");
+        assert_eq!(
+            ask(&Request::Play { text, edition: Edition::LATEST }, 0.0),
+            checked,
+            "it is not told either"
+        );
         assert_eq!(ask(&Request::Check { text: TEXT.to_owned() }, 0.0), [Answer::Checked(Vec::new())]);
     }
 

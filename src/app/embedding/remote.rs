@@ -1,5 +1,6 @@
 //! The embedding page controls the lab: its requests, and the responses.
 
+use recraft_protocol::edition::Edition;
 use recraft_sim::command::Command;
 use recraft_words::t;
 use recraft_worker::{Answer, Request};
@@ -180,7 +181,7 @@ impl App {
         let then = waits.then;
         match what {
             What::Scenario(text) => {
-                return self.ask_worker(&Request::Play { text }, waits);
+                return self.ask_worker(&Request::Play { text, edition: Edition::LATEST }, waits);
             }
             What::Link(code) => {
                 self.open_for(waits, &code);

@@ -3,6 +3,7 @@
 pub mod model;
 pub mod view;
 
+use recraft_protocol::edition::Edition;
 use recraft_words::t;
 use recraft_worker::{Answer, Request};
 
@@ -86,7 +87,7 @@ impl Editor {
             }
             EditorMsg::Link => {
                 let (on, page) = (page.on.clone(), browser::address());
-                NewLink::scenario(&for_readers(&self.writing.text)).pack(move |link| {
+                NewLink::scenario(&for_readers(&self.writing.text), Edition::LATEST).pack(move |link| {
                     let copied = move |done| on.emit(Msg::Editor(EditorMsg::Linked(done)));
                     browser::copy(&format!("{page}#{link}"), copied);
                 });
@@ -100,7 +101,7 @@ impl Editor {
             }
             EditorMsg::Play => {
                 let text = self.writing.text.clone();
-                self.ask(&Request::Play { text }, page);
+                self.ask(&Request::Play { text, edition: Edition::LATEST }, page);
                 self.look_after(PATIENCE_MS, page);
             }
         }

@@ -187,7 +187,7 @@ mod tests {
     }
 
     fn tale_of(text: &str) -> PlayedScenario {
-        match ask(&Request::Play { text: text.into() }) {
+        match ask(&Request::Play { text: text.into(), edition: recraft_protocol::edition::Edition::LATEST }) {
             Answer::Played(played) => played,
             other => panic!("{other:?}"),
         }

@@ -123,8 +123,11 @@ impl Lessons {
     /// A link contains only the run of a lesson. The captions come from here.
     fn recognise(&self, page: &mut Page) {
         let run = page.session.history().run();
-        let with_seed = |entry: &Rc<Entry>| entry.game(run.setup.seed).map_or_else(|| entry.clone(), Rc::new);
-        let lesson = self.all().iter().map(with_seed).find(|entry| entry.plays(&run) && entry.beats() > 0);
+        let lesson = self
+            .all()
+            .iter()
+            .map(|entry| entry.for_setup(&run.setup))
+            .find(|entry| entry.plays(&run) && entry.beats() > 0);
         lesson.or_else(|| scenario_with(&run)).iter().for_each(|entry| page.recognise(entry));
     }
 

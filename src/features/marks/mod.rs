@@ -215,7 +215,7 @@ fn on_stage(page: &Page, lessons: &Lessons) -> Option<Assignment> {
     if let Some(name) = lessons.practice.quiz_on_stage(activity).or(activity.name_in_course()) {
         return of_lab(name, lessons);
     }
-    let Handout::Scenario(text) = activity.handout(session)? else { return None };
+    let Handout::Scenario { text, .. } = activity.handout(session)? else { return None };
     let name = session.title().to_string();
     Some(Assignment { title: name.clone(), name, subject: Subject::Scenario(text.to_owned()), counts: true })
 }

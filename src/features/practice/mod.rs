@@ -1,12 +1,14 @@
 //! Practice: one question after the other, each with a new run. The run answers it.
 
 pub mod boxes;
+mod link;
 mod quiz;
 pub mod view;
 
+use recraft_protocol::edition::Edition;
 use recraft_script::library::Entry;
 use recraft_script::practice::quiz::{NAME, Quiz};
-use recraft_script::practice::{Question, new_question, question};
+use recraft_script::practice::{Question, new_question};
 use recraft_share::hand_in::Work;
 use recraft_words::t;
 
@@ -15,6 +17,7 @@ use crate::browser;
 use crate::page::Page;
 
 use boxes::Boxes;
+use link::QuestionLink;
 use quiz::Taking;
 
 /// The storage key of the boxes.
@@ -86,18 +89,19 @@ impl Practice {
     /// A question outside a quiz, with its template and its name in links.
     fn question(&self, wanted: Option<&str>) -> Option<(&Entry, String, Question)> {
         let kind = |name: &str| self.kind(name);
-        let named = wanted.and_then(|wanted| wanted.rsplit_once('-'));
-        let (entry, (seed, question)) =
-            match named.and_then(|(name, seed)| Some((kind(name)?, seed.parse().ok()?))) {
-                Some((entry, seed)) => (entry, (seed, question(&entry.text(), seed)?)),
-                None => {
-                    let entry = wanted
-                        .and_then(kind)
-                        .or_else(|| kind(self.boxes.next(&self.names(), browser::today())?))?;
-                    (entry, new_question(&entry.text(), browser::fresh_seed(), &self.seen)?)
-                }
-            };
-        Some((entry, format!("{}-{seed}", entry.name()), question))
+        if let Some(named) = wanted.and_then(QuestionLink::read)
+            && let Some(entry) = kind(named.kind)
+        {
+            return Some((entry, named.write(), named.question(entry)?));
+        }
+        let entry =
+            wanted.and_then(kind).or_else(|| kind(self.boxes.next(&self.names(), browser::today())?))?;
+        let (seed, question) = new_question(&entry.text(), browser::fresh_seed(), &self.seen)?;
+        Some((
+            entry,
+            QuestionLink { kind: entry.name(), seed, edition: question.edition() }.write(),
+            question,
+        ))
     }
 
     /// Notes an answer. Returns all answers of the quiz, if it has a new one.
@@ -109,12 +113,17 @@ impl Practice {
                 self.quiz.iter().for_each(Taking::tell);
                 None
             }
-            Event::Answered { chosen } => self.note(question, chosen),
+            Event::Answered { chosen } => self.note(question, chosen, page.session.edition()),
             _ => None,
         }
     }
 
-    fn note(&mut self, question: &activity::Question, chosen: Option<usize>) -> Option<&Work> {
+    fn note(
+        &mut self,
+        question: &activity::Question,
+        chosen: Option<usize>,
+        edition: Edition,
+    ) -> Option<&Work> {
         let is_right = chosen == Some(question.right);
         if chosen.is_some() {
             // Another tab can have stored more.
@@ -123,7 +132,7 @@ impl Practice {
             browser::remember(KEY, Some(&self.boxes.write()));
         }
         let quiz = self.quiz.as_mut().filter(|quiz| quiz.waits_for(question))?;
-        quiz.note(question.answered(chosen), is_right);
+        quiz.note(question.answered(chosen, edition), is_right);
         quiz.tell();
         Some(&quiz.work)
     }

@@ -2,7 +2,7 @@
 
 use recraft_script::library::Entry;
 use recraft_script::practice::quiz::{NAME, Quiz};
-use recraft_script::practice::{Question, new_question, with_seed};
+use recraft_script::practice::{Question, again, new_question};
 use recraft_share::hand_in::{Practised, Work};
 
 use crate::activity;
@@ -25,7 +25,7 @@ impl Taking {
         let mut taking = Self { quiz, work: Work { of: work.of, ..Work::default() }, right: 0 };
         for (entry, own) in templates.iter().zip(work.practised) {
             // An answer that an earlier version of the lab has stored can belong to a question that no longer exists.
-            let question = with_seed(&entry.text(), own.seed);
+            let question = again(&entry.text(), own.seed, own.edition);
             let Some(question) = question.filter(|question| question.fingerprint() == own.fingerprint) else {
                 break;
             };
@@ -61,7 +61,7 @@ impl Taking {
         let entry = *templates.get(answers.len()).or(templates.last())?;
         let seed = answers.last().map_or(fresh, |last| last.seed);
         let question = if self.is_over() {
-            with_seed(&entry.text(), seed)?
+            again(&entry.text(), seed, answers.last()?.edition)?
         } else {
             new_question(&entry.text(), seed, seen)?.1
         };
@@ -98,8 +98,11 @@ mod tests {
             let (entry, link, question) = taking.question(&kinds, &[], 7).unwrap();
             assert_eq!(link, "3:3-4");
             let answer = Some((question.right + usize::from(!is_right)) as u32);
-            let (seed, fingerprint) = (question.seed(), question.fingerprint());
-            taking.note(Practised { template: entry.name().into(), seed, fingerprint, answer }, is_right);
+            let (seed, edition, fingerprint) = (question.seed(), question.edition(), question.fingerprint());
+            taking.note(
+                Practised { template: entry.name().into(), seed, edition, fingerprint, answer },
+                is_right,
+            );
         }
         let again = take(taking.work.clone());
         assert_eq!((again.right, again.work.practised.len(), again.is_over()), (1, 2, false));

@@ -1,5 +1,7 @@
 //! Saves the run as a scenario, and opens scenarios. The worker reads and writes the language.
 
+use recraft_protocol::edition::Edition;
+use recraft_script::with_edition;
 use recraft_share::hand_in::MARK;
 use recraft_words::t;
 use recraft_worker::{Answer, Flaw, Piece, Request};
@@ -29,7 +31,10 @@ impl Sharing {
     /// Saves the scenario of the run as its author has written it, or asks the worker to write the run as one.
     pub(super) fn write_file(&mut self, page: &mut Page) {
         if let Some(text) = page.session.text() {
-            return self.say_saved(save(page, text));
+            // A file without the line is played in the latest edition.
+            let edition = page.session.edition();
+            let text = if edition == Edition::LATEST { text.into() } else { with_edition(text, edition) };
+            return self.say_saved(save(page, &text));
         }
         let history = page.session.history();
         let (run, now_us) = (history.run(), history.moment().at_us);
@@ -65,14 +70,14 @@ impl Sharing {
             return;
         };
         self.opening = name;
-        self.open_scenario(page, text, StartAt::Beginning);
+        self.open_scenario(page, text, Edition::LATEST, StartAt::Beginning);
     }
 
-    /// Asks the worker to play a scenario, which will be shown at this moment.
-    pub(super) fn open_scenario(&mut self, page: &mut Page, text: String, start: StartAt) {
+    /// Asks the worker to play a scenario as of this edition. It will be shown at this moment.
+    pub(super) fn open_scenario(&mut self, page: &mut Page, text: String, edition: Edition, start: StartAt) {
         (self.start, self.coming) = (start, None);
         self.links += 1;
-        self.file(page, &Request::Play { text });
+        self.file(page, &Request::Play { text, edition });
         let on = page.on.clone();
         self.patience = Some(Timeout::new(PATIENCE_MS, move || on.emit(Msg::Sharing(SharingMsg::Slow))));
     }

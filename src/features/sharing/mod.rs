@@ -12,7 +12,9 @@ pub mod worksheet;
 
 use std::rc::Rc;
 
+use recraft_protocol::edition::Edition;
 use recraft_scene::view::View;
+use recraft_share::scenario::{BEGINS as SCENARIO_LINK, ScenarioLink};
 use recraft_share::{BODY_MAX, Bad, Packing, Shared, TEXT_MAX, WORTH_PACKING, library, text};
 use recraft_words::t;
 use yew::Callback;
@@ -33,9 +35,8 @@ use recording::Recording;
 use span::Span;
 use view::{Form, Link};
 
-/// How the part after `#` begins in a link to a run, and to a scenario with its captions.
+/// How the part after `#` begins in a link to a run.
 const RUN_LINK: &str = "r=";
-const SCENARIO_LINK: &str = "scenario=";
 /// How it begins in a link to what a student has handed in.
 pub const WORK_LINK: &str = "work=";
 
@@ -135,7 +136,7 @@ impl Sharing {
             SharingMsg::Packed(_, link) => self.show_link(&link, page),
             SharingMsg::Play(text) => {
                 (self.opening, self.plays_on) = (t!("A scenario").into(), true);
-                self.open_scenario(page, text, StartAt::Beginning);
+                self.open_scenario(page, text, Edition::LATEST, StartAt::Beginning);
             }
             SharingMsg::Dark(dark) => self.form_mut().dark = dark,
             SharingMsg::Scale(scale) => self.form_mut().scale = scale.clamp(1, 4),
@@ -214,9 +215,9 @@ impl Sharing {
                 });
             }
             Linked::Run => self.expect(page, Coming::read(&content, &[])?),
-            Linked::Scenario(start) => {
+            Linked::Scenario { edition, start } => {
                 self.opening = t!("A scenario").into();
-                self.open_scenario(page, text(content)?, start);
+                self.open_scenario(page, text(content)?, edition, start);
             }
             Linked::Log => {
                 let log = vec![(t!("The log").into(), Some(text(content)?))];
@@ -259,16 +260,19 @@ impl Sharing {
     /// Opens what a link contains: the part of it after the `#`, or only the code of a run. The current run stays
     /// until the new one has arrived.
     pub fn open_link(&mut self, page: &mut Page, link: &str) {
+        self.links += 1;
+        (self.coming, self.filing) = (None, None);
         let (linked, code, max) = if let Some(code) = link.strip_prefix(LOG_LINK) {
             (Linked::Log, code, LINKED_MAX)
         } else if let Some(scenario) = link.strip_prefix(SCENARIO_LINK) {
-            let (code, start) = model::start_of(scenario);
-            (Linked::Scenario(start), code, LINKED_MAX)
+            let link = match ScenarioLink::read(scenario) {
+                Ok(link) => link,
+                Err(bad) => return self.refuse(&bad),
+            };
+            (Linked::Scenario { edition: link.edition, start: model::start_of(&link) }, link.code, LINKED_MAX)
         } else {
             (Linked::Run, link.strip_prefix(RUN_LINK).unwrap_or(link), BODY_MAX)
         };
-        self.links += 1;
-        (self.coming, self.filing) = (None, None);
         let (on, number) = (page.on.clone(), self.links);
         unpack(code, max, move |content| {
             on.emit(Msg::Sharing(SharingMsg::Unpacked(number, linked, content)));

@@ -2,8 +2,10 @@
 //! tab and the selection.
 
 use recraft_history::{History, Moment, Restoring};
+use recraft_protocol::edition::Edition;
 use recraft_share::library::LibraryRun;
 use recraft_share::origin::{Origin, in_common};
+use recraft_share::scenario::ScenarioLink;
 use recraft_share::{BODY_MAX, Bad, Packing, Shared, text};
 use recraft_sim::presets::Preset;
 use recraft_sim::run::Run;
@@ -14,7 +16,7 @@ use crate::msg::{StartAt, Tab};
 use crate::page::library::{scenario, scenarios};
 use crate::session::{Action, Selection, Session, Speed, Travel, selection_numbers, selection_of};
 
-use super::{RUN_LINK, SCENARIO_LINK};
+use super::RUN_LINK;
 
 /// How many steps of the simulator a frame plays on the way to the moment of a link. A link can name any
 /// moment, and the page must stay responsive.
@@ -99,7 +101,7 @@ impl Coming {
 fn title_of(run: &Run) -> String {
     // Many scenarios begin with the same setup. So choose the one with the most commands in common.
     let library = scenarios().into_iter().filter(|entry| entry.scenario().setup.is_like(&run.setup));
-    let entry = library.max_by_key(|entry| in_common(entry.run(), run));
+    let entry = library.max_by_key(|entry| in_common(entry.for_setup(&run.setup).run(), run));
     entry.map_or_else(|| t!("A shared run").into(), |entry| entry.title().into())
 }
 
@@ -142,8 +144,16 @@ pub fn branches_note(session: &Session) -> Option<&'static str> {
 /// The content of a new link: a run, or a scenario with everything that its author has written.
 pub struct NewLink {
     pub content: Vec<u8>,
-    begins: &'static str,
-    ends: String,
+    kind: Kind,
+}
+
+enum Kind {
+    Run,
+    /// Without a moment, it opens at its beginning.
+    Scenario {
+        edition: Edition,
+        at: Option<Moment>,
+    },
 }
 
 impl NewLink {
@@ -154,16 +164,15 @@ impl NewLink {
     pub fn of(session: &Session, from_the_beginning: bool, tab: Tab) -> Result<Self, Bad> {
         let Some(text) = session.text().filter(|_| session.compared_branch().is_none()) else {
             let content = shared(session, from_the_beginning, tab)?;
-            return Ok(Self { content, begins: RUN_LINK, ends: String::new() });
+            return Ok(Self { content, kind: Kind::Run });
         };
-        let Moment { at_us, given } = session.history().moment();
-        let ends = format!("&us={at_us}&given={given}");
-        Ok(Self { ends: if from_the_beginning { String::new() } else { ends }, ..Self::scenario(text) })
+        let at = if from_the_beginning { None } else { Some(session.history().moment()) };
+        Ok(Self { content: text.into(), kind: Kind::Scenario { edition: session.edition(), at } })
     }
 
     /// A scenario at its beginning.
-    pub fn scenario(text: &str) -> Self {
-        Self { content: text.into(), begins: SCENARIO_LINK, ends: String::new() }
+    pub fn scenario(text: &str, edition: Edition) -> Self {
+        Self { content: text.into(), kind: Kind::Scenario { edition, at: None } }
     }
 
     /// The part of the link after the `#`. It has the content itself or the compressed content, whichever is
@@ -173,7 +182,16 @@ impl NewLink {
             Some(deflated) => text::write(Packing::Deflated, deflated),
             None => text::write(Packing::Plain, &self.content),
         };
-        format!("{}{code}{}", self.begins, self.ends)
+        match self.kind {
+            Kind::Run => format!("{RUN_LINK}{code}"),
+            Kind::Scenario { edition, at } => ScenarioLink {
+                code: &code,
+                edition,
+                at_us: at.map(|at| at.at_us),
+                given: at.map(|at| at.given),
+            }
+            .write(),
+        }
     }
 
     /// Passes the compressed link to `then`.
@@ -184,15 +202,9 @@ impl NewLink {
     }
 }
 
-/// Splits the code of a linked scenario from the moment to show, such as `&us=20000&given=1`.
-pub fn start_of(link: &str) -> (&str, StartAt) {
-    let (code, rest) = link.split_once('&').unwrap_or((link, ""));
-    let value = |name: &str| {
-        let mut pairs = rest.split('&').filter_map(|pair| pair.split_once('='));
-        pairs.find(|(key, _)| *key == name).and_then(|(_, value)| value.parse::<u64>().ok())
-    };
-    let given = value("given").and_then(|given| usize::try_from(given).ok());
-    (code, value("us").map_or(StartAt::Beginning, |us| StartAt::Time { us, given }))
+/// The moment that a link to a scenario shows.
+pub fn start_of(link: &ScenarioLink<'_>) -> StartAt {
+    link.at_us.map_or(StartAt::Beginning, |us| StartAt::Time { us, given: link.given })
 }
 
 #[cfg(test)]
@@ -221,26 +233,23 @@ mod tests {
     fn a_link_to_a_scenario_has_its_text_and_the_moment() {
         let text = "recraft scenario 1\nnodes 3\nsay \"One.\"\ncrash n1\nsay \"Two.\"";
         let mut session = Session::new(Preset::Three, 1);
-        session.load(Preset::Three.run(1), 0);
+        let mut run = Preset::Three.run(1);
+        run.setup.edition = Edition::PROGRESS;
+        session.load(run, 0);
         session.origin.text = Some(text.into());
         let link = |session: &Session, from_the_beginning| {
             NewLink::of(session, from_the_beginning, Tab::Data).unwrap().text(None)
         };
-        let begins = format!("scenario={}", text::write(Packing::Plain, text.as_bytes()));
+        let begins = format!("scenario={}&edition=2", text::write(Packing::Plain, text.as_bytes()));
         assert_eq!(link(&session, true), begins);
         assert!(link(&session, false).starts_with(&format!("{begins}&us=0&given=")));
         // After a change, it is another run.
         session.act(Action::Do(Command::Crash { node: NodeId(2) }));
         assert!(link(&session, false).starts_with("r="));
         let at = |given| StartAt::Time { us: 5, given };
-        assert_eq!(
-            (start_of("AQ&us=5&given=1"), start_of("AQ&us=5")),
-            (("AQ", at(Some(1))), ("AQ", at(None)))
-        );
-        assert_eq!(
-            (start_of("AQ"), start_of("AQ&us=x&more")),
-            (("AQ", StartAt::Beginning), ("AQ", StartAt::Beginning))
-        );
+        let start = |link| start_of(&ScenarioLink::read(link).unwrap());
+        assert_eq!((start("AQ&us=5&given=1"), start("AQ&us=5")), (at(Some(1)), at(None)));
+        assert_eq!((start("AQ"), start("AQ&us=x&more")), (StartAt::Beginning, StartAt::Beginning));
     }
 
     /// A run with a crash, a step back in time, and another command instead.

@@ -24,9 +24,9 @@ pub(super) fn make_link(page: &Page, number: u32) {
         Some(Handout::Option(option)) => {
             made(format!("{address}?{option}{}", asks.map(|asks| format!("&{asks}")).unwrap_or_default()));
         }
-        Some(Handout::Scenario(text)) => {
+        Some(Handout::Scenario { text, edition }) => {
             let address = address + &asks.map(|asks| format!("?{asks}")).unwrap_or_default();
-            NewLink::scenario(text).pack(move |link| made(format!("{address}#{link}")));
+            NewLink::scenario(text, edition).pack(move |link| made(format!("{address}#{link}")));
         }
         None => {}
     }

@@ -13,10 +13,11 @@ pub fn on_stage(activity: &Activity, session: &Session) -> Option<Work> {
     if let Some(Solution { run, end }) = session.attempt() {
         return Some(Work { of, played: Some(Played { run, at: end }), ..Work::default() });
     }
+    let edition = session.edition();
     let answer = |chosen: Option<usize>| match chosen.map(|place| place as u32) {
         None => Answer::Nothing,
-        Some(choice) if session.you().is_some() => Answer::Decided { seed: session.seed(), choice },
-        Some(choice) => Answer::Choice(choice),
+        Some(choice) if session.you().is_some() => Answer::Decided { seed: session.seed(), choice, edition },
+        Some(choice) => Answer::Choice { choice, edition },
     };
     Some(Work { of, answers: session.answers().into_iter().map(answer).collect(), ..Work::default() })
 }
@@ -102,7 +103,7 @@ mod tests {
         works.0.name = "Zoë".into();
         let played = Played { run: Preset::Three.run(4), at: Moment { at_us: 5, given: 0 } };
         assert!(works.note(Work { of: "04-a".into(), played: Some(played), ..Work::default() }));
-        assert!(works.note(answers("02-b", &[Answer::Choice(1), Answer::Nothing])));
+        assert!(works.note(answers("02-b", &[Answer::choice(1), Answer::Nothing])));
         assert_eq!(Works::stored(&works.write().unwrap()), works);
         assert_eq!(Works::stored("04-a=end"), Works::default());
     }
@@ -111,7 +112,7 @@ mod tests {
     fn the_work_of_another_student_is_not_kept() {
         let mut works = Works::default();
         works.belong_to("1", "Ada");
-        works.note(answers("02-b", &[Answer::Choice(1)]));
+        works.note(answers("02-b", &[Answer::choice(1)]));
         works.belong_to("1", "Ada L.");
         assert_eq!(works.0.works.len(), 1);
         works.belong_to("2", "Ben");
@@ -125,12 +126,12 @@ mod tests {
             !works.note(answers("02-b", &[const { Answer::Nothing }; 2])),
             "there is nothing to keep yet"
         );
-        assert!(works.note(answers("02-b", &[Answer::Choice(1), Answer::Nothing])));
+        assert!(works.note(answers("02-b", &[Answer::choice(1), Answer::Nothing])));
         assert!(
             !works.note(answers("02-b", &[const { Answer::Nothing }; 2])),
             "the lesson has been opened again"
         );
-        assert!(works.note(answers("02-b", &[Answer::Choice(0), Answer::Choice(2)])));
-        assert_eq!(works.of("02-b").unwrap().answers, [Answer::Choice(1), Answer::Choice(2)]);
+        assert!(works.note(answers("02-b", &[Answer::choice(0), Answer::choice(2)])));
+        assert_eq!(works.of("02-b").unwrap().answers, [Answer::choice(1), Answer::choice(2)]);
     }
 }

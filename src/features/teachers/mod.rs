@@ -45,10 +45,11 @@ impl Teachers {
     /// The dialog has opened. It begins with what is on the stage.
     pub fn open(&mut self, page: &Page) {
         self.own = None;
-        if let Some(Handout::Scenario(text)) = page.activity().handout(&page.session) {
+        if let Some(Handout::Scenario { text, edition }) = page.activity().handout(&page.session) {
             (self.work, self.own) = (OWN.into(), Some((page.session.title().to_string(), String::new())));
             let on = page.on.clone();
-            NewLink::scenario(text).pack(move |link| on.emit(Msg::Teachers(TeachersMsg::Packed(link))));
+            NewLink::scenario(text, edition)
+                .pack(move |link| on.emit(Msg::Teachers(TeachersMsg::Packed(link))));
         } else if let Some(name) = page.activity().name_in_course() {
             self.work = name.to_owned();
         } else if self.work == OWN {

@@ -10,11 +10,14 @@ pub mod view;
 
 use std::rc::Rc;
 
+use recraft_protocol::edition::Edition;
 use recraft_script::experiment::export::Format;
 use recraft_script::experiment::{Form, Opened};
 use recraft_script::library::{Entry, experiments};
+use recraft_script::with_edition;
 use recraft_search::explore::Shard;
 use recraft_sim::run::Run;
+use recraft_sim::setup::UNRECORDED_EDITION_OF_TEXTS;
 use recraft_words::t;
 use recraft_worker::{Answer, Finding, Request, WhatIf as Ask};
 
@@ -69,6 +72,11 @@ struct Watched {
     is_away: bool,
 }
 
+/// The experiment of an earlier visit. Each stored text names its edition, unless an earlier version has stored it.
+fn stored() -> Option<String> {
+    browser::recall(TEXT_KEY).map(|text| with_edition(&text, UNRECORDED_EDITION_OF_TEXTS))
+}
+
 fn message(msg: WhatIfMsg) -> Msg {
     Msg::WhatIf(msg)
 }
@@ -118,7 +126,7 @@ impl WhatIf {
             WhatIfMsg::Save(format) => self.save(format, page),
             WhatIfMsg::Link => {
                 let (on, address) = (page.on.clone(), browser::address());
-                NewLink::scenario(self.texts.present()).pack(move |link| {
+                NewLink::scenario(self.texts.present(), Edition::LATEST).pack(move |link| {
                     browser::copy(&format!("{address}#{link}"), move |done| {
                         on.emit(message(WhatIfMsg::Linked(done)));
                     });
@@ -154,8 +162,8 @@ impl WhatIf {
     /// Makes this the present text. The one before it stays for undo, also that of an earlier visit.
     fn keep(&mut self, text: String, page: &Page) {
         if page.embedded.is_none() {
-            self.texts.begin_with(|| browser::recall(TEXT_KEY));
-            browser::remember(TEXT_KEY, Some(&text));
+            self.texts.begin_with(stored);
+            browser::remember(TEXT_KEY, Some(&with_edition(&text, Edition::LATEST)));
         }
         self.texts.put(text);
     }
@@ -258,7 +266,7 @@ impl WhatIf {
     /// Without a format, this saves the text of the experiment.
     fn save(&mut self, format: Option<Format>, page: &Page) {
         let (Some(format), Some(played)) = (format, &self.played) else {
-            let text = self.texts.present().to_owned();
+            let text = with_edition(self.texts.present(), Edition::LATEST);
             return self.write(None, &text);
         };
         self.saves = Some(format);

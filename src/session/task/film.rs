@@ -15,9 +15,11 @@ impl Session {
     pub(super) fn watch_solution(&mut self) {
         let Some(task) = &self.task else { return };
         let Some(Solution { run, end }) = task.trying.solution.clone() else { return };
-        let begins = task.judge.begins();
+        let is_same_edition = run.setup.edition == self.edition();
         let has_it = |branch: &&Branch| {
-            branch.head() >= end && branch.commands().take(end.given).eq(run.commands.iter())
+            is_same_edition
+                && branch.head() >= end
+                && branch.commands().take(end.given).eq(run.commands.iter())
         };
         let branch = Some(self.history.branch()).filter(has_it);
         let branch = branch.or_else(|| self.history.branches().find(has_it)).map(Branch::id);
@@ -29,6 +31,7 @@ impl Session {
                 self.history.play_to(end.at_us);
             }
         }
+        let Some(begins) = self.task_begins() else { return };
         // Actions at the same time are one step. The first step is the beginning.
         let mut steps = vec![begins];
         for (place, timed) in run.commands.iter().enumerate().skip(begins.given) {

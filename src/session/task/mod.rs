@@ -11,6 +11,7 @@ mod card;
 mod film;
 
 use recraft_history::{BranchId, Moment};
+use recraft_protocol::edition::Edition;
 use recraft_script::model::{ClusterFact, Condition};
 use recraft_script::task::{ActionKind, Judge, Task, Verdict};
 use recraft_sim::code_of_record;
@@ -53,6 +54,13 @@ pub struct Solution {
 impl TaskPlayer {
     pub fn new(judge: Judge) -> Self {
         Self { judge, verdict: Verdict::default(), judged: None, trying: Trying::default() }
+    }
+
+    /// An attempt from an earlier visit can have another edition of the protocol, and so another start.
+    pub(super) fn follow_edition(&mut self, edition: Edition) {
+        if let Some(judge) = self.judge.of_other_edition(edition) {
+            self.judge = judge;
+        }
     }
 
     fn task(&self) -> &Task {
@@ -130,8 +138,9 @@ impl Session {
     /// Continues an attempt from an earlier visit. Does nothing if it is not an attempt at this version of the task.
     pub fn continue_attempt(&mut self, Solution { run, end }: Solution) {
         let Some(task) = &self.task else { return };
-        let (start, begins) = (task.judge.start(), task.judge.begins());
-        if !run.setup.is_like(&start.setup) || !run.commands.starts_with(&start.commands) || end <= begins {
+        let of_edition = task.judge.of_other_edition(run.setup.edition);
+        let judge = of_edition.as_ref().unwrap_or(&task.judge);
+        if !judge.is_attempt(&run) || end <= judge.begins() {
             return;
         }
         self.open_attempt(|_| run);
@@ -229,9 +238,11 @@ impl Session {
     /// Opens a run of the task in place of the present one with its branches.
     fn open_attempt(&mut self, run: impl FnOnce(&TaskPlayer) -> Run) {
         let Some(mut task) = self.task.take() else { return };
+        let run = run(&task);
+        task.follow_edition(run.setup.edition);
         task.judged = None;
         let begins = task.judge.begins();
-        self.reopen(|session| session.load_history(task.judge.watch(run(&task)), begins.at_us));
+        self.reopen(|session| session.load_history(task.judge.watch(run), begins.at_us));
         self.task = Some(task);
     }
 

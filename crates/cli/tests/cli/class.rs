@@ -206,7 +206,7 @@ fn the_answers_of_a_class_are_counted() {
             name,
             vec![Work {
                 of: "Quiz".into(),
-                answers: choices.iter().copied().map(Answer::Choice).collect(),
+                answers: choices.iter().copied().map(Answer::choice).collect(),
                 ..Work::default()
             }],
         )

@@ -4,6 +4,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use recraft_history::Moment;
+use recraft_protocol::edition::Edition;
 use recraft_script::library::Entry;
 use recraft_script::practice::question;
 use recraft_script::{parse, play};
@@ -226,7 +227,7 @@ fn a_run_that_would_take_minutes_ends_at_the_first_forbidden_action() {
 #[test]
 fn a_lesson_has_marks_under_each_of_its_names() {
     let folder = folder("grade-names");
-    let answers = vec![Answer::Choice(0); 9];
+    let answers = vec![Answer::choice(0); 9];
     let lesson = Work { of: "02-leader-election".into(), answers, ..Work::default() };
     fs::write(folder.join("work.txt"), code("Ada", vec![lesson])).expect("it can be written");
     let path = folder.to_str().expect("a path");
@@ -246,10 +247,19 @@ fn each_answer_to_a_level_is_judged_in_the_game_of_its_seed() {
             recraft_sim::command::Command::Decide { answer, .. } => Some(u32::from(answer.is_no())),
             _ => None,
         };
-        game.run().commands.iter().filter_map(choice).map(|choice| Answer::Decided { seed, choice }).collect()
+        game.run()
+            .commands
+            .iter()
+            .filter_map(choice)
+            .map(|choice| Answer::Decided { seed, choice, edition: Edition::LATEST })
+            .collect()
     };
     let with_seed_1 = |answer| {
-        if let Answer::Decided { choice, .. } = answer { Answer::Decided { seed: 1, choice } } else { answer }
+        if let Answer::Decided { choice, edition, .. } = answer {
+            Answer::Decided { seed: 1, choice, edition }
+        } else {
+            answer
+        }
     };
     let copied = |seed| rights(seed).into_iter().map(with_seed_1).collect::<Vec<_>>();
     let other = (2..50).find(|&seed| copied(seed) != rights(1)).expect("another order");
@@ -265,7 +275,7 @@ fn each_answer_to_a_level_is_judged_in_the_game_of_its_seed() {
         "a game that was left"
     );
     assert!(marks(copied(other)).contains("1 of 3"));
-    assert!(marks(vec![Answer::Choice(0); 3]).contains("0 of 3"));
+    assert!(marks(vec![Answer::choice(0); 3]).contains("0 of 3"));
 }
 
 #[test]
@@ -376,7 +386,7 @@ fn forged_hand_ins_get_the_truth() {
 fn autograders_get_points_for_tasks_and_answers() {
     let folder = folder("grade-json");
     let lesson =
-        Work { of: "02-leader-election".into(), answers: vec![Answer::Choice(0); 9], ..Work::default() };
+        Work { of: "02-leader-election".into(), answers: vec![Answer::choice(0); 9], ..Work::default() };
     let works = vec![work("stop-a-cluster", SOLVED), lesson];
     fs::write(folder.join("work.txt"), code("Ada", works)).expect("it can be written");
     let path = folder.to_str().expect("a path");
@@ -399,6 +409,7 @@ fn the_questions_of_a_quiz_are_made_again_and_judged() {
         Practised {
             template: kinds[kind - 1].name().into(),
             seed: question.seed(),
+            edition: question.edition(),
             fingerprint: question.fingerprint(),
             answer,
         }

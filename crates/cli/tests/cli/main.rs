@@ -15,6 +15,7 @@ mod open;
 mod programs;
 mod regressions;
 mod run_file;
+mod saved;
 mod scenarios;
 mod tasks;
 mod trace;

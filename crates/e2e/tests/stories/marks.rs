@@ -128,7 +128,7 @@ fn a_teacher_gives_out_work_and_decides_unclear_hand_ins() {
         let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("teacher-{}", page.browser()));
         let (work, class) = (folder.join("work.zip"), folder.join("class.csv"));
         let answers =
-            Work { of: "02-leader-election".into(), answers: vec![Answer::Choice(0); 9], ..Work::default() };
+            Work { of: "02-leader-election".into(), answers: vec![Answer::choice(0); 9], ..Work::default() };
         let lesson = HandIn { name: "Di".into(), works: vec![answers], ..HandIn::default() }
             .write()
             .expect("it is short");

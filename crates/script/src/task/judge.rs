@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use recraft_history::{After, History, Moment, Watch};
+use recraft_protocol::edition::Edition;
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::run::Run;
 use recraft_sim::setup::{Setup, UNRECORDED_EDITION};
@@ -116,11 +117,7 @@ impl Judge {
     /// Judges a run up to this moment.
     #[must_use]
     pub fn judge(&self, run: &Run, to: Moment) -> Verdict {
-        // The start of the task can go differently in the edition of the run.
-        if run.setup.edition != self.start.setup.edition
-            && self.accepts_edition(&run.setup)
-            && let Ok(judge) = Self::new(&self.scenario.in_edition(run.setup.edition))
-        {
+        if let Some(judge) = self.of_other_edition(run.setup.edition) {
             return judge.judge(run, to);
         }
         let commands = &run.commands[..to.given.min(run.commands.len())];
@@ -130,16 +127,36 @@ impl Judge {
         self.verdict(&history)
     }
 
+    /// The judge for work that was done in another edition of the protocol, in which the start of the task can go
+    /// differently. `None` if this judge is the right one, or if the task does not begin in that edition.
+    #[must_use]
+    pub fn of_other_edition(&self, edition: Edition) -> Option<Self> {
+        if edition == self.start.setup.edition || !self.accepts_edition(edition) {
+            return None;
+        }
+        Self::new(&self.scenario.in_edition(edition)).ok()
+    }
+
+    /// Whether this run begins as the task does in the edition of the run.
+    #[must_use]
+    pub fn is_attempt(&self, run: &Run) -> bool {
+        if !run.setup.is_like(&self.start.setup) {
+            return false;
+        }
+        let other = self.of_other_edition(run.setup.edition);
+        run.commands.starts_with(&other.as_ref().unwrap_or(self).start.commands)
+    }
+
     /// Work from before a correction of the protocol still counts. No saved work has an edition before runs had one.
-    fn accepts_edition(&self, setup: &Setup) -> bool {
-        setup.edition >= UNRECORDED_EDITION.min(self.start.setup.edition)
+    fn accepts_edition(&self, edition: Edition) -> bool {
+        edition >= UNRECORDED_EDITION.min(self.start.setup.edition)
     }
 
     /// What is different if a run does not begin as the task does.
     fn other_start(&self, setup: &Setup, commands: &[TimedCommand]) -> Option<Fault> {
-        if !setup.is_like(&self.start.setup) || !self.accepts_edition(setup) {
+        if !setup.is_like(&self.start.setup) || !self.accepts_edition(setup.edition) {
             let same_seed = Setup { seed: self.start.setup.seed, ..setup.clone() };
-            let is_only_seed = same_seed.is_like(&self.start.setup) && self.accepts_edition(setup);
+            let is_only_seed = same_seed.is_like(&self.start.setup) && self.accepts_edition(setup.edition);
             return Some(if is_only_seed { Fault::OtherSeed } else { Fault::OtherSetup });
         }
         let own = commands.strip_prefix(&self.start.commands[..]);

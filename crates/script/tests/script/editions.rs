@@ -2,11 +2,13 @@
 
 use recraft_history::Moment;
 use recraft_protocol::edition::Edition;
-use recraft_script::library::{PRACTICE, SCENARIOS};
+use recraft_script::experiment::{Experiment, from_run};
+use recraft_script::library::{Entry, PRACTICE, SCENARIOS};
 use recraft_script::model::Scenario;
 use recraft_script::task::{Judge, solve};
-use recraft_script::{edition_note, parse, play, play_in_its_edition, write};
+use recraft_script::{edition_note, parse, parse_as_of, play, play_in_its_edition, with_edition, write};
 use recraft_sim::code::{read_run, write_run};
+use recraft_sim::command::Command;
 
 const SNAPSHOT: &str = "nodes 3
 n1 starts with log 1(x = 1), committed 1
@@ -86,5 +88,60 @@ fn the_library_needs_no_earlier_edition() {
         let mut whole = parse(text).expect("it can be read");
         whole.steps.extend(whole.task.iter().flat_map(|task| task.solution.clone()));
         assert!(play(&whole).told.iter().all(|told| told.failure().is_none()), "{path}");
+    }
+}
+
+#[test]
+fn a_recorded_edition_counts_as_the_latest_one_unless_the_text_names_its_own() {
+    let played = |parts: &[&str]| {
+        let scenario = scenario(parts).as_of(Edition::RECOVERY);
+        let report = play_in_its_edition(&scenario);
+        (report.run.setup.edition, edition_note(&scenario, &report).unwrap_or_default())
+    };
+    let (edition, note) = played(&[SNAPSHOT]);
+    assert!(edition == Edition::RECOVERY && !note.contains("because"), "{note}");
+    let (edition, note) = played(&[SNAPSHOT, LOSES_ANSWER]);
+    assert!(edition == Edition::PROGRESS && note.contains("expects in edition 3"), "{note}");
+    assert_eq!(played(&["edition 1\n", SNAPSHOT]).0, Edition::FIRST);
+}
+
+#[test]
+fn a_text_gets_one_line_with_its_edition() {
+    let edition_of = |text: &str| parse(text).map(|scenario| scenario.setup.edition);
+    for text in [
+        "recraft scenario 1\nnodes 3",
+        "\u{feff}# edition 1\r\n\r\nRecraft\u{a0}scenario 1\r\nnodes 3\r\n",
+        "recraft scenario 1\rnodes 3",
+    ] {
+        let named = with_edition(text, Edition::RECOVERY);
+        assert_eq!(edition_of(&named), Ok(Edition::RECOVERY), "{named:?}");
+        assert_eq!(with_edition(&named, Edition::FIRST), named);
+    }
+    assert_eq!(with_edition("no scenario", Edition::FIRST), "no scenario");
+}
+
+#[test]
+fn each_case_of_a_saved_experiment_keeps_its_edition() {
+    let text = "recraft scenario 1\nnodes 3\nvary \"Edition\"\ncase \"named\"\nedition 2\ncase \"not named\"\nend\n\
+                until c1 has a leader\nmeasure longest gap within 1s\n";
+    let saved = parse_as_of(text, Edition::RECOVERY).expect("it can be read");
+    let mut experiment = Experiment::read(&saved.text).expect("it is an experiment");
+    let editions = [0, 1].map(|case| experiment.open(case, 0).expect("a case").run.setup.edition);
+    assert_eq!(editions, [Edition::PROGRESS, Edition::RECOVERY]);
+}
+
+#[test]
+fn an_experiment_from_a_run_names_its_edition_and_leaves_out_the_answers_of_a_level() {
+    for level in Entry::all().iter().filter(|entry| entry.scenario().is_level()) {
+        let mut run = level.run().clone();
+        let without_answers = |text: &str| !text.lines().any(|line| line.contains("decide"));
+        assert!(!without_answers(&write(&run, 0)), "{}", level.name());
+        let text = from_run(&run);
+        assert!(
+            without_answers(&text) && parse(&text).is_ok_and(|scenario| scenario.names_edition),
+            "{text}"
+        );
+        run.commands.retain(|timed| matches!(timed.command, Command::Decide { .. }));
+        assert!(from_run(&run).contains(&format!("leaves them out: {}.", run.commands.len())));
     }
 }

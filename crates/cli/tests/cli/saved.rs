@@ -1,0 +1,139 @@
+//! What people saved with edition 3 keeps its results, although much of it names no edition. Commit ecf027c4 has made the
+//! files in `tests/saved`, so never make them again.
+
+use std::fs;
+
+use recraft_history::Moment;
+use recraft_protocol::edition::Edition;
+use recraft_script::library::{Entry, SCENARIOS};
+use recraft_share::hand_in::{Answer, read};
+use recraft_share::origin::hash;
+use recraft_sim::code;
+use serde_json::Value;
+
+use super::grade::folder;
+use super::{err, out, recraft, root};
+
+const LAB: &str = "https://lab.example/";
+const HAND_INS: &str = "crates/cli/tests/saved/hand-ins.txt";
+const OWN_LESSON: &str = "crates/cli/tests/saved/own-lesson.scenario";
+const OWN_LEVEL: &str = "crates/cli/tests/saved/own-level.scenario";
+
+/// The words of each line, without the first line, which describes the file.
+fn rows(file: &str) -> impl Iterator<Item = Vec<&str>> {
+    file.lines().skip(1).map(|line| line.split(' ').collect())
+}
+
+fn json(arguments: &[&str]) -> Value {
+    let output = recraft(arguments);
+    serde_json::from_str(&out(&output)).unwrap_or_else(|_| panic!("{}", err(&output)))
+}
+
+/// The edition, the time and the state hash at the end of a run that passes.
+fn end(scenario: &str) -> String {
+    let run = json(&["run", scenario, "--json", "--no-observations"]);
+    assert_eq!(run["passed"], true, "{scenario}");
+    format!("{} {} {}", run["edition"], run["ended_us"], run["state_hash"].as_str().expect("a hash"))
+}
+
+fn link_to(scenario: &str) -> String {
+    out(&recraft(&["link", scenario, "--lab", LAB])).trim().to_owned()
+}
+
+/// The points of each student.
+fn points(marked: &str, hand_ins: &str) -> Vec<String> {
+    let students = json(&["grade", marked, hand_ins, "--json"]);
+    students.as_array().expect("a class").iter().map(|student| student["score"].to_string()).collect()
+}
+
+#[test]
+fn a_link_to_a_text_ends_as_it_did_and_so_does_a_new_link_to_it() {
+    for row in rows(include_str!("../saved/links.txt")) {
+        let link = format!("{LAB}{}", row[1]);
+        assert_eq!(end(&link), row[2..].join(" "), "{}", row[0]);
+        assert_eq!(end(&link_to(&link)), row[2..].join(" "), "a new link to {}", row[0]);
+    }
+}
+
+#[test]
+fn a_file_has_the_latest_edition_and_its_link_records_it() {
+    let link = link_to(OWN_LESSON);
+    let recorded = format!("&edition={}", Edition::LATEST);
+    assert!(end(OWN_LESSON).starts_with(&format!("{} ", Edition::LATEST)));
+    assert!(link.contains(&recorded), "{link}");
+    assert_eq!(end(&link), end(OWN_LESSON));
+    assert!(end(&link.replace(&recorded, "")).starts_with("3 "));
+}
+
+#[test]
+fn a_link_to_an_experiment_has_the_same_results() {
+    for saved in include_str!("../saved/experiments.txt").split("\n\n").skip(1) {
+        let (link, rows) = saved.split_once('\n').expect("a link and a table");
+        let link = format!("{LAB}{link}");
+        for link in [link_to(&link), link] {
+            let now = out(&recraft(&["what-if", &link, "--seeds", "5", "--csv"]));
+            assert_eq!(now.lines().count(), rows.lines().count(), "{now}");
+            // A later version can add columns.
+            let is_same = now
+                .lines()
+                .zip(rows.lines())
+                .all(|(now, then)| format!("{now},").starts_with(&format!("{then},")));
+            assert!(is_same, "{now}\n{rows}");
+        }
+    }
+}
+
+#[test]
+fn lessons_levels_tasks_and_quizzes_keep_their_points() {
+    for row in rows(include_str!("../saved/points.txt")) {
+        assert_eq!(points(row[0], HAND_INS), row[1..], "{}", row[0]);
+    }
+}
+
+/// Otherwise the test above would also pass if answers were judged in the latest edition.
+#[test]
+fn the_same_answers_get_other_points_in_the_latest_edition() {
+    let mut codes = String::new();
+    for hand_in in read(&fs::read_to_string(root().join(HAND_INS)).expect("it is there")) {
+        let mut hand_in = hand_in.expect("it can be read");
+        for answer in hand_in.works.iter_mut().flat_map(|work| &mut work.answers) {
+            if let Answer::Choice { edition, .. } | Answer::Decided { edition, .. } = answer {
+                *edition = Edition::LATEST;
+            }
+        }
+        codes += &(hand_in.write().expect("it is short") + "\n");
+    }
+    let file = folder("saved-latest").join("codes.txt");
+    fs::write(&file, codes).expect("it can be written");
+    for marked in [OWN_LESSON, OWN_LEVEL] {
+        assert_ne!(points(marked, file.to_str().expect("a path")), points(marked, HAND_INS), "{marked}");
+    }
+}
+
+#[test]
+fn a_tally_never_shows_a_right_answer_of_another_edition_as_wrong() {
+    let tally = out(&recraft(&["grade", OWN_LESSON, HAND_INS, "--answers"]));
+    let right = tally.lines().filter_map(|line| line.split_once('✓')?.0.trim().parse::<usize>().ok());
+    let students = json(&["grade", OWN_LESSON, HAND_INS, "--json", "--task-points", "0"]);
+    let scores = students.as_array().expect("a class").iter().filter_map(|student| student["score"].as_u64());
+    assert_eq!(right.sum::<usize>() as u64, scores.sum::<u64>(), "{tally}");
+}
+
+/// The page finds the captions of a shared or kept run by playing the library in the edition of this run. And the work on a
+/// task must begin as the task does. So a change of these files must leave their runs in edition 3 as they are.
+#[test]
+fn the_library_still_plays_its_runs_of_edition_3() {
+    let entries = Entry::all();
+    let mut changed = Vec::new();
+    for row in rows(include_str!("../saved/library.txt")) {
+        let place = SCENARIOS.iter().position(|(path, _)| *path == row[0]).expect(row[0]);
+        let entry = entries[place].in_edition(Edition::RECOVERY);
+        let moments: Vec<Moment> = entry.lesson().script.beats.iter().map(|beat| beat.at).collect();
+        let hashes =
+            [code::write_run(entry.run()), code::write(&moments)].map(|code| format!("{:016x}", hash(&code)));
+        if hashes != row[1..] {
+            changed.push(row[0]);
+        }
+    }
+    assert!(changed.is_empty(), "{changed:?}");
+}

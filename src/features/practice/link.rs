@@ -1,0 +1,66 @@
+//! How an address names one question: `03-winner-4711-e4` has the kind, the seed and the edition of the protocol.
+
+use recraft_protocol::edition::Edition;
+use recraft_script::library::Entry;
+use recraft_script::practice::{Question, question};
+use recraft_script::with_edition;
+use recraft_sim::setup::UNRECORDED_EDITION_OF_TEXTS;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct QuestionLink<'a> {
+    pub kind: &'a str,
+    pub seed: u64,
+    pub edition: Edition,
+}
+
+impl<'a> QuestionLink<'a> {
+    pub fn read(link: &'a str) -> Option<Self> {
+        let (rest, last) = link.rsplit_once('-')?;
+        let Some(edition) = last.strip_prefix('e') else {
+            return Some(Self { kind: rest, seed: last.parse().ok()?, edition: UNRECORDED_EDITION_OF_TEXTS });
+        };
+        let edition = Edition::try_from(edition.parse::<u32>().ok()?).ok()?;
+        let (kind, seed) = rest.rsplit_once('-')?;
+        Some(Self { kind, seed: seed.parse().ok()?, edition })
+    }
+
+    pub fn write(&self) -> String {
+        let Self { kind, seed, edition } = *self;
+        // An older address stays as it is.
+        if edition == UNRECORDED_EDITION_OF_TEXTS {
+            format!("{kind}-{seed}")
+        } else {
+            format!("{kind}-{seed}-e{edition}")
+        }
+    }
+
+    /// `template` is that of its kind.
+    pub fn question(&self, template: &Entry) -> Option<Question> {
+        question(&with_edition(&template.text(), self.edition), self.seed)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_link_names_its_edition() {
+        let link = QuestionLink { kind: "03-winner", seed: 7, edition: Edition::LATEST };
+        assert_eq!(QuestionLink::read(&link.write()), Some(link));
+        for other in ["03-winner", "03-winner-7-e", "03-winner-7-e99", "03-winner-e4", "10"] {
+            assert_eq!(QuestionLink::read(other), None, "{other}");
+        }
+    }
+
+    /// Each line has a link, and the fingerprint and the right choice that commit ecf027c4 made from it.
+    #[test]
+    fn an_older_link_asks_the_same_question() {
+        let kinds = Entry::all_practice();
+        for line in include_str!("questions-of-ecf027c4.txt").lines() {
+            let link = QuestionLink::read(line.split(' ').next().unwrap()).unwrap();
+            let made = link.question(kinds.iter().find(|kind| kind.name() == link.kind).unwrap()).unwrap();
+            assert_eq!(format!("{} {} {}", link.write(), made.fingerprint(), made.right), line);
+        }
+    }
+}
