@@ -283,8 +283,6 @@ impl Node {
         let within = self.configuration().includes(self.id);
         let known = if self.volatile.configs[0].1.includes(self.id) {
             last <= by || !within
-        } else if self.is_patient() && self.volatile.configs.len() == 1 {
-            last < by // The node has just joined. The entry that adds it comes after the end of its log.
         } else {
             // A node that has just joined may not have the entry that adds it yet. So only a removal at the
             // end of its log or later counts. If the missing entry still arrives, the spare node returns to

@@ -35,7 +35,6 @@ impl Node {
     /// Handles a message like [`Node::handle`], but the caller keeps it.
     pub fn receive(&mut self, message: &Message, out: &mut Output) {
         if message.to == self.id && message.from != self.id && message.could_be() {
-            self.keep_if_early(message);
             self.on_message(message, out);
             self.handle_early_request(out);
         }
@@ -131,6 +130,7 @@ impl Node {
             Body::VoteGranted => self.on_vote_granted(from, out),
             Body::VoteRefused { .. } => self.on_vote_refused(from),
             Body::Append { previous, ref entries, commit, round, membership } => {
+                self.keep_if_early(message);
                 self.on_append(from, Append { previous, entries, commit }, Echo { round, membership }, out);
             }
             Body::AppendAccepted { matched, round, membership } => {
@@ -193,6 +193,7 @@ impl Node {
             _ => {
                 let (vote, append) = (VoteRefusal::HigherEpoch { mine }, AppendRefusal::HigherEpoch { mine });
                 self.refuse(message, vote, append, out);
+                self.keep_if_early(message);
             }
         }
         self.start_pull(message.from, message.at, out);
