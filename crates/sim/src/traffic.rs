@@ -176,11 +176,11 @@ mod tests {
     fn recent_messages_are_found_and_old_messages_are_forgotten() {
         let mut world = run(0);
         let _ = world.command(Command::Load { clients: 32, pause_us: 1_000 });
-        world.run_until(8_000_000);
+        world.run_until(16_000_000);
         let kept = world.traffic().iter().count();
         assert!(world.messages_sent() > kept as u64 && kept >= MESSAGES_KEPT, "{kept}");
         assert_eq!(world.traffic().get(FlightId(1)), None);
-        let from_us = 7_900_000;
+        let from_us = 15_900_000;
         let expected = world.traffic().iter().filter(|sent| sent.at.us >= from_us).count();
         assert_eq!(world.traffic().since(from_us).count(), expected);
         assert!(expected > 0 && expected < kept);

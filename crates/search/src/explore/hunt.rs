@@ -49,9 +49,11 @@ impl Faults {
     const fn allow(self, action: RandomAction) -> bool {
         match action {
             RandomAction::Crash | RandomAction::Bounce | RandomAction::Strand => self.crashes,
-            RandomAction::Partition | RandomAction::CutLink | RandomAction::Depose | RandomAction::Sever => {
-                self.partitions
-            }
+            RandomAction::Partition
+            | RandomAction::CutLink
+            | RandomAction::Depose
+            | RandomAction::Sever
+            | RandomAction::Ambush => self.partitions,
             RandomAction::Drop
             | RandomAction::Delay
             | RandomAction::Duplicate

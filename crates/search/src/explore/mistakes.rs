@@ -250,6 +250,7 @@ fn contested_splits() -> Knobs {
         (RandomAction::Depose, 60),
         (RandomAction::Split, 20),
         (RandomAction::ComeBack, 60),
+        (RandomAction::Ambush, 60),
     ];
     Knobs {
         pause_us: Span::new(20_000, 150_000),

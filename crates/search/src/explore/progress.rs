@@ -255,10 +255,11 @@ impl Explorer {
     }
 }
 
-/// The nodes of a cluster that are up, and lack more than the latest entries of its leader.
+/// The members and learners of a cluster that are up, and lack more than the latest entries of its leader.
 fn lagging_nodes(world: &World, view: &ClusterView) -> Vec<NodeId> {
     let Some(leader) = view.leader.and_then(|leader| world.server(leader)?.node()) else { return Vec::new() };
-    let up = view.nodes.iter().filter_map(|node| world.server(node)?.node());
+    let members = view.configuration.everyone();
+    let up = members.iter().filter_map(|node| world.server(node)?.node());
     up.filter(|node| node.applied() + BEHIND_MAX < leader.commit()).map(Node::id).collect()
 }
 

@@ -72,6 +72,8 @@ pub enum RandomAction {
     /// another one. If this node is paused, it continues just before. If the new leader has changed a key
     /// since then, the client reads this key.
     ReadFromOldLeader,
+    /// A leader ends a split, and is cut off from its own subcluster before its first entry arrives there.
+    Ambush,
 }
 
 /// Writes the same name as in stored reports, such as `cut-link`.
@@ -84,7 +86,7 @@ impl fmt::Display for RandomAction {
 impl RandomAction {
     /// All actions. The number says how often the explorer does the action, compared with the others. The
     /// knobs can change it.
-    pub const ALL: [(Self, u64); 30] = [
+    pub const ALL: [(Self, u64); 31] = [
         (Self::Crash, 8),
         (Self::Restart, 14),
         (Self::Partition, 4),
@@ -116,6 +118,8 @@ impl RandomAction {
         (Self::HitManager, 0),
         (Self::Pause, 8),
         (Self::ReadFromOldLeader, 8),
+        // Only the search for one deliberate mistake needs it.
+        (Self::Ambush, 0),
     ];
 
     /// Whether you can switch this action off. Actions that undo faults are always on.

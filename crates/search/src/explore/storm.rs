@@ -18,6 +18,8 @@ use crate::explore::random_action::RandomAction;
 
 /// The number of clients that read from old leaders.
 const READERS: u64 = 4;
+/// How long an ambush waits for the end of a split, in microseconds.
+const SPLIT_WITHIN_US: u64 = 300_000;
 
 impl Explorer {
     pub(super) fn storm(&mut self, plan: &Plan) {
@@ -68,6 +70,7 @@ impl Explorer {
             RandomAction::Strand => self.strand(plan),
             RandomAction::Hurry => self.hurry(),
             RandomAction::Sever => self.sever(),
+            RandomAction::Ambush => self.ambush(),
             RandomAction::ComeBack => self.come_back(),
             RandomAction::ManagedSplit => self.managed_split(),
             RandomAction::ManagedMerge => self.managed_merge(),
@@ -209,6 +212,22 @@ impl Explorer {
         });
         let plan = one_of(&mut self.rng, splits)?;
         Some(Command::Partition { groups: plan.subs.iter().map(|sub| sub.members.clone()).collect() })
+    }
+
+    /// Waits until the leader of a split has entered its subcluster. Then cuts it off from the other members there.
+    fn ambush(&mut self) -> Option<Command> {
+        let view = self.some_changing_cluster()?;
+        let (Stage::SplitEntering(plan) | Stage::SplitLeaving(plan)) = view.stage() else { return None };
+        let leader = view.leader?;
+        let mut followers = plan.sub_of(leader)?.members.clone();
+        followers.remove(leader);
+        let until_us = self.world.now_us() + SPLIT_WITHIN_US;
+        while self.node(leader)?.cluster() == Some(view.cluster) {
+            if !self.step_before(until_us) {
+                return None;
+            }
+        }
+        Some(Command::Partition { groups: vec![followers] })
     }
 
     fn may_crash(&self, plan: &Plan) -> bool {

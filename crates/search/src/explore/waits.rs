@@ -184,7 +184,7 @@ impl Explorer {
     }
 
     /// The node, if it is up.
-    fn node(&self, node: NodeId) -> Option<&Node> {
+    pub(super) fn node(&self, node: NodeId) -> Option<&Node> {
         self.world.server(node)?.node()
     }
 }

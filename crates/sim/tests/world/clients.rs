@@ -3,10 +3,11 @@
 use recraft_protocol::io::ClientResult;
 use recraft_protocol::machine::{Operation, Response};
 use recraft_protocol::observation::Observation;
-use recraft_protocol::types::ClientId;
+use recraft_protocol::types::{ClientId, NodeId, NodeSet};
 use recraft_sim::client::FIRST_LOAD_CLIENT;
 use recraft_sim::command::{Command, CommandError};
 use recraft_sim::event::What;
+use recraft_sim::like::Like;
 use recraft_sim::world::World;
 
 use crate::stage::{
@@ -120,4 +121,56 @@ fn clients_find_a_cluster_after_all_its_members_were_replaced() {
     ask(&mut world, 1, put("a", "1"));
     settle(&mut world, 10 * SECOND);
     assert_eq!(answers(&world, 1), [Response::Done]);
+}
+
+/// The nodes to which the client has sent its last request, in their order.
+fn asked_nodes(world: &World) -> Vec<NodeId> {
+    let mut nodes = Vec::new();
+    for event in world.events() {
+        if let What::ClientAsked { node, attempt, .. } = event.what {
+            nodes.truncate(attempt as usize - 1);
+            nodes.push(node);
+        }
+    }
+    nodes
+}
+
+#[test]
+fn the_seed_chooses_the_node_that_a_client_asks_first() {
+    let first = |seed| {
+        let mut world = cluster(5, 2, seed);
+        ask(&mut world, 1, put("a", "1"));
+        asked_nodes(&world)[0]
+    };
+    assert_eq!((1..=40).map(first).collect::<NodeSet>(), NodeSet::from([1, 2, 3, 4, 5]));
+}
+
+#[test]
+fn a_client_leaves_out_a_silent_node_although_the_others_still_name_it() {
+    for seed in 1..=20 {
+        let mut world = cluster(5, 0, seed);
+        let node = leader(&world, 1);
+        let settings = Like::Tikv.settings(*world.settings());
+        order(&mut world, Command::SetSettings { settings });
+        world.run_until(world.now_us() + SECOND);
+        order(&mut world, Command::Crash { node });
+        order(&mut world, Command::RequestAt { client: ClientId(1), node, operation: put("a", "1") });
+        world.run_until(world.now_us() + 3 * SECOND);
+        let asked = asked_nodes(&world);
+        let tries: Vec<usize> = (0..asked.len()).filter(|&nth| asked[nth] == node).collect();
+        assert_eq!(tries[..3], [0, 4, 11], "seed {seed}: {asked:?}");
+    }
+}
+
+#[test]
+fn a_client_returns_to_a_leader_after_a_lost_request() {
+    for size in [1, 2, 9] {
+        let mut world = cluster(size, 0, 7);
+        let node = leader(&world, 1);
+        order(&mut world, Command::RequestAt { client: ClientId(1), node, operation: put("a", "1") });
+        let flight = world.flights().last().expect("the request").id;
+        order(&mut world, Command::Drop { flight });
+        world.run_until(world.now_us() + 800_000);
+        assert_eq!(answers(&world, 1), [Response::Done], "{size} nodes");
+    }
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use recraft_protocol::edition::Edition;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, NodeId};
 use recraft_sim::command::Command;
@@ -10,7 +11,13 @@ use recraft_sim::world::World;
 
 /// Three nodes with a leader, and then these commands, each with 200 ms after it.
 fn after(commands: &[Command]) -> World {
-    let mut world = Preset::Three.run(1).play(1_000_000);
+    after_in(Edition::LATEST, commands)
+}
+
+fn after_in(edition: Edition, commands: &[Command]) -> World {
+    let mut run = Preset::Three.run(1);
+    run.setup.edition = edition;
+    let mut world = run.play(1_000_000);
     for command in commands {
         world.command(command.clone()).expect("the command is possible");
         world.run_until(world.now_us() + 200_000);
@@ -28,8 +35,15 @@ fn put(value: &str) -> Command {
 /// Links contain a part of this hash. If it changes, they claim that their runs differ.
 #[test]
 fn the_state_hash_stays_the_same_between_versions() {
-    let hashes = [after(&[put("a")]).state_hash(), figure_3_script(7).play(12_000_000).state_hash()];
-    assert_eq!(hashes, [17_916_214_357_827_710_782, 10_716_575_892_395_897_547]);
+    for (edition, known) in [
+        (Edition::RECOVERY, [17_916_214_357_827_710_782, 10_716_575_892_395_897_547]),
+        (Edition::PATIENCE, [4_465_603_369_193_102_572, 1_020_057_302_130_435_163]),
+    ] {
+        let mut split = figure_3_script(7);
+        split.setup.edition = edition;
+        let hashes = [after_in(edition, &[put("a")]).state_hash(), split.play(12_000_000).state_hash()];
+        assert_eq!(hashes, known, "edition {edition}");
+    }
 }
 
 #[test]

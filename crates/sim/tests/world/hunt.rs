@@ -78,7 +78,8 @@ fn a_hunt_finds_and_shortens_a_run_with_a_violation() {
 #[test]
 fn a_hunt_finds_the_requested_violation_after_another_violation() {
     let mistakes = Mistakes::only(Mistake::ForgetVoteAtRestart);
-    let found = find(&hunt(Goal::Violation(Property::ElectionSafety), mistakes)).unwrap();
+    let found = find(&Hunt { replays_max: 400, ..hunt(Goal::Violation(Property::ElectionSafety), mistakes) })
+        .unwrap();
     assert_eq!(found.what, Found::Violated(Property::ElectionSafety));
     let world = found.run.play(found.at_us);
     assert_eq!(world.checks().status(Property::ElectionSafety).violations.len(), 1);

@@ -96,9 +96,13 @@ fn a_run_without_a_failure_cannot_be_shortened() {
 #[test]
 fn a_run_whose_last_command_violates_a_property_can_be_shortened() {
     let mistake = Mistake::CommitJointWithOneSub;
-    let outcome = Campaign { seed: 5, runs: 3, knobs: knobs_for(mistake) }.explore(2);
-    let last = outcome.run.commands.last().unwrap();
-    assert!(last.at_us == outcome.world.now_us() && matches!(last.command, Command::Split { .. }));
+    let campaign = Campaign { seed: 5, runs: 400, knobs: knobs_for(mistake) };
+    let ends_with_split = |outcome: &Outcome| {
+        let last = outcome.run.commands.last().unwrap();
+        last.at_us == outcome.world.now_us() && matches!(last.command, Command::Split { .. })
+    };
+    let outcome = (0..campaign.runs).map(|nth| campaign.explore(nth)).find(ends_with_split).unwrap();
+    assert!(matches!(outcome.failure, Some(Failure::Unsafe(_))));
     let shrunk = shrink(&outcome, Limits { replays_max: 300, seeds: 1 }).unwrap();
     assert!(shrunk.run.commands.len() < outcome.run.commands.len());
 }

@@ -2,7 +2,7 @@
 
 use recraft_protocol::edition::Edition;
 use recraft_search::explore::summary::Summary;
-use recraft_search::explore::{Campaign, Knobs, explore, seed_of};
+use recraft_search::explore::{Campaign, Failure, Knobs, explore, seed_of};
 
 #[test]
 fn random_runs_are_safe_and_settle() {
@@ -85,4 +85,34 @@ fn clusters_recover_after_merges_but_not_in_edition_2() {
     }
     assert!(collects, "no member waits for the snapshots of a merge");
     assert!(is_freed, "no freed machine waits to join");
+}
+
+#[test]
+fn slow_links_and_long_timers_delay_nothing_more_than_necessary_but_they_do_in_edition_3() {
+    let campaign =
+        |edition| Campaign { seed: 1, runs: 60, knobs: Knobs { waits: true, edition, ..Knobs::default() } };
+    let (latest, earlier) = (campaign(None), campaign(Some(Edition::RECOVERY)));
+    let mut found = Vec::new();
+    for nth in 0..latest.runs {
+        assert_eq!(latest.explore(nth).failure, None, "explore --waits --only {nth} --verbose");
+        if let Some(Failure::Late(what)) = earlier.explore(nth).failure {
+            found.push(what);
+        }
+    }
+    for fault in ["from before it was added", "does not catch up", "was only slow", "has waited"] {
+        assert!(found.iter().any(|what| what.contains(fault)), "{fault}: {found:?}");
+    }
+}
+
+/// In these runs, each message carries one entry. A new member gets entries hardly faster than clients write.
+#[test]
+fn a_node_that_gets_entries_is_not_late() {
+    let campaign = Campaign {
+        knobs: Knobs { edition: Some(Edition::RECOVERY), ..Knobs::default() },
+        ..Campaign::new(1, 1)
+    };
+    for nth in [13_216, 55_025] {
+        let outcome = campaign.explore(nth);
+        assert_eq!((outcome.run.setup.settings.extensions.batch, outcome.failure), (1, None), "run {nth}");
+    }
 }
