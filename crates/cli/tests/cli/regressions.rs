@@ -34,6 +34,7 @@ fn assert_fails_in_edition(name: &str, edition: &str) {
 fn the_faults_that_edition_4_corrects_are_still_in_edition_3() {
     for name in [
         "client-in-a-circle",
+        "entries-and-answers-overtake-each-other",
         "first-entry-overtakes-the-merge-snapshot",
         "first-entry-overtakes-the-notice",
         "new-member-leaves-again",

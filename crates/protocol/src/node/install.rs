@@ -172,7 +172,10 @@ impl Node {
                 && !leading.sending(**peer).is_some_and(|sending| self.is_given_up(**peer, sending))
         });
         let has = |(peer, progress): (&NodeId, &Progress)| {
-            leading.rare.sending.get(peer).map_or(0, |sending| sending.last).max(progress.matched)
+            // After a late refusal, the leader goes back to entries that the follower has acknowledged.
+            let before_next = if self.is_patient() { progress.next.saturating_sub(1) } else { Index::MAX };
+            let acknowledged = progress.matched.min(before_next);
+            leading.rare.sending.get(peer).map_or(0, |sending| sending.last).max(acknowledged)
         };
         answering.map(has).min().unwrap_or(Index::MAX)
     }

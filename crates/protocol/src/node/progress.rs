@@ -19,7 +19,7 @@ pub struct Progress {
     pub next: Index,
     /// The highest index up to which both logs are known to be the same. In Figure 2: `matchIndex`.
     pub matched: Index,
-    /// The number of messages without an answer.
+    /// The number of messages without an answer. While the leader probes, heartbeats do not count.
     pub outstanding: u32,
     /// Whether the leader sends more entries without waiting for answers.
     pub streaming: bool,
@@ -83,7 +83,7 @@ impl Progress {
     }
 
     /// Goes back to the last place where both logs are known to agree.
-    const fn probe(&mut self) {
+    pub(super) const fn probe(&mut self) {
         self.outstanding = 0;
         if self.streaming {
             self.streaming = false;
@@ -114,6 +114,12 @@ impl Progress {
         let news = self.accepted(matched, window);
         self.outstanding = outstanding;
         news
+    }
+
+    /// Whether a refusal of the entries after `at` is about entries that still have no acknowledgement, although the node
+    /// has acknowledged `at`. These entries overtook the message before them, and the answers overtook each other, too.
+    pub(super) const fn was_refused_too_early(&self, at: Index) -> bool {
+        self.streaming && at == self.matched && self.next > self.matched + 1
     }
 
     /// The node refused the entries after `at`, and suggests to continue after `try_after`. The leader's log

@@ -193,12 +193,18 @@ impl Node {
     /// If the logs do not match, the leader goes back and tries again.
     pub(super) fn on_append_refused(&mut self, from: NodeId, reason: AppendRefusal, out: &mut Output) {
         let (base, last) = (self.durable.log.base().index, self.durable.log.last().index);
+        let is_patient = self.is_patient();
         let Some(leading) = self.leading() else { return };
         let Some(progress) = leading.progress.get_mut(&from) else { return };
         let AppendRefusal::Mismatch { at, try_after } = reason else {
             progress.outstanding = 0;
             return progress.answered();
         };
+        if is_patient && progress.was_refused_too_early(at) {
+            progress.answered();
+            progress.probe();
+            return self.send_append(from, out);
+        }
         if progress.mismatched(at, try_after, base, last) {
             self.send_append(from, out);
         }
