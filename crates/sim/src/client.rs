@@ -153,9 +153,9 @@ impl Directory {
     }
 
     /// A member of the cluster that owns `key`, if the search allows one.
-    pub(crate) fn member_for(&mut self, search: &LeaderSearch, key: &Text) -> Option<NodeId> {
+    pub(crate) fn member_for(&mut self, search: &mut LeaderSearch, key: &Text) -> Option<NodeId> {
         let route = self.route(key)?;
-        search.first_of(&route.members, route.leader)
+        search.next_owner(&route.members, route.leader)
     }
 
     /// Before edition 4: the node to ask about `key` without a hint. `nth` is the number of the search for the same request.

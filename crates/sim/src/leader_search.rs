@@ -27,6 +27,8 @@ pub(crate) struct LeaderSearch {
     round: NodeSet,
     /// The nodes that it has asked since its last pause.
     path: NodeSet,
+    /// The nodes to which it has gone after the response *wrong shard*.
+    owners: NodeSet,
     /// The nodes that were silent, and for how many more tries it leaves each one out.
     silent: Table<NodeId, u32>,
 }
@@ -67,9 +69,19 @@ impl LeaderSearch {
     }
 
     /// The first of these nodes that the client may ask now. The known leader comes before all others.
-    pub(crate) fn first_of(&self, nodes: &NodeSet, leader: Option<NodeId>) -> Option<NodeId> {
+    fn first_of(&self, nodes: &NodeSet, leader: Option<NodeId>) -> Option<NodeId> {
         let place = |&node: &NodeId| (Some(node) != leader, stable_hash(&(self.order, node)));
         nodes.iter().filter(|&node| self.may_ask(node)).min_by_key(place)
+    }
+
+    /// The member to ask after the response *wrong shard*. It is another one each time, because some may have left.
+    pub(crate) fn next_owner(&mut self, members: &NodeSet, leader: Option<NodeId>) -> Option<NodeId> {
+        let node = self.first_of(&members.without(&self.owners), leader)?;
+        self.owners.insert(node);
+        if members.is_subset(&self.owners) {
+            self.owners = NodeSet::new();
+        }
+        Some(node)
     }
 
     /// The node to ask without a hint. `None` if the client leaves out all nodes.

@@ -194,7 +194,7 @@ impl World {
                 self.follow_hint(id, leader.filter(|&leader| leader != from));
             }
             ClientResult::WrongShard { owner } if self.setup.edition >= Edition::PATIENCE => {
-                self.go_to_owner(id, &key, owner.map(|(cluster, _)| cluster));
+                self.go_to_owner(id, from, &key, owner.map(|(cluster, _)| cluster));
             }
             ClientResult::WrongShard { owner } => {
                 match owner.as_ref().and_then(|(cluster, _)| self.lineage.get(*cluster)) {
@@ -208,14 +208,15 @@ impl World {
         }
     }
 
-    /// A leader does not own `key`, and may have named the `owner`. If this cluster has ended since, the client looks up
+    /// The leader `from` does not own `key`, and may have named the `owner`. If this cluster has ended since, the client looks up
     /// the present ones. Then it asks a member of the right cluster.
-    fn go_to_owner(&mut self, id: ClientId, key: &Text, owner: Option<ClusterId>) {
+    fn go_to_owner(&mut self, id: ClientId, from: NodeId, key: &Text, owner: Option<ClusterId>) {
         match owner.and_then(|cluster| self.lineage.get(cluster)) {
             Some(record) if record.ended_us.is_none() => self.directory.learn(record),
             _ => self.lineage.live().for_each(|record| self.directory.learn(record)),
         }
-        let search = self.clients.get(&id).and_then(|client| client.search.as_ref());
+        self.directory.forget_leader(key, from);
+        let search = self.clients.get_mut(&id).and_then(|client| client.search.as_mut());
         let member = search.and_then(|search| self.directory.member_for(search, key));
         self.follow_hint(id, member);
     }
