@@ -6,7 +6,7 @@
 //! | 1 | |
 //! | 2 | A follower gets heartbeats while its snapshot is on its way, and the leader keeps the entries after it. A cluster remembers its past. The term of a removed node does not depose a leader |
 //! | 3 | A node does not wait for a certain machine or a single message if the present members can help |
-//! | 4 | A slow transfer is not given up while it makes progress. A leader sends what is waiting after any answer. A new member does not leave because of older facts |
+//! | 4 | A slow transfer is not given up while it makes progress. Entries do not wait for a heartbeat. A request that comes too early for a new cluster is handled later. A new member does not leave because of an older entry |
 //!
 //! All editions are safe. They differ only in how long a cluster can wait.
 //!

@@ -142,6 +142,7 @@
 //! | 4. Without an answer, the lagging node asks the next member | [`on_pull_due`][catch_up] |
 //! | 5. It appends and commits the entries, and crosses the boundary in the same step | [`on_pulled_log`][catch_up], [`on_pulled_snapshot`][catch_up] |
 //! | 6. If it has missed several epochs, it pulls again | [`pull_again_if_behind`][boundary] |
+//! | 7. It handles the last request that it had to refuse | [`keep_if_early`][early], [`handle_early_request`][early] |
 //!
 //! The stories in `crates/script/tests/raft` of the repository show all this at work, with what each node did and why.
 //!
@@ -152,6 +153,7 @@
 //! [commit]: ../src/recraft_protocol/node/commit.rs.html
 //! [compaction]: ../src/recraft_protocol/node/compaction.rs.html
 //! [dispatch]: ../src/recraft_protocol/node/dispatch.rs.html
+//! [early]: ../src/recraft_protocol/node/early.rs.html
 //! [election]: ../src/recraft_protocol/node/election.rs.html
 //! [exchange]: ../src/recraft_protocol/node/exchange.rs.html
 //! [install]: ../src/recraft_protocol/node/install.rs.html
@@ -187,6 +189,8 @@
 //!   committed by its subcluster, while another subcluster commits a different one.
 //! - **A node never accepts entries of a later epoch.** If it did, and kept its own term, it could still
 //!   accept entries from an old leader of its own epoch.
+//! - **A request that overtakes the notice of a split or merge** is refused, but the node keeps it, and handles it again
+//!   when it is ready (`early`). Otherwise, a new cluster would wait for a heartbeat or an election timeout.
 //! - **Commands during a split** wait until `C_new` has committed, which takes one round trip. The leader
 //!   then proposes them in the new epoch.
 //! - **The log ends at the epoch boundary.** An old leader may have appended entries after it. Each node
@@ -214,7 +218,9 @@
 //!
 //! - **Joining** needs a snapshot. A spare node asks for it when a leader sends it entries. The node counts,
 //!   and can vote, as soon as the entry that adds it is appended. Otherwise, the cluster might not be able to
-//!   elect a leader if the present one crashed.
+//!   elect a leader if the present one crashed. The snapshot can be older than this entry, and so can the logs of other
+//!   members. So the node believes a report of its removal only if it names a later entry
+//!   ([`added_after`](durable::Durable::added_after)).
 //! - **Returning.** A node that returns to a cluster uses its old log again. If it was in other clusters in
 //!   between, it first needs the entries that it had when it left. Until then, it does not acknowledge
 //!   entries or help to elect a leader without them ([`durable::Left`]). A node that forgot its removal could
@@ -249,13 +255,13 @@
 //! | a leader that transfers its leadership | the new leader | one member | no other node: it gives the transfer up | each heartbeat, for one timeout |
 //! | a new or lagging member | a snapshot | the leader | the next leader | after 4 timeouts (a chunk: 1). The pause doubles, up to 32 timeouts |
 //! | a leader | the answer to a snapshot | its receiver | the answer to any later heartbeat says the same | each heartbeat |
-//! | a leader that wants to compact | a follower that needs the entries | this follower | no other node: it gives up a silent follower, and one whose snapshot is overdue and 800 entries old | each heartbeat |
+//! | a leader that wants to compact | a follower that needs the entries | this follower | no other node: it gives up a silent follower, and one whose overdue snapshot is smaller than the entries after it. After a snapshot that came too late, it keeps more | each heartbeat |
 //! | a removed node | the news of its removal | the leader | any member, and any node that has left since | each timeout |
 //! | a node of an earlier epoch | the entries up to the epoch boundary | a node that has crossed | any member of its new cluster sends the present data | each retry, twice for each member. Then again after each message from a later epoch |
 //! | a coordinator | the votes for a merge | the leader of each cluster | any member names the leader. An administrator can cancel the merge | each retry, one member after the other |
 //! | a prepared cluster | the outcome | the coordinator's members at that time | any node that knows it. A later member that leads the coordinator announces aborts, and repeats this every 64 timeouts | each retry, one member after the other |
 //! | a coordinator | the acknowledgement of an abort | each cluster | any member that knows the abort. If no member answers, the next abort has its turn | each retry, one member after the other |
-//! | a member of a merged cluster | the snapshots of the old clusters | their members | any member that has them. After it has asked each node twice, the leader sends the present data | each retry, one node after the other |
+//! | a member of a merged cluster | the snapshots of the old clusters | their members | any member that has them. A leader that does not have them sends the present data | each retry, one node after the other |
 //! | a node that a merge has freed | each member to have all snapshots | these members | no other node, but it can join a cluster meanwhile, and keeps its snapshot there | each retry |
 //! | a leader with data of an earlier epoch | the promise that no node needs it | all nodes of that time | no other node. Only the deletion waits | every 4 heartbeats |
 //!

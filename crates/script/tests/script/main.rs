@@ -9,6 +9,7 @@ mod environment;
 mod errors;
 mod experiments;
 mod lasting;
+mod leader_names;
 mod lessons;
 mod levels;
 mod library;
