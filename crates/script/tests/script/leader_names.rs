@@ -27,7 +27,8 @@ fn overlap(intervals: &[[u64; 2]]) -> bool {
 
 #[test]
 fn the_gap_after_a_crash_is_the_same_for_every_leader() {
-    for settings in ["", "set like etcd"] {
+    // With longer timers, the gaps differ more, so the medians need more seeds.
+    for settings in ["", "seeds 400\nset like etcd"] {
         let intervals = intervals(settings);
         assert!(intervals.len() == 5 && overlap(&intervals), "{settings}: {intervals:?}");
     }
