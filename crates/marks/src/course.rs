@@ -126,7 +126,7 @@ impl Assignment {
         }
         let seed = seed?;
         if last_game.as_ref().is_none_or(|game| (game.seed, game.edition) != (seed, edition)) {
-            let key = Key::of(&lesson.scenario.with_seed(seed)?.as_of(edition));
+            let key = Key::of(&lesson.scenario.with_seed(seed)?, edition);
             *last_game = Some(Game { seed, edition, key });
         }
         let is_right = right.is_some() && *last_game.as_ref()?.key.right.get(place)? == Some(choice);
@@ -156,14 +156,22 @@ impl Lesson {
 
     fn key(&self, edition: Edition) -> Option<&Key> {
         let (_, key) = self.keys.iter().find(|(own, _)| *own == edition)?;
-        Some(key.get_or_init(|| Key::of(&self.scenario.clone().as_of(edition))))
+        Some(key.get_or_init(|| Key::of(&self.scenario, edition)))
     }
 }
 
 impl Key {
-    fn of(scenario: &Scenario) -> Self {
+    fn of(scenario: &Scenario, edition: Edition) -> Self {
+        let mut report = play_in_its_edition(&scenario.clone().as_of(edition));
+        // A lesson that works only in a later edition has been adapted to it. So its failing run is not what students saw.
+        if !report.passed() && edition < scenario.setup.edition {
+            let present = play_in_its_edition(scenario);
+            if present.passed() {
+                report = present;
+            }
+        }
         let (mut right, mut asked) = (Vec::new(), Vec::<Asked>::new());
-        for beat in script(play_in_its_edition(scenario)).beats {
+        for beat in script(report).beats {
             match beat.says {
                 Says::Question { text, choices, .. } => {
                     right.push(None);

@@ -27,11 +27,8 @@ impl Scenario {
 
     /// The same scenario, as if this edition were the latest one. An edition that it names stays.
     #[must_use]
-    pub fn as_of(mut self, latest: Edition) -> Self {
-        if !self.names_edition {
-            self.setup.edition = latest;
-        }
-        self
+    pub fn as_of(self, latest: Edition) -> Self {
+        if self.names_edition { self } else { Self { names_edition: false, ..self.in_edition(latest) } }
     }
 }
 
@@ -82,12 +79,20 @@ pub fn play_in_its_edition_until(scenario: &Scenario, stop: fn() -> bool) -> Rep
         player.finish()
     };
     let report = play(scenario);
-    // An unexpected violation of safety is always shown.
-    if report.passed() || scenario.names_edition || report.unforeseen().next().is_some() {
+    if report.passed() || scenario.names_edition {
+        return report;
+    }
+    // An unexpected violation of safety can be a fault of the protocol, which an earlier edition must not hide.
+    if report.unforeseen().next().is_some() && !is_broken_on_purpose(&report) {
         return report;
     }
     let mut earlier = scenario.setup.edition.earlier().map(|edition| play(&scenario.in_edition(edition)));
     earlier.find(|earlier| earlier.passed() && !stop()).unwrap_or(report)
+}
+
+/// Whether a deliberate mistake or a changed rule explains violations. Which ones occur can differ between editions.
+fn is_broken_on_purpose(report: &Report) -> bool {
+    !report.world.settings().mistakes.is_empty() || report.world.changed_rules().is_some()
 }
 
 /// The sentence that tells people that an earlier edition was played, if one was.

@@ -22,6 +22,9 @@ use crate::{parse, play, with_edition};
 /// programs. The page loads the scenarios in the reader's language.
 pub const SCENARIOS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/scenarios.rs"));
 
+/// The texts that lessons and scenarios had in earlier editions of the protocol, in the same form. See [`Entry::in_edition`].
+const EARLIER_TEXTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/earlier_texts.rs"));
+
 /// The templates of the practice questions, in the same form.
 pub const PRACTICE: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/practice.rs"));
 
@@ -80,6 +83,8 @@ pub struct Entry {
     /// The path of its file in the project.
     path: String,
     text: String,
+    /// The texts that it had before, each with its last edition.
+    earlier: Vec<(Edition, String)>,
     /// Only the title and the description.
     head: OnceCell<Scenario>,
     scenario: OnceCell<Scenario>,
@@ -125,19 +130,33 @@ impl Entry {
     /// All scenarios of the project in English, for native programs.
     #[must_use]
     pub fn all() -> Vec<Self> {
-        SCENARIOS.iter().map(|(path, text)| Self::new(path, text)).collect()
+        Self::of_files(SCENARIOS.iter().chain(EARLIER_TEXTS).copied())
     }
 
     /// The scenarios in a file that the page loads. Each one begins with its path on a line.
     #[must_use]
     pub fn read(file: &str) -> Vec<Self> {
-        let parts = file.split(ENDS).filter_map(|part| part.split_once('\n'));
-        parts.map(|(path, text)| Self::new(path, text)).collect()
+        Self::of_files(file.split(ENDS).filter_map(|part| part.split_once('\n')))
+    }
+
+    /// Takes paths and texts. An earlier text is no entry of its own, and comes after the present one.
+    fn of_files<'a>(files: impl Iterator<Item = (&'a str, &'a str)>) -> Vec<Self> {
+        let mut entries: Vec<Self> = Vec::new();
+        for (path, text) in files {
+            let Some((present, edition)) = of_earlier_text(path) else {
+                entries.push(Self::new(path, text));
+                continue;
+            };
+            if let Some(entry) = entries.iter_mut().find(|entry| entry.path == present) {
+                entry.earlier.push((edition, text.into()));
+            }
+        }
+        entries
     }
 
     fn new(path: &str, text: &str) -> Self {
         let (head, scenario, lesson) = (OnceCell::new(), OnceCell::new(), OnceCell::new());
-        Self { path: path.into(), text: text.into(), head, scenario, lesson }
+        Self { path: path.into(), text: text.into(), earlier: Vec::new(), head, scenario, lesson }
     }
 
     /// The game that a level makes with this seed. `None` if it is no level.
@@ -147,17 +166,22 @@ impl Entry {
         Some(Self::new(&self.path, &format!("{header}\nseed {seed}\n{rest}")))
     }
 
-    /// The same entry, played in this edition of the protocol.
+    /// The same entry, as it was played in this edition of the protocol. A later edition can have needed another seed or
+    /// another step, but shared and kept runs still need their captions. So the text from before such a change stays in a
+    /// folder such as `lessons/edition-3`.
     #[must_use]
     pub fn in_edition(&self, edition: Edition) -> Self {
-        Self::new(&self.path, &with_edition(&self.text, edition))
+        let earlier = self.earlier.iter().filter(|(last, _)| edition <= *last).min_by_key(|(last, _)| *last);
+        let text = earlier.map_or(&self.text, |(_, text)| text);
+        Self::new(&self.path, &with_edition(text, edition))
     }
 
     /// The entry as it was played for a run with this setup: in its edition, and a level with its seed.
     #[must_use]
     pub fn for_setup(self: &Rc<Self>, setup: &Setup) -> Rc<Self> {
-        let game = self.game(setup.seed).map_or_else(|| self.clone(), Rc::new);
-        if setup.edition == Edition::LATEST { game } else { Rc::new(game.in_edition(setup.edition)) }
+        let is_latest = setup.edition == Edition::LATEST;
+        let entry = if is_latest { self.clone() } else { Rc::new(self.in_edition(setup.edition)) };
+        entry.game(setup.seed).map_or(entry, Rc::new)
     }
 
     /// The name of the file without its ending.
@@ -288,6 +312,14 @@ impl Entry {
     pub fn run(&self) -> &Run {
         &self.lesson().script.run
     }
+}
+
+/// For a path such as `lessons/edition-3/NAME.scenario`: the path of the present text, and the edition.
+fn of_earlier_text(path: &str) -> Option<(String, Edition)> {
+    let (folder, rest) = path.split_once("/edition-")?;
+    let (number, file) = rest.split_once('/')?;
+    let edition = Edition::try_from(number.parse::<u32>().ok()?).ok()?;
+    Some((format!("{folder}/{file}"), edition))
 }
 
 fn read(text: &str) -> Scenario {

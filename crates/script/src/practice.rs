@@ -140,6 +140,9 @@ pub fn new_question(template: &str, seed: u64, seen: &[u64]) -> Option<(u64, Que
 /// A question that was asked before. Another edition can make another question from the same seed.
 #[must_use]
 pub fn again(template: &str, seed: u64, edition: Edition) -> Option<Question> {
+    if edition == Edition::LATEST {
+        return with_seed(template, seed);
+    }
     with_seed(&with_edition(template, edition), seed)
 }
 

@@ -100,8 +100,9 @@ impl Coming {
 /// The title of the scenario in the library from which this run comes.
 fn title_of(run: &Run) -> String {
     // Many scenarios begin with the same setup. So choose the one with the most commands in common.
-    let library = scenarios().into_iter().filter(|entry| entry.scenario().setup.is_like(&run.setup));
-    let entry = library.max_by_key(|entry| in_common(entry.for_setup(&run.setup).run(), run));
+    let library = scenarios().into_iter().map(|entry| entry.for_setup(&run.setup));
+    let library = library.filter(|entry| entry.scenario().setup.is_like(&run.setup));
+    let entry = library.max_by_key(|entry| in_common(entry.run(), run));
     entry.map_or_else(|| t!("A shared run").into(), |entry| entry.title().into())
 }
 

@@ -10,8 +10,9 @@ use crate::failure::{OrFail, Outcome};
 use crate::project;
 
 /// The folders of each text.
-pub const LIBRARY: [&str; 3] = ["scenarios", "scenarios/earlier", "scenarios/mistakes"];
-pub const COURSE: [&str; 5] = ["lessons", "tasks", "levels", "practice", "experiments"];
+pub const LIBRARY: [&str; 4] =
+    ["scenarios", "scenarios/earlier", "scenarios/edition-3", "scenarios/mistakes"];
+pub const COURSE: [&str; 6] = ["lessons", "lessons/edition-3", "tasks", "levels", "practice", "experiments"];
 
 /// Ends each scenario. `crates/script/src/library.rs` looks for the same character.
 const ENDS: char = '\u{c}';
@@ -26,7 +27,7 @@ pub type Translations = BTreeMap<String, String>;
 /// All texts for readers in English. Scenarios of deliberate mistakes have none: the page describes them itself.
 pub fn texts() -> Outcome<BTreeSet<String>> {
     let mut texts = BTreeSet::new();
-    for (_, source) in sources(&[&LIBRARY[..2], &COURSE].concat())? {
+    for (_, source) in sources(&[&LIBRARY[..3], &COURSE].concat())? {
         let _ = with_texts(&source, |text| {
             texts.insert(text.to_owned());
             None

@@ -120,7 +120,7 @@ fn a_tally_never_shows_a_right_answer_of_another_edition_as_wrong() {
 }
 
 /// The page finds the captions of a shared or kept run by playing the library in the edition of this run. And the work on a
-/// task must begin as the task does. So a change of these files must leave their runs in edition 3 as they are.
+/// task must begin as the task does. If this fails, keep the earlier text: see `Entry::in_edition`.
 #[test]
 fn the_library_still_plays_its_runs_of_edition_3() {
     let entries = Entry::all();
@@ -131,7 +131,9 @@ fn the_library_still_plays_its_runs_of_edition_3() {
         let moments: Vec<Moment> = entry.lesson().script.beats.iter().map(|beat| beat.at).collect();
         let hashes =
             [code::write_run(entry.run()), code::write(&moments)].map(|code| format!("{:016x}", hash(&code)));
-        if hashes != row[1..] {
+        let is_guided = entry.beats() > 0 || entry.scenario().task.is_some();
+        let is_on_the_page = !row[0].starts_with("scenarios/baseline/");
+        if is_guided && is_on_the_page && hashes != row[1..] {
             changed.push(row[0]);
         }
     }

@@ -140,11 +140,13 @@ impl Judge {
     /// Whether this run begins as the task does in the edition of the run.
     #[must_use]
     pub fn is_attempt(&self, run: &Run) -> bool {
-        if !run.setup.is_like(&self.start.setup) {
+        // This saves playing the start of most other tasks.
+        if run.setup.seed != self.start.setup.seed {
             return false;
         }
         let other = self.of_other_edition(run.setup.edition);
-        run.commands.starts_with(&other.as_ref().unwrap_or(self).start.commands)
+        let start = &other.as_ref().unwrap_or(self).start;
+        run.setup.is_like(&start.setup) && run.commands.starts_with(&start.commands)
     }
 
     /// Work from before a correction of the protocol still counts. No saved work has an edition before runs had one.

@@ -45,8 +45,8 @@ fn a_scenario_without_an_edition_gets_the_latest_one_in_which_it_passes() {
 
 #[test]
 fn the_latest_edition_stays_if_it_passes_or_is_named_or_no_other_helps() {
-    for parts in
-        [[SNAPSHOT, "after 1s", ""], ["edition 3\n", SNAPSHOT, REPEATS], [SNAPSHOT, "expect n2 leads", ""]]
+    let latest = format!("edition {}\n", Edition::LATEST);
+    for parts in [[SNAPSHOT, "after 1s", ""], [&latest, SNAPSHOT, REPEATS], [SNAPSHOT, "expect n2 leads", ""]]
     {
         let scenario = scenario(&parts);
         let report = play_in_its_edition(&scenario);
@@ -144,4 +144,30 @@ fn an_experiment_from_a_run_names_its_edition_and_leaves_out_the_answers_of_a_le
         run.commands.retain(|timed| matches!(timed.command, Command::Decide { .. }));
         assert!(from_run(&run).contains(&format!("leaves them out: {}.", run.commands.len())));
     }
+}
+
+/// In edition 4, this run shows a second violation before it ends.
+#[test]
+fn further_violations_of_a_deliberate_mistake_do_not_keep_a_scenario_from_its_edition() {
+    let scenario = scenario(&["seed 5587417891723565881
+cluster c1 of n6 with keys up to i
+cluster c2 of n5 with keys from i
+set batch 5, check quorum on, mistake resume-without-exchange, latency 15ms to 15ms
+load 5 clients, pausing 20.255ms
+at 1.781929s merge c2 with c1
+at 3.271598s expect violation nothing-lost"]);
+    assert!(play(&scenario).unforeseen().next().is_some());
+    let report = play_in_its_edition(&scenario);
+    assert_eq!((report.passed(), report.run.setup.edition), (true, Edition::RECOVERY));
+}
+
+#[test]
+fn an_earlier_text_belongs_to_its_entry_and_its_editions() {
+    let file =
+        |path: &str, seed: u32| format!("{path}.scenario\nrecraft scenario 1\nseed {seed}\nnodes 3\n\u{c}");
+    let files =
+        [file("lessons/01-a", 40), file("lessons/edition-3/01-a", 30), file("lessons/edition-1/01-a", 10)];
+    let [entry] = &Entry::read(&files.concat())[..] else { panic!("it is one lesson") };
+    let editions = [Edition::FIRST, Edition::PROGRESS, Edition::RECOVERY, Edition::LATEST];
+    assert_eq!(editions.map(|edition| entry.in_edition(edition).run().setup.seed), [10, 30, 30, 40]);
 }

@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use recraft_protocol::edition::Edition;
 use recraft_script::library::{Entry, PRACTICE};
 use recraft_script::model::Instruction;
 use recraft_script::parse;
-use recraft_script::practice::{Question, new_question, question, with_seed};
+use recraft_script::practice::{Question, again, new_question, question, with_seed};
 
 use crate::stories::{must_fail, must_pass};
 
@@ -184,7 +185,7 @@ fn the_questions_in_old_hand_ins_keep_their_fingerprints() {
     for (name, seed, fingerprint) in old {
         let template = templates.iter().find(|entry| entry.name() == name).expect(name);
         assert_eq!(
-            with_seed(&template.text(), seed).map(|made| made.fingerprint()),
+            again(&template.text(), seed, Edition::RECOVERY).map(|made| made.fingerprint()),
             Some(fingerprint),
             "{name}"
         );
