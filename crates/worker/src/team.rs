@@ -168,10 +168,16 @@ mod tests {
 
     #[test]
     fn any_number_of_workers_finds_the_same_run() {
-        let request = request(Some(Mistake::VoteForStaleLog), 100);
-        let alone = answers(&request, 1, 0);
-        let nth = found(&alone).nth.unwrap();
-        assert!(nth > 3, "the first runs do not fail, so the order matters: {nth}");
+        let search = |seed| {
+            let mut request = request(Some(Mistake::VoteForStaleLog), 100);
+            if let Request::SearchJob(SearchJob::Hunt(hunt)) = &mut request {
+                hunt.seed = seed;
+            }
+            (answers(&request, 1, 0), request)
+        };
+        let finds_late = |(alone, _): &(Vec<Report>, Request)| found(alone).nth.unwrap() > 3;
+        let (alone, request) =
+            (1..30).map(search).find(finds_late).expect("the first runs do not fail, so the order matters");
         for workers in 2..=5 {
             for slow in 0..workers as usize {
                 let told = answers(&request, workers, slow);

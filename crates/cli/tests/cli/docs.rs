@@ -42,6 +42,9 @@ fn each_figure_has_an_expectation_at_the_moment_that_it_shows() {
     for (name, page) in crate::names::pages() {
         let checked = with_figures(&page, |block, figure| {
             figures += 1;
+            if figure.report.run.setup.edition != figure.scenario.setup.edition {
+                return Err("it passes only in an earlier edition".to_owned());
+            }
             // These have other tests: their solutions, their figures, or the tests of the library.
             if figure.scenario.task.is_some() || figure.scenario.is_experiment() || block.text.is_empty() {
                 return Ok(String::new());

@@ -151,7 +151,8 @@ fn an_author_writes_a_task_and_shares_it_without_its_solution() {
         )?;
         page.find("#writing-link")?.click()?;
         let link: String = page.wait_for("the link", || page.script("return window.copied ?? null;"))?;
-        let code = link.split_once("#scenario=").expect("a link to a scenario").1;
+        let linked = link.split_once("#scenario=").expect("a link to a scenario").1;
+        let (code, _) = linked.split_once("&edition=").expect("it records its edition");
         let (packing, packed) = text::read(code).expect("a code");
         let shared = String::from_utf8(text::unpack(packing, packed).expect("a text")).expect("a text");
         assert!(shared.contains("at most 3 actions") && !shared.contains("solution"), "{shared}");

@@ -3,8 +3,10 @@
 use recraft_script::{parse, play};
 
 /// The manager moves n7 and n9 from c3 to c6, although they have missed c4. When n4 comes back, it still is in c3.
+/// The run names messages by their numbers, which belong to its edition.
 const OLD_MEMBER: &str = r#"recraft scenario 1
 
+edition 3
 seed 13173066674563162913
 cluster c1 of n1 n2 n3 n4 n5 n6 n7 n8 n9 with all keys
 spares n10 n11
