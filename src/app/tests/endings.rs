@@ -11,6 +11,9 @@ use crate::session::{Action, Hold, LessonStep, Preset, Session, Speed, Travel};
 /// Simulated time within which every cluster elects a leader and responds.
 const RESPONSE_LIMIT_US: u64 = 20_000_000;
 
+/// The deliberate mistakes after which the cluster cannot commit. These scenarios show exactly that.
+const UNABLE_TO_COMMIT: [&str; 1] = ["decide-alone"];
+
 fn play_until(session: &mut Session, us: u64) {
     session.act(Action::SetSpeed(Speed::nearest(5.0)));
     if !session.playback().is_playing() {
@@ -55,7 +58,7 @@ fn a_write_after_a_scenario_gets_a_response() {
             without_response.push(entry.name().to_owned());
         }
     }
-    assert!(without_response.is_empty(), "{without_response:?}");
+    assert_eq!(without_response, UNABLE_TO_COMMIT);
 }
 
 #[test]

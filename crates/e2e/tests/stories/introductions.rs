@@ -77,7 +77,7 @@ fn the_first_screen_leads_to_raft_and_then_to_a_split() {
             }
             let waits: String = page.script("return document.getElementById('waits').textContent;")?;
             assert!(
-                ["106 ms", "490 ms", "501 ms", "567 ms"].iter().all(|time| waits.contains(time)),
+                ["106 ms", "466 ms", "501 ms", "567 ms"].iter().all(|time| waits.contains(time)),
                 "{waits}"
             );
             page.expect_accessible(&format!("the four bars on a {}", size.name))?;

@@ -2,6 +2,7 @@
 
 use recraft_e2e::{Outcome, Page, in_each_browser, key};
 use recraft_share::hand_in::{Answer, read};
+use recraft_sim::setup::UNRECORDED_EDITION_OF_TEXTS;
 
 const LESSON: &str = "02-leader-election";
 
@@ -249,7 +250,8 @@ fn what_an_earlier_release_has_stored_opens_whole() {
             Ok(read(&code).remove(0).ok().filter(|hand_in| hand_in.works.len() == 4))
         })?;
         let of = |name: &str| hand_in.works.iter().find(|work| work.of == name).expect(name);
-        assert_eq!((hand_in.name.as_str(), &of(LESSON).answers[0]), ("Zoë", &Answer::choice(1)));
+        let answer = Answer::Choice { choice: 1, edition: UNRECORDED_EDITION_OF_TEXTS };
+        assert_eq!((hand_in.name.as_str(), &of(LESSON).answers[0]), ("Zoë", &answer));
         assert_eq!(of("stop-a-cluster").played.as_ref().map(|played| played.run.commands.len()), Some(3));
         assert_eq!(of("practice-2:1,3").practised[0].answer, Some(0));
 

@@ -170,3 +170,32 @@ fn a_link_with_the_time_of_a_caption_opens_before_the_commands_after_it() {
         Ok(())
     });
 }
+
+#[test]
+fn a_link_to_a_text_keeps_its_edition_and_an_older_one_has_edition_3() {
+    let code = |text: &str| recraft_share::text::write(recraft_share::Packing::Plain, text.as_bytes());
+    let lesson = code("recraft scenario 1\nnodes 3\nsay \"All are up.\"\n");
+    let experiment = code("recraft scenario 1\nseeds 5\nnodes 3\nmeasure longest gap within 1s\n");
+    in_each_browser(|page| {
+        let open = |link: &str| {
+            page.go_to("about:blank")?;
+            go_and_wait(page, &format!("{}#scenario={link}", page.url()))
+        };
+        for (option, edition) in [("", 3), ("&edition=4", 4)] {
+            open(&format!("{lesson}{option}"))?;
+            page.wait_for_text("All are up.")?;
+            page.find("#menu-button")?.click()?;
+            page.find("#menu-share")?.click()?;
+            for field in ["#run-link", "#students-link"] {
+                let link = page.find(field)?.value()?;
+                assert!(link.contains(&format!("&edition={edition}")), "{link}");
+            }
+            open(&format!("{experiment}{option}"))?;
+            page.find("#what-if-edit")?.click()?;
+            let text = page.find("#what-if-text")?.value()?;
+            assert!(text.contains(&format!("\nedition {edition}\n")), "{text}");
+        }
+        open(&format!("{lesson}&edition=99"))?;
+        page.wait_for_text("It needs edition 99 of the protocol")
+    });
+}

@@ -109,7 +109,7 @@ fn the_bars_have_the_times_that_the_clients_say_in_the_story() {
     };
     let view = View::sized(390.0, 400.0);
     let times = bars(&waits.picture(&view, 1.0));
-    assert_eq!(times, ["106 ms", "490 ms", "501 ms", "567 ms"]);
+    assert_eq!(times, ["106 ms", "466 ms", "501 ms", "567 ms"]);
     for (client, time) in picture(&at_beat(&story, last)).clients().zip(&times) {
         assert_eq!(client.says.last(), Some(&Part::Word(time.clone())));
     }
