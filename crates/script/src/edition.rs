@@ -22,6 +22,9 @@ impl Scenario {
     pub fn in_edition(&self, edition: Edition) -> Self {
         let mut scenario = Self { names_edition: true, ..self.clone() };
         scenario.setup.edition = edition;
+        if let Some(data) = &self.data {
+            data.put_into(&mut scenario.setup);
+        }
         scenario
     }
 

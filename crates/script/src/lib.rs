@@ -42,6 +42,7 @@
 
 mod check;
 mod complete;
+mod data;
 mod edition;
 mod error;
 mod expected;
@@ -65,6 +66,7 @@ mod write;
 
 pub use check::holds;
 pub use complete::{Completion, complete};
+pub use data::StartData;
 pub use edition::{edition_note, parse_as_of, play_in_its_edition, play_in_its_edition_until, with_edition};
 pub use error::{Problem, ScenarioError, most_similar};
 pub use expected::{Expected, Kind};

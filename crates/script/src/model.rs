@@ -14,6 +14,7 @@ use recraft_sim::flight::FlightId;
 use recraft_sim::setup::{NetworkSetup, Setup};
 use recraft_sim::turn::Answer;
 
+use crate::data::StartData;
 use crate::experiment::Quantity;
 use crate::task::Task;
 use crate::warning::Warning;
@@ -34,6 +35,8 @@ pub struct Scenario {
     /// Whether the edition in the setup comes from a line of the scenario. If not, it is the latest one, or that of
     /// [a link or an answer](Self::as_of).
     pub names_edition: bool,
+    /// The line `data`, if there is one. The setup has its entries already.
+    pub data: Option<StartData>,
     /// Whether each caption shows the terms of all nodes and entries.
     pub shows_terms: bool,
     /// The layout of the stage, unless a caption names another one.
@@ -65,6 +68,7 @@ impl Scenario {
             learned,
             setup: Setup::one_cluster(1, crate::grammar::USUAL_SEED),
             names_edition: false,
+            data: None,
             shows_terms: false,
             layout: lesson::Layout::Ring,
             warnings: Vec::new(),

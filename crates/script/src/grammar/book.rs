@@ -1,16 +1,16 @@
 //! Collects the statements of a scenario, and checks what no single line shows.
 
 use recraft_history::lesson::Layout;
-use recraft_protocol::table::Table;
-use recraft_protocol::types::{ClusterId, NodeId, NodeSet, Term};
-use recraft_search::compare::data;
+use recraft_protocol::types::{ClusterId, NodeSet, Term};
 use recraft_sim::rng::Rng;
-use recraft_sim::setup::SetupError;
+use recraft_sim::stage::STAGED_ENTRIES_MAX;
 use recraft_telling::order::Order as _;
 use recraft_words::t;
 
+use super::blame::Origins;
 use super::drawing::{Chance, Drawing};
 use super::{Statement, first_cluster, telling, whole_line};
+use crate::data::StartData;
 use crate::error::ScenarioError;
 use crate::model::{Instruction, Order, Present, Scenario, Step};
 use crate::warning::{self, Warning};
@@ -21,18 +21,18 @@ pub(super) struct Book {
     pub(super) scenario: Scenario,
     pub(super) present: Present,
     pub(super) errors: Vec<ScenarioError>,
-    /// The lines that set the initial states of nodes.
-    stage_lines: Table<NodeId, (usize, String)>,
+    origins: Origins,
     /// The nodes whose line names their term.
     with_term: NodeSet,
-    last_line: (usize, String),
+    last_line: usize,
     /// What the seed chooses: the number of nodes of c1, and the number of terms in its past.
     size: Option<(u32, u32)>,
     terms: Option<(Term, Term)>,
     /// `None` if no line leaves anything else to the seed.
     pub(super) chance: Option<Chance>,
     stretches_terms: bool,
-    data_bytes: u64,
+    /// The line `data`, and its number of bytes.
+    data: Option<(usize, u64)>,
     /// The changes of the environment in the setup. They become the first steps, but the setup can continue after them.
     arranged: Vec<Step>,
 }
@@ -45,14 +45,14 @@ impl Book {
             scenario,
             present: Present::default(),
             errors: Vec::new(),
-            stage_lines: Table::new(),
+            origins: Origins::default(),
             with_term: NodeSet::new(),
-            last_line: (1, String::new()),
+            last_line: 1,
             size: None,
             terms: None,
             chance: None,
             stretches_terms: false,
-            data_bytes: 0,
+            data: None,
             arranged: Vec::new(),
         }
     }
@@ -63,7 +63,7 @@ impl Book {
 
     /// Adds what a line says to the scenario.
     pub(super) fn take(&mut self, number: usize, text: &str, statement: Statement) {
-        self.last_line = (number, text.to_owned());
+        self.last_line = number;
         let Scenario {
             title,
             about,
@@ -96,31 +96,40 @@ impl Book {
             Statement::Edition(edition) => (setup.edition, *names_edition) = (edition, true),
             Statement::ShowingTerms => *shows_terms = true,
             Statement::ShowLogs => *layout = Layout::Logs,
-            Statement::Cluster(cluster) => setup.clusters.push(cluster),
+            Statement::Cluster(cluster) => {
+                self.origins.note_nodes(number, Some(cluster.cluster), &cluster.members);
+                setup.clusters.push(cluster);
+            }
             Statement::Nodes(least, most) => {
-                setup.clusters.push(first_cluster(most.max(least)));
+                let cluster = first_cluster(most.max(least));
+                self.origins.note_nodes(number, Some(cluster.cluster), &cluster.members);
+                setup.clusters.push(cluster);
                 self.size = Some((least, most));
             }
             Statement::Plausible(least, most) => self.terms = Some((least, most)),
-            Statement::Spares(spares) => setup.spares = setup.spares.union(&spares),
+            Statement::Spares(spares) => {
+                self.origins.note_nodes(number, None, &spares);
+                setup.spares = setup.spares.union(&spares);
+            }
             Statement::Manager(manager) => setup.manager = manager,
             Statement::Stage { node, stage, names_term } => {
                 if names_term {
                     self.with_term.insert(node);
                 }
-                self.stage_lines.insert(node, self.last_line.clone());
+                self.origins.stages.insert(node, number);
                 if setup.stage.insert(node, stage).is_some() {
                     let what = t!("the initial state of {node} has already been set", node);
                     self.errors.push(whole_line(number, text, what));
                 }
             }
-            Statement::Data(bytes) => self.data_bytes = bytes,
+            Statement::Data(bytes) => self.data = Some((number, bytes)),
             Statement::Seeds(seeds) => self.scenario.seeds = Some((number, seeds)),
             Statement::Published(who, us) => self.scenario.published.push((who, us)),
             Statement::Set(present, orders) => {
                 let step =
                     |order| Step { line: number, instruction: Instruction::Do { order, trying: false } };
                 self.arranged.extend(orders.into_iter().map(step));
+                self.origins.note_settings(number, &self.present, &present);
                 self.present = present;
                 (setup.settings, setup.network) = (present.settings, present.network);
             }
@@ -170,12 +179,10 @@ impl Book {
         if let Some(chance) = self.chance.as_mut().filter(|_| self.stretches_terms) {
             chance.stretch_terms(&mut self.scenario.setup);
         }
-        let Scenario { setup, steps, has_drawn_setup, .. } = &mut self.scenario;
+        let data_warning = self.add_data();
+        let Scenario { steps, has_drawn_setup, .. } = &mut self.scenario;
         *has_drawn_setup = self.size.is_some() || self.terms.is_some() || self.chance.is_some();
         steps.splice(..0, std::mem::take(&mut self.arranged));
-        for (node, stage) in data(&setup.clusters, self.data_bytes) {
-            setup.stage.or_insert_with(node, || stage);
-        }
         if let Some(second) =
             steps.iter().filter(|step| matches!(step.instruction, Instruction::Measure { .. })).nth(1)
         {
@@ -185,12 +192,9 @@ impl Book {
         if self.errors.is_empty()
             && let Err(error) = self.scenario.setup.check()
         {
-            let place = match &error {
-                SetupError::Stage { node, .. } => self.stage_lines.get(node),
-                _ => None,
-            };
-            let (number, line) = place.unwrap_or(&self.last_line);
-            self.errors.push(whole_line(*number, line, crate::words::setup_error(&error)));
+            let line = self.origins.line_of(&error).unwrap_or(self.last_line);
+            let what = crate::words::setup_error(&error);
+            self.errors.push(whole_line(line, lines.get(line - 1).unwrap_or(&""), what));
         }
         if let Some((line, what)) = telling::unrevealed(&self.scenario.steps) {
             self.errors.push(whole_line(line, lines.get(line - 1).unwrap_or(&""), what));
@@ -204,18 +208,36 @@ impl Book {
         if !self.errors.is_empty() {
             return Err(self.errors);
         }
-        self.scenario.warnings = self.warnings();
+        self.scenario.warnings = self.warnings(data_warning);
         Ok(self.scenario)
     }
 
-    fn warnings(&self) -> Vec<Warning> {
+    /// Puts the data into the logs. Returns a warning if they have no room for all of it.
+    fn add_data(&mut self) -> Option<Warning> {
+        let (line, bytes) = self.data?;
+        let data = StartData { bytes, stage: self.scenario.setup.stage.clone() };
+        let has_room = data.put_into(&mut self.scenario.setup);
+        self.scenario.data = Some(data);
+        if has_room {
+            return None;
+        }
+        let what = t!(
+            "a part of this data is left out, because a log can start with at most {limit} entries",
+            limit = STAGED_ENTRIES_MAX
+        );
+        Some(Warning { line, what })
+    }
+
+    fn warnings(&self, of_data: Option<Warning>) -> Vec<Warning> {
         let at_its_line = |(node, what)| {
-            let place = self.stage_lines.get(&node).or_else(|| self.stage_lines.values().next());
-            Warning { line: place.map_or(1, |(line, _)| *line), what }
+            let stages = &self.origins.stages;
+            let line = stages.get(&node).or_else(|| stages.values().next());
+            Warning { line: line.copied().unwrap_or(1), what }
         };
         let mut warnings: Vec<_> =
             start::impossible(&self.scenario.setup).into_iter().map(at_its_line).collect();
         warnings.extend(warning::of_names(&self.scenario.steps));
+        warnings.extend(of_data);
         warnings.order_by_key(|warning| warning.line);
         warnings
     }

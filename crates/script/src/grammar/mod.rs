@@ -2,6 +2,7 @@
 //!
 //! After an error, reading continues with the next line, so that authors see all errors at once.
 
+mod blame;
 mod book;
 mod conditions;
 mod drawing;

@@ -21,6 +21,7 @@ mod practice;
 mod raft;
 mod round_trip;
 mod run_rules;
+mod setups;
 mod short_ways;
 mod slides;
 mod stories;
