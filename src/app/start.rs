@@ -100,6 +100,7 @@ pub fn app(on: &Callback<Msg>) -> App {
             // The address has had its effect before the reload. Its clients must not make a second run.
             app.page.session = app.page.session.blank();
             app.page.awaits_beat = None;
+            app.what_if.restore(&app.page);
             app.go_back(visit);
             app.refresh();
         }

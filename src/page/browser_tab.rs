@@ -90,6 +90,23 @@ impl Page {
         self.store();
     }
 
+    /// Stores a text of a feature beside the visits. [`Self::recall_beside`] has it after a reload.
+    pub fn remember_beside(&mut self, name: &str, text: &str) {
+        // Without an entry, a reload would open the link in the address again.
+        if browser::entry().is_none() && !self.awaits_run {
+            self.enter_address(true);
+        }
+        let Some(tab) = &self.tab else { return };
+        let key = format!("{} {name}", tab.key);
+        if !browser::remember_in_tab(&key, text) {
+            browser::forget_in_tab(&key);
+        }
+    }
+
+    pub fn recall_beside(&self, name: &str) -> Option<String> {
+        browser::recall_in_tab(&format!("{} {name}", self.tab.as_ref()?.key))
+    }
+
     /// Deletes all visits from the tab, and stores no more.
     pub fn leave_tab(&mut self) {
         self.tab = None;

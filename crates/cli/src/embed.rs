@@ -107,7 +107,7 @@ pub(crate) fn print_html(options: &EmbedOptions) -> Result<Verdict, String> {
     let style = Style::default();
     let end_us = report.world.now_us();
     let at = moment_or_end(&report, if options.animate { Some(0) } else { options.at });
-    let svg = if let Some(chart) = recraft_figure::experiment(&scenario) {
+    let svg = if let Some(chart) = recraft_figure::experiment(&scenario)? {
         chart
     } else if options.animate {
         film(&report, (0, end_us), &title, style)

@@ -70,16 +70,18 @@ impl Style {
 }
 
 /// The chart of all runs, if the scenario is an experiment. This plays them on all cores.
-#[must_use]
-pub fn experiment(scenario: &Scenario) -> Option<String> {
-    let experiment = scenario.is_experiment().then(|| Experiment::read(&scenario.text).ok())??;
+///
+/// # Errors
+/// If its cases cannot share a chart.
+pub fn experiment(scenario: &Scenario) -> Result<Option<String>, String> {
+    if !scenario.is_experiment() {
+        return Ok(None);
+    }
+    let experiment = Experiment::read(&scenario.text)
+        .map_err(|errors| errors.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n"))?;
     let design = experiment.design();
-    Some(export::write(
-        &design,
-        &experiment.play_all(&design, Host::default()),
-        design.quantity,
-        export::Format::Svg,
-    ))
+    let results = experiment.play_all(&design, Host::default());
+    Ok(Some(export::write(&design, &results, design.quantity, export::Format::Svg)))
 }
 
 /// A picture of one moment of a run. Screen readers read its title.

@@ -42,7 +42,7 @@ impl Document {
         }
         let title = told.title();
         let (end_us, style) = (report.world.now_us(), Style { logs: options.shows_logs(), ..settings.style });
-        let (svg, at) = if let Some(chart) = crate::experiment(&told.scenario) {
+        let (svg, at) = if let Some(chart) = crate::experiment(&told.scenario)? {
             (chart, moment_at(report, 0))
         } else if options.animate {
             let from_us = options.from_us.unwrap_or(0);

@@ -27,7 +27,7 @@ pub(crate) fn element(told: &Told<'_>) -> Result<String, String> {
     let stage = || svg(&scene(&told.report, at, style));
     // The styles of a chart must not reach the book, so it is a picture of its own.
     let chart = |chart: String| format!("<img src=\"{}\" alt=\"{title}\">", data_address(&chart));
-    let picture = experiment(&told.scenario).map_or_else(stage, chart);
+    let picture = experiment(&told.scenario)?.map_or_else(stage, chart);
     Ok(format!(
         "<div><recraft-lab{attributes} title=\"{title}\"{link}><figure>{picture}<figcaption>{title}</figcaption></figure></recraft-lab></div>\n",
     ))

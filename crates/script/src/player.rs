@@ -6,6 +6,7 @@ mod choosing;
 pub mod harm;
 mod measuring;
 mod orders;
+mod silence;
 mod turns;
 
 use std::cell::RefCell;
@@ -96,6 +97,7 @@ pub struct Player<'a> {
     /// Only an experiment has one.
     meter: Option<Box<Meter>>,
     window: Option<measuring::Window<'a>>,
+    silence: silence::Silence,
     /// The node for which the reader decides.
     you: Option<NodeId>,
     /// After this many rounds of messages, a step by hand fails.
@@ -186,6 +188,7 @@ impl<'a> Player<'a> {
             stop: || false,
             meter: scenario.is_experiment().then(Box::default),
             window: None,
+            silence: silence::Silence::default(),
             you: None,
             rounds_max: by_hand::ROUNDS_MAX,
         }

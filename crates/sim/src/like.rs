@@ -23,7 +23,8 @@ impl Like {
     }
 
     /// These settings, with the defaults of the program. Both programs use Pre-Vote, CheckQuorum and pipelining, and
-    /// draw each election timeout between its setting and twice as much.
+    /// draw each election timeout between its setting and twice as much. The window of 8 messages is the lab's choice:
+    /// etcd allows 512, and TiKV 256. In etcd 3.4, Pre-Vote is off unless you switch it on.
     #[must_use]
     pub const fn settings(self, mut settings: Settings) -> Settings {
         let (heartbeat_us, election_us, reads) = match self {

@@ -59,7 +59,9 @@ fn programs(now: Settings, on: &Callback<Msg>) -> Html {
             .on_click(act(on, set(like.settings(now))))
             .child(t!("Settings like {program}", program = like.name()))
     };
-    div("row").children(Like::ALL.map(like)).into()
+    let note =
+        t!("Both switch pipelining on, with 8 messages. This number is the lab's choice, not their default.");
+    div("").child(div("row").children(Like::ALL.map(like))).child(p("dim small").child(note)).into()
 }
 
 /// The deliberate mistakes that the user can switch on.

@@ -43,18 +43,24 @@ fn at(share: f32) -> String {
     format!("left:{:.2}%", 100.0 * share)
 }
 
+/// A value for a narrow column. In "not within 30 s", the line must not break before the unit.
+fn in_column(chart: &Chart, value: Value) -> String {
+    let limit = chart.limit();
+    chart.number(value).replace(&limit, &limit.replace(' ', "\u{a0}"))
+}
+
 pub fn chart(props: &Props) -> Html {
     let chart = &*props.chart;
     let ticks = chart.axis.ticks.iter().map(|&tick| Value::Is(tick));
     let last = chart.axis.ticks.last().map(|&tick| Value::Is(tick));
     let is_long = chart.rows.len() > 6;
     let tick = |tick: Value| {
-        let words = if Some(tick) == last { chart.quantity.words(tick) } else { chart.quantity.number(tick) };
+        let words = if Some(tick) == last { chart.words(tick) } else { chart.number(tick) };
         el("span").style(at(chart.axis.share(tick))).child(words)
     };
     div("dots")
         .id("dots")
-        .class_if("with-never", chart.rows.iter().any(|row| row.never > 0))
+        .class_if("with-never", chart.has_never())
         .class_if("many", is_long)
         .style(format!("--parts:{}", chart.axis.ticks.len() - 1))
         .child(
@@ -63,7 +69,7 @@ pub fn chart(props: &Props) -> Html {
                 .child(span("case").child(&props.varied))
                 // The end of a long chart is out of sight.
                 .child(is_long.then(|| div("axis").children(ticks.clone().map(tick))))
-                .child(span("never").child(t!("never")))
+                .child(span("never").child(in_column(chart, Value::Never)))
                 .child(
                     div("figures")
                         .children([t!("median"), t!("95 %"), t!("worst")].map(|name| el("span").child(name))),
@@ -75,7 +81,7 @@ pub fn chart(props: &Props) -> Html {
 }
 
 fn row(props: &Props, case: usize, row: &Row) -> Element {
-    let quantity = props.chart.quantity;
+    let chart = &*props.chart;
     let watch = |class: &'static str, nth: Option<u32>, words: String| {
         nth.map(|nth| {
             button(class)
@@ -89,7 +95,7 @@ fn row(props: &Props, case: usize, row: &Row) -> Element {
     let figure = |name: &'static str, value: Option<Value>| {
         el("span").class_if("bad", value == Some(Value::Never)).child(span("name").child(name).child(" "))
     };
-    let number = |value: Option<Value>| quantity.number(value.unwrap_or(Value::Missing));
+    let number = |value: Option<Value>| in_column(chart, value.unwrap_or(Value::Missing));
     let [median, p95, worst] =
         row.figures.map_or([None; 3], |figures| [Some(figures.median), figures.p95, Some(figures.worst)]);
     let open_worst = watch("link", worst.and(row.dots.last()).map(|dot| dot.1), number(worst));
@@ -99,7 +105,8 @@ fn row(props: &Props, case: usize, row: &Row) -> Element {
         .child(
             div("case")
                 .child(el("span").child(&row.label))
-                .child(el("small").child(row.published_words(quantity)))
+                .child(el("small").child(row.published_words(chart.quantity)))
+                .child(row.without_leader_words().map(|words| el("small").child(format!("△ {words}"))))
                 .child(watch(
                     "link small",
                     row.unapplied.first().copied(),
@@ -111,14 +118,14 @@ fn row(props: &Props, case: usize, row: &Row) -> Element {
         .child(
             div("never")
                 .style(format!("--share:{}%", 100 * row.never / row.dots.len().max(1)))
-                .child(never.map(|never| never.title(t!("Open a run that never recovers")))),
+                .child(never.map(|never| never.title(t!("Open a run that does not recover in time")))),
         )
         .child(
             div("figures")
                 .child(
-                    figure(t!("median"), median).child(el("b").child(number(median))).child(
-                        el("small").child(row.figures.map(|figures| figures.interval_words(quantity))),
-                    ),
+                    figure(t!("median"), median)
+                        .child(el("b").child(number(median)))
+                        .child(el("small").child(chart.interval_words(row))),
                 )
                 .child(figure(t!("95 %"), p95).child(number(p95)))
                 .child(figure(t!("worst"), worst).child(
@@ -158,12 +165,13 @@ fn strip(props: &Props, case: usize, row: &Row) -> Element {
         .attr("aria-valuemin", "0")
         .attr("aria-valuemax", row.dots.len().saturating_sub(1))
         .attr("aria-valuenow", shown)
-        .attr("aria-valuetext", chart.quantity.words(row.dots.get(shown).map_or(Value::Missing, |dot| dot.0)))
+        .attr("aria-valuetext", chart.words(row.dots.get(shown).map_or(Value::Missing, |dot| dot.0)))
         .child(picture)
         .child(interval)
         .child(row.figures.and_then(|figures| mark("median", figures.median)))
         .child(row.figures.and_then(|figures| mark("p95", figures.p95?)))
         .children(row.published.iter().map(|(_, us)| mark("published", Value::Is(*us))))
+        .child(row.without_leader_us.and_then(|us| mark("leaderless", Value::Is(us))))
         .children(crosses.map(|dot| mark("cross", dot.0)))
         .child(ring)
 }

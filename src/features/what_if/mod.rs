@@ -6,8 +6,10 @@
 mod chart;
 mod form;
 pub mod model;
+mod reload;
 pub mod view;
 
+use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use recraft_protocol::edition::Edition;
@@ -16,7 +18,7 @@ use recraft_script::experiment::{Form, Opened};
 use recraft_script::library::{Entry, experiments};
 use recraft_script::with_edition;
 use recraft_search::explore::Shard;
-use recraft_sim::run::Run;
+use recraft_sim::hash::StableHasher;
 use recraft_sim::setup::UNRECORDED_EDITION_OF_TEXTS;
 use recraft_words::t;
 use recraft_worker::{Answer, Finding, Request, WhatIf as Ask};
@@ -31,7 +33,7 @@ use crate::work::{Job, News};
 
 use model::{Played, Texts};
 
-/// The storage key of the last experiment, so that a reload does not lose it.
+/// The storage key of the last experiment, so that undo can bring it back in a later visit.
 const TEXT_KEY: &str = "recraft-experiment";
 /// How long before its fault an opened run starts, in microseconds.
 const BEFORE_US: u64 = 50_000;
@@ -51,17 +53,19 @@ pub struct WhatIf {
     as_table: bool,
     /// `None` until the ready experiments have been loaded.
     shelf: Option<Vec<Entry>>,
-    /// The run that the experiment was made from.
-    source: Option<Run>,
+    /// The hash of the run that the experiment was made from.
+    source: Option<u64>,
     watched: Option<Watched>,
     /// Reads the text, and then plays it.
     job: Option<Job>,
     /// Opens a run, or writes a file.
     errand: Option<Job>,
     saves: Option<Format>,
+    reload: reload::Reload,
 }
 
 /// A run of the experiment that was opened on the stage.
+#[derive(Clone, Debug, PartialEq)]
 struct Watched {
     /// The visit that it has replaced, and its own.
     from: u32,
@@ -86,10 +90,11 @@ impl WhatIf {
         if !matches!(msg, WhatIfMsg::Answered(_) | WhatIfMsg::Select(_)) {
             self.said = "";
         }
+        self.reload.has_changed |= !matches!(msg, WhatIfMsg::Select(_));
         match msg {
             WhatIfMsg::OfRun => self.ask_about_run(page),
             WhatIfMsg::Open(text) => {
-                (self.source, self.pane, self.played) = (None, Pane::Sentences, None);
+                self.begin_another(None);
                 show(page);
                 self.change(text, page);
             }
@@ -148,10 +153,21 @@ impl WhatIf {
         }
         run.commands.truncate(history.moment().given);
         show(page);
-        if self.source.as_ref() != Some(&run) || self.played.is_none() {
-            (self.source, self.pane, self.played) = (Some(run.clone()), Pane::Sentences, None);
+        let mut hasher = StableHasher::default();
+        run.hash(&mut hasher);
+        let source = Some(hasher.finish());
+        let has_experiment = self.played.is_some() || self.reload.is_waiting;
+        if self.source != source || !has_experiment {
+            self.begin_another(source);
             self.start(Ask::FromRun(run), page);
         }
+    }
+
+    fn begin_another(&mut self, source: Option<u64>) {
+        self.source = source;
+        self.pane = Pane::Sentences;
+        self.played = None;
+        self.reload.quantity = None;
     }
 
     fn change(&mut self, text: String, page: &Page) {
@@ -174,6 +190,7 @@ impl WhatIf {
 
     fn start(&mut self, ask: Ask, page: &Page) {
         self.problems.clear();
+        self.reload.is_waiting = false;
         page.start_job(&mut self.job, &Request::WhatIf(ask), |sent| message(WhatIfMsg::Answered(sent)));
     }
 
@@ -207,7 +224,11 @@ impl WhatIf {
         self.texts.respell(&form.text);
         self.keep(form.text.clone(), page);
         self.start(Ask::Play { text: form.text.clone(), shard: Shard::WHOLE }, page);
-        self.played = Some(Played::new(Rc::new(form), self.played.as_ref(), self.mistakes));
+        let mut played = Played::new(Rc::new(form), self.played.as_ref(), self.mistakes);
+        if let Some(quantity) = self.reload.quantity.take() {
+            played.measure(quantity);
+        }
+        self.played = Some(played);
     }
 
     fn watch(&mut self, Opened { run, at, problem }: Opened, page: &mut Page) {
@@ -239,8 +260,17 @@ impl WhatIf {
         }
     }
 
-    /// Shows the experiment again when the user comes back from one of its runs, also with the browser's Back button.
+    /// Call this after each change of the page.
     pub fn follow(&mut self, page: &mut Page) {
+        // After a reload, the run on the stage comes back first. That closes all dialogs.
+        if !page.awaits_run {
+            self.notice_return(page);
+            self.outlast_reload(page);
+        }
+    }
+
+    /// Shows the experiment again when the user comes back from one of its runs, also with the browser's Back button.
+    fn notice_return(&mut self, page: &mut Page) {
         let (Some(watched), now) = (&mut self.watched, page.activities.now().number) else { return };
         if std::mem::replace(&mut watched.is_away, now == watched.visit) && now == watched.from {
             show(page);

@@ -102,9 +102,12 @@ impl Played {
     pub fn words_of(&self, RunOfCase { case, nth }: RunOfCase) -> String {
         let (design, quantity) = (&self.form.design, self.chart.quantity);
         let value = match self.results.get(case, nth).and_then(|dot| dot.value(quantity)) {
-            Some(value) => format!("{}: {}", quantity.title(design), quantity.words(value)),
+            Some(value) => format!("{}: {}", quantity.title(design), self.chart.words(value)),
             None => t!("It did not apply").into(),
         };
+        if design.varied.is_empty() {
+            return t!("Seed {seed}. {value}", seed = design.seed(nth), value);
+        }
         t!(
             "“{case}”, seed {seed}. {value}",
             case = design.cases[case].label(),
@@ -157,11 +160,8 @@ mod tests {
             (beside(chart, 0, median, isize::MAX), nearest(chart, 0, 1.0)),
             (Some(worst), Some(worst))
         );
-        let value = Quantity::TimeUntil.words(dots[8].0);
-        assert_eq!(
-            played.words_of(worst),
-            format!("“all runs”, seed {}. Until c1 has a leader: {value}", worst.nth + 1)
-        );
+        let value = chart.words(dots[8].0);
+        assert_eq!(played.words_of(worst), format!("Seed {}. Until c1 has a leader: {value}", worst.nth + 1));
     }
 
     #[test]

@@ -78,6 +78,9 @@ fn findings(state: &WhatIf, played: &Played, on: &Callback<Msg>) -> Element {
                 .truth("data-complete", played.results.is_complete())
                 .child(verdict),
         )
+        .child(
+            div("reasons").id("what-if-reasons").children(chart.reasons.iter().map(|why| el("p").child(why))),
+        )
         .child(div("row measures").role("group").label(t!("What is measured")).children(quantities.map(tab)))
         .child(if state.as_table {
             table(played).into()

@@ -28,7 +28,7 @@ fn all_formats_have_the_same_results_on_any_number_of_threads() {
     let (table, svg) = (print(&[]), print(&["--svg"]));
     for text in [&table, &svg] {
         assert!(
-            text.contains("8 of 8 runs never recover") && text.contains("messages take 10–20 ms"),
+            text.contains("8 of 8 runs do not recover within 2 s") && text.contains("messages take 10–20 ms"),
             "{text}"
         );
     }
@@ -53,8 +53,13 @@ fn violations_and_bad_input_have_their_status() {
         measure elections within 1s\ncut off n1\nuntil c1 has a leader other than n1\nk1 puts x = 1 at the leader of c1\nwait 1s\nk2 gets x at n1\nwait 100ms";
     let output = recraft(&["what-if", &file("what-if-stale", stale)]);
     assert!(output.status.code() == Some(1) && err(&output).contains("--run 1 1"), "{}", err(&output));
+    let two_windows = "recraft scenario 1\nnodes 3\nvary \"Window\"\ncase \"short\" measure elections within 50ms\n\
+        case \"long\" measure elections within 5s\nend";
+    let two_windows = file("what-if-windows", two_windows);
     for (arguments, why) in [
         (&["what-if", "merge"][..], "must measure something"),
+        (&["what-if", &two_windows], "differ in `measure`"),
+        (&["embed", &two_windows, "--lab", "https://lab.example/"], "differ in `measure`"),
         (&["what-if", "slow-disk", "--seeds", "30000"], "at most 100000 runs"),
     ] {
         let output = recraft(arguments);

@@ -18,7 +18,7 @@ fn load_again(page: &Page, with: impl FnOnce() -> Outcome) -> Outcome {
     wait_until(page, "!window.isOld && document.documentElement.dataset.ready === 'true'")
 }
 
-fn reload(page: &Page) -> Outcome {
+pub(crate) fn reload(page: &Page) -> Outcome {
     load_again(page, || page.script("location.reload();"))
 }
 

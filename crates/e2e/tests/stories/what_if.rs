@@ -1,6 +1,9 @@
 //! What if? From the run on the stage to hundreds of runs, and back to one of them.
 
+use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use recraft_e2e::{Outcome, Page, in_each_browser, key};
+
+use crate::keeping::reload;
 
 /// Waits until this many rows are complete, and returns the verdict.
 fn verdict(page: &Page, rows: usize) -> Outcome<String> {
@@ -77,5 +80,59 @@ fn a_ready_experiment_can_be_stopped_changed_and_brought_back() {
         page.wait_for_text("of 50000 runs")?;
         page.find("#what-if-play")?.click()?;
         page.wait_for_text("Stopped. A verdict needs all runs.")
+    });
+}
+
+#[test]
+fn a_reload_keeps_the_experiment_and_the_way_back_to_it() {
+    in_each_browser(|page| {
+        page.open("preset=five&seed=3")?;
+        page.find("#what-if-button")?.click()?;
+        page.find("#what-if-seeds")?.choose("20 runs")?;
+        page.wait_for_text("20 of 20 runs")?;
+        page.find("#what-if-vary")?.choose("Number of nodes")?;
+        let of_gap = verdict(page, 3)?;
+        assert!(of_gap.contains("comes from the patience of the clients"), "{of_gap}");
+        page.wait_for_text("ms without a leader")?;
+        page.expect_accessible("a gap with the time without a leader")?;
+        page.by_role("button", "Without a leader")?.click()?;
+        page.wait_for("another measure", || Ok((verdict(page, 3)? != of_gap).then_some(())))?;
+        let said = verdict(page, 3)?;
+
+        reload(page)?;
+        assert_eq!(verdict(page, 3)?, said);
+
+        page.find("[data-worst='2']")?.click()?;
+        let run = page.find("#what-if-run p")?.text()?;
+        reload(page)?;
+        assert_eq!(page.find("#what-if-run p")?.text()?, run);
+        page.find("#what-if-back")?.click()?;
+        assert_eq!(verdict(page, 3)?, said);
+
+        page.press(key::ESCAPE)?;
+        reload(page)?;
+        page.wait_for_rest()?;
+        assert!(page.all(".what-if")?.is_empty(), "a closed sheet stays closed");
+        page.find("#what-if-button")?.click()?;
+        assert_eq!(verdict(page, 3)?, said);
+        Ok(())
+    });
+}
+
+#[test]
+fn a_changed_experiment_from_a_link_says_why_it_does_not_apply_also_after_a_reload() {
+    in_each_browser(|page| {
+        let text = "recraft scenario 1\nseeds 10\nnodes 5\nuntil c1 has a leader\nmeasure elections within 1s\ncrash n4\n";
+        // The code has version 1 and is not compressed.
+        let code = BASE64_URL_SAFE_NO_PAD.encode([&[1, 0], text.as_bytes()].concat());
+        page.go_to(&format!("{}#scenario={code}", page.url()))?;
+        verdict(page, 1)?;
+        page.find("#what-if-story li:first-child .part")?.fill("3")?;
+        page.press(key::ENTER)?;
+        let why = "“crash n4”: there is no n4";
+        page.wait_for_text(why)?;
+        page.expect_accessible("runs that do not apply")?;
+        reload(page)?;
+        page.wait_for_text(why)
     });
 }

@@ -151,6 +151,12 @@ impl Meter {
         self.now_us
     }
 
+    /// Whether each cluster has a leader that can commit.
+    #[must_use]
+    pub const fn has_leaders(&self) -> bool {
+        self.leaderless_since_us.is_none()
+    }
+
     fn look_at_clusters(&mut self, world: &World) {
         (self.changes, self.disturbed_us) = (Some(world.changes()), world.first_disturbed_us());
         self.elections_us.resize(world.statistics().elections as usize, self.now_us);

@@ -1,13 +1,13 @@
 //! Sums up the results for one measure: the figures of each case, where its dots are, and what they prove.
 //!
-//! Quantiles are nearest ranks. There are no means, because one run that never recovers has no place in a mean.
+//! Quantiles are nearest ranks. There are no means, because one run that does not recover has no place in a mean.
 
 use recraft_history::measure::rank;
 use recraft_protocol::settings::Delay;
 use recraft_telling::words::environment::span;
 use recraft_words::{t, tn};
 
-use super::{Design, Quantity, Results, Value};
+use super::{Design, Dot, Quantity, Results, Value, comparison, verdict};
 
 /// A row has no figures if more than this percentage of its runs did not apply. The rest would not be a fair sample.
 const UNAPPLIED_PERCENT_MAX: usize = 5;
@@ -15,18 +15,25 @@ const UNAPPLIED_PERCENT_MAX: usize = 5;
 const RUNS_FOR_95: usize = 100;
 /// With fewer runs, not even the best and the worst one enclose the median with 95 % confidence.
 const RUNS_FOR_INTERVAL: usize = 6;
+/// The patience of the clients makes a gap if they wait for silent nodes during this percentage of it, although a leader
+/// is ready.
+const PATIENCE_PERCENT_MIN: u64 = 25;
 /// The axis is logarithmic if one median is this many times as large as another.
 const LOGARITHMIC_FROM: u64 = 25;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chart {
     pub quantity: Quantity,
+    /// See [`Design::limit_us`].
+    pub limit_us: u64,
     pub rows: Vec<Row>,
     pub axis: Axis,
     /// How many seeds it shows.
     pub seeds: u32,
-    /// What the figures prove. Empty until all runs are finished.
+    /// What the figures prove, with one line for each topic. Empty until all runs are finished.
     pub verdict: String,
+    /// Why runs did not apply. This does not wait for the other runs.
+    pub reasons: Vec<String>,
     /// How to read it, and what was simulated.
     pub caption: String,
 }
@@ -36,10 +43,16 @@ pub struct Row {
     pub label: String,
     /// The values with the places of their seeds, the best first.
     pub dots: Vec<(Value, u32)>,
-    /// How many of them never recovered.
+    /// How many of them did not recover within the limit.
     pub never: usize,
     /// The runs in which a line was impossible.
     pub unapplied: Vec<u32>,
+    /// How many runs had no leader even before the fault.
+    pub had_no_leader: usize,
+    /// Whether the patience of the clients makes the gap in most runs.
+    pub is_patience: bool,
+    /// The median time without a leader, if the chart shows it beside the gap.
+    pub without_leader_us: Option<u64>,
     pub violated: Vec<u32>,
     pub figures: Option<Figures>,
     pub published: Vec<(String, u64)>,
@@ -69,14 +82,6 @@ impl Figures {
             worst,
         })
     }
-
-    /// The interval of the median, such as "308–335".
-    #[must_use]
-    pub fn interval_words(&self, quantity: Quantity) -> String {
-        self.interval.filter(|[low, _]| *low != Value::Never).map_or_else(String::new, |[low, high]| {
-            format!("{}–{}", quantity.number(low), quantity.number(high))
-        })
-    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -90,7 +95,8 @@ impl Axis {
     fn of(rows: &[Row], quantity: Quantity) -> Self {
         let amount = |value: Value| if let Value::Is(amount) = value { Some(amount) } else { None };
         let published = rows.iter().flat_map(|row| &row.published).map(|(_, us)| *us);
-        let all = rows.iter().flat_map(|row| &row.dots).filter_map(|dot| amount(dot.0)).chain(published);
+        let beside = published.chain(rows.iter().filter_map(|row| row.without_leader_us));
+        let all = rows.iter().flat_map(|row| &row.dots).filter_map(|dot| amount(dot.0)).chain(beside);
         let medians = rows.iter().filter_map(|row| amount(row.figures?.median));
         let unit = if quantity == Quantity::Elections { 1 } else { 1_000 };
         let (least, most) = (all.clone().min().unwrap_or(0), all.max().unwrap_or(0).max(unit));
@@ -177,41 +183,126 @@ impl Row {
     /// The medians that others have published.
     #[must_use]
     pub fn published_words(&self, quantity: Quantity) -> String {
-        let each =
-            self.published.iter().map(|(who, us)| format!("{who} {}", quantity.number(Value::Is(*us))));
+        let each = self.published.iter().map(|(who, us)| format!("{who} {}", quantity.number(*us)));
         each.collect::<Vec<_>>().join(", ")
+    }
+
+    #[must_use]
+    pub fn without_leader_words(&self) -> Option<String> {
+        let time = Quantity::WithoutLeader.words(self.without_leader_us?);
+        Some(t!("{time} without a leader", time))
+    }
+
+    /// The row of the case that has this place.
+    fn of(place: usize, design: &Design, results: &Results, quantity: Quantity) -> Self {
+        let case = &design.cases[place];
+        let own = || results.dots().filter(move |dot| dot.case == place);
+        let dots = ranked(results, place, quantity);
+        let unapplied: Vec<u32> = own().filter(|dot| dot.values.is_empty()).map(|dot| dot.nth).collect();
+        let is_fair = unapplied.len() * 100 <= results.seeds() as usize * UNAPPLIED_PERCENT_MAX;
+        let figures = if is_fair { Figures::of(&dots) } else { None };
+        let of_patience = own().filter(|dot| is_gap_of_patience(dot)).count();
+        Self {
+            label: case.label(),
+            never: dots.iter().filter(|dot| dot.0 == Value::Never).count(),
+            had_no_leader: own().filter(|dot| dot.had_no_leader).count(),
+            is_patience: quantity == Quantity::LongestGap
+                && figures.is_some()
+                && 2 * of_patience > dots.len(),
+            without_leader_us: None,
+            violated: own().filter(|dot| dot.is_violated).map(|dot| dot.nth).collect(),
+            published: if quantity == design.quantity { case.published.clone() } else { Vec::new() },
+            figures,
+            dots,
+            unapplied,
+        }
+    }
+}
+
+/// The values of a case with the places of their seeds, the best first.
+fn ranked(results: &Results, case: usize, quantity: Quantity) -> Vec<(Value, u32)> {
+    let own = results.dots().filter(|dot| dot.case == case);
+    let measured = own.filter_map(|dot| Some((dot.value(quantity)?, dot.nth)));
+    let mut dots: Vec<(Value, u32)> = measured.filter(|dot| dot.0 != Value::Missing).collect();
+    dots.sort_unstable();
+    dots
+}
+
+fn is_gap_of_patience(dot: &Dot) -> bool {
+    match dot.value(Quantity::LongestGap) {
+        Some(Value::Is(gap_us @ 1..)) => dot.silent_wait_us * 100 >= gap_us * PATIENCE_PERCENT_MIN,
+        _ => false,
     }
 }
 
 impl Chart {
     #[must_use]
     pub fn of(design: &Design, results: &Results, quantity: Quantity) -> Self {
-        let row = |(place, case): (usize, &super::Case)| {
-            let own = results.dots().filter(|dot| dot.case == place);
-            let measured = own.clone().filter_map(|dot| Some((dot.value(quantity)?, dot.nth)));
-            let mut dots: Vec<(Value, u32)> = measured.filter(|dot| dot.0 != Value::Missing).collect();
-            dots.sort_unstable();
-            let unapplied: Vec<u32> =
-                own.clone().filter(|dot| dot.values.is_empty()).map(|dot| dot.nth).collect();
-            let is_fair = unapplied.len() * 100 <= results.seeds() as usize * UNAPPLIED_PERCENT_MAX;
-            Row {
-                label: case.label(),
-                never: dots.iter().filter(|dot| dot.0 == Value::Never).count(),
-                violated: own.filter(|dot| dot.is_violated).map(|dot| dot.nth).collect(),
-                figures: Figures::of(&dots).filter(|_| is_fair),
-                published: if quantity == design.quantity { case.published.clone() } else { Vec::new() },
-                dots,
-                unapplied,
+        let mut rows: Vec<Row> =
+            (0..design.cases.len()).map(|place| Row::of(place, design, results, quantity)).collect();
+        if rows.iter().any(|row| row.is_patience) {
+            for (place, row) in rows.iter_mut().enumerate().filter(|(_, row)| row.figures.is_some()) {
+                let figures = Figures::of(&ranked(results, place, Quantity::WithoutLeader));
+                if let Some(Figures { median: Value::Is(us), .. }) = figures {
+                    row.without_leader_us = Some(us);
+                }
             }
-        };
-        let rows: Vec<Row> = design.cases.iter().enumerate().map(row).collect();
-        Self {
-            verdict: if results.is_complete() { verdict(&rows, quantity) } else { String::new() },
-            caption: caption(design, quantity, &rows),
-            axis: Axis::of(&rows, quantity),
-            seeds: results.seeds(),
+        }
+        let mut chart = Self {
             quantity,
+            limit_us: design.limit_us(quantity),
+            axis: Axis::of(&rows, quantity),
             rows,
+            seeds: results.seeds(),
+            verdict: String::new(),
+            reasons: verdict::reasons(design, results),
+            caption: String::new(),
+        };
+        chart.caption = caption(design, &chart);
+        if results.is_complete() {
+            chart.verdict = verdict::verdict(design, &chart);
+        }
+        chart
+    }
+
+    /// How long a run has to recover, such as "30 s".
+    #[must_use]
+    pub fn limit(&self) -> String {
+        span(Delay::exactly(self.limit_us))
+    }
+
+    /// Whether some runs do not recover within the limit.
+    #[must_use]
+    pub fn has_never(&self) -> bool {
+        self.rows.iter().any(|row| row.never > 0)
+    }
+
+    /// A value without its unit.
+    #[must_use]
+    pub fn number(&self, value: Value) -> String {
+        match value {
+            Value::Is(amount) => self.quantity.number(amount),
+            Value::Never => t!("not within {time}", time = self.limit()),
+            Value::Missing => "–".into(),
+        }
+    }
+
+    /// A value with its unit.
+    #[must_use]
+    pub fn words(&self, value: Value) -> String {
+        match value {
+            Value::Is(amount) => self.quantity.words(amount),
+            Value::Never | Value::Missing => self.number(value),
+        }
+    }
+
+    /// The interval of a median, such as "308–335".
+    #[must_use]
+    pub fn interval_words(&self, row: &Row) -> String {
+        match row.figures.and_then(|figures| figures.interval) {
+            Some([low @ Value::Is(_), Value::Never]) => t!("{low} or more", low = self.number(low)),
+            Some([low @ Value::Is(_), high]) => format!("{}–{}", self.number(low), self.number(high)),
+            _ => String::new(),
         }
     }
 
@@ -224,6 +315,9 @@ impl Chart {
         said.extend(
             self.rows.iter().any(|row| !row.published.is_empty()).then(|| t!("○ is a published median.")),
         );
+        if self.rows.iter().any(|row| row.without_leader_us.is_some()) {
+            said.push(t!("△ is the median time without a leader."));
+        }
         said.extend((self.violations() > 0).then(|| t!("× is a run that violates a safety property.")));
         said.extend(self.axis.is_logarithmic.then(|| t!("The axis is logarithmic.")));
         said.join(" ")
@@ -235,77 +329,17 @@ impl Chart {
     }
 }
 
-fn verdict(rows: &[Row], quantity: Quantity) -> String {
-    let mut said = Vec::new();
-    let violations: usize = rows.iter().map(|row| row.violated.len()).sum();
-    if violations > 0 {
-        said.push(tn!(
-            violations,
-            "{count} run violates a safety property.",
-            "{count} runs violate a safety property."
-        ));
-    }
-    if let Some(row) = rows.iter().rev().filter(|row| row.never > 0).max_by_key(|row| row.never) {
-        let (case, runs) = (&row.label, row.dots.len());
-        said.push(tn!(
-            row.never,
-            "“{case}”: {count} of {runs} runs never recovers.",
-            "“{case}”: {count} of {runs} runs never recover.",
-            case,
-            runs
-        ));
-        let others = rows.iter().filter(|row| row.never > 0).count() - 1;
-        if others > 0 {
-            said.push(tn!(others, "{count} more row has such runs.", "{count} more rows have such runs."));
-        }
-    }
-    said.extend(medians(rows, quantity));
-    if rows.iter().any(|row| row.figures.is_none() && !row.unapplied.is_empty()) {
-        said.push(
-            t!("A row has no figures if more than 5 % of its runs did not apply. Open one to see why.")
-                .into(),
-        );
-    } else if rows.iter().all(|row| row.dots.is_empty()) {
-        said.push(
-            t!("No client sends requests, so there is nothing to measure. Choose another measure.").into(),
-        );
-    }
-    said.join(" ")
-}
-
-/// Compares the medians. One counts as higher only if the two intervals are apart.
-fn medians(rows: &[Row], quantity: Quantity) -> Option<String> {
-    let figured = || rows.iter().filter_map(|row| Some((&row.label, row.figures?)));
-    let (low, lowest) = figured().min_by_key(|(_, figures)| figures.median)?;
-    let finite = figured().rev().filter(|(_, figures)| figures.median != Value::Never);
-    let (high, highest) = finite.clone().max_by_key(|(_, figures)| figures.median)?;
-    let (least, most) = (quantity.words(lowest.median), quantity.words(highest.median));
-    if finite.count() == 1 {
-        let worst = quantity.words(lowest.worst);
-        return Some(t!(
-            "“{case}”: the median is {median}. Worst run: {worst}.",
-            case = low,
-            median = least,
-            worst
-        ));
-    }
-    Some(if lowest.interval?[1] < highest.interval?[0] {
-        t!("The median is lower for “{low}” ({least}) than for “{high}” ({most}).", low, least, high, most)
-    } else {
-        t!("These runs do not show a difference between the medians.").into()
-    })
-}
-
-fn caption(design: &Design, quantity: Quantity, rows: &[Row]) -> String {
-    let time = |us| span(Delay::exactly(us));
-    let mut said = vec![quantity.meaning().to_owned(), design.simulated.clone()];
+fn caption(design: &Design, chart: &Chart) -> String {
+    let mut said = vec![chart.quantity.meaning().to_owned(), design.simulated.clone()];
     if !design.varied.is_empty() {
         said.push(t!("These are the settings of the first row.").into());
     }
-    said.push(t!("Each run is measured for {time}.", time = time(design.within_us)));
-    if rows.iter().any(|row| row.never > 0) {
-        let limit_us = if quantity == Quantity::TimeUntil { design.within_us } else { 2 * design.within_us };
-        said.push(t!("“Never” means: not within {time}.", time = time(limit_us)));
+    said.push(t!("Each run is measured for {time}.", time = span(Delay::exactly(design.within_us))));
+    if chart.has_never() && chart.limit_us > design.within_us {
+        said.push(t!("It has {time} to recover, from the start of the measurement.", time = chart.limit()));
+    }
+    if comparison::has_pairs(design) {
+        said.push(t!("A pair is two rows that differ in only one thing.").into());
     }
     said.push(t!("The worst run is no upper limit.").into());
     said.join(" ")

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use recraft_sim::code_of_choice;
 use recraft_words::t;
 
-use super::{Chart, Design, Quantity, Results, Value, svg};
+use super::{Chart, Design, Impossible, Quantity, Results, Value, svg};
 
 /// The name of the JSON format, and its version.
 const FORMAT: &str = "recraft-what-if";
@@ -35,29 +35,48 @@ pub fn write(design: &Design, results: &Results, quantity: Quantity, format: For
 /// The figures of a chart. The first row is the head.
 #[must_use]
 pub fn cells(design: &Design, chart: &Chart) -> Vec<Vec<String>> {
-    let head = [
-        t!("median"),
-        t!("95 % interval"),
-        t!("95 %"),
-        t!("worst"),
-        t!("never"),
-        t!("did not apply"),
-        t!("violations"),
-    ];
+    let has_limit = chart.quantity != Quantity::Elections;
     let has_published = chart.rows.iter().any(|row| !row.published.is_empty());
-    let head = head.into_iter().chain(has_published.then(|| t!("published medians"))).map(str::to_owned);
-    let mut cells = vec![[design.varied.join(" · ")].into_iter().chain(head).collect()];
+    let has_without_leader = chart.rows.iter().any(|row| row.without_leader_us.is_some());
+    let has_no_leader = chart.rows.iter().any(|row| row.had_no_leader > 0);
+    let mut head = vec![design.varied.join(" · ")];
+    head.extend([t!("median"), t!("95 % interval"), t!("95 %"), t!("worst")].map(str::to_owned));
+    if has_limit {
+        head.push(chart.number(Value::Never));
+    }
+    head.extend([t!("did not apply"), t!("violations")].map(str::to_owned));
+    if has_no_leader {
+        head.push(t!("no leader before the fault").into());
+    }
+    if has_without_leader {
+        head.push(t!("median without a leader").into());
+    }
+    if has_published {
+        head.push(t!("published medians").into());
+    }
+    let mut cells = vec![head];
     for row in &chart.rows {
-        let number = |value: Option<Value>| chart.quantity.number(value.unwrap_or(Value::Missing));
+        let number = |value: Option<Value>| chart.number(value.unwrap_or(Value::Missing));
         let mut line = vec![
             row.label.clone(),
             number(row.figures.map(|figures| figures.median)),
-            row.figures.map(|figures| figures.interval_words(chart.quantity)).unwrap_or_default(),
+            chart.interval_words(row),
             number(row.figures.and_then(|figures| figures.p95)),
             number(row.figures.map(|figures| figures.worst)),
         ];
-        line.extend([row.never, row.unapplied.len(), row.violated.len()].map(|count| count.to_string()));
-        line.extend(has_published.then(|| row.published_words(chart.quantity)));
+        if has_limit {
+            line.push(row.never.to_string());
+        }
+        line.extend([row.unapplied.len(), row.violated.len()].map(|count| count.to_string()));
+        if has_no_leader {
+            line.push(row.had_no_leader.to_string());
+        }
+        if has_without_leader {
+            line.push(number(row.without_leader_us.map(Value::Is)));
+        }
+        if has_published {
+            line.push(row.published_words(chart.quantity));
+        }
         cells.push(line);
     }
     cells
@@ -86,7 +105,8 @@ fn table(design: &Design, chart: &Chart) -> String {
         }
         text.push('\n');
     }
-    for part in [&chart.verdict, &chart.caption].into_iter().filter(|part| !part.is_empty()) {
+    let reasons = chart.reasons.join("\n");
+    for part in [&chart.verdict, &reasons, &chart.caption].into_iter().filter(|part| !part.is_empty()) {
         let _ = write!(text, "\n{part}\n");
     }
     text
@@ -104,6 +124,7 @@ fn csv(design: &Design, results: &Results) -> String {
         ["seed", "applied", "violated"]
             .into_iter()
             .chain(Quantity::ALL.map(Quantity::key))
+            .chain(["silent_wait_us", "no_leader_before_fault", "why_not_applied"])
             .map(str::to_owned),
     );
     let mut text = head.join(",") + "\n";
@@ -119,6 +140,11 @@ fn csv(design: &Design, results: &Results) -> String {
             Some(Value::Never) => "never".into(),
             Some(Value::Missing) | None => String::new(),
         }));
+        line.extend([
+            if dot.values.is_empty() { String::new() } else { dot.silent_wait_us.to_string() },
+            dot.had_no_leader.to_string(),
+            dot.impossible.as_ref().map(|impossible| field(&impossible.words())).unwrap_or_default(),
+        ]);
         text += &(line.join(",") + "\n");
     }
     text
@@ -176,11 +202,21 @@ fn json(design: &Design, results: &Results) -> String {
                 ("violated", dot.is_violated.to_string()),
             ];
             fields.extend(Quantity::ALL.map(|quantity| (quantity.key(), value(dot.value(quantity)))));
+            let why = dot.impossible.as_ref().map(Impossible::words);
+            fields.extend([
+                (
+                    "silent_wait_us",
+                    if dot.values.is_empty() { value(None) } else { dot.silent_wait_us.to_string() },
+                ),
+                ("no_leader_before_fault", dot.had_no_leader.to_string()),
+                ("why_not_applied", why.map_or_else(|| value(None), |why| string(&why))),
+            ]);
             object(&fields)
         });
         object(&[
             ("labels", list(&mut case.labels.iter().map(|label| string(label)))),
             ("figures", object(&figures)),
+            ("gap_is_patience", charts[Quantity::LongestGap as usize].rows[place].is_patience.to_string()),
             ("runs", list(&mut runs)),
         ])
     };

@@ -264,10 +264,20 @@ fn choices(usual: &[u64], present: u64) -> impl Iterator<Item = u64> {
     lower.copied().chain([present]).chain(higher.copied())
 }
 
-/// The line of a case whose label is only a time, with the time that it has now. Otherwise the row would keep a wrong name.
+/// The line of a case whose label is only a time or a number of nodes, with the value that it has now. Otherwise the row
+/// would keep a wrong name.
 fn relabelled(line: &str) -> Option<String> {
     let (head, rest) = line.split_once('"')?;
     let (label, rest) = rest.split_once('"')?;
+    if let Some(count) = rest.trim().strip_prefix("nodes ").and_then(|count| count.parse::<u64>().ok()) {
+        let label_for = |count: u64| tn!(count, "{count} node", "{count} nodes");
+        let old = label.split(' ').find_map(|word| word.parse().ok())?;
+        return if label == label_for(old) {
+            Some(format!("{head}\"{}\"{rest}", label_for(count)))
+        } else {
+            None
+        };
+    }
     let is_time = |word: &&str| word.starts_with(|c: char| c.is_ascii_digit()) && word.ends_with('s');
     let times: Vec<&str> = rest.split(',').next()?.split(' ').filter(is_time).collect();
     let is_only_time = is_time(&label) && label.chars().all(|c| c.is_ascii_digit() || " –.,mµus".contains(c));

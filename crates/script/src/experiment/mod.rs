@@ -9,16 +9,19 @@
 //! - [`export`] writes the results as a table, as CSV, as JSON and as SVG.
 
 mod chart;
+mod comparison;
 pub mod export;
 mod form;
 mod results;
 mod roles;
+mod run;
+mod sizes;
 mod svg;
 mod threads;
 mod variations;
+mod verdict;
 
 use recraft_history::Moment;
-use recraft_history::measure::Lasted;
 use recraft_sim::run::Run;
 use recraft_sim::{code_of_choice, code_of_record};
 use recraft_telling::words::violations;
@@ -28,11 +31,11 @@ use crate::error::ScenarioError;
 use crate::grammar::experiment::Outline;
 use crate::grammar::{parse, parse_plain, whole_line};
 use crate::model::{Instruction, Scenario};
-use crate::player::{Player, Report, Until};
+use crate::player::Player;
 
 pub use chart::{Axis, Chart, Figures, Row, Stack};
 pub use form::{FIELD, Field, Form, Offer, Sentence, Variation, VariedCase};
-pub use results::{Dot, Quantity, Results, Value};
+pub use results::{Dot, Impossible, Quantity, Results, Value};
 pub use roles::from_run;
 pub use threads::Host;
 
@@ -81,6 +84,13 @@ impl Design {
     pub const fn seed(&self, nth: u32) -> u64 {
         self.first_seed.wrapping_add(nth as u64)
     }
+
+    /// How long a run has to recover, from the start of the measurement. What is open at the end of the window gets one
+    /// more window, but a condition does not.
+    #[must_use]
+    pub const fn limit_us(&self, quantity: Quantity) -> u64 {
+        if matches!(quantity, Quantity::TimeUntil) { self.within_us } else { 2 * self.within_us }
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -106,7 +116,8 @@ impl Experiment {
     /// Reads an experiment.
     ///
     /// # Errors
-    /// Returns the errors of all cases. It is also an error if the scenario measures nothing.
+    /// Returns the errors of all cases. It is also an error if the scenario measures nothing, or if its cases differ in
+    /// `measure`, `seed` or `seeds`.
     pub fn read(text: &str) -> Result<Self, Vec<ScenarioError>> {
         if !parse(text)?.is_experiment() {
             let last = text.trim_end().lines().count().max(1);
@@ -118,7 +129,10 @@ impl Experiment {
         }
         let outline = Outline::of(text).map_err(|error| vec![error])?;
         let cases = cases_of(&outline)?;
-        let (first_seed, seeds) = (cases[0].setup.seed, cases[0].seeds.map_or(SEEDS, |(_, seeds)| seeds));
+        if let Some(error) = odd_case(&outline, &cases) {
+            return Err(vec![error]);
+        }
+        let Common { seed: first_seed, seeds, .. } = Common::of(&cases[0]);
         Ok(Self { outline, cases, first_seed, seeds })
     }
 
@@ -191,14 +205,21 @@ impl Experiment {
     pub fn play(&mut self, case: usize, nth: u32, stop: fn() -> bool) -> Option<Dot> {
         let scenario = self.scenario(case, nth);
         let player = Player::new(scenario).stopped_by(stop);
-        let (report, applies) = play(if scenario.reads_events() { player } else { player.without_record() });
-        (!stop()).then(|| dot(&report, applies, case, nth))
+        let mut played = run::play(if scenario.reads_events() { player } else { player.without_record() });
+        if played.was_refused {
+            // Only the record has the reason.
+            played = run::play(Player::new(scenario).stopped_by(stop));
+        }
+        if stop() {
+            return None;
+        }
+        Some(played.into_dot(case, nth, &scenario.text))
     }
 
     /// The same run, with everything that is needed to watch it. `None` if there is no such case.
     pub fn open(&mut self, case: usize, nth: u32) -> Option<Opened> {
         self.cases.get(case)?;
-        let (report, _) = play(Player::new(self.scenario(case, nth)));
+        let report = run::play(Player::new(self.scenario(case, nth))).report;
         let failed = report.told.iter().find_map(|told| Some((told, told.failure()?)));
         let problem = match (failed, report.unforeseen().next()) {
             (_, Some(violation)) => violations::with_name(violation),
@@ -218,50 +239,51 @@ impl Experiment {
     }
 }
 
-/// Plays a run up to its first impossible line. Returns whether there was none.
-fn play(mut player: Player<'_>) -> (Report, bool) {
-    while let Some(step) = player.next_step() {
-        let refused = player.world().statistics().requests_refused;
-        player.step();
-        // Without a record of events, the player cannot see a refusal.
-        let is_refused = matches!(step.instruction, Instruction::Do { trying: false, .. })
-            && player.world().statistics().requests_refused > refused
-            && player.world().events().next().is_none();
-        if is_refused || player.told().iter().any(|told| told.failure().is_some()) {
-            return (player.give_up(), false);
-        }
-    }
-    let report = player.finish();
-    let applies = report.told.iter().all(|told| told.failure().is_none());
-    (report, applies)
+/// What all cases must have in common, because the chart has one axis and one caption.
+struct Common<'a> {
+    measure: Option<&'a Instruction>,
+    seed: u64,
+    seeds: u32,
 }
 
-fn dot(report: &Report, applies: bool, case: usize, nth: u32) -> Dot {
-    let time = |lasted: Option<Lasted>| match lasted {
-        None => Value::Missing,
-        Some(Lasted { is_open: true, .. }) => Value::Never,
-        Some(Lasted { us, .. }) => Value::Is(us),
-    };
-    let values = report.measured.filter(|_| applies).map(|measured| {
-        let figures = measured.figures;
-        Quantity::ALL.map(|quantity| match (quantity, measured.until) {
-            (Quantity::LongestGap, _) => time(figures.longest_gap),
-            (Quantity::WithoutLeader, _) => time(Some(figures.without_leader)),
-            (Quantity::Elections, _) => Value::Is(figures.elections),
-            (Quantity::Latency50, _) => time(figures.latency_50),
-            (Quantity::Latency99, _) => time(figures.latency_99),
-            (Quantity::TimeUntil, Until::NotAsked) => Value::Missing,
-            (Quantity::TimeUntil, Until::After { us }) => Value::Is(us),
-            (Quantity::TimeUntil, Until::Never) => Value::Never,
-        })
-    });
-    Dot {
-        case,
-        nth,
-        values: values.map(Vec::from).unwrap_or_default(),
-        is_violated: report.unforeseen().next().is_some(),
-        events: report.world.statistics().events,
+impl<'a> Common<'a> {
+    fn of(scenario: &'a Scenario) -> Self {
+        let mut instructions = scenario.steps.iter().map(|step| &step.instruction);
+        Self {
+            measure: instructions.find(|instruction| matches!(instruction, Instruction::Measure { .. })),
+            seed: scenario.setup.seed,
+            seeds: scenario.seeds.map_or(SEEDS, |(_, seeds)| seeds),
+        }
     }
+
+    /// The first word of the line in which they differ.
+    fn difference(&self, other: &Self) -> Option<&'static str> {
+        if self.measure != other.measure {
+            Some("measure")
+        } else if self.seed != other.seed {
+            Some("seed")
+        } else if self.seeds != other.seeds {
+            Some("seeds")
+        } else {
+            None
+        }
+    }
+}
+
+/// The error for the first case that differs from the first one in what they must have in common.
+fn odd_case(outline: &Outline, cases: &[Scenario]) -> Option<ScenarioError> {
+    let first = Common::of(cases.first()?);
+    let (nth, word) =
+        cases.iter().enumerate().find_map(|(nth, case)| Some((nth, first.difference(&Common::of(case))?)))?;
+    let (case, first) =
+        outline.chosen(nth).into_iter().zip(outline.chosen(0)).find(|(own, first)| own != first)?;
+    let what = t!(
+        "the cases “{first}” and “{case}” differ in `{word}`; write one such line for all cases, outside `vary`",
+        first = first.label,
+        case = case.label,
+        word
+    );
+    Some(whole_line(case.lines.start + 1, &outline.lines[case.lines.start], what))
 }
 
 fn no_measure() -> String {
@@ -322,6 +344,7 @@ code_of_record!(Design {
 });
 code_of_record!(Case { labels, published });
 code_of_record!(Opened { run, at, problem });
-code_of_record!(Dot { case, nth, values, is_violated, events });
+code_of_record!(Dot { case, nth, values, silent_wait_us, impossible, had_no_leader, is_violated, events });
+code_of_record!(Impossible { line, text, why });
 code_of_choice!(Value { 0 => Is(amount), 1 => Never, 2 => Missing });
 code_of_choice!(Quantity { 0 => LongestGap, 1 => TimeUntil, 2 => WithoutLeader, 3 => Elections, 4 => Latency50, 5 => Latency99 });

@@ -78,23 +78,20 @@ impl Quantity {
         }
     }
 
-    /// A value without its unit. Times are in milliseconds.
+    /// An amount without its unit. Times are in milliseconds.
     #[must_use]
-    pub fn number(self, value: Value) -> String {
-        match value {
-            Value::Never => t!("never").into(),
-            Value::Missing => "–".into(),
-            Value::Is(count) if self == Self::Elections => grouped(count),
-            Value::Is(us @ 1..9_950) if !us.is_multiple_of(1_000) => decimal(us, 3, 1),
-            Value::Is(us) => grouped((us + 500) / 1_000),
+    pub fn number(self, amount: u64) -> String {
+        match amount {
+            count if self == Self::Elections => grouped(count),
+            us @ 1..9_950 if !us.is_multiple_of(1_000) => decimal(us, 3, 1),
+            us => grouped((us + 500) / 1_000),
         }
     }
 
-    /// A value with its unit.
+    /// An amount with its unit.
     #[must_use]
-    pub fn words(self, value: Value) -> String {
-        let has_unit = self != Self::Elections && matches!(value, Value::Is(_));
-        self.number(value) + if has_unit { " ms" } else { "" }
+    pub fn words(self, amount: u64) -> String {
+        self.number(amount) + if self == Self::Elections { "" } else { " ms" }
     }
 }
 
@@ -111,27 +108,51 @@ fn grouped(number: u64) -> String {
     }
 }
 
-/// One measure of one run. A run that never recovers ranks above all numbers.
+/// One measure of one run. A run that does not recover in time ranks above all numbers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Value {
     /// Microseconds, or a count.
     Is(u64),
+    /// Not within [the limit](Design::limit_us) of the experiment.
     Never,
     /// There was nothing to measure, for example no request.
     Missing,
 }
 
 /// The result of one run.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Dot {
     pub case: usize,
     /// The place of its seed.
     pub nth: u32,
     /// In the order of [`Quantity::ALL`]. Empty if a line was impossible in this run: it did not apply.
     pub values: Vec<Value>,
+    /// The longest time between two responses in which a leader was ready, but all clients waited for silent nodes.
+    pub silent_wait_us: u64,
+    /// Why it did not apply.
+    pub impossible: Option<Impossible>,
+    /// Whether a cluster had no leader even before the fault. A fault that is meant to come before the first election
+    /// does not count.
+    pub had_no_leader: bool,
     pub is_violated: bool,
     /// How many steps the simulator took.
     pub events: u64,
+}
+
+/// A line that could not be carried out in a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Impossible {
+    /// Counted from 1.
+    pub line: usize,
+    pub text: String,
+    pub why: String,
+}
+
+impl Impossible {
+    #[must_use]
+    pub fn words(&self) -> String {
+        t!("Line {line}, “{text}”: {what}", line = self.line, text = self.text, what = self.why)
+    }
 }
 
 impl Dot {

@@ -10,15 +10,15 @@ use super::{Chart, Design, Row, Value};
 const WIDTH: f32 = 900.0;
 /// The left and the right end of the axis.
 const LEFT: f32 = 200.0;
-const RIGHT: f32 = 620.0;
-/// The middle of the column for runs that never recover.
-const NEVER: f32 = 670.0;
+const RIGHT: f32 = 590.0;
+/// The middle of the column for runs that do not recover in time.
+const NEVER: f32 = 642.0;
 /// The right ends of the columns for the median, 95 % and the worst run.
-const COLUMNS: [f32; 3] = [775.0, 830.0, 888.0];
+const COLUMNS: [f32; 3] = [748.0, 819.0, 890.0];
 /// The room for the dots of a row, and the height of the whole row.
 const STACK: f32 = 46.0;
 const ROW: f32 = 72.0;
-const STACKS: u16 = 105;
+const STACKS: u16 = 98;
 
 const STYLE: &str = "svg{--back:#fff;--text:#1b1f2a;--dim:#565d6d;--line:#d9dce3;--dot:#0b6fc2;--bad:#b80d1c}\
 @media(prefers-color-scheme:dark){svg{--back:#14171f;--text:#e9ebf1;--dim:#a5abba;--line:#363b49;--dot:#62b0f5;--bad:#ff8a8f}}\
@@ -59,6 +59,13 @@ impl Picture {
         let _ = write!(self.0, r#"<path class="{class}" d="{path}"/>"#);
     }
 
+    /// Writes "not within 30 s" in a narrow column. The last line is at `y`.
+    fn never(&mut self, anchor: &str, [x, y]: [f32; 2], chart: &Chart) {
+        for (above, line) in wrap(&chart.number(Value::Never), 11).iter().rev().enumerate() {
+            self.text("dim bad", anchor, [x, y - 13.0 * above as f32], line);
+        }
+    }
+
     /// Writes a paragraph below `y`, and returns where it ends.
     fn paragraph(&mut self, class: &str, mut y: f32, text: &str) -> f32 {
         for line in wrap(text, if class == "dim" { 132 } else { 120 }) {
@@ -72,21 +79,25 @@ impl Picture {
 pub(super) fn svg(design: &Design, chart: &Chart) -> String {
     let mut picture = Picture::default();
     picture.text("title", "start", [12.0, 28.0], &design.title);
-    let y = picture.paragraph("", 32.0, &chart.verdict);
-    let top = picture.paragraph("dim", y, &heading(design, chart)) + 26.0;
+    let mut y = 32.0;
+    for line in chart.verdict.lines().chain(chart.reasons.iter().map(String::as_str)) {
+        y = picture.paragraph("", y, line);
+    }
+    let top =
+        picture.paragraph("dim", y, &heading(design, chart)) + if chart.has_never() { 40.0 } else { 26.0 };
     let bottom = top + ROW * chart.rows.len() as f32;
     for &tick in &chart.axis.ticks {
         let x = x_of(chart, Value::Is(tick));
         picture.path("grid", &format!("M{x:.1} {top}V{bottom}"));
-        picture.text("dim", "middle", [x, bottom + 16.0], &chart.quantity.number(Value::Is(tick)));
+        picture.text("dim", "middle", [x, bottom + 16.0], &chart.quantity.number(tick));
     }
-    if chart.rows.iter().any(|row| row.never > 0) {
-        let (x, y, height) = (NEVER - 34.0, top - 18.0, bottom - top + 18.0);
+    if chart.has_never() {
+        let (x, y, height) = (NEVER - 34.0, top - 32.0, bottom - top + 32.0);
         let _ = write!(
             picture.0,
             r#"<rect class="bad" opacity=".1" x="{x}" y="{y}" width="68" height="{height}" rx="5"/>"#
         );
-        picture.text("bad bold", "middle", [NEVER, top - 4.0], t!("never"));
+        picture.never("middle", [NEVER, top - 4.0], chart);
     }
     for (x, name) in COLUMNS.into_iter().zip([t!("median"), t!("95 %"), t!("worst")]) {
         picture.text("dim", "end", [x, top - 4.0], name);
@@ -127,6 +138,9 @@ fn dots(picture: &mut Picture, chart: &Chart, row: &Row, base: f32) {
             &format!("M{:.1} {y}a4 4 0 1 0 8 0a4 4 0 1 0 -8 0", x_of(chart, Value::Is(*us)) - 4.0),
         );
     }
+    if let Some(us) = row.without_leader_us {
+        picture.path("mark", &format!("M{:.1} {}l4.5 8h-9z", x_of(chart, Value::Is(us)), y - 4.0));
+    }
     let Some(figures) = row.figures else { return };
     if let Some([low, high]) = figures.interval.map(|ends| ends.map(|end| x_of(chart, end))) {
         picture.path("mark", &format!("M{low:.1} {y}H{high:.1}"));
@@ -143,23 +157,17 @@ fn figures(picture: &mut Picture, chart: &Chart, row: &Row, base: f32) {
         picture.text("", "start", [12.0, base - 15.0 * place as f32], line);
     }
     let mut notes = vec![row.published_words(chart.quantity)];
+    notes.extend(row.without_leader_words());
     notes.extend(row.unapplied_words());
-    picture.text("dim", "start", [12.0, base + 15.0], notes.join(" ").trim());
+    notes.retain(|note| !note.is_empty());
+    picture.text("dim", "start", [12.0, base + 15.0], &notes.join(", "));
     let Some(figures) = row.figures else { return };
     for (place, value) in [Some(figures.median), figures.p95, Some(figures.worst)].into_iter().enumerate() {
-        let class = if value == Some(Value::Never) {
-            "bad"
-        } else if place == 0 {
-            "bold"
-        } else {
-            ""
-        };
-        picture.text(
-            class,
-            "end",
-            [COLUMNS[place], base],
-            &chart.quantity.number(value.unwrap_or(Value::Missing)),
-        );
+        let at = [COLUMNS[place], base];
+        match value.unwrap_or(Value::Missing) {
+            Value::Never => picture.never("end", at, chart),
+            value => picture.text(if place == 0 { "bold" } else { "" }, "end", at, &chart.number(value)),
+        }
     }
-    picture.text("dim", "end", [COLUMNS[0], base + 15.0], &figures.interval_words(chart.quantity));
+    picture.text("dim", "end", [COLUMNS[0], base + 15.0], &chart.interval_words(row));
 }

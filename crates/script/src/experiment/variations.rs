@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use recraft_protocol::settings::Delay;
-use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::command::Command;
 use recraft_sim::environment::{Change, Region};
 use recraft_telling::words::environment::span;
@@ -14,6 +14,7 @@ use crate::model::{Instruction, Order, Scenario};
 use crate::write::{self, quoted};
 
 use super::form::Lines;
+use super::sizes::{Sizes, sizes};
 use super::{Design, Offer};
 
 /// A block, and the lines that it replaces.
@@ -22,7 +23,7 @@ struct Proposal {
     replaces: Range<usize>,
     /// The label and the lines of each case.
     cases: Vec<(String, String)>,
-    /// The shortest time to measure, in microseconds. In less, the slowest case would seem to never recover.
+    /// The shortest time to measure, in microseconds. In less, the slowest case would seem not to recover.
     needs_us: u64,
 }
 
@@ -44,13 +45,15 @@ fn times(title: &'static str, replaces: Range<usize>, words: &str, ranges: &[[u6
 /// The offers that have at most `room` cases.
 pub(super) fn offers(lines: &Lines<'_>, scenario: &Scenario, design: &Design, room: usize) -> Vec<Offer> {
     let reader = Reader { lines, scenario };
-    let about_faults =
-        [reader.victim(), reader.region(), reader.moment(), reader.slow_disk(), reader.means()];
-    let proposals = about_faults.into_iter().flatten().chain(reader.settings());
+    let mut proposals: Vec<Proposal> =
+        [reader.victim(), reader.region(), reader.moment()].into_iter().flatten().collect();
+    proposals.extend(reader.slow_disks());
+    proposals.extend(reader.means());
+    proposals.extend(reader.settings());
     let fits = |proposal: &Proposal| {
         proposal.cases.len() <= room && !design.varied.iter().any(|title| title == proposal.title)
     };
-    let offer = |Proposal { title, replaces, cases, needs_us }| {
+    let offer = |lines: &Lines<'_>, Proposal { title, replaces, cases, needs_us }| {
         let case = |(label, lines): &(String, String)| {
             format!("  case {} {}", quoted(label), lines.replace('\n', "\n    "))
         };
@@ -63,19 +66,29 @@ pub(super) fn offers(lines: &Lines<'_>, scenario: &Scenario, design: &Design, ro
             text: (design.within_us < needs_us).then(longer).flatten().unwrap_or(text),
         }
     };
-    proposals.filter(fits).map(offer).collect()
+    let mut offers = Vec::new();
+    if let Some(Sizes { lines, place, cases }) = reader.sizes() {
+        let proposal =
+            Proposal { title: t!("Number of nodes"), replaces: place..place + 1, cases, needs_us: 0 };
+        if fits(&proposal) {
+            offers.push(offer(&Lines { outline: &Outline { lines, blocks: Vec::new() } }, proposal));
+        }
+    }
+    offers.extend(proposals.into_iter().filter(fits).map(|proposal| offer(lines, proposal)));
+    offers
 }
 
 /// What can happen after the last line.
 pub(super) fn faults(lines: &Lines<'_>, scenario: &Scenario) -> Vec<Offer> {
     let reader = Reader { lines, scenario };
     let (leader, end) = (reader.leader(), lines.all().len());
-    let follower = format!("any of {} except {leader}", write::set(&reader.members()));
+    let follower = reader.follower();
     let mut faults = vec![
         (t!("The leader crashes").to_owned(), format!("crash {leader}")),
         (t!("A follower crashes").to_owned(), format!("crash {follower}")),
         (t!("The leader is cut off").to_owned(), format!("cut off {leader}")),
         (t!("The leader's disk becomes slow").to_owned(), format!("set {leader} disk 200ms")),
+        (t!("A follower's disk becomes slow").to_owned(), format!("set {follower} disk 200ms")),
         (t!("One link of the leader fails").to_owned(), format!("cut {follower} <-> {leader}")),
         (t!("Time passes").to_owned(), "after 100ms to 200ms".to_owned()),
         (t!("The network heals").to_owned(), "heal".to_owned()),
@@ -87,6 +100,11 @@ pub(super) fn faults(lines: &Lines<'_>, scenario: &Scenario) -> Vec<Offer> {
         .into_iter()
         .map(|(label, line)| Offer { label, text: format!("{}{line}\n", lines.with(end..end, &[])) })
         .collect()
+}
+
+/// The words for the node in a line such as `set n1 disk 200ms`.
+fn owner_of_disk(line: &str) -> Option<&str> {
+    Some(line.strip_prefix("set ")?.split_once(" disk ")?.0)
 }
 
 struct Reader<'a> {
@@ -132,6 +150,28 @@ impl Reader<'_> {
             (None, Some(cluster)) => format!("the leader of {}", cluster.cluster),
             (None, None) => "n1".into(),
         }
+    }
+
+    /// The only cluster, if it keeps its name and its nodes. Words that name it fit each number of nodes.
+    fn only_cluster(&self) -> Option<ClusterId> {
+        let setup = &self.scenario.setup;
+        match &setup.clusters[..] {
+            [only] if setup.spares.is_empty() && !self.scenario.makes_clusters() => Some(only.cluster),
+            _ => None,
+        }
+    }
+
+    /// The words for any follower.
+    fn follower(&self) -> String {
+        match self.only_cluster() {
+            Some(cluster) => format!("any node of {cluster} except {}", self.leader()),
+            None => format!("any of {} except {}", write::set(&self.members()), self.leader()),
+        }
+    }
+
+    fn sizes(&self) -> Option<Sizes> {
+        self.only_cluster()?;
+        sizes(self.lines, &self.regions(), self.first_leader())
     }
 
     /// The lines after `measure`, outside all blocks.
@@ -289,12 +329,16 @@ impl Reader<'_> {
                     format!("any of {}", write::set(&members.without(own))),
                 ),
             ]),
-            None => cases.push((t!("a follower").to_owned(), follower(&members))),
+            None => cases.push((t!("a follower").to_owned(), self.follower())),
         }
         // A link has one node at each end.
         if !is_name || self.measured().all(|(_, line)| !line.contains("->") && !line.ends_with("times out")) {
             let everyone = members.union(&self.scenario.setup.spares);
-            cases.push((t!("any two nodes").to_owned(), format!("2 of {}", write::set(&everyone))));
+            let two = match self.only_cluster() {
+                Some(cluster) => format!("2 nodes of {cluster}"),
+                None => format!("2 of {}", write::set(&everyone)),
+            };
+            cases.push((t!("any two nodes").to_owned(), two));
             cases.insert(0, (t!("no node").to_owned(), "nobody".into()));
         }
         let cases = cases.into_iter().map(|(label, who)| (label, format!("{verb}{who}"))).collect();
@@ -334,22 +378,30 @@ impl Reader<'_> {
         ))
     }
 
-    /// How slow the disk of one node is. If none is slow, it is the leader's.
-    fn slow_disk(&self) -> Option<Proposal> {
-        let own = self.measured().find_map(|(place, line)| {
-            Some((place..place + 1, line.strip_prefix("set ")?.split_once(" disk ")?.0.to_owned()))
-        });
-        let (measure, _) = self.lines.find("measure ")?;
-        let (replaces, who) = own.unwrap_or_else(|| (measure + 1..measure + 1, self.leader()));
-        let mut proposal = times(
-            t!("One slow disk"),
-            replaces,
-            &format!("set {who} disk"),
-            &[[10; 2], [50; 2], [100; 2], [500; 2]],
-        );
-        let skipping = format!("set {who} disk 500ms, heartbeats skip the disk on");
-        proposal.cases.push((t!("500 ms, and heartbeats skip the disk").into(), skipping));
-        Some(proposal)
+    /// How slow the disk of one node is. If no line names such a node, it is the leader or a follower.
+    fn slow_disks(&self) -> Vec<Proposal> {
+        let speeds = |title, replaces, who: &str| {
+            times(title, replaces, &format!("set {who} disk"), &[[10; 2], [50; 2], [100; 2], [500; 2]])
+        };
+        let with_heartbeats = |title, replaces, who: &str| {
+            let mut proposal = speeds(title, replaces, who);
+            let skipping = format!("set {who} disk 500ms, heartbeats skip the disk on");
+            proposal.cases.push((t!("500 ms, and heartbeats skip the disk").into(), skipping));
+            proposal
+        };
+        if let Some((place, who)) =
+            self.measured().find_map(|(place, line)| Some((place, owner_of_disk(line)?)))
+        {
+            return vec![with_heartbeats(t!("One slow disk"), place..place + 1, who)];
+        }
+        let Some((measure, _)) = self.lines.find("measure ") else { return Vec::new() };
+        let first = measure + 1..measure + 1;
+        let mut of_follower = speeds(t!("A follower's disk"), first.clone(), &self.follower());
+        of_follower.cases.insert(0, (t!("like the others").into(), String::new()));
+        if self.lines.outline.blocks.iter().any(|block| block.title == t!("One slow disk")) {
+            return vec![of_follower];
+        }
+        vec![with_heartbeats(t!("The leader's disk"), first, &self.leader()), of_follower]
     }
 
     /// ReCraft against the manager.

@@ -2,7 +2,7 @@
 
 use recraft_history::Moment;
 use recraft_history::measure::{Figures, Meter};
-use recraft_sim::command::Command;
+use recraft_sim::command::{Command, TimedCommand};
 use recraft_telling::words::environment::simulated;
 
 use crate::model::{Condition, Instruction, Order, Scenario};
@@ -35,6 +35,8 @@ pub struct Measured {
     pub from: Moment,
     pub figures: Figures,
     pub until: Until,
+    /// The longest time between two responses in which a leader was ready, but all clients waited for silent nodes.
+    pub silent_wait_us: u64,
 }
 
 /// How long it took until the condition of `measure time until` was met.
@@ -100,6 +102,11 @@ impl<'a> Player<'a> {
         simulated(&self.world)
     }
 
+    /// The commands that have been given so far.
+    pub(crate) fn commands(&self) -> &[TimedCommand] {
+        &self.run.commands
+    }
+
     pub(super) fn open_window(&mut self, until: Option<&'a Condition>, within_us: u64) {
         const SERVE: &Condition = &Condition::NewClustersServe;
         let from = Moment { at_us: self.world.now_us(), given: self.run.commands.len() };
@@ -114,6 +121,9 @@ impl<'a> Player<'a> {
             && self.window.is_none_or(|window| self.world.now_us() <= window.closes_us())
         {
             meter.look(&self.world);
+            if self.window.is_some() {
+                self.silence.look(&self.world, meter.has_leaders());
+            }
         }
     }
 
@@ -138,6 +148,6 @@ impl<'a> Player<'a> {
         let is_open = |meter: &Meter| meter.is_open_before(window.until_us());
         self.pass(window.closes_us(), |player| !player.meter.as_deref().is_some_and(is_open)).ok()?;
         let figures = self.meter.as_ref()?.between(window.from.at_us, window.until_us());
-        Some(Measured { from: window.from, figures, until })
+        Some(Measured { from: window.from, figures, until, silent_wait_us: self.silence.longest_us() })
     }
 }

@@ -1,13 +1,15 @@
 //! Experiments: their language, their statistics, their forms, and how a recorded run becomes one.
 
-use recraft_history::measure::Meter;
+use recraft_history::measure::{Meter, rank};
+use recraft_protocol::types::NodeSet;
 use recraft_script::experiment::export::{Format, write};
 use recraft_script::experiment::{
-    Chart, Design, Dot, Experiment, Form, Host, Quantity, Results, Row, Value, from_run,
+    Case, Chart, Design, Dot, Experiment, Form, Host, Offer, Opened, Quantity, Results, Row, Value, from_run,
 };
 use recraft_script::library::EXPERIMENTS;
 use recraft_script::{parse, play};
 use recraft_sim::command::Command;
+use recraft_sim::world::World;
 
 const SPLIT: &str = "recraft scenario 1
 nodes 6
@@ -25,11 +27,11 @@ vary \"Who crashes\"
 end
 ";
 
-fn read(text: &str) -> Experiment {
+pub(crate) fn read(text: &str) -> Experiment {
     Experiment::read(text).unwrap_or_else(|errors| panic!("{}\n{text}", errors[0]))
 }
 
-fn played(text: &str, seeds: u32) -> (Design, Results) {
+pub(crate) fn played(text: &str, seeds: u32) -> (Design, Results) {
     let mut experiment = read(text);
     experiment.set_seeds(seeds).unwrap();
     let design = experiment.design();
@@ -37,12 +39,12 @@ fn played(text: &str, seeds: u32) -> (Design, Results) {
     (design, results)
 }
 
-fn chart(text: &str, seeds: u32) -> Chart {
+pub(crate) fn chart(text: &str, seeds: u32) -> Chart {
     let (design, results) = played(text, seeds);
     Chart::of(&design, &results, design.quantity)
 }
 
-fn error(text: &str) -> String {
+pub(crate) fn error(text: &str) -> String {
     let errors = Experiment::read(text).expect_err("it is wrong");
     assert_eq!(errors.len(), 1, "{errors:?}");
     format!("{}:{}: {}", errors[0].line, errors[0].column, errors[0].problem)
@@ -50,20 +52,18 @@ fn error(text: &str) -> String {
 
 #[test]
 fn crashes_in_a_split_cost_what_another_program_has_measured() {
-    // A script has computed these medians from the sentences of the events.
-    let chart = chart(SPLIT, 200);
+    // A script has computed these medians from the sentences of the events, in edition 3.
+    let chart = chart(&SPLIT.replace("nodes 6", "edition 3\nnodes 6"), 200);
     for (row, expected_ms) in chart.rows.iter().zip([321, 631, 669]) {
         let Value::Is(us) = row.figures.unwrap().median else { panic!("{}", row.label) };
         assert!(us.abs_diff(expected_ms * 1_000) < expected_ms * 100, "{}: {us}", row.label);
     }
     assert_eq!(chart.rows.iter().map(|row| row.never).collect::<Vec<_>>(), [0, 0, 75]);
+    assert!(chart.verdict.starts_with(
+        "“any two nodes”: 75 of 200 runs do not recover within 4 s.\nThe median is lower for “nobody”"
+    ));
     assert!(
-        chart
-            .verdict
-            .starts_with("“any two nodes”: 75 of 200 runs never recover. The median is lower for “nobody”")
-    );
-    assert!(
-        chart.caption.contains("messages take 10–20 ms") && chart.caption.contains("not within 4 s"),
+        chart.caption.contains("messages take 10–20 ms") && chart.caption.contains("It has 4 s to recover"),
         "{}",
         chart.caption
     );
@@ -125,6 +125,10 @@ fn impossible_runs_are_counted_and_violations_are_marked() {
     let [often, refused] = &chart.rows[..] else { panic!("two rows") };
     assert!((2..20).contains(&often.unapplied.len()) && often.figures.is_none() && !often.dots.is_empty());
     assert_eq!(refused.unapplied.len(), 20);
+    assert!(
+        chart.reasons.iter().any(|why| why.contains("“add n1 to c1”: the leader refused this: ")),
+        "{chart:?}"
+    );
     assert!(read(text).open(1, 0).unwrap().problem.starts_with("line 8: the leader refused this"));
     let stale = "recraft scenario 1\nnodes 3\nset mistake read-from-deposed-leader\nn1 times out\nuntil n1 leads\nwait 200ms\n\
         measure elections within 1s\ncut off n1\nuntil c1 has a leader other than n1\nk1 puts x = 1 at the leader of c1\nwait 1s\nk2 gets x at n1\nwait 100ms";
@@ -140,7 +144,7 @@ fn figures_are_nearest_ranks_of_the_seeds_that_all_rows_have() {
         } else {
             Value::Is(1_000 * (u64::from(nth) + 1 + case as u64))
         };
-        Dot { case, nth, values: vec![value; 6], is_violated: false, events: 0 }
+        Dot { case, nth, values: vec![value; 6], ..Dot::default() }
     };
     let mut results = Results::new(&design);
     (0..300).rev().filter(|run| *run != 31).for_each(|run| results.add(dot(run as usize % 3, run / 3)));
@@ -157,14 +161,10 @@ fn figures_are_nearest_ranks_of_the_seeds_that_all_rows_have() {
         (ms(50), Some([ms(40), ms(61)]), Some(ms(95)), ms(100))
     );
     assert_eq!(chart.rows[2].figures.unwrap().worst, Value::Never);
-    assert!(
-        chart.verdict.ends_with("These runs do not show a difference between the medians."),
-        "{}",
-        chart.verdict
-    );
+    assert_eq!(chart.verdict, "“any two nodes”: 3 of 100 runs do not recover within 4 s.");
     assert!(
         write(&design, &results, Quantity::LongestGap, Format::Csv)
-            .ends_with("\"any two nodes\",100,true,false,never,never,never,never,never,never\n")
+            .ends_with("\"any two nodes\",100,true,false,never,never,never,never,never,never,0,false,\n")
     );
 }
 
@@ -178,7 +178,7 @@ fn a_setup_that_the_seed_chooses_differs_from_run_to_run() {
 
 #[test]
 fn each_ready_experiment_applies_and_is_safe() {
-    assert_eq!(EXPERIMENTS.len(), 8);
+    assert_eq!(EXPERIMENTS.len(), 9);
     for (path, text) in EXPERIMENTS {
         let chart = chart(text, 2);
         assert!(
@@ -208,15 +208,78 @@ fn the_ready_experiments_show_what_they_say() {
     assert!(split[6] == split[0] && split[8] > 2 * split[2], "{split:?}");
     let merge = medians(3, 3, None);
     assert!(merge[0] < merge[8] && merge[8] < merge[9], "{merge:?}");
+    assert!(merge[9] - merge[1] > merge[8] - merge[0], "{merge:?}");
     let never: Vec<bool> = ready(4, 8, None).iter().map(|row| row.never > 0).collect();
     assert_eq!(never, [false, false, false, false, true].repeat(2));
     let switch = medians(5, 5, None);
     assert!(switch[0] < 4 && switch[1] > 10 && switch[3] > 10 && switch[5] == 0, "{switch:?}");
     let (gap, leaderless) = (medians(6, 20, None), medians(6, 20, Some(Quantity::WithoutLeader)));
-    assert!(3 * leaderless[0] < 2 * leaderless[2] && 5 * gap[0] > 4 * gap[2], "{gap:?} {leaderless:?}");
+    assert!(gap.is_sorted() && leaderless.is_sorted(), "{gap:?} {leaderless:?}");
+    assert!(gap.iter().zip(&leaderless).all(|(gap, leaderless)| gap > leaderless), "{gap:?} {leaderless:?}");
     let disk = medians(7, 5, None);
     assert!(disk[3] < disk[2] && disk[4] > 5 * disk[2], "{disk:?}");
-    assert_eq!(ready(8, 100, None).iter().map(|row| row.never).collect::<Vec<_>>(), [74, 23]);
+    let patient = EXPERIMENTS[6].1.replace("nodes 3", "nodes 3\nset like etcd");
+    let (design, results) = played(&patient, 2);
+    assert!(
+        Chart::of(&design, &results, Quantity::Elections).rows[3]
+            .dots
+            .iter()
+            .all(|dot| dot.0 == Value::Is(0))
+    );
+}
+
+/// The nodes that crash in a run, and whether it recovers.
+fn crashes(experiment: &mut Experiment, case: usize, nth: u32) -> (Vec<u32>, bool) {
+    let run = experiment.open(case, nth).unwrap().run;
+    let victim = |command: &Command| if let Command::Crash { node } = command { Some(node.0) } else { None };
+    let gap = experiment.play(case, nth, || false).unwrap().value(Quantity::LongestGap);
+    (run.commands.iter().filter_map(|timed| victim(&timed.command)).collect(), gap != Some(Value::Never))
+}
+
+#[test]
+fn two_crashes_stop_what_the_ready_experiments_say() {
+    let mut change = read(EXPERIMENTS[3].1);
+    for (case, nth) in [4, 9].into_iter().flat_map(|case| (0..10).map(move |nth| (case, nth))) {
+        let (victims, recovers) = crashes(&mut change, case, nth);
+        assert_eq!(recovers, (victims[0] <= 3) != (victims[1] <= 3), "case {case}, {nth}: {victims:?}");
+    }
+    // Early in the split, n4, n5 and n6 cannot elect a leader without the other half.
+    let early = SPLIT.replace("after 0ms to 100ms", "after 25ms").replace("crash n1\n", "crash n1 n2\n");
+    let world = read(&early).open(1, 0).unwrap().run.play(5_000_000);
+    assert!(world.clusters().iter().all(|view| view.leader.is_none()));
+
+    let mut growth = read(&EXPERIMENTS[7].1.replace("after 0ms to 50ms", "after 0ms to 10ms"));
+    for nth in 0..10 {
+        assert!(!crashes(&mut growth, 0, nth).1, "ReCraft, {nth}");
+        let (victims, recovers) = crashes(&mut growth, 1, nth);
+        assert!(recovers || victims.iter().all(|node| *node <= 3), "joint consensus, {nth}: {victims:?}");
+    }
+    let never: Vec<usize> = ready(8, 30, None).iter().map(|row| row.never).collect();
+    assert!(never[0] > 2 * never[1] && never[1] > 0, "{never:?}");
+}
+
+#[test]
+fn the_lab_is_near_the_measured_medians_of_etcd() {
+    // signal, nodes, pre_vote, trial, new_leader_ms, terms, …
+    let trials: Vec<Vec<&str>> = include_str!("../../../../docs/etcd-3.4.16.csv")
+        .lines()
+        .map(|line| line.split(',').collect())
+        .collect();
+    let kinds = [("3", "true"), ("5", "true"), ("3", "false"), ("5", "false")];
+    for (row, (nodes, pre_vote)) in ready(9, 400, None).iter().zip(kinds) {
+        let own = trials.iter().filter(|trial| trial[..3] == ["SIGKILL", nodes, pre_vote]);
+        let mut times_ms: Vec<u64> = own.clone().map(|trial| trial[4].parse().unwrap()).collect();
+        times_ms.sort_unstable();
+        let real_us = 1_000 * times_ms[rank(times_ms.len(), 50)];
+        assert_eq!(row.published, [("etcd".to_owned(), real_us)]);
+        let Value::Is(us) = row.figures.unwrap().median else { panic!("{}", row.label) };
+        assert!(us.abs_diff(real_us) <= 70_000, "{}: {us}", row.label);
+        if (nodes, pre_vote) == ("3", "false") {
+            assert_eq!((own.filter(|trial| trial[5] != "1").count(), times_ms.len()), (18, 100));
+            // A second term needs two timeouts, which start at most one heartbeat before the crash.
+            assert!(row.dots.iter().filter(|dot| dot.0 >= Value::Is(1_900_000)).count() < 12);
+        }
+    }
 }
 
 fn converted(recording: &str) -> String {
@@ -298,6 +361,76 @@ fn all_offers_for_the_usual_questions_can_be_played() {
         }
         form.faults.iter().chain(&form.seeds).chain(&form.windows).for_each(|offer| _ = read(&offer.text));
     }
+}
+
+/// The offer with this label.
+fn offered(offers: &[Offer], label: &str) -> String {
+    offers
+        .iter()
+        .find(|offer| offer.label == label)
+        .unwrap_or_else(|| panic!("{label}: {offers:?}"))
+        .text
+        .clone()
+}
+
+/// The world of a run just before its last command, and this command.
+fn last_command(experiment: &mut Experiment, case: usize, nth: u32) -> (World, Command) {
+    let Opened { run, problem, .. } = experiment.open(case, nth).unwrap();
+    assert_eq!(problem, "");
+    let (given, timed) = run.commands.iter().enumerate().next_back().unwrap();
+    (run.world_at(recraft_history::Moment { at_us: timed.at_us, given }), timed.command.clone())
+}
+
+#[test]
+fn the_number_of_nodes_can_vary_and_the_fault_keeps_its_meaning() {
+    let regions =
+        "nodes 5\nregion east n1 n4 | middle n2 n5 | west n3\nn5 times out\nat 1s\ncrash region middle";
+    let text = offered(&Form::of(&read(&converted(regions))).more, "Number of nodes");
+    let mut experiment = read(&text);
+    for (case, sizes) in [[1, 1, 1], [2, 2, 1], [3, 3, 1]].into_iter().enumerate() {
+        let (world, _) = last_command(&mut experiment, case, 0);
+        let around = world.environment();
+        let found: Vec<usize> = around.regions.iter().map(|region| region.nodes.len()).collect();
+        assert_eq!(found, sizes, "{text}");
+        assert_eq!(around.region_of(world.clusters()[0].leader.unwrap()).unwrap().name, "middle", "{text}");
+    }
+
+    let text = offered(
+        &Form::of(&read(&converted("nodes 4\nn4 times out\nat 1s\ncrash n2"))).more,
+        "Number of nodes",
+    );
+    let mut experiment = read(&text);
+    let labels: Vec<String> = experiment.design().cases.iter().map(Case::label).collect();
+    assert_eq!(labels, ["3 nodes", "4 nodes", "5 nodes", "7 nodes"]);
+    let mut victims = NodeSet::new();
+    for nth in 0..12 {
+        let (world, Command::Crash { node }) = last_command(&mut experiment, 3, nth) else {
+            panic!("{text}")
+        };
+        assert_ne!(world.clusters()[0].leader, Some(node));
+        victims.insert(node);
+    }
+    assert!(victims.iter().any(|node| node.0 > 4), "the new nodes are followers, too");
+
+    let form = Form::of(&experiment);
+    let size = form.variations[0].cases[0].story[0].fields[0];
+    assert!(form.with(size, "9").contains("case \"9 nodes\" nodes 9\n"));
+    assert!(Form::of(&read(SPLIT)).more.iter().all(|offer| offer.label != "Number of nodes"));
+}
+
+#[test]
+fn the_disk_of_a_follower_can_vary_and_costs_nothing() {
+    let calm = converted("nodes 3").replace("crash the leader of c1\n", "");
+    let form = Form::of(&read(&calm));
+    let medians = |label| -> Vec<Value> {
+        chart(&offered(&form.more, label), 3).rows.iter().map(|row| row.figures.unwrap().median).collect()
+    };
+    let (follower, leader) = (medians("A follower's disk"), medians("The leader's disk"));
+    assert!(follower.iter().all(|gap| *gap < Value::Is(100_000)), "{follower:?}");
+    assert!(leader[2] > Value::Is(200_000), "{leader:?}");
+    let text = offered(&form.faults, "A follower's disk becomes slow");
+    let (world, command) = last_command(&mut read(&text), 0, 0);
+    assert!(matches!(command.nodes()[..], [node] if world.clusters()[0].leader != Some(node)), "{text}");
 }
 
 #[test]

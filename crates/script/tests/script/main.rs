@@ -27,4 +27,5 @@ mod slides;
 mod stories;
 mod tasks;
 mod typed;
+mod verdicts;
 mod warnings;

@@ -1,0 +1,228 @@
+//! Compares the medians of rows that differ in only one thing. One counts as lower only if the two intervals are apart.
+//!
+//! Each block `vary` is one such thing, or *factor*. Two of its values give one *pair* of rows for each combination of the
+//! other factors.
+
+use std::cmp::Reverse;
+
+use recraft_telling::order::Order as _;
+use recraft_telling::words::lists::{all_of, any_of};
+use recraft_words::t;
+
+use super::verdict::quoted;
+use super::{Chart, Design, Value};
+
+/// With more values than this, only the best one is compared with the others.
+const ALL_COMPARED_MAX: usize = 3;
+
+/// One thing that varies.
+struct Factor<'a> {
+    title: &'a str,
+    values: Vec<&'a str>,
+    /// For each row: the place of its value.
+    of_row: Vec<usize>,
+}
+
+impl<'a> Factor<'a> {
+    fn of(title: &'a str, labels: &[&'a str]) -> Self {
+        let mut factor = Self { title, values: Vec::new(), of_row: Vec::new() };
+        for label in labels {
+            let known = factor.values.iter().position(|value| value == label);
+            factor.of_row.push(known.unwrap_or(factor.values.len()));
+            if known.is_none() {
+                factor.values.push(label);
+            }
+        }
+        factor
+    }
+
+    /// Some cases cannot be written as two blocks, because one line depends on both things. Their labels show it:
+    /// "2 clusters, ReCraft" and "3 clusters, manager", with all combinations.
+    fn parts(&self) -> Option<[Self; 2]> {
+        let (mut heads, mut tails) = (Vec::new(), Vec::new());
+        for &value in &self.of_row {
+            let (head, tail) = self.values[value].split_once(", ")?;
+            heads.push(head);
+            tails.push(tail);
+        }
+        let parts = [Self::of(self.title, &heads), Self::of(self.title, &tails)];
+        let [heads, tails] = [parts[0].values.len(), parts[1].values.len()];
+        if heads > 1 && tails > 1 && heads * tails == self.values.len() { Some(parts) } else { None }
+    }
+}
+
+/// The things that have more than one value.
+fn factors(design: &Design) -> Vec<Factor<'_>> {
+    let mut factors = Vec::new();
+    for (block, title) in design.varied.iter().enumerate() {
+        let labels: Vec<&str> = design.cases.iter().map(|case| case.labels[block].as_str()).collect();
+        let factor = Factor::of(title, &labels);
+        match factor.parts() {
+            Some(parts) => factors.extend(parts),
+            None if factor.values.len() > 1 => factors.push(factor),
+            None => {}
+        }
+    }
+    factors
+}
+
+/// Whether the verdict speaks of pairs.
+pub(super) fn has_pairs(design: &Design) -> bool {
+    factors(design).len() > 1
+}
+
+/// How one value of a factor compares with another one.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+struct Score {
+    /// The pairs in which both rows have an interval.
+    pairs: usize,
+    /// Those in which its median is lower.
+    lower: usize,
+}
+
+/// The values of one factor, each against each other one.
+struct Comparison<'a> {
+    chart: &'a Chart,
+    factor: &'a Factor<'a>,
+    /// Whether other factors vary, too.
+    has_pairs: bool,
+    scores: Vec<Vec<Score>>,
+}
+
+impl<'a> Comparison<'a> {
+    /// `place` is that of the factor.
+    fn of(chart: &'a Chart, factors: &'a [Factor<'a>], place: usize) -> Self {
+        let factor = &factors[place];
+        let interval = |row: usize| chart.rows[row].figures.and_then(|figures| figures.interval);
+        let mut scores = vec![vec![Score::default(); factor.values.len()]; factor.values.len()];
+        for one in 0..chart.rows.len() {
+            for other in 0..chart.rows.len() {
+                let differs = |factor: &Factor<'_>| factor.of_row[one] != factor.of_row[other];
+                let is_pair = differs(factor) && factors.iter().filter(|factor| differs(factor)).count() == 1;
+                if is_pair && let (Some([_, high]), Some([low, _])) = (interval(one), interval(other)) {
+                    let score = &mut scores[factor.of_row[one]][factor.of_row[other]];
+                    score.pairs += 1;
+                    score.lower += usize::from(high < low);
+                }
+            }
+        }
+        Self { chart, factor, has_pairs: factors.len() > 1, scores }
+    }
+
+    fn is_possible(&self) -> bool {
+        self.scores.iter().flatten().any(|score| score.pairs > 0)
+    }
+
+    fn shows_difference(&self) -> bool {
+        self.scores.iter().flatten().any(|score| score.lower > 0)
+    }
+
+    /// The median of the first row with this value.
+    fn median(&self, value: usize) -> Value {
+        let row = self.factor.of_row.iter().position(|own| *own == value);
+        row.and_then(|row| self.chart.rows[row].figures).map_or(Value::Missing, |figures| figures.median)
+    }
+
+    fn name(&self, value: usize) -> String {
+        let name = quoted(self.factor.values[value]);
+        if self.has_pairs { name } else { format!("{name} ({})", self.chart.words(self.median(value))) }
+    }
+
+    /// The values, the best one first.
+    fn ranking(&self) -> Vec<usize> {
+        let wins = |value: usize| self.scores[value].iter().map(|score| score.lower).sum::<usize>();
+        let mut values: Vec<usize> = (0..self.factor.values.len()).collect();
+        values.order_by_key(|&value| (Reverse(wins(value)), self.median(value)));
+        values
+    }
+
+    /// Says that `value` has a lower median than some of the `others`. Those with the same score share a sentence.
+    fn say_lower(&self, value: usize, others: &[usize], said: &mut Vec<String>) {
+        let scores = &self.scores[value];
+        let mut told = Vec::new();
+        for score in others.iter().map(|&other| scores[other]) {
+            if score.lower == 0 || told.contains(&score) {
+                continue;
+            }
+            told.push(score);
+            let low = self.name(value);
+            let alike = others.iter().filter(|&&other| scores[other] == score);
+            let high = all_of(alike.map(|&other| self.name(other)));
+            let Score { pairs, lower } = score;
+            said.push(if !self.has_pairs {
+                t!("The median is lower for {low} than for {high}.", low, high)
+            } else if lower < pairs {
+                t!(
+                    "The median is lower for {low} than for {high} in {lower} of {pairs} pairs.",
+                    low,
+                    high,
+                    lower,
+                    pairs
+                )
+            } else if pairs == 1 {
+                t!("The median is lower for {low} than for {high} in the only pair with figures.", low, high)
+            } else if pairs == 2 {
+                t!("The median is lower for {low} than for {high} in both pairs.", low, high)
+            } else {
+                t!("The median is lower for {low} than for {high} in all {pairs} pairs.", low, high, pairs)
+            });
+        }
+    }
+
+    fn sentences(&self) -> Vec<String> {
+        let ranking = self.ranking();
+        let (best, others) = (ranking[0], &ranking[1..]);
+        let mut said = Vec::new();
+        self.say_lower(best, others, &mut said);
+        for &value in others {
+            // A value that is better in some pairs can be worse in others.
+            let rivals = if ranking.len() <= ALL_COMPARED_MAX { &ranking[..] } else { &ranking[..1] };
+            self.say_lower(value, rivals, &mut said);
+        }
+        // Beside runs that do not recover, "no difference" would mislead, whatever the medians are.
+        if !self.chart.has_never() && (!self.has_pairs || said.is_empty()) {
+            let is_equal = |&&other: &&usize| {
+                let score = self.scores[best][other];
+                score.pairs > 0 && score.lower == 0 && self.scores[other][best].lower == 0
+            };
+            let equals: Vec<String> = others.iter().filter(is_equal).map(|&other| self.name(other)).collect();
+            if !equals.is_empty() {
+                let (one, other) = (self.name(best), any_of(equals));
+                said.push(t!(
+                    "These runs do not show a difference between the medians of {one} and {other}.",
+                    one,
+                    other
+                ));
+            }
+        }
+        said
+    }
+}
+
+/// One line for each factor about which there is something to say.
+pub(super) fn compare(design: &Design, chart: &Chart) -> Vec<String> {
+    let factors = factors(design);
+    // The last block changes from row to row, so it is the comparison that the reader sees first.
+    let all: Vec<Comparison<'_>> =
+        (0..factors.len()).rev().map(|place| Comparison::of(chart, &factors, place)).collect();
+    if !all.iter().any(Comparison::is_possible) {
+        return Vec::new();
+    }
+    let all_recover = chart.rows.iter().all(|row| row.figures.is_some() && row.never == 0);
+    if all_recover && !all.iter().any(Comparison::shows_difference) {
+        return vec![t!("These runs do not show a difference between the medians.").into()];
+    }
+    let mut lines = Vec::new();
+    let mut last_title = None;
+    for comparison in &all {
+        let said = comparison.sentences().join(" ");
+        if said.is_empty() {
+            continue;
+        }
+        // Two factors from one block share its title.
+        let title = comparison.factor.title;
+        let is_new = last_title.replace(title) != Some(title);
+        lines.push(if comparison.has_pairs && is_new { format!("{title}: {said}") } else { said });
+    }
+    lines
+}
