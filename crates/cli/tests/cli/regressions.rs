@@ -37,6 +37,7 @@ fn the_faults_that_edition_4_corrects_are_still_in_edition_3() {
         "entries-and-answers-overtake-each-other",
         "first-entry-overtakes-the-merge-snapshot",
         "first-entry-overtakes-the-notice",
+        "late-answer-of-a-removed-node",
         "new-member-leaves-again",
         "removal-from-before-the-joining",
         "slow-exchange",

@@ -155,7 +155,8 @@ impl Node {
             self.send(from, Body::Removed(left), out);
             return true;
         }
-        let would_depose = message.at > self.durable.at && self.is_leader();
+        // A former leader can get a late answer, too. It would pass the term on to the present leader.
+        let would_depose = message.at > self.durable.at && (self.is_leader() || self.is_patient());
         let is_refusal = matches!(message.body, Body::AppendRefused { .. });
         if !would_depose || !is_refusal || self.makes(Mistake::FollowRemovedNode) {
             return false;

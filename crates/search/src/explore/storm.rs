@@ -214,20 +214,29 @@ impl Explorer {
         Some(Command::Partition { groups: plan.subs.iter().map(|sub| sub.members.clone()).collect() })
     }
 
-    /// Waits until the leader of a split has entered its subcluster. Then cuts it off from the other members there.
+    /// Waits until the leader of a split has entered its subcluster. Then cuts its links to the other members there. They
+    /// can still learn of the split from the other subclusters.
     fn ambush(&mut self) -> Option<Command> {
         let view = self.some_changing_cluster()?;
         let (Stage::SplitEntering(plan) | Stage::SplitLeaving(plan)) = view.stage() else { return None };
         let leader = view.leader?;
-        let mut followers = plan.sub_of(leader)?.members.clone();
-        followers.remove(leader);
+        let members = &plan.sub_of(leader)?.members;
+        let mut cuts: Vec<Command> = members
+            .iter()
+            .filter(|&to| to != leader)
+            .map(|to| Command::CutLink { from: leader, to })
+            .collect();
         let until_us = self.world.now_us() + SPLIT_WITHIN_US;
         while self.node(leader)?.cluster() == Some(view.cluster) {
             if !self.step_before(until_us) {
                 return None;
             }
         }
-        Some(Command::Partition { groups: vec![followers] })
+        let last = cuts.pop();
+        for cut in cuts {
+            self.command(cut);
+        }
+        last
     }
 
     fn may_crash(&self, plan: &Plan) -> bool {
