@@ -61,7 +61,7 @@ fn programs(now: Settings, on: &Callback<Msg>) -> Html {
     };
     let note =
         t!("Both switch pipelining on, with 8 messages. This number is the lab's choice, not their default.");
-    div("").child(div("row").children(Like::ALL.map(like))).child(p("dim small").child(note)).into()
+    div("programs").child(div("row").children(Like::ALL.map(like))).child(p("dim small").child(note)).into()
 }
 
 /// The deliberate mistakes that the user can switch on.

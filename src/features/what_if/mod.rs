@@ -89,8 +89,8 @@ impl WhatIf {
     pub fn update(&mut self, msg: WhatIfMsg, page: &mut Page) {
         if !matches!(msg, WhatIfMsg::Answered(_) | WhatIfMsg::Select(_)) {
             self.said = "";
+            self.reload.has_changed = true;
         }
-        self.reload.has_changed |= !matches!(msg, WhatIfMsg::Select(_));
         match msg {
             WhatIfMsg::OfRun => self.ask_about_run(page),
             WhatIfMsg::Open(text) => {
@@ -229,6 +229,7 @@ impl WhatIf {
             played.measure(quantity);
         }
         self.played = Some(played);
+        self.reload.has_changed = true;
     }
 
     fn watch(&mut self, Opened { run, at, problem }: Opened, page: &mut Page) {

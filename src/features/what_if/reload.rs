@@ -79,11 +79,13 @@ impl WhatIf {
         let was_open = std::mem::replace(&mut self.reload.was_open, is_open);
         let has_changed = std::mem::take(&mut self.reload.has_changed) || was_open != is_open;
         if has_changed && !self.texts.present().is_empty() {
+            // While a worker turns a run into an experiment, the text is still that of the one before.
+            let has_its_text = self.played.is_some() || self.job.is_none();
             let stored = Stored {
                 text: with_edition(self.texts.present(), Edition::LATEST),
                 is_open,
                 quantity: self.played.as_ref().map(|played| played.chart.quantity).or(self.reload.quantity),
-                source: self.source,
+                source: if has_its_text { self.source } else { None },
                 watched: self.watched.clone(),
             };
             page.remember_beside(NAME, &stored.text());
