@@ -70,6 +70,9 @@ fn a_link_to_an_experiment_has_the_same_results() {
     for saved in include_str!("../saved/experiments.txt").split("\n\n").skip(1) {
         let (link, rows) = saved.split_once('\n').expect("a link and a table");
         let link = format!("{LAB}{link}");
+        assert!(
+            out(&recraft(&["what-if", &link, "--seeds", "1"])).replace('\n', " ").contains("uses edition 3")
+        );
         for link in [link_to(&link), link] {
             let now = out(&recraft(&["what-if", &link, "--seeds", "5", "--csv"]));
             assert_eq!(now.lines().count(), rows.lines().count(), "{now}");

@@ -22,6 +22,7 @@ mod variations;
 mod verdict;
 
 use recraft_history::Moment;
+use recraft_protocol::edition::Edition;
 use recraft_sim::run::Run;
 use recraft_sim::{code_of_choice, code_of_record};
 use recraft_telling::words::violations;
@@ -60,7 +61,7 @@ pub struct Design {
     /// The condition of [`Quantity::TimeUntil`], as the scenario writes it. Empty if there is none.
     pub until: String,
     pub within_us: u64,
-    /// The sentence that names latency, disks and patience.
+    /// The sentences that name an earlier edition of the protocol, latency, disks and patience.
     pub simulated: String,
 }
 
@@ -186,8 +187,23 @@ impl Experiment {
             quantity,
             until: until.to_owned(),
             within_us,
-            simulated: Player::new(first).simulated(),
+            simulated: self.edition_note() + &Player::new(first).simulated(),
         }
+    }
+
+    /// The sentences of an experiment do not show its edition, but its results depend on it. Empty for the latest edition,
+    /// and if the cases compare editions.
+    fn edition_note(&self) -> String {
+        let edition = self.cases[0].setup.edition;
+        if edition == Edition::LATEST || self.cases.iter().any(|case| case.setup.edition != edition) {
+            return String::new();
+        }
+        let note = t!(
+            "This experiment uses edition {edition} of the protocol. The latest edition is {latest}.",
+            edition,
+            latest = Edition::LATEST
+        );
+        note + " "
     }
 
     /// The plain scenario of a run.
