@@ -6,6 +6,7 @@
 //!
 //! The nodes with the snapshots may all be gone. So the member also asks its leader. A leader that does not have the
 //! snapshot sends the present data instead. The time that has passed decides nothing: a snapshot may only be slow.
+//! The leader also sends the present data when the entries that it keeps for the member have become too large (`install`).
 //!
 //! A node that is not a member of the merged cluster keeps its snapshot until no member needs it any more.
 
@@ -101,6 +102,12 @@ impl Node {
     ) {
         if let Some(snapshot) = self.kept_part(part).cloned() {
             return self.send(from, Body::PartSnapshot { txid: decision.txid, snapshot }, out);
+        }
+        if self.is_patient()
+            && let Some(left) = self.knows_removed(from, decision.into)
+        {
+            // The member cannot start an election without its snapshots, so it would not learn this in another way.
+            self.say_removed(from, decision.into, left, out);
         }
         if self.is_patient() && self.is_leader() && self.cluster() == Some(decision.into) {
             return self.on_needs_snapshot(from, out);

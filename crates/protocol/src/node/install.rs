@@ -15,7 +15,8 @@ use alloc::sync::Arc;
 use crate::entries::Entries;
 use crate::io::Output;
 use crate::log::Log;
-use crate::message::{Body, Message, NO_ROUND};
+use crate::machine::Machine;
+use crate::message::{Body, Message, NO_ROUND, NOTHING_MATCHED};
 use crate::mistakes::Mistake;
 use crate::node::append::Echo;
 use crate::node::{Leading, Node, Progress, Role, Sending};
@@ -109,8 +110,7 @@ impl Node {
         sending.beats_left = sending.patience;
         sending.patience = sending.patience.saturating_mul(2).min(longest);
         if sending.patience == longest {
-            let bytes: usize = snapshot.machine.data.iter().map(|(key, value)| key.len() + value.len()).sum();
-            self.keep_at_least(peer, (bytes / ENTRY_BYTES) as Index);
+            self.keep_at_least(peer, size_in_entries(&snapshot.machine));
         }
     }
 
@@ -180,8 +180,22 @@ impl Node {
         answering.map(has).min().unwrap_or(Index::MAX)
     }
 
+    /// A member that collects the snapshots of a merge acknowledges nothing, so the leader cannot compact its log. When
+    /// the log has become larger than the data, the leader sends the present data. Then the limits for snapshots apply.
+    pub(super) fn send_snapshot_if_log_is_too_long(&mut self, peer: NodeId, out: &mut Output) {
+        let Some(compact_after) = self.settings.extensions.compact_after else { return };
+        let kept = self.volatile.applied.saturating_sub(self.durable.log.base().index);
+        if self.matched(peer) == NOTHING_MATCHED
+            && kept > self.entries_kept_for(peer).max(Index::from(compact_after))
+            && kept > size_in_entries(&self.volatile.machine)
+        {
+            self.on_needs_snapshot(peer, out);
+        }
+    }
+
     pub(super) fn on_needs_snapshot(&mut self, from: NodeId, out: &mut Output) {
         let applied = self.volatile.applied;
+        let is_patient = self.is_patient();
         if !self.configuration().includes(from) {
             return self.stop_tracking(from); // It has already left.
         }
@@ -190,6 +204,13 @@ impl Node {
         let Some(progress) = leading.progress.get_mut(&from) else { return };
         if leading.rare.sending.get(&from).is_some_and(|sending| sending.beats_left > 0) {
             return progress.answered(); // The snapshot is on its way.
+        }
+        let was_doubted = leading.rare.doubted.remove(&from);
+        if is_patient && progress.matched != NOTHING_MATCHED && !was_doubted {
+            // The node has acknowledged entries, so this request is probably older than the acknowledgement. To believe
+            // it would cost a snapshot. A node that has really lost its log refuses the next heartbeat, too.
+            leading.rare.doubted.insert(from);
+            return progress.answered();
         }
         progress.start_again(kept.unwrap_or(applied));
         self.send_snapshot(from, out);
@@ -308,6 +329,12 @@ impl Node {
         let matched = last.index.min(self.durable.log.last().index);
         self.acknowledge(from, matched, matched, Echo { round: NO_ROUND, membership }, out);
     }
+}
+
+/// How many typical entries are as large as the data of `machine`.
+fn size_in_entries(machine: &Machine) -> Index {
+    let bytes: usize = machine.data.iter().map(|(key, value)| key.len() + value.len()).sum();
+    (bytes / ENTRY_BYTES) as Index
 }
 
 /// A message without entries.

@@ -19,7 +19,7 @@ pub struct Progress {
     pub next: Index,
     /// The highest index up to which both logs are known to be the same. In Figure 2: `matchIndex`.
     pub matched: Index,
-    /// The number of messages without an answer. While the leader probes, heartbeats do not count.
+    /// The number of messages without an answer. From edition 4, heartbeats do not count while the leader probes.
     pub outstanding: u32,
     /// Whether the leader sends more entries without waiting for answers.
     pub streaming: bool,
@@ -113,6 +113,10 @@ impl Progress {
         let outstanding = if answers_probe { 0 } else { self.outstanding };
         let news = self.accepted(matched, window);
         self.outstanding = outstanding;
+        if self.next != self.matched + 1 {
+            // This answers an older message. If it ended the probing, the next old refusal would move `next` back.
+            self.streaming = false;
+        }
         news
     }
 
@@ -178,6 +182,18 @@ mod tests {
         peer.sent(2);
         peer.accepted_while_probing(6, 1);
         assert!(peer.has_room(1), "the copy does not need an answer");
+    }
+
+    #[test]
+    fn old_answers_do_not_move_a_probe_back_into_the_snapshot() {
+        let mut peer = Progress::new(8);
+        peer.accepted_while_probing(8, 4);
+        assert!(peer.mismatched(8, 5, 7, 20), "the leader doubts this refusal, and probes");
+        peer.accepted_while_probing(6, 4);
+        assert!(!peer.mismatched(7, 6, 7, 20), "an answer to an earlier message");
+        assert_eq!((peer.next, peer.streaming), (9, false));
+        peer.accepted_while_probing(10, 4);
+        assert!(peer.streaming);
     }
 
     #[test]

@@ -67,6 +67,8 @@ impl Node {
                 leading.progress.insert(peer, Progress::new(last));
                 leading.snapshots.remove(&peer);
                 leading.rare.sending.remove(&peer);
+                leading.rare.kept_entries.remove(&peer);
+                leading.rare.doubted.remove(&peer);
             }
         }
     }
@@ -148,6 +150,7 @@ impl Node {
         if leading.rare.sending.get(&from).is_some_and(|sending| matched >= sending.last) {
             leading.rare.sending.remove(&from);
         }
+        leading.rare.doubted.remove(&from);
         let news = if is_patient && !progress.streaming {
             progress.accepted_while_probing(matched.min(last), window)
         } else {
@@ -198,7 +201,11 @@ impl Node {
         let Some(progress) = leading.progress.get_mut(&from) else { return };
         let AppendRefusal::Mismatch { at, try_after } = reason else {
             progress.outstanding = 0;
-            return progress.answered();
+            progress.answered();
+            if is_patient && matches!(reason, AppendRefusal::MissingParts { .. }) {
+                self.send_snapshot_if_log_is_too_long(from, out);
+            }
+            return;
         };
         if is_patient && progress.was_refused_too_early(at) {
             progress.answered();

@@ -109,6 +109,9 @@ pub struct Rare {
     /// How many entries the leader keeps after an overdue snapshot, for the nodes that need more than usual.
     #[serde(skip_serializing_if = "Table::is_empty")]
     pub kept_entries: Table<NodeId, Index>,
+    /// The nodes that have asked for a snapshot once since their last acknowledgement. The request may be older than it.
+    #[serde(skip_serializing_if = "SmallSet::is_empty")]
+    pub doubted: SmallSet<NodeId>,
     /// The aborted merges of earlier leaders that every cluster has acknowledged to this leader.
     pub acknowledged: SmallSet<TxId>,
 }
