@@ -12,7 +12,7 @@ use recraft_words::t;
 
 use crate::error::ScenarioError;
 use crate::grammar::parse;
-use crate::model::Scenario;
+use crate::model::{Instruction, Scenario};
 use crate::player::{Player, Report};
 use crate::typed;
 
@@ -86,16 +86,22 @@ pub fn play_in_its_edition_until(scenario: &Scenario, stop: fn() -> bool) -> Rep
         return report;
     }
     // An unexpected violation of safety can be a fault of the protocol, which an earlier edition must not hide.
-    if report.unforeseen().next().is_some() && !is_broken_on_purpose(&report) {
+    if report.unforeseen().next().is_some() && !shows_a_violation_on_purpose(scenario, &report) {
         return report;
     }
     let mut earlier = scenario.setup.edition.earlier().map(|edition| play(&scenario.in_edition(edition)));
     earlier.find(|earlier| earlier.passed() && !stop()).unwrap_or(report)
 }
 
-/// Whether a deliberate mistake or a changed rule explains violations. Which ones occur can differ between editions.
-fn is_broken_on_purpose(report: &Report) -> bool {
-    !report.world.settings().mistakes.is_empty() || report.world.changed_rules().is_some()
+/// Whether the scenario expects a violation, and a deliberate mistake or a changed rule explains it. Which further ones occur
+/// can differ between editions.
+fn shows_a_violation_on_purpose(scenario: &Scenario, report: &Report) -> bool {
+    let expects_one = scenario.steps.iter().any(|step| match &step.instruction {
+        Instruction::Expect(condition) => !condition.violated().is_empty(),
+        _ => false,
+    });
+    let is_broken = !report.world.settings().mistakes.is_empty() || report.world.changed_rules().is_some();
+    expects_one && is_broken
 }
 
 /// The sentence that tells people that an earlier edition was played, if one was.

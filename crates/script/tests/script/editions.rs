@@ -162,6 +162,20 @@ at 3.271598s expect violation nothing-lost"]);
 }
 
 #[test]
+fn an_earlier_edition_does_not_hide_the_violation_of_a_mistake_if_the_scenario_expects_none() {
+    let scenario = scenario(&["seed 1
+cluster c1 of n1 n2 n3 with all keys
+set mistake read-from-deposed-leader, latency 12.48ms to 28.075ms
+load 15 clients, pausing 5.46ms
+at 600ms partition n3
+at 1.154822s n2 times out
+at 1.403729s"]);
+    assert!(play(&scenario.in_edition(Edition::RECOVERY)).passed());
+    let report = play_in_its_edition(&scenario);
+    assert_eq!((report.unforeseen().count() > 0, report.run.setup.edition), (true, Edition::LATEST));
+}
+
+#[test]
 fn an_earlier_text_belongs_to_its_entry_and_its_editions() {
     let file =
         |path: &str, seed: u32| format!("{path}.scenario\nrecraft scenario 1\nseed {seed}\nnodes 3\n\u{c}");
