@@ -156,7 +156,9 @@ fn course(paths: &[PathBuf]) -> Result<(Course, Vec<PathBuf>), String> {
         // Hand-ins contain the whole name of a lesson: `02-leader-election`, not `leader-election`.
         let name = library::full_name(path).unwrap_or(&file);
         match Assignment::new(name, &scenario).map_err(|why| format!("{}: {why}", path.display()))? {
-            Some(assignment) => course.push(assignment),
+            Some(assignment) => {
+                course.push(assignment.with_earlier_texts(&library::earlier_texts(name, &scenario)));
+            }
             None => places.push(path.clone()),
         }
     }

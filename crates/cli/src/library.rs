@@ -4,7 +4,9 @@ use std::path::Path;
 
 use clap::Args;
 use recraft_marks::Assignment;
+use recraft_protocol::edition::Edition;
 use recraft_script::library::{EXPERIMENTS, Entry, PRACTICE, SCENARIOS};
+use recraft_script::model::Scenario;
 use recraft_script::parse;
 use recraft_script::practice::quiz::{self, Quiz};
 
@@ -33,6 +35,12 @@ pub(crate) fn lesson(path: &Path) -> Option<&'static str> {
 pub(crate) fn full_name(path: &Path) -> Option<&'static str> {
     let text = text(path).filter(|_| !path.is_file())?;
     SCENARIOS.iter().find(|(_, own)| *own == text).map(|(path, _)| name(path))
+}
+
+/// The earlier texts of a lesson of the lab. An unchanged copy of its file has them, too.
+pub(crate) fn earlier_texts(name: &str, scenario: &Scenario) -> Vec<(Edition, String)> {
+    let entry = Entry::all().into_iter().find(|entry| entry.name() == name && entry.scenario() == scenario);
+    entry.map(|entry| entry.earlier_texts().to_vec()).unwrap_or_default()
 }
 
 /// The quiz that this names, such as `practice-10`.

@@ -6,8 +6,8 @@ use recraft_history::lesson::Says;
 use recraft_protocol::edition::Edition;
 use recraft_script::lesson::script;
 use recraft_script::model::{Instruction, Scenario};
-use recraft_script::play_in_its_edition;
 use recraft_script::task::Judge;
+use recraft_script::{parse, play_in_its_edition};
 use recraft_share::hand_in::{Answer, Played};
 use recraft_words::t;
 
@@ -22,9 +22,6 @@ pub struct Assignment {
     pub name: String,
     pub title: String,
     pub judge: Option<Judge>,
-    /// For each question with choices: the number of the right choice, counted from 0. `None` for other questions.
-    pub right: Vec<Option<u32>>,
-    pub(crate) asked: Vec<Asked>,
     /// For each question of a quiz: the name and the text of its template.
     pub templates: Vec<(String, String)>,
     lesson: Option<Box<Lesson>>,
@@ -34,15 +31,18 @@ pub struct Assignment {
 #[derive(Debug)]
 struct Lesson {
     scenario: Scenario,
+    /// What a lesson of the lab was before, each with its last edition.
+    earlier: Vec<(Edition, Scenario)>,
     /// One for each edition of the protocol. An edition is played when the first answer needs it.
     keys: Vec<(Edition, OnceLock<Key>)>,
 }
 
 /// The questions of a run, and the right choice of each.
 #[derive(Clone, Debug, Default)]
-struct Key {
-    asked: Vec<Asked>,
-    right: Vec<Option<u32>>,
+pub(crate) struct Key {
+    pub(crate) asked: Vec<Asked>,
+    /// For each question with choices: the number of the right choice, counted from 0. `None` for other questions.
+    pub(crate) right: Vec<Option<u32>>,
 }
 
 /// A level, as one student has played it.
@@ -53,6 +53,7 @@ struct Game {
 }
 
 /// A student's choice in one question.
+#[derive(Clone, Debug)]
 pub(crate) struct Chosen {
     pub(crate) text: String,
     pub(crate) is_right: bool,
@@ -79,21 +80,10 @@ impl Assignment {
         let judge = scenario.task.is_some().then(|| Judge::new(scenario)).transpose()?;
         let title = scenario.title.clone().filter(|title| !title.trim().is_empty());
         let lesson = asks.then(|| Box::new(Lesson::new(scenario)));
-        let key = lesson.as_ref().and_then(|lesson| lesson.key(scenario.setup.edition));
-        let Key { mut asked, mut right } = key.cloned().unwrap_or_default();
-        if lesson.as_ref().is_some_and(|lesson| lesson.is_drawn()) {
-            for (asked, right) in asked.iter_mut().zip(&mut right).filter(|(_, right)| right.is_some()) {
-                let choices = [right_answer(), wrong_answer()].map(str::to_owned).into();
-                *asked = Asked { text: t!("A decision").into(), choices };
-                *right = Some(0);
-            }
-        }
         Ok(Some(Self {
             title: title.unwrap_or_else(|| name.to_owned()),
             name: name.to_owned(),
             judge,
-            right,
-            asked,
             templates: Vec::new(),
             lesson,
         }))
@@ -101,7 +91,49 @@ impl Assignment {
 
     #[must_use]
     pub const fn quiz(name: String, title: String, templates: Vec<(String, String)>) -> Self {
-        Self { name, title, judge: None, right: Vec::new(), asked: Vec::new(), templates, lesson: None }
+        Self { name, title, judge: None, templates, lesson: None }
+    }
+
+    /// Adds the [earlier texts](recraft_script::library::Entry::earlier_texts) of a lesson of the lab. Answers of their
+    /// editions are judged by them.
+    #[must_use]
+    pub fn with_earlier_texts(mut self, texts: &[(Edition, String)]) -> Self {
+        if let Some(lesson) = &mut self.lesson {
+            lesson.earlier =
+                texts.iter().filter_map(|(last, text)| Some((*last, parse(text).ok()?))).collect();
+        }
+        self
+    }
+
+    /// The questions of the lesson in an edition, or else in that of its scenario.
+    fn key(&self, edition: Option<Edition>) -> Option<&Key> {
+        let lesson = self.lesson.as_deref()?;
+        lesson.key(edition.unwrap_or(lesson.scenario.setup.edition))
+    }
+
+    /// The same, as a tally shows them.
+    pub(crate) fn key_for_tally(&self, edition: Option<Edition>) -> Key {
+        let mut key = self.key(edition).cloned().unwrap_or_default();
+        if self.lesson.as_ref().is_some_and(|lesson| lesson.is_drawn()) {
+            for (asked, right) in
+                key.asked.iter_mut().zip(&mut key.right).filter(|(_, right)| right.is_some())
+            {
+                let choices = [right_answer(), wrong_answer()].map(str::to_owned).into();
+                *asked = Asked { text: t!("A decision").into(), choices };
+                *right = Some(0);
+            }
+        }
+        key
+    }
+
+    /// The edition of these answers. If they have several, it is the one with the most questions, so that no student has
+    /// more right answers than questions.
+    pub(crate) fn edition_of(&self, answers: &[Answer]) -> Option<Edition> {
+        let editions = answers.iter().filter_map(|answer| match *answer {
+            Answer::Choice { edition, .. } | Answer::Decided { edition, .. } => Some(edition),
+            Answer::Nothing | Answer::Words(_) => None,
+        });
+        editions.max_by_key(|&edition| (self.questions(Some(edition)), edition))
     }
 
     /// What the student has chosen in each question. An answer is judged in the edition in which it was given.
@@ -126,17 +158,21 @@ impl Assignment {
         }
         let seed = seed?;
         if last_game.as_ref().is_none_or(|game| (game.seed, game.edition) != (seed, edition)) {
-            let key = Key::of(&lesson.scenario.with_seed(seed)?, edition);
+            let key = Key::of(&lesson.scenario_in(edition).with_seed(seed)?, edition);
             *last_game = Some(Game { seed, edition, key });
         }
         let is_right = right.is_some() && *last_game.as_ref()?.key.right.get(place)? == Some(choice);
         Some(Chosen { text: if is_right { right_answer() } else { wrong_answer() }.into(), is_right })
     }
 
-    /// The number of questions whose answers can be checked.
-    #[must_use]
-    pub fn questions(&self) -> usize {
-        self.right.iter().flatten().count() + self.templates.len()
+    /// The number of questions whose answers can be checked. Chance can give another number in another edition.
+    pub(crate) fn questions(&self, edition: Option<Edition>) -> usize {
+        self.key(edition).map_or(0, |key| key.right.iter().flatten().count()) + self.templates.len()
+    }
+
+    /// Whether a question is answered in the student's own words.
+    pub(crate) fn asks_for_words(&self, edition: Option<Edition>) -> bool {
+        self.key(edition).is_some_and(|key| key.right.contains(&None))
     }
 }
 
@@ -145,6 +181,7 @@ impl Lesson {
         let editions = std::iter::once(Edition::LATEST).chain(Edition::LATEST.earlier());
         Self {
             scenario: scenario.clone(),
+            earlier: Vec::new(),
             keys: editions.map(|edition| (edition, OnceLock::new())).collect(),
         }
     }
@@ -154,22 +191,20 @@ impl Lesson {
         self.scenario.is_level() && self.scenario.has_drawn_setup
     }
 
+    fn scenario_in(&self, edition: Edition) -> &Scenario {
+        let earlier = self.earlier.iter().filter(|(last, _)| edition <= *last).min_by_key(|(last, _)| *last);
+        earlier.map_or(&self.scenario, |(_, scenario)| scenario)
+    }
+
     fn key(&self, edition: Edition) -> Option<&Key> {
         let (_, key) = self.keys.iter().find(|(own, _)| *own == edition)?;
-        Some(key.get_or_init(|| Key::of(&self.scenario, edition)))
+        Some(key.get_or_init(|| Key::of(self.scenario_in(edition), edition)))
     }
 }
 
 impl Key {
     fn of(scenario: &Scenario, edition: Edition) -> Self {
-        let mut report = play_in_its_edition(&scenario.clone().as_of(edition));
-        // A lesson that works only in a later edition has been adapted to it. So its failing run is not what students saw.
-        if !report.passed() && edition < scenario.setup.edition {
-            let present = play_in_its_edition(scenario);
-            if present.passed() {
-                report = present;
-            }
-        }
+        let report = play_in_its_edition(&scenario.clone().as_of(edition));
         let (mut right, mut asked) = (Vec::new(), Vec::<Asked>::new());
         for beat in script(report).beats {
             match beat.says {

@@ -7,8 +7,8 @@
 
 use recraft_words::t;
 
-use crate::table::{Points, clean, points, points_possible};
-use crate::{ClassList, Course, Marks};
+use crate::table::{Points, clean, points, points_possible, points_possible_in_class};
+use crate::{ClassList, Course, Marks, Student};
 
 /// The head of the column for the grade in a worksheet of Moodle, in several languages.
 const GRADES: [&str; 7] = ["Grade", "Calificación", "Bewertung", "Note", "Nota", "Valutazione", "Cijfer"];
@@ -41,11 +41,12 @@ pub fn gradebook(
     let mut reached = vec![None; class.rows.len()];
     for student in marks.students.iter().filter(|student| student.has_work()) {
         if let Some(row) = student.row {
-            reached[row] = Some(points(student, worth));
+            reached[row] = Some(student);
         }
     }
     let title = if let [only] = &course[..] { &*only.title } else { "ReCraft Lab" };
-    let (known, out_of) = (known_column(class, title, column), points_possible(course, worth));
+    let known = known_column(class, title, column);
+    let out_of = points_possible_in_class(course, marks, worth);
     let name = known.map_or_else(|| column.unwrap_or(title).to_owned(), |place| class.head[place].clone());
     let widest = || class.rows.iter().chain([&class.head]).map(Vec::len).max().unwrap_or(0);
     let width = class.canvas_width().unwrap_or_else(widest);
@@ -66,18 +67,18 @@ pub fn gradebook(
     if let Some(row) = &class.possible {
         text += &line(row, maximum(row).is_none().then(|| out_of.to_string()));
     }
-    for (row, points) in class.rows.iter().zip(reached) {
-        let scaled = |points: u32| match maximum(row) {
-            Some((written, hundredths)) => {
-                let all = u64::from(out_of.max(1));
-                number(
-                    (u64::from(points) * hundredths + all / 2) / all,
-                    if written.contains(',') { ',' } else { '.' },
-                )
-            }
-            None => points.to_string(),
+    for (row, student) in class.rows.iter().zip(reached) {
+        // A student of another edition can have another number of questions, so each one is scaled by the own maximum.
+        let scaled = |student: &Student| {
+            let (full_hundredths, decimal_mark) = match maximum(row) {
+                Some((written, hundredths)) => (hundredths, if written.contains(',') { ',' } else { '.' }),
+                None => (u64::from(out_of) * 100, '.'),
+            };
+            let own = u128::from(points(student, worth));
+            let all = u128::from(points_possible(course, student, worth).max(1));
+            number((own * u128::from(full_hundredths) + all / 2) / all, decimal_mark)
         };
-        text += &line(row, points.map(scaled));
+        text += &line(row, student.map(scaled));
     }
     let column = clean(&name, 60);
     let remark = match (known, maximum(&class.rows[0])) {
@@ -136,7 +137,7 @@ fn maximum<'a>(class: &'a ClassList, column: usize, row: &'a [String]) -> Option
     (1..=100_000_000).contains(&hundredths).then_some((written, hundredths))
 }
 
-fn number(hundredths: u64, decimal_mark: char) -> String {
+fn number(hundredths: u128, decimal_mark: char) -> String {
     match (hundredths / 100, hundredths % 100) {
         (whole, 0) => whole.to_string(),
         (whole, part) => format!("{whole}{decimal_mark}{part:02}"),

@@ -58,8 +58,8 @@ fn result(course: &Course, student: &Student, points: Points) -> Value {
             let output: Vec<String> = said.into_iter().chain(remarks(one, mark)).collect();
             test(one.title.clone(), u32::from(mark.is_solved()) * points.task, points.task, output.join(" "));
         }
-        if one.questions() > 0 {
-            let (right, all) = (mark.right.unwrap_or(0) as u32, one.questions() as u32);
+        if mark.questions > 0 {
+            let (right, all) = (mark.right.unwrap_or(0) as u32, mark.questions as u32);
             let output = format!("{right} of {all} answers are right.");
             test(format!("{}: questions", one.title), right * points.answer, all * points.answer, output);
         }

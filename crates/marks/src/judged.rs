@@ -9,6 +9,7 @@ use recraft_share::hand_in::{Played, Practised};
 use recraft_sim::command::TimedCommand;
 use recraft_sim::run::Run;
 
+use crate::course::Chosen;
 use crate::{Course, Host, tally};
 
 /// Later parts of a run do not count: one hour of simulated time.
@@ -41,12 +42,10 @@ pub(crate) enum Judged {
     /// The run has too many events.
     Endless,
     Run(Verdict),
-    /// How many answers are right, and how many belong to questions that the quiz does not have.
+    /// The answers, and how many of them belong to questions that the quiz does not have.
     Quiz {
-        right: usize,
         foreign: usize,
-        /// See [`Mark::chosen`](crate::Mark::chosen).
-        chosen: Vec<Option<String>>,
+        chosen: Vec<Option<Chosen>>,
     },
 }
 
@@ -80,7 +79,7 @@ pub(crate) fn judged(course: &Course, jobs: &[Job], host: Host) -> Vec<Judged> {
 
 /// Judges the answers to a quiz. An answer counts only for a question of the kind that the quiz has at this place, and only once.
 fn quiz(templates: &[(String, String)], answers: &[Practised]) -> Judged {
-    let (mut right, mut foreign, mut chosen) = (0, 0, vec![None; templates.len()]);
+    let (mut foreign, mut chosen) = (0, vec![None; templates.len()]);
     for (place, ((name, template), own)) in templates.iter().zip(answers).enumerate() {
         let is_new = answers[..place].iter().all(|other| (&other.template, other.seed) != (name, own.seed));
         let question =
@@ -88,14 +87,14 @@ fn quiz(templates: &[(String, String)], answers: &[Practised]) -> Judged {
         match question.filter(|question| question.fingerprint() == own.fingerprint) {
             Some(question) => {
                 let is_right = own.answer == Some(question.right as u32);
-                right += usize::from(is_right);
                 let choice = own.answer.and_then(|answer| question.choices.get(answer as usize));
-                chosen[place] = choice.map(|choice| tally::of_quiz(choice, is_right));
+                chosen[place] =
+                    choice.map(|choice| Chosen { text: tally::of_quiz(choice, is_right), is_right });
             }
             None => foreign += 1,
         }
     }
-    Judged::Quiz { right, foreign, chosen }
+    Judged::Quiz { foreign, chosen }
 }
 
 /// Judges one run. It ends when the task is solved, or when nothing can solve it any more.

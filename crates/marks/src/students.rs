@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use recraft_protocol::edition::Edition;
 use recraft_protocol::table::{SmallSet, Table};
 use recraft_script::task::Verdict;
 use recraft_share::hand_in::{Answer, HandIn};
@@ -12,7 +13,7 @@ use crate::course::{Assignment, Chosen, Course, meant};
 use crate::judged::{Done, Job, Judged};
 use crate::owner::{Owner, Owners, Unclear, typed};
 use crate::table::clean;
-use crate::{Class, Found, tally};
+use crate::{Class, Found};
 
 /// The marks of a class.
 #[derive(Clone, Debug, Default)]
@@ -52,8 +53,12 @@ pub struct Mark {
     pub endless: usize,
     /// The number of right answers, if the student answered any question.
     pub right: Option<usize>,
+    /// The number of questions in the student's edition. Without a choice, it is that of the [class](Marks::edition).
+    pub questions: usize,
+    /// The edition in which the student chose the answers to a lesson.
+    edition: Option<Edition>,
     /// What the student chose for each question.
-    pub chosen: Vec<Option<String>>,
+    pub(crate) chosen: Vec<Option<Chosen>>,
     /// The answers to a quiz whose questions cannot be made again.
     pub foreign: usize,
     /// The answers in the student's own words.
@@ -74,9 +79,15 @@ impl Mark {
         self.verdict.as_ref().is_some_and(Verdict::is_solved)
     }
 
-    fn keep_best(&mut self, right: usize, chosen: Vec<Option<String>>) {
-        if Some(right) > self.right {
-            (self.right, self.chosen) = (Some(right), chosen);
+    /// The larger share of right answers is better, because editions can differ in their number of questions.
+    fn keep_best(&mut self, assignment: &Assignment, edition: Option<Edition>, chosen: Vec<Option<Chosen>>) {
+        let right = chosen.iter().flatten().filter(|chosen| chosen.is_right).count();
+        let questions = assignment.questions(edition);
+        if self.right.is_none_or(|best| (right * self.questions, right) > (best * questions, best)) {
+            self.right = Some(right);
+            self.questions = questions;
+            self.edition = edition;
+            self.chosen = chosen;
         }
     }
 
@@ -84,11 +95,7 @@ impl Mark {
         if answers.iter().all(|answer| *answer == Answer::Nothing) {
             return;
         }
-        let chosen = assignment.choices(answers);
-        let right = chosen.iter().flatten().filter(|chosen| chosen.is_right).count();
-        let text =
-            |(place, chosen): (usize, Option<Chosen>)| Some(tally::of_lesson(assignment, place, chosen?));
-        self.keep_best(right, chosen.into_iter().enumerate().map(text).collect());
+        self.keep_best(assignment, assignment.edition_of(answers), assignment.choices(answers));
         self.words.extend(answers.iter().filter_map(|answer| match answer {
             Answer::Words(words) => Some(words.clone()),
             _ => None,
@@ -261,8 +268,8 @@ pub(crate) fn note(course: &Course, marks: &mut Marks, jobs: &[Job], verdicts: V
         match judged {
             Judged::Nothing => {}
             Judged::Endless => mark.endless += 1,
-            Judged::Quiz { right, foreign, chosen } => {
-                mark.keep_best(right, chosen);
+            Judged::Quiz { foreign, chosen } => {
+                mark.keep_best(&course[job.assignment], None, chosen);
                 mark.foreign = mark.foreign.max(foreign);
             }
             Judged::Run(verdict) => {
@@ -278,6 +285,13 @@ pub(crate) fn note(course: &Course, marks: &mut Marks, jobs: &[Job], verdicts: V
         sorted.insert((row, student.name.to_lowercase(), place), student);
     }
     *students = sorted.values_mut().map(std::mem::take).collect();
+    for (place, assignment) in course.iter().enumerate() {
+        let of_class = marks.edition(place);
+        for student in &mut marks.students {
+            let mark = &mut student.marks[place];
+            mark.questions = assignment.questions(mark.edition.or(of_class));
+        }
+    }
 }
 
 /// The better of two verdicts has the greater value.
@@ -310,6 +324,15 @@ fn equal_runs(course: &Course, jobs: &[Job], students: &[Student]) -> Vec<(usize
 }
 
 impl Marks {
+    /// The edition in which most students answered this assignment. Of several, it is the latest one.
+    pub(crate) fn edition(&self, assignment: usize) -> Option<Edition> {
+        let mut students: Table<Edition, usize> = Table::new();
+        for edition in self.students.iter().filter_map(|student| student.marks[assignment].edition) {
+            *students.or_default(edition) += 1;
+        }
+        students.iter().max_by_key(|&(edition, count)| (*count, *edition)).map(|(edition, _)| *edition)
+    }
+
     /// Says how many cases the teacher has not decided yet, if there are any.
     #[must_use]
     pub fn warning(&self) -> Option<String> {

@@ -80,8 +80,8 @@ fn actions(mark: &Mark) -> String {
     mark.verdict.as_ref().map_or_else(String::new, |verdict| verdict.actions.to_string())
 }
 
-fn answers(assignment: &Assignment, mark: &Mark) -> String {
-    match assignment.questions() {
+fn answers(mark: &Mark) -> String {
+    match mark.questions {
         0 => String::new(),
         all => t!("{right} of {all}", right = mark.right.unwrap_or(0), all),
     }
@@ -124,7 +124,7 @@ pub fn cells(course: &Course, marks: &Marks) -> Vec<Vec<String>> {
                 assignment.title.clone(),
                 solved(assignment, mark).into(),
                 actions(mark),
-                answers(assignment, mark),
+                answers(mark),
                 remarks.join(" "),
             ]);
         }
@@ -162,18 +162,25 @@ pub fn points(student: &Student, points: Points) -> u32 {
     student.marks.iter().map(|mark| points_of(mark, points)).sum()
 }
 
-/// The points of all assignments together.
+/// The points that a student can get in all assignments together.
 #[must_use]
-pub fn points_possible(course: &Course, points: Points) -> u32 {
-    course.iter().map(|one| points_max(one, points)).sum()
+pub fn points_possible(course: &Course, student: &Student, points: Points) -> u32 {
+    course.iter().zip(&student.marks).map(|(one, mark)| points_max(one, mark.questions, points)).sum()
+}
+
+/// The same in the edition in which most students worked.
+pub(crate) fn points_possible_in_class(course: &Course, marks: &Marks, points: Points) -> u32 {
+    let of_one =
+        |(place, one): (usize, &Assignment)| points_max(one, one.questions(marks.edition(place)), points);
+    course.iter().enumerate().map(of_one).sum()
 }
 
 fn points_of(mark: &Mark, points: Points) -> u32 {
     u32::from(mark.is_solved()) * points.task + mark.right.unwrap_or(0) as u32 * points.answer
 }
 
-fn points_max(assignment: &Assignment, points: Points) -> u32 {
-    u32::from(assignment.judge.is_some()) * points.task + assignment.questions() as u32 * points.answer
+fn points_max(assignment: &Assignment, questions: usize, points: Points) -> u32 {
+    u32::from(assignment.judge.is_some()) * points.task + questions as u32 * points.answer
 }
 
 /// A table with one row for each student, for spreadsheets. Excel expects a semicolon as the separator where the comma is
@@ -184,39 +191,45 @@ pub fn csv(course: &Course, marks: &Marks, points: Points, separator: char) -> S
     let mut head = vec![t!("Name").to_owned()];
     head.extend(has_ids.then(|| t!("Number or mail").to_owned()));
     head.extend([t!("Points").into(), t!("Out of").into()]);
-    for one in course {
+    let editions: Vec<_> = (0..course.len()).map(|place| marks.edition(place)).collect();
+    let has_choices = |place: usize| {
+        course[place].questions(editions[place]) > 0
+            || marks.students.iter().any(|student| student.marks[place].questions > 0)
+    };
+    let has_choices: Vec<bool> = (0..course.len()).map(has_choices).collect();
+    for (place, one) in course.iter().enumerate() {
         if one.judge.is_some() {
             head.extend([
                 t!("{title}: solved", title = one.title),
                 t!("{title}: actions", title = one.title),
             ]);
         }
-        if one.questions() > 0 {
+        if has_choices[place] {
             head.push(t!("{title}: right answers", title = one.title));
         }
-        if one.right.len() > one.questions() {
+        if one.asks_for_words(editions[place]) {
             head.push(t!("{title}: own words", title = one.title));
         }
     }
     head.extend([t!("What went wrong").into(), t!("Files").into()]);
-    let all = points_possible(course, points);
     let line = |cells: &[String]| line(cells, separator);
     // Excel takes a file for UTF-8 only if it begins with this mark.
     let mut text = String::from("\u{feff}") + &line(&head);
     for student in &marks.students {
         let own = self::points(student, points);
+        let all = points_possible(course, student, points);
         let mut cells = vec![shown(student)];
         cells.extend(has_ids.then(|| student.id.clone()));
         cells.extend([if student.is_unclear { String::new() } else { own.to_string() }, all.to_string()]);
         let mut notes = student.remarks.clone();
-        for (one, mark) in course.iter().zip(&student.marks) {
+        for (place, (one, mark)) in course.iter().zip(&student.marks).enumerate() {
             if one.judge.is_some() {
                 cells.extend([solved(one, mark).into(), actions(mark)]);
             }
-            if one.questions() > 0 {
+            if has_choices[place] {
                 cells.push(mark.right.unwrap_or(0).to_string());
             }
-            if one.right.len() > one.questions() {
+            if one.asks_for_words(editions[place]) {
                 cells.push(mark.words.join("\n"));
             }
             let named =

@@ -4,7 +4,7 @@ use recraft_script::parse;
 use recraft_sim::code_of_record;
 use recraft_words::t;
 
-use crate::course::Chosen;
+use crate::course::{Chosen, Key};
 use crate::table::clean;
 use crate::{Assignment, Course, Marks};
 
@@ -39,15 +39,15 @@ pub(crate) fn of_quiz(choice: &str, is_right: bool) -> String {
     }
 }
 
-/// The tally of a lesson marks the right choice of the latest edition. If the student's edition had another one, the
-/// answer counts apart.
-pub(crate) fn of_lesson(assignment: &Assignment, place: usize, chosen: Chosen) -> String {
-    let right = assignment.right.get(place).copied().flatten();
-    let right = right.and_then(|right| assignment.asked[place].choices.get(right as usize));
+/// The tally marks the right choice of the class's edition. If the student's edition had another one, the answer counts
+/// apart.
+fn counts_as<'a>(key: &Key, place: usize, chosen: &'a Chosen) -> &'a str {
+    let right = key.right.get(place).copied().flatten();
+    let right = right.and_then(|right| key.asked[place].choices.get(right as usize));
     match (chosen.is_right, right == Some(&chosen.text)) {
-        (true, false) => right_answer().into(),
-        (false, true) => wrong_answer().into(),
-        _ => chosen.text,
+        (true, false) => right_answer(),
+        (false, true) => wrong_answer(),
+        _ => &chosen.text,
     }
 }
 
@@ -60,9 +60,9 @@ pub(crate) fn wrong_answer() -> &'static str {
 }
 
 /// The questions, each with its known answers and no students yet.
-fn questions(assignment: &Assignment) -> Vec<(String, Vec<Share>)> {
+fn questions(assignment: &Assignment, key: &Key) -> Vec<(String, Vec<Share>)> {
     let share = |answer: &str, is_right| Share { answer: answer.to_owned(), is_right, students: 0 };
-    let of_lesson = assignment.asked.iter().zip(&assignment.right).map(|(asked, right)| {
+    let of_lesson = key.asked.iter().zip(&key.right).map(|(asked, right)| {
         let choices =
             asked.choices.iter().zip(0..).map(|(choice, place)| share(choice, Some(place) == *right));
         (asked.text.clone(), choices.collect())
@@ -87,12 +87,14 @@ pub fn tallies(course: &Course, marks: &Marks) -> Vec<Tally> {
                 .map(|student| &student.marks[place])
                 .filter(|mark| mark.right.is_some())
         };
-        for (nth, (question, mut answers)) in questions(assignment).into_iter().enumerate() {
+        let key = assignment.key_for_tally(marks.edition(place));
+        for (nth, (question, mut answers)) in questions(assignment, &key).into_iter().enumerate() {
             if answers.is_empty() {
                 continue;
             }
             for mark in taken() {
-                let chosen = mark.chosen.get(nth).and_then(Option::as_deref).unwrap_or(t!("No answer"));
+                let chosen = mark.chosen.get(nth).and_then(Option::as_ref);
+                let chosen = chosen.map_or(t!("No answer"), |chosen| counts_as(&key, nth, chosen));
                 match answers.iter_mut().find(|share| share.answer == chosen) {
                     Some(share) => share.students += 1,
                     None => {

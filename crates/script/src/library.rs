@@ -176,6 +176,12 @@ impl Entry {
         Self::new(&self.path, &with_edition(text, edition))
     }
 
+    /// The texts that it had before, each with its last edition. See [`Self::in_edition`].
+    #[must_use]
+    pub fn earlier_texts(&self) -> &[(Edition, String)] {
+        &self.earlier
+    }
+
     /// The entry as it was played for a run with this setup: in its edition, and a level with its seed.
     #[must_use]
     pub fn for_setup(self: &Rc<Self>, setup: &Setup) -> Rc<Self> {

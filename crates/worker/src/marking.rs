@@ -5,6 +5,7 @@ use recraft_marks::tally::{Tally, tallies};
 use recraft_marks::{
     Assignment, Class, ClassList, Finder, Gradebook, Host, Piece, Unclear, grade, gradebook,
 };
+use recraft_protocol::edition::Edition;
 use recraft_script::parse;
 use recraft_sim::{code_of_choice, code_of_record};
 use recraft_words::t;
@@ -26,7 +27,13 @@ pub struct Marking {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Subject {
-    Scenario(String),
+    Scenario {
+        text: String,
+        /// The edition that counts as the latest one for this text.
+        edition: Edition,
+        /// The earlier texts of a lesson of the lab, each with its last edition.
+        earlier: Vec<(Edition, String)>,
+    },
     Quiz {
         title: String,
         /// The name and the text of each question's template.
@@ -53,7 +60,7 @@ pub struct Marked {
 }
 
 code_of_record!(Marking { subjects, pieces, class, chosen, column, points });
-code_of_choice!(Subject { 0 => Scenario(text), 1 => Quiz { title, templates } });
+code_of_choice!(Subject { 0 => Scenario { text, edition, earlier }, 1 => Quiz { title, templates } });
 code_of_record!(Marked { rows, warning, unclear, remarks, tallies, other_works, csv, excel, gradebook });
 
 pub(crate) fn mark(
@@ -63,9 +70,9 @@ pub(crate) fn mark(
     for (name, subject) in subjects {
         let assignment = match subject {
             Subject::Quiz { title, templates } => Some(Assignment::quiz(name.clone(), title, templates)),
-            Subject::Scenario(text) => {
-                parse(&text).map_or(Ok(None), |scenario| Assignment::new(&name, &scenario))?
-            }
+            Subject::Scenario { text, edition, earlier } => parse(&text)
+                .map_or(Ok(None), |scenario| Assignment::new(&name, &scenario.as_of(edition)))?
+                .map(|assignment| assignment.with_earlier_texts(&earlier)),
         };
         course.push(
             assignment.ok_or_else(|| t!("“{name}” has no task and no questions, or it has errors.", name))?,
@@ -92,4 +99,42 @@ pub(crate) fn mark(
         other_works: marks.other_works.into_vec(),
         unclear: marks.unclear,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Edition, Marked, Marking, Piece, Subject, mark};
+
+    /// This level has five questions in edition 3, and six in edition 4.
+    const LEVEL: &str = include_str!("../../cli/tests/saved/own-level.scenario");
+
+    fn marked(subject: Subject, hand_ins: &str) -> Marked {
+        let piece = Piece::Text { place: "codes.txt".into(), sender: String::new(), text: hand_ins.into() };
+        let marking = Marking {
+            subjects: vec![("Votes by chance".into(), subject)],
+            pieces: vec![piece],
+            class: Some("Name\nCy\n".into()),
+            chosen: Vec::new(),
+            column: None,
+            points: 1,
+        };
+        mark(marking).expect("it can be marked")
+    }
+
+    #[test]
+    fn answers_of_an_earlier_edition_are_judged_by_the_earlier_text() {
+        let text = LEVEL.replace("seed 5", "seed 1");
+        let earlier = vec![(Edition::RECOVERY, LEVEL.to_owned())];
+        let subject = Subject::Scenario { text, edition: Edition::LATEST, earlier };
+        let rows = marked(subject, include_str!("../../cli/tests/saved/hand-ins.txt")).rows;
+        assert!(rows.iter().flatten().any(|cell| cell == "5 of 5"), "{rows:?}");
+    }
+
+    #[test]
+    fn without_answers_the_edition_of_the_link_gives_the_maximum() {
+        let subject =
+            Subject::Scenario { text: LEVEL.into(), edition: Edition::RECOVERY, earlier: Vec::new() };
+        let csv = marked(subject, "").csv;
+        assert!(csv.contains(r#""Cy","0","5","#), "{csv}");
+    }
 }

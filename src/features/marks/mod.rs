@@ -4,6 +4,7 @@
 
 pub mod view;
 
+use recraft_protocol::edition::Edition;
 use recraft_script::practice::quiz::Quiz;
 use recraft_words::t;
 use recraft_worker::{Answer, Marked, Marking, Piece, Request, Subject};
@@ -75,7 +76,7 @@ impl Marks {
                     self.put(Assignment {
                         title: name.clone(),
                         name,
-                        subject: Subject::Scenario(text),
+                        subject: Subject::Scenario { text, edition: Edition::LATEST, earlier: Vec::new() },
                         counts: true,
                     });
                 }
@@ -204,7 +205,9 @@ fn of_lab(name: &str, lessons: &Lessons) -> Option<Assignment> {
         (name, format!("{} ({name})", quiz.title()), Subject::Quiz { title: quiz.title(), templates })
     } else {
         let entry = lessons.all().iter().find(|entry| entry.name() == name || entry.title() == name)?;
-        (entry.name(), entry.title().to_owned(), Subject::Scenario(entry.text()))
+        let earlier = entry.earlier_texts().to_vec();
+        let subject = Subject::Scenario { text: entry.text(), edition: Edition::LATEST, earlier };
+        (entry.name(), entry.title().to_owned(), subject)
     };
     Some(Assignment { name: name.to_owned(), title, subject, counts: true })
 }
@@ -215,7 +218,8 @@ fn on_stage(page: &Page, lessons: &Lessons) -> Option<Assignment> {
     if let Some(name) = lessons.practice.quiz_on_stage(activity).or(activity.name_in_course()) {
         return of_lab(name, lessons);
     }
-    let Handout::Scenario { text, .. } = activity.handout(session)? else { return None };
+    let Handout::Scenario { text, edition } = activity.handout(session)? else { return None };
     let name = session.title().to_string();
-    Some(Assignment { title: name.clone(), name, subject: Subject::Scenario(text.to_owned()), counts: true })
+    let subject = Subject::Scenario { text: text.to_owned(), edition, earlier: Vec::new() };
+    Some(Assignment { title: name.clone(), name, subject, counts: true })
 }

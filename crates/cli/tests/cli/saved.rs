@@ -46,6 +46,42 @@ fn points(marked: &str, hand_ins: &str) -> Vec<String> {
     students.as_array().expect("a class").iter().map(|student| student["score"].to_string()).collect()
 }
 
+/// The most points that each student can get.
+fn maximums(marked: &str, hand_ins: &str) -> Vec<String> {
+    let maximum = |student: &Value| {
+        let tests = student["tests"].as_array().expect("tests");
+        tests.iter().map(|test| test["max_score"].as_u64().expect("a number")).sum::<u64>().to_string()
+    };
+    json(&["grade", marked, hand_ins, "--json"]).as_array().expect("a class").iter().map(maximum).collect()
+}
+
+/// The codes of the saved hand-ins, as if the answers were given in the latest edition. Each name gets this ending.
+fn in_the_latest_edition(ending: &str) -> String {
+    let mut codes = String::new();
+    for hand_in in read(&text(HAND_INS)) {
+        let mut hand_in = hand_in.expect("it can be read");
+        hand_in.name += ending;
+        for answer in hand_in.works.iter_mut().flat_map(|work| &mut work.answers) {
+            if let Answer::Choice { edition, .. } | Answer::Decided { edition, .. } = answer {
+                *edition = Edition::LATEST;
+            }
+        }
+        codes += &(hand_in.write().expect("it is short") + "\n");
+    }
+    codes
+}
+
+fn text(path: &str) -> String {
+    fs::read_to_string(root().join(path)).expect("it is there")
+}
+
+/// Writes a file into a folder of its own, and returns its path.
+fn file(name: &str, text: &str) -> String {
+    let file = folder(&format!("saved-{name}")).join(name);
+    fs::write(&file, text).expect("it can be written");
+    file.to_str().expect("a path").to_owned()
+}
+
 #[test]
 fn a_link_to_a_text_ends_as_it_did_and_so_does_a_new_link_to_it() {
     for row in rows(include_str!("../saved/links.txt")) {
@@ -91,33 +127,71 @@ fn lessons_levels_tasks_and_quizzes_keep_their_points() {
     for row in rows(include_str!("../saved/points.txt")) {
         assert_eq!(points(row[0], HAND_INS), row[1..], "{}", row[0]);
     }
+    for row in rows(include_str!("../saved/maximums.txt")) {
+        assert_eq!(maximums(row[0], HAND_INS), row[1..], "{}", row[0]);
+    }
 }
 
 /// Otherwise the test above would also pass if answers were judged in the latest edition.
 #[test]
 fn the_same_answers_get_other_points_in_the_latest_edition() {
-    let mut codes = String::new();
-    for hand_in in read(&fs::read_to_string(root().join(HAND_INS)).expect("it is there")) {
-        let mut hand_in = hand_in.expect("it can be read");
-        for answer in hand_in.works.iter_mut().flat_map(|work| &mut work.answers) {
-            if let Answer::Choice { edition, .. } | Answer::Decided { edition, .. } = answer {
-                *edition = Edition::LATEST;
-            }
-        }
-        codes += &(hand_in.write().expect("it is short") + "\n");
-    }
-    let file = folder("saved-latest").join("codes.txt");
-    fs::write(&file, codes).expect("it can be written");
+    let latest = file("latest.txt", &in_the_latest_edition(""));
     for marked in [OWN_LESSON, OWN_LEVEL] {
-        assert_ne!(points(marked, file.to_str().expect("a path")), points(marked, HAND_INS), "{marked}");
+        assert_ne!(points(marked, &latest), points(marked, HAND_INS), "{marked}");
+    }
+    assert_ne!(maximums(OWN_LEVEL, &latest), maximums(OWN_LEVEL, HAND_INS));
+}
+
+/// The level has five questions in edition 3, and six in the edition of most students. Cy has answered all five.
+#[test]
+fn in_a_class_of_two_editions_each_student_has_the_own_maximum() {
+    let codes = text(HAND_INS) + &in_the_latest_edition(" B") + &in_the_latest_edition(" C");
+    let codes = file("mixed.txt", &codes);
+    assert_eq!(maximums(OWN_LEVEL, &codes), ["5", "6", "6"].repeat(6));
+    let line_of_cy = |options: &[&str]| {
+        let output = out(&recraft(&[&["grade", OWN_LEVEL, &codes], options].concat()));
+        output.lines().find(|line| line.trim_start_matches('"').starts_with("Cy")).expect("a line").to_owned()
+    };
+    assert!(line_of_cy(&[]).contains("5 of 5"));
+    assert!(line_of_cy(&["--csv"]).starts_with(r#""Cy","5","5","#));
+    let class = file("class.csv", "Student,ID,Section,Votes by chance (1)\nPoints Possible,,,10\nCy,1,A,\n");
+    assert_eq!(line_of_cy(&["--gradebook", "--class", &class]), "Cy,1,A,10");
+    assert_eq!(line_of_cy(&["--gradebook", "--class", &class, "--column", "New"]), "Cy,1,A,6");
+}
+
+/// In edition 3, the last line of this lesson fails. Its students still saw the run of edition 3.
+#[test]
+fn a_lesson_that_fails_in_the_edition_of_the_answers_keeps_their_points() {
+    let lesson = text(OWN_LESSON);
+    let (lesson, _task) = lesson.split_once("restart old4").expect("a last election");
+    let lesson = file("own-lesson.scenario", &format!("{lesson}expect n3 leads\n"));
+    for (edition, passes) in [("3", false), ("latest", true)] {
+        assert_eq!(json(&["run", &lesson, "--json", "--edition", edition])["passed"], passes);
+    }
+    assert_eq!(points(&lesson, HAND_INS), ["4", "0", "0", "0", "0", "0"]);
+}
+
+#[test]
+fn the_file_of_a_lesson_of_the_lab_gives_the_same_points_as_its_name() {
+    for name in ["16-when-a-split-fails", "18-when-the-coordinator-dies"] {
+        assert_eq!(points(&format!("lessons/{name}.scenario"), HAND_INS), points(name, HAND_INS));
     }
 }
 
 #[test]
+fn a_class_of_edition_3_keeps_its_tally() {
+    assert_eq!(
+        out(&recraft(&["grade", OWN_LESSON, HAND_INS, "--answers"])),
+        include_str!("../saved/tally.txt")
+    );
+}
+
+#[test]
 fn a_tally_never_shows_a_right_answer_of_another_edition_as_wrong() {
-    let tally = out(&recraft(&["grade", OWN_LESSON, HAND_INS, "--answers"]));
+    let codes = file("tally.txt", &(text(HAND_INS) + &in_the_latest_edition(" B")));
+    let tally = out(&recraft(&["grade", OWN_LESSON, &codes, "--answers"]));
     let right = tally.lines().filter_map(|line| line.split_once('✓')?.0.trim().parse::<usize>().ok());
-    let students = json(&["grade", OWN_LESSON, HAND_INS, "--json", "--task-points", "0"]);
+    let students = json(&["grade", OWN_LESSON, &codes, "--json", "--task-points", "0"]);
     let scores = students.as_array().expect("a class").iter().filter_map(|student| student["score"].as_u64());
     assert_eq!(right.sum::<usize>() as u64, scores.sum::<u64>(), "{tally}");
 }
