@@ -7,7 +7,7 @@ use recraft_protocol::types::NodeId;
 use recraft_script::model::{Scenario, Who};
 use recraft_script::task::{Task, needs_no_action, solve};
 
-use crate::files::{complain, load, print};
+use crate::files::{complain, load_whole, print};
 use crate::verdict::Verdict;
 
 #[derive(Debug, Args)]
@@ -21,7 +21,7 @@ pub(crate) struct Options {
 }
 
 pub(crate) fn run(options: &Options) -> Verdict {
-    let one = |path: &PathBuf| match load(path) {
+    let one = |path: &PathBuf| match load_whole(path) {
         Ok(scenario) => {
             if !options.quiet {
                 let title = scenario.title.as_deref().unwrap_or("untitled scenario");

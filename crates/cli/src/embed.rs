@@ -10,7 +10,7 @@ use recraft_history::Moment;
 use recraft_script::model::Scenario;
 use recraft_script::{Report, play_in_its_edition};
 
-use crate::files::{complain, load, print, save};
+use crate::files::{complain, load_whole, print, save};
 use crate::library;
 use crate::verdict::Verdict;
 
@@ -127,7 +127,7 @@ pub(crate) fn print_html(options: &EmbedOptions) -> Result<Verdict, String> {
 }
 
 fn run(file: &Path) -> Option<(Scenario, Report)> {
-    match load(file) {
+    match load_whole(file) {
         Ok(scenario) => {
             let report = play_in_its_edition(&scenario);
             Some((scenario, report))

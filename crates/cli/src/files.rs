@@ -4,6 +4,7 @@ use std::io::{Error, ErrorKind, Read, Write};
 use std::path::{Path, PathBuf};
 
 use flate2::read::MultiGzDecoder;
+use recraft_script::experiment::Experiment;
 use recraft_script::model::Scenario;
 use recraft_script::{ScenarioError, TEXT_MAX, decode, parse, parse_as_of, setup_error, write};
 use recraft_share::file::{self, RunFile, Wrong};
@@ -42,6 +43,15 @@ pub(crate) fn load(path: &Path) -> Result<Scenario, Bad> {
         return Err(Bad::File(what));
     }
     parsed(&scenario_of(text)?)
+}
+
+/// Like [`load`], but an experiment must also be valid as a whole, and not only case by case.
+pub(crate) fn load_whole(path: &Path) -> Result<Scenario, Bad> {
+    let scenario = load(path)?;
+    if scenario.is_experiment() {
+        Experiment::read(&scenario.text).map_err(Bad::Text)?;
+    }
+    Ok(scenario)
 }
 
 fn parsed(Source { text, edition }: &Source) -> Result<Scenario, Bad> {

@@ -22,11 +22,11 @@ use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
 use recraft_sim::world::World;
 use recraft_telling::target::Target;
-use recraft_telling::words::outside::command_error;
 use recraft_words::t;
 
 use crate::check::{check, is_request, last_refusal};
 use crate::model::{Condition, Instruction, Names, Question, Scenario, Shown, Step, Which, Who};
+use crate::words::line_error;
 use choosing::{Answer, Asked};
 pub use measuring::{Measured, Until};
 
@@ -491,7 +491,7 @@ impl<'a> Player<'a> {
 
     /// Carries out a command, and adds it to the run.
     fn give(&mut self, command: Command) -> Result<(), String> {
-        self.try_to(command).map_err(|error| command_error(&error))
+        self.try_to(command).map_err(|error| line_error(&error))
     }
 
     fn try_to(&mut self, command: Command) -> Result<(), CommandError> {

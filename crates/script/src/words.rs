@@ -32,6 +32,19 @@ pub fn setup_error(error: &SetupError) -> String {
     }
 }
 
+/// Why a line of a scenario cannot be carried out. A text cannot select anything, so it gets no such advice.
+pub(crate) fn line_error(error: &CommandError) -> String {
+    let words = command_error(error);
+    let advises_to_select = matches!(
+        error,
+        CommandError::UnknownNode(_) | CommandError::UnknownCluster(_) | CommandError::UnknownFlight(_)
+    );
+    match words.split_once(';') {
+        Some((fact, _advice)) if advises_to_select => fact.to_owned(),
+        _ => words,
+    }
+}
+
 fn stage_fault(node: NodeId, fault: &StageFault) -> String {
     match fault {
         StageFault::NotMember => t!("{node} does not belong to any cluster, so it has no log", node),

@@ -48,6 +48,14 @@ fn a_link_contains_the_whole_experiment() {
 }
 
 #[test]
+fn a_link_of_edition_3_opens_although_its_cases_have_different_seeds() {
+    let link = "#scenario=AQE1jkEOgzAMBO9-xYpzDwHUfqQvcBNDIgUHxaFVf98g0dtqNdqdKr7y0mBelGsqGMlEguFBWoIYZnpz_WJ4DgR4NsHAA06mo__mdTV350g00KEtZfgRkQ2MLBykUi4cMMHnJNrshp0PS7pidptRl5CKyZ15E7ajCnLRVaxh5R2f1GJSjEZd2CJalGsXZelX9AM&us=0";
+    assert!(recraft(&["check", link]).status.success());
+    let output = recraft(&["what-if", link]);
+    assert!(output.status.success() && out(&output).contains("Runs in each row: 6."), "{}", err(&output));
+}
+
+#[test]
 fn violations_and_bad_input_have_their_status() {
     let stale = "recraft scenario 1\nnodes 3\nseeds 2\nset mistake read-from-deposed-leader\nn1 times out\nuntil n1 leads\nwait 200ms\n\
         measure elections within 1s\ncut off n1\nuntil c1 has a leader other than n1\nk1 puts x = 1 at the leader of c1\nwait 1s\nk2 gets x at n1\nwait 100ms";
@@ -59,6 +67,8 @@ fn violations_and_bad_input_have_their_status() {
     for (arguments, why) in [
         (&["what-if", "merge"][..], "must measure something"),
         (&["what-if", &two_windows], "differ in `measure`"),
+        (&["check", &two_windows], "differ in `measure`"),
+        (&["link", &two_windows, "--lab", "https://lab.example/"], "differ in `measure`"),
         (&["embed", &two_windows, "--lab", "https://lab.example/"], "differ in `measure`"),
         (&["what-if", "slow-disk", "--seeds", "30000"], "at most 100000 runs"),
     ] {

@@ -43,8 +43,10 @@ pub struct Row {
     pub label: String,
     /// The values with the places of their seeds, the best first.
     pub dots: Vec<(Value, u32)>,
-    /// How many of them did not recover within the limit.
+    /// How many of them have no value within the limit.
     pub never: usize,
+    /// The runs that do not recover, even if the measure of the chart does not show it. `None` if all recover.
+    pub unrecovered: Option<Unrecovered>,
     /// The runs in which a line was impossible.
     pub unapplied: Vec<u32>,
     /// How many runs had no leader even before the fault.
@@ -56,6 +58,38 @@ pub struct Row {
     pub violated: Vec<u32>,
     pub figures: Option<Figures>,
     pub published: Vec<(String, u64)>,
+}
+
+/// The runs of a row that do not recover, by the measure that shows the most of them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Unrecovered {
+    pub quantity: Quantity,
+    pub count: usize,
+    /// How many runs have this measure.
+    pub runs: usize,
+}
+
+impl Unrecovered {
+    /// The measure that is `shown` wins a tie, so that the verdict agrees with the chart.
+    fn of(case: usize, design: &Design, results: &Results, shown: Quantity) -> Option<Self> {
+        // Latency and elections can look normal in a cluster that has stopped.
+        let mut quantities = vec![shown, Quantity::LongestGap, Quantity::WithoutLeader];
+        // A split or a merge gets a condition by itself. That one also fails if the change is lost, and the old
+        // clusters go on serving. So only the condition of the author counts.
+        if design.quantity == Quantity::TimeUntil {
+            quantities.push(Quantity::TimeUntil);
+        }
+        let mut most: Option<Self> = None;
+        for quantity in quantities {
+            let own = results.dots().filter(|dot| dot.case == case);
+            let values = own.filter_map(|dot| dot.value(quantity)).filter(|value| *value != Value::Missing);
+            let count = values.clone().filter(|value| *value == Value::Never).count();
+            if count > most.map_or(0, |most| most.count) {
+                most = Some(Self { quantity, count, runs: values.count() });
+            }
+        }
+        most
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -205,6 +239,7 @@ impl Row {
         Self {
             label: case.label(),
             never: dots.iter().filter(|dot| dot.0 == Value::Never).count(),
+            unrecovered: Unrecovered::of(place, design, results, quantity),
             had_no_leader: own().filter(|dot| dot.had_no_leader).count(),
             is_patience: quantity == Quantity::LongestGap
                 && figures.is_some()
@@ -271,7 +306,12 @@ impl Chart {
         span(Delay::exactly(self.limit_us))
     }
 
-    /// Whether some runs do not recover within the limit.
+    /// Whether all runs recover, by each measure.
+    pub(super) fn all_recover(&self) -> bool {
+        self.rows.iter().all(|row| row.unrecovered.is_none())
+    }
+
+    /// Whether some runs have no value within the limit, in the measure of this chart.
     #[must_use]
     pub fn has_never(&self) -> bool {
         self.rows.iter().any(|row| row.never > 0)

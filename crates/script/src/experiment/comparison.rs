@@ -24,7 +24,21 @@ struct Factor<'a> {
 }
 
 impl<'a> Factor<'a> {
-    fn of(title: &'a str, labels: &[&'a str]) -> Self {
+    /// The cases of the block that has this place. Two cases stay apart, even if they have the same label.
+    fn of_block(design: &'a Design, block: usize) -> Self {
+        let mut factor = Self { title: &design.varied[block], values: Vec::new(), of_row: Vec::new() };
+        for case in &design.cases {
+            // The rows reach the cases of a block in their order.
+            if case.places[block] == factor.values.len() {
+                factor.values.push(&case.labels[block]);
+            }
+            factor.of_row.push(case.places[block]);
+        }
+        factor
+    }
+
+    /// Rows with the same label have the same value.
+    fn of_labels(title: &'a str, labels: &[&'a str]) -> Self {
         let mut factor = Self { title, values: Vec::new(), of_row: Vec::new() };
         for label in labels {
             let known = factor.values.iter().position(|value| value == label);
@@ -39,13 +53,17 @@ impl<'a> Factor<'a> {
     /// Some cases cannot be written as two blocks, because one line depends on both things. Their labels show it:
     /// "2 clusters, ReCraft" and "3 clusters, manager", with all combinations.
     fn parts(&self) -> Option<[Self; 2]> {
+        let repeats_label = (0..self.values.len()).any(|nth| self.values[..nth].contains(&self.values[nth]));
+        if repeats_label {
+            return None;
+        }
         let (mut heads, mut tails) = (Vec::new(), Vec::new());
         for &value in &self.of_row {
             let (head, tail) = self.values[value].split_once(", ")?;
             heads.push(head);
             tails.push(tail);
         }
-        let parts = [Self::of(self.title, &heads), Self::of(self.title, &tails)];
+        let parts = [Self::of_labels(self.title, &heads), Self::of_labels(self.title, &tails)];
         let [heads, tails] = [parts[0].values.len(), parts[1].values.len()];
         if heads > 1 && tails > 1 && heads * tails == self.values.len() { Some(parts) } else { None }
     }
@@ -54,9 +72,8 @@ impl<'a> Factor<'a> {
 /// The things that have more than one value.
 fn factors(design: &Design) -> Vec<Factor<'_>> {
     let mut factors = Vec::new();
-    for (block, title) in design.varied.iter().enumerate() {
-        let labels: Vec<&str> = design.cases.iter().map(|case| case.labels[block].as_str()).collect();
-        let factor = Factor::of(title, &labels);
+    for block in 0..design.varied.len() {
+        let factor = Factor::of_block(design, block);
         match factor.parts() {
             Some(parts) => factors.extend(parts),
             None if factor.values.len() > 1 => factors.push(factor),
@@ -180,7 +197,7 @@ impl<'a> Comparison<'a> {
             self.say_lower(value, rivals, &mut said);
         }
         // Beside runs that do not recover, "no difference" would mislead, whatever the medians are.
-        if !self.chart.has_never() && (!self.has_pairs || said.is_empty()) {
+        if self.chart.all_recover() && (!self.has_pairs || said.is_empty()) {
             let is_equal = |&&other: &&usize| {
                 let score = self.scores[best][other];
                 score.pairs > 0 && score.lower == 0 && self.scores[other][best].lower == 0
@@ -208,8 +225,8 @@ pub(super) fn compare(design: &Design, chart: &Chart) -> Vec<String> {
     if !all.iter().any(Comparison::is_possible) {
         return Vec::new();
     }
-    let all_recover = chart.rows.iter().all(|row| row.figures.is_some() && row.never == 0);
-    if all_recover && !all.iter().any(Comparison::shows_difference) {
+    let all_have_figures = chart.rows.iter().all(|row| row.figures.is_some());
+    if all_have_figures && chart.all_recover() && !all.iter().any(Comparison::shows_difference) {
         return vec![t!("These runs do not show a difference between the medians.").into()];
     }
     let mut lines = Vec::new();

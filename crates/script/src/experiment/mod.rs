@@ -34,7 +34,7 @@ use crate::grammar::{parse, parse_plain, whole_line};
 use crate::model::{Instruction, Scenario};
 use crate::player::Player;
 
-pub use chart::{Axis, Chart, Figures, Row, Stack};
+pub use chart::{Axis, Chart, Figures, Row, Stack, Unrecovered};
 pub use form::{FIELD, Field, Form, Offer, Sentence, Variation, VariedCase};
 pub use results::{Dot, Impossible, Quantity, Results, Value};
 pub use roles::from_run;
@@ -69,6 +69,8 @@ pub struct Design {
 pub struct Case {
     /// One for each block `vary`.
     pub labels: Vec<String>,
+    /// For each block: the place of its case. Labels can repeat, so they do not tell cases apart.
+    pub places: Vec<usize>,
     /// Medians that others have published: who, and the time in microseconds.
     pub published: Vec<(String, u64)>,
 }
@@ -118,7 +120,7 @@ impl Experiment {
     ///
     /// # Errors
     /// Returns the errors of all cases. It is also an error if the scenario measures nothing, or if its cases differ in
-    /// `measure`, `seed` or `seeds`.
+    /// `measure`, `seed` or `seeds` from edition 4 on.
     pub fn read(text: &str) -> Result<Self, Vec<ScenarioError>> {
         if !parse(text)?.is_experiment() {
             let last = text.trim_end().lines().count().max(1);
@@ -175,6 +177,7 @@ impl Experiment {
         };
         let case = |(nth, scenario): (usize, &Scenario)| Case {
             labels: self.outline.chosen(nth).iter().map(|case| case.label.clone()).collect(),
+            places: self.outline.places(nth),
             published: scenario.published.clone(),
         };
         Design {
@@ -288,6 +291,10 @@ impl<'a> Common<'a> {
 
 /// The error for the first case that differs from the first one in what they must have in common.
 fn odd_case(outline: &Outline, cases: &[Scenario]) -> Option<ScenarioError> {
+    // People have saved such experiments in earlier editions, and these must still open.
+    if cases.iter().all(|case| case.setup.edition < Edition::PATIENCE) {
+        return None;
+    }
     let first = Common::of(cases.first()?);
     let (nth, word) =
         cases.iter().enumerate().find_map(|(nth, case)| Some((nth, first.difference(&Common::of(case))?)))?;
@@ -358,7 +365,7 @@ code_of_record!(Design {
     within_us,
     simulated
 });
-code_of_record!(Case { labels, published });
+code_of_record!(Case { labels, places, published });
 code_of_record!(Opened { run, at, problem });
 code_of_record!(Dot { case, nth, values, silent_wait_us, impossible, had_no_leader, is_violated, events });
 code_of_record!(Impossible { line, text, why });

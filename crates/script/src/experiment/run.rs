@@ -1,6 +1,7 @@
 //! Plays one run of an experiment, and turns it into a [`Dot`].
 
 use recraft_history::measure::Lasted;
+use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_words::t;
 
@@ -35,8 +36,7 @@ pub(super) fn play(mut player: Player<'_>) -> Played {
             && world.statistics().requests_refused > refused
             && world.events().next().is_none();
         if is_refused || player.told().iter().any(|told| told.failure().is_some()) {
-            // At the very beginning, it is normal that there is no leader.
-            had_no_leader |= is_before_fault && world.now_us() > 0 && lacks_leader(world);
+            had_no_leader |= is_before_fault && could_have_leader(world) && lacks_leader(world);
             let report = player.give_up();
             let refusal = || (step.line, t!("the leader refused this").to_owned());
             let impossible = Some(first_failure(&report).unwrap_or_else(refusal));
@@ -66,6 +66,14 @@ fn has_had_leader(world: &World) -> bool {
     let setup = world.setup();
     let leaders_at_start = setup.stage.values().filter(|node| node.leads).count();
     world.statistics().elections + leaders_at_start as u64 >= setup.clusters.len() as u64
+}
+
+/// At the beginning, it is normal that there is no leader. The first election starts within the longest election timeout,
+/// and it has failed only when a second one has passed.
+fn could_have_leader(world: &World) -> bool {
+    let nodes = world.servers().map(Server::id);
+    let timeouts = nodes.map(|node| world.by_clock(node, world.settings_of(node).timing.election.max_us));
+    has_had_leader(world) || world.now_us() >= 2 * timeouts.max().unwrap_or(0)
 }
 
 impl Played {

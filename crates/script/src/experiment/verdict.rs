@@ -1,9 +1,11 @@
 //! What the figures of a chart prove, in sentences.
 
+use recraft_protocol::settings::Delay;
+use recraft_telling::words::environment::span;
 use recraft_telling::words::lists::{all_of, sentence};
 use recraft_words::{t, tn};
 
-use super::{Chart, Design, Impossible, Results, Row, Value, comparison};
+use super::{Chart, Design, Impossible, Results, Row, Unrecovered, Value, comparison};
 
 /// At most this many lines are named as reasons why runs did not apply.
 const REASONS_MAX: usize = 3;
@@ -29,14 +31,8 @@ pub(super) fn verdict(design: &Design, chart: &Chart) -> String {
             runs
         )
     }));
-    lines.extend(in_worst_row(chart, |row| row.never, &|row| {
-        tn!(
-            row.never,
-            "{count} of {runs} runs does not recover within {time}.",
-            "{count} of {runs} runs do not recover within {time}.",
-            runs = row.dots.len(),
-            time = chart.limit()
-        )
+    lines.extend(in_worst_row(chart, |row| row.unrecovered.map_or(0, |runs| runs.count), &|row| {
+        row.unrecovered.map(|runs| unrecovered(design, chart, runs)).unwrap_or_default()
     }));
     match only_row(chart) {
         Some(row) => lines.extend(summary(chart, row)),
@@ -73,6 +69,23 @@ fn in_worst_row(chart: &Chart, count: fn(&Row) -> usize, say: &dyn Fn(&Row) -> S
         said += &tn!(others, "{count} more row has such runs.", "{count} more rows have such runs.");
     }
     Some(said)
+}
+
+/// The fault can come late in the window, so the sentence says from when the limit counts.
+fn unrecovered(design: &Design, chart: &Chart, unrecovered: Unrecovered) -> String {
+    let Unrecovered { quantity, count, runs } = unrecovered;
+    let mut said = tn!(
+        count,
+        "{count} of {runs} runs does not recover within {time} from the start of the measurement.",
+        "{count} of {runs} runs do not recover within {time} from the start of the measurement.",
+        runs,
+        time = span(Delay::exactly(design.limit_us(quantity)))
+    );
+    if quantity != chart.quantity {
+        said.push(' ');
+        said += &t!("Another measure shows this: {measure}.", measure = quantity.title(design));
+    }
+    said
 }
 
 /// The row with figures, if there is no other one to compare it with.

@@ -188,14 +188,19 @@ impl Outline {
         self.blocks.iter().fold(1, |count: usize, block| count.saturating_mul(block.cases.len()))
     }
 
-    /// The case of each block in this combination. The last block changes fastest.
-    pub(crate) fn chosen(&self, mut nth: usize) -> Vec<&Case> {
-        let mut chosen = Vec::new();
+    /// For each block: the place of its case in this combination. The last block changes fastest.
+    pub(crate) fn places(&self, mut nth: usize) -> Vec<usize> {
+        let mut places = Vec::new();
         for block in self.blocks.iter().rev() {
-            chosen.insert(0, &block.cases[nth % block.cases.len()]);
+            places.insert(0, nth % block.cases.len());
             nth /= block.cases.len();
         }
-        chosen
+        places
+    }
+
+    /// The case of each block in this combination.
+    pub(crate) fn chosen(&self, nth: usize) -> Vec<&Case> {
+        self.blocks.iter().zip(self.places(nth)).map(|(block, place)| &block.cases[place]).collect()
     }
 
     /// The plain scenario of this combination.

@@ -60,7 +60,7 @@ fn crashes_in_a_split_cost_what_another_program_has_measured() {
     }
     assert_eq!(chart.rows.iter().map(|row| row.never).collect::<Vec<_>>(), [0, 0, 75]);
     assert!(chart.verdict.starts_with(
-        "“any two nodes”: 75 of 200 runs do not recover within 4 s.\nThe median is lower for “nobody”"
+        "“any two nodes”: 75 of 200 runs do not recover within 4 s from the start of the measurement.\nThe median is lower for “nobody”"
     ));
     assert!(
         chart.caption.contains("messages take 10–20 ms") && chart.caption.contains("It has 4 s to recover"),
@@ -161,7 +161,10 @@ fn figures_are_nearest_ranks_of_the_seeds_that_all_rows_have() {
         (ms(50), Some([ms(40), ms(61)]), Some(ms(95)), ms(100))
     );
     assert_eq!(chart.rows[2].figures.unwrap().worst, Value::Never);
-    assert_eq!(chart.verdict, "“any two nodes”: 3 of 100 runs do not recover within 4 s.");
+    assert_eq!(
+        chart.verdict,
+        "“any two nodes”: 3 of 100 runs do not recover within 4 s from the start of the measurement."
+    );
     assert!(
         write(&design, &results, Quantity::LongestGap, Format::Csv)
             .ends_with("\"any two nodes\",100,true,false,never,never,never,never,never,never,0,false,\n")

@@ -58,9 +58,60 @@ fn no_difference_is_not_said_beside_a_row_that_does_not_recover() {
     let three = [("Fault", &["a", "b", "c"][..])];
     assert_eq!(verdict(&three, &[93, 93, 94]), "These runs do not show a difference between the medians.");
     let said = verdict(&three, &[93, 93, 0]);
-    assert!(said.starts_with("“c”: 9 of 9 runs do not recover within 4 s.\n"), "{said}");
+    assert!(
+        said.starts_with("“c”: 9 of 9 runs do not recover within 4 s from the start of the measurement.\n"),
+        "{said}"
+    );
     assert!(said.contains("than for “c” (not within 4 s).") && !said.contains("difference"), "{said}");
     assert!(!verdict(&three, &[0, 0, 0]).contains("difference"));
+}
+
+#[test]
+fn runs_that_do_not_recover_count_whatever_measure_is_shown() {
+    let text = "recraft scenario 1\nnodes 3\nuntil c1 has a leader\nload 2 clients, pausing 30ms\nafter 200ms\n\
+        measure longest gap within 1s\nafter 500ms\nvary \"Who\"\ncase \"one\" crash a follower of c1\n\
+        case \"both\" crash 2 nodes of c1 except the leader of c1\nend";
+    let (design, results) = played(text, 8);
+    for quantity in [Quantity::Latency50, Quantity::Elections] {
+        let chart = Chart::of(&design, &results, quantity);
+        assert!(!chart.has_never(), "this measure hides the outage");
+        assert_eq!(
+            chart.verdict,
+            "“both”: 8 of 8 runs do not recover within 2 s from the start of the measurement. \
+             Another measure shows this: Longest gap."
+        );
+    }
+}
+
+#[test]
+fn the_limit_in_the_verdict_is_that_of_the_measure_that_does_not_end() {
+    let text =
+        "recraft scenario 1\nnodes 3\nuntil c1 has a leader\nmeasure time until n1 leads within 1s\ncrash n1";
+    let (design, results) = played(text, 2);
+    let said = Chart::of(&design, &results, Quantity::WithoutLeader).verdict;
+    assert!(said.starts_with("2 of 2 runs do not recover within 1 s from the start"), "{said}");
+}
+
+#[test]
+fn a_cluster_that_loses_its_split_and_serves_again_has_recovered() {
+    let text = "recraft scenario 1\nnodes 6\nn1 times out\nuntil n1 leads\nload 2 clients, pausing 30ms\nwait 300ms\n\
+        measure longest gap within 2s\ncut off n1\nsplit c1 into n1 n2 n3 with keys up to i | n4 n5 n6 with keys from i\ncrash n1";
+    let (design, results) = played(text, 2);
+    assert!(Chart::of(&design, &results, Quantity::TimeUntil).has_never());
+    assert_eq!(Chart::of(&design, &results, Quantity::LongestGap).rows[0].unrecovered, None);
+}
+
+#[test]
+fn cases_with_the_same_label_stay_apart() {
+    assert_eq!(
+        verdict(&[("T", &["a", "a", "b"])], &[400, 900, 400]),
+        "The median is lower for “a” (400 ms) than for “a” (900 ms). \
+         The median is lower for “b” (400 ms) than for “a” (900 ms). \
+         These runs do not show a difference between the medians of “a” (400 ms) and “b” (400 ms)."
+    );
+    // Four cases with two heads and two tails, but these are not all combinations.
+    let said = verdict(&[("T", &["x, p", "x, p", "x, q", "y, p"])], &[100, 900, 500, 600]);
+    assert!(said.starts_with("The median is lower for “x, p” (100 ms) than for "), "{said}");
 }
 
 #[test]
@@ -70,7 +121,10 @@ fn people_read_the_limit_of_the_experiment_and_programs_read_never() {
     for (quantity, limit) in [(Quantity::TimeUntil, "within 3 s"), (Quantity::WithoutLeader, "within 6 s")] {
         for format in [Format::Table, Format::Svg] {
             let written = write(&design, &results, quantity, format);
-            assert!(written.contains(&format!("2 of 2 runs do not recover {limit}.")), "{written}");
+            assert!(
+                written.contains(&format!("2 of 2 runs do not recover {limit} from the start")),
+                "{written}"
+            );
             assert!(!written.to_lowercase().contains("never"), "{written}");
         }
     }
@@ -94,6 +148,8 @@ fn cases_that_cannot_share_a_chart_are_refused() {
             error(&text).starts_with(&format!("5:1: the cases “a” and “b” differ in `{word}`; ")),
             "{text}"
         );
+        // A link from before edition 4 gets this line, and must still open.
+        assert_eq!(read(&text.replace("nodes 3", "edition 3\nnodes 3")).case_count(), 2);
     }
     assert_eq!(read(&with(measure, measure)).case_count(), 2);
     assert_eq!(read(&(with("seed 5", "seed 5") + measure)).design().first_seed, 5);
@@ -107,9 +163,7 @@ fn the_first_runs_already_say_why_they_did_not_apply() {
     results.add(experiment.play(0, 0, || false).unwrap());
     let chart = Chart::of(&design, &results, design.quantity);
     let [reason] = &chart.reasons[..] else { panic!("{chart:?}") };
-    assert!(
-        reason.starts_with("1 run did not apply. Line 4, “region east n1 n2 | west n3 n4”: there is no n4")
-    );
+    assert_eq!(reason, "1 run did not apply. Line 4, “region east n1 n2 | west n3 n4”: there is no n4.");
     assert_eq!((chart.verdict.as_str(), chart.rows[0].had_no_leader), ("", 0));
     for format in [Format::Table, Format::Svg, Format::Csv, Format::Json] {
         assert!(write(&design, &results, design.quantity, format).contains("there is no n4"), "{format:?}");
@@ -143,10 +197,20 @@ fn runs_without_a_leader_before_the_fault_are_the_answer() {
     // A fault before the first election, and a second fault during an election, are what the author wants.
     for faults in [
         "wait 10ms\ncrash n1",
+        "wait 20ms\ncrash the leader of c1",
         "until c1 has a leader\ncrash the leader of c1\nwait 1ms\ncrash any node of c1",
     ] {
         assert_eq!(chart(&format!("{START}{faults}"), 3).rows[0].had_no_leader, 0, "{faults}");
     }
+}
+
+#[test]
+fn a_cluster_that_cannot_elect_its_first_leader_has_none_before_the_fault() {
+    let after = |time: &str| {
+        let text = format!("{START}set latency 1s\nwait {time}\ncrash the leader of c1");
+        chart(&text, 3).rows[0].had_no_leader
+    };
+    assert_eq!([after("599ms"), after("600ms")], [0, 3]);
 }
 
 /// Five nodes with a first leader and clients. `cases` are the lines of a block, which starts the measurement.
