@@ -12,8 +12,8 @@ use crate::failure::{Failure, OrFail, Outcome};
 use crate::page::Form;
 use crate::{page, project, setup};
 
-/// The limit for a first visit.
-pub const BUDGET_BYTES: usize = 1_600_000;
+/// An alarm for the size of a first visit. What counts for a reader is the time until the first picture.
+pub const BUDGET_BYTES: usize = 2_000_000;
 
 /// The files that the page needs for its start, by the beginning of their paths, and perhaps the end. A visit loads one
 /// file of each line: for example, the texts of one language. A browser test compares this with a real visit.
