@@ -56,6 +56,17 @@ jobs:
           node-version: 24
       - run: cargo xtask test sites
 
+  etcd:
+    name: the logs of a real etcd
+    if: inputs.release
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - uses: Swatinem/rust-cache@v2
+      - run: sudo apt-get update && sudo apt-get install --yes etcd-server
+      - run: cargo xtask test etcd
+
   trunk:
     name: the page that Trunk builds
     runs-on: ubuntu-latest
