@@ -82,8 +82,8 @@ fn quiz(templates: &[(String, String)], answers: &[Practised]) -> Judged {
     let (mut foreign, mut chosen) = (0, vec![None; templates.len()]);
     for (place, ((name, template), own)) in templates.iter().zip(answers).enumerate() {
         let is_new = answers[..place].iter().all(|other| (&other.template, other.seed) != (name, own.seed));
-        let question =
-            (is_new && own.template == *name).then(|| again(template, own.seed, own.edition)).flatten();
+        let counts = is_new && own.template == *name;
+        let question = if counts { again(template, own.seed, own.edition) } else { None };
         match question.filter(|question| question.fingerprint() == own.fingerprint) {
             Some(question) => {
                 let is_right = own.answer == Some(question.right as u32);

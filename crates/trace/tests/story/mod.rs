@@ -66,8 +66,12 @@ impl Story<'_> {
         let Some(last) = trace.events().len().checked_sub(1) else { return };
         // Other traces have all nodes. There, a leader that is cut off keeps its role until it learns of the next one.
         let is_production = trace.format == Format::Production;
-        let lines = self.leaders.keys().copied().chain(self.gaps.iter().map(|gap| gap.from));
-        for event in lines.filter(|_| is_production).chain([last]) {
+        let mut events = vec![last];
+        if is_production {
+            events.extend(self.leaders.keys());
+            events.extend(self.gaps.iter().map(|gap| gap.from));
+        }
+        for event in events {
             let Some((_, &(leader, election))) = self.leaders.range(..=event).next_back() else { continue };
             let state = trace.state(event);
             if !is_production && state.nodes[leader.place()].cluster != cluster {

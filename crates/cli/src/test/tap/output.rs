@@ -276,15 +276,16 @@ fn quoted(sentence: &str) -> String {
 fn sentence_of_test(line: &str) -> Option<&str> {
     let (file, rest) = line.strip_prefix([' ', '\t'])?.trim_start().split_once(".go:")?;
     let (number, text) = rest.split_once(": ")?;
-    (!file.contains(' ') && number.parse::<u32>().is_ok()).then_some(text)
+    let is_place = !file.contains(' ') && number.parse::<u32>().is_ok();
+    if is_place { Some(text) } else { None }
 }
 
 /// The text of `2026/01/31 12:00:00 text`.
 fn without_date(line: &str) -> Option<&str> {
     let (date, rest) = line.split_once(' ')?;
     let (_, text) = rest.split_once(' ')?;
-    (date.len() == 10 && date.split('/').filter(|part| part.parse::<u16>().is_ok()).count() == 3)
-        .then_some(text)
+    let is_date = date.len() == 10 && date.split('/').filter(|part| part.parse::<u16>().is_ok()).count() == 3;
+    if is_date { Some(text) } else { None }
 }
 
 /// The file and line of `/home/me/raft.go:12 +0x1d`.

@@ -105,5 +105,5 @@ fn heartbeat_interval_us(trace: &Trace) -> Option<u64> {
     }
     intervals.sort_unstable();
     let interval_us = *intervals.get(intervals.len() / 4)?;
-    (1..u64::MAX / 2).contains(&interval_us).then_some(interval_us)
+    if (1..u64::MAX / 2).contains(&interval_us) { Some(interval_us) } else { None }
 }
