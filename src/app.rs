@@ -190,7 +190,7 @@ impl App {
                 Change::Run => {}
             },
             Msg::CutHere => self.stage.cut_here(page),
-            Msg::Stage(StageMsg::Cell(right, down)) => self.stage.select_cell((right, down), page),
+            Msg::Stage(StageMsg::Cell(right, down)) => self.stage.select_cell(right, down, page),
             Msg::Stage(look) => return self.stage.look_at(look, page),
             Msg::Narrate => return page.narrator.speak(&page.on),
             Msg::Act(Action::OpenOwnRun) => self.go_to_own_run(),

@@ -1,36 +1,59 @@
 //! Selects the entries of the board with the keyboard.
 
-use recraft_protocol::types::NodeId;
-use recraft_scene::scene::{RowMark, Scene};
+use recraft_protocol::types::{Index, NodeId};
+use recraft_scene::scene::RowMark;
 use recraft_scene::view::Target;
 use recraft_sim::world::World;
 use recraft_telling::node_log::NodeLog;
 
-/// A step on the board, in columns to the right and in rows downwards.
-pub type Step = (i8, i8);
+use crate::page::Page;
+use crate::session::Action;
 
-/// The entry next to the selected one, with its row. `row` is the row of the last step. Without a selected entry, it is the
-/// last entry of the selected node, or of the first row.
-pub fn next_to(
-    selection: Option<Target>,
-    row: Option<NodeId>,
-    (right, down): Step,
-    (scene, world): (&Scene, &World),
-) -> Option<(NodeId, Target)> {
-    let log = |node: NodeId| Some(NodeLog::of(world.server(node)?.node_or_disk().durable()));
-    let entry = |node: NodeId, index: u64| {
-        let page = log(node).and_then(|log| log.at(index.min(log.last()).max(log.first())))?;
-        Some((node, Target::Entry(page.cluster, page.entry.id)))
-    };
-    let rows: Vec<&RowMark> = scene.rows().collect();
-    let Some(Target::Entry(_, id)) = selection else {
-        let selected = rows.iter().filter(|row| selection == Some(Target::Node(row.node)));
-        return selected.chain(&rows).find_map(|row| entry(row.node, u64::MAX));
-    };
-    let has_it = |own: &&RowMark| own.cells.iter().any(|cell| cell.is_selected);
-    let place =
-        rows.iter().position(|own| has_it(own) && Some(own.node) == row).or(rows.iter().position(has_it))?;
-    let onward = |step: isize| rows.get(place.checked_add_signed(step * isize::from(down))?);
-    let mut onward = (1..=rows.len().cast_signed()).map_while(onward);
-    onward.find_map(|row| entry(row.node, id.index.saturating_add_signed(right.into())))
+use super::Stage;
+
+/// An entry in the log of one node.
+struct Cell {
+    row: NodeId,
+    entry: Target,
+}
+
+impl Stage {
+    /// Moves the selection so many columns to the right, and so many rows down.
+    pub fn select_cell(&mut self, right: i8, down: i8, page: &mut Page) {
+        if let Some(cell) = self.next_cell(right, down, page) {
+            self.row = Some(cell.row);
+            page.act(Action::Select(Some(cell.entry)));
+        }
+    }
+
+    /// Rows without entries are skipped. Without a selected entry, the next cell is the last entry of the selected node, or
+    /// of the first row.
+    fn next_cell(&self, right: i8, down: i8, page: &Page) -> Option<Cell> {
+        let world = page.session.world();
+        let selection = page.session.selection();
+        let rows: Vec<&RowMark> = self.scene.rows().collect();
+        let Some(Target::Entry(_, id)) = selection else {
+            let selected = rows.iter().filter(|row| selection == Some(Target::Node(row.node)));
+            return selected.chain(&rows).find_map(|row| nearest_cell(world, row.node, Index::MAX));
+        };
+        // The selected entry can be in several rows. The row of the last step comes first.
+        let has_it = |row: &&RowMark| row.cells.iter().any(|cell| cell.is_selected);
+        let of_last_step = rows.iter().position(|row| has_it(row) && Some(row.node) == self.row);
+        let place = of_last_step.or_else(|| rows.iter().position(has_it))?;
+        let index = id.index.saturating_add_signed(right.into());
+        for steps in 1..=rows.len().cast_signed() {
+            let row = rows.get(place.checked_add_signed(steps * isize::from(down))?)?;
+            if let Some(cell) = nearest_cell(world, row.node, index) {
+                return Some(cell);
+            }
+        }
+        None
+    }
+}
+
+/// The entry of a node that is nearest to this index. `None` if its log is empty.
+fn nearest_cell(world: &World, node: NodeId, index: Index) -> Option<Cell> {
+    let log = NodeLog::of(world.server(node)?.node_or_disk().durable());
+    let found = log.at(index.min(log.last()).max(log.first()))?;
+    Some(Cell { row: node, entry: Target::Entry(found.cluster, found.entry.id) })
 }

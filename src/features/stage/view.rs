@@ -21,8 +21,9 @@ use crate::ui::icon::Icon;
 use crate::ui::press::{act, acting, carry_out, icon_button, press, send, unless, word_button};
 use crate::ui::words::keys;
 
+use super::Stage;
 use super::message_tools::message_tools;
-use super::{Stage, within_reach};
+use super::pointer::within_reach;
 
 /// `above` is shown on top of the canvas.
 pub fn stage(stage: &Stage, page: &Page, above: Html) -> Html {

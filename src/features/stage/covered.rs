@@ -1,0 +1,99 @@
+//! Where buttons and notes lie on top of the picture, so that it puts no node there.
+//!
+//! The sizes are those of the style sheets, in CSS pixels, with the distance to the edge. Change both together.
+
+use recraft_scene::layout::is_wide;
+use recraft_scene::view::Covered;
+
+use crate::page::Page;
+
+use super::Stage;
+
+/// The style sheets hide some buttons, and wrap the warning, on a stage that is narrower than this.
+const NARROW_PX: f32 = 640.0;
+/// They also hide these buttons on a stage that is lower than this.
+const LOW_PX: f32 = 300.0;
+/// The height of the warning about a planned change.
+const WARNING_PX: f32 = 30.0;
+const WRAPPED_WARNING_PX: f32 = 50.0;
+
+/// The sizes of the controls, which are larger for a finger than for a mouse.
+struct Sizes {
+    /// The short side of the toolbar.
+    toolbar_across: f32,
+    /// Its long side with few buttons, and with all.
+    few_buttons: f32,
+    all_buttons: f32,
+    /// What **Heal** adds to its long side.
+    heal_button: f32,
+    /// The width and height of the toolbar on the first screen, where its buttons have words. They include **Heal**, so that
+    /// the stage does not move when the user cuts the network.
+    column_with_words: (f32, f32),
+    row_with_words: (f32, f32),
+    /// The height of the note about held messages, and of the buttons for a planned change.
+    note: f32,
+}
+
+const FOR_MOUSE: Sizes = Sizes {
+    toolbar_across: 46.0,
+    few_buttons: 106.0,
+    all_buttons: 166.0,
+    heal_button: 40.0,
+    column_with_words: (100.0, 110.0),
+    row_with_words: (230.0, 46.0),
+    note: 42.0,
+};
+
+const FOR_FINGER: Sizes = Sizes {
+    toolbar_across: 62.0,
+    few_buttons: 156.0,
+    all_buttons: 248.0,
+    heal_button: 48.0,
+    column_with_words: (106.0, 156.0),
+    row_with_words: (240.0, 62.0),
+    note: 58.0,
+};
+
+impl Stage {
+    /// What is covered of a stage of this size.
+    pub(super) fn covered(&self, width: f32, height: f32, page: &Page) -> Covered {
+        let sizes = if page.device.has_touch() { &FOR_FINGER } else { &FOR_MOUSE };
+        Covered { corner: toolbar(width, height, sizes, page), top: self.notes_height(sizes, page) }
+    }
+
+    /// How much of the upper edge is covered.
+    fn notes_height(&self, sizes: &Sizes, page: &Page) -> f32 {
+        let draft = page.session.draft_by_hand();
+        let mut height = 0.0;
+        if draft.is_some() || self.only_cuts().is_some() || page.session.hold_to_explain().is_some() {
+            height += sizes.note;
+        }
+        if draft.is_some_and(|draft| draft.warning(page.session.world()).is_some()) {
+            height += if self.scene.width < NARROW_PX { WRAPPED_WARNING_PX } else { WARNING_PX };
+        }
+        height
+    }
+}
+
+/// The width and height of the toolbar in the lower right corner. On a wide stage, it is a column, otherwise a row. The
+/// style sheet uses the same proportion.
+fn toolbar(width: f32, height: f32, sizes: &Sizes, page: &Page) -> (f32, f32) {
+    const HIDDEN: (f32, f32) = (0.0, 0.0);
+    let editor_shows_plan = page.session.draft().is_some() && page.session.editor().is_some();
+    let is_left_out = page.embedded.as_ref().is_some_and(|embedded| !embedded.shows("tools"));
+    if editor_shows_plan || is_left_out || page.places.presenting {
+        return HIDDEN;
+    }
+    if page.log().is_some() {
+        return if page.embedded.is_some() { HIDDEN } else { (sizes.toolbar_across, sizes.few_buttons) };
+    }
+    let is_column = is_wide((width, height));
+    if !page.places.panels && !page.session.has_lesson() {
+        return if is_column { sizes.column_with_words } else { sizes.row_with_words };
+    }
+    let mut along = if width < NARROW_PX || height < LOW_PX { sizes.few_buttons } else { sizes.all_buttons };
+    if page.session.is_cut() {
+        along += sizes.heal_button;
+    }
+    if is_column { (sizes.toolbar_across, along) } else { (along, sizes.toolbar_across) }
+}

@@ -1,0 +1,156 @@
+//! Decides what the picture on the stage shows, and draws it.
+
+use recraft_history::lesson::{Layout, Part};
+use recraft_scene::board::leader_among;
+use recraft_scene::compose::{frame_with, logged};
+use recraft_scene::scene::Scene;
+use recraft_scene::view::{BoardView, Covered, Labels, Target, View, You};
+use recraft_sim::world::World;
+
+use crate::browser;
+use crate::features::introductions::shows_waits;
+use crate::page::Page;
+use crate::session::{LessonCard, LogSession};
+
+use super::Stage;
+use super::bars::Bars;
+
+/// Below this share of real time, the reader can follow single messages.
+const SLOW: f64 = 0.015;
+
+impl Stage {
+    /// Draws the stage after this much real time.
+    pub fn draw(&mut self, real_ms: f64, page: &Page) {
+        let view = self.view(page);
+        if let Some(log) = page.log() {
+            self.scene = logged(&log.moment(), &view);
+            if let Some(stage) = &mut self.surface {
+                stage.draw(&self.scene);
+            }
+            return;
+        }
+        self.scene = match &self.preview {
+            Some(preview) => frame_with(&preview.world, None, &view, &mut self.motion, seconds(real_ms)),
+            None => self.scene_of_run(real_ms, &view, page),
+        };
+        if let Some(stage) = &mut self.surface {
+            let fade = self.motion.fade();
+            if fade >= 1.0 {
+                stage.keep();
+            }
+            stage.draw(&self.scene);
+            if fade > 0.0 {
+                stage.draw_kept(fade);
+            }
+        }
+    }
+
+    fn scene_of_run(&mut self, real_ms: f64, view: &View, page: &Page) -> Scene {
+        let world = page.session.world();
+        let proposal = page.session.draft().map(|draft| draft.proposal(world));
+        // The nodes also move while the bars hide them. Otherwise, the stage would never settle.
+        let mut scene = frame_with(world, proposal.as_ref(), view, &mut self.motion, seconds(real_ms));
+        if let Some(bars) = &mut self.waits {
+            return bars.draw(real_ms, view);
+        }
+        // The card of the session, not the one in the panels: the panels change only after this picture.
+        if let Some(card) = page.session.lesson() {
+            scene.shed_light(&card.shows());
+            if card.is_open() {
+                scene.hush();
+            }
+        }
+        scene
+    }
+
+    pub fn is_settled(&self) -> bool {
+        self.motion.is_settled() && self.waits.as_ref().is_none_or(Bars::is_settled)
+    }
+
+    /// What the picture shows, and how.
+    pub fn view(&self, page: &Page) -> View {
+        let (width, height) = self.surface.as_ref().map_or((0.0, 0.0), browser::Stage::size);
+        let playback = page.playback();
+        let mut view = View {
+            width: width as f32,
+            height: height as f32,
+            theme: page.device.palette(),
+            selection: selected(page),
+            hover: self.hand.hover,
+            slow: !playback.is_playing() || playback.speed.factor() < SLOW,
+            labels: Labels::Auto,
+            reduced_motion: page.device.is_still(),
+            camera: self.hand.camera,
+            grip: self.grip(),
+            covered: self.covered(width as f32, height as f32, page),
+            captions: false,
+            asks: page.activity().hides_the_answer(&page.session),
+            terms: self.shows_terms(page),
+            is_puzzle: page.session.lesson().is_some_and(|card| card.lesson.part == Some(Part::Puzzles)),
+            runs: playback.is_moving(),
+            large: page.places.presenting,
+            tidy: page.session.has_lesson() && !playback.is_moving(),
+            board: self.board(page),
+        };
+        let selection = page.session.selection();
+        if self.preview.is_some() {
+            // The run and its buttons are hidden.
+            view.selection = None;
+            view.covered = Covered::default();
+            view.asks = false;
+        } else if view.board.is_some() && matches!(selection, Some(Target::Entry(..))) {
+            // The rings show only the cluster of a selected entry. The board shows the entry itself.
+            view.selection = selection;
+        }
+        view
+    }
+
+    pub(super) fn shows_terms(&self, page: &Page) -> bool {
+        self.terms.unwrap_or_else(|| page.activity().needs_terms(&page.session))
+    }
+
+    /// The settings of the board. `None` while the nodes stand in rings.
+    fn board(&self, page: &Page) -> Option<BoardView> {
+        let board = BoardView { unfolded: self.unfolded, ..BoardView::default() };
+        if let Some(preview) = &self.preview {
+            return Some(BoardView { chances: true, crowning: Some(preview.crowning), ..board });
+        }
+        let layout = page.layout();
+        if layout == Layout::Ring {
+            return None;
+        }
+        let captioned =
+            page.session.lesson().and_then(|card| leader_among(page.session.world(), &card.shows()));
+        let you = page.session.you().map(|node| You { node, is_alone: page.session.is_alone() });
+        Some(BoardView { chances: layout == Layout::Chances, captioned, you, ..board })
+    }
+
+    /// The world on the stage.
+    pub(super) fn world<'a>(&'a self, page: &'a Page) -> &'a World {
+        self.preview.as_ref().map_or_else(|| page.session.world(), |preview| &preview.world)
+    }
+
+    /// Measures the waiting times when the story needs them.
+    pub fn follow_story(&mut self, card: Option<&LessonCard>, page: &Page) {
+        let card = card.filter(|card| shows_waits(card, page.activity()));
+        self.waits = card.and_then(|card| self.waits.take().or_else(|| Bars::of(card)));
+    }
+
+    /// Moves the buttons of the selected message beside the message.
+    pub fn pin(&self, page: &Page) {
+        let Some(Target::Flight(id)) = page.session.selected_on_stage() else { return };
+        let mark = self.scene.flights().find(|flight| flight.id == id);
+        let size = (f64::from(self.scene.width), f64::from(self.scene.height));
+        let at = mark.map(|mark| (f64::from(mark.at.x), f64::from(mark.at.y)));
+        browser::pin(&self.tools, at, size);
+    }
+}
+
+/// The selected item on the stage.
+pub(super) fn selected(page: &Page) -> Option<Target> {
+    page.log().map_or_else(|| page.session.selected_on_stage(), LogSession::selection)
+}
+
+const fn seconds(ms: f64) -> f32 {
+    (ms / 1000.0) as f32
+}

@@ -1,0 +1,197 @@
+//! Turns the gestures of a mouse or a finger on the stage into actions of the session.
+
+use recraft_protocol::types::NodeId;
+use recraft_scene::cutting::Landing;
+use recraft_scene::geometry::Point;
+use recraft_scene::hand::{Gesture, Phase, Pointer, Pull};
+use recraft_scene::hit::key_at;
+use recraft_scene::scene::CellKind;
+use recraft_scene::view::Target;
+use recraft_sim::command::Command;
+use recraft_sim::flight::{Flight, FlightId};
+
+use crate::msg::{Msg, StartLogsMsg};
+use crate::page::Page;
+use crate::session::Action;
+use crate::session::draft::{Draft, Redraft};
+
+use super::Stage;
+
+/// A drag delays a message at least for so many microseconds.
+const DELAY_US_MIN: f32 = 1000.0;
+
+/// What a pointer event has changed.
+pub enum Change {
+    Nothing,
+    /// Only the view of the run. The panels stay the same.
+    View,
+    Run,
+}
+
+impl Change {
+    const fn of_view(changed: bool) -> Self {
+        if changed { Self::View } else { Self::Nothing }
+    }
+}
+
+impl Stage {
+    pub fn point(&mut self, phase: Phase, pointer: Pointer, page: &mut Page) -> Change {
+        let was_whole = self.hand.camera.is_whole();
+        if phase == Phase::Down {
+            self.border_began_at = None;
+        }
+        let Some(gesture) = self.hand.point(phase, pointer, &self.scene) else { return Change::Nothing };
+        page.frames.request();
+        let cell = self.scene.cell_at(pointer.at).map(|cell| cell.kind);
+        if let Gesture::Select(_) = gesture
+            && let Some(CellKind::Fold { unfolds }) = cell
+        {
+            self.unfolded = Some(unfolds);
+            return Change::View;
+        }
+        if page.log().is_some() || self.preview.is_some() {
+            // In a log and in the editor of logs, nothing can be moved or cut.
+            return match gesture {
+                Gesture::Select(Some(Target::Node(node))) if self.preview.is_some() => {
+                    page.on.emit(Msg::StartLogs(StartLogsMsg::Crown(node)));
+                    Change::Nothing
+                }
+                Gesture::Select(_) if self.preview.is_some() => Change::Nothing,
+                Gesture::Select(target) => {
+                    page.act(Action::Select(target));
+                    Change::Run
+                }
+                Gesture::Hover(_) => Change::View,
+                _ => Change::of_view(was_whole != self.hand.camera.is_whole()),
+            };
+        }
+        match gesture {
+            Gesture::Hover(_) => return Change::View,
+            Gesture::Look(camera) => {
+                return Change::of_view(self.forget_line() || was_whole != camera.is_whole());
+            }
+            Gesture::Seen => return Change::of_view(phase != Phase::Move),
+            Gesture::Select(target) => match key_at(&self.scene, pointer.at) {
+                Some(key) if page.session.draft().is_none() => self.motion.choose_key(key),
+                _ => select(target, page),
+            },
+            Gesture::Border(border, by) => self.move_border(border, by, page),
+            Gesture::Merge(one, other) => {
+                page.act(Action::Plan(Draft::merge(one, Some(other), page.session.world())));
+            }
+            Gesture::Catch(flight) => {
+                catch(flight, page);
+                page.act(Action::Select(Some(Target::Flight(flight))));
+            }
+            Gesture::Take(flight) => self.holds_for_drag = catch(flight, page),
+            Gesture::Let(flight, pull) => self.let_go(flight, pull, page),
+            Gesture::Divide(from, to) => self.divide((from, to), page),
+            Gesture::Put(node, at) => self.put_node(node, at, page),
+            Gesture::Link(from, to) => {
+                let is_cut = page.session.world().cut_links().any(|link| link == (from, to));
+                give(
+                    page,
+                    if is_cut { Command::MendLink { from, to } } else { Command::CutLink { from, to } },
+                );
+                self.hand.cutting = false;
+            }
+        }
+        Change::Run
+    }
+
+    /// Cancels the current drag. Returns whether there was one.
+    pub fn give_up(&mut self, page: &mut Page) -> bool {
+        let was_pressed = self.hand.is_pressed();
+        if let Some(Gesture::Let(flight, pull)) = self.hand.give_up() {
+            self.let_go(flight, pull, page);
+        }
+        page.frames.request();
+        was_pressed
+    }
+
+    /// The user has dragged a node: to another part of a planned split, or else to another side of a partition.
+    fn put_node(&mut self, node: NodeId, at: Point, page: &mut Page) {
+        if plans_split(page, node) {
+            if let (Landing::With(other), _) = self.motion.dropped(None, node, at) {
+                page.act(Action::Redraft(Redraft::Join(node, other)));
+            }
+            return;
+        }
+        let partition = page.session.world().partition();
+        if let (_, Some(groups)) = self.motion.dropped(partition, node, at) {
+            give(page, Command::Partition { groups });
+        }
+    }
+
+    /// The user has dragged a message.
+    fn let_go(&mut self, flight: FlightId, pull: Pull, page: &mut Page) {
+        let was_held_for_drag = std::mem::take(&mut self.holds_for_drag);
+        let Some(dragged) = page.session.world().flight(flight) else { return };
+        let is_held = dragged.is_held();
+        let way_us = dragged.way_us();
+        match pull {
+            Pull::Nothing if was_held_for_drag => give(page, Command::Deliver { flight, up_to: None }),
+            Pull::Nothing => {}
+            Pull::Drop => give(page, Command::Drop { flight }),
+            Pull::Arrive => give(page, Command::Arrive { flight }),
+            Pull::Delay(share) => {
+                // The user wants it to arrive later, so it must not stay on hold.
+                if is_held {
+                    give(page, Command::Deliver { flight, up_to: None });
+                }
+                let by_us = (way_us as f32 * share).max(DELAY_US_MIN) as u64;
+                give(page, Command::Delay { flight, by_us });
+            }
+        }
+        page.session.act(Action::Select(Some(Target::Flight(flight))));
+    }
+
+    /// `by` is the whole way since the drag began, so it counts from the key that the border had then.
+    fn move_border(&mut self, border: usize, by: f32, page: &mut Page) {
+        let Some(Draft::Split(draft)) = page.session.draft() else { return };
+        let present_key = || draft.cuts().get(border).cloned().unwrap_or_default();
+        let from = self.border_began_at.get_or_insert_with(present_key).clone();
+        page.act(Action::Redraft(Redraft::Shift(border, from, by)));
+    }
+}
+
+/// Whether the user plans to split the cluster of this node.
+fn plans_split(page: &Page, node: NodeId) -> bool {
+    matches!(page.session.draft(), Some(Draft::Split(draft)) if draft.homes().any(|(member, _)| member == node))
+}
+
+/// Selects an item. While the user plans a split, a click on a node moves the node to the next cluster.
+fn select(target: Option<Target>, page: &mut Page) {
+    match target {
+        Some(Target::Node(node)) if plans_split(page, node) => {
+            page.act(Action::Redraft(Redraft::SendOn(node)));
+        }
+        // A click beside the nodes must not lose what the user has planned.
+        None | Some(Target::Cluster(_)) if page.session.draft().is_some() => {}
+        target => page.act(Action::Select(target)),
+    }
+}
+
+/// The selected message, if the user can drag it now: it is on hold, or time is paused.
+pub(super) fn within_reach(page: &Page) -> Option<&Flight> {
+    let Some(Target::Flight(id)) = page.session.selected_on_stage() else { return None };
+    let world = page.session.world();
+    let flight = world.flight(id)?;
+    let flies = flight.settles_us() > world.now_us();
+    (flies && (flight.is_held() || !page.session.playback().is_moving())).then_some(flight)
+}
+
+/// Holds a message while time passes, so that the user can drag it. Returns whether it was put on hold
+/// now.
+fn catch(flight: FlightId, page: &mut Page) -> bool {
+    let free = page.session.world().flight(flight).is_some_and(|flight| !flight.is_held());
+    let catches = free && page.session.playback().is_moving();
+    if catches {
+        give(page, Command::Catch { flight });
+    }
+    catches
+}
+
+fn give(page: &mut Page, command: Command) {
+    page.act(Action::Do(command));
+}

@@ -1,0 +1,51 @@
+//! Texts that explain what is under the pointer, and how to use a tool.
+
+use recraft_history::lesson::Layout;
+use recraft_scene::view::Target;
+use recraft_telling::facts::plain_raft;
+use recraft_telling::words::lists::time_in_brief;
+use recraft_words::t;
+
+use crate::page::Page;
+use crate::session::draft::Draft;
+
+use super::Stage;
+
+impl Stage {
+    /// Explains the badge under the pointer, unless the user is dragging.
+    pub fn tip(&self, page: &Page) -> Option<String> {
+        if page.log().is_some() || self.preview.is_some() || self.hand.is_pressed() {
+            return None;
+        }
+        let Some(Target::Node(node)) = self.hand.hover else { return None };
+        let world = page.session.world();
+        let at = world.server(node)?.node_or_disk().at();
+        if plain_raft(world) {
+            return Some(t!("Each election starts a new term.").to_owned());
+        }
+        Some(t!(
+            "{at} means term {term} of epoch {epoch}. Each election starts a new term; each split or merge starts a new epoch.",
+            at = time_in_brief(at),
+            term = at.term,
+            epoch = at.epoch
+        ))
+    }
+
+    /// How to use the tool that the user has chosen, or how to change what they plan.
+    pub fn tip_for_tool(&self, page: &Page) -> Option<&str> {
+        match page.session.draft() {
+            Some(Draft::Split(_)) if page.layout() != Layout::Ring => {
+                Some(t!("Click a node to move it to the other cluster."))
+            }
+            Some(Draft::Split(_)) => {
+                Some(t!("Click a node to move it to the other cluster. Drag the letter to move the border."))
+            }
+            Some(Draft::Merge(_)) => Some(t!("The clusters become one, with all their keys.")),
+            None if self.only_cuts().is_some() => self.only_cuts(),
+            None if self.hand.cutting => Some(t!(
+                "Draw a line through a cluster, or from node to node. With the keyboard, use More → Partition…."
+            )),
+            None => None,
+        }
+    }
+}
