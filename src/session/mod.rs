@@ -33,7 +33,6 @@ mod record;
 mod run;
 mod saved;
 mod selected;
-mod side_road;
 mod speed;
 mod task;
 mod time;

@@ -123,7 +123,7 @@ impl Session {
                 self.select(None);
                 self.playback.play();
             }
-            YouStep::Stop => self.you = You::default(),
+            YouStep::Stop => self.stop_being_a_node(),
             YouStep::Answer(place) => self.answer_turn(place),
             YouStep::Again => _ = self.ask_again(),
             YouStep::Other => {
@@ -144,6 +144,10 @@ impl Session {
                 self.playback.play();
             }
         }
+    }
+
+    pub(super) fn stop_being_a_node(&mut self) {
+        self.you = You::default();
     }
 
     fn answer_turn(&mut self, place: usize) {

@@ -6,21 +6,29 @@ use std::rc::Rc;
 use recraft_history::Moment;
 use recraft_history::lesson::{Lesson, Script};
 
-use super::action::{Action, LessonStep};
-use super::lesson::LessonPlayer;
-use super::{LessonCard, Session};
+use crate::session::{Action, LessonStep, Session};
+
+use super::{LessonCard, LessonPlayer};
 
 /// How long time runs back, in real milliseconds.
 const REWIND_MS: f64 = 600.0;
 
 /// The lesson from which a side road has led away.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Home {
-    pub(super) player: LessonPlayer,
+pub(in crate::session) struct Home {
+    pub(in crate::session) player: LessonPlayer,
     /// How many beats of the side road the reader has not needed.
     shared: usize,
-    /// While time runs back: from which simulated time, and for how many real milliseconds so far.
-    pub(super) rewinds: Option<(u64, f64)>,
+    /// `None` unless time runs back.
+    rewinds: Option<Rewinding>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+struct Rewinding {
+    /// The simulated time at which it began.
+    from_us: u64,
+    /// The real time since then.
+    passed_ms: f64,
 }
 
 /// The place at which a side road leaves its lesson.
@@ -40,7 +48,7 @@ impl Home {
 
 impl LessonPlayer {
     /// The player of the side road that begins at the shown beat. `None` if it has no beat that is new.
-    pub(super) fn onto_side_road(&self, side: &Script) -> Option<Self> {
+    pub(in crate::session) fn onto_side_road(&self, side: &Script) -> Option<Self> {
         let shared = self.lesson.script.shared_beats(side, self.moment_of(self.reading.place));
         let last = side.beats.get(shared..)?.last()?;
         // For the reader, it is a part of the lesson.
@@ -52,6 +60,12 @@ impl LessonPlayer {
 
     pub(super) fn is_rewinding(&self) -> bool {
         self.home.as_ref().is_some_and(|home| home.rewinds.is_some())
+    }
+
+    pub(super) fn stop_rewinding(&mut self) {
+        if let Some(home) = &mut self.home {
+            home.rewinds = None;
+        }
     }
 
     /// Whether the previous beat is one of the lesson.
@@ -68,7 +82,10 @@ impl LessonCard {
     /// The name of the side road that follows the shown beat, and the text of its button. Side roads have none of their
     /// own.
     pub fn side_road(&self) -> Option<(&str, &str)> {
-        self.lesson.script.beats.get(self.place).filter(|_| self.fork.is_none() && !self.left)?.side_road()
+        if self.fork.is_some() || self.left {
+            return None;
+        }
+        self.lesson.script.beats.get(self.place)?.side_road()
     }
 
     pub fn ends_side_road(&self) -> bool {
@@ -84,9 +101,15 @@ impl Session {
             Action::TogglePlay => !self.captions_pass(),
             _ => false,
         };
-        let card = self.lesson().filter(|card| goes_on && !card.moving)?;
+        if !goes_on {
+            return None;
+        }
+        let card = self.lesson()?;
         let (name, _) = card.side_road()?;
-        (card.lesson.script.beats[card.place].at == self.history.moment()).then(|| name.to_owned())
+        if card.moving || card.lesson.script.beats[card.place].at != self.history.moment() {
+            return None;
+        }
+        Some(name.to_owned())
     }
 
     /// Goes on with this script. Returns `false` if it has no beat that is new.
@@ -102,7 +125,7 @@ impl Session {
         true
     }
 
-    pub(super) fn is_on_side_road(&self) -> bool {
+    pub(in crate::session) fn is_on_side_road(&self) -> bool {
         self.player.as_ref().is_some_and(|player| player.home.is_some())
     }
 
@@ -116,7 +139,7 @@ impl Session {
     pub(super) fn begin_rewinding(&mut self) {
         let now_us = self.world().now_us();
         let Some(home) = self.player.as_mut().and_then(|player| player.home.as_mut()) else { return };
-        home.rewinds = Some((now_us, 0.0));
+        home.rewinds = Some(Rewinding { from_us: now_us, passed_ms: 0.0 });
         // This only keeps the frames coming. `rewind` moves the time.
         self.playback.glide(now_us, now_us);
     }
@@ -127,9 +150,9 @@ impl Session {
     }
 
     /// Lets time run back, and then goes on with the lesson. Returns whether time was running back.
-    pub(super) fn rewind(&mut self, real_ms: f64) -> bool {
+    pub(in crate::session) fn rewind(&mut self, real_ms: f64) -> bool {
         let Some(home) = self.player.as_mut().and_then(|player| player.home.as_mut()) else { return false };
-        let Some((from_us, passed_ms)) = &mut home.rewinds else { return false };
+        let Some(Rewinding { from_us, passed_ms }) = &mut home.rewinds else { return false };
         *passed_ms += real_ms;
         if *passed_ms >= REWIND_MS || home.shared == 0 {
             self.go_home();

@@ -1,0 +1,176 @@
+//! What the page shows of a lesson.
+
+use std::rc::Rc;
+
+use recraft_history::lesson::{Beat, Lesson, Link, Says, Shown};
+use recraft_sim::command::Command;
+
+use crate::session::{Selection, Session};
+
+use super::is_question;
+use super::side_road::Fork;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct LessonCard {
+    pub lesson: Rc<Lesson>,
+    /// The number of the shown beat. The number of beats means the end.
+    pub place: usize,
+    /// Whether the user has left the script by changing the run.
+    pub left: bool,
+    /// Whether the run is playing to the next beat.
+    pub moving: bool,
+    /// Whether the run is on its way from a caption, which is only true at its own moment.
+    pub is_between: bool,
+    /// The answer that the reader has chosen for the last question.
+    pub chosen: Option<usize>,
+    /// How many questions the reader has answered correctly.
+    pub right: usize,
+    /// What to do in the task that follows, if there is one.
+    pub task: Option<Rc<str>>,
+    /// Where the reader has left the lesson, if this is a side road. `lesson` then has the script of the side road.
+    pub fork: Option<Fork>,
+}
+
+impl LessonCard {
+    /// Whether the run has played before the shown answer.
+    pub fn has_shown_why(&self) -> bool {
+        let beats = &self.lesson.script.beats;
+        let before = self.place.checked_sub(1).and_then(|before| beats.get(before));
+        before.zip(beats.get(self.place)).is_some_and(|(asks, answers)| asks.at.at_us < answers.at.at_us)
+    }
+
+    /// Whether the reader has reached the end.
+    pub fn is_over(&self) -> bool {
+        !self.left && self.place >= self.lesson.script.beats.len()
+    }
+
+    /// The command with which the run goes on after the shown beat, if there is one before the next beat.
+    pub fn next_command(&self) -> Option<&Command> {
+        let script = &self.lesson.script;
+        let from = script.beats.get(self.place)?.at.given;
+        let to = script.beats.get(self.place + 1).map_or(script.end, |beat| beat.at).given;
+        script.run.commands.get(from..to)?.first().map(|timed| &timed.command)
+    }
+
+    /// The content of the shown beat. `None` at the end, and outside the script.
+    pub fn says(&self) -> Option<&Says> {
+        if self.left {
+            return None;
+        }
+        Some(&self.lesson.script.beats.get(self.place)?.says)
+    }
+
+    /// The items that the caption is about.
+    pub fn shows(&self) -> Vec<Selection> {
+        match self.says() {
+            Some(Says::Caption { shows, .. }) if !self.is_between => {
+                shows.iter().copied().filter_map(target).collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// Whether the latest caption asks for the terms of all nodes and entries.
+    pub fn shows_terms(&self) -> bool {
+        let mut beats = self.lesson.script.beats.iter().take(self.place + 1).rev();
+        let latest = beats.find_map(|beat| match &beat.says {
+            Says::Caption { shows, .. } => Some(shows),
+            _ => None,
+        });
+        latest.is_some_and(|shows| shows.contains(&Shown::Terms))
+    }
+
+    /// The possible answers, while the card shows a question or its answer.
+    pub fn choices(&self) -> &[String] {
+        if !matches!(self.says(), Some(Says::Question { .. } | Says::Answer { .. })) {
+            return &[];
+        }
+        let mut beats = self.lesson.script.beats[..=self.place].iter().rev();
+        let choices = beats.find_map(|beat| match &beat.says {
+            Says::Question { choices, .. } => Some(choices.as_slice()),
+            _ => None,
+        });
+        choices.unwrap_or_default()
+    }
+
+    /// The lessons and scenarios to which the shown caption links. At the end of a scenario, the links of all
+    /// its captions.
+    pub fn links(&self) -> Vec<&Link> {
+        let beats = &self.lesson.script.beats;
+        let shown = match beats.get(self.place) {
+            _ if self.left || self.fork.is_some() => &[],
+            Some(beat) => std::slice::from_ref(beat),
+            None if self.lesson.part.is_none() => beats.as_slice(),
+            None => &[],
+        };
+        let mut links: Vec<&Link> = Vec::new();
+        for beat in shown {
+            if let Says::Caption { see, .. } = &beat.says {
+                for link in see {
+                    if !links.contains(&link) && !matches!(link, Link::SideRoad { .. }) {
+                        links.push(link);
+                    }
+                }
+            }
+        }
+        links
+    }
+
+    /// How many questions of the lesson have choices.
+    pub fn questions(&self) -> usize {
+        let has_choices =
+            |beat: &&Beat| matches!(&beat.says, Says::Question { choices, .. } if !choices.is_empty());
+        self.lesson.script.beats.iter().filter(has_choices).count()
+    }
+
+    /// Whether the shown beat is a question.
+    pub fn asks(&self) -> bool {
+        matches!(self.says(), Some(Says::Question { .. }))
+    }
+
+    /// Whether the question can still be answered: the run is not playing yet.
+    pub fn is_open(&self) -> bool {
+        self.asks() && !self.moving
+    }
+
+    /// Whether the answer follows at once, because nothing happens before it.
+    pub fn answers_at_once(&self) -> bool {
+        let beats = &self.lesson.script.beats;
+        self.asks()
+            && beats
+                .get(self.place)
+                .zip(beats.get(self.place + 1))
+                .is_some_and(|(asks, answers)| asks.at == answers.at)
+    }
+}
+
+impl Session {
+    /// What the page shows of the current lesson.
+    pub fn lesson(&self) -> Option<LessonCard> {
+        let player = self.player.as_ref().filter(|player| !player.is_film())?;
+        let left = !self.on_script();
+        let moving = !left && self.playback.is_moving();
+        Some(LessonCard {
+            lesson: player.lesson.clone(),
+            place: player.reading.place,
+            left,
+            moving,
+            is_between: moving
+                && !player.captions_pass
+                && player.beat().is_some_and(|beat| !is_question(beat)),
+            chosen: player.chosen(),
+            right: player.right(),
+            task: self.origin.task.as_ref().map(|task| task.text().into()),
+            fork: player.home.as_ref().map(|home| home.fork()),
+        })
+    }
+}
+
+const fn target(shown: Shown) -> Option<Selection> {
+    match shown {
+        Shown::Node(node) => Some(Selection::Node(node)),
+        Shown::Cluster(cluster) => Some(Selection::Cluster(cluster)),
+        Shown::Client(client) => Some(Selection::Client(client)),
+        Shown::Terms | Shown::Layout(_) => None,
+    }
+}

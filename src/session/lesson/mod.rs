@@ -1,0 +1,253 @@
+//! Plays a lesson on the stage.
+//!
+//! The run of the lesson is a normal branch of the history. Its beats are moments of that branch, each with a
+//! caption or a question. Next plays the run up to the next beat. Back goes to the previous one.
+//!
+//! If the user changes the run, that starts another branch, outside the script. Next then returns to the beat
+//! where the user left the script. On the script, the shown beat always follows the cursor. So the timeline
+//! and the keys also move through the lesson.
+//!
+//! | File | Job |
+//! | --- | --- |
+//! | `steps` | Next, Back and the other steps of the reader |
+//! | `reading` | the reader's place and answers, and which answers count |
+//! | `pace` | how fast the run plays between two beats |
+//! | `side_road` | a caption that leads through another scenario |
+//! | `card` | what the page shows of the lesson |
+//! | `keys` | the keys that choose an answer |
+
+mod card;
+mod keys;
+mod pace;
+mod reading;
+mod side_road;
+mod steps;
+
+use std::rc::Rc;
+
+use recraft_history::lesson::{Beat, Lesson, Says};
+use recraft_history::{BranchId, Moment};
+
+use super::Session;
+use super::speed::Speed;
+
+use pace::Stretch;
+use reading::Position;
+use side_road::Home;
+
+pub use card::LessonCard;
+pub(super) use reading::Reading;
+
+/// A lesson, and the reader's position in it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LessonPlayer {
+    pub(super) lesson: Rc<Lesson>,
+    pub(super) reading: Reading,
+    /// Where the reader was at the last [`Event::BeatReached`](super::Event::BeatReached).
+    reported: Option<Position>,
+    /// `None` unless the run is playing to the next beat.
+    stretch: Option<Stretch>,
+    /// A film continues after each beat by itself. This is for how many more real milliseconds it stands still.
+    film_rests_ms: Option<f64>,
+    /// Whether the captions change while the run plays, instead of stopping it.
+    captions_pass: bool,
+    /// The way back, if this is a side road.
+    pub(super) home: Option<Box<Home>>,
+}
+
+impl LessonPlayer {
+    const fn new(lesson: Rc<Lesson>, branch: BranchId, place: usize) -> Self {
+        Self {
+            lesson,
+            reading: Reading::new(branch, place),
+            reported: None,
+            stretch: None,
+            film_rests_ms: None,
+            captions_pass: false,
+            home: None,
+        }
+    }
+
+    /// The same lesson after the reader has done this.
+    pub(super) fn at(mut self, reading: Reading) -> Self {
+        self.reading = reading;
+        // The lesson may have become shorter since the reading was stored.
+        self.reading.place = self.reading.place.min(self.last());
+        self
+    }
+
+    /// A lesson without texts, which needs no reader.
+    pub(super) fn film(lesson: Rc<Lesson>, branch: BranchId) -> Self {
+        Self { film_rests_ms: Some(0.0), ..Self::new(lesson, branch, 0) }
+    }
+
+    const fn is_film(&self) -> bool {
+        self.film_rests_ms.is_some()
+    }
+
+    /// The shown beat. `None` at the end.
+    fn beat(&self) -> Option<&Beat> {
+        self.lesson.script.beats.get(self.reading.place)
+    }
+
+    pub(super) fn moment_of(&self, place: usize) -> Moment {
+        let script = &self.lesson.script;
+        script.beats.get(place).map_or(script.end, |beat| beat.at)
+    }
+
+    /// The place of the end, which comes after all beats.
+    fn last(&self) -> usize {
+        self.lesson.script.beats.len()
+    }
+
+    /// The next moment of a beat that is later than the shown beat.
+    fn later(&self) -> Option<Moment> {
+        let now = self.moment_of(self.reading.place);
+        (self.reading.place..=self.last()).map(|place| self.moment_of(place)).find(|moment| *moment > now)
+    }
+
+    /// Shows the beat at this moment. Several beats can have the same moment: the reader stays at the shown one, and comes
+    /// to the first one of others.
+    fn show_beat_at(&mut self, now: Moment) {
+        let is_shown =
+            self.moment_of(self.reading.place) <= now && self.later().is_none_or(|later| now < later);
+        if is_shown {
+            return;
+        }
+        let moments = (0..=self.last()).map(|place| self.moment_of(place));
+        let latest = moments.filter(|&moment| moment <= now).max().unwrap_or_else(|| self.moment_of(0));
+        self.reading.place = (0..=self.last()).find(|&place| self.moment_of(place) == latest).unwrap_or(0);
+    }
+}
+
+impl Session {
+    /// Starts a lesson at this beat.
+    pub fn play_lesson(&mut self, lesson: Rc<Lesson>, place: usize) {
+        self.load(lesson.script.run.clone(), 0);
+        self.playback.speed = Speed::default();
+        // The whole run is played first. So every later change starts a branch, and the script stays as it
+        // is.
+        self.history.play_to(lesson.script.end.at_us);
+        let branch = self.history.branch().id();
+        let place = place.min(lesson.script.beats.len());
+        let player = LessonPlayer::new(lesson, branch, place);
+        let at = player.moment_of(place);
+        self.player = Some(player);
+        self.history.seek(at);
+        self.follow_run();
+    }
+
+    /// Adds the captions to the scenario on the stage, from the present moment on. Returns `false` if another
+    /// run is open, or if the user has changed this one.
+    pub fn add_captions(&mut self, lesson: Rc<Lesson>) -> bool {
+        if self.player.is_some() || self.is_changed() || self.history.run() != lesson.script.run {
+            return false;
+        }
+        let mut now = self.history.moment();
+        self.history.play_to(lesson.script.end.at_us);
+        let branch = self.history.branch().id();
+        let mut player = LessonPlayer::new(lesson, branch, 0);
+        if now.at_us == 0 {
+            // Like a lesson, the scenario starts at its first caption.
+            now = player.moment_of(0);
+        }
+        player.show_beat_at(now);
+        self.player = Some(player);
+        self.history.seek(now);
+        self.follow_run();
+        true
+    }
+
+    /// Whether the current branch is the script of the lesson.
+    pub(super) fn on_script(&self) -> bool {
+        self.player.as_ref().is_some_and(|player| player.reading.branch == self.history.branch().id())
+    }
+
+    /// Lets the captions of a library scenario change while the run plays. A page that plays one waits for what
+    /// happens later, and does not press Next.
+    pub fn pass_captions(&mut self) {
+        if self.origin.text.is_none()
+            && let Some(player) = self.player.as_mut().filter(|player| player.lesson.part.is_none())
+        {
+            player.captions_pass = true;
+        }
+    }
+
+    pub(super) fn captions_pass(&self) -> bool {
+        self.player.as_ref().is_some_and(|player| player.captions_pass)
+    }
+
+    /// Where playing must stop: at the next beat of a lesson.
+    pub(super) fn next_beat(&self) -> Option<Moment> {
+        if !self.on_script() || (self.captions_pass() && self.playback.is_playing()) {
+            return None;
+        }
+        self.player.as_ref()?.later()
+    }
+
+    /// Shows the beat at the cursor, if the cursor is on the script.
+    pub(super) fn follow_script(&mut self) {
+        let on_script = self.on_script();
+        let is_moving = self.playback.is_moving();
+        if let Some(player) = &mut self.player {
+            if on_script {
+                player.show_beat_at(self.history.moment());
+            }
+            if !is_moving {
+                player.stretch = None;
+                player.stop_rewinding();
+            }
+            if on_script && is_moving {
+                player.leave_beat(&mut self.outbox);
+            }
+            player.report_position(on_script, &mut self.outbox);
+        }
+        if !self.has_more_beats() {
+            self.end_film();
+        }
+    }
+
+    pub(super) fn shows_film(&self) -> bool {
+        self.player.as_ref().is_some_and(LessonPlayer::is_film)
+    }
+
+    pub(super) fn end_film(&mut self) {
+        self.player.take_if(|player| player.is_film());
+    }
+
+    /// Until when the reader may see the run. The next question hides what happens after it, because that would
+    /// answer it. `None` if no question comes.
+    pub fn hidden_from_us(&self) -> Option<u64> {
+        if !self.on_script() {
+            return None;
+        }
+        let player = self.player.as_ref()?;
+        let unseen = player.lesson.script.beats.get(player.reading.reached..)?;
+        let question = unseen.iter().find(|beat| is_question(beat))?;
+        Some(question.at.at_us.max(self.history.moment().at_us))
+    }
+
+    /// Whether the lesson has more beats after the cursor.
+    pub fn has_more_beats(&self) -> bool {
+        self.on_script() && self.player.as_ref().is_some_and(|player| player.reading.place < player.last())
+    }
+
+    /// Opens the run of a lesson again, with everything that the reader has done in it.
+    pub(super) fn resume(&mut self, mut player: LessonPlayer) {
+        let speed = self.playback.speed;
+        self.reopen(|session| session.play_lesson(player.lesson.clone(), player.reading.place));
+        self.playback.speed = speed;
+        player.reading.branch = self.history.branch().id();
+        player.reported = None;
+        player.stretch = None;
+        self.player = Some(player);
+    }
+
+    pub fn has_lesson(&self) -> bool {
+        self.player.as_ref().is_some_and(|player| !player.is_film())
+    }
+}
+
+const fn is_question(beat: &Beat) -> bool {
+    matches!(beat.says, Says::Question { .. })
+}

@@ -1,0 +1,141 @@
+//! What the reader has done in a lesson, and which answers count.
+//!
+//! The reader can change a choice until they go on. Then it counts, once and for all: they can come back after they have
+//! seen the reason.
+
+use recraft_history::BranchId;
+use recraft_history::lesson::Says;
+use recraft_protocol::table::Table;
+use recraft_sim::code_of_record;
+
+use crate::session::Session;
+use crate::session::event::{Event, Outbox};
+
+use super::{LessonPlayer, is_question};
+
+/// Places are numbers of beats. `answered` and `reached` never go back.
+#[derive(Clone, Debug, PartialEq)]
+pub(in crate::session) struct Reading {
+    /// The branch with the run of the lesson.
+    pub(in crate::session) branch: BranchId,
+    /// The number of the shown beat. The number of beats means the end.
+    pub(in crate::session) place: usize,
+    /// The last beat that the reader has seen.
+    pub(super) reached: usize,
+    /// The reader has gone on after all questions before this beat.
+    answered: usize,
+    /// The latest choices, by the place of the question.
+    answers: Table<usize, usize>,
+    /// The choice with which the reader first went past each question. Only this one counts.
+    first: Table<usize, usize>,
+}
+
+code_of_record!(Reading { branch, place, reached, answered, answers, first });
+
+/// Where the reader is in a lesson.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Position {
+    place: usize,
+    on_script: bool,
+}
+
+impl Reading {
+    pub(super) const fn new(branch: BranchId, place: usize) -> Self {
+        Self { branch, place, reached: place, answered: place, answers: Table::new(), first: Table::new() }
+    }
+}
+
+impl LessonPlayer {
+    /// Chooses an answer, if the shown beat is a question.
+    pub(super) fn choose(&mut self, choice: usize, outbox: &mut Outbox) {
+        if !self.beat().is_some_and(is_question) {
+            return;
+        }
+        let reading = &mut self.reading;
+        reading.answers.insert(reading.place, choice);
+        if reading.answered <= reading.place {
+            reading.first.insert(reading.place, choice);
+        }
+        outbox.push(Event::Chosen);
+    }
+
+    /// The run plays on from the shown beat. It begins to show the answer, so a choice must not change any more.
+    pub(super) fn leave_beat(&mut self, outbox: &mut Outbox) {
+        let place = self.reading.place;
+        if self.reading.first.get(&place).is_some() {
+            self.count_answers_before(place + 1, outbox);
+        }
+    }
+
+    /// Leaves events for the questions that the reader has passed, and for the beat at which they have arrived.
+    pub(super) fn report_position(&mut self, on_script: bool, outbox: &mut Outbox) {
+        let place = self.reading.place;
+        self.count_answers_before(place, outbox);
+        self.reading.reached = self.reading.reached.max(place);
+        let position = Some(Position { place, on_script });
+        if self.reported != position {
+            self.reported = position;
+            outbox.push(Event::BeatReached);
+        }
+    }
+
+    fn count_answers_before(&mut self, end: usize, outbox: &mut Outbox) {
+        let reading = &mut self.reading;
+        for (place, beat) in self.lesson.script.beats.iter().enumerate().take(end).skip(reading.answered) {
+            if is_question(beat) {
+                outbox.push(Event::Answered { chosen: reading.first.get(&place).copied() });
+            }
+        }
+        reading.answered = reading.answered.max(end);
+    }
+
+    /// The latest choice for the question that is open or was answered last.
+    pub(super) fn chosen(&self) -> Option<usize> {
+        let mut so_far = self.lesson.script.beats.iter().take(self.reading.place + 1);
+        let question = so_far.rposition(is_question)?;
+        self.reading.answers.get(&question).copied()
+    }
+
+    /// How many questions the reader has answered correctly so far.
+    pub(super) fn right(&self) -> usize {
+        self.reading.first.iter().filter(|(question, choice)| self.is_right(**question, **choice)).count()
+    }
+
+    /// The right choice has the text of the next answer in the script.
+    fn is_right(&self, question: usize, choice: usize) -> bool {
+        let beats = &self.lesson.script.beats;
+        let Some(Says::Question { choices, .. }) = beats.get(question).map(|beat| &beat.says) else {
+            return false;
+        };
+        let answer = beats[question..].iter().find_map(|beat| match &beat.says {
+            Says::Answer { text, .. } => Some(text),
+            _ => None,
+        });
+        answer.is_some() && choices.get(choice) == answer
+    }
+}
+
+impl Session {
+    /// Chooses an answer that counts at once, because the run carries it out.
+    pub(in crate::session) fn commit_to_choice(&mut self, choice: usize) {
+        if let Some(player) = &mut self.player {
+            player.choose(choice, &mut self.outbox);
+            player.leave_beat(&mut self.outbox);
+            player.report_position(true, &mut self.outbox);
+        }
+    }
+
+    /// The answer to each question of the lesson, in order. A choice counts when the reader has gone on.
+    pub fn answers(&self) -> Vec<Option<usize>> {
+        let Some(player) = &self.player else { return Vec::new() };
+        let player = player.home.as_ref().map_or(player, |home| &home.player);
+        let mut answers = Vec::new();
+        for (place, beat) in player.lesson.script.beats.iter().enumerate() {
+            if is_question(beat) {
+                let counts = place < player.reading.answered;
+                answers.push(if counts { player.reading.first.get(&place).copied() } else { None });
+            }
+        }
+        answers
+    }
+}
