@@ -9,7 +9,6 @@ mod dialogs;
 mod dock;
 mod embedding;
 mod events;
-mod follow;
 mod frame;
 mod header;
 mod keys;
@@ -18,6 +17,8 @@ mod layout;
 mod log;
 mod menu;
 mod panels;
+mod refresh;
+mod scrolling;
 mod search;
 mod start;
 #[cfg(test)]
@@ -58,9 +59,9 @@ use crate::session::{Action, LessonStep};
 use crate::ui::whole_lab;
 
 use embedding::Embedding;
-use follow::Followed;
 use frame::Clock;
 use panels::Panels;
+use scrolling::Rendered;
 
 /// While time passes, the panels change at most this often. This is about as fast as you can read.
 const PANELS_EVERY_MS: f64 = 125.0;
@@ -89,7 +90,7 @@ pub struct App {
     legend: Legend,
     reader: LogReader,
     embedding: Embedding,
-    followed: Followed,
+    rendered: Rendered,
     /// Whether the page shows the latest changes, but [`App::after_rendering`] has not run for them.
     is_new: Cell<bool>,
     focus: Option<FocusKeeper>,
@@ -155,8 +156,7 @@ impl App {
         };
         self.diagram.connect(has_diagram, &self.page);
         self.stage.pin(&self.page);
-        self.scroll_to_selected();
-        self.scroll_to_result();
+        self.scroll_to_news();
         self.reader.scroll(&self.page);
         self.page.places.move_focus(rendering);
         self.start_logs.select_text();
@@ -227,7 +227,7 @@ impl App {
             Msg::Editor(msg) => self.editor.update(msg, page),
             Msg::HandIn(msg) => self.hand_in.update(msg, page),
             Msg::Marks(msg) => self.marks.update(msg, page, &self.lessons),
-            Msg::Harm(sent) => self.you.hear(*sent, page),
+            Msg::Harm(sent) => self.you.hear_worker(*sent, page),
             Msg::Teachers(msg) => self.teachers.update(msg, page, &self.lessons),
             Msg::Lessons(msg) => self.lessons.update(msg, page, self.hand_in.works()),
             Msg::Log(msg) => self.reader.update(msg, page, &self.stage),
@@ -253,7 +253,7 @@ impl App {
             Msg::LeaveFrame => self.update_whole_link(),
             Msg::OpenWhole => {
                 self.update_whole_link();
-                whole_lab::follow(&self.whole_link());
+                whole_lab::open(&self.whole_link());
                 return false;
             }
             Msg::HostRequest(peer, fields) => {

@@ -1,7 +1,12 @@
-//! Passes the [events](Event) of the activity to the features that listen, and leads back to what has left the stage.
+//! Passes what has happened to the features that listen, and leads back to what has left the stage.
+//!
+//! Events come from the activity and its session ([`Event`]), from the dialogs ([`DialogEvent`]), and from links that have been
+//! read ([`Outcome`]). Their sources lie below the features and cannot call them, so the events wait until the page takes them.
 
 use crate::activity::{Event, Shelves};
-use crate::msg::LessonsMsg;
+use crate::features::sharing::Outcome;
+use crate::msg::{Dialog, LessonsMsg};
+use crate::page::places::DialogEvent;
 
 use super::App;
 
@@ -22,6 +27,10 @@ impl App {
             self.lessons.report(&mut self.page);
             self.page.store_work();
         }
+        if let Some(event) = self.page.places.take_event() {
+            self.hear_dialog(event);
+            has_heard = true;
+        }
         has_heard
     }
 
@@ -33,9 +42,52 @@ impl App {
             self.hands = Default::default();
             self.reader.begin_again(page);
         }
+        self.you.hear(event, page);
         self.hand_in.hear(event, page);
         if let Some(quiz) = self.lessons.practice.hear(event, page, self.hand_in.works()) {
             self.hand_in.keep(quiz.clone());
+        }
+    }
+
+    fn hear_dialog(&mut self, event: DialogEvent) {
+        self.sharing.stop_recording(&mut self.page);
+        let DialogEvent::Opened(dialog) = event else { return };
+        match dialog {
+            Dialog::Share | Dialog::Code | Dialog::Worksheet => self.sharing.begin(&mut self.page),
+            Dialog::Course | Dialog::Search => self.lessons.fetch(&self.page),
+            Dialog::HandIn => self.hand_in.open(&self.page, self.lessons.practice.work()),
+            Dialog::Marks => {
+                self.lessons.fetch(&self.page);
+                self.marks.open(&self.page, &self.lessons);
+            }
+            Dialog::Teachers => {
+                self.lessons.fetch(&self.page);
+                self.teachers.open(&self.page);
+            }
+            Dialog::Writing => {
+                self.lessons.fetch(&self.page);
+                self.editor.open(&self.page);
+            }
+            _ => {}
+        }
+    }
+
+    /// Tells the user or the embedding page what has become of a link.
+    pub fn hear_end_of_link(&mut self) {
+        let of_log = self.reader.outcome.take().map(|read| match read {
+            Ok(()) => Outcome::Arrived,
+            Err(why) => Outcome::Unreadable(why),
+        });
+        let Some(outcome) = of_log.or_else(|| self.sharing.outcome.take()) else { return };
+        self.page.awaits_run = false;
+        match (outcome, self.embedding.link.take()) {
+            (outcome, Some(waits)) => self.answer_link(&waits, outcome),
+            // The dialog says why.
+            (Outcome::Unreadable(_), None) if self.page.embedded.is_none() => {
+                self.page.places.open(Some(Dialog::Trace));
+            }
+            (Outcome::Refused(why) | Outcome::Unreadable(why), None) => self.page.refuse(why),
+            (Outcome::Arrived | Outcome::GivenUp, None) => {}
         }
     }
 

@@ -38,7 +38,7 @@ impl App {
         self.after_rendering(Rendering::Begun);
         let arrived = self.let_runs_arrive();
         let real_ms = self.clock.frame_at_ms.map_or(0.0, |before| time_ms - before);
-        let pointed = self.timeline.follow_pointer(&mut self.page);
+        let pointed = self.timeline.travel_to_pointer(&mut self.page);
         let moved = pointed | self.pass_time(real_ms);
         self.draw(real_ms);
         if pointed {

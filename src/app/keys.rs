@@ -7,7 +7,7 @@ use recraft_protocol::types::NodeId;
 
 use crate::app::App;
 use crate::browser::{KeyPress, focus};
-use crate::features::hall::bar::{WRITE, follow_remote};
+use crate::features::hall::bar::{WRITE, handle_remote_key};
 use crate::features::outline::view::first_stop;
 use crate::features::you;
 use crate::msg::{Dialog, StageMsg, StartLogsMsg, TourMsg};
@@ -55,7 +55,7 @@ impl App {
         if self.page.log().is_some() && !is_for_logs(&key) {
             return;
         }
-        if self.page.places.presenting && follow_remote(&key) {
+        if self.page.places.presenting && handle_remote_key(&key) {
             return;
         }
         let speed = self.page.playback().speed;

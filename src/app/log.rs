@@ -28,6 +28,7 @@ impl App {
         let (timeline, playback) = (Rc::new(Timeline::of_log(shown)), shown.playback().clone());
         let changed = self.panels.timeline != timeline || self.panels.playback != playback;
         (self.panels.timeline, self.panels.playback, self.panels.lesson) = (timeline, playback, None);
+        self.panels.you = None;
         self.timeline.place_thumb(&self.page);
         self.embedding.report(&mut self.page);
         changed

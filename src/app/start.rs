@@ -85,7 +85,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         legend: Default::default(),
         reader: Default::default(),
         embedding,
-        followed: Default::default(),
+        rendered: Default::default(),
         is_new: Default::default(),
         focus: browser::FocusKeeper::new(),
         _keys: listen_to_keys(on),

@@ -20,7 +20,7 @@ pub(super) fn element<E: JsCast>(id: &str) -> Option<E> {
 }
 
 /// Lets the browser follow a link, after it has got this address.
-pub fn follow(id: &str, address: &str) {
+pub fn click_link(id: &str, address: &str) {
     if let Some(link) = element::<HtmlElement>(id) {
         let _ = link.set_attribute("href", address);
         link.click();

@@ -37,7 +37,7 @@ impl Legend {
     }
 
     /// Adds the symbols that are now on the stage. Returns whether there is a new one.
-    pub fn follow(&mut self, scene: &Scene) -> bool {
+    pub fn add_symbols_of(&mut self, scene: &Scene) -> bool {
         let Some(seen) = &mut self.seen else { return false };
         let before = seen.len();
         seen.extend(scene.signs().iter().copied());

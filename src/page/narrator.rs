@@ -50,7 +50,7 @@ impl Narrator {
     }
 
     /// Announces the latest events after a pause.
-    pub fn follow(&mut self, lines: &[Rc<Line>], on: &Callback<Msg>) {
+    pub fn announce_soon(&mut self, lines: &[Rc<Line>], on: &Callback<Msg>) {
         if self.take(lines) {
             self.wait(Next::AfterPause, PAUSE_MS, on);
         }

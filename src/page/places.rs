@@ -34,6 +34,15 @@ pub struct Places {
     focus_next: Option<AttrValue>,
     /// The id of the element that had the keyboard focus before a dialog was opened.
     came_from: Option<String>,
+    /// What has happened since the page last asked. A dialog that was replaced before that needs no event: nobody saw it.
+    event: Option<DialogEvent>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DialogEvent {
+    /// It may have taken the place of another dialog.
+    Opened(Dialog),
+    Closed,
 }
 
 impl Places {
@@ -80,6 +89,7 @@ impl Places {
             self.came_from = browser::focused_id();
         }
         self.dialog = dialog;
+        self.event = Some(dialog.map_or(DialogEvent::Closed, DialogEvent::Opened));
         self.focus_next = match dialog {
             // The search field takes the focus itself.
             Some(Dialog::Search) => None,
@@ -89,6 +99,10 @@ impl Places {
                 Some(before.map_or_else(|| "menu-button".into(), AttrValue::from))
             }
         };
+    }
+
+    pub const fn take_event(&mut self) -> Option<DialogEvent> {
+        self.event.take()
     }
 
     /// Moves the keyboard focus to the element with this id after the next rendering.

@@ -14,6 +14,10 @@ pub enum Event {
     Chosen,
     /// The reader has gone on after a question for the first time. Only this choice counts.
     Answered { chosen: Option<usize> },
+    /// The user is a node, and has decided against the rules. A worker must look for the harm.
+    AnsweredWrongly,
+    /// This search has its result, or nobody waits for it any more.
+    HarmSearchEnded,
     /// A task has begun, without an attempt.
     TaskBegun,
     /// The run has other commands before the present moment, or stands still at another moment.

@@ -13,8 +13,8 @@ use recraft_sim::command::Command;
 use recraft_sim::turn::{Answer, Turn};
 use recraft_worker::Request;
 
-use super::Session;
 use super::action::YouStep;
+use super::{Event, Session};
 
 /// How long the user watches each step of the harm, in real milliseconds.
 const STEP_MS: f64 = 2_000.0;
@@ -119,7 +119,8 @@ impl Session {
     pub(super) fn step_you(&mut self, step: YouStep) {
         match step {
             YouStep::Be(node) => {
-                self.you = You { chosen: Some(node), verdict: None };
+                self.take_verdict();
+                self.you.chosen = Some(node);
                 self.select(None);
                 self.playback.play();
             }
@@ -135,7 +136,7 @@ impl Session {
             YouStep::Watch => self.watch_harm(),
             YouStep::StopSearch => self.end_search(Search::Stopped),
             YouStep::GoOn => {
-                let was_shown = self.you.verdict.take().is_some_and(|verdict| verdict.harm_us().is_some());
+                let was_shown = self.take_verdict().is_some_and(|verdict| verdict.harm_us().is_some());
                 if was_shown {
                     // The steps of the harm were taken by hand.
                     self.go_back(self.history.branch().head());
@@ -147,7 +148,8 @@ impl Session {
     }
 
     pub(super) fn stop_being_a_node(&mut self) {
-        self.you = You::default();
+        self.take_verdict();
+        self.you.chosen = None;
     }
 
     fn answer_turn(&mut self, place: usize) {
@@ -173,6 +175,9 @@ impl Session {
         let search = if is_right { Search::Needless } else { Search::Running };
         let answered = (self.history.branch().id(), self.history.moment());
         self.you.verdict = Some(Verdict { turn: Rc::new(turn), answer, search, asked, answered });
+        if !is_right {
+            self.outbox.push(Event::AnsweredWrongly);
+        }
         self.follow_run();
     }
 
@@ -185,7 +190,7 @@ impl Session {
             self.go_to_place(place);
             return self.turn().map(|turn| turn.right);
         };
-        self.you.verdict = None;
+        self.take_verdict();
         if self.you.chosen.is_none() {
             self.come_back();
         } else {
@@ -195,21 +200,29 @@ impl Session {
         Some(answer)
     }
 
-    /// The search that a worker must do now, and the branch of its answer.
-    pub fn search_for_harm(&self) -> Option<(BranchId, impl FnOnce() -> Request)> {
+    /// Whether the stage shows a wrong answer whose harm is not known yet.
+    pub fn waits_for_harm(&self) -> bool {
+        self.verdict().is_some_and(|verdict| verdict.search == Search::Running)
+    }
+
+    /// What a worker must do for such an answer.
+    pub fn request_for_harm(&self) -> Option<Request> {
         let verdict = self.verdict().filter(|verdict| verdict.search == Search::Running)?;
-        let request = || {
-            let mut run = self.history.run();
-            run.commands.truncate(verdict.answered.1.given);
-            Request::Harm { run, node: verdict.turn.me.id(), right: verdict.turn.right }
-        };
-        Some((verdict.answered.0, request))
+        let mut run = self.history.run();
+        run.commands.truncate(verdict.answered.1.given);
+        Some(Request::Harm { run, node: verdict.turn.me.id(), right: verdict.turn.right })
     }
 
     fn end_search(&mut self, end: Search) {
         if let Some(verdict) = self.you.verdict.as_mut().filter(|it| it.search == Search::Running) {
             verdict.search = end;
+            self.outbox.push(Event::HarmSearchEnded);
         }
+    }
+
+    fn take_verdict(&mut self) -> Option<Verdict> {
+        self.end_search(Search::Stopped);
+        self.you.verdict.take()
     }
 
     /// Adds the steps of the harm to the branch of the wrong answer, and plays them.
@@ -243,7 +256,7 @@ impl Session {
     /// Lets time pass as [`History::play`](recraft_history::History::play) does, but pauses before the user's next turn.
     pub(super) fn play_until_turn(&mut self, us: u64, happenings_max: u64, stop: Kinds) -> Played {
         if self.you.chosen.is_some() && self.playback.is_playing() {
-            self.you.verdict = None;
+            self.take_verdict();
         }
         let is_watching = self.verdict().is_some_and(|verdict| verdict.harm_us().is_some());
         let Some(node) = self.you.chosen.filter(|_| !is_watching) else {

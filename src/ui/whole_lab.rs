@@ -10,13 +10,13 @@ use super::element::{el, span};
 
 const ID: &str = "open-in-lab";
 
-/// Follows the link to this address.
-pub fn follow(address: &str) {
-    browser::follow(ID, address);
+/// Opens the link with this address.
+pub fn open(address: &str) {
+    browser::click_link(ID, address);
 }
 
 /// The link to the whole lab. Its address gets the run and the moment when the user presses it. The page is not drawn
-/// again before the browser follows the link, so the application [follows](follow) it instead.
+/// again before the browser follows the link, so the application [opens](open) it instead.
 pub fn open_in_lab(address: &AttrValue, on: &Callback<Msg>) -> Html {
     let opens = on.clone();
     el("a")

@@ -57,7 +57,7 @@ impl App {
     fn stop_opening(&mut self) {
         self.reader.stop();
         self.sharing.stop();
-        self.follow_link();
+        self.hear_end_of_link();
     }
 
     /// Gives a job to the worker. Returns `Ok(false)`, because the response comes later.

@@ -16,7 +16,7 @@ use crate::features::introductions::FIRST_LEVEL;
 use crate::features::tasks::work::on_stage;
 use crate::features::you::level::LEVELS;
 use crate::msg::Tab;
-use crate::session::{Action, LessonStep, Preset, Search, Session, Travel, YouCard, YouStep};
+use crate::session::{Action, Event, LessonStep, Preset, Search, Session, Travel, YouCard, YouStep};
 
 use super::panels_of;
 
@@ -59,8 +59,7 @@ fn answer(session: &mut Session, turn: &Turn, is_right: bool) {
 
 /// Does what the worker does, and plays the result.
 fn search(session: &mut Session) -> Outcome {
-    let Some(Request::Harm { run, node, right }) = session.search_for_harm().map(|(_, request)| request())
-    else {
+    let Some(Request::Harm { run, node, right }) = session.request_for_harm() else {
         panic!("a wrong answer needs a search");
     };
     let outcome = harm::search(&run, node, right);
@@ -115,6 +114,34 @@ fn until_the_answer_the_outline_has_only_what_the_node_knows() {
 }
 
 #[test]
+fn only_a_wrong_answer_asks_for_a_search_and_each_way_out_ends_it() {
+    let of_search = |session: &mut Session| {
+        let mut events = session.take_events();
+        events.retain(|event| matches!(event, Event::AnsweredWrongly | Event::HarmSearchEnded));
+        events
+    };
+    let ways_out = [
+        Action::You(YouStep::StopSearch),
+        Action::You(YouStep::Again),
+        Action::You(YouStep::Other),
+        Action::You(YouStep::Stop),
+        Action::Lesson(LessonStep::Close),
+    ];
+    for way_out in ways_out {
+        let mut session = game(&levels()[3], 2);
+        let turn = next_turn(&mut session).expect("a turn");
+        answer(&mut session, &turn, true);
+        assert_eq!(of_search(&mut session), []);
+        session.act(Action::You(YouStep::Other));
+        assert_eq!(of_search(&mut session), [Event::AnsweredWrongly]);
+        assert!(session.waits_for_harm());
+        session.act(way_out.clone());
+        assert_eq!(of_search(&mut session), [Event::HarmSearchEnded], "{way_out:?}");
+        assert!(!session.waits_for_harm(), "{way_out:?}");
+    }
+}
+
+#[test]
 fn a_room_can_try_the_other_answer_and_return() {
     let mut session = game(&levels()[3], 2);
     let turn = next_turn(&mut session).expect("a turn");
@@ -124,7 +151,7 @@ fn a_room_can_try_the_other_answer_and_return() {
         matches!(session.you_card(), Some(YouCard::Verdict { verdict, .. }) if verdict.answer == Answer::Commit(true))
     );
     session.act(Action::You(YouStep::StopSearch));
-    assert!(session.search_for_harm().is_none());
+    assert!(!session.waits_for_harm());
     session.act(Action::You(YouStep::Other));
     assert_eq!(session.lesson().map(|card| (card.left, card.right)), Some((false, 1)));
 }

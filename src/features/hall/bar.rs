@@ -88,7 +88,7 @@ fn write_of(typed: &str) -> Msg {
 
 /// A remote control has keys for the next slide, the previous one, and a black screen. Outside a lesson, the first two move
 /// along the bar, and the third presses the button. Returns whether the key is one of them.
-pub fn follow_remote(key: &str) -> bool {
+pub fn handle_remote_key(key: &str) -> bool {
     match key {
         "pagedown" | "pageup" => browser::focus_next_button(BAR, key == "pagedown"),
         "b" | "." => browser::press_focused_button(BAR),

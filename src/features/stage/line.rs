@@ -84,7 +84,7 @@ impl Stage {
     }
 
     /// The run has gone on, so the line can perhaps split the cluster now.
-    pub fn follow_line(&mut self, page: &mut Page) {
+    pub fn reconsider_line(&mut self, page: &mut Page) {
         let Some(DrawnLine { ends, meaning: Meaning::OnlyCut { .. }, .. }) = self.line else { return };
         if page.session.draft().is_some() || page.session.editor().is_some() {
             // The user plans something else.

@@ -130,10 +130,14 @@ impl Stage {
         self.preview.as_ref().map_or_else(|| page.session.world(), |preview| &preview.world)
     }
 
-    /// Measures the waiting times when the story needs them.
-    pub fn follow_story(&mut self, card: Option<&LessonCard>, page: &Page) {
-        let card = card.filter(|card| shows_waits(card, page.activity()));
-        self.waits = card.and_then(|card| self.waits.take().or_else(|| Bars::of(card)));
+    /// Shows the waiting times in the place of the clusters, if this caption is about them.
+    pub fn show_waits_of(&mut self, card: Option<&LessonCard>, page: &Page) {
+        match card.filter(|card| shows_waits(card, page.activity())) {
+            // Measuring plays the whole run, and the bars would begin to grow again.
+            Some(_) if self.waits.is_some() => {}
+            Some(card) => self.waits = Bars::of(card),
+            None => self.waits = None,
+        }
     }
 
     /// Moves the buttons of the selected message beside the message.

@@ -65,7 +65,7 @@ impl Draft {
         match read {
             Ok(slide) => {
                 self.slide = slide;
-                self.follow();
+                self.build_world();
             }
             Err(unreadable) => self.problem = Some(Problem::Unreadable(unreadable)),
         }
@@ -87,7 +87,7 @@ impl Draft {
     pub fn set_term(&mut self, term: Term) {
         self.wished = if term > self.slide.least_term() { term.min(TERM_MAX) } else { 0 };
         if !self.is_unreadable() {
-            self.follow();
+            self.build_world();
         }
     }
 
@@ -95,7 +95,7 @@ impl Draft {
         matches!(self.problem, Some(Problem::Unreadable(_)))
     }
 
-    fn follow(&mut self) {
+    fn build_world(&mut self) {
         let setup = self.slide.setup(self.term());
         self.problem = setup.as_ref().err().cloned().map(Problem::Impossible);
         self.world = Rc::new(World::new(setup.unwrap_or_else(|_| self.slide.before_election(self.term()))));

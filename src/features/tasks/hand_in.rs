@@ -96,7 +96,12 @@ impl HandIn {
             {
                 self.keep(work);
             }
-            Event::Changed | Event::BeatReached | Event::Chosen | Event::Closed => {}
+            Event::Changed
+            | Event::BeatReached
+            | Event::Chosen
+            | Event::Closed
+            | Event::AnsweredWrongly
+            | Event::HarmSearchEnded => {}
         }
     }
 

@@ -32,7 +32,7 @@ impl Scrubbing {
     }
 
     /// Goes to the time under the pointer. Returns whether it has changed.
-    pub fn follow_pointer(&mut self, page: &mut Page) -> bool {
+    pub fn travel_to_pointer(&mut self, page: &mut Page) -> bool {
         let Some(us) = self.to_us.take() else { return false };
         let travel = Action::Travel(Travel::To(us));
         match page.activities.log_mut() {

@@ -49,13 +49,13 @@ impl Tour {
 
     /// Moves to the next step that is not done yet. Ends the tour if the reader opens a lesson, an editor or
     /// all panels.
-    pub fn follow(&mut self, page: &mut Page, offers: Option<&Offers>) {
+    pub fn advance(&mut self, page: &mut Page, offers: Option<&Offers>) {
         let elsewhere = page.session.has_lesson()
             || page.session.has_task()
             || page.session.editor().is_some()
             || page.places.presenting
             || page.places.panels;
-        let goes_on = self.step.as_mut().is_some_and(|step| !elsewhere && step.follow(&page.session));
+        let goes_on = self.step.as_mut().is_some_and(|step| !elsewhere && step.advance(&page.session));
         if !goes_on {
             self.step = None;
         }

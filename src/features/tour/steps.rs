@@ -34,7 +34,7 @@ pub struct Hint {
 
 impl Step {
     /// Moves on to the next step that is not done yet. Returns whether the tour continues.
-    pub fn follow(&mut self, session: &Session) -> bool {
+    pub fn advance(&mut self, session: &Session) -> bool {
         if goes_own_way(session) {
             return false;
         }
@@ -145,7 +145,7 @@ mod tests {
     /// Plays until the step has a hint, and returns it.
     fn hint(step: &mut Step, session: &mut Session) -> Hint {
         for _ in 0..40_000 {
-            assert!(step.follow(session));
+            assert!(step.advance(session));
             if let Some(hint) = step.hint(Offers::of(session).as_ref()) {
                 return hint;
             }
@@ -169,7 +169,7 @@ mod tests {
     fn each_tour_step_waits_for_the_action_of_the_user() {
         let mut session = Session::new(Preset::Five, 7);
         let mut step = Step::Play;
-        assert!(step.follow(&session) && step.hint(Offers::of(&session).as_ref()).is_none());
+        assert!(step.advance(&session) && step.hint(Offers::of(&session).as_ref()).is_none());
         session.act(Action::TogglePlay);
         let offer = |session: &Session| Offers::of(session).unwrap();
         for (expected, at) in
@@ -193,7 +193,7 @@ mod tests {
         assert_eq!(hint(&mut step, &mut session).at, "offer-split");
         session.act(offer(&session).split.unwrap().does.unwrap());
         for _ in 0..10_000 {
-            if !step.follow(&session) {
+            if !step.advance(&session) {
                 return;
             }
             session.advance(16.0);
@@ -229,7 +229,7 @@ mod tests {
                 session.advance(16.0);
             }
             session.act(own(&session));
-            assert!(!step.follow(&session));
+            assert!(!step.advance(&session));
         }
     }
 

@@ -5,6 +5,8 @@
 //! The card is `#you`, and `data-shows` is `waiting`, `turn`, `right`, `searching` or `wrong`. The answers are `[data-choice="0"]`
 //! and so on. `#harm` appears when the stage has reached the violation.
 
+use std::mem::discriminant;
+
 use recraft_protocol::types::NodeId;
 use recraft_script::harm::{Harm, Outcome};
 use recraft_sim::turn::{Answer, Turn};
@@ -13,6 +15,7 @@ use recraft_telling::words::turn as words;
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
+use crate::browser::focused_id;
 use crate::features::hall::hands::Hands;
 use crate::msg::Msg;
 use crate::page::Page;
@@ -25,7 +28,7 @@ use crate::ui::press::{act, icon_button, presenter_button};
 use super::level::{LEVELS, number};
 
 /// The id of the text.
-pub const SAYS: &str = "you-says";
+const SAYS: &str = "you-says";
 
 /// `level` is the card of the level, if this is one.
 pub fn card(card: &YouCard, level: Option<&LessonCard>, hands: &Hands, page: &Page) -> Html {
@@ -71,6 +74,22 @@ pub fn card(card: &YouCard, level: Option<&LessonCard>, hands: &Hands, page: &Pa
             _ => ways(card, level.is_some(), presenting, on),
         })
         .into()
+}
+
+/// If another kind of card appears, the button that the user has pressed is gone. So the keyboard focus needs a new place.
+pub fn move_focus(before: Option<&YouCard>, now: Option<&YouCard>, page: &mut Page) {
+    if before.map(discriminant) == now.map(discriminant) || page.embedded.is_some() {
+        return;
+    }
+    if let Some(YouCard::Turn(_)) = now {
+        // In a free run, a turn can come while the user types.
+        let is_elsewhere = page.session.has_chosen_node() && focused_id().as_deref() != Some(FORWARD);
+        if !is_elsewhere {
+            page.places.focus(SAYS);
+        }
+    } else if page.session.you().is_some() {
+        page.places.focus(FORWARD);
+    }
 }
 
 fn waiting(node: NodeId, plays: bool) -> Element {

@@ -1,0 +1,88 @@
+//! Brings the page up to date, after each message and a few times in a second while time passes.
+//!
+//! First the features hear what has *happened* (`events.rs`). Then everything that is only *derived* is computed again, from the
+//! run and from the open places.
+
+use crate::features::stage::Preview;
+use crate::features::you;
+use crate::msg::Tab;
+use crate::page::device::Width;
+
+use super::App;
+use super::dock::tab_on;
+use super::panels::Panels;
+
+/// The width of the panel beside the stage, with its distance to the edge.
+const PANEL_PX: f32 = 376.0;
+
+impl App {
+    /// Returns whether the panels have changed.
+    pub fn refresh(&mut self) -> bool {
+        self.hear_end_of_link();
+        self.hear_events();
+        self.what_if.follow(&mut self.page);
+        let draft = self.start_logs.draft();
+        self.stage.preview =
+            draft.map(|draft| Preview { world: draft.world.clone(), crowning: draft.crowning() });
+        if self.page.log().is_some() {
+            return self.refresh_log();
+        }
+        self.stage.reconsider_line(&mut self.page);
+        let has_moved = self.uncover_selected();
+        self.timeline.place_thumb(&self.page);
+        let has_changed = self.compute_panels();
+        self.embedding.report(&mut self.page);
+        self.stage.show_waits_of(self.panels.lesson.as_ref(), &self.page);
+        self.tour.advance(&mut self.page, self.panels.offers.as_ref());
+        self.narrate();
+        let has_new_symbol = self.legend.add_symbols_of(&self.stage.scene);
+        has_changed || has_moved || has_new_symbol
+    }
+
+    /// Returns whether they have changed.
+    fn compute_panels(&mut self) -> bool {
+        let tab = self.open_tab();
+        let next = Panels::of(&mut self.page.session, &self.page.activities, tab);
+        you::card::move_focus(self.panels.you.as_ref(), next.you.as_ref(), &mut self.page);
+        let has_changed = self.panels != next;
+        self.panels = next;
+        has_changed
+    }
+
+    /// One voice at a time: a lesson speaks for itself.
+    fn narrate(&mut self) {
+        let lines = &self.panels.feed.lines;
+        if self.panels.lesson.as_ref().is_some_and(|card| !card.left) || self.panels.you.is_some() {
+            self.page.narrator.skip(lines);
+        } else if !self.page.playback().is_moving() && std::mem::take(&mut self.page.has_travelled) {
+            self.page.narrator.arrive(lines);
+        } else {
+            self.page.narrator.announce_soon(lines, &self.page.on);
+        }
+    }
+
+    /// The visible tab. Only the content of this tab is created.
+    pub fn open_tab(&self) -> Tab {
+        let (width, places) = (self.page.device.width(), &self.page.places);
+        if !self.shows_views(width) || (places.collapsed && width != Width::Narrow) {
+            return Tab::Inspector;
+        }
+        tab_on(places.tab, width)
+    }
+
+    /// Moves the panel to the other side if it covers the selected item. Returns whether it has moved.
+    fn uncover_selected(&mut self) -> bool {
+        let scene = &self.stage.scene;
+        let selected = self.page.session.selection();
+        let Some(bounds) = selected.and_then(|selected| scene.bounds_of(selected)) else { return false };
+        let is_covered = |left: bool| {
+            if left { bounds.x < PANEL_PX } else { bounds.right() > scene.width - PANEL_PX }
+        };
+        let left = self.page.places.left;
+        let moves = is_covered(left) && !is_covered(!left);
+        if moves {
+            self.page.places.left = !left;
+        }
+        moves
+    }
+}
