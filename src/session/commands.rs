@@ -36,7 +36,7 @@ impl Session {
         let done = if ends_story { self.history.act_instead(command) } else { self.history.act(command) };
         self.explain(done);
         self.complaint = self.complaint.take().or_else(|| refused(self.world(), seq));
-        self.follow_run();
+        self.catch_up_with_cursor();
     }
 
     /// On the first screen, a client writes by itself as soon as the leader can answer. So visitors see what the cluster is

@@ -43,7 +43,7 @@ impl Session {
         }
         let to_us = self.world().now_us();
         self.history.seek(Moment::after(from_us));
-        self.follow_run();
+        self.catch_up_with_cursor();
         self.playback.glide_within(from_us, to_us, WATCH_MS);
     }
 

@@ -93,7 +93,7 @@ impl TimeWindow {
 
     /// Called when time continues, or when the user goes to another moment. The range then follows the
     /// present again if it left it automatically, or if the present is outside the range.
-    pub(super) fn follow_time(&mut self, now_us: u64) {
+    pub(super) fn return_to_present(&mut self, now_us: u64) {
         let seen = (0.0..=1.0).contains(&((now_us as f64 - self.begins_us(now_us)) / self.span_us));
         if self.lent || !seen {
             (self.from_us, self.lent) = (None, false);
@@ -115,9 +115,9 @@ impl Session {
     }
 
     /// Moves the time range when time continues, or when the user goes to another moment.
-    pub(super) fn follow_time(&mut self) {
+    pub(super) fn return_to_present(&mut self) {
         let now_us = self.world().now_us();
-        self.past.window.follow_time(now_us);
+        self.past.window.return_to_present(now_us);
     }
 
     /// Changes the time range of the diagram.

@@ -15,7 +15,7 @@ use super::node_state::NodeChanges;
 
 #[derive(Default)]
 pub struct Record {
-    /// How many jumps of the history it has followed. `None` if it has not read the run yet.
+    /// How many jumps of the history it has seen. `None` if it has not read the run yet.
     leaps: Option<u64>,
     pub feed: Feed,
     /// The colour of each cluster.
@@ -40,9 +40,9 @@ impl Record {
         Self { leaps: is_new.then(|| history.leaps()), ..Self::default() }
     }
 
-    /// Follows the run. Returns whether it has jumped to another moment. After a jump, the event list stays
+    /// Takes in what has happened since the last call. Returns whether the run has jumped to another moment. After a jump, the event list stays
     /// empty until [`Self::refresh`].
-    pub fn follow(&mut self, history: &History) -> bool {
+    pub fn catch_up(&mut self, history: &History) -> bool {
         let leapt = self.leaps.replace(history.leaps()) != Some(history.leaps());
         if leapt {
             self.feed.forgotten = true;

@@ -98,7 +98,7 @@ impl Session {
         // This preset has no suggestions of its own, so the suggestions fit any run.
         self.replace(Self::of(Preset::Five, history));
         self.history.play_to(cursor_us);
-        self.follow_run();
+        self.catch_up_with_cursor();
     }
 
     /// Opens another run of the same scenario, which keeps its title, its text and its task.
@@ -144,14 +144,15 @@ impl Session {
             complaint: None,
             outbox: Outbox::default(),
         };
-        session.follow_run();
+        session.catch_up_with_cursor();
         session
     }
 
     /// Carries out an action of the user.
     pub fn act(&mut self, action: Action) {
         self.complaint = None;
-        let (was_moving, before_us) = (self.playback.is_moving(), self.world().now_us());
+        let was_moving = self.playback.is_moving();
+        let before_us = self.world().now_us();
         match action {
             Action::TogglePlay => self.toggle_play(),
             Action::NextEvent => self.next_event(),
@@ -184,24 +185,27 @@ impl Session {
             // The page does this, because the run is not in this session.
             Action::OpenOwnRun => {}
         }
-        if self.playback.is_moving() && !was_moving || self.world().now_us() != before_us {
-            self.follow_time();
+        let begins_to_move = self.playback.is_moving() && !was_moving;
+        if begins_to_move || self.world().now_us() != before_us {
+            self.return_to_present();
         }
-        self.follow_script();
+        self.show_beat_at_cursor();
         self.report_position();
     }
 
-    /// Updates everything that depends on the run. Call this when time has passed, and after a jump.
-    pub(super) fn follow_run(&mut self) {
-        self.follow_script();
-        self.follow_task();
-        if self.record.follow(&self.history) {
+    /// Updates everything that depends on the cursor. Call this when time has passed, and after a jump. The event for the page
+    /// comes last, because a solved task can still move the cursor.
+    pub(super) fn catch_up_with_cursor(&mut self) {
+        self.show_beat_at_cursor();
+        self.judge_task();
+        let has_jumped = self.record.catch_up(&self.history);
+        if has_jumped {
             self.requests.latest = None;
             self.selected.leap(self.history.world());
-            self.follow_time();
+            self.return_to_present();
         }
-        self.selected.follow(self.history.world());
-        self.follow_draft();
+        self.selected.pass_time(self.history.world());
+        self.renew_stale_draft();
         self.report_position();
     }
 
@@ -217,7 +221,7 @@ impl Session {
                 self.draft = None;
             }
             self.selected = Selected::new(item, self.history.world());
-            self.follow_run();
+            self.catch_up_with_cursor();
         }
     }
 

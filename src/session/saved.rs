@@ -121,7 +121,7 @@ impl Session {
         }
         if let (Some(task), Some(trying)) = (&mut self.task, &saved.task) {
             task.trying = trying.clone();
-            task.follow_edition(saved.history.setup().edition);
+            task.use_edition(saved.history.setup().edition);
         }
         let player = self.player.take().zip(saved.lesson.clone()).map(|(player, reading)| player.at(reading));
         self.player = match saved.side_road.clone() {
@@ -145,7 +145,7 @@ impl Session {
         origin.title = origin.title.take().or(saved.title.map(Rc::from));
         origin.text = origin.text.take().or(saved.text.map(Rc::from));
         self.task.iter_mut().for_each(|task| task.judged = None);
-        self.follow_run();
+        self.catch_up_with_cursor();
         self.select(selection_of(&saved.selection));
         self.selected.leap(self.history.world());
         self.travel(Travel::Compare(saved.compared));

@@ -33,7 +33,7 @@ impl Selected {
     }
 
     /// Time has passed in the world.
-    pub fn follow(&mut self, world: &World) {
+    pub fn pass_time(&mut self, world: &World) {
         match self.item {
             // The cluster is no longer on the stage. Select its successor, if there is exactly one.
             Some(Selection::Cluster(cluster)) if self.was_alive && world.lineage().has_ended(cluster) => {

@@ -37,7 +37,7 @@ impl Session {
         if let Some(beat) = self.next_beat().filter(|beat| beat.at_us <= then_us) {
             self.playback.pause();
             self.history.seek(beat);
-            self.follow_run();
+            self.catch_up_with_cursor();
             self.continue_film();
             return true;
         }
@@ -49,7 +49,7 @@ impl Session {
             Played::Full => self.stop_full(),
             Played::Through | Played::Interrupted => {}
         }
-        self.follow_run();
+        self.catch_up_with_cursor();
         self.let_first_client_come();
         true
     }
@@ -84,7 +84,7 @@ impl Session {
                 self.playback.pause();
                 if let Some(to) = self.history.redo_to() {
                     self.history.seek(to);
-                    self.follow_run();
+                    self.catch_up_with_cursor();
                 }
             }
             Some(next_us) => self.playback.glide(self.world().now_us(), next_us),
@@ -109,7 +109,7 @@ impl Session {
                 Some(beat) => self.history.seek(beat),
                 None => _ = self.pass(to_us, u64::MAX, Kinds::NONE),
             }
-            self.follow_run();
+            self.catch_up_with_cursor();
         }
     }
 
@@ -119,7 +119,7 @@ impl Session {
         if us > self.history.branch().head().at_us {
             self.travel(Travel::Head);
             self.pass(us, u64::MAX, Kinds::NONE);
-            self.follow_run();
+            self.catch_up_with_cursor();
         } else {
             self.travel(Travel::To(us));
         }
@@ -140,13 +140,13 @@ impl Session {
     /// Plays to a time at once.
     pub fn play_to(&mut self, us: u64) {
         self.history.play_to(us);
-        self.follow_run();
+        self.catch_up_with_cursor();
     }
 
     /// Goes to a moment of this branch.
     pub fn go_back(&mut self, to: Moment) {
         self.history.seek(to);
-        self.follow_run();
+        self.catch_up_with_cursor();
     }
 
     pub fn pause(&mut self) {
@@ -221,7 +221,7 @@ impl Session {
                 }
             }
         }
-        self.follow_run();
+        self.catch_up_with_cursor();
     }
 
     /// Goes to a moment of this branch, or says why there is none.

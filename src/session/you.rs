@@ -178,7 +178,7 @@ impl Session {
         if !is_right {
             self.outbox.push(Event::AnsweredWrongly);
         }
-        self.follow_run();
+        self.catch_up_with_cursor();
     }
 
     /// Goes back to the latest question, and returns the answer that it had.

@@ -218,7 +218,7 @@ impl Session {
     }
 
     /// Starts again if a cluster has changed. Without an editor, the draft is given up.
-    pub(super) fn follow_draft(&mut self) {
+    pub(super) fn renew_stale_draft(&mut self) {
         if self.draft.as_ref().is_none_or(|draft| draft.fits(self.history.world())) {
             return;
         }

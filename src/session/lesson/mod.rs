@@ -134,7 +134,7 @@ impl Session {
         let at = player.moment_of(place);
         self.player = Some(player);
         self.history.seek(at);
-        self.follow_run();
+        self.catch_up_with_cursor();
     }
 
     /// Adds the captions to the scenario on the stage, from the present moment on. Returns `false` if another
@@ -154,7 +154,7 @@ impl Session {
         player.show_beat_at(now);
         self.player = Some(player);
         self.history.seek(now);
-        self.follow_run();
+        self.catch_up_with_cursor();
         true
     }
 
@@ -186,7 +186,7 @@ impl Session {
     }
 
     /// Shows the beat at the cursor, if the cursor is on the script.
-    pub(super) fn follow_script(&mut self) {
+    pub(super) fn show_beat_at_cursor(&mut self) {
         let on_script = self.on_script();
         let is_moving = self.playback.is_moving();
         if let Some(player) = &mut self.player {

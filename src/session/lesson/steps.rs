@@ -74,7 +74,7 @@ impl Session {
     fn stand_at(&mut self, to: Moment) {
         self.playback.pause();
         self.history.seek(to);
-        self.follow_run();
+        self.catch_up_with_cursor();
     }
 
     pub(in crate::session) fn go_to_place(&mut self, place: usize) {

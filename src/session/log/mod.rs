@@ -132,7 +132,7 @@ impl LogSession {
         }
         let has_moved = std::mem::replace(&mut self.now_us, then_us) != then_us;
         if has_moved {
-            self.window.follow_time(self.followed_us());
+            self.window.return_to_present(self.followed_us());
         }
         has_moved
     }
@@ -195,7 +195,7 @@ impl LogSession {
     fn show(&mut self, event: usize) {
         self.playback.pause();
         self.now_us = event.min(self.log.last()) as u64 * EVENT_US;
-        self.window.follow_time(self.followed_us());
+        self.window.return_to_present(self.followed_us());
     }
 
     /// Finishes the current step at once.

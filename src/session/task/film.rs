@@ -48,7 +48,7 @@ impl Session {
         self.player = Some(LessonPlayer::film(Rc::new(lesson), self.history.branch().id()));
         self.playback.speed = Speed::default();
         self.history.seek(begins);
-        self.follow_run();
+        self.catch_up_with_cursor();
         self.continue_film();
     }
 }

@@ -57,7 +57,7 @@ impl TaskPlayer {
     }
 
     /// An attempt from an earlier visit can have another edition of the protocol, and so another start.
-    pub(super) fn follow_edition(&mut self, edition: Edition) {
+    pub(super) fn use_edition(&mut self, edition: Edition) {
         if let Some(judge) = self.judge.of_other_edition(edition) {
             self.judge = judge;
         }
@@ -90,7 +90,7 @@ impl Session {
         // The start is no attempt: it would replace the one of an earlier visit.
         self.outbox.events.retain(|event| *event != Event::Changed);
         self.outbox.push(Event::TaskBegun);
-        self.follow_run();
+        self.catch_up_with_cursor();
     }
 
     /// Whether the lesson or the task needs the terms of all nodes and entries on the stage.
@@ -122,7 +122,7 @@ impl Session {
         }
         self.open_attempt(|_| attempt.run);
         self.history.play_to(end.at_us);
-        self.follow_run();
+        self.catch_up_with_cursor();
     }
 
     /// Takes a solution from an earlier visit, if it still solves the task.
@@ -146,11 +146,11 @@ impl Session {
         self.open_attempt(|_| run);
         self.history.play_to(end.at_us);
         self.history.seek(end);
-        self.follow_run();
+        self.catch_up_with_cursor();
     }
 
     /// Judges the run at the present moment. If the last goal has just been reached, the run stops there.
-    pub(super) fn follow_task(&mut self) {
+    pub(super) fn judge_task(&mut self) {
         let place = (self.history.branch().id(), self.history.moment());
         let Some(task) = self.task.as_mut().filter(|task| task.judged != Some(place)) else { return };
         task.judged = Some(place);
@@ -232,14 +232,14 @@ impl Session {
         if !is_same || self.history.moment() != begins || self.history.leave_out().is_err() {
             self.open_attempt(|task| task.judge.start().clone());
         }
-        self.follow_run();
+        self.catch_up_with_cursor();
     }
 
     /// Opens a run of the task in place of the present one with its branches.
     fn open_attempt(&mut self, run: impl FnOnce(&TaskPlayer) -> Run) {
         let Some(mut task) = self.task.take() else { return };
         let run = run(&task);
-        task.follow_edition(run.setup.edition);
+        task.use_edition(run.setup.edition);
         task.judged = None;
         let begins = task.judge.begins();
         self.reopen(|session| session.load_history(task.judge.watch(run), begins.at_us));
