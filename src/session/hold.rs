@@ -30,7 +30,7 @@ impl Session {
     /// The same, unless a lesson or the harm of an answer holds it: their card goes on, so nothing looks broken.
     pub fn hold_to_explain(&self) -> Option<Hold> {
         self.hold()
-            .filter(|_| !self.has_more_beats() && !matches!(self.you_card(), Some(YouCard::Verdict { .. })))
+            .filter(|_| !self.has_more_beats() && !matches!(self.you_card(), Some(YouCard::Decided { .. })))
     }
 
     /// Whether some commands of the run are still to come.

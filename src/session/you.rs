@@ -2,13 +2,23 @@
 //!
 //! An answer is a command of the run. A wrong one starts a branch, and the steps that show its harm are commands of that branch. So
 //! undo, links and the timeline need to know nothing about all this.
+//!
+//! # The way of an answer
+//!
+//! 1. `recraft_sim::turn` finds the question and its right answer. [`Session::you_card`] gives them to the page.
+//! 2. The user chooses: [`YouStep::Answer`] leads to `answer_turn`. In a level, the first choice counts for the score and the
+//!    hand-in, like that of any lesson. After a right one, the level goes on with its next beat.
+//! 3. Any other answer becomes [`Command::Decide`], and is kept as a [`Decision`].
+//! 4. A wrong answer leaves [`Event::AnsweredWrongly`]. `features::you` hears it, and gives [`Session::request_for_harm`] to a
+//!    worker, which runs [`recraft_script::harm::search`].
+//! 5. [`Session::show_harm`] adds the steps that the worker has found to the branch, and plays them.
 
 use std::rc::Rc;
 
 use recraft_history::lesson::Beat;
 use recraft_history::{BranchId, Kinds, Moment, Played};
 use recraft_protocol::types::NodeId;
-use recraft_script::harm::Outcome;
+use recraft_script::harm::{Finding, Harm};
 use recraft_sim::command::Command;
 use recraft_sim::turn::{Answer, Turn};
 use recraft_worker::Request;
@@ -23,27 +33,34 @@ const STEP_MS: f64 = 2_000.0;
 pub(super) struct You {
     /// The node that the user has chosen to be. In a level, the script says it.
     chosen: Option<NodeId>,
-    verdict: Option<Verdict>,
+    latest: Option<Decision>,
 }
 
-/// The latest answer, and what follows from it. A level has beats for its right answers instead.
+/// An answer of the user, and what follows from it. A level has beats for its right answers instead.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Verdict {
+pub struct Decision {
     pub turn: Rc<Turn>,
     pub answer: Answer,
-    pub search: Search,
-    /// Where the question was asked, and where its answer has led.
-    asked: (BranchId, Moment),
-    answered: (BranchId, Moment),
+    pub search: HarmSearch,
+    /// Where the question was asked.
+    asked: Position,
+    /// Where the message has arrived. A wrong answer has another branch than its question.
+    answered: Position,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Position {
+    branch: BranchId,
+    moment: Moment,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub enum Search {
+pub enum HarmSearch {
     /// The answer was right.
     Needless,
     Running,
     Stopped,
-    Done(Rc<Outcome>),
+    Done(Rc<Finding>),
 }
 
 /// What the page shows to a user who is a node.
@@ -56,18 +73,35 @@ pub enum YouCard {
     },
     Turn(Rc<Turn>),
     /// `steps` is how many steps of the harm have been played to their end.
-    Verdict {
-        verdict: Verdict,
+    Decided {
+        decision: Decision,
         steps: usize,
     },
+}
+
+impl Decision {
+    pub fn is_right(&self) -> bool {
+        self.answer == self.turn.right
+    }
+
+    /// The harm that the search has found.
+    pub fn harm(&self) -> Option<&Harm> {
+        let HarmSearch::Done(finding) = &self.search else { return None };
+        match &**finding {
+            Finding::Harm(harm) => Some(harm),
+            Finding::NotFound { .. } => None,
+        }
+    }
 }
 
 impl Session {
     /// The node that the user is.
     pub fn you(&self) -> Option<NodeId> {
-        self.you.chosen.or_else(|| {
-            self.player.as_ref().and_then(|player| player.lesson.script.you_at(player.reading.place))
-        })
+        if let Some(node) = self.you.chosen {
+            return Some(node);
+        }
+        let player = self.player.as_ref()?;
+        player.lesson.script.you_at(player.reading.place)
     }
 
     /// Whether the user has chosen to be a node, outside a level.
@@ -75,51 +109,75 @@ impl Session {
         self.you.chosen.is_some()
     }
 
+    fn position(&self) -> Position {
+        Position { branch: self.history.branch().id(), moment: self.history.moment() }
+    }
+
     /// The beat of a level at this distance from the shown one, if it is a turn.
     fn turn_beat(&self, later: usize) -> Option<&Beat> {
-        let player = self.player.as_ref().filter(|_| self.on_script())?;
+        if !self.on_script() {
+            return None;
+        }
+        let player = self.player.as_ref()?;
         player.lesson.script.beats.get(player.reading.place + later).filter(|beat| beat.you().is_some())
     }
 
+    /// The question that waits for the user. The run must stand still for it, and a level must be at its beat.
     fn turn(&self) -> Option<Turn> {
-        let of_level = self.turn_beat(0).filter(|beat| beat.at == self.history.moment()).and_then(Beat::you);
-        self.world().next_turn(self.you.chosen.or(of_level).filter(|_| !self.playback.is_moving())?)
+        if self.playback.is_moving() {
+            return None;
+        }
+        let node = match self.you.chosen {
+            Some(node) => node,
+            None => self.turn_beat(0).filter(|beat| beat.at == self.history.moment())?.you()?,
+        };
+        self.world().next_turn(node)
     }
 
-    fn verdict(&self) -> Option<&Verdict> {
-        let (branch, now) = (self.history.branch().id(), self.history.moment());
-        self.you.verdict.as_ref().filter(|verdict| {
-            let (own, at) = verdict.answered;
-            own == branch && if verdict.search == Search::Needless { now == at } else { now >= at }
-        })
+    /// The latest decision, if the stage shows it. A right one is shown only at its moment. A wrong one stays while its harm
+    /// plays.
+    fn shown_decision(&self) -> Option<&Decision> {
+        let decision = self.you.latest.as_ref()?;
+        let now = self.position();
+        let is_shown = if decision.is_right() {
+            now == decision.answered
+        } else {
+            now.branch == decision.answered.branch && now.moment >= decision.answered.moment
+        };
+        is_shown.then_some(decision)
     }
 
     /// Whether the page shows only what the user's node knows: at a turn, and in a level also on the way to it.
     pub fn is_alone(&self) -> bool {
-        let is_explained = || self.lesson().is_some_and(|card| !card.moving && !card.choices().is_empty());
-        self.verdict().is_none()
-            && (self.turn().is_some() || (self.turn_beat(1).is_some() && !is_explained()))
+        if self.shown_decision().is_some() {
+            return false;
+        }
+        if self.turn().is_some() {
+            return true;
+        }
+        let comes_to_turn = self.turn_beat(1).is_some();
+        // The reason for the last answer needs all nodes, even if the next turn follows at once.
+        let explains_answer = || self.lesson().is_some_and(|card| !card.moving && !card.choices().is_empty());
+        comes_to_turn && !explains_answer()
     }
 
     pub fn you_card(&self) -> Option<YouCard> {
-        if let Some(verdict) = self.verdict() {
-            let steps = match &verdict.search {
-                Search::Done(outcome) if let Outcome::Harm(harm) = &**outcome => {
-                    harm.steps.iter().filter(|step| step.until_us <= self.world().now_us()).count()
-                }
-                _ => 0,
-            };
-            return Some(YouCard::Verdict { verdict: verdict.clone(), steps });
+        if let Some(decision) = self.shown_decision() {
+            let all_steps = decision.harm().map_or(&[][..], |harm| &harm.steps);
+            let steps = all_steps.iter().filter(|step| step.until_us <= self.world().now_us()).count();
+            return Some(YouCard::Decided { decision: decision.clone(), steps });
         }
-        let waiting =
-            self.you.chosen.map(|node| YouCard::Waiting { node, plays: self.playback.is_playing() });
-        self.turn().map(|turn| YouCard::Turn(Rc::new(turn))).or(waiting)
+        if let Some(turn) = self.turn() {
+            return Some(YouCard::Turn(Rc::new(turn)));
+        }
+        let node = self.you.chosen?;
+        Some(YouCard::Waiting { node, plays: self.playback.is_playing() })
     }
 
     pub(super) fn step_you(&mut self, step: YouStep) {
         match step {
             YouStep::Be(node) => {
-                self.take_verdict();
+                self.forget_decision();
                 self.you.chosen = Some(node);
                 self.select(None);
                 self.playback.play();
@@ -127,54 +185,54 @@ impl Session {
             YouStep::Stop => self.stop_being_a_node(),
             YouStep::Answer(place) => self.answer_turn(place),
             YouStep::Again => _ = self.ask_again(),
-            YouStep::Other => {
-                let given = self.ask_again();
-                if let Some([first, _]) = self.turn().map(|turn| turn.answers()).as_deref() {
-                    self.answer_turn(usize::from(given == Some(*first)));
-                }
-            }
+            YouStep::Other => self.give_other_answer(),
             YouStep::Watch => self.watch_harm(),
-            YouStep::StopSearch => self.end_search(Search::Stopped),
-            YouStep::GoOn => {
-                let was_shown = self.take_verdict().is_some_and(|verdict| verdict.harm_us().is_some());
-                if was_shown {
-                    // The steps of the harm were taken by hand.
-                    self.go_back(self.history.branch().head());
-                    self.give(Command::Release);
-                }
-                self.playback.play();
-            }
+            YouStep::StopSearch => self.end_search(HarmSearch::Stopped),
+            YouStep::GoOn => self.play_on_after_answer(),
         }
     }
 
     pub(super) fn stop_being_a_node(&mut self) {
-        self.take_verdict();
+        self.forget_decision();
         self.you.chosen = None;
     }
 
+    fn forget_decision(&mut self) {
+        self.end_search(HarmSearch::Stopped);
+        self.you.latest = None;
+    }
+
+    /// `place` is the number of the answer among those of the turn.
     fn answer_turn(&mut self, place: usize) {
-        let Some(turn) = self.turn().filter(|_| self.verdict().is_none()) else { return };
+        if self.shown_decision().is_some() {
+            return;
+        }
+        let Some(turn) = self.turn() else { return };
         let Some(&answer) = turn.answers().get(place) else { return };
-        let (asked, is_right) = ((self.history.branch().id(), self.history.moment()), answer == turn.right);
-        if self.you.chosen.is_none() {
+        let is_right = answer == turn.right;
+        let asked = self.position();
+        let is_level = self.you.chosen.is_none();
+        if is_level {
             self.commit_to_choice(place);
             if is_right {
+                // The script of the level has this answer already.
                 return self.play_to_next_beat();
             }
         }
         let command = Command::Decide { flight: turn.flight, answer };
-        // The later commands of a story were made for the right answer.
+        // The later commands of a story were made for the right answer, so a wrong one leaves them behind.
         let done = if is_right { self.history.act(command) } else { self.history.act_instead(command) };
         if done.is_err() {
             return self.explain(done);
         }
-        // A message can ask a second question.
-        if !is_right || self.world().next_turn(turn.me.id()).is_none() {
-            self.history.play_to(asked.1.at_us + 1);
+        // The message arrives in the next microsecond. But after a right answer, it can first ask a second question.
+        let asks_more = is_right && self.world().next_turn(turn.me.id()).is_some();
+        if !asks_more {
+            self.history.play_to(asked.moment.at_us + 1);
         }
-        let search = if is_right { Search::Needless } else { Search::Running };
-        let answered = (self.history.branch().id(), self.history.moment());
-        self.you.verdict = Some(Verdict { turn: Rc::new(turn), answer, search, asked, answered });
+        let search = if is_right { HarmSearch::Needless } else { HarmSearch::Running };
+        let answered = self.position();
+        self.you.latest = Some(Decision { turn: Rc::new(turn), answer, search, asked, answered });
         if !is_right {
             self.outbox.push(Event::AnsweredWrongly);
         }
@@ -184,84 +242,115 @@ impl Session {
     /// Goes back to the latest question, and returns the answer that it had.
     fn ask_again(&mut self) -> Option<Answer> {
         self.playback.pause();
-        let Some(Verdict { answer, asked: (branch, at), .. }) = self.verdict().cloned() else {
-            // A level shows its right answer as a beat.
-            let place = self.player.as_ref()?.reading.place.checked_sub(1)?;
-            self.go_to_place(place);
+        let Some(Decision { answer, asked, .. }) = self.shown_decision().cloned() else {
+            // A level shows its right answer as the beat after the question.
+            let question = self.player.as_ref()?.reading.place.checked_sub(1)?;
+            self.go_to_place(question);
             return self.turn().map(|turn| turn.right);
         };
-        self.take_verdict();
-        if self.you.chosen.is_none() {
+        self.forget_decision();
+        let is_level = self.you.chosen.is_none();
+        if is_level {
             self.come_back();
         } else {
-            self.history.switch(branch);
-            self.go_back(at);
+            self.history.switch(asked.branch);
+            self.go_back(asked.moment);
         }
         Some(answer)
     }
 
+    /// Asks the latest question again. If it has two answers, this gives the other one at once.
+    fn give_other_answer(&mut self) {
+        let given = self.ask_again();
+        let Some(turn) = self.turn() else { return };
+        if let [first, _second] = turn.answers()[..] {
+            self.answer_turn(if given == Some(first) { 1 } else { 0 });
+        }
+    }
+
+    fn play_on_after_answer(&mut self) {
+        let has_harm = self.you.latest.as_ref().is_some_and(|decision| decision.harm().is_some());
+        self.forget_decision();
+        if has_harm {
+            // The steps of the harm were taken by hand, so all messages and timers are on hold.
+            self.go_back(self.history.branch().head());
+            self.give(Command::Release);
+        }
+        self.playback.play();
+    }
+
     /// Whether the stage shows a wrong answer whose harm is not known yet.
     pub fn waits_for_harm(&self) -> bool {
-        self.verdict().is_some_and(|verdict| verdict.search == Search::Running)
+        self.shown_decision().is_some_and(|decision| decision.search == HarmSearch::Running)
     }
 
     /// What a worker must do for such an answer.
     pub fn request_for_harm(&self) -> Option<Request> {
-        let verdict = self.verdict().filter(|verdict| verdict.search == Search::Running)?;
+        if !self.waits_for_harm() {
+            return None;
+        }
+        let decision = self.shown_decision()?;
         let mut run = self.history.run();
-        run.commands.truncate(verdict.answered.1.given);
-        Some(Request::Harm { run, node: verdict.turn.me.id(), right: verdict.turn.right })
+        // The search takes the last command for the wrong answer.
+        run.commands.truncate(decision.answered.moment.given);
+        Some(Request::Harm { run, node: decision.turn.me.id(), right: decision.turn.right })
     }
 
-    fn end_search(&mut self, end: Search) {
-        if let Some(verdict) = self.you.verdict.as_mut().filter(|it| it.search == Search::Running) {
-            verdict.search = end;
+    fn end_search(&mut self, end: HarmSearch) {
+        if let Some(decision) = &mut self.you.latest
+            && decision.search == HarmSearch::Running
+        {
+            decision.search = end;
             self.outbox.push(Event::HarmSearchEnded);
         }
     }
 
-    fn take_verdict(&mut self) -> Option<Verdict> {
-        self.end_search(Search::Stopped);
-        self.you.verdict.take()
-    }
-
     /// Adds the steps of the harm to the branch of the wrong answer, and plays them.
-    pub fn show_harm(&mut self, outcome: Outcome) {
+    pub fn show_harm(&mut self, finding: Finding) {
         // If the user has gone on meanwhile, the steps no longer fit.
-        let fits = |verdict: &Verdict| verdict.answered.1 == self.history.branch().head();
-        if !self.verdict().is_some_and(fits) {
-            return self.end_search(Search::Stopped);
+        let head = self.history.branch().head();
+        if self.shown_decision().is_none_or(|decision| decision.answered.moment != head) {
+            return self.end_search(HarmSearch::Stopped);
         }
-        if let Outcome::Harm(harm) = &outcome {
+        if let Finding::Harm(harm) = &finding {
             for timed in &harm.commands {
                 self.history.play_to(timed.at_us);
                 // A command that failed in the search changed nothing there, either.
                 let _ = self.history.act(timed.command.clone());
             }
-            harm.steps.last().into_iter().for_each(|step| self.history.play_to(step.until_us));
+            if let Some(last) = harm.steps.last() {
+                self.history.play_to(last.until_us);
+            }
         }
-        self.end_search(Search::Done(Rc::new(outcome)));
+        self.end_search(HarmSearch::Done(Rc::new(finding)));
         self.watch_harm();
     }
 
     fn watch_harm(&mut self) {
-        let Some((from, (to_us, steps))) = self.verdict().and_then(|it| Some((it.answered.1, it.harm_us()?)))
-        else {
-            return;
-        };
+        let Some(decision) = self.shown_decision() else { return };
+        let Some(harm) = decision.harm() else { return };
+        let from = decision.answered.moment;
+        // The wrong answer can be a violation by itself. Then the harm has no steps.
+        let to_us = harm.steps.last().map_or(from.at_us, |step| step.until_us);
+        let real_ms = STEP_MS * harm.steps.len().max(1) as f64;
         self.go_back(from);
-        self.playback.glide_within(from.at_us, to_us, STEP_MS * steps.max(1) as f64);
+        self.playback.glide_within(from.at_us, to_us, real_ms);
     }
 
     /// Lets time pass as [`History::play`](recraft_history::History::play) does, but pauses before the user's next turn.
     pub(super) fn play_until_turn(&mut self, us: u64, happenings_max: u64, stop: Kinds) -> Played {
-        if self.you.chosen.is_some() && self.playback.is_playing() {
-            self.take_verdict();
-        }
-        let is_watching = self.verdict().is_some_and(|verdict| verdict.harm_us().is_some());
-        let Some(node) = self.you.chosen.filter(|_| !is_watching) else {
+        let Some(node) = self.you.chosen else {
+            // A level stops at its beats.
             return self.history.play(us, happenings_max, stop);
         };
+        if self.playback.is_playing() {
+            self.forget_decision();
+        }
+        let watches_harm = self.shown_decision().is_some_and(|decision| decision.harm().is_some());
+        if watches_harm {
+            return self.history.play(us, happenings_max, stop);
+        }
+        // A turn is asked one microsecond before its message arrives. So the run stops to look before each happening.
         for _ in 0..happenings_max {
             let Some(due_us) = self.history.next_us().filter(|due_us| *due_us <= us) else {
                 return self.history.play(us, happenings_max, stop);
@@ -279,14 +368,5 @@ impl Session {
             }
         }
         Played::Interrupted
-    }
-}
-
-impl Verdict {
-    /// When the harm has been played, and how many steps it has.
-    fn harm_us(&self) -> Option<(u64, usize)> {
-        let Search::Done(outcome) = &self.search else { return None };
-        let Outcome::Harm(harm) = &**outcome else { return None };
-        Some((harm.steps.last().map_or(self.answered.1.at_us, |step| step.until_us), harm.steps.len()))
     }
 }

@@ -75,46 +75,24 @@ impl Turn {
         if !is_news(message, me) {
             return Vec::new();
         }
-        let (notes, mut copy) = (Arc::new(Notes::default()), me.clone());
-        copy.set_settings(Settings { mistakes: Mistakes::default(), ..*me.settings() });
-        copy.receive(message, &mut Output { rules: Some(notes.clone()), ..Output::default() });
-        let asked = notes.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let own = |rule| asked.iter().find(|asked| asked.rule == rule);
-        let is_yes = |asked: &Asked| asked.own == Decision::Is(true);
-        let yes = |rule| own(rule).map(is_yes);
-        let (entry, rights) = match message.body {
-            // A node that was removed compares with more than its log, and the player cannot see that.
-            Body::RequestVote { last, .. } => {
-                let vote = own(Rule::Vote).filter(|asked| asked.entry == me.log().last());
-                (last, [vote.map(is_yes).map(Answer::Vote), None])
-            }
-            Body::Append { previous, .. } => {
-                let keep = own(Rule::Keep).filter(|_| me.log().last().index > previous.index);
-                let keep = keep.and_then(|asked| match asked.own {
-                    Decision::Number(index) => Some(Answer::Keep(index)),
-                    Decision::Is(_) => None,
-                });
-                (previous, [yes(Rule::Accepts).filter(|_| !has_all(message, me)).map(Answer::Accept), keep])
-            }
+        let asked = AskedRules::when_received(message, me);
+        let questions = match message.body {
+            Body::RequestVote { last, .. } => Vec::from_iter(asked.about_vote(last, me)),
+            Body::Append { previous, .. } => asked.about_entries(previous, message, me),
             Body::AppendAccepted { matched, .. } => {
-                let entry = own(Rule::Commits).map_or(LogId::NONE, |asked| asked.entry);
-                // A follower that was known to have this entry has asked the question before.
-                let is_new = (known_match(me, message.from) + 1..=matched).contains(&entry.index);
-                (entry, [yes(Rule::Commits).filter(|_| is_new).map(Answer::Commit), None])
+                Vec::from_iter(asked.about_commit(message.from, matched, me))
             }
-            _ => {
-                // No rule can replace a quorum that is not a majority.
-                let counts =
-                    own(Rule::Wins).filter(|_| me.election_quorum().0.iter().all(Count::is_majority));
-                let has_all = || asked.iter().filter(|asked| asked.rule == Rule::Wins).all(is_yes);
-                (
-                    LogId::NONE,
-                    [yes(Rule::WinsDuringSplit).or(counts.map(|_| has_all())).map(Answer::Lead), None],
-                )
-            }
+            Body::VoteGranted => Vec::from_iter(asked.about_victory(me)),
+            _ => Vec::new(),
         };
-        let turn = |right| Self { flight, message: message.clone(), me: me.clone(), entry, right };
-        rights.into_iter().flatten().map(turn).collect()
+        let turn = |Question { entry, right }| Self {
+            flight,
+            message: message.clone(),
+            me: me.clone(),
+            entry,
+            right,
+        };
+        questions.into_iter().map(turn).collect()
     }
 
     /// The answers to choose from. Of a long log, only a few indexes are among them.
@@ -126,7 +104,8 @@ impl Turn {
             Answer::Commit(_) => Answer::Commit,
             Answer::Lead(_) => Answer::Lead,
             Answer::Keep(right) => {
-                let (first, last) = (self.entry.index, self.me.log().last().index);
+                let first = self.entry.index;
+                let last = self.me.log().last().index;
                 let is_offered =
                     |index: &Index| *index <= first + 2 || [right, self.sent(), last].contains(index);
                 return (first..=last).filter(is_offered).map(Answer::Keep).collect();
@@ -166,16 +145,91 @@ impl Turn {
     }
 }
 
+/// The part of a [`Turn`] that depends on the kind of the message.
+struct Question {
+    entry: LogId,
+    right: Answer,
+}
+
+/// What the rules of the papers were asked while a copy of the node handled a message.
+struct AskedRules(Vec<Asked>);
+
+impl AskedRules {
+    fn when_received(message: &Message, me: &Node) -> Self {
+        let mut copy = me.clone();
+        // The right answer is that of the papers, even in a run with deliberate mistakes.
+        copy.set_settings(Settings { mistakes: Mistakes::default(), ..*me.settings() });
+        let notes = Arc::new(Notes::default());
+        copy.receive(message, &mut Output { rules: Some(notes.clone()), ..Output::default() });
+        let mut asked = notes.0.lock().unwrap_or_else(PoisonError::into_inner);
+        Self(std::mem::take(&mut asked))
+    }
+
+    fn first(&self, rule: Rule) -> Option<&Asked> {
+        self.0.iter().find(|asked| asked.rule == rule)
+    }
+
+    fn about_vote(&self, last_of_candidate: LogId, me: &Node) -> Option<Question> {
+        let vote = self.first(Rule::Vote)?;
+        // A node that was removed compares with more than its log, and the player cannot see that.
+        if vote.entry != me.log().last() {
+            return None;
+        }
+        Some(Question { entry: last_of_candidate, right: Answer::Vote(vote.is_yes()) })
+    }
+
+    /// Whether the entries fit, and then which of its own entries behind `previous` the follower keeps.
+    fn about_entries(&self, previous: LogId, message: &Message, me: &Node) -> Vec<Question> {
+        let mut questions = Vec::new();
+        if let Some(accepts) = self.first(Rule::Accepts)
+            && !has_all(message, me)
+        {
+            questions.push(Question { entry: previous, right: Answer::Accept(accepts.is_yes()) });
+        }
+        if let Some(Asked { own: Decision::Number(index), .. }) = self.first(Rule::Keep)
+            && me.log().last().index > previous.index
+        {
+            questions.push(Question { entry: previous, right: Answer::Keep(*index) });
+        }
+        questions
+    }
+
+    fn about_commit(&self, follower: NodeId, matched: Index, me: &Node) -> Option<Question> {
+        let commits = self.first(Rule::Commits)?;
+        // A follower that was known to have this entry has asked the question before.
+        let newly_matched = known_match(me, follower) + 1..=matched;
+        if !newly_matched.contains(&commits.entry.index) {
+            return None;
+        }
+        Some(Question { entry: commits.entry, right: Answer::Commit(commits.is_yes()) })
+    }
+
+    fn about_victory(&self, me: &Node) -> Option<Question> {
+        let question = |wins| Question { entry: LogId::NONE, right: Answer::Lead(wins) };
+        if let Some(wins) = self.first(Rule::WinsDuringSplit) {
+            return Some(question(wins.is_yes()));
+        }
+        // No rule can replace a quorum that is not a majority.
+        if self.first(Rule::Wins).is_none() || !me.election_quorum().0.iter().all(Count::is_majority) {
+            return None;
+        }
+        // A joint configuration asks the rule once for each of its majorities.
+        Some(question(self.0.iter().filter(|asked| asked.rule == Rule::Wins).all(Asked::is_yes)))
+    }
+}
+
 fn known_match(leader: &Node, node: NodeId) -> Index {
     let Role::Leader(leading) = leader.role() else { return 0 };
     leading.progress.get(&node).map_or(0, |progress| progress.matched)
 }
 
+/// Whether the node has all entries of the message already.
 fn has_all(message: &Message, me: &Node) -> bool {
     let Body::Append { entries, .. } = &message.body else { return false };
     entries.last().is_none_or(|entry| me.log().holds(entry.id))
 }
 
+/// Whether the node has not seen what the message says. To ask the same again would only bore the player.
 fn is_news(message: &Message, me: &Node) -> bool {
     match &message.body {
         Body::RequestVote { how, .. } => {
@@ -195,9 +249,16 @@ fn is_news(message: &Message, me: &Node) -> bool {
 #[derive(Debug)]
 struct Asked {
     rule: Rule,
+    /// The answer of the papers.
     own: Decision,
     /// The entry that the rule was asked about, or else the last one of the node.
     entry: LogId,
+}
+
+impl Asked {
+    fn is_yes(&self) -> bool {
+        self.own == Decision::Is(true)
+    }
 }
 
 /// Notes what the rules of the papers are asked, and changes nothing.

@@ -6,7 +6,7 @@ use recraft_marks::exam::Exam;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
 use recraft_script::Completion;
-use recraft_script::harm::Outcome;
+use recraft_script::harm;
 use recraft_search::search_job::{Report, SearchJob};
 use recraft_sim::command::Command;
 use recraft_sim::run::Run;
@@ -83,7 +83,7 @@ pub enum Answer {
     Completed(Completion),
     LogRead(ReadLog),
     Marked(Marked),
-    Harm(Outcome),
+    Harm(harm::Finding),
 }
 
 /// An error in the text of a scenario, with its place.

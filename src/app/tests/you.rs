@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use recraft_history::lesson::Part;
 use recraft_protocol::types::NodeId;
-use recraft_script::harm::{self, Outcome};
+use recraft_script::harm::{self, Finding};
 use recraft_script::library::Entry;
 use recraft_share::hand_in;
 use recraft_sim::command::Command;
@@ -16,7 +16,7 @@ use crate::features::introductions::FIRST_LEVEL;
 use crate::features::tasks::work::on_stage;
 use crate::features::you::level::LEVELS;
 use crate::msg::Tab;
-use crate::session::{Action, Event, LessonStep, Preset, Search, Session, Travel, YouCard, YouStep};
+use crate::session::{Action, Event, HarmSearch, LessonStep, Preset, Session, Travel, YouCard, YouStep};
 
 use super::panels_of;
 
@@ -58,14 +58,14 @@ fn answer(session: &mut Session, turn: &Turn, is_right: bool) {
 }
 
 /// Does what the worker does, and plays the result.
-fn search(session: &mut Session) -> Outcome {
+fn search(session: &mut Session) -> Finding {
     let Some(Request::Harm { run, node, right }) = session.request_for_harm() else {
         panic!("a wrong answer needs a search");
     };
-    let outcome = harm::search(&run, node, right);
-    session.show_harm(outcome.clone());
+    let finding = harm::search(&run, node, right);
+    session.show_harm(finding.clone());
     rest(session);
-    outcome
+    finding
 }
 
 #[test]
@@ -80,10 +80,10 @@ fn all_levels_can_be_finished_and_only_first_answers_count() {
                 traps += 1;
                 answer(&mut session, &turn, false);
                 assert!(!session.is_alone() && session.world().checks().violations().count() <= 2);
-                let Outcome::Harm(harm) = search(&mut session) else { panic!("{} has harm", level.name()) };
+                let Finding::Harm(harm) = search(&mut session) else { panic!("{} has harm", level.name()) };
                 assert!(session.world().checks().violations().any(|it| it.property == harm.property));
                 assert!(
-                    matches!(session.you_card(), Some(YouCard::Verdict { steps, .. }) if steps == harm.steps.len())
+                    matches!(session.you_card(), Some(YouCard::Decided { steps, .. }) if steps == harm.steps.len())
                 );
                 // A link has the wrong answer and its harm.
                 let replayed = session.run().world_at(session.history().moment());
@@ -148,7 +148,7 @@ fn a_room_can_try_the_other_answer_and_return() {
     answer(&mut session, &turn, true);
     session.act(Action::You(YouStep::Other));
     assert!(
-        matches!(session.you_card(), Some(YouCard::Verdict { verdict, .. }) if verdict.answer == Answer::Commit(true))
+        matches!(session.you_card(), Some(YouCard::Decided { decision, .. }) if decision.answer == Answer::Commit(true))
     );
     session.act(Action::You(YouStep::StopSearch));
     assert!(!session.waits_for_harm());
@@ -189,7 +189,7 @@ fn in_any_run_right_answers_change_nothing_and_undo_asks_again() {
         assert_eq!(session.you_card(), Some(YouCard::Turn(turn.clone())), "the run waits for the answer");
         answer(&mut session, &turn, true);
         assert!(
-            matches!(session.you_card(), Some(YouCard::Verdict { verdict, .. }) if verdict.search == Search::Needless)
+            matches!(session.you_card(), Some(YouCard::Decided { decision, .. }) if decision.search == HarmSearch::Needless)
         );
         session.act(Action::Travel(Travel::Undo));
         assert_eq!(session.you_card(), Some(YouCard::Turn(turn.clone())));
@@ -210,7 +210,7 @@ fn a_wrong_refusal_is_carried_out_and_shows_no_harm() {
     answer(&mut session, &turn, false);
     let told = panels_of(&mut session, Tab::Events).feed.lines;
     assert!(format!("{told:?}").contains("you decided so"), "{told:?}");
-    assert_eq!(search(&mut session), Outcome::NotFound { steps: harm::STEPS_MAX });
+    assert_eq!(search(&mut session), Finding::NotFound { steps: harm::STEPS_MAX });
     assert_eq!(session.world().server(turn.me.id()).and_then(|server| server.durable().voted_for), None);
     assert!(matches!(
         session.history().last_command().map(|timed| &timed.command),

@@ -8,7 +8,7 @@
 use std::mem::discriminant;
 
 use recraft_protocol::types::NodeId;
-use recraft_script::harm::{Harm, Outcome};
+use recraft_script::harm::{Finding, Harm};
 use recraft_sim::turn::{Answer, Turn};
 use recraft_telling::words::checks::title;
 use recraft_telling::words::turn as words;
@@ -20,7 +20,7 @@ use crate::features::hall::hands::Hands;
 use crate::msg::Msg;
 use crate::page::Page;
 use crate::page::opening::FORWARD;
-use crate::session::{Action, LessonCard, LessonStep, Search, Verdict, YouCard, YouStep};
+use crate::session::{Action, Decision, HarmSearch, LessonCard, LessonStep, YouCard, YouStep};
 use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, icon_button, presenter_button};
@@ -32,17 +32,18 @@ const SAYS: &str = "you-says";
 
 /// `level` is the card of the level, if this is one.
 pub fn card(card: &YouCard, level: Option<&LessonCard>, hands: &Hands, page: &Page) -> Html {
-    let (on, presenting) = (&page.on, page.places.presenting);
+    let on = &page.on;
+    let presenting = page.places.presenting;
     let (shows, heading, says) = match card {
         YouCard::Waiting { node, plays } => ("waiting", t!("You are {node}", node), waiting(*node, *plays)),
         YouCard::Turn(turn) => ("turn", words::role(turn), question(turn)),
-        YouCard::Verdict { verdict, steps } => {
-            let shows = match verdict.search {
-                Search::Needless => "right",
-                Search::Running => "searching",
-                Search::Stopped | Search::Done(_) => "wrong",
+        YouCard::Decided { decision, steps } => {
+            let shows = match decision.search {
+                HarmSearch::Needless => "right",
+                HarmSearch::Running => "searching",
+                HarmSearch::Stopped | HarmSearch::Done(_) => "wrong",
             };
-            (shows, words::deed(&verdict.turn, verdict.answer), judged(verdict, *steps, on))
+            (shows, words::deed(&decision.turn, decision.answer), judged(decision, *steps, on))
         }
     };
     let (close, closes) = match level {
@@ -69,9 +70,11 @@ pub fn card(card: &YouCard, level: Option<&LessonCard>, hands: &Hands, page: &Pa
         .child(div("says").id(SAYS).attr("tabindex", "-1").attr("aria-live", "polite").child(says))
         .child(match card {
             YouCard::Turn(turn) => {
-                choices(turn, level.filter(|_| presenting).map(|level| (level, hands)), on)
+                // Only the presenter of a level counts raised hands.
+                let counted = if presenting { level } else { None };
+                choices(turn, counted, hands, on)
             }
-            _ => ways(card, level.is_some(), presenting, on),
+            _ => buttons(card, level.is_some(), presenting, on),
         })
         .into()
 }
@@ -110,51 +113,54 @@ fn question(turn: &Turn) -> Element {
         .child(p("dim small").child(t!("You see only what {node} knows.", node = turn.me.id())))
 }
 
-/// The key of an answer: its place, or the index that it names.
+/// The key of an answer: the index that it names, or else its place.
 fn key_of(answers: &[Answer], place: usize) -> Option<char> {
-    let number = if let Answer::Keep(index) = answers.get(place)? { *index } else { place as u64 + 1 };
-    // With an index of several digits among them, all answers have their places as keys.
-    let has_long = matches!(answers.last(), Some(Answer::Keep(10..)));
-    char::from_digit(if has_long { place as u32 + 1 } else { number as u32 }, 10)
-}
-
-fn choices(turn: &Turn, room: Option<(&LessonCard, &Hands)>, on: &Callback<Msg>) -> Element {
-    let answers = turn.answers();
-    let one = |(place, answer): (usize, &Answer)| {
-        let key = key_of(&answers, place).map(String::from);
-        el("li")
-            .child(
-                button("choice")
-                    .attr("data-choice", place.to_string())
-                    .attr("aria-keyshortcuts", key.clone())
-                    .on_click(act(on, Action::You(YouStep::Answer(place))))
-                    .child(el("span").child(words::choice(*answer)))
-                    .child(key.map(|key| el("kbd").attr("aria-hidden", "true").child(key))),
-            )
-            .child(room.map(|(level, hands)| hands.beside(level, place, on)))
+    // The last index is the largest. If it has several digits, all answers have their places as keys.
+    let indexes_are_keys = !matches!(answers.last(), Some(Answer::Keep(10..)));
+    let number = match *answers.get(place)? {
+        Answer::Keep(index) if indexes_are_keys => index as u32,
+        _ => place as u32 + 1,
     };
-    el("ol").class("choices short").label(t!("Answers")).children(answers.iter().enumerate().map(one))
+    char::from_digit(number, 10)
 }
 
-fn judged(verdict: &Verdict, steps: usize, on: &Callback<Msg>) -> Element {
-    let (turn, reason) = (&verdict.turn, words::reason(&verdict.turn));
-    let found = match &verdict.search {
-        Search::Needless => {
+/// `counted` is the level for which the raised hands are shown.
+fn choices(turn: &Turn, counted: Option<&LessonCard>, hands: &Hands, on: &Callback<Msg>) -> Element {
+    let answers = turn.answers();
+    let mut list = el("ol").class("choices short").label(t!("Answers"));
+    for (place, answer) in answers.iter().enumerate() {
+        let key = key_of(&answers, place).map(String::from);
+        let choice = button("choice")
+            .attr("data-choice", place.to_string())
+            .attr("aria-keyshortcuts", key.clone())
+            .on_click(act(on, Action::You(YouStep::Answer(place))))
+            .child(el("span").child(words::choice(*answer)))
+            .child(key.map(|key| el("kbd").attr("aria-hidden", "true").child(key)));
+        list = list.child(el("li").child(choice).child(counted.map(|level| hands.beside(level, place, on))));
+    }
+    list
+}
+
+fn judged(decision: &Decision, steps: usize, on: &Callback<Msg>) -> Element {
+    let turn = &decision.turn;
+    let reason = words::reason(turn);
+    let found = match &decision.search {
+        HarmSearch::Needless => {
             let right = p("came good").child(Icon::Check.draw()).child(el("strong").child(t!("Right.")));
             return fragment().child(right).child(p("caption-text").child(reason));
         }
-        Search::Running => p("dim").child(t!("The lab is looking for harm…")).child(" ").child(
+        HarmSearch::Running => p("dim").child(t!("The lab is looking for harm…")).child(" ").child(
             button("link")
                 .id("you-stop-search")
                 .on_click(act(on, Action::You(YouStep::StopSearch)))
                 .child(t!("Stop")),
         ),
-        Search::Stopped => {
+        HarmSearch::Stopped => {
             p("dim").child(t!("The search was stopped, so the lab does not know whether this does harm."))
         }
-        Search::Done(outcome) => match &**outcome {
-            Outcome::Harm(found) => harm(found, steps),
-            Outcome::NotFound { steps } => p("dim")
+        HarmSearch::Done(finding) => match &**finding {
+            Finding::Harm(found) => harm(found, steps),
+            Finding::NotFound { steps } => p("dim")
                 .id("no-harm")
                 .child(tn!(
                     *steps,
@@ -162,7 +168,7 @@ fn judged(verdict: &Verdict, steps: usize, on: &Callback<Msg>) -> Element {
                     "The lab found no harm within {count} steps. This is not a proof.",
                 ))
                 .child(
-                    verdict
+                    decision
                         .answer
                         .is_no()
                         .then(|| format!(" {}", t!("Saying no costs time: the cluster must try again."))),
@@ -193,45 +199,51 @@ pub fn other_answer(answers: usize, on: &Callback<Msg>) -> Element {
     button("button").id("you-other").on_click(act(on, Action::You(YouStep::Other))).child(text)
 }
 
-/// What the main button does.
-fn forward(card: &YouCard, presenting: bool) -> Option<(&'static str, Action)> {
+/// The button that leads on.
+struct MainButton {
+    text: &'static str,
+    action: Action,
+}
+
+fn main_button(card: &YouCard, presenting: bool) -> Option<MainButton> {
     let (text, step) = match card {
         YouCard::Turn(_) => return None,
         YouCard::Waiting { plays, .. } => {
-            return Some((if *plays { t!("Pause") } else { t!("Play") }, Action::TogglePlay));
+            let text = if *plays { t!("Pause") } else { t!("Play") };
+            return Some(MainButton { text, action: Action::TogglePlay });
         }
-        YouCard::Verdict { verdict, .. } => match verdict.search {
-            Search::Needless => (t!("Go on"), YouStep::GoOn),
+        YouCard::Decided { decision, .. } => match decision.search {
+            HarmSearch::Needless => (t!("Go on"), YouStep::GoOn),
             // The room has had its vote.
-            _ if presenting && verdict.turn.answers().len() == 2 => {
+            _ if presenting && decision.turn.answers().len() == 2 => {
                 (t!("Try the other answer"), YouStep::Other)
             }
             _ => (t!("Decide again"), YouStep::Again),
         },
     };
-    Some((text, Action::You(step)))
+    Some(MainButton { text, action: Action::You(step) })
 }
 
-fn ways(card: &YouCard, is_level: bool, presenting: bool, on: &Callback<Msg>) -> Element {
+fn buttons(card: &YouCard, is_level: bool, presenting: bool, on: &Callback<Msg>) -> Element {
     let way = |id: &'static str, text: &'static str, step| {
         button("button").id(id).on_click(act(on, Action::You(step))).child(text)
     };
     let others = match card {
-        YouCard::Verdict { verdict, .. } if verdict.search == Search::Needless => {
-            other_answer(verdict.turn.answers().len(), on)
+        YouCard::Decided { decision, .. } if decision.is_right() => {
+            other_answer(decision.turn.answers().len(), on)
         }
-        YouCard::Verdict { verdict, .. } => {
-            let has_steps = matches!(&verdict.search, Search::Done(it) if matches!(&**it, Outcome::Harm(harm) if !harm.steps.is_empty()));
+        YouCard::Decided { decision, .. } => {
+            let has_steps = decision.harm().is_some_and(|harm| !harm.steps.is_empty());
             fragment()
                 .child(has_steps.then(|| way("you-watch", t!("Watch again"), YouStep::Watch)))
                 .child((!is_level).then(|| way("you-go-on", t!("Go on"), YouStep::GoOn)))
         }
         _ => way("you-stop", t!("Stop being this node"), YouStep::Stop),
     };
-    let main = |(text, action): (&'static str, Action)| {
+    let main = main_button(card, presenting).map(|MainButton { text, action }| {
         button("button way primary").id(FORWARD).on_click(act(on, action)).child(text)
-    };
-    div("ways").child(others).child(forward(card, presenting).map(main))
+    });
+    div("ways").child(others).child(main)
 }
 
 /// Handles a key. Returns whether the card has used it.
@@ -245,12 +257,14 @@ pub fn press(key: &str, card: &YouCard, page: &mut Page) -> bool {
         }
         // These keys lead from one turn to the next, so one press too many must not give the answer away.
         (YouCard::Turn(_), "enter" | "n" | "r" | " ") => None,
-        (YouCard::Verdict { .. }, "enter" | "n" | "r" | "pagedown") => {
-            forward(card, page.places.presenting).map(|way| way.1)
+        (YouCard::Decided { .. }, "enter" | "n" | "r" | "pagedown") => {
+            main_button(card, page.places.presenting).map(|main| main.action)
         }
-        (YouCard::Verdict { .. }, "b" | "pageup") => Some(Action::You(YouStep::Again)),
+        (YouCard::Decided { .. }, "b" | "pageup") => Some(Action::You(YouStep::Again)),
         _ => return false,
     };
-    action.into_iter().for_each(|action| page.act(action));
+    if let Some(action) = action {
+        page.act(action);
+    }
     true
 }

@@ -1,6 +1,6 @@
 //! What a level adds to the card of a lesson.
 
-use recraft_history::lesson::{Beat, Part};
+use recraft_history::lesson::Part;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -28,28 +28,42 @@ impl Score {
 
 /// The number in the name of a level of the course.
 pub fn number(card: &LessonCard) -> Option<&str> {
-    card.lesson.name.split('-').nth(1).filter(|_| card.lesson.part == Some(Part::Levels))
+    if card.lesson.part != Some(Part::Levels) {
+        return None;
+    }
+    card.lesson.name.split('-').nth(1)
 }
 
 /// Below a right answer, the way to the other one. At the end, the score.
 pub fn below(you: &You, card: &LessonCard, on: &Callback<Msg>) -> Option<Html> {
     let script = &card.lesson.script;
-    script.you_at(card.place).filter(|_| !card.left)?;
-    if !card.is_over() {
-        let is_answer = script.beats.get(card.place.checked_sub(1)?).and_then(Beat::you).is_some();
-        return is_answer.then(|| div("see").child(other_answer(card.choices().len(), on)).into());
+    if card.left || script.you_at(card.place).is_none() {
+        return None;
     }
+    if card.is_over() {
+        return Some(end(you, card, on));
+    }
+    let beat_before = script.beats.get(card.place.checked_sub(1)?)?;
+    let is_answer = beat_before.you().is_some();
+    is_answer.then(|| div("see").child(other_answer(card.choices().len(), on)).into())
+}
+
+fn end(you: &You, card: &LessonCard, on: &Callback<Msg>) -> Html {
     let Score { right, all } = Score::of(card);
-    let own = p("came").id("level-score").child(el("strong").child(t!(
-        "{right} of {all} right at the first try.",
-        right,
-        all
-    )));
+    let score = el("strong").child(t!("{right} of {all} right at the first try.", right, all));
+    let mut end = div("level-end").child(p("came").id("level-score").child(score));
     let is_last = number(card) == Some(&LEVELS.to_string());
-    let sum = |sum: Score, one: &Score| Score { right: sum.right + one.right, all: sum.all + one.all };
-    let Score { right, all } = you.scores.values().fold(Score::default(), sum);
-    let total = (is_last && you.scores.len() == LEVELS)
-        .then(|| p("came").id("game-score").child(t!("In all five levels: {right} of {all}.", right, all)));
-    let again = is_last.then(|| div("see").child(way_to_levels("level-again", t!("Play another game"), on)));
-    Some(div("level-end").child(own).child(total).child(again).into())
+    if !is_last {
+        return end.into();
+    }
+    if you.scores.len() == LEVELS {
+        let right: usize = you.scores.values().map(|score| score.right).sum();
+        let all: usize = you.scores.values().map(|score| score.all).sum();
+        end = end.child(p("came").id("game-score").child(t!(
+            "In all five levels: {right} of {all}.",
+            right,
+            all
+        )));
+    }
+    end.child(div("see").child(way_to_levels("level-again", t!("Play another game"), on))).into()
 }

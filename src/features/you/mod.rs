@@ -48,7 +48,7 @@ impl You {
 
     pub fn hear_worker(&mut self, sent: Sent, page: &mut Page) {
         match sent.to(&mut self.search) {
-            Some(Ok(Answer::Harm(outcome))) => page.session.show_harm(outcome),
+            Some(Ok(Answer::Harm(finding))) => page.session.show_harm(finding),
             Some(_) => {
                 page.act(Action::You(YouStep::StopSearch));
                 page.complain(t!("The lab could not look for harm, because its worker did not run. Reload the page, and try again."));

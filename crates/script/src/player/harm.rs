@@ -39,8 +39,9 @@ const TRIES_MAX: u32 = 20_000;
 /// A leader gives up after this many rounds of messages. Some nodes never answer it.
 const ROUNDS_MAX: usize = 12;
 
+/// The result of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Outcome {
+pub enum Finding {
     Harm(Harm),
     /// No way with at most so many steps does harm.
     NotFound {
@@ -52,7 +53,7 @@ pub enum Outcome {
 pub struct Harm {
     /// They follow the run with the wrong answer.
     pub commands: Vec<TimedCommand>,
-    pub steps: Vec<Told>,
+    pub steps: Vec<HarmStep>,
     pub property: Property,
     /// What violates it.
     pub what: String,
@@ -60,15 +61,15 @@ pub struct Harm {
 
 /// A step in words.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Told {
+pub struct HarmStep {
     pub text: String,
     /// When it is over.
     pub until_us: u64,
 }
 
-code_of_choice!(Outcome { 0 => Harm(harm), 1 => NotFound { steps } });
+code_of_choice!(Finding { 0 => Harm(harm), 1 => NotFound { steps } });
 code_of_record!(Harm { commands, steps, property, what });
-code_of_record!(Told { text, until_us });
+code_of_record!(HarmStep { text, until_us });
 
 #[derive(Clone, Debug)]
 enum Step {
@@ -87,32 +88,37 @@ struct Search<'a> {
     you: NodeId,
     /// The nodes that take part.
     nodes: NodeSet,
+    /// When the wrong answer took effect. Earlier violations are not its fault.
     since_us: u64,
+    /// How many steps the search has taken, on all ways together.
     tries: u32,
 }
 
 /// The last command of `run` is the wrong answer of `node`. Its message arrives in the next microsecond.
 #[must_use]
-pub fn search(run: &Run, node: NodeId, right: Answer) -> Outcome {
-    let (scenario, since_us) = (Scenario::empty(), run.last_command_us() + 1);
+pub fn search(run: &Run, node: NodeId, right: Answer) -> Finding {
+    let scenario = Scenario::empty();
+    let since_us = run.last_command_us() + 1;
     let mut corrected = run.clone();
     if let Some(TimedCommand { command: Command::Decide { answer, .. }, .. }) = corrected.commands.last_mut()
     {
         *answer = right;
     }
-    let [start, control] = [run, &corrected].map(|run| Player::after(&scenario, run.play(since_us)));
+    let start = Player::after(&scenario, run.play(since_us));
+    let control = Player::after(&scenario, corrected.play(since_us));
     let nodes = start.world.server(node).map(|server| server.node_or_disk().configuration().everyone());
     let mut search = Search { control, you: node, nodes: nodes.unwrap_or_default(), since_us, tries: 0 };
     for steps in 0..=STEPS_MAX {
         let mut way = Vec::new();
         if let Some(violation) = search.within(&start, steps, &mut way) {
-            return Outcome::Harm(search.tell(start, &way, &violation));
+            return Finding::Harm(search.tell(start, &way, &violation));
         }
         if search.tries >= TRIES_MAX {
-            return Outcome::NotFound { steps: steps - 1 };
+            // Only the shorter ways have been tried completely.
+            return Finding::NotFound { steps: steps - 1 };
         }
     }
-    Outcome::NotFound { steps: STEPS_MAX }
+    Finding::NotFound { steps: STEPS_MAX }
 }
 
 impl Search<'_> {
@@ -137,21 +143,33 @@ impl Search<'_> {
         None
     }
 
+    /// The steps that are possible now. Of two ways with the same length, the search tells the one whose steps come first here.
     fn steps(&self, world: &World) -> Vec<Step> {
-        let running = |node: NodeId| world.server(node)?.node().filter(|_| !world.is_paused(node));
-        let senders = || world.flights().map(|flight| flight.from == Endpoint::Node(self.you));
-        let own = senders().any(|is_own| is_own).then_some(Step::Deliver(Some(self.you)));
-        let all = senders().any(|is_own| !is_own).then_some(Step::Deliver(None));
-        let mut steps: Vec<Step> = own.into_iter().chain(all).collect();
-        for (id, node) in self.nodes.iter().filter_map(|id| Some((id, running(id)?))) {
-            if !node.is_leader() {
-                steps.extend((terms_behind(world, id) > 0).then_some(Step::ElectLater(id)));
-                steps.push(Step::Elect(id));
+        let mut steps = Vec::new();
+        let you = Endpoint::Node(self.you);
+        if world.flights().any(|flight| flight.from == you) {
+            steps.push(Step::Deliver(Some(self.you)));
+        }
+        if world.flights().any(|flight| flight.from != you) {
+            steps.push(Step::Deliver(None));
+        }
+        for id in self.nodes.iter() {
+            let Some(node) = world.server(id).and_then(Server::node) else { continue };
+            if world.is_paused(id) {
                 continue;
             }
-            let all = followers(world, node);
-            let single = all.iter().filter(|_| all.len() > 1).map(|one| [one].into_iter().collect());
-            steps.extend([all.clone()].into_iter().chain(single).map(|to| Step::Replicate(id, to)));
+            if node.is_leader() {
+                let all = followers(world, node);
+                steps.push(Step::Replicate(id, all.clone()));
+                if all.len() > 1 {
+                    steps.extend(all.iter().map(|one| Step::Replicate(id, [one].into_iter().collect())));
+                }
+            } else {
+                if terms_behind(world, id) > 0 {
+                    steps.push(Step::ElectLater(id));
+                }
+                steps.push(Step::Elect(id));
+            }
         }
         steps
     }
@@ -161,23 +179,31 @@ impl Search<'_> {
         world.checks().violations().filter(move |it| it.at_us >= since_us && HARMS.contains(&it.property))
     }
 
+    /// The first violation in this world, unless the same way also does harm after the right answer.
     fn harm(&self, world: &World, way: &[Step]) -> Option<Violation> {
         let first = self.violations(world).min_by_key(|violation| violation.at_us)?;
         let mut control = self.control.clone();
-        way.iter().for_each(|step| control.take_by_hand(step, &self.nodes));
-        self.violations(&control.world).next().is_none().then(|| first.clone())
+        for step in way {
+            control.take_by_hand(step, &self.nodes);
+        }
+        if self.violations(&control.world).next().is_some() {
+            return None;
+        }
+        Some(first.clone())
     }
 
     /// Takes the way again, and describes it. If a leader lacks a committed entry, one more step shows how it gets lost.
     fn tell(&self, mut player: Player<'_>, way: &[Step], violation: &Violation) -> Harm {
-        let mut steps: Vec<Told> = way.iter().map(|step| player.take_and_tell(step, &self.nodes)).collect();
+        let mut steps: Vec<HarmStep> =
+            way.iter().map(|step| player.take_and_tell(step, &self.nodes)).collect();
         if let Contradiction::LeaderLacksCommitted { leader, entry, .. } = *violation.what
             && let Some(node) = player.world.server(leader).and_then(|server| server.node())
         {
             let mut next = player.clone();
             let mut last =
                 next.take_and_tell(&Step::Replicate(leader, followers(&player.world, node)), &self.nodes);
-            let (before, after) = (holders(&player.world, entry), holders(&next.world, entry));
+            let before = holders(&player.world, entry);
+            let after = holders(&next.world, entry);
             let lost = all_of(before.iter().filter(|&node| !after.contains(node)));
             if after.len() < before.len() {
                 last.text =
@@ -200,7 +226,7 @@ fn terms_behind(world: &World, id: NodeId) -> Term {
 
 /// The nodes that a leader sends its log to, and that can answer. A node of a later epoch would end its leadership.
 fn followers(world: &World, leader: &Node) -> NodeSet {
-    let (from, everyone) = (leader.id(), leader.configuration().everyone());
+    let from = leader.id();
     let answers = |to: NodeId| {
         let runs = world
             .server(to)
@@ -208,13 +234,17 @@ fn followers(world: &World, leader: &Node) -> NodeSet {
             .is_some_and(|node| node.at().epoch <= leader.at().epoch && !world.is_paused(to));
         runs && to != from && world.can_reach(from, to) && world.can_reach(to, from)
     };
-    everyone.iter().filter(|&to| answers(to)).collect()
+    leader.configuration().everyone().iter().filter(|&to| answers(to)).collect()
 }
 
 /// The nodes that have an entry, in their log or perhaps in their snapshot.
 fn holders(world: &World, entry: LogId) -> NodeSet {
     let has = |node: &Node| node.log().holds(entry) || node.log().base().index >= entry.index;
     world.servers().filter(|server| has(server.node_or_disk())).map(Server::id).collect()
+}
+
+fn group(nodes: &NodeSet) -> Vec<Who> {
+    nodes.iter().map(Who::Node).collect()
 }
 
 impl<'a> Player<'a> {
@@ -226,8 +256,13 @@ impl<'a> Player<'a> {
             let _ = player.give(Command::Hold);
         }
         // Steps by hand do not wait for disks.
-        let slow = player.world.environment().disks.keys().map(|node| Some(*node));
-        for node in slow.chain(player.world.environment().disk.map(|_| None)).collect::<Vec<_>>() {
+        let environment = player.world.environment();
+        let mut slow: Vec<Option<NodeId>> = environment.disks.keys().map(|node| Some(*node)).collect();
+        if environment.disk.is_some() {
+            // The setting for all nodes.
+            slow.push(None);
+        }
+        for node in slow {
             let _ = player.give(Command::SetEnvironment { change: Change::Disk { node, write: None } });
         }
         while player.world.servers().any(|server| player.world.is_writing(server.id()))
@@ -240,30 +275,38 @@ impl<'a> Player<'a> {
 
     /// A step that fails halfway has still happened, as far as it went.
     fn take_by_hand(&mut self, step: &Step, nodes: &NodeSet) {
-        let group = |nodes: &NodeSet| nodes.iter().map(Who::Node).collect::<Vec<_>>();
-        let _ = match step {
-            Step::Deliver(from) => self.deliver_from(*from),
-            Step::Elect(node) | Step::ElectLater(node) => {
-                let behind =
-                    if matches!(step, Step::ElectLater(_)) { terms_behind(&self.world, *node) } else { 0 };
-                (0..behind).take(ROUNDS_MAX).for_each(|_| _ = self.elect(*node, &[]));
-                let extensions = self.world.settings().extensions;
-                // These nodes vote only if they have not heard from a leader for some time.
-                if extensions.pre_vote || extensions.check_quorum {
-                    for node in nodes.iter() {
-                        let _ = self.give(Command::FireTimer { node, timer: Timer::LeaderAlive });
-                    }
+        match step {
+            Step::Deliver(from) => _ = self.deliver_from(*from),
+            Step::Elect(node) => self.elect_among(*node, nodes),
+            Step::ElectLater(node) => {
+                // An election that reaches nobody only raises the term of the node.
+                for _ in (0..terms_behind(&self.world, *node)).take(ROUNDS_MAX) {
+                    let _ = self.elect(*node, &[]);
                 }
-                self.elect(*node, &group(nodes))
+                self.elect_among(*node, nodes);
             }
-            // The second time, the followers learn what is committed.
             Step::Replicate(from, to) => {
-                (0..2).try_for_each(|_| self.replicate(&Who::Node(*from), &group(to), None))
+                if self.replicate(&Who::Node(*from), &group(to), None).is_ok() {
+                    // The second time, the followers learn what is committed.
+                    let _ = self.replicate(&Who::Node(*from), &group(to), None);
+                }
             }
-        };
+        }
+    }
+
+    fn elect_among(&mut self, candidate: NodeId, nodes: &NodeSet) {
+        let extensions = self.world.settings().extensions;
+        // With these extensions, nodes vote only if they have not heard from a leader for some time.
+        if extensions.pre_vote || extensions.check_quorum {
+            for node in nodes.iter() {
+                let _ = self.give(Command::FireTimer { node, timer: Timer::LeaderAlive });
+            }
+        }
+        let _ = self.elect(candidate, &group(nodes));
     }
 
     fn deliver_from(&mut self, from: Option<NodeId>) -> Result<(), String> {
+        // Messages that still fly must first reach the place where they are held.
         let moving = self.world.flights().filter(|flight| !flight.is_held()).map(Flight::settles_us).max();
         self.pass(moving.unwrap_or(0).max(self.world.now_us()), |_| false)?;
         self.let_through(
@@ -272,7 +315,7 @@ impl<'a> Player<'a> {
         )
     }
 
-    fn take_and_tell(&mut self, step: &Step, nodes: &NodeSet) -> Told {
+    fn take_and_tell(&mut self, step: &Step, nodes: &NodeSet) -> HarmStep {
         let seq = self.world.last_seq();
         self.take_by_hand(step, nodes);
         let mut text = match step {
@@ -281,15 +324,18 @@ impl<'a> Player<'a> {
             Step::Elect(node) | Step::ElectLater(node) => t!("{node} starts an election.", node),
             Step::Replicate(from, to) => t!("{from} sends its log to {to}.", from, to = all_of(to.iter())),
         };
-        let (mut results, mut commit) = (Vec::new(), None);
+        let mut results = Vec::new();
+        let mut first_commit = None;
         for event in self.world.events_since(seq) {
             let What::Observed { node, observation } = &event.what else { continue };
             match observation {
                 Observation::BecameLeader { at, how: Leadership::Elected { .. } } => {
                     results.push(t!("{node} becomes the leader of {time}.", node, time = time(*at)));
                 }
-                Observation::Committed { index, how: CommitEvidence::Counted { .. }, .. } => {
-                    commit = commit.or(Some(t!("{node} commits entry {index}.", node, index)));
+                Observation::Committed { index, how: CommitEvidence::Counted { .. }, .. }
+                    if first_commit.is_none() =>
+                {
+                    first_commit = Some(t!("{node} commits entry {index}.", node, index));
                 }
                 _ => {}
             }
@@ -297,7 +343,10 @@ impl<'a> Player<'a> {
         if results.is_empty() && matches!(step, Step::Elect(_) | Step::ElectLater(_)) {
             results.push(t!("It does not win.").into());
         }
-        results.into_iter().chain(commit).for_each(|result| text = format!("{text} {result}"));
-        Told { text, until_us: self.world.now_us() }
+        results.extend(first_commit);
+        for result in results {
+            text = format!("{text} {result}");
+        }
+        HarmStep { text, until_us: self.world.now_us() }
     }
 }

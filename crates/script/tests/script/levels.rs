@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use recraft_history::lesson::{Part, Says};
 use recraft_protocol::types::NodeId;
-use recraft_script::harm::{self, HARMS, Outcome};
+use recraft_script::harm::{self, Finding, HARMS};
 use recraft_script::library::Entry;
 use recraft_script::{parse, play, write};
 use recraft_sim::command::{Command, TimedCommand};
@@ -92,7 +92,7 @@ fn wrong_answers_do_harm(level: &Entry) {
                 if !is_trap && run.setup.seed > 3 {
                     continue;
                 }
-                let Outcome::Harm(harm) = harm::search(&wrong, YOU, turn.right) else {
+                let Finding::Harm(harm) = harm::search(&wrong, YOU, turn.right) else {
                     assert!(!is_trap, "{name} shows no harm");
                     continue;
                 };
@@ -172,7 +172,7 @@ fn harm_is_also_found_if_disks_take_time() {
     };
     *answer = Answer::Vote(true);
     assert!(
-        matches!(harm::search(&run, YOU, Answer::Vote(false)), Outcome::Harm(harm) if harm.what.contains("new leader n5"))
+        matches!(harm::search(&run, YOU, Answer::Vote(false)), Finding::Harm(harm) if harm.what.contains("new leader n5"))
     );
 }
 
@@ -187,7 +187,7 @@ fn harm_that_other_rules_do_is_not_blamed_on_the_answer() {
         panic!("n3 is asked");
     };
     *answer = Answer::Vote(true);
-    assert_eq!(harm::search(&run, YOU, Answer::Vote(false)), Outcome::NotFound { steps: harm::STEPS_MAX });
+    assert_eq!(harm::search(&run, YOU, Answer::Vote(false)), Finding::NotFound { steps: harm::STEPS_MAX });
     assert!(play(&parse(&stale_candidate("", &format!("{rest}\nexpect n3 voted for n5"))).unwrap()).passed());
 }
 
