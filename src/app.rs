@@ -160,7 +160,9 @@ impl App {
         self.reader.scroll(&self.page);
         self.page.places.move_focus(rendering);
         self.start_logs.select_text();
-        self.focus.iter().for_each(FocusKeeper::keep);
+        if let Some(focus) = &self.focus {
+            focus.keep();
+        }
     }
 
     /// Handles a message. Returns whether the page must be rendered.
@@ -194,8 +196,9 @@ impl App {
             Msg::Stage(look) => return self.stage.look_at(look, page),
             Msg::Narrate => return page.narrator.speak(&page.on),
             Msg::Act(Action::OpenOwnRun) => self.go_to_own_run(),
-            Msg::Act(action) if self.lessons.is_hasty(&action) => {}
-            Msg::Act(Action::Lesson(LessonStep::Next)) if self.lessons.practice.insists(page) => {}
+            Msg::Act(action) if self.lessons.is_stray_click(&action) => {}
+            Msg::Act(Action::Lesson(LessonStep::Next))
+                if self.lessons.practice.refuse_next_without_choice(page) => {}
             Msg::Act(action) => page.act(action),
             Msg::Acts(actions) => actions.into_iter().for_each(|action| page.act(action)),
             Msg::Begin => {
@@ -293,16 +296,16 @@ impl App {
     /// Opens a dialog, or closes the open one. Returns whether the dialog has opened: a task may not allow its settings.
     fn open_dialog(&mut self, dialog: Option<Dialog>) -> bool {
         let page = &mut self.page;
-        let refusal =
-            matches!(dialog, Some(Dialog::Protocol | Dialog::Mistakes | Dialog::Environment)).then(|| {
-                let settings = *page.session.world().settings();
-                page.session.refusal(&Action::Do(Command::SetSettings { settings }))
-            });
-        let refusal = refusal.flatten();
-        page.places.open(dialog.filter(|_| refusal.is_none()));
-        let opens = refusal.is_none();
-        refusal.into_iter().for_each(|why| page.complain(why));
-        opens
+        if matches!(dialog, Some(Dialog::Protocol | Dialog::Mistakes | Dialog::Environment)) {
+            let settings = *page.session.world().settings();
+            if let Some(why) = page.session.refusal(&Action::Do(Command::SetSettings { settings })) {
+                page.places.open(None);
+                page.complain(why);
+                return false;
+            }
+        }
+        page.places.open(dialog);
+        true
     }
 
     fn present(&mut self, presenting: bool) {

@@ -58,7 +58,9 @@ pub struct Job {
 
 impl Drop for Job {
     fn drop(&mut self) {
-        self.crew.iter().for_each(|crew| crew.stop(|_| true));
+        if let Some(crew) = &self.crew {
+            crew.stop(|_| true);
+        }
     }
 }
 

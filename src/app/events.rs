@@ -21,7 +21,9 @@ impl App {
                 break;
             }
             has_heard = true;
-            events.into_iter().for_each(|event| self.hear(event));
+            for event in events {
+                self.hear(event);
+            }
         }
         if has_heard {
             self.lessons.report(&mut self.page);

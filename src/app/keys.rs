@@ -160,7 +160,9 @@ impl App {
         if self.page.session.you_card().is_some_and(|card| you::card::press(key, &card, &mut self.page)) {
             return true;
         }
-        if matches!(key, "enter" | "pagedown" | "r" | "n") && self.lessons.practice.insists(&mut self.page) {
+        if matches!(key, "enter" | "pagedown" | "r" | "n")
+            && self.lessons.practice.refuse_next_without_choice(&mut self.page)
+        {
             return true;
         }
         let card = self.panels.lesson.as_ref();

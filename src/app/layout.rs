@@ -106,7 +106,10 @@ impl App {
 
     /// The note that replaces a panel while the user sees only what their node knows.
     fn veiled(&self) -> Option<Html> {
-        let node = self.page.session.you().filter(|_| self.page.session.is_alone())?;
+        if !self.page.session.is_alone() {
+            return None;
+        }
+        let node = self.page.session.you()?;
         Some(
             p("empty small")
                 .child(t!("The details of the run stay hidden until you have decided for {node}.", node))
@@ -219,7 +222,7 @@ impl App {
                 self.page.notice.as_ref().map(|text| notice(text, text == lesson_closed(), &self.page.on)),
             );
         // Both are in the same place.
-        let later = panels.timeline.later.as_ref().filter(|_| self.page.notice.is_none());
+        let later = if self.page.notice.is_none() { panels.timeline.later.as_ref() } else { None };
         stage(
             &self.stage,
             &self.page,

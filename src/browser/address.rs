@@ -103,7 +103,11 @@ fn write_entry(write: Write, name: Option<&str>, place: &str) {
 /// Calls `on_entry` with the name of the entry to which Back or Forward has led, if it has one.
 pub fn on_entry(on_entry: impl Fn(String) + 'static) -> Option<Listener> {
     let window = web_sys::window()?;
-    Some(Listener::new(&window, "popstate", move |_| entry().into_iter().for_each(&on_entry)))
+    Some(Listener::new(&window, "popstate", move |_| {
+        if let Some(entry) = entry() {
+            on_entry(entry);
+        }
+    }))
 }
 
 /// Calls `on_leave` when the page is hidden or closed. It may not get another chance to store anything.

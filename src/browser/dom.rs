@@ -60,7 +60,9 @@ pub fn title() -> String {
 }
 
 pub fn set_title(title: &str) {
-    document().into_iter().for_each(|document| document.set_title(title));
+    if let Some(document) = document() {
+        document.set_title(title);
+    }
 }
 
 /// Sets a theme (`light` or `dark`). `None` follows the system.

@@ -22,7 +22,9 @@ pub fn remember(key: &str, value: Option<&str>) {
 
 /// Deletes all values whose keys begin like one of these.
 pub fn forget(beginnings: &[&str]) {
-    storage().iter().for_each(|storage| forget_in(storage, beginnings));
+    if let Some(storage) = storage() {
+        forget_in(&storage, beginnings);
+    }
 }
 
 fn forget_in(storage: &Storage, beginnings: &[&str]) {
@@ -47,5 +49,7 @@ pub fn remember_in_tab(key: &str, value: &str) -> bool {
 }
 
 pub fn forget_in_tab(beginning: &str) {
-    storage_of_tab().iter().for_each(|storage| forget_in(storage, &[beginning]));
+    if let Some(storage) = storage_of_tab() {
+        forget_in(&storage, &[beginning]);
+    }
 }

@@ -102,7 +102,7 @@ pub fn Search(props: &Props) -> Html {
                 .attr("aria-controls", "found")
                 .attr(
                     "aria-activedescendant",
-                    place.filter(|_| !found.is_empty()).map(|_| format!("found-{chosen}")),
+                    (place.is_some() && !found.is_empty()).then(|| format!("found-{chosen}")),
                 )
                 .label(t!("Search actions, views, lessons, settings and scenarios"))
                 .attr("placeholder", t!("For example: crash n3, timeout, add servers"))

@@ -54,8 +54,11 @@ impl Page {
     fn read_stored(&mut self, key: &str) -> Option<()> {
         let stored = browser::recall_in_tab(key)?;
         let (view, visits) = stored.split_once('\n')?;
-        self.activities.read(visits).then_some(())?;
-        let (places, has) = (&mut self.places, |word| view.split(' ').any(|own| own == word));
+        if !self.activities.read(visits) {
+            return None;
+        }
+        let has = |word| view.split(' ').any(|own| own == word);
+        let places = &mut self.places;
         places.tab = Tab::ALL.iter().copied().find(|tab| has(tab.id())).unwrap_or_default();
         (places.panels, places.collapsed, places.presenting) =
             (has("panels"), has("collapsed"), has("presenting"));

@@ -147,8 +147,10 @@ fn sentences(lines: &[Rc<Line>]) -> Vec<String> {
     }
     let text = |line: &Line| {
         let whole = &line.sentence.text;
-        let is_short = lines.len() > 1 && !is_urgent(line);
-        whole.split(": ").next().filter(|_| is_short).unwrap_or(whole).to_owned()
+        match whole.split_once(": ") {
+            Some((fact, _reason)) if lines.len() > 1 && !is_urgent(line) => fact.to_owned(),
+            _ => whole.clone(),
+        }
     };
     let elections = match (leaders.len(), candidates.len()) {
         (0, 0) => None,

@@ -51,7 +51,9 @@ impl Page {
             }
             _ => {}
         }
-        problem.into_iter().for_each(|problem| self.complain(problem));
+        if let Some(problem) = problem {
+            self.complain(problem);
+        }
     }
 
     /// `None` means a random seed.
@@ -77,7 +79,9 @@ impl Page {
         }
         let flaws = std::mem::take(&mut played.failings);
         self.open(Opening::Written(Box::new(Written { played, asker }), start));
-        if let Some(first) = flaws.first().filter(|_| self.embedded.is_none()) {
+        if self.embedded.is_none()
+            && let Some(first) = flaws.first()
+        {
             self.complain(t!(
                 "The run did not go as the lesson expects. Line {line}: {what}.",
                 line = first.line,
@@ -125,7 +129,9 @@ impl Page {
         } else {
             Some(t!("Your own run is back, as you left it. It is paused."))
         };
-        if let Some(text) = says.filter(|_| !starts || self.activities.has_work(&self.session)) {
+        if let Some(text) = says
+            && (!starts || self.activities.has_work(&self.session))
+        {
             self.narrator = Narrator::saying(self.session.world().last_seq(), text);
         }
         self.places.open(None);

@@ -29,8 +29,11 @@ impl Session {
 
     /// The same, unless a lesson or the harm of an answer holds it: their card goes on, so nothing looks broken.
     pub fn hold_to_explain(&self) -> Option<Hold> {
-        self.hold()
-            .filter(|_| !self.has_more_beats() && !matches!(self.you_card(), Some(YouCard::Decided { .. })))
+        let hold = self.hold()?;
+        if self.has_more_beats() || matches!(self.you_card(), Some(YouCard::Decided { .. })) {
+            return None;
+        }
+        Some(hold)
     }
 
     /// Whether some commands of the run are still to come.

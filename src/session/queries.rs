@@ -72,7 +72,7 @@ impl Session {
         let Some(node) = self.world().server(node).and_then(Server::node) else { return Vec::new() };
         let mut waits = node_waits_for(node);
         let leads = matches!(node.role(), Role::Leader(_) | Role::Candidate { .. });
-        if let Some(cluster) = node.cluster().filter(|_| leads) {
+        if leads && let Some(cluster) = node.cluster() {
             waits.extend(self.waits_of_cluster(cluster));
         }
         waits

@@ -275,7 +275,10 @@ impl Session {
     pub fn text(&self) -> Option<&str> {
         let is_whole = self.history.branch().commands().count() == self.origin.commands;
         let is_same = is_whole && if self.has_lesson() { self.on_script() } else { !self.is_changed() };
-        self.origin.text.as_deref().filter(|_| is_same && !self.is_on_side_road())
+        if !is_same || self.is_on_side_road() {
+            return None;
+        }
+        self.origin.text.as_deref()
     }
 
     /// The edition of the protocol in which the run is played.

@@ -84,7 +84,7 @@ impl Saved {
 impl Session {
     /// This plays nothing, so it is cheap.
     pub fn save(&self) -> Saved {
-        let player = self.player.as_ref().filter(|_| self.has_lesson());
+        let player = if self.has_lesson() { self.player.as_ref() } else { None };
         let home = player.and_then(|player| player.home.as_ref()).map(|home| &home.player);
         Saved {
             history: self.history.save(),
@@ -144,7 +144,9 @@ impl Session {
         origin.awaits_client = saved.awaits_client;
         origin.title = origin.title.take().or(saved.title.map(Rc::from));
         origin.text = origin.text.take().or(saved.text.map(Rc::from));
-        self.task.iter_mut().for_each(|task| task.judged = None);
+        if let Some(task) = &mut self.task {
+            task.judged = None;
+        }
         self.catch_up_with_cursor();
         self.select(selection_of(&saved.selection));
         self.selected.leap(self.history.world());

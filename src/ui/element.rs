@@ -148,7 +148,9 @@ impl Element {
 
     /// Adds classes whose names are only known at run time. The element must already have a class.
     pub fn classes(mut self, classes: &str) -> Self {
-        if let Some(all) = self.class_attribute().filter(|_| !classes.is_empty()) {
+        if let Some(all) = self.class_attribute()
+            && !classes.is_empty()
+        {
             *all = joined(all.take(), classes);
         }
         self

@@ -63,7 +63,9 @@ impl Embedding {
         };
         if self.refused != page.refused {
             self.refused.clone_from(&page.refused);
-            page.refused.iter().for_each(|why| error("unknown", why.to_string(), false));
+            if let Some(why) = &page.refused {
+                error("unknown", why.to_string(), false);
+            }
         }
         for flaw in page.flaws.drain(..) {
             error("scenario", t!("Line {line}: {what}.", line = flaw.line, what = flaw.what), true);

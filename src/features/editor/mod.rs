@@ -55,7 +55,9 @@ impl Editor {
             EditorMsg::Put(word) => {
                 let spaced = format!("{word} ");
                 let text = browser::put_before_caret(WRITING, self.writing.offered.typed, &spaced);
-                text.into_iter().for_each(|text| self.typed(text, page));
+                if let Some(text) = text {
+                    self.typed(text, page);
+                }
             }
             EditorMsg::Offers => _ = browser::focus("offer-0"),
             EditorMsg::GoTo(flaw) => {

@@ -26,7 +26,9 @@ pub fn suggestions(session: &Session, offers: Option<&Offers>, activities: &Acti
     let mut all = Vec::new();
     // The way back to the user's own run is the first suggestion. In another run of the user, it is the last.
     let is_own = matches!(activities.now().activity, Activity::Free);
-    all.extend(home(activities).filter(|_| !is_own));
+    if !is_own {
+        all.extend(home(activities));
+    }
     all.extend(release(session).or_else(|| play(session, &facts, &clusters)));
     let changes = changes(session, &facts, &clusters);
     let mut faults = Vec::new();
@@ -42,7 +44,7 @@ pub fn suggestions(session: &Session, offers: Option<&Offers>, activities: &Acti
     all.extend(last.into_iter().flatten());
     all.retain(Act::is_possible);
     all.truncate(SHOWN_MAX);
-    if let Some(home) = home(activities).filter(|_| is_own) {
+    if is_own && let Some(home) = home(activities) {
         all.truncate(SHOWN_MAX - 1);
         all.push(home);
     }
@@ -56,7 +58,9 @@ fn home(activities: &Activities) -> Option<Act> {
 
 /// Messages that a scenario holds continue by themselves, so this suggestion is only for what the user holds.
 fn release(session: &Session) -> Option<Act> {
-    session.hold().filter(|_| !session.is_held_by_story())?;
+    if session.hold().is_none() || session.is_held_by_story() {
+        return None;
+    }
     session.act_on(None, "hold-all")
 }
 

@@ -144,7 +144,7 @@ pub fn lesson(
                 )
                 .child(stairs),
         )
-        .child(task.filter(|_| card.is_over()).map(|task| now_you(task, on)))
+        .child(if card.is_over() { task.map(|task| now_you(task, on)) } else { None })
         .child((!links.is_empty()).then(|| see(links, on)))
         .child(way_back.map(|kept| {
             button("button return")
@@ -307,15 +307,15 @@ fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
         Some(Says::Caption { text, .. } | Says::Answer { because: Some(text), .. }) => Some(text),
         _ => None,
     };
-    let end = match last.filter(|_| matches!(after, After::Again)) {
+    let end = match last {
         // In another page, the author's last sentence stays.
-        Some(last) => p("caption-text").child(last),
-        None if lesson.script.beats.is_empty() => {
+        Some(last) if matches!(after, After::Again) => p("caption-text").child(last),
+        _ if lesson.script.beats.is_empty() => {
             p("asks").child(t!("This scenario has no captions. Press Play to run it."))
         }
-        None if lesson.script.you_at(0).is_some() => p("asks").child(t!("You have finished this level.")),
-        None if activity.is_scenario() => p("asks").child(t!("This is the end of the scenario.")),
-        None => p("asks").child(t!("You have finished this lesson.")),
+        _ if lesson.script.you_at(0).is_some() => p("asks").child(t!("You have finished this level.")),
+        _ if activity.is_scenario() => p("asks").child(t!("This is the end of the scenario.")),
+        _ => p("asks").child(t!("You have finished this lesson.")),
     };
     fragment()
         .child(end)
@@ -360,11 +360,11 @@ fn choices(card: &LessonCard, hands: Option<&Hands>, on: &Callback<Msg>) -> Html
                     .on_click(act(on, Action::Lesson(LessonStep::Choose(place))))
                     .child(el("span").child(text))
                     .child((is_right == Some(true)).then(|| Icon::Check.draw()))
-                    .child(
-                        card.key_of(place)
-                            .filter(|_| is_right.is_none())
-                            .map(|key| el("kbd").attr("aria-hidden", "true").child(key)),
-                    ),
+                    .child(if is_right.is_none() {
+                        card.key_of(place).map(|key| el("kbd").attr("aria-hidden", "true").child(key))
+                    } else {
+                        None
+                    }),
             )
             .child(hands.map(|hands| hands.beside(card, place, on)))
     };

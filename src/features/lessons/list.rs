@@ -53,7 +53,8 @@ pub fn course(state: &Lessons, on: &Callback<Msg>) -> Html {
 fn shelf(part: Part, lessons: &[Rc<Entry>], progress: &Progress, on: &Callback<Msg>) -> Html {
     let (title, whom) = part_title(part);
     // Tasks and levels have numbers of their own.
-    let first = lessons.iter().position(|lesson| lesson.part() == Some(part)).filter(|_| part < Part::Tasks);
+    let first =
+        if part < Part::Tasks { lessons.iter().position(|lesson| lesson.part() == Some(part)) } else { None };
     let numbered = lessons_of(part, lessons).into_iter().zip(first.unwrap_or(0) + 1..);
     fragment()
         .child(el("h3").child(title).child(span("dim").child(": ").child(whom)))

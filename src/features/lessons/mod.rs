@@ -128,7 +128,9 @@ impl Lessons {
             .iter()
             .map(|entry| entry.for_setup(&run.setup))
             .find(|entry| entry.plays(&run) && entry.beats() > 0);
-        lesson.or_else(|| scenario_with(&run)).iter().for_each(|entry| page.recognise(entry));
+        if let Some(entry) = lesson.or_else(|| scenario_with(&run)) {
+            page.recognise(&entry);
+        }
     }
 
     /// The lessons and tasks, if they are loaded.
@@ -142,8 +144,10 @@ impl Lessons {
 
     /// The lessons, scenarios and views to which the shown caption links, with their titles.
     pub fn links(&self, card: &LessonCard, activity: &Activity) -> Vec<(Link, String)> {
-        let explains = self.practice.lesson_for(activity).filter(|_| !card.asks() && !card.left);
-        if let Some(lesson) = explains {
+        if !card.asks()
+            && !card.left
+            && let Some(lesson) = self.practice.lesson_for(activity)
+        {
             let link = Link::Lesson(lesson.to_owned());
             return vec![(link.clone(), self.title_of(&link))];
         }

@@ -30,7 +30,9 @@ impl Lessons {
             }
             self.note(card.place, card.lesson.script.beats.len(), page);
         }
-        if let Some(task) = task.as_ref().filter(|_| page.activity().asker() != Some(Asker::Author)) {
+        if let Some(task) = &task
+            && page.activity().asker() != Some(Asker::Author)
+        {
             self.note(usize::from(task.has_solution), 1, page);
         }
         // Its captions lead to lessons, whose titles are shown.
@@ -47,9 +49,14 @@ impl Lessons {
     /// The page around a SCORM module reads what this stores.
     fn note(&mut self, place: usize, end: usize, page: &Page) {
         let counts = page.embedded.is_none() || matches!(page.activity(), Activity::Course(_));
-        let Some(name) = page.activity().counts_as(&page.session).filter(|_| counts) else { return };
+        if !counts {
+            return;
+        }
+        let Some(name) = page.activity().counts_as(&page.session) else { return };
         // Another tab can have stored more.
-        browser::recall(PROGRESS_KEY).iter().for_each(|stored| self.progress.add(stored));
+        if let Some(stored) = browser::recall(PROGRESS_KEY) {
+            self.progress.add(&stored);
+        }
         if self.progress.note(&name.replace(['=', ';'], " "), place, end) {
             browser::remember(PROGRESS_KEY, Some(&self.progress.write()));
         }
@@ -58,7 +65,9 @@ impl Lessons {
     fn tell_standing(&mut self, now: Option<Standing>) {
         let now = now.map(|now| now.after(self.told.as_ref()));
         if self.told != now {
-            now.iter().for_each(|now| browser::tell_result(&now.value()));
+            if let Some(now) = &now {
+                browser::tell_result(&now.value());
+            }
             self.told = now;
         }
     }
@@ -77,7 +86,7 @@ impl Lessons {
     }
 
     /// Whether a click comes so soon after the card has changed that it was meant for the previous card.
-    pub fn is_hasty(&self, action: &Action) -> bool {
+    pub fn is_stray_click(&self, action: &Action) -> bool {
         matches!(action, Action::Lesson(LessonStep::Choose(_)) | Action::You(YouStep::Answer(_)))
             && browser::now_ms() - self.shown.1 < HASTE_MS
     }

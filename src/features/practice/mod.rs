@@ -110,7 +110,9 @@ impl Practice {
         match event {
             // The question can come from before a reload, or from another quiz than the latest.
             Event::Opened if self.take_quiz(&question.link, works) == Ok(true) => {
-                self.quiz.iter().for_each(Taking::tell);
+                if let Some(quiz) = &self.quiz {
+                    quiz.tell();
+                }
                 None
             }
             Event::Answered { chosen } => self.note(question, chosen, page.session.edition()),
@@ -127,7 +129,9 @@ impl Practice {
         let is_right = chosen == Some(question.right);
         if chosen.is_some() {
             // Another tab can have stored more.
-            browser::recall(KEY).iter().for_each(|stored| self.boxes = Boxes::read(stored));
+            if let Some(stored) = browser::recall(KEY) {
+                self.boxes = Boxes::read(&stored);
+            }
             self.boxes.note(&question.template, is_right, browser::today());
             browser::remember(KEY, Some(&self.boxes.write()));
         }
@@ -138,7 +142,7 @@ impl Practice {
     }
 
     /// Whether the run must wait for a choice. If so, a notice says it. In a quiz, one press too many would cost a point.
-    pub fn insists(&self, page: &mut Page) -> bool {
+    pub fn refuse_next_without_choice(&self, page: &mut Page) -> bool {
         let asked = self.quiz.as_ref().zip(page.activity().question());
         let counts = asked.is_some_and(|(quiz, question)| quiz.waits_for(question));
         let waits =

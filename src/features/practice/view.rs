@@ -63,7 +63,10 @@ pub fn below(
             .says()
             .map(|_| fragment().child(again).child(score).child(quiz(practice, question, card, on)).into());
     }
-    let kind = practice.kind_after(activity.name_in_course().filter(|_| card.is_over())?)?;
+    if !card.is_over() {
+        return None;
+    }
+    let kind = practice.kind_after(activity.name_in_course()?)?;
     Some(
         button("button")
             .id("practise-this")

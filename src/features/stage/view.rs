@@ -52,8 +52,11 @@ pub fn stage(stage: &Stage, page: &Page, above: Html) -> Html {
         .class_if("rows", words.is_some())
         .child(picture(stage, page))
         .child(words)
-        .child(asks.then(|| planned(session.draft_by_hand(), only_cuts, session, on)))
-        .child(session.hold_to_explain().filter(|_| !asks).map(|hold| on_hold(hold, on)))
+        .child(if asks {
+            Some(planned(session.draft_by_hand(), only_cuts, session, on))
+        } else {
+            session.hold_to_explain().map(|hold| on_hold(hold, on))
+        })
         .child(within_reach(page).map(|flight| {
             message_tools(&stage.tools, flight, &session.acts(Some(Selection::Flight(flight.id))), on)
         }))
@@ -122,7 +125,9 @@ fn picture(stage: &Stage, page: &Page) -> Element {
 pub fn draws_from(stage: &Stage, on: &Callback<Msg>) -> Option<Callback<PointerEvent>> {
     let canvas = stage.canvas.clone();
     let begin = move |event: PointerEvent| {
-        (event.button() == 0).then_some(())?;
+        if event.button() != 0 {
+            return None;
+        }
         Some(Msg::Point(Phase::Down, pressed_beside(&event, &canvas)?))
     };
     stage.hand.cutting.then(|| send(on, begin))
@@ -221,7 +226,12 @@ fn planned(draft: Option<&Draft>, only_cuts: Option<&str>, session: &Session, on
         Some(_) => Msg::Act(Action::Edit(None)),
         None => Msg::Stage(StageMsg::ForgetLine),
     };
-    let split = match only_cuts.filter(|_| draft.is_none()).or(forbidden.as_deref()) {
+    let why_not = match only_cuts {
+        Some(why) if draft.is_none() => Some(why),
+        _ => forbidden.as_deref(),
+    };
+    let warning = if forbidden.is_none() { draft.and_then(|draft| draft.warning(world)) } else { None };
+    let split = match why_not {
         Some(why) => {
             unless(button("button").id("plan").child(name.clone()), Some(why), Action::Edit(None), on)
         }
@@ -239,12 +249,7 @@ fn planned(draft: Option<&Draft>, only_cuts: Option<&str>, session: &Session, on
                 .id("plan-cancel")
                 .on_click(press(on, cancel)),
         )
-        .child(
-            draft
-                .filter(|_| forbidden.is_none())
-                .and_then(|draft| draft.warning(world))
-                .map(|text| span("warns").role("status").child(text)),
-        )
+        .child(warning.map(|text| span("warns").role("status").child(text)))
         .into()
 }
 

@@ -121,7 +121,9 @@ impl HandIn {
     fn take_stored(&mut self) {
         let stored = browser::recall(WORK_KEY);
         if stored != self.stored {
-            stored.iter().for_each(|text| self.works.add(Works::stored(text)));
+            if let Some(text) = &stored {
+                self.works.add(Works::stored(text));
+            }
             self.stored = stored;
         }
     }
@@ -196,7 +198,10 @@ impl HandIn {
         self.code.clear();
         let (name, id) = (self.works.0.name.trim(), self.works.0.id.trim());
         let is_complete = !name.is_empty() && (self.asks.is_none() || !id.is_empty());
-        let Some(work) = self.work.clone().filter(|_| is_complete) else { return };
+        if !is_complete {
+            return;
+        }
+        let Some(work) = self.work.clone() else { return };
         let mut works = vec![work];
         if self.everything {
             works.extend(self.others().cloned());

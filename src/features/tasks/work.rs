@@ -9,7 +9,10 @@ use crate::session::{Session, Solution};
 
 /// The user's work on the stage. `None` if there is neither a lesson nor a task.
 pub fn on_stage(activity: &Activity, session: &Session) -> Option<Work> {
-    let of = activity.counts_as(session).filter(|_| session.has_task() || session.has_lesson())?;
+    if !session.has_task() && !session.has_lesson() {
+        return None;
+    }
+    let of = activity.counts_as(session)?;
     if let Some(Solution { run, end }) = session.attempt() {
         return Some(Work { of, played: Some(Played { run, at: end }), ..Work::default() });
     }

@@ -59,7 +59,9 @@ fn choices(line: &Timeline) -> Vec<(&'static str, Vec<(String, Action)>)> {
     if let Some(redo) = &line.redo {
         run.push((t!("Redo: {redo}", redo), Action::Travel(Travel::Redo)));
     }
-    if let Some(redo) = line.redo.as_ref().filter(|_| line.past) {
+    if line.past
+        && let Some(redo) = &line.redo
+    {
         run.push((t!("Continue without: {redo}", redo), Action::Travel(Travel::LeaveOut)));
     }
     run.push((t!("Beginning").to_owned(), Action::Travel(Travel::Start)));

@@ -64,7 +64,9 @@ impl Tour {
         let watches = page.session.origin.awaits_client || world.clients().any(|it| it.outstanding.is_some());
         let hint =
             self.step.filter(|step| !(watches && *step == Step::Crash)).and_then(|step| step.hint(offers));
-        if let Some(hint) = hint.as_ref().filter(|_| hint != self.hint) {
+        if hint != self.hint
+            && let Some(hint) = &hint
+        {
             page.narrator.suggest(hint.text.clone());
         }
         self.hint = hint;

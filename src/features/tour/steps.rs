@@ -68,7 +68,9 @@ impl Step {
         match self {
             Self::Crash => {
                 let offer = &offers?.fault;
-                offer.is_possible().then_some(())?;
+                if !offer.is_possible() {
+                    return None;
+                }
                 titled("offer-fault", t!("Now try a failure: {title}.", title = &offer.title))
             }
             Self::Restart if works => {
@@ -77,7 +79,9 @@ impl Step {
             }
             Self::Cut if works => {
                 let offer = &offers?.cut;
-                offer.is_possible().then_some(())?;
+                if !offer.is_possible() {
+                    return None;
+                }
                 titled("offer-cut", t!("Now cut the network: {title}.", title = &offer.title))
             }
             Self::Past if works => titled(

@@ -11,12 +11,12 @@ use crate::session::{Action, Session};
 pub fn write(session: &Session, view: Option<&ClusterView>, is_one_of_many: bool) -> Act {
     let key = view.map_or_else(|| "apple".into(), |view| key_in(view.ranges()));
     let value = session.next_value(&key);
-    let (title, about) = match view.filter(|_| is_one_of_many) {
-        Some(view) => (
+    let (title, about) = match view {
+        Some(view) if is_one_of_many => (
             t!("Write {key} = {value} in {cluster}", key, value, cluster = view.cluster),
             t!("Each cluster owns a share of the keys and commits its own entries."),
         ),
-        None => (
+        _ => (
             t!("Write {key} = {value}", key, value),
             t!("Watch the entry travel. Its cell is outlined until the entry is committed, and then filled."),
         ),

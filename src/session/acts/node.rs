@@ -198,7 +198,10 @@ fn running(session: &Session, node: NodeId) -> Option<&Node> {
 /// must be leader.
 fn could_lead(session: &Session, node: NodeId) -> Option<ClusterId> {
     let world = session.world();
-    let own = running(session, node).filter(|_| world.settings().extensions.transfer)?.cluster()?;
+    if !world.settings().extensions.transfer {
+        return None;
+    }
+    let own = running(session, node)?.cluster()?;
     let cluster = world.cluster(own)?;
     let other_leads = cluster.leader.is_some_and(|leader| leader != node);
     (other_leads && cluster.configuration.members.contains(node)).then_some(own)

@@ -25,7 +25,8 @@ pub fn cut_off(session: &Session, Region { name, nodes }: &Region) -> Act {
     let sides = session.world().partition().unwrap_or_default();
     let mut groups: Vec<_> =
         sides.iter().map(|side| side.without(nodes)).filter(|side| !side.is_empty()).collect();
-    if let Some(largest) = groups.iter_mut().max_by_key(|side| side.len()).filter(|_| sides.contains(nodes)) {
+    let is_cut_off = sides.contains(nodes);
+    if is_cut_off && let Some(largest) = groups.iter_mut().max_by_key(|side| side.len()) {
         *largest = largest.union(nodes);
         let about = t!("Messages from other regions reach it again.");
         let reconnect = Action::Do(Command::Partition { groups });

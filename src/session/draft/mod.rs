@@ -160,7 +160,9 @@ impl Draft {
             (Self::Split(draft), Redraft::SendOn(node)) => draft.send_on(node),
             (Self::Split(draft), Redraft::Join(node, other)) => {
                 let home = draft.homes().find(|(member, _)| *member == other).map(|(_, home)| home);
-                home.into_iter().for_each(|home| draft.send(node, home));
+                if let Some(home) = home {
+                    draft.send(node, home);
+                }
             }
             (Self::Split(draft), Redraft::Cut(place, key)) => draft.cut(place, &key),
             (Self::Split(draft), Redraft::Shift(place, from, by)) => draft.shift(place, &from, by),
@@ -199,7 +201,10 @@ impl Session {
 
     /// The draft that the user has started on the stage. It has its buttons there, and no editor.
     pub fn draft_by_hand(&self) -> Option<&Draft> {
-        self.draft.as_ref().filter(|_| self.selected.editor.is_none())
+        if self.selected.editor.is_some() {
+            return None;
+        }
+        self.draft.as_ref()
     }
 
     /// The draft for an editor that has just opened.

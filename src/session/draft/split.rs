@@ -87,7 +87,9 @@ impl SplitDraft {
     /// Moves a member to a subcluster.
     pub fn send(&mut self, node: NodeId, part: usize) {
         let place = self.members.iter().position(|member| member == node);
-        if let Some(place) = place.filter(|_| part < self.parts()) {
+        if let Some(place) = place
+            && part < self.parts()
+        {
             self.homes[place] = part;
         }
     }

@@ -161,7 +161,10 @@ impl Session {
         }
         let verdict = task.judge.verdict(&self.history);
         let was_solved = std::mem::replace(&mut task.verdict, verdict).is_solved();
-        let Some(at_us) = task.verdict.solved_us().filter(|_| !was_solved) else { return };
+        if was_solved {
+            return;
+        }
+        let Some(at_us) = task.verdict.solved_us() else { return };
         let end = Moment { at_us, given: begins.given + task.verdict.actions as usize };
         let mut run = self.history.run();
         run.commands.truncate(end.given);

@@ -105,7 +105,10 @@ impl NodeCard {
 fn role(server: &Server, world: &World) -> String {
     let node = server.node_or_disk();
     let title = roles::title_of(server, world);
-    match node.cluster().filter(|_| !plain_raft(world)) {
+    if plain_raft(world) {
+        return title.into();
+    }
+    match node.cluster() {
         None => title.into(),
         Some(cluster) if server.is_up() && node.is_leader() => t!("{title} of {cluster}", title, cluster),
         Some(cluster) => t!("{title}, in {cluster}", title, cluster),
@@ -160,7 +163,9 @@ fn recent(id: NodeId, session: &Session) -> Vec<Rc<Line>> {
         }
         recent.push(line.clone());
     }
-    if let Some(newest) = recent.iter_mut().find(|line| line.is_loss()).filter(|_| lost > 1) {
+    if lost > 1
+        && let Some(newest) = recent.iter_mut().find(|line| line.is_loss())
+    {
         let text = t!("{line} ({count} more before it)", line = newest.sentence.text, count = lost - 1);
         Rc::make_mut(newest).sentence.text = text;
     }

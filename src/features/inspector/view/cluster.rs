@@ -134,7 +134,8 @@ fn editors(
     theme: Theme,
     on: &Callback<Msg>,
 ) -> Html {
-    let draft = planned.filter(|_| editor.is_some()).map(|planned| (&planned.draft, &planned.hues));
+    // Without an editor, a draft has its buttons on the stage.
+    let draft = if editor.is_some() { planned.map(|planned| (&planned.draft, &planned.hues)) } else { None };
     match (draft, editor) {
         (Some((Draft::Split(draft), hues)), _) => {
             titled(t!(in "button": "Split")).child(split_editor(card, draft, hues, theme, on)).into()

@@ -39,7 +39,7 @@ pub fn Links(props: &Props) -> Html {
         } else {
             (t!("Cut the link from {from} to {to}", from, to), t!("Cut {from} → {to}", from, to))
         };
-        let why_not = props.no_cut.as_deref().filter(|_| !cut);
+        let why_not = if cut { None } else { props.no_cut.as_deref() };
         unless(button("button").id(id).title(title).child(word), why_not, Action::Do(command), on)
     };
     div("links")

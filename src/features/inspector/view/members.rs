@@ -71,7 +71,7 @@ pub fn MembersEditor(props: &Props) -> Html {
         .child(div("row").child(finish(
             "change-members",
             t!("Change members"),
-            current.command().filter(|_| is_possible),
+            if is_possible { current.command() } else { None },
             &props.on,
         )))
         .into()
