@@ -89,12 +89,17 @@ fn total(files: &[File]) -> usize {
     files.iter().map(|file| file.gzip_bytes).sum()
 }
 
+/// The content of a file, as a host sends it.
+pub fn gzipped(file: &Path) -> std::io::Result<Vec<u8>> {
+    let mut packed = GzEncoder::new(Vec::new(), Compression::default());
+    packed.write_all(&fs::read(file)?)?;
+    packed.finish()
+}
+
 fn weigh(folder: &Path) -> Outcome<Weights> {
     let weigh = |file: &Path| {
-        let mut packed = GzEncoder::new(Vec::new(), Compression::default());
-        packed.write_all(&fs::read(file)?)?;
         let path = file.strip_prefix(folder).unwrap_or(file).to_string_lossy().replace('\\', "/");
-        std::io::Result::Ok(File { path, gzip_bytes: packed.finish()?.len() })
+        std::io::Result::Ok(File { path, gzip_bytes: gzipped(file)?.len() })
     };
     let files: Result<_, _> = project::files(folder)?.iter().map(|file| weigh(file)).collect();
     files.map(Weights::of).or_fail("a file of the page cannot be read")

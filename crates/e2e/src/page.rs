@@ -118,6 +118,23 @@ impl Page {
         self.command_in_window("browsingContext.setViewport", json!({ "viewport": viewport })).map(drop)
     }
 
+    /// Makes the connection of this window slow. Only Chromium can do this.
+    pub fn throttle(&self, latency: Duration, bytes_per_second: u32) -> Outcome {
+        let session = self.command_in_window("goog:cdp.getSession", json!({}))?["session"].take();
+        let send = |method: &str, parameters: Value| {
+            let command = json!({ "session": session, "method": method, "params": parameters });
+            self.connection().command("goog:cdp.sendCommand", &command).map(drop)
+        };
+        let conditions = json!({
+            "offline": false,
+            "latency": latency.as_secs_f64() * 1000.0,
+            "downloadThroughput": bytes_per_second,
+            "uploadThroughput": bytes_per_second,
+        });
+        send("Network.enable", json!({}))?;
+        send("Network.emulateNetworkConditions", conditions)
+    }
+
     /// Runs a function in each document that opens from now on, before the document's own scripts. The
     /// argument is the source of the function.
     pub fn before_documents(&self, function: &str) -> Outcome {

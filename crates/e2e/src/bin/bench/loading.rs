@@ -1,34 +1,93 @@
-//! Measures the size of the page, and how long it takes to load from a static server on this machine.
+//! Measures the size of the page, and how long a first visit takes: from this machine, and through a slow connection.
 
-use recraft_e2e::{Outcome, Page};
-use xtask::size;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use recraft_e2e::{Browser, Look, Outcome, Page, copy_of_the_page};
+use serde::Deserialize;
+use xtask::failure::OrFail;
+use xtask::site::Site;
+use xtask::{project, size};
 
 use crate::table::{Goal, Row, Table};
 
 const ROUNDS: usize = 5;
 
-/// When the page showed something for the first time, and when it was ready, in milliseconds from the
-/// beginning.
-const TIMES: &str = "
-    const of = (name) => performance.getEntriesByName(name)[0]?.startTime ?? -1;
-    return [of('first-contentful-paint'), of('recraft-ready')];";
+/// The connection of a phone with a weak signal: 1.6 Mbit/s, which Lighthouse calls “slow 4G”.
+const SLOW_BYTES_PER_SECOND: u32 = 200_000;
+const SLOW_LATENCY: Duration = Duration::from_millis(150);
 
-/// Opens the page several times.
-pub fn measure(page: &Page, table: &mut Table) -> Outcome {
+/// Presses Play as soon as a visitor could. The page draws in the frame after it is ready, so the second frame finds the picture.
+const PRESS_PLAY: &str = "() => {
+    new PerformanceObserver((marks) => {
+        if (marks.getEntriesByName('recraft-ready').length === 0) return;
+        requestAnimationFrame(() => requestAnimationFrame(() => {
+            performance.mark('picture');
+            const play = document.getElementById('play');
+            const paused = play.outerHTML;
+            const look = () => play.outerHTML === paused ? requestAnimationFrame(look) : performance.mark('play');
+            play.click();
+            look();
+        }));
+    }).observe({ type: 'mark' });
+}";
+
+/// Returns [`Visit`], or `null` if it is too early.
+const TIMES: &str = "
+    const of = (name) => performance.getEntriesByName(name)[0]?.startTime;
+    const times = { text: of('first-contentful-paint'), picture: of('picture'), play: of('play') };
+    return Object.values(times).includes(undefined) ? null : times;";
+
+/// Milliseconds from the beginning of a visit.
+#[derive(Deserialize)]
+struct Visit {
+    /// The sentence that stands there while the program loads.
+    text: f64,
+    /// The cluster.
+    picture: f64,
+    /// The button has answered a click.
+    play: f64,
+}
+
+pub fn measure(table: &mut Table) -> Outcome {
     let kilobytes = |bytes: usize| bytes as f64 / 1000.0;
     let budget = Goal::Under(kilobytes(size::BUDGET_BYTES));
     table.add(Row::new("what a first visit loads, after gzip", kilobytes(size::weighed()?), "kB", budget));
-    let (mut painted, mut ready) = (Vec::new(), Vec::new());
-    for _ in 0..ROUNDS {
-        page.open("preset=five")?;
-        let times = page.wait_for("the first picture and the page to be ready", || {
-            let times: [f64; 2] = page.script(TIMES)?;
-            Ok(times.iter().all(|&time| time >= 0.0).then_some(times))
-        })?;
-        painted.push(times[0]);
-        ready.push(times[1]);
+    let folder = gzipped_copy()?;
+    for is_slow in [false, true] {
+        let visits = (0..ROUNDS).map(|_| visit(&folder, is_slow)).collect::<Outcome<Vec<_>>>()?;
+        let connection = if is_slow { "at 1.6 Mbit/s" } else { "from this machine" };
+        let mut add = |what: &str, time: fn(&Visit) -> f64, goal_ms: f64| {
+            let times: Vec<f64> = visits.iter().map(time).collect();
+            let goal = if is_slow { Goal::None } else { Goal::Under(goal_ms) };
+            table.add(Row::of(&format!("{what}, {connection}"), &times, "ms", goal));
+        };
+        add("the first text", |visit| visit.text, 500.0);
+        add("the first picture", |visit| visit.picture, 1500.0);
+        add("Play works", |visit| visit.play, 1500.0);
     }
-    table.add(Row::of("the first picture", &painted, "ms", Goal::Under(500.0)));
-    table.add(Row::of("ready to be used", &ready, "ms", Goal::Under(1500.0)));
     Ok(())
+}
+
+/// The files are packed before the visits, so that the time of packing is not measured.
+fn gzipped_copy() -> Outcome<PathBuf> {
+    let folder = copy_of_the_page("gzipped")?;
+    for file in project::files(&folder)? {
+        let packed = size::gzipped(&file).or_fail("a file of the page cannot be read")?;
+        fs::write(&file, packed).or_fail("a packed file cannot be written")?;
+    }
+    Ok(folder)
+}
+
+/// Each visit has a new profile, so nothing comes from a cache.
+fn visit(folder: &Path, is_slow: bool) -> Outcome<Visit> {
+    let site = Site { headers: vec!["Content-Encoding: gzip".to_owned()], ..Site::new(folder) }.start(0)?;
+    let page = Page::start(Browser::Chromium, &Look::default())?;
+    if is_slow {
+        page.throttle(SLOW_LATENCY, SLOW_BYTES_PER_SECOND)?;
+    }
+    page.before_documents(PRESS_PLAY)?;
+    page.go_to(&format!("{}?preset=five", site.url()))?;
+    page.wait_for("Play to answer a click", || page.script(TIMES))
 }

@@ -10,7 +10,7 @@
 //!   moment (`measure=history`);
 //! - `what_if`: the time until the first and the last dots of an experiment;
 //! - `frames`: the script time of a frame, for clusters of several sizes under load (`measure=1`);
-//! - `loading`: the size of the page, and the time until the first picture and until the page is ready;
+//! - `loading`: the size of the page, and the time until the first picture and until Play works, also on a slow connection;
 //! - `idle`: what still happens while the run is paused;
 //! - `long`: with `--long`, ten minutes at high speed.
 #![expect(
@@ -52,6 +52,9 @@ struct Options {
     /// Print for programs
     #[arg(long)]
     json: bool,
+    /// Measure only a first visit
+    #[arg(long, conflicts_with = "long")]
+    loading: bool,
     /// How long to measure frames at each size of a cluster
     #[arg(long, default_value_t = 10)]
     seconds: u64,
@@ -68,9 +71,14 @@ fn main() -> ExitCode {
 }
 
 fn run(options: &Options) -> Outcome {
-    let page = Page::start(Browser::Chromium, &Look::default())?;
     let mut table = Table::new(options.json);
-    loading::measure(&page, &mut table)?;
+    loading::measure(&mut table)?;
+    if options.loading {
+        table.finish();
+        return Ok(());
+    }
+    let page = Page::start(Browser::Chromium, &Look::default())?;
+    page.open("preset=five")?;
     baseline(&page, "at the start", &mut table)?;
     idle::measure(&page, &mut table)?;
     simulator::measure(&page, &mut table)?;
