@@ -84,8 +84,10 @@ fn each_option_in_the_manual_exists() {
         .filter(|command| command.starts_with(char::is_alphabetic))
         .map(|command| (command, out(&recraft(&[command, "--help"]))))
         .collect();
-    let tools =
-        fs::read_to_string(root().join("xtask/src/options.rs")).expect("it is a text").replace('_', "-");
+    let tools = ["xtask/src/options.rs", "crates/e2e/src/bin/bench/main.rs"]
+        .map(|file| fs::read_to_string(root().join(file)).expect("it is a text"))
+        .concat()
+        .replace('_', "-");
     let has = |help: &str, option: &str| {
         help.split(|sign: char| !sign.is_alphanumeric() && sign != '-').any(|word| word == option)
     };
