@@ -1,4 +1,21 @@
 //! ReCraft Lab: the page, and the workers that read its scenarios.
+//!
+//! Each folder uses only the folders below it in this table, and no features use each other in a circle.
+//!
+//! | Folder | Job |
+//! | --- | --- |
+//! | `app` | the root component. It passes each message to its feature, lets time pass, and has the layout. `app/embedding` does what an embedding page asks |
+//! | `features` | one folder for each feature. `model` has its values, with native tests. `view` draws them. `mod` has its state, and handles its messages |
+//! | `page` | what all features share: the activity and its session, the open tab and dialog, notices, the address, and the keyboard focus |
+//! | `ui` | building blocks: elements, icons, buttons, dialogs |
+//! | `msg` | all messages. A feature that needs another one sends a message |
+//! | `activity` | what is on the stage: the user's own run, a lesson, a scenario, a question or a log |
+//! | `session` | a run that you watch: history, playback, selection, lesson and task |
+//! | `work` | gives jobs to the workers |
+//! | `browser` | the only code that uses the browser: frames, canvas, storage, address, files |
+//!
+//! Three more programs load on request, from `browser`: `log_reader` reads logs, `many_runs` plays searches and experiments
+//! and gives marks, and `unpacker` opens zips, workbooks and mails.
 #![expect(
     unreachable_pub,
     reason = "a program has no outside; `pub` says what a module offers its neighbours"

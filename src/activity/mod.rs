@@ -5,6 +5,11 @@
 //! - What leaves the stage is [`Kept`], in one stack. All ways back lead into it: “Back to your run”, the way back from
 //!   a caption's link or from a log, the browser's Back button, and a reload.
 //! - [`Activities::take_events`] says what has happened. Progress, marks, the address and the storage listen to it.
+//!
+//! The door never has to ask, because it keeps what it replaces: the commands of all branches, the moment, and the reader's
+//! place and answers. This needs almost no memory, so no run has to go for another one. The way back opens the texts of a
+//! lesson again, and plays the run on top of them. A change of the language does the same. The price is time: a long run
+//! comes back over several frames.
 
 mod open;
 mod opening;

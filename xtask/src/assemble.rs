@@ -2,6 +2,8 @@
 //!
 //! `index.html` and `Trunk.toml` describe the page. Trunk can follow them, and so can this module, which needs no
 //! installed program: it has wasm-bindgen as a library. `cargo xtask test trunk` compares the two pages.
+//!
+//! With only Rust installed, you would otherwise compile Trunk and wasm-bindgen first. That would double the time of the first build.
 
 use std::cell::RefCell;
 use std::fs;

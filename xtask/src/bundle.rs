@@ -4,6 +4,8 @@
 //! The file is the built page with all other files in it. The scripts are in an import map. The other files
 //! are in data blocks, compressed and in base64. When the page loads a file, `bundle.js` unpacks the block
 //! with this name. The content security policy allows the scripts by their hashes.
+//!
+//! `monolith` cannot do this: it embeds what the HTML names, but not what the scripts fetch.
 
 use std::fs;
 use std::io::Write as _;

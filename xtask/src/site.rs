@@ -2,6 +2,8 @@
 //!
 //! It serves the files of one folder under one path, as a static host does. It does not list folders, serves
 //! no files outside the folder, and can be reached only from this machine.
+//!
+//! It serves only tests and `cargo xtask serve`. A library such as `tiny_http` would save less than 100 lines.
 
 use std::fs;
 use std::io::{BufRead, BufReader, Write};

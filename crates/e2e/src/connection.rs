@@ -1,4 +1,6 @@
 //! A connection to a browser: WebDriver BiDi, or the classic WebDriver.
+//!
+//! `thirtyfour` would need tokio, and a driver for Firefox. This connection does what the tests need, and nothing more.
 
 use serde_json::Value;
 use xtask::failure::Outcome;

@@ -17,7 +17,9 @@
 //!
 //! # Why not a whole JavaScript engine
 //!
-//! These texts come from links, and they run inside the cluster, thousands of times in each second. So they must
+//! Boa or QuickJS would make the page much larger, and could not show the values of each line. We add no more syntax.
+//!
+//! The texts come from links, and they run inside the cluster, thousands of times in each second. So they must
 //! neither hang nor reach anything, and the same call must have the same result on every machine:
 //!
 //! - There are no global values, no clock and no random numbers. A call depends only on its arguments.

@@ -5,6 +5,8 @@
 //! similar functions. Rust's derived `Hash` uses `usize` and `isize` for lengths and enum variants. They are
 //! widened to 64 bits, so that the 32-bit words of WebAssembly do not change the result. Strings and byte
 //! slices are read as little-endian. The hasher is not safe against attackers.
+//!
+//! It is not taken from a library, because links need the same hash for ever.
 
 use std::hash::{Hash, Hasher};
 

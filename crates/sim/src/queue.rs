@@ -3,7 +3,7 @@
 //!
 //! It is a timing wheel. Time is divided into short spans, and each span has a sorted list. After the last list, the
 //! first one follows again. A list usually has one or two items. So it takes only a few steps to add, move or remove
-//! something. This matters, because each message of a leader moves an election timer.
+//! something. This matters, because each message of a leader moves an election timer. `BinaryHeap` cannot move an item.
 //!
 //! The result is the same as with one sorted list.
 

@@ -2,6 +2,8 @@
 //!
 //! It is xoshiro256++ by Blackman and Vigna (public domain), with a seed from SplitMix64, as its authors
 //! recommend. It uses only 64-bit words, so runs in WebAssembly and native runs get the same numbers.
+//!
+//! It is not taken from `rand_xoshiro`, because saved runs need the same numbers for ever, and a library would save few lines.
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Rng {

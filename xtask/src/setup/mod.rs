@@ -2,6 +2,8 @@
 //! Otherwise a fixed version is installed under `target/tools`.
 //!
 //! Only the tests install packages of the system, such as browsers, and they ask first.
+//!
+//! There is no tool manager, because you would have to install it first. This runs rustup, Cargo, npm, pip and `apt-get`.
 
 mod browsers;
 mod debian;

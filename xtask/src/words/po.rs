@@ -1,7 +1,7 @@
 //! Reads and writes the message files of gettext: contexts, plurals, comments and flags.
 //!
 //! This project has its own small reader and writer. It keeps the lines as they are, so that a changed word
-//! changes only one line in a diff.
+//! changes only one line in a diff. `polib` breaks long lines, and drops header fields that it does not know.
 
 use std::fmt::Write as _;
 

@@ -8,7 +8,8 @@
 //! - The time of a command is the time since the command before it.
 //!
 //! A run starts with the [version](VERSION) of the code. There are no names and no padding, so a run with
-//! thirty commands has about two hundred bytes. People have links in this code, so it cannot change.
+//! thirty commands has about two hundred bytes. People have links in this code, so it cannot change, and a library such as
+//! `postcard` cannot replace it.
 //!
 //! Input from outside is not trusted. [`read_run`] checks each length before it allocates memory. It refuses
 //! codes longer than [`BYTES_MAX`], runs longer than [`LASTS_US_MAX`], invalid values and remaining bytes. It
