@@ -21,7 +21,7 @@ mod render;
 mod report;
 mod run;
 mod scorm;
-mod test;
+mod student_raft;
 mod trace;
 mod verdict;
 mod what_if;
@@ -62,7 +62,7 @@ enum Command {
     /// Read the log of any Raft cluster, and name the rule that was broken first
     Trace(trace::Options),
     /// Test your own Raft: name the rule that it breaks, with the messages that prove it
-    Test(test::Options),
+    Test(student_raft::Options),
     /// Open a trace, a log or a scenario in your browser, without a server
     Open(open::Options),
     /// Print a link that opens a scenario in your lab
@@ -96,7 +96,7 @@ fn main() -> ExitCode {
         Command::Grade(options) => grade::run(&options),
         Command::Render(options) => render::run(&options),
         Command::Trace(options) => trace::run(&options),
-        Command::Test(options) => test::run(&options),
+        Command::Test(options) => student_raft::run(&options),
         Command::Open(options) => open::run(&options),
         Command::Link(options) => embed::print_link(&options),
         Command::Embed(options) => embed::print_html(&options),

@@ -20,7 +20,7 @@ use recraft_trace::{Source, plain};
 
 use crate::files::{Bad, complain, load, print, private_folder, read_log, save};
 use crate::verdict::Verdict;
-use crate::{library, test};
+use crate::{library, student_raft};
 
 const PAGE: &str = "recraft-lab.html";
 /// The page looks for this element. A lab from before this command does not contain the name.
@@ -64,7 +64,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     let path = match (&options.output, &options.file) {
         (Some(path), _) => path.clone(),
         // Some browsers cannot read the temporary folder of the system.
-        (_, Some(file)) if file.parent().is_some_and(|folder| folder.ends_with(test::FOLDER)) => {
+        (_, Some(file)) if file.parent().is_some_and(|folder| folder.ends_with(student_raft::FOLDER)) => {
             file.with_added_extension("html")
         }
         _ => private_folder()?.join(PAGE),

@@ -6,7 +6,7 @@ use std::{fs, io};
 
 use recraft_trace::wire::Recorder;
 
-use crate::test::report::{Ending, Report, Run, progress};
+use crate::student_raft::report::{Ending, Report, Run, progress};
 
 use super::output::Clues;
 use super::records::Records;

@@ -1,6 +1,6 @@
 //! The next step after a failed test. The advice is that of the manual: this reads its tables.
 
-use crate::test::report::Failure;
+use crate::student_raft::report::Failure;
 
 use super::output::{Clues, Incident};
 

@@ -12,7 +12,7 @@ use std::time::Duration;
 
 use recraft_trace::event::Node;
 
-use crate::test::report::printable;
+use crate::student_raft::report::printable;
 
 /// The longest message, and the most error output that is saved, in bytes.
 pub(super) const LINE_MAX: usize = 4_000_000;

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use recraft_trace::event::{Kind, Message, Node};
 
-use crate::test::report::progress;
+use crate::student_raft::report::progress;
 
 use super::cluster::{Cluster, Fate, NODES, Played};
 use super::situations::asks;

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::io::{Read, Write};
 use std::path::{Path, PathBuf};
 
-use crate::test::report::printable;
+use crate::student_raft::report::printable;
 
 /// Only the beginning of a longer line is read, in bytes.
 const LINE_MAX: usize = 20_000;

@@ -12,9 +12,9 @@ use recraft_trace::wire::{Envelope, Recorder};
 use serde_json::{Value, json};
 
 use crate::interrupt;
-use crate::test::family::Family;
-use crate::test::invocation::Invocation;
-use crate::test::report::{printable, progress};
+use crate::student_raft::family::Family;
+use crate::student_raft::invocation::Invocation;
+use crate::student_raft::report::{printable, progress};
 
 use super::process::{LINE_MAX, Output, Process};
 
