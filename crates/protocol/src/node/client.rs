@@ -5,6 +5,7 @@ use crate::io::{AdminRequest, ClientReply, ClientResult, Output};
 use crate::log::Payload;
 use crate::machine::{Command, Response};
 use crate::node::Node;
+use crate::node::election::TimerEvent;
 use crate::observation::Observation;
 use crate::types::{ClusterId, LogId, NodeSet};
 
@@ -14,7 +15,7 @@ impl Node {
         let (client, seq) = (command.client, command.seq);
         let config = self.configuration();
         let refusal = if !self.is_leader() {
-            self.restart_election_timer("client request", out);
+            self.restart_election_timer(TimerEvent::ClientRequest, out);
             Some(ClientResult::NotLeader { leader: self.leader() })
         } else if !config.ranges.contains(command.operation.key()) {
             Some(ClientResult::WrongShard { owner: self.owner_of(command.operation.key()) })

@@ -15,6 +15,7 @@ use crate::io::{Input, Output, Timer};
 use crate::message::{AppendRefusal, Body, Message, VoteRefusal};
 use crate::mistakes::Mistake;
 use crate::node::append::Echo;
+use crate::node::election::TimerEvent;
 use crate::node::{Node, Role};
 use crate::observation::{Observation, StepDown};
 use crate::rules::Append;
@@ -172,7 +173,7 @@ impl Node {
         match message.body {
             Body::RequestVote { .. } => self.refuse_vote(message.from, vote, out),
             Body::Append { .. } | Body::InstallSnapshot { .. } => {
-                self.restart_election_timer("heard from old leader", out);
+                self.restart_election_timer(TimerEvent::HeardFromOldLeader, out);
                 self.refuse_append(message.from, append, out);
             }
             _ => {}

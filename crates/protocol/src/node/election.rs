@@ -23,6 +23,29 @@ use crate::types::{EpochTerm, LogId, NodeId, NodeSet};
 /// The value of [`Volatile::rounds`](super::Volatile::rounds) while the node has not asked whether it was removed.
 const NOT_ASKED: u32 = 0;
 
+/// An event after which a node decides whether it restarts its election timer.
+#[derive(Clone, Copy)]
+pub(super) enum TimerEvent {
+    HeardFromLeader,
+    HeardFromOldLeader,
+    GrantedVote,
+    RefusedVote,
+    ClientRequest,
+}
+
+impl TimerEvent {
+    /// What a changed rule calls the event. People have saved rules with these words.
+    const fn word(self) -> &'static str {
+        match self {
+            Self::HeardFromLeader => "heard from leader",
+            Self::HeardFromOldLeader => "heard from old leader",
+            Self::GrantedVote => "granted vote",
+            Self::RefusedVote => "refused vote",
+            Self::ClientRequest => "client request",
+        }
+    }
+}
+
 impl Node {
     /// The election timer has run out: a follower or a candidate starts an election.
     pub(super) fn on_election_timeout(&mut self, out: &mut Output) {
@@ -138,7 +161,7 @@ impl Node {
             self.send(from, Body::PreVoteGranted, out);
         } else {
             self.durable.voted_for = Some(from);
-            self.restart_election_timer("granted vote", out);
+            self.restart_election_timer(TimerEvent::GrantedVote, out);
             out.observations.push(Observation::VoteGranted { to: from, at: self.durable.at });
             self.send(from, Body::VoteGranted, out);
         }
@@ -183,16 +206,16 @@ impl Node {
     }
 
     pub(super) fn refuse_vote(&self, to: NodeId, reason: VoteRefusal, out: &mut Output) {
-        self.restart_election_timer("refused vote", out);
+        self.restart_election_timer(TimerEvent::RefusedVote, out);
         out.observations.push(Observation::VoteRefused { to, reason });
         self.send(to, Body::VoteRefused { reason }, out);
     }
 
     /// Only two events restart the election timer: a message from the present leader, and a granted vote (§5.2).
     /// The node reports other events, too, because a changed rule may decide otherwise.
-    pub(super) fn restart_election_timer(&self, event: &'static str, out: &mut Output) {
-        let restarts = matches!(event, "heard from leader" | "granted vote");
-        if out.decide(Rule::RestartsTimer, restarts, || [Fact::Word(event)]) && !self.is_leader() {
+    pub(super) fn restart_election_timer(&self, event: TimerEvent, out: &mut Output) {
+        let restarts = matches!(event, TimerEvent::HeardFromLeader | TimerEvent::GrantedVote);
+        if out.decide(Rule::RestartsTimer, restarts, || [Fact::Word(event.word())]) && !self.is_leader() {
             self.set_election_timer(out);
         }
     }
@@ -311,7 +334,7 @@ impl Node {
             Role::Candidate { .. } => self.step_down(StepDown::LeaderSeen { leader }, Some(leader), out),
             Role::Follower { .. } | Role::PreCandidate { .. } => {
                 self.volatile.role = Role::Follower { leader: Some(leader) };
-                self.restart_election_timer("heard from leader", out);
+                self.restart_election_timer(TimerEvent::HeardFromLeader, out);
             }
             Role::Leader(_) | Role::Spare => {}
         }
