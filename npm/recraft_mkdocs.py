@@ -11,10 +11,12 @@ from textwrap import dedent
 SCRIPT = "recraft-lab.js"
 # A block of any language, with its fence. So a block inside a longer fence stays text.
 BLOCK = re.compile(r"^( *)(`{3,}|~{3,})([^\n]*)\n(.*?)^\1\2[`~]*[ \t]*$", re.DOTALL | re.MULTILINE)
-# fence.js and crates/figure/src/options.rs read the same options.
+# fence.js and crates/figure/src/options.rs read the same options. The examples in crates/figure/tests/options test all three.
 ATTRIBUTES = ["scenario", "size", "controls", "theme", "layout", "start", "autoplay", "speed", "play", "at", "step", "title", "lang", "keys", "sandbox"]
 FOR_PICTURES = ["animate", "from", "to"]
-OPTION = re.compile(r"""([^\s,=]+)(?:=(?:"([^"]*)"|'([^']*)'|(\S*)))?""")
+CONTROLS = ["title", "caption", "play", "step", "timeline", "speed", "clock", "tools"]
+NAMES = [*ATTRIBUTES, *FOR_PICTURES, "text"]
+OPTION = re.compile(r"""([^\s,][^\s,=]*)(?:=(?:"([^"]*)"|'([^']*)'|([^\s,]*)))?""")
 
 
 def on_config(config):
@@ -28,14 +30,37 @@ def on_page_markdown(markdown, **_):
     return BLOCK.sub(figure, markdown)
 
 
+def continues_value(name, word):
+    """Whether a word after a comma still belongs to the value of an option."""
+    if name == "controls":
+        return word in CONTROLS
+    return name == "title" and "=" not in word and word not in NAMES
+
+
+def read_options(info):
+    """The names and values in a text. Spaces and commas separate them."""
+    options = []
+    # Where the last value ends, if it has no quotation marks.
+    end = None
+    for match in OPTION.finditer(info):
+        name, double, single, plain = match.groups()
+        if end is not None and info[end : match.start()] == "," and continues_value(options[-1][0], match[0]):
+            options[-1][1] += f",{match[0]}"
+            end = match.end()
+        else:
+            options.append([name, double or single or plain or ""])
+            end = None if plain is None else match.end()
+    return options
+
+
 def figure(block):
     indent, _, info, code = block.groups()
-    (language, _), *pairs = [(name, "".join(values)) for name, *values in OPTION.findall(info)] or [("", "")]
+    (language, _), *pairs = read_options(info) or [("", "")]
     options = dict(pairs)
     if language != "recraft" or "text" in options:
         return block[0]
     attributes = {"size": "small", **{name: value for name, value in pairs if name in ATTRIBUTES}}
-    if unknown := [name for name in options if name not in ATTRIBUTES + FOR_PICTURES]:
+    if unknown := [name for name in options if name not in NAMES]:
         attributes["data-unknown"] = " ".join(unknown)
     if code.strip() or "scenario" not in options:
         attributes["code"] = dedent(code)

@@ -1,4 +1,5 @@
-//! Tests `recraft test` with programs in Go and Python. `cargo test` ignores these tests, because they need both.
+//! The tests that need Go or Python: of the hook for MkDocs, and of `recraft test` with real programs. `cargo test`
+//! ignores them.
 
 use crate::failure::{Failure, Outcome};
 use crate::options::Tests;
@@ -18,6 +19,7 @@ pub fn test(options: &Tests) -> Outcome<Verdict> {
     if unformatted.is_none_or(|files| !files.trim().is_empty()) {
         return Err(Failure::new("some files in Go are not formatted").advice("run `gofmt -w crates/cli`"));
     }
+    process::run(command("python3").arg(project::root().join("crates/figure/tests/options/mkdocs_test.py")))?;
     let name = options.name.as_deref().unwrap_or("programs::");
     process::run(cargo_natively("test").args(["--test", "cli", name, "--", "--ignored"]))?;
     Ok(Verdict::Passed)

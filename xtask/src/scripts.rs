@@ -7,10 +7,11 @@ use crate::failure::Outcome;
 use crate::process::{command, run};
 use crate::{project, setup};
 
-/// Checks the format, the types and the usual mistakes of all scripts, and then the workflows.
+/// Checks the format, the types and the usual mistakes of all scripts. Then checks the workflows, and tests the reader of
+/// code blocks.
 pub fn check() -> Outcome {
-    let scripts = project::sources(&["*.js", "*.d.ts"])?;
-    let is_script = |file: &&PathBuf| file.extension().is_some_and(|extension| extension == "js");
+    let scripts = project::sources(&["*.js", "*.mjs", "*.d.ts"])?;
+    let is_script = |file: &&PathBuf| file.extension().is_some_and(|extension| extension != "ts");
     let steps = [
         tool(
             "prettier/bin/prettier.cjs",
@@ -29,6 +30,7 @@ pub fn check() -> Outcome {
             scripts.iter().filter(is_script),
         ),
         workflows(),
+        reader_of_code_blocks(),
     ];
     // One mistake does not hide the others.
     let mut outcome = Ok(());
@@ -41,6 +43,12 @@ pub fn check() -> Outcome {
 fn tool<'a>(program: &str, options: &[&str], files: impl IntoIterator<Item = &'a PathBuf>) -> Command {
     let mut node = command("node");
     node.arg(setup::script_checks().join("node_modules").join(program)).args(options).args(files);
+    node
+}
+
+fn reader_of_code_blocks() -> Command {
+    let mut node = command("node");
+    node.arg("--test").arg("crates/figure/tests/options/fence.test.mjs");
     node
 }
 

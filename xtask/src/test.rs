@@ -23,9 +23,9 @@ pub enum Part {
     Words,
     /// Unit, integration and documentation tests
     Native,
-    /// `recraft test` with programs in Go and Python
+    /// `recraft test` with programs in Go and Python, and the hook for MkDocs
     Programs,
-    /// Format, types and usual mistakes of the scripts, and the workflows
+    /// Format, types and usual mistakes of the scripts, the workflows, and the reader of code blocks
     Scripts,
     /// The main browser tests, in Chromium, on the quickly built page
     Stories,

@@ -1,4 +1,8 @@
 //! The options after the language of a code block. `npm/fence.js` and `npm/recraft_mkdocs.py` read the same ones.
+//!
+//! The examples in `tests/options/examples.json` test all three readers. In each, `info` is the text after the fence.
+//! A figure gets its `attributes`, in which `true` is a flag without a value. `unknown` lists the options that do not
+//! exist. With neither, the block stays text.
 
 use recraft_script::most_similar;
 
@@ -10,7 +14,7 @@ const ATTRIBUTES: [&str; 15] = [
     "title", "lang", "keys", "sandbox",
 ];
 const FOR_PICTURES: [&str; 3] = ["animate", "from", "to"];
-/// A comma before one of these continues the value of `controls`. Other commas separate options, as is usual in mdBook.
+/// The words in the value of `controls`.
 const CONTROLS: [&str; 8] = ["title", "caption", "play", "step", "timeline", "speed", "clock", "tools"];
 const SEPARATORS: [char; 3] = [' ', ',', '\t'];
 
@@ -62,28 +66,62 @@ impl<'a> Options<'a> {
 
 /// Takes the name and the value of the first option from a text.
 fn next_option<'a>(text: &mut &'a str) -> Option<(&'a str, &'a str)> {
-    let word = |text: &str| text.find(SEPARATORS).unwrap_or(text.len());
-    let rest = Some(text.trim_start_matches(SEPARATORS)).filter(|rest| !rest.is_empty())?;
-    let Some((name, _)) = rest[..word(rest)].split_once('=') else {
-        *text = &rest[word(rest)..];
-        return Some((&rest[..word(rest)], "1"));
-    };
-    let rest = &rest[name.len() + 1..];
-    let mut end = word(rest);
-    while let Some(more) = rest[end..].strip_prefix(',')
-        && name == "controls"
-        && CONTROLS.contains(&&more[..word(more)])
-    {
-        end += 1 + word(more);
+    let rest = text.trim_start_matches(SEPARATORS);
+    let word = first_word(rest);
+    if word.is_empty() {
+        return None;
     }
-    let quoted = ['"', '\''].into_iter().find_map(|mark| rest.strip_prefix(mark)?.split_once(mark));
-    let (value, after) = quoted.unwrap_or(rest.split_at(end));
-    *text = after;
-    Some((name, value))
+    match word.split_once('=') {
+        Some((name, _)) if !name.is_empty() => {
+            let (value, after) = split_value(name, &rest[name.len() + 1..]);
+            *text = after;
+            Some((name, value))
+        }
+        _ => {
+            *text = &rest[word.len()..];
+            Some((word, "1"))
+        }
+    }
+}
+
+/// The value with which a text begins, and the text after it.
+fn split_value<'a>(name: &str, text: &'a str) -> (&'a str, &'a str) {
+    for mark in ['"', '\''] {
+        if let Some(quoted) = text.strip_prefix(mark)
+            && let Some(parts) = quoted.split_once(mark)
+        {
+            return parts;
+        }
+    }
+    let mut end = first_word(text).len();
+    while let Some(word) = text[end..].strip_prefix(',').map(first_word)
+        && continues_value(name, word)
+    {
+        end += 1 + word.len();
+    }
+    text.split_at(end)
+}
+
+/// Whether a word after a comma still belongs to the value of an option. Other commas separate options, as is usual in
+/// mdBook.
+fn continues_value(name: &str, word: &str) -> bool {
+    match name {
+        "controls" => CONTROLS.contains(&word),
+        "title" => !word.is_empty() && !word.contains('=') && !names().contains(&word),
+        _ => false,
+    }
+}
+
+fn first_word(text: &str) -> &str {
+    text.split(SEPARATORS).next().unwrap_or_default()
+}
+
+fn names() -> Vec<&'static str> {
+    [&ATTRIBUTES[..], &FOR_PICTURES, &["text"]].concat()
 }
 
 fn unknown(name: &str) -> String {
-    let all = [&ATTRIBUTES[..], &FOR_PICTURES, &["text"]].concat();
+    let all = names();
     match most_similar(name, all.iter().copied()) {
         Some(meant) => format!("there is no option {name}; did you mean {meant}?"),
         None => format!("there is no option {name}; the options are {}", all.join(", ")),
@@ -92,7 +130,44 @@ fn unknown(name: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use serde_json::{Map, Value};
+
     use super::*;
+    use crate::fences::{Piece, pieces};
+
+    /// The attributes of the figure for a block, or `None` if the block stays text.
+    fn attributes(info: &str) -> Result<Option<Map<String, Value>>, String> {
+        let markdown = format!("```{info}\ncluster 3\n```\n");
+        for piece in pieces(&markdown) {
+            let Piece::Block(block) = piece else { continue };
+            let options = Options::read(&block.options)?;
+            if !options.is_text {
+                let names = options.attributes.iter().map(|(name, _)| *name);
+                return Ok(Some(names.map(|name| (name.into(), options.attribute(name).into())).collect()));
+            }
+        }
+        Ok(None)
+    }
+
+    #[test]
+    fn the_examples_for_all_readers_hold() {
+        let examples: Vec<Value> =
+            serde_json::from_str(include_str!("../tests/options/examples.json")).unwrap();
+        for example in examples {
+            let read = attributes(example["info"].as_str().unwrap());
+            if let Some(first) = example["unknown"][0].as_str() {
+                assert_eq!(read, Err(unknown(first)), "{example}");
+                continue;
+            }
+            let mut expected = example["attributes"].as_object().cloned();
+            for value in expected.iter_mut().flat_map(Map::values_mut) {
+                if *value == true {
+                    *value = "1".into();
+                }
+            }
+            assert_eq!(read, Ok(expected), "{example}");
+        }
+    }
 
     #[test]
     fn a_value_can_have_spaces_and_commas() {
@@ -113,7 +188,9 @@ mod tests {
                 let (_, rest) = source.split_once(&format!("{name} = [")).unwrap();
                 rest.split(']').next().unwrap().split('"').skip(1).step_by(2).collect()
             };
-            assert_eq!((list("ATTRIBUTES"), list("FOR_PICTURES")), (ATTRIBUTES.into(), FOR_PICTURES.into()));
+            assert_eq!(list("ATTRIBUTES"), ATTRIBUTES);
+            assert_eq!(list("FOR_PICTURES"), FOR_PICTURES);
+            assert_eq!(list("CONTROLS"), CONTROLS);
         }
     }
 }
