@@ -62,7 +62,7 @@ fn is_same(one: &Observation, other: &Observation) -> bool {
     match (one, other) {
         (O::Committed { index, .. }, O::Committed { index: other, .. }) => index == other,
         (O::StoodForElection { .. } | O::AskedForPreVotes { .. } | O::VoteReceived { .. }, _) => {
-            one.name() == other.name()
+            std::mem::discriminant(one) == std::mem::discriminant(other)
         }
         _ => one == other,
     }
