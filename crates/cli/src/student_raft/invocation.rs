@@ -19,7 +19,7 @@ impl Invocation {
         while let [word, rest @ ..] = words {
             // In most shells, `time` is no program. And `env` would replace the options that the tap gives to Go.
             let has_options = rest.first().is_some_and(|next| next.to_string_lossy().starts_with('-'));
-            let is_prefix = (word == "time" || is(word, "env")) && !has_options;
+            let is_prefix = (word == "time" || is_program(word, "env")) && !has_options;
             if let Some(variable) = assignment(word) {
                 variables.push(variable);
             } else if !is_prefix {
@@ -52,7 +52,7 @@ impl Invocation {
     /// The words after `go test`. Another program can stand before it, such as `timeout 60`.
     pub(super) fn go_test_arguments(&self) -> Option<Vec<String>> {
         let words = self.words();
-        let go = words.iter().position(|word| is(word.as_ref(), "go"))?;
+        let go = words.iter().position(|word| is_program(word.as_ref(), "go"))?;
         match &words[go + 1..] {
             [test, rest @ ..] if test == "test" => Some(rest.to_vec()),
             [option, folder, test, rest @ ..] if is_change_of_folder(option) && test == "test" => {
@@ -78,13 +78,13 @@ impl Invocation {
     }
 
     pub(super) fn runs_make(&self) -> bool {
-        self.words().iter().any(|word| word == "make") || is(&self.program, "make")
+        self.words().iter().any(|word| word == "make") || is_program(&self.program, "make")
     }
 
     /// `make` prints each command before it runs it, but a node may print only messages.
     pub(super) fn with_silent_make(&self) -> Self {
         let mut silent = self.clone();
-        if is(&self.program, "make") {
+        if is_program(&self.program, "make") {
             silent.arguments.insert(0, "-s".into());
         } else if let Some(make) = self.arguments.iter().position(|word| word == "make") {
             silent.arguments.insert(make + 1, "-s".into());
@@ -93,7 +93,7 @@ impl Invocation {
     }
 }
 
-fn is(word: &OsStr, program: &str) -> bool {
+fn is_program(word: &OsStr, program: &str) -> bool {
     let name = Path::new(word).file_name().unwrap_or_default().to_string_lossy();
     name.strip_suffix(".exe").unwrap_or(&name) == program
 }

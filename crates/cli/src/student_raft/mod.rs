@@ -4,8 +4,8 @@
 //! programs that speak Maelstrom's protocol, and is their network. Both give the messages to a
 //! [`Recorder`](recraft_trace::wire::Recorder), so the terminal and the page use the same rules.
 
-mod family;
 mod invocation;
+mod process_group;
 mod report;
 mod runner;
 mod scratch;

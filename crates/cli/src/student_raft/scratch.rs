@@ -6,7 +6,7 @@ use std::process::Child;
 
 use crate::files::private_folder;
 
-use super::family::guard;
+use super::process_group::guard;
 
 /// The processes that write into the folder are killed at the same time, so the first attempt can fail.
 const REMOVE: &str = r#"rm -rf -- "$0" || { sleep 1; rm -rf -- "$0"; }"#;

@@ -15,7 +15,7 @@ use crate::verdict::Verdict;
 use crate::{interrupt, open};
 
 use super::Options;
-use tested::{End, Mark, Tested};
+use tested::{Completion, Mark, Tested};
 
 /// A longer trace ends soon after its last broken rule, so that the page can still open it.
 const EVENTS_MAX: usize = 100_000;
@@ -126,7 +126,7 @@ impl<'a> Report<'a> {
         let findings = recorder.findings();
         let mut tested = Tested::new(run, recorder, &findings, &questions(recorder.trace()));
         tested.trace = self.save(&run.name, recorder, &findings);
-        self.say(&tested.words(&run.title));
+        self.say(&tested.describe(&run.title));
         self.tested.push(tested);
     }
 
@@ -148,7 +148,7 @@ impl<'a> Report<'a> {
         saved.map_err(|why| eprintln!("recraft: {why}")).ok()
     }
 
-    /// Prints the sum, and how to watch the most important run.
+    /// Prints the summary, and how to watch the most important run.
     pub(super) fn end(self) -> Verdict {
         if self.options.json {
             let document = serde_json::json!({
@@ -157,10 +157,10 @@ impl<'a> Report<'a> {
             });
             print(&format!("{document:#}\n"));
         } else if !self.tested.is_empty() {
-            self.say(&format!("\n{}\n{}", self.sum(), self.invitation().unwrap_or_default()));
+            self.say(&format!("\n{}\n{}", self.summary(), self.how_to_watch().unwrap_or_default()));
         }
         // A question can hide how a run has ended, so the results do not decide this.
-        let is_complete = self.tested.iter().all(|tested| tested.ending == End::Completed);
+        let is_complete = self.tested.iter().all(|tested| tested.ending == Completion::Completed);
         if self.tested.iter().any(|tested| tested.result == Mark::Broken) {
             Verdict::Failed
         } else if interrupt::asked() {
@@ -172,7 +172,7 @@ impl<'a> Report<'a> {
         }
     }
 
-    fn sum(&self) -> String {
+    fn summary(&self) -> String {
         let mut counts = BTreeMap::<_, usize>::new();
         for tested in &self.tested {
             *counts.entry((tested.result, tested.predicates())).or_default() += 1;
@@ -183,7 +183,7 @@ impl<'a> Report<'a> {
         };
         let sentences: Vec<String> = counts.into_iter().map(sentence).collect();
         let mut lines = vec![sentences.join(" ")];
-        let untested = self.tested.iter().filter(|tested| tested.ending == End::NotTested);
+        let untested = self.tested.iter().filter(|tested| tested.ending == Completion::NotTested);
         let untested: Vec<&str> = untested.map(|tested| tested.name.as_str()).collect();
         if !untested.is_empty() {
             lines.push(format!("Not tested: {}.", untested.join(", ")));
@@ -197,7 +197,7 @@ impl<'a> Report<'a> {
         lines.join("\n")
     }
 
-    fn invitation(&self) -> Option<String> {
+    fn how_to_watch(&self) -> Option<String> {
         let with_trace = self.tested.iter().filter(|tested| tested.trace.is_some());
         let path = with_trace.min_by_key(|tested| tested.result)?.trace.as_ref()?;
         let link = self.options.lab.lab.as_ref().and_then(|lab| open::link_to_log(lab, path));

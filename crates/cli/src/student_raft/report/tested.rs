@@ -39,7 +39,7 @@ impl Mark {
 /// How a run has ended, whatever its messages show.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub(super) enum End {
+pub(super) enum Completion {
     Completed,
     Failed,
     NotTested,
@@ -50,21 +50,21 @@ pub(super) struct Tested {
     pub(super) name: String,
     pub(super) result: Mark,
     text: String,
-    pub(super) ending: End,
+    pub(super) ending: Completion,
     ending_text: String,
     messages: usize,
     pub(super) trace: Option<PathBuf>,
     /// Who led when, who waits for what, and what was not understood.
     facts: Vec<String>,
-    findings: Vec<Found>,
-    questions: Vec<Asked>,
+    findings: Vec<ReportedFinding>,
+    questions: Vec<ReportedQuestion>,
     not_checked: Vec<Rule>,
     output: Vec<String>,
     next_steps: Vec<String>,
 }
 
 #[derive(Serialize)]
-struct Found {
+struct ReportedFinding {
     rule: Rule,
     result: Mark,
     text: String,
@@ -75,7 +75,7 @@ struct Found {
 
 /// A question about progress.
 #[derive(Serialize)]
-struct Asked {
+struct ReportedQuestion {
     kind: Stall,
     text: String,
     question: &'static str,
@@ -95,28 +95,29 @@ impl Tested {
     pub(super) fn new(run: &Run, recorder: &Recorder, findings: &[Finding], questions: &[Question]) -> Self {
         let trace = recorder.trace();
         let (ending, ending_text) = match &run.ending {
-            Ending::Failed(failure) => (End::Failed, failure.text.clone()),
+            Ending::Failed(failure) => (Completion::Failed, failure.text.clone()),
             Ending::NotTested(why) | Ending::NotReached(why) => {
-                (End::NotTested, format!("not tested: {why}"))
+                (Completion::NotTested, format!("not tested: {why}"))
             }
             Ending::Played(_) if recorder.missing().is_some() => {
-                (End::NotTested, "not tested: a message was not understood".into())
+                (Completion::NotTested, "not tested: a message was not understood".into())
             }
             Ending::Played(_) if counts(findings).1 == findings.len() => {
-                (End::NotTested, "not tested: no rule could be checked".into())
+                (Completion::NotTested, "not tested: no rule could be checked".into())
             }
-            Ending::Played(size) => (End::Completed, size.clone()),
+            Ending::Played(size) => (Completion::Completed, size.clone()),
         };
-        let sure = broken(findings).map(|it| found(trace, it, Mark::Broken));
-        let found: Vec<Found> =
-            sure.chain(suspected(findings).map(|it| found(trace, it, Mark::Question))).collect();
-        let questions: Vec<Asked> = questions.iter().map(|question| asked(trace, question)).collect();
+        let sure = broken(findings).map(|it| reported_finding(trace, it, Mark::Broken));
+        let found: Vec<ReportedFinding> =
+            sure.chain(suspected(findings).map(|it| reported_finding(trace, it, Mark::Question))).collect();
+        let questions: Vec<ReportedQuestion> =
+            questions.iter().map(|question| reported_question(trace, question)).collect();
         let (result, text) = match (found.first(), questions.first(), ending) {
             (Some(first), ..) => (first.result, first.text.clone()),
             (None, Some(first), _) => (Mark::Question, first.text.clone()),
-            (None, None, End::Failed) => (Mark::Failed, ending_text.clone()),
-            (None, None, End::NotTested) => (Mark::NotTested, ending_text.clone()),
-            (None, None, End::Completed) => (Mark::NoMistake, ending_text.clone()),
+            (None, None, Completion::Failed) => (Mark::Failed, ending_text.clone()),
+            (None, None, Completion::NotTested) => (Mark::NotTested, ending_text.clone()),
+            (None, None, Completion::Completed) => (Mark::NoMistake, ending_text.clone()),
         };
         let failure = if let Ending::Failed(failure) = &run.ending { Some(failure) } else { None };
         // A broken rule is the better explanation.
@@ -151,15 +152,15 @@ impl Tested {
         }
     }
 
-    /// What the sum says about one such run, and about several.
+    /// What the summary says about one such run, and about several.
     pub(super) const fn predicates(&self) -> [&'static str; 2] {
         match (self.result, self.ending) {
             (Mark::Broken, _) => ["shows a broken rule", "show a broken rule"],
-            (Mark::Question, End::Completed) => ["raises a question", "raise a question"],
-            (Mark::Question, End::Failed) => {
+            (Mark::Question, Completion::Completed) => ["raises a question", "raise a question"],
+            (Mark::Question, Completion::Failed) => {
                 ["did not pass, and raises a question", "did not pass, and raise a question"]
             }
-            (Mark::Question, End::NotTested) => [
+            (Mark::Question, Completion::NotTested) => [
                 "was not tested to its end, and raises a question",
                 "were not tested to their end, and raise a question",
             ],
@@ -169,10 +170,10 @@ impl Tested {
         }
     }
 
-    pub(super) fn words(&self, title: &str) -> String {
+    pub(super) fn describe(&self, title: &str) -> String {
         let mut out = format!("{} {title}", self.result.sign());
         match (self.result, self.ending) {
-            (Mark::Broken, _) | (Mark::Question, End::Completed) => out.push('\n'),
+            (Mark::Broken, _) | (Mark::Question, Completion::Completed) => out.push('\n'),
             _ => _ = writeln!(out, ": {}", self.ending_text),
         }
         if let [first, others @ ..] = &self.findings[..] {
@@ -183,7 +184,7 @@ impl Tested {
                 let _ = writeln!(out, "  {} {}", other.result.sign(), other.text);
             }
         }
-        for Asked { text, question, evidence, .. } in &self.questions {
+        for ReportedQuestion { text, question, evidence, .. } in &self.questions {
             if self.result == Mark::Broken {
                 let _ = writeln!(out, "  ? {text} {question}");
             } else {
@@ -244,13 +245,13 @@ fn evidence(trace: &Trace, events: &[usize]) -> Vec<Evidence> {
     events.iter().map(one).collect()
 }
 
-fn found(trace: &Trace, broken: &Broken, result: Mark) -> Found {
+fn reported_finding(trace: &Trace, broken: &Broken, result: Mark) -> ReportedFinding {
     let text = if result == Mark::Question {
         format!("{} {}", broken.what, words::doubt(trace, broken))
     } else {
         broken.what.clone()
     };
-    Found {
+    ReportedFinding {
         rule: broken.rule,
         result,
         text,
@@ -260,8 +261,8 @@ fn found(trace: &Trace, broken: &Broken, result: Mark) -> Found {
     }
 }
 
-fn asked(trace: &Trace, question: &Question) -> Asked {
-    Asked {
+fn reported_question(trace: &Trace, question: &Question) -> ReportedQuestion {
+    ReportedQuestion {
         kind: question.stall,
         text: question.what.clone(),
         question: question.stall.question(),

@@ -12,8 +12,8 @@ use recraft_trace::wire::{Envelope, Recorder};
 use serde_json::{Value, json};
 
 use crate::interrupt;
-use crate::student_raft::family::Family;
 use crate::student_raft::invocation::Invocation;
+use crate::student_raft::process_group::ProcessGroup;
 use crate::student_raft::report::{printable, progress};
 
 use super::process::{LINE_MAX, Output, Process};
@@ -53,7 +53,7 @@ pub(super) enum Stop {
 pub(super) type Played<T = ()> = Result<T, Stop>;
 
 /// What the network does with a message.
-pub(super) enum Fate {
+pub(super) enum Action {
     Pass,
     Delay(Duration),
     Hold,
@@ -61,7 +61,7 @@ pub(super) enum Fate {
 }
 
 /// It gets a message, and the number of messages that are held.
-pub(super) type Policy = Box<dyn FnMut(&Message, usize) -> Fate>;
+pub(super) type Policy = Box<dyn FnMut(&Message, usize) -> Action>;
 
 struct Asked {
     is_read: bool,
@@ -85,7 +85,7 @@ pub(super) struct Cluster {
     /// How long each step may take. If there is none, it depends on the timeouts of the program.
     patience: Option<Duration>,
     name: String,
-    family: Family,
+    process_group: ProcessGroup,
     processes: Vec<Process>,
     outputs: Receiver<Output>,
     began: Instant,
@@ -111,25 +111,26 @@ impl Cluster {
         folder: &Path,
         patience: Option<Duration>,
     ) -> Result<Self, String> {
-        let ((output, outputs), mut family, mut processes) = (sync_channel(16), Family::new()?, Vec::new());
+        let ((output, outputs), mut process_group, mut processes) =
+            (sync_channel(16), ProcessGroup::new()?, Vec::new());
         for node in NODES {
-            let child = family.start(
+            let child = process_group.start(
                 program.command().stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()),
             )?;
             let log = folder.join(format!("{situation}.{}.log", name(node)));
             let process =
                 Process::of(child, node, output.clone(), &log).ok_or("the program has no input or output")?;
             let body = json!({ "type": "init", "msg_id": 1, "node_id": name(node), "node_ids": NAMES });
-            process.put(json!({ "src": "c0", "dest": name(node), "body": body }).to_string().into());
+            process.send(json!({ "src": "c0", "dest": name(node), "body": body }).to_string().into());
             processes.push(process);
         }
         Ok(Self {
             recorder: Recorder::new(NAMES.map(Into::into).to_vec()),
-            policy: Box::new(|_, _| Fate::Pass),
+            policy: Box::new(|_, _| Action::Pass),
             held: Vec::new(),
             patience,
             name: situation.to_owned(),
-            family,
+            process_group,
             processes,
             outputs,
             began: Instant::now(),
@@ -199,7 +200,7 @@ impl Cluster {
     fn deliver(&mut self, id: MessageId) {
         self.recorder.deliver(id);
         if let (Some(to), Some(line)) = (self.messages()[id.0].to, self.lines.remove(&id)) {
-            self.processes[to.place()].put(line);
+            self.processes[to.place()].send(line);
         }
     }
 
@@ -220,7 +221,7 @@ impl Cluster {
             None => json!({ "type": "read", "msg_id": id, "key": key }),
         };
         self.processes[node.place()]
-            .put(json!({ "src": client, "dest": name(node), "body": body }).to_string().into());
+            .send(json!({ "src": client, "dest": name(node), "body": body }).to_string().into());
         let operation = value.map_or(Operation::Read, |value| Operation::Write(value.to_string().into()));
         let (client, id, key) = (client.into(), id.to_string().into(), Some(key.to_string().into()));
         self.recorder.request(node, Request { client, id, key, operation });
@@ -255,9 +256,9 @@ impl Cluster {
     }
 
     /// Waits until something has happened.
-    pub(super) fn until(&mut self, what: &str, mut has_happened: impl FnMut(&Self) -> bool) -> Played {
+    pub(super) fn wait_until(&mut self, what: &str, mut has_happened: impl FnMut(&Self) -> bool) -> Played {
         let began = self.clock();
-        while !self.within(Duration::from_millis(500), &mut has_happened)? {
+        while !self.run_for(Duration::from_millis(500), &mut has_happened)? {
             progress(&format!("{} ({} s): waiting until {what}", self.name, self.clock().as_secs()));
             let is_quick = self.first_election.is_some_and(|time| time < Duration::from_secs(1));
             let patience = self.patience.unwrap_or(Duration::from_secs(if is_quick { 10 } else { 30 }));
@@ -279,7 +280,7 @@ impl Cluster {
     }
 
     /// Lets time pass, and returns early if something has happened.
-    pub(super) fn within(
+    pub(super) fn run_for(
         &mut self,
         time: Duration,
         mut has_happened: impl FnMut(&Self) -> bool,
@@ -314,7 +315,7 @@ impl Cluster {
 
     fn ending(&mut self, node: Node) -> String {
         self.recorder.crash(node);
-        let child = &mut self.family.children[node.place()];
+        let child = &mut self.process_group.children[node.place()];
         let status = (0..100).find_map(|_| {
             std::thread::sleep(Duration::from_millis(10));
             child.try_wait().ok().flatten()
@@ -383,14 +384,14 @@ impl Cluster {
         if matches!(message.kind, Kind::Vote | Kind::PreVote) {
             self.first_election.get_or_insert(now);
         }
-        match if to == node { Fate::Pass } else { (self.policy)(message, self.held.len()) } {
-            Fate::Lose => {
+        match if to == node { Action::Pass } else { (self.policy)(message, self.held.len()) } {
+            Action::Lose => {
                 self.recorder.lose(id);
                 return Ok(());
             }
-            Fate::Hold => self.held.push(id),
-            Fate::Pass => _ = self.arrivals.insert((now + LATENCY, id)),
-            Fate::Delay(delay) => _ = self.arrivals.insert((now + LATENCY + delay, id)),
+            Action::Hold => self.held.push(id),
+            Action::Pass => _ = self.arrivals.insert((now + LATENCY, id)),
+            Action::Delay(delay) => _ = self.arrivals.insert((now + LATENCY + delay, id)),
         }
         self.lines.insert(id, line);
         Ok(())

@@ -128,7 +128,7 @@ impl Runner<'_, '_> {
 }
 
 fn hides_its_elections(messages: &[Message]) -> bool {
-    messages.iter().any(|message| message.is_unclear) && !messages.iter().any(situations::asks)
+    messages.iter().any(|message| message.is_unclear) && !messages.iter().any(situations::is_vote_request)
 }
 
 /// The first step of an election that these messages do not show.
@@ -136,7 +136,7 @@ fn why_no_leader(messages: &[Message]) -> &'static str {
     let has = |is_it: fn(&Message) -> bool| messages.iter().any(is_it);
     if has(|message| message.is_unclear) {
         "no AppendEntries was recognised. A leader must send one with `term`, `prev_log_index` and `entries`"
-    } else if !has(situations::asks) {
+    } else if !has(situations::is_vote_request) {
         "no node has asked for votes. A node must start an election when its timer runs out"
     } else if !has(|message| message.kind == Kind::VoteResponse && message.ok != Some(false)) {
         "no node has granted a vote. Check how a node answers a request for its vote"

@@ -41,7 +41,7 @@ impl Process {
         Some(Self { input, tail, errors: thread::spawn(move || keep_errors(stderr, &log, &shared)) })
     }
 
-    pub(super) fn put(&self, mut line: Vec<u8>) {
+    pub(super) fn send(&self, mut line: Vec<u8>) {
         if !line.ends_with(b"\n") {
             line.push(b'\n');
         }

@@ -7,43 +7,45 @@ use recraft_trace::event::{Kind, Message, Node};
 
 use crate::student_raft::report::progress;
 
-use super::cluster::{Cluster, Fate, NODES, Played};
-use super::situations::asks;
+use super::cluster::{Action, Cluster, NODES, Played};
+use super::situations::is_vote_request;
 
 /// A key gets so many requests. The check of a read takes time for each write of its key.
 const REQUESTS_PER_KEY: usize = 200;
 
 /// A number from 0 to 1. A run cannot be repeated anyway, because the program has its own timers.
-fn luck() -> f64 {
+fn uniform() -> f64 {
     (RandomState::new().hash_one(0) >> 11) as f64 / (1_u64 << 53) as f64
 }
 
 fn any_node() -> Node {
-    NODES[(luck() * NODES.len() as f64) as usize]
+    NODES[(uniform() * NODES.len() as f64) as usize]
 }
 
 /// A time between events that happen independently.
-fn around(mean: Duration) -> Duration {
-    mean.mul_f64(-(1.0 - luck()).ln())
+fn exponential(mean: Duration) -> Duration {
+    mean.mul_f64(-(1.0 - uniform()).ln())
 }
 
 /// About the shortest election timeout.
 fn pace(cluster: &mut Cluster) -> Played<Duration> {
     cluster.connect(&[]);
-    let first = cluster.sees("a node asks for votes", asks)?;
+    let first = cluster.wait_for_message("a node asks for votes", is_vote_request)?;
     let began = cluster.clock();
-    cluster.within(Duration::from_millis(100), |_| false)?;
-    cluster.sees("it asks again", |message| asks(message) && message.from == first.from)?;
+    cluster.run_for(Duration::from_millis(100), |_| false)?;
+    cluster.wait_for_message("it asks again", |message| {
+        is_vote_request(message) && message.from == first.from
+    })?;
     Ok(((cluster.clock() - began) * 2 / 3).max(Duration::from_millis(200)))
 }
 
 fn set_faults(cluster: &mut Cluster, isolated: Option<Node>, pace: Duration) {
     cluster.show_links(&NODES.into_iter().filter(|node| Some(*node) != isolated).collect::<Vec<_>>());
-    cluster.policy = Box::new(move |message, _| match luck() {
-        _ if isolated.is_some() && (isolated == message.from || isolated == message.to) => Fate::Lose,
-        ..0.05 => Fate::Lose,
-        ..0.15 => Fate::Delay(pace.mul_f64(3.0 * luck())),
-        _ => Fate::Delay(around(pace / 20)),
+    cluster.policy = Box::new(move |message, _| match uniform() {
+        _ if isolated.is_some() && (isolated == message.from || isolated == message.to) => Action::Lose,
+        ..0.05 => Action::Lose,
+        ..0.15 => Action::Delay(pace.mul_f64(3.0 * uniform())),
+        _ => Action::Delay(exponential(pace / 20)),
     });
 }
 
@@ -57,17 +59,17 @@ pub(super) fn play(cluster: &mut Cluster, time: Duration) -> Played {
         if cluster.clock() >= change {
             isolated = isolated.is_none().then(any_node);
             set_faults(cluster, isolated, pace);
-            change = cluster.clock() + pace.mul_f64(1.0 + 4.0 * luck());
+            change = cluster.clock() + pace.mul_f64(1.0 + 4.0 * uniform());
         }
-        let ask = if luck() < 0.5 { Cluster::read } else { Cluster::write };
+        let ask = if uniform() < 0.5 { Cluster::read } else { Cluster::write };
         requests = ask(cluster, any_node(), requests / REQUESTS_PER_KEY);
-        cluster.within(around(pace / 12).min(left), |_| false)?;
+        cluster.run_for(exponential(pace / 12).min(left), |_| false)?;
     }
     // Nodes that never have a leader cannot break most rules, so that would be no test.
     let is_append = |message: &Message| message.kind == Kind::Append;
     if !cluster.messages().iter().any(is_append) {
         cluster.connect(&NODES);
-        cluster.sees("a leader sends AppendEntries", is_append)?;
+        cluster.wait_for_message("a leader sends AppendEntries", is_append)?;
     }
     Ok(())
 }

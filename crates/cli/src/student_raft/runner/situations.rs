@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use recraft_trace::event::{Kind, Message, MessageId, Node, Role};
 
-use super::cluster::{Cluster, Fate, NODES, Played, Stop, name};
+use super::cluster::{Action, Cluster, NODES, Played, Stop, name};
 
 pub(super) struct Situation {
     pub(super) name: &'static str,
@@ -62,11 +62,11 @@ pub(super) const ALL: [Situation; 7] = [
     },
 ];
 
-pub(super) const fn asks(message: &Message) -> bool {
+pub(super) const fn is_vote_request(message: &Message) -> bool {
     matches!(message.kind, Kind::Vote | Kind::PreVote)
 }
 
-const fn answers_candidate(message: &Message) -> bool {
+const fn is_vote_response(message: &Message) -> bool {
     matches!(message.kind, Kind::VoteResponse | Kind::PreVoteResponse)
 }
 
@@ -74,7 +74,7 @@ const fn belongs_to_pre_vote(message: &Message) -> bool {
     matches!(message.kind, Kind::PreVote | Kind::PreVoteResponse)
 }
 
-fn is(message: &Message, kind: &Kind, from: Node) -> bool {
+fn is_from(message: &Message, kind: &Kind, from: Node) -> bool {
     message.kind == *kind && message.from == Some(from)
 }
 
@@ -87,43 +87,43 @@ fn others(node: Node) -> [Node; 2] {
 }
 
 impl Cluster {
-    /// Only the nodes of the group reach each other, and only with the messages that `fate` lets pass.
-    fn connect_with(&mut self, group: &[Node], fate: impl Fn(&Message, usize) -> Fate + 'static) {
+    /// Only the nodes of the group reach each other, and only with the messages that `action` lets pass.
+    fn connect_with(&mut self, group: &[Node], action: impl Fn(&Message, usize) -> Action + 'static) {
         self.show_links(group);
         let group = group.to_vec();
         self.policy = Box::new(move |message, held| {
             let is_inside = [message.from, message.to].iter().flatten().all(|node| group.contains(node));
-            match fate(message, held) {
-                Fate::Pass if !is_inside => Fate::Lose,
-                fate => fate,
+            match action(message, held) {
+                Action::Pass if !is_inside => Action::Lose,
+                action => action,
             }
         });
     }
 
     pub(super) fn connect(&mut self, group: &[Node]) {
-        self.connect_with(group, |_, _| Fate::Pass);
+        self.connect_with(group, |_, _| Action::Pass);
     }
 
     fn connect_holding(&mut self, group: &[Node], holds: impl Fn(&Message, usize) -> bool + 'static) {
         self.connect_with(
             group,
-            move |message, held| if holds(message, held) { Fate::Hold } else { Fate::Pass },
+            move |message, held| if holds(message, held) { Action::Hold } else { Action::Pass },
         );
     }
 
     fn connect_only(&mut self, group: &[Node], passes: impl Fn(&Message) -> bool + 'static) {
-        self.connect_with(group, move |message, _| if passes(message) { Fate::Pass } else { Fate::Lose });
+        self.connect_with(group, move |message, _| if passes(message) { Action::Pass } else { Action::Lose });
     }
 
     /// Waits for so many new messages that fit, and returns the last of them.
-    fn sees_many(
+    fn wait_for_messages(
         &mut self,
         count: usize,
         what: &str,
         fits: impl Fn(&Self, &Message) -> bool,
     ) -> Played<MessageId> {
         let (mut next, mut seen) = (self.messages().len(), 0);
-        self.until(what, |cluster| {
+        self.wait_until(what, |cluster| {
             while let Some(message) = cluster.messages().get(next).filter(|_| seen < count) {
                 (next, seen) = (next + 1, seen + usize::from(fits(cluster, message)));
             }
@@ -132,40 +132,45 @@ impl Cluster {
         Ok(MessageId(next - 1))
     }
 
-    pub(super) fn sees(&mut self, what: &str, fits: impl Fn(&Message) -> bool) -> Played<Message> {
-        let id = self.sees_many(1, what, |_, message| fits(message))?;
+    pub(super) fn wait_for_message(
+        &mut self,
+        what: &str,
+        fits: impl Fn(&Message) -> bool,
+    ) -> Played<Message> {
+        let id = self.wait_for_messages(1, what, |_, message| fits(message))?;
         Ok(self.messages()[id.0].clone())
     }
 
-    fn sees_election_of(&mut self, node: Node) -> Played<Message> {
-        self.sees(&format!("{} asks for votes", name(node)), |message| {
-            asks(message) && message.from == Some(node)
+    fn wait_for_election_of(&mut self, node: Node) -> Played<Message> {
+        self.wait_for_message(&format!("{} asks for votes", name(node)), |message| {
+            is_vote_request(message) && message.from == Some(node)
         })
     }
 
     /// The next messages of a node show what it has made of the last one that it got.
-    fn sees_reaction(&mut self, node: Node, count: usize) -> Played {
-        self.until("all messages have arrived", Self::is_quiet)?;
+    fn wait_for_reaction(&mut self, node: Node, count: usize) -> Played {
+        self.wait_until("all messages have arrived", Self::is_quiet)?;
         let what = format!("{} sends its next messages", name(node));
-        self.sees_many(count, &what, |_, message| message.from == Some(node)).map(drop)
+        self.wait_for_messages(count, &what, |_, message| message.from == Some(node)).map(drop)
     }
 
     /// Asks the leader of the group, until it works. Returns that node.
-    fn served(&mut self, group: &[Node], ask: fn(&mut Self, Node, usize) -> usize) -> Played<Node> {
+    fn serve_request(&mut self, group: &[Node], ask: fn(&mut Self, Node, usize) -> usize) -> Played<Node> {
         for _ in 0..4 {
             let is_present = |cluster: &Self, message: &Message| {
                 group.iter().all(|node| cluster.term(*node) <= message.term)
             };
             let leads = |cluster: &Self, message: &Message| {
-                group.iter().any(|node| is(message, &Kind::Append, *node)) && is_present(cluster, message)
+                group.iter().any(|node| is_from(message, &Kind::Append, *node))
+                    && is_present(cluster, message)
             };
-            let id = self.sees_many(1, "a leader sends AppendEntries", leads)?;
+            let id = self.wait_for_messages(1, "a leader sends AppendEntries", leads)?;
             let heartbeat = self.messages()[id.0].clone();
             let leader = heartbeat.from.unwrap_or_default();
             let request = ask(self, leader, 0);
             let has_ended =
                 |cluster: &Self| cluster.outcome(request).is_some() || !is_present(cluster, &heartbeat);
-            self.within(Duration::from_secs(3), has_ended)?;
+            self.run_for(Duration::from_secs(3), has_ended)?;
             if self.outcome(request) == Some(true) {
                 return Ok(leader);
             }
@@ -175,43 +180,45 @@ impl Cluster {
 
     /// A leader that has committed a write, and its followers.
     fn settle(&mut self) -> Played<(Node, [Node; 2])> {
-        let leader = self.served(&NODES, Self::write)?;
+        let leader = self.serve_request(&NODES, Self::write)?;
         Ok((leader, others(leader)))
     }
 
     /// Only the candidate gets responses, until it asks in a term in which the voter has not voted for itself.
-    fn lets_ask(&mut self, candidate: Node, voter: Node) -> Played {
+    fn let_candidate_ask(&mut self, candidate: Node, voter: Node) -> Played {
         self.connect_only(&[candidate, voter], move |message| {
-            asks(message) || (answers_candidate(message) && message.from == Some(voter))
+            is_vote_request(message) || (is_vote_response(message) && message.from == Some(voter))
         });
         let what = format!("{} asks {} first", name(candidate), name(voter));
         let is_free = |cluster: &Self, response: &Message| {
             let term = cluster.recorder.trace().request_of(response).unwrap_or(response).term;
             let has_asked =
-                || cluster.messages().iter().any(|own| is(own, &Kind::Vote, voter) && own.term == term);
+                || cluster.messages().iter().any(|own| is_from(own, &Kind::Vote, voter) && own.term == term);
             // With Pre-Vote, a candidate that is behind never gets further than this.
-            let is_stopped = is(response, &Kind::PreVoteResponse, voter) && response.ok == Some(false);
-            is_stopped || (is(response, &Kind::VoteResponse, voter) && !has_asked())
+            let is_stopped = is_from(response, &Kind::PreVoteResponse, voter) && response.ok == Some(false);
+            is_stopped || (is_from(response, &Kind::VoteResponse, voter) && !has_asked())
         };
-        self.sees_many(1, &what, is_free).map(drop)
+        self.wait_for_messages(1, &what, is_free).map(drop)
     }
 
     /// Waits until one of two nodes that are cut off starts an election, and returns it. It does not win.
-    fn lets_one_leave_its_term(&mut self, nodes: [Node; 2]) -> Played<Node> {
-        if self.sees_election_of(nodes[0])?.kind == Kind::Vote {
+    fn let_one_leave_its_term(&mut self, nodes: [Node; 2]) -> Played<Node> {
+        if self.wait_for_election_of(nodes[0])?.kind == Kind::Vote {
             return Ok(nodes[0]);
         }
         // With Pre-Vote, a node does not reach a later term alone.
         self.connect_only(&nodes, belongs_to_pre_vote);
         let what = format!("{} or {} starts an election", name(nodes[0]), name(nodes[1]));
-        let request = self.sees(&what, |message| nodes.iter().any(|node| is(message, &Kind::Vote, *node)))?;
+        let request = self.wait_for_message(&what, |message| {
+            nodes.iter().any(|node| is_from(message, &Kind::Vote, *node))
+        })?;
         Ok(request.from.unwrap_or_default())
     }
 
     /// A read shows whether a client sees any damage.
-    fn ends_with(&mut self, group: &[Node]) -> Played {
+    fn end_with_read(&mut self, group: &[Node]) -> Played {
         self.connect(group);
-        self.served(group, Self::read).map(drop)
+        self.serve_request(group, Self::read).map(drop)
     }
 }
 
@@ -221,35 +228,37 @@ fn late_append(cluster: &mut Cluster) -> Played {
         has_entries(message) && message.to == Some(follower) && held == 0
     });
     cluster.write(leader, 1);
-    cluster.until("the leader sends the entry", |cluster| !cluster.held.is_empty())?;
+    cluster.wait_until("the leader sends the entry", |cluster| !cluster.held.is_empty())?;
     let write = cluster.write(leader, 0);
-    cluster.until("the leader confirms the next write", |cluster| cluster.outcome(write) == Some(true))?;
+    cluster
+        .wait_until("the leader confirms the next write", |cluster| cluster.outcome(write) == Some(true))?;
     cluster.connect(&[]);
-    cluster.until("all messages have arrived", Cluster::is_quiet)?;
+    cluster.wait_until("all messages have arrived", Cluster::is_quiet)?;
     cluster.release();
-    cluster.sees_election_of(follower)?;
-    cluster.ends_with(&[follower, other])
+    cluster.wait_for_election_of(follower)?;
+    cluster.end_with_read(&[follower, other])
 }
 
 fn stale_candidate(cluster: &mut Cluster) -> Played {
     let (leader, [voter, behind]) = cluster.settle()?;
     cluster.connect(&[leader, voter]);
-    cluster.served(&[leader, voter], Cluster::write)?;
-    cluster.lets_ask(behind, voter)?;
-    cluster.ends_with(&[voter, behind])
+    cluster.serve_request(&[leader, voter], Cluster::write)?;
+    cluster.let_candidate_ask(behind, voter)?;
+    cluster.end_with_read(&[voter, behind])
 }
 
 fn second_candidate(cluster: &mut Cluster) -> Played {
     cluster.connect_holding(&NODES, |_, _| true);
-    let first = cluster.sees("a node asks for votes", asks)?.from.unwrap_or_default();
+    let first = cluster.wait_for_message("a node asks for votes", is_vote_request)?.from.unwrap_or_default();
     let [voter, second] = others(first);
     cluster.keep_held(|_, message| (message.from, message.to) == (Some(first), Some(voter)));
     cluster.release();
     cluster.connect_holding(&[first, voter], move |message, held| {
         (message.from, message.to) == (Some(second), Some(voter)) && held == 0
     });
-    cluster.sees("a follower answers a leader", |message| message.kind == Kind::AppendResponse)?;
-    cluster.until(&format!("{} asks for votes", name(second)), |cluster| !cluster.held.is_empty())?;
+    cluster
+        .wait_for_message("a follower answers a leader", |message| message.kind == Kind::AppendResponse)?;
+    cluster.wait_until(&format!("{} asks for votes", name(second)), |cluster| !cluster.held.is_empty())?;
     let (held, state) =
         (&cluster.messages()[cluster.held[0].0], &cluster.recorder.trace().last_state().nodes[voter.place()]);
     if held.kind == Kind::Vote && (held.term != state.term || state.role != Some(Role::Follower)) {
@@ -259,7 +268,7 @@ fn second_candidate(cluster: &mut Cluster) -> Played {
     cluster.release();
     let what = format!("{} or {} becomes leader", name(second), name(voter));
     cluster
-        .sees(&what, |message| {
+        .wait_for_message(&what, |message| {
             message.kind == Kind::Append && message.to != Some(first) && message.from != Some(first)
         })
         .map(drop)
@@ -268,34 +277,37 @@ fn second_candidate(cluster: &mut Cluster) -> Played {
 fn late_vote(cluster: &mut Cluster) -> Played {
     let grants = |message: &Message| message.kind == Kind::VoteResponse && message.ok == Some(true);
     cluster.connect_holding(&NODES, move |message, _| grants(message));
-    let vote = cluster.sees_many(1, "a node grants its vote", |_, message| grants(message))?;
+    let vote = cluster.wait_for_messages(1, "a node grants its vote", |_, message| grants(message))?;
     let Message { to, term, .. } = cluster.messages()[vote.0];
     let (candidate, term) = (to.unwrap_or_default(), term.max(cluster.term(to.unwrap_or_default())));
     // With Pre-Vote, a node does not reach a later term alone.
     cluster.connect_only(&NODES, belongs_to_pre_vote);
     let what = format!("{} starts the next election", name(candidate));
-    cluster.sees(&what, |message| is(message, &Kind::Vote, candidate) && message.term > term)?;
+    cluster
+        .wait_for_message(&what, |message| is_from(message, &Kind::Vote, candidate) && message.term > term)?;
     cluster.keep_held(|id, _| id == vote);
     cluster.release();
-    cluster.sees_reaction(candidate, 3)
+    cluster.wait_for_reaction(candidate, 3)
 }
 
 fn late_response(cluster: &mut Cluster) -> Played {
     let (leader, [follower, other]) = cluster.settle()?;
-    cluster
-        .connect_holding(&[leader, follower], move |message, _| is(message, &Kind::AppendResponse, follower));
+    cluster.connect_holding(&[leader, follower], move |message, _| {
+        is_from(message, &Kind::AppendResponse, follower)
+    });
     cluster.write(leader, 0);
-    cluster.until(&format!("{} acknowledges the entry", name(follower)), |cluster| {
+    cluster.wait_until(&format!("{} acknowledges the entry", name(follower)), |cluster| {
         let trace = cluster.recorder.trace();
         cluster.held.iter().any(|id| trace.request_of(trace.message(*id)).is_none_or(has_entries))
     })?;
     cluster.connect(&[]);
     cluster.write(leader, 0);
-    cluster
-        .sees_many(3, "the leader sends the next entry", |_, message| is(message, &Kind::Append, leader))?;
+    cluster.wait_for_messages(3, "the leader sends the next entry", |_, message| {
+        is_from(message, &Kind::Append, leader)
+    })?;
     cluster.release();
-    cluster.sees_reaction(leader, 5)?;
-    cluster.ends_with(&[follower, other])
+    cluster.wait_for_reaction(leader, 5)?;
+    cluster.end_with_read(&[follower, other])
 }
 
 fn figure_8(cluster: &mut Cluster) -> Played {
@@ -303,21 +315,25 @@ fn figure_8(cluster: &mut Cluster) -> Played {
     let term = cluster.term(leader);
     cluster.connect(&[]);
     cluster.write(leader, 0);
-    let follower = cluster.lets_one_leave_its_term(followers)?;
+    let follower = cluster.let_one_leave_its_term(followers)?;
     cluster.connect_only(&[leader, follower], move |message| {
         // The leader can also learn of the later term from a refusal.
-        let is_outdated = is(message, &Kind::Append, leader) && message.term <= term;
-        asks(message) || answers_candidate(message) || is_outdated || message.kind == Kind::AppendResponse
+        let is_outdated = is_from(message, &Kind::Append, leader) && message.term <= term;
+        is_vote_request(message)
+            || is_vote_response(message)
+            || is_outdated
+            || message.kind == Kind::AppendResponse
     });
     let what = format!("{} is leader again", name(leader));
-    cluster.sees(&what, |message| is(message, &Kind::Append, leader) && message.term > term)?;
+    cluster
+        .wait_for_message(&what, |message| is_from(message, &Kind::Append, leader) && message.term > term)?;
     cluster.connect(&[leader, follower]);
     let what = format!("{} accepts the entry", name(follower));
-    cluster.sees_many(2, &what, |_, message| {
-        is(message, &Kind::AppendResponse, follower) && message.ok == Some(true)
+    cluster.wait_for_messages(2, &what, |_, message| {
+        is_from(message, &Kind::AppendResponse, follower) && message.ok == Some(true)
     })?;
     let what = format!("{} sends its next messages", name(leader));
-    cluster.sees_many(6, &what, |_, message| message.from == Some(leader)).map(drop)
+    cluster.wait_for_messages(6, &what, |_, message| message.from == Some(leader)).map(drop)
 }
 
 fn deposed_leader(cluster: &mut Cluster) -> Played {
@@ -328,16 +344,16 @@ fn deposed_leader(cluster: &mut Cluster) -> Played {
     for _ in 0..4 {
         cluster.write(old, 0);
     }
-    let new = cluster.served(&followers, Cluster::write)?;
+    let new = cluster.serve_request(&followers, Cluster::write)?;
     let voter = if new == followers[0] { followers[1] } else { followers[0] };
     let read = cluster.read(old, 0);
-    cluster.within(Duration::from_millis(300), |cluster| cluster.outcome(read).is_some())?;
+    cluster.run_for(Duration::from_millis(300), |cluster| cluster.outcome(read).is_some())?;
     cluster.release();
     let term = cluster.term(voter);
     cluster.connect_only(&[old, voter], move |message| {
-        message.kind == Kind::AppendResponse || (is(message, &Kind::Append, old) && message.term < term)
+        message.kind == Kind::AppendResponse || (is_from(message, &Kind::Append, old) && message.term < term)
     });
-    cluster.sees_election_of(old)?;
-    cluster.lets_ask(old, voter)?;
-    cluster.ends_with(&[old, voter])
+    cluster.wait_for_election_of(old)?;
+    cluster.let_candidate_ask(old, voter)?;
+    cluster.end_with_read(&[old, voter])
 }

@@ -45,7 +45,7 @@ fn what_to_check(test: &str) -> Option<&'static str> {
 }
 
 impl Incident {
-    pub(super) fn words(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         match &self.place {
             Some(place) => format!("“{}”, in {place}", self.message),
             None => format!("“{}”", self.message),
@@ -61,13 +61,13 @@ pub(super) fn failure(test: &str, text: String, clues: &Clues, lower_case_field:
         said.push((line, format!("The course warns: “{line}”")));
     }
     if let Some(panic) = &clues.panic {
-        said.push((&panic.message, format!("The program crashed: {}", panic.words())));
+        said.push((&panic.message, format!("The program crashed: {}", panic.describe())));
     }
     if let Some(sentence) = &clues.sentence {
         said.push((sentence, format!("The test ended with: “{sentence}”")));
     }
     if let Some(race) = &clues.race {
-        said.push((&race.message, format!("Go warns: {}", race.words())));
+        said.push((&race.message, format!("Go warns: {}", race.describe())));
     }
     let meaning = said.iter().find_map(|(sentence, _)| meaning(sentence)).unwrap_or_else(|| vec![LIMITS]);
     let mut next_steps: Vec<String> = meaning.into_iter().map(str::to_owned).collect();

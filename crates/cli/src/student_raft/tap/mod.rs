@@ -19,8 +19,8 @@ use std::{env, fs, io, thread};
 use crate::interrupt;
 
 use super::Options;
-use super::family::Family;
 use super::invocation::Invocation;
+use super::process_group::ProcessGroup;
 use super::report::Report;
 use super::scratch::Scratch;
 use output::{Output, pass_on};
@@ -54,7 +54,7 @@ pub(super) fn run(
     let count = results::judge(scratch.path(), &finished, report)
         .map_err(|error| format!("the calls cannot be read: {error}"))?;
     if let Some(panic) = &finished.output.unnoticed_panic {
-        report.complain(format!("a server crashed in a test that passed: {}", panic.words()));
+        report.complain(format!("a server crashed in a test that passed: {}", panic.describe()));
     }
     // A script can build the servers itself, so this is known only now.
     if go_test.is_none()
@@ -128,8 +128,8 @@ fn with_tap(invocation: &Invocation, labrpc: &Path, scratch: &Path) -> Result<Co
 }
 
 fn run_tests(tests: &mut Command, root: &Path, is_json: bool) -> Result<Finished, String> {
-    let mut family = Family::new()?;
-    let child = family.start(tests.stdin(Stdio::null()).stdout(Stdio::piped()))?;
+    let mut group = ProcessGroup::new()?;
+    let child = group.start(tests.stdin(Stdio::null()).stdout(Stdio::piped()))?;
     let stdout = child.stdout.take().ok_or("the output of the tests cannot be read")?;
     let root = root.to_owned();
     let passing = thread::spawn(move || {
@@ -142,6 +142,6 @@ fn run_tests(tests: &mut Command, root: &Path, is_json: bool) -> Result<Finished
             None => thread::sleep(Duration::from_millis(20)),
         }
     };
-    drop(family);
+    drop(group);
     Ok(Finished { status, output: passing.join().unwrap_or_default() })
 }

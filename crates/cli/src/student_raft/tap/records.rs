@@ -14,7 +14,7 @@ pub(super) struct Network {
     pub(super) servers: Vec<String>,
     /// The server of each instance. A restart makes a new instance, and the old one can still send.
     pub(super) instances: Vec<usize>,
-    pub(super) ends: Vec<End>,
+    pub(super) ends: Vec<ClientEnd>,
     pub(super) calls: Vec<Call>,
     /// Each with its time in microseconds.
     pub(super) steps: Vec<(u64, Step)>,
@@ -24,7 +24,7 @@ pub(super) struct Network {
 }
 
 /// A connection to a server.
-pub(super) struct End {
+pub(super) struct ClientEnd {
     pub(super) server: usize,
     /// The instance that calls through it.
     pub(super) owner: Option<usize>,
@@ -127,7 +127,7 @@ impl Network {
                 let server = self.server(server);
                 self.end_names.insert(end.to_owned(), self.ends.len());
                 self.unowned.entry(goroutine.to_owned()).or_default().push(self.ends.len());
-                self.ends.push(End { server, owner: None });
+                self.ends.push(ClientEnd { server, owner: None });
                 return None;
             }
             ["add", goroutine, name] => {

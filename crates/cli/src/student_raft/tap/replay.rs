@@ -82,7 +82,7 @@ struct Replay<'a> {
     enabled: BTreeSet<usize>,
     has_new_links: bool,
     /// For each call: its latest message that is on its way.
-    flying: Vec<Option<MessageId>>,
+    in_flight: Vec<Option<MessageId>>,
     calls: usize,
 }
 
@@ -93,7 +93,7 @@ pub(super) fn replay(
     records: &mut Records,
     recorder: &mut Recorder,
 ) -> io::Result<usize> {
-    let (alive, flying) = (vec![None; group.servers.len()], vec![None; network.calls.len()]);
+    let (alive, in_flight) = (vec![None; group.servers.len()], vec![None; network.calls.len()]);
     let mut replay = Replay {
         network,
         group,
@@ -102,7 +102,7 @@ pub(super) fn replay(
         alive,
         enabled: BTreeSet::new(),
         has_new_links: false,
-        flying,
+        in_flight,
         calls: 0,
     };
     let begin_us = network.steps.first().map_or(0, |(time_us, _)| *time_us);
@@ -162,10 +162,12 @@ impl Replay<'_> {
                     if is_enabled { self.enabled.insert(end) } else { self.enabled.remove(&end) };
             }
             Step::Call { call, arguments } => self.call(call, arguments)?,
-            Step::Handle { call } => self.flying[call].into_iter().for_each(|id| self.recorder.deliver(id)),
+            Step::Handle { call } => {
+                self.in_flight[call].into_iter().for_each(|id| self.recorder.deliver(id))
+            }
             Step::Reply { call, is_alive, reply } => self.reply(call, is_alive, reply)?,
             Step::Return { call } if self.network.calls[call].has_succeeded == Some(true) => {
-                self.flying[call].into_iter().for_each(|id| self.recorder.deliver(id));
+                self.in_flight[call].into_iter().for_each(|id| self.recorder.deliver(id));
             }
             Step::Return { .. } | Step::Gone { .. } => {}
         }
@@ -222,14 +224,14 @@ impl Replay<'_> {
         if !call.is_handled && call.has_succeeded.is_some() {
             self.recorder.lose(id);
         } else {
-            self.flying[number] = Some(id);
+            self.in_flight[number] = Some(id);
         }
         Ok(())
     }
 
     fn reply(&mut self, number: usize, is_alive: bool, reply: Payload) -> io::Result<()> {
         let call = &self.network.calls[number];
-        let Some(request) = self.flying[number].take().map(|id| self.recorder.trace().message(id)) else {
+        let Some(request) = self.in_flight[number].take().map(|id| self.recorder.trace().message(id)) else {
             return Ok(());
         };
         let (Some(to), Some(from)) = (request.from, request.to) else { return Ok(()) };
@@ -240,7 +242,7 @@ impl Replay<'_> {
         let envelope = Envelope { name: "Reply".into(), id: None, in_reply_to: Some(number.to_string()) };
         let body = gob::read(&self.records.read(reply)?).unwrap_or_default();
         let id = self.recorder.send(from, to, &envelope, &body);
-        self.flying[number] = Some(id);
+        self.in_flight[number] = Some(id);
         if call.has_succeeded == Some(false) {
             self.recorder.lose(id);
         }

@@ -5,7 +5,7 @@ use std::io::{self, ErrorKind};
 use std::process::{Child, Command, Stdio};
 
 /// To drop it ends all its processes.
-pub(super) struct Family {
+pub(super) struct ProcessGroup {
     /// On Unix, the first process of a process group. It ends the group when its input is closed. The system also
     /// closes the input if this program is killed, and cannot tidy up any more.
     guard: Option<Child>,
@@ -24,7 +24,7 @@ pub(super) fn guard(script: &str, argument: &OsStr) -> Result<Option<Child>, Str
     guard.spawn().map(Some).map_err(|error| format!("/bin/sh cannot be started: {error}"))
 }
 
-impl Family {
+impl ProcessGroup {
     pub(super) fn new() -> Result<Self, String> {
         Ok(Self { guard: guard("kill -s KILL 0", "sh".as_ref())?, children: Vec::new() })
     }
@@ -38,7 +38,7 @@ impl Family {
     }
 }
 
-impl Drop for Family {
+impl Drop for ProcessGroup {
     fn drop(&mut self) {
         if let Some(guard) = &mut self.guard {
             // This closes its input first.
