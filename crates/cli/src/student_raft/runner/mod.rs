@@ -2,10 +2,13 @@
 //!
 //! Each situation gets a fresh cluster. They run one after another, because some programs use a whole core.
 
+mod clients;
 mod cluster;
+mod load;
 mod process;
 mod random;
 mod situations;
+mod trouble;
 
 use std::time::Duration;
 

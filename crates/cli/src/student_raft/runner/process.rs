@@ -21,11 +21,16 @@ const ERRORS_MAX: usize = 10_000_000;
 const TAIL_BYTES: usize = 2_000;
 const TAIL_LINES: usize = 12;
 
-/// A line that a node has written. `None` is the end of its output.
-pub(super) type Output = (Node, Option<Vec<u8>>);
+/// What comes from the standard output of a node.
+pub(super) enum Output {
+    /// A longer line than [`LINE_MAX`] is cut there.
+    Line(Node, Vec<u8>),
+    Closed(Node),
+}
 
 pub(super) struct Process {
     input: Sender<Vec<u8>>,
+    /// The end of its error output, and the thread that reads it.
     tail: Arc<Mutex<VecDeque<u8>>>,
     errors: JoinHandle<()>,
 }
@@ -33,12 +38,19 @@ pub(super) struct Process {
 impl Process {
     /// `None` if the child has no pipes.
     pub(super) fn of(child: &mut Child, node: Node, output: SyncSender<Output>, log: &Path) -> Option<Self> {
-        let (stdin, stdout, stderr) = (child.stdin.take()?, child.stdout.take()?, child.stderr.take()?);
-        let ((input, lines), tail) = (channel(), Arc::<Mutex<VecDeque<u8>>>::default());
-        let (log, shared) = (log.to_owned(), tail.clone());
+        let stdin = child.stdin.take()?;
+        let stdout = child.stdout.take()?;
+        let stderr = child.stderr.take()?;
+
+        let (input, lines) = channel();
         thread::spawn(move || write(stdin, &lines));
         thread::spawn(move || read(stdout, node, &output));
-        Some(Self { input, tail, errors: thread::spawn(move || keep_errors(stderr, &log, &shared)) })
+
+        let tail = Arc::<Mutex<VecDeque<u8>>>::default();
+        let shared_tail = Arc::clone(&tail);
+        let log = log.to_owned();
+        let errors = thread::spawn(move || keep_errors(stderr, &log, &shared_tail));
+        Some(Self { input, tail, errors })
     }
 
     pub(super) fn send(&self, mut line: Vec<u8>) {
@@ -50,7 +62,10 @@ impl Process {
 
     /// The last lines of its error output. If it is ending, they can still be on their way.
     pub(super) fn last_errors(&self) -> Vec<String> {
-        for _ in (0..50).take_while(|_| !self.errors.is_finished()) {
+        for _ in 0..50 {
+            if self.errors.is_finished() {
+                break;
+            }
             thread::sleep(Duration::from_millis(10));
         }
         let bytes: Vec<u8> = self.tail.lock().map(|tail| tail.iter().copied().collect()).unwrap_or_default();
@@ -91,18 +106,24 @@ fn read(stdout: impl Read, node: Node, output: &SyncSender<Output>) {
     let mut stdout = BufReader::new(stdout);
     loop {
         let mut line = Vec::new();
-        let has_ended =
-            !matches!(stdout.by_ref().take(LINE_MAX as u64).read_until(b'\n', &mut line), Ok(1..));
-        if output.send((node, (!has_ended).then_some(line))).is_err() || has_ended {
+        let Ok(1..) = stdout.by_ref().take(LINE_MAX as u64).read_until(b'\n', &mut line) else {
+            let _ = output.send(Output::Closed(node));
+            return;
+        };
+        if output.send(Output::Line(node, line)).is_err() {
+            // The situation is over.
             return;
         }
     }
 }
 
+/// Saves the beginning of the error output in a file, and keeps its end. A node that prints nothing gets no file.
 fn keep_errors(mut stderr: impl Read, log: &Path, tail: &Mutex<VecDeque<u8>>) {
     // The file of an earlier run must not look like the output of this one.
     let _ = std::fs::remove_file(log);
-    let (mut file, mut saved, mut buffer) = (None, 0, [0; 1 << 14]);
+    let mut file = None;
+    let mut saved = 0;
+    let mut buffer = [0; 1 << 14];
     while let Ok(length @ 1..) = stderr.read(&mut buffer) {
         if saved < ERRORS_MAX
             && let Ok(file) = file.get_or_insert_with(|| File::create(log))

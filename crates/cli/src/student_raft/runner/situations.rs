@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use recraft_trace::event::{Kind, Message, MessageId, Node, Role};
 
+use super::clients::{Access, Status};
 use super::cluster::{Action, Cluster, NODES, Played, Stop, name};
 
 pub(super) struct Situation {
@@ -155,7 +156,7 @@ impl Cluster {
     }
 
     /// Asks the leader of the group, until it works. Returns that node.
-    fn serve_request(&mut self, group: &[Node], ask: fn(&mut Self, Node, usize) -> usize) -> Played<Node> {
+    fn serve_request(&mut self, group: &[Node], access: Access) -> Played<Node> {
         for _ in 0..4 {
             let is_present = |cluster: &Self, message: &Message| {
                 group.iter().all(|node| cluster.term(*node) <= message.term)
@@ -167,11 +168,12 @@ impl Cluster {
             let id = self.wait_for_messages(1, "a leader sends AppendEntries", leads)?;
             let heartbeat = self.messages()[id.0].clone();
             let leader = heartbeat.from.unwrap_or_default();
-            let request = ask(self, leader, 0);
-            let has_ended =
-                |cluster: &Self| cluster.outcome(request).is_some() || !is_present(cluster, &heartbeat);
+            let request = self.request(leader, access, 0);
+            let has_ended = |cluster: &Self| {
+                cluster.status(request) != Status::Pending || !is_present(cluster, &heartbeat)
+            };
             self.run_for(Duration::from_secs(3), has_ended)?;
-            if self.outcome(request) == Some(true) {
+            if self.status(request) == Status::Served {
                 return Ok(leader);
             }
         }
@@ -180,7 +182,7 @@ impl Cluster {
 
     /// A leader that has committed a write, and its followers.
     fn settle(&mut self) -> Played<(Node, [Node; 2])> {
-        let leader = self.serve_request(&NODES, Self::write)?;
+        let leader = self.serve_request(&NODES, Access::Write)?;
         Ok((leader, others(leader)))
     }
 
@@ -218,7 +220,7 @@ impl Cluster {
     /// A read shows whether a client sees any damage.
     fn end_with_read(&mut self, group: &[Node]) -> Played {
         self.connect(group);
-        self.serve_request(group, Self::read).map(drop)
+        self.serve_request(group, Access::Read).map(drop)
     }
 }
 
@@ -230,8 +232,9 @@ fn late_append(cluster: &mut Cluster) -> Played {
     cluster.write(leader, 1);
     cluster.wait_until("the leader sends the entry", |cluster| !cluster.held.is_empty())?;
     let write = cluster.write(leader, 0);
-    cluster
-        .wait_until("the leader confirms the next write", |cluster| cluster.outcome(write) == Some(true))?;
+    cluster.wait_until("the leader confirms the next write", |cluster| {
+        cluster.status(write) == Status::Served
+    })?;
     cluster.connect(&[]);
     cluster.wait_until("all messages have arrived", Cluster::is_quiet)?;
     cluster.release();
@@ -242,7 +245,7 @@ fn late_append(cluster: &mut Cluster) -> Played {
 fn stale_candidate(cluster: &mut Cluster) -> Played {
     let (leader, [voter, behind]) = cluster.settle()?;
     cluster.connect(&[leader, voter]);
-    cluster.serve_request(&[leader, voter], Cluster::write)?;
+    cluster.serve_request(&[leader, voter], Access::Write)?;
     cluster.let_candidate_ask(behind, voter)?;
     cluster.end_with_read(&[voter, behind])
 }
@@ -344,10 +347,10 @@ fn deposed_leader(cluster: &mut Cluster) -> Played {
     for _ in 0..4 {
         cluster.write(old, 0);
     }
-    let new = cluster.serve_request(&followers, Cluster::write)?;
+    let new = cluster.serve_request(&followers, Access::Write)?;
     let voter = if new == followers[0] { followers[1] } else { followers[0] };
     let read = cluster.read(old, 0);
-    cluster.run_for(Duration::from_millis(300), |cluster| cluster.outcome(read).is_some())?;
+    cluster.run_for(Duration::from_millis(300), |cluster| cluster.status(read) != Status::Pending)?;
     cluster.release();
     let term = cluster.term(voter);
     cluster.connect_only(&[old, voter], move |message| {
