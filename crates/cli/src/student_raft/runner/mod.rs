@@ -13,11 +13,14 @@ mod trouble;
 use std::time::Duration;
 
 use recraft_trace::event::{Kind, Message, Node};
+use recraft_trace::wire::Recorder;
 
 use super::Options;
 use super::invocation::Invocation;
 use super::report::{Ending, Report, Run};
 use cluster::{Cluster, NODES, Played, Stop};
+use situations::Situation;
+use trouble::Trouble;
 
 const RANDOM: &str = "random";
 const RANDOM_US: u64 = 60_000_000;
@@ -28,6 +31,7 @@ pub(super) fn names() -> impl Iterator<Item = &'static str> {
     situations::ALL.iter().map(|situation| situation.name).chain([RANDOM])
 }
 
+/// What the situations so far have shown about the program. It decides which of the others are worth the time.
 struct Runner<'a, 'b> {
     options: &'a Options,
     program: &'a Invocation,
@@ -38,6 +42,25 @@ struct Runner<'a, 'b> {
     has_had_trouble: bool,
 }
 
+/// What follows from the way in which a situation has ended.
+struct Conclusion {
+    ending: Ending,
+    /// What is wrong with the program, apart from the rules.
+    complaint: Option<String>,
+    /// Whether more situations are worth the time.
+    goes_on: bool,
+}
+
+impl Conclusion {
+    const fn go_on(ending: Ending) -> Self {
+        Self { ending, complaint: None, goes_on: true }
+    }
+
+    const fn give_up(why: String, complaint: Option<String>) -> Self {
+        Self { ending: Ending::NotTested(why), complaint, goes_on: false }
+    }
+}
+
 pub(super) fn run(options: &Options, program: &Invocation, report: &mut Report<'_>) -> Result<(), String> {
     let is_chosen = |name: &&str| {
         let is_named = options.only.iter().any(|only| only == name);
@@ -45,16 +68,19 @@ pub(super) fn run(options: &Options, program: &Invocation, report: &mut Report<'
         is_named || is_implied
     };
     let time = Duration::from_micros(options.random.unwrap_or(RANDOM_US));
+    let random = Situation {
+        name: RANDOM,
+        title: "random partitions, delays and losses",
+        needs_clients: false,
+        play: &|cluster| random::play(cluster, time),
+    };
     let mut runner =
         Runner { options, program, report, has_elected: false, serves: None, has_had_trouble: false };
     let mut chosen = names().filter(is_chosen);
     for name in chosen.by_ref() {
-        let goes_on = match situations::ALL.iter().find(|situation| situation.name == name) {
-            Some(it) => runner.play((name, it.title), it.needs_clients, &it.play)?,
-            None => runner.play((name, "random partitions, delays and losses"), false, &|cluster| {
-                random::play(cluster, time)
-            })?,
-        };
+        let situation =
+            situations::ALL.into_iter().find(|situation| situation.name == name).unwrap_or(random);
+        let goes_on = runner.play(situation)?;
         if !goes_on {
             break;
         }
@@ -64,72 +90,89 @@ pub(super) fn run(options: &Options, program: &Invocation, report: &mut Report<'
 }
 
 impl Runner<'_, '_> {
-    /// Returns whether more situations are worth the time.
-    fn play(
-        &mut self,
-        (name, title): (&str, &str),
-        needs_clients: bool,
-        play: &dyn Fn(&mut Cluster) -> Played,
-    ) -> Result<bool, String> {
-        let run = |ending| Run { name: name.to_owned(), title: title.to_owned(), ending };
-        if needs_clients && self.serves == Some(false) {
+    /// Plays a situation, and reports it. Returns whether more situations are worth the time.
+    fn play(&mut self, situation: Situation<'_>) -> Result<bool, String> {
+        let run = |ending| Run { name: situation.name.to_owned(), title: situation.title.to_owned(), ending };
+        if situation.needs_clients && self.serves == Some(false) {
             let ending = Ending::NotTested("the program does not answer `write` with `write_ok`".into());
-            self.report.add(&run(ending), &mut recraft_trace::wire::Recorder::new(Vec::new()));
+            self.report.add(&run(ending), &mut Recorder::new(Vec::new()));
             return Ok(true);
         }
-        let patience = self.options.patience.map(Duration::from_micros);
-        let mut attempts = 1..ATTEMPTS;
-        let (cluster, played) = loop {
-            let mut cluster = Cluster::start(self.program, name, self.report.folder()?, patience)?;
-            let played = play(&mut cluster);
-            if !matches!(played, Err(Stop::Missed)) || attempts.next().is_none() {
-                break (cluster, played);
-            }
-        };
+        let (cluster, played) = self.attempt(situation)?;
+
         self.has_elected |= cluster.messages().iter().any(|message| message.kind == Kind::Append);
-        if cluster.has_served()
-            || (needs_clients && self.serves.is_none() && matches!(played, Err(Stop::NotReached(_))))
-        {
-            self.serves = Some(cluster.has_served());
+        if cluster.has_served() {
+            self.serves = Some(true);
+        } else if situation.needs_clients && matches!(played, Err(Stop::NotReached(_))) {
+            // A program that has served before can, and was only unlucky.
+            self.serves.get_or_insert(false);
         }
-        let (ending, trouble, goes_on) = match played {
-            Ok(()) | Err(Stop::Broken) => {
-                (Ending::Played(format!("{} messages", cluster.messages().len())), None, true)
-            }
-            Err(Stop::Interrupted) => (Ending::NotTested("you stopped it".into()), None, false),
-            Err(Stop::Missed) => {
-                (Ending::NotReached(format!("it did not come about in {ATTEMPTS} attempts")), None, true)
-            }
-            Err(Stop::NotReached(why)) if !self.has_elected => {
-                let sentence = why_no_leader(cluster.messages());
-                (Ending::NotTested(why), Some(with_errors(&cluster, NODES[0], sentence)), false)
-            }
-            // Each further situation would wait for this request in vain.
-            Err(Stop::NotReached(_)) if hides_its_elections(cluster.messages()) => {
-                let sentence = "no RequestVote was recognised. A candidate must send one with `term` and `last_log_index`.";
-                (Ending::NotTested("a message was not understood".into()), Some(sentence.into()), false)
-            }
-            Err(Stop::NotReached(why)) => (Ending::NotReached(why), None, true),
-            Err(Stop::Trouble(node, what)) => {
-                let mut sentence = format!("{} {what}", cluster::name(node));
-                if self.program.runs_make() && !self.has_elected {
-                    sentence += ". If make starts the tests of a course, go to the folder of your lab, or add --labrpc FILE.go";
-                }
-                // A program can fail in one situation only.
-                let goes_on = cluster.has_served() && !std::mem::replace(&mut self.has_had_trouble, true);
-                let why = format!("{} could not go on", cluster::name(node));
-                (Ending::NotTested(why), Some(with_errors(&cluster, node, &sentence)), goes_on)
-            }
-        };
+
+        let Conclusion { ending, complaint, goes_on } = self.conclude(&cluster, played);
         let mut recorder = cluster.end();
         self.report.add(&run(ending), &mut recorder);
-        if let Some(trouble) = trouble {
-            self.report.complain(trouble);
+        if let Some(complaint) = complaint {
+            self.report.complain(complaint);
         }
         Ok(goes_on)
     }
+
+    /// Starts fresh clusters until the timers of one fit the situation. Returns the last one.
+    fn attempt(&self, situation: Situation<'_>) -> Result<(Cluster, Played), String> {
+        let patience = self.options.patience.map(Duration::from_micros);
+        let mut attempts = 0;
+        loop {
+            let mut cluster = Cluster::start(self.program, situation.name, self.report.folder()?, patience)?;
+            let played = (situation.play)(&mut cluster);
+            attempts += 1;
+            if !matches!(played, Err(Stop::Missed)) || attempts == ATTEMPTS {
+                return Ok((cluster, played));
+            }
+        }
+    }
+
+    fn conclude(&mut self, cluster: &Cluster, played: Played) -> Conclusion {
+        let messages = cluster.messages();
+        match played {
+            // The report finds the broken rule in the messages.
+            Ok(()) | Err(Stop::Broken) => {
+                Conclusion::go_on(Ending::Played(format!("{} messages", messages.len())))
+            }
+            Err(Stop::Interrupted) => Conclusion::give_up("you stopped it".into(), None),
+            Err(Stop::Missed) => {
+                Conclusion::go_on(Ending::NotReached(format!("it did not come about in {ATTEMPTS} attempts")))
+            }
+            Err(Stop::NotReached(why)) if !self.has_elected => {
+                Conclusion::give_up(why, Some(with_errors(cluster, NODES[0], why_no_leader(messages))))
+            }
+            // Each further situation would wait for this request in vain.
+            Err(Stop::NotReached(_)) if hides_its_elections(messages) => {
+                let sentence = "no RequestVote was recognised. A candidate must send one with `term` and `last_log_index`.";
+                Conclusion::give_up("a message was not understood".into(), Some(sentence.into()))
+            }
+            Err(Stop::NotReached(why)) => Conclusion::go_on(Ending::NotReached(why)),
+            Err(Stop::Trouble(node, trouble)) => self.conclude_from_trouble(cluster, node, &trouble),
+        }
+    }
+
+    fn conclude_from_trouble(&mut self, cluster: &Cluster, node: Node, trouble: &Trouble) -> Conclusion {
+        let name = cluster::name(node);
+        let mut sentence = format!("{name} {trouble}");
+        if self.program.runs_make() && !self.has_elected {
+            sentence += ". If make starts the tests of a course, go to the folder of your lab, or add --labrpc FILE.go";
+        }
+        // A program that works at first can fail in one situation only. So it gets one more chance.
+        let goes_on = cluster.has_served() && !self.has_had_trouble;
+        self.has_had_trouble = true;
+        Conclusion {
+            ending: Ending::NotTested(format!("{name} could not go on")),
+            complaint: Some(with_errors(cluster, node, &sentence)),
+            goes_on,
+        }
+    }
 }
 
+/// Whether the program has a leader, but its requests for votes are not understood.
 fn hides_its_elections(messages: &[Message]) -> bool {
     messages.iter().any(|message| message.is_unclear) && !messages.iter().any(situations::is_vote_request)
 }

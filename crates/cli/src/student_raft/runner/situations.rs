@@ -10,56 +10,57 @@ use recraft_trace::event::{Kind, Message, MessageId, Node, Role};
 use super::clients::{Access, Status};
 use super::cluster::{Action, Cluster, NODES, Played, Stop, name};
 
-pub(super) struct Situation {
+#[derive(Clone, Copy)]
+pub(super) struct Situation<'a> {
     pub(super) name: &'static str,
     pub(super) title: &'static str,
     /// Whether the program must carry out the requests of clients.
     pub(super) needs_clients: bool,
-    pub(super) play: fn(&mut Cluster) -> Played,
+    pub(super) play: &'a dyn Fn(&mut Cluster) -> Played,
 }
 
-pub(super) const ALL: [Situation; 7] = [
+pub(super) const ALL: [Situation<'static>; 7] = [
     Situation {
         name: "late-append",
         title: "an AppendEntries arrives after a later one",
         needs_clients: true,
-        play: late_append,
+        play: &late_append,
     },
     Situation {
         name: "stale-candidate",
         title: "a node that has missed a write asks for votes first",
         needs_clients: true,
-        play: stale_candidate,
+        play: &stale_candidate,
     },
     Situation {
         name: "second-candidate",
         title: "a second candidate of the same term asks after the election",
         needs_clients: false,
-        play: second_candidate,
+        play: &second_candidate,
     },
     Situation {
         name: "late-vote",
         title: "a vote arrives when the candidate is in a later term",
         needs_clients: false,
-        play: late_vote,
+        play: &late_vote,
     },
     Situation {
         name: "late-response",
         title: "a response arrives when the log of the leader has grown",
         needs_clients: true,
-        play: late_response,
+        play: &late_response,
     },
     Situation {
         name: "figure-8",
         title: "a leader is elected again, with an entry of its earlier term",
         needs_clients: true,
-        play: figure_8,
+        play: &figure_8,
     },
     Situation {
         name: "deposed-leader",
         title: "a leader is cut off, gets requests, and returns with a longer log",
         needs_clients: true,
-        play: deposed_leader,
+        play: &deposed_leader,
     },
 ];
 
@@ -123,10 +124,16 @@ impl Cluster {
         what: &str,
         fits: impl Fn(&Self, &Message) -> bool,
     ) -> Played<MessageId> {
-        let (mut next, mut seen) = (self.messages().len(), 0);
+        let mut next = self.messages().len();
+        let mut seen = 0;
         self.wait_until(what, |cluster| {
-            while let Some(message) = cluster.messages().get(next).filter(|_| seen < count) {
-                (next, seen) = (next + 1, seen + usize::from(fits(cluster, message)));
+            while seen < count
+                && let Some(message) = cluster.messages().get(next)
+            {
+                next += 1;
+                if fits(cluster, message) {
+                    seen += 1;
+                }
             }
             seen == count
         })?;
@@ -158,19 +165,20 @@ impl Cluster {
     /// Asks the leader of the group, until it works. Returns that node.
     fn serve_request(&mut self, group: &[Node], access: Access) -> Played<Node> {
         for _ in 0..4 {
-            let is_present = |cluster: &Self, message: &Message| {
+            // A deposed leader still sends heartbeats, but would never answer.
+            let is_current = |cluster: &Self, message: &Message| {
                 group.iter().all(|node| cluster.term(*node) <= message.term)
             };
             let leads = |cluster: &Self, message: &Message| {
                 group.iter().any(|node| is_from(message, &Kind::Append, *node))
-                    && is_present(cluster, message)
+                    && is_current(cluster, message)
             };
             let id = self.wait_for_messages(1, "a leader sends AppendEntries", leads)?;
             let heartbeat = self.messages()[id.0].clone();
             let leader = heartbeat.from.unwrap_or_default();
             let request = self.request(leader, access, 0);
             let has_ended = |cluster: &Self| {
-                cluster.status(request) != Status::Pending || !is_present(cluster, &heartbeat)
+                cluster.status(request) != Status::Pending || !is_current(cluster, &heartbeat)
             };
             self.run_for(Duration::from_secs(3), has_ended)?;
             if self.status(request) == Status::Served {
@@ -224,6 +232,7 @@ impl Cluster {
     }
 }
 
+/// A follower that cuts its log after each AppendEntries loses a committed entry. Its next request for votes shows this.
 fn late_append(cluster: &mut Cluster) -> Played {
     let (leader, [follower, other]) = cluster.settle()?;
     cluster.connect_holding(&[leader, follower], move |message, held| {
@@ -242,6 +251,7 @@ fn late_append(cluster: &mut Cluster) -> Played {
     cluster.end_with_read(&[follower, other])
 }
 
+/// A voter that does not compare the logs elects a leader that lacks a committed entry.
 fn stale_candidate(cluster: &mut Cluster) -> Played {
     let (leader, [voter, behind]) = cluster.settle()?;
     cluster.connect(&[leader, voter]);
@@ -250,6 +260,7 @@ fn stale_candidate(cluster: &mut Cluster) -> Played {
     cluster.end_with_read(&[voter, behind])
 }
 
+/// A voter that forgets its vote when it hears from the leader votes twice in one term.
 fn second_candidate(cluster: &mut Cluster) -> Played {
     cluster.connect_holding(&NODES, |_, _| true);
     let first = cluster.wait_for_message("a node asks for votes", is_vote_request)?.from.unwrap_or_default();
@@ -262,8 +273,9 @@ fn second_candidate(cluster: &mut Cluster) -> Played {
     cluster
         .wait_for_message("a follower answers a leader", |message| message.kind == Kind::AppendResponse)?;
     cluster.wait_until(&format!("{} asks for votes", name(second)), |cluster| !cluster.held.is_empty())?;
-    let (held, state) =
-        (&cluster.messages()[cluster.held[0].0], &cluster.recorder.trace().last_state().nodes[voter.place()]);
+    let held = &cluster.messages()[cluster.held[0].0];
+    let state = &cluster.recorder.trace().last_state().nodes[voter.place()];
+    // A second vote is a mistake only in the term of the first one.
     if held.kind == Kind::Vote && (held.term != state.term || state.role != Some(Role::Follower)) {
         return Err(Stop::Missed);
     }
@@ -277,12 +289,15 @@ fn second_candidate(cluster: &mut Cluster) -> Played {
         .map(drop)
 }
 
+/// A candidate that counts a vote of an earlier term becomes leader without a majority.
 fn late_vote(cluster: &mut Cluster) -> Played {
     let grants = |message: &Message| message.kind == Kind::VoteResponse && message.ok == Some(true);
     cluster.connect_holding(&NODES, move |message, _| grants(message));
     let vote = cluster.wait_for_messages(1, "a node grants its vote", |_, message| grants(message))?;
     let Message { to, term, .. } = cluster.messages()[vote.0];
-    let (candidate, term) = (to.unwrap_or_default(), term.max(cluster.term(to.unwrap_or_default())));
+    let candidate = to.unwrap_or_default();
+    // Many programs answer with the term that they had before.
+    let term = term.max(cluster.term(candidate));
     // With Pre-Vote, a node does not reach a later term alone.
     cluster.connect_only(&NODES, belongs_to_pre_vote);
     let what = format!("{} starts the next election", name(candidate));
@@ -293,6 +308,7 @@ fn late_vote(cluster: &mut Cluster) -> Played {
     cluster.wait_for_reaction(candidate, 3)
 }
 
+/// A leader that takes a response for its present log commits an entry that only it has.
 fn late_response(cluster: &mut Cluster) -> Played {
     let (leader, [follower, other]) = cluster.settle()?;
     cluster.connect_holding(&[leader, follower], move |message, _| {
@@ -313,6 +329,7 @@ fn late_response(cluster: &mut Cluster) -> Played {
     cluster.end_with_read(&[follower, other])
 }
 
+/// A leader must not commit an entry of an earlier term by counting its copies (Figure 8 of the Raft paper).
 fn figure_8(cluster: &mut Cluster) -> Played {
     let (leader, followers) = cluster.settle()?;
     let term = cluster.term(leader);
@@ -339,6 +356,8 @@ fn figure_8(cluster: &mut Cluster) -> Played {
     cluster.wait_for_messages(6, &what, |_, message| message.from == Some(leader)).map(drop)
 }
 
+/// The old leader must not answer a read alone. The others must refuse its late entries, and must not elect it for the
+/// length of its log.
 fn deposed_leader(cluster: &mut Cluster) -> Played {
     let (old, followers) = cluster.settle()?;
     cluster.connect_holding(&followers, move |message, held| {
