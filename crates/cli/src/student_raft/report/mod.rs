@@ -132,20 +132,29 @@ impl<'a> Report<'a> {
 
     /// A result is worth more than its file, so an error here is only printed.
     fn save(&mut self, name: &str, recorder: &Recorder, findings: &[Finding]) -> Option<PathBuf> {
-        recorder.trace().messages().first()?;
+        if recorder.trace().messages().is_empty() {
+            return None;
+        }
         let name: String =
             name.chars().map(|c| if c.is_alphanumeric() || c == '_' { c } else { '-' }).collect();
         let times = *self.names.entry(name.clone()).and_modify(|times| *times += 1).or_insert(1);
         let file = if times == 1 { format!("{name}.jsonl") } else { format!("{name}-{times}.jsonl") };
         let last = broken(findings).chain(suspected(findings)).map(Broken::at).max();
         let events = last.map_or(usize::MAX, |last| EVENTS_MAX.max(last + EVENTS_AFTER));
-        let saved = self.folder().and_then(|folder| {
-            let path = folder.join(file);
-            let written =
-                File::create(&path).and_then(|file| recorder.write(events, &mut BufWriter::new(file)));
-            written.map_err(|error| format!("{}: {error}", path.display())).map(|()| path)
-        });
-        saved.map_err(|why| eprintln!("recraft: {why}")).ok()
+        match self.write_trace(&file, recorder, events) {
+            Ok(path) => Some(path),
+            Err(why) => {
+                eprintln!("recraft: {why}");
+                None
+            }
+        }
+    }
+
+    fn write_trace(&self, file: &str, recorder: &Recorder, events: usize) -> Result<PathBuf, String> {
+        let path = self.folder()?.join(file);
+        let written = File::create(&path).and_then(|file| recorder.write(events, &mut BufWriter::new(file)));
+        written.map_err(|error| format!("{}: {error}", path.display()))?;
+        Ok(path)
     }
 
     /// Prints the summary, and how to watch the most important run.
@@ -173,15 +182,18 @@ impl<'a> Report<'a> {
     }
 
     fn summary(&self) -> String {
+        // The mark in the key puts the most important sentence first.
         let mut counts = BTreeMap::<_, usize>::new();
         for tested in &self.tested {
             *counts.entry((tested.result, tested.predicates())).or_default() += 1;
         }
-        let sentence = |((_, [one, many]), count): ((Mark, [&str; 2]), usize)| match count {
-            1 => format!("1 {} {one}.", self.noun),
-            _ => format!("{count} {}s {many}.", self.noun),
-        };
-        let sentences: Vec<String> = counts.into_iter().map(sentence).collect();
+        let mut sentences = Vec::new();
+        for ((_, [one, many]), count) in counts {
+            sentences.push(match count {
+                1 => format!("1 {} {one}.", self.noun),
+                _ => format!("{count} {}s {many}.", self.noun),
+            });
+        }
         let mut lines = vec![sentences.join(" ")];
         let untested = self.tested.iter().filter(|tested| tested.ending == Completion::NotTested);
         let untested: Vec<&str> = untested.map(|tested| tested.name.as_str()).collect();

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 use std::path::PathBuf;
 
-use recraft_trace::rules::{Broken, Finding, Outcome, Rule, broken, counts, suspected};
+use recraft_trace::rules::{Broken, Finding, Outcome, Rule, broken, suspected};
 use recraft_trace::wire::{Missing, Question, Recorder, Stall};
 use recraft_trace::words::leaders::{self, Period};
 use recraft_trace::words::messages::{said, unclear};
@@ -94,24 +94,13 @@ struct Evidence {
 impl Tested {
     pub(super) fn new(run: &Run, recorder: &Recorder, findings: &[Finding], questions: &[Question]) -> Self {
         let trace = recorder.trace();
-        let (ending, ending_text) = match &run.ending {
-            Ending::Failed(failure) => (Completion::Failed, failure.text.clone()),
-            Ending::NotTested(why) | Ending::NotReached(why) => {
-                (Completion::NotTested, format!("not tested: {why}"))
-            }
-            Ending::Played(_) if recorder.missing().is_some() => {
-                (Completion::NotTested, "not tested: a message was not understood".into())
-            }
-            Ending::Played(_) if counts(findings).1 == findings.len() => {
-                (Completion::NotTested, "not tested: no rule could be checked".into())
-            }
-            Ending::Played(size) => (Completion::Completed, size.clone()),
-        };
+        let (ending, ending_text) = completion(run, recorder, findings);
         let sure = broken(findings).map(|it| reported_finding(trace, it, Mark::Broken));
         let found: Vec<ReportedFinding> =
             sure.chain(suspected(findings).map(|it| reported_finding(trace, it, Mark::Question))).collect();
         let questions: Vec<ReportedQuestion> =
             questions.iter().map(|question| reported_question(trace, question)).collect();
+        // What the messages show counts more than how the run has ended.
         let (result, text) = match (found.first(), questions.first(), ending) {
             (Some(first), ..) => (first.result, first.text.clone()),
             (None, Some(first), _) => (Mark::Question, first.text.clone()),
@@ -205,6 +194,20 @@ impl Tested {
             let _ = writeln!(out, "  Trace: {}", path.display());
         }
         out
+    }
+}
+
+/// How a run has ended, and the same in words. A run in which the rules could see nothing does not count as tested.
+fn completion(run: &Run, recorder: &Recorder, findings: &[Finding]) -> (Completion, String) {
+    let not_tested = |why: &str| (Completion::NotTested, format!("not tested: {why}"));
+    match &run.ending {
+        Ending::Failed(failure) => (Completion::Failed, failure.text.clone()),
+        Ending::NotTested(why) | Ending::NotReached(why) => not_tested(why),
+        Ending::Played(_) if recorder.missing().is_some() => not_tested("a message was not understood"),
+        Ending::Played(_) if findings.iter().all(|finding| finding.outcome == Outcome::Unknown) => {
+            not_tested("no rule could be checked")
+        }
+        Ending::Played(size) => (Completion::Completed, size.clone()),
     }
 }
 

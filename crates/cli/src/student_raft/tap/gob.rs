@@ -44,6 +44,7 @@ impl<'a> Reader<'a> {
         self.rest.split_off(..length)
     }
 
+    /// A small number is one byte. Otherwise that byte is the negated count of the bytes that follow.
     fn unsigned(&mut self) -> Option<u64> {
         let first = self.take(1)?[0];
         if first < 128 {
@@ -53,6 +54,7 @@ impl<'a> Reader<'a> {
         Some(bytes.iter().fold(0, |number, byte| number << 8 | u64::from(*byte)))
     }
 
+    /// The lowest bit says whether the other bits are complemented.
     fn signed(&mut self) -> Option<i64> {
         let number = self.unsigned()?;
         let half = (number >> 1).cast_signed();
@@ -102,9 +104,12 @@ impl<'a> Reader<'a> {
         }
     }
 
+    /// `form` is a field of Go's `wireType`: array, slice, struct, map, or a type that encodes itself.
     fn description(&mut self, form: usize) -> Option<Type> {
         const STRUCT: usize = 2;
-        let (mut ids, mut fields) = ([0; 3], Vec::new());
+        // By their place in the description: the types of the items, or of the keys and the items.
+        let mut ids = [0; 3];
+        let mut fields = Vec::new();
         self.fields(|reader, place| {
             match place {
                 0 => _ = reader.name_and_id()?,
@@ -124,7 +129,8 @@ impl<'a> Reader<'a> {
     }
 
     fn name_and_id(&mut self) -> Option<(String, i64)> {
-        let (mut name, mut id) = (String::new(), 0);
+        let mut name = String::new();
+        let mut id = 0;
         self.fields(|reader, place| {
             match place {
                 0 => name = reader.text()?,
@@ -144,7 +150,10 @@ impl<'a> Reader<'a> {
     }
 
     fn value(&mut self, id: i64, depth: usize) -> Option<Value> {
-        let depth = Some(depth + 1).filter(|depth| *depth <= DEPTH_MAX)?;
+        if depth >= DEPTH_MAX {
+            return None;
+        }
+        let depth = depth + 1;
         Some(match id {
             BOOL => (self.unsigned()? != 0).into(),
             INT => self.signed()?.into(),
@@ -164,15 +173,15 @@ impl<'a> Reader<'a> {
                     (0..self.length()?).map(|_| self.value(*item, depth)).collect::<Option<_>>()?
                 }
                 Type::Map(key, item) => {
-                    let length = self.length()?;
-                    let pair = |_| {
-                        let key = self.value(*key, depth)?;
-                        Some((
-                            key.as_str().map_or_else(|| key.to_string(), str::to_owned),
-                            self.value(*item, depth)?,
-                        ))
-                    };
-                    (0..length).map(pair).collect::<Option<Map<_, _>>>()?.into()
+                    let mut map = Map::new();
+                    for _ in 0..self.length()? {
+                        let key = match self.value(*key, depth)? {
+                            Value::String(text) => text,
+                            other => other.to_string(),
+                        };
+                        map.insert(key, self.value(*item, depth)?);
+                    }
+                    map.into()
                 }
                 Type::Struct(fields) => self.object(fields, depth)?.into(),
                 Type::Opaque => self.value(BYTES, depth)?,

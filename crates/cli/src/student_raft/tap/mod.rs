@@ -24,6 +24,7 @@ use super::process_group::ProcessGroup;
 use super::report::Report;
 use super::scratch::Scratch;
 use output::{Output, pass_on};
+use overlay::MissingCode;
 
 /// The tests, after their command has ended.
 struct Finished {
@@ -92,23 +93,29 @@ pub(super) fn labrpc(options: &Options) -> Result<PathBuf, String> {
     let here = present_folder()?;
     let folders = || here.ancestors().flat_map(|folder| [folder.to_owned(), folder.join("src")]);
     let usual = folders().map(|folder| folder.join("labrpc").join("labrpc.go")).find(|file| file.is_file());
+    if let Some(file) = usual {
+        return Ok(file);
+    }
     // CMU's copy has this name, but so have many other files.
     let is_network = |file: &PathBuf| fs::read_to_string(file).is_ok_and(|text| text.contains("svcMeth"));
-    usual.or_else(|| folders().map(|folder| folder.join("rpc").join("rpc.go")).find(is_network)).ok_or_else(|| {
-        "labrpc/labrpc.go was not found here or above. Go to the folder of your lab, or add --labrpc FILE.go".into()
-    })
+    if let Some(file) = folders().map(|folder| folder.join("rpc").join("rpc.go")).find(is_network) {
+        return Ok(file);
+    }
+    Err("labrpc/labrpc.go was not found here or above. Go to the folder of your lab, or add --labrpc FILE.go"
+        .into())
 }
 
 /// Go reads its options also from the environment. So the tap is there, too, if `make` or a script calls Go.
 fn with_tap(invocation: &Invocation, labrpc: &Path, scratch: &Path) -> Result<Command, String> {
     let source = fs::read(labrpc).map_err(|error| format!("{}: {error}", labrpc.display()))?;
-    let copy = overlay::with_tap(&String::from_utf8_lossy(&source)).map_err(|place| {
+    let copy = overlay::with_tap(&String::from_utf8_lossy(&source)).map_err(|MissingCode(place)| {
         format!(
             "{} has no `{place}`, so its calls cannot be seen. Use the course's own file",
             labrpc.display()
         )
     })?;
-    let (copied, overlay) = (scratch.join("labrpc.go"), scratch.join("overlay.json"));
+    let copied = scratch.join("labrpc.go");
+    let overlay = scratch.join("overlay.json");
     let replace = serde_json::json!({ "Replace": { labrpc.to_string_lossy(): copied.to_string_lossy() } });
     fs::write(&copied, copy)
         .and_then(|()| fs::write(&overlay, replace.to_string()))
@@ -142,6 +149,7 @@ fn run_tests(tests: &mut Command, root: &Path, is_json: bool) -> Result<Finished
             None => thread::sleep(Duration::from_millis(20)),
         }
     };
+    // A server that is still running would keep the output open, and the thread would never end.
     drop(group);
     Ok(Finished { status, output: passing.join().unwrap_or_default() })
 }

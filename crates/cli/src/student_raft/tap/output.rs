@@ -117,6 +117,7 @@ impl Reader<'_> {
         }
     }
 
+    /// The order of the cases matters: Go's own lines end whatever a test or a server was printing.
     fn line(&mut self, line: &str) {
         let text = line.trim_start();
         let logged = std::mem::replace(&mut self.logged, without_date(line).map(printable));
@@ -234,10 +235,13 @@ impl Reader<'_> {
     fn stack_line(&mut self, text: &str) {
         let Some(stack) = self.stack else { return };
         let file = file_of_frame(text);
-        let place = file.as_ref().and_then(|(file, line)| {
-            let own = file.strip_prefix(self.root).ok()?;
-            is_students(own).then(|| printable(&format!("{}:{line}", own.display())))
-        });
+        let mut place = None;
+        if let Some((file, line)) = &file
+            && let Ok(own) = file.strip_prefix(self.root)
+            && is_students(own)
+        {
+            place = Some(printable(&format!("{}:{line}", own.display())));
+        }
         let clues = self.clues();
         let Some(incident) = (if stack == Stack::Panic { &mut clues.panic } else { &mut clues.race }) else {
             return;

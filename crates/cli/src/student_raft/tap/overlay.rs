@@ -3,11 +3,14 @@
 const TAP: &str = include_str!("tap.go");
 const METHOD: &str = "func (rn *Network) ";
 
+/// Code that the tap needs, and that the file does not have.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct MissingCode(pub(super) String);
+
 /// Every line keeps its number, so that the messages of Go point to the right line of the student's file.
 ///
-/// # Errors
-/// Names the place that the file does not have.
-pub(super) fn with_tap(source: &str) -> Result<String, String> {
+/// The methods of the network get a prefix. The tap has methods with their old names, which record and then call them.
+pub(super) fn with_tap(source: &str) -> Result<String, MissingCode> {
     // Courses before 2018 spell it with a capital letter.
     let process = if source.contains("ProcessReq(") { "ProcessReq" } else { "processReq" };
     let tap = TAP.replace("processReq", process);
@@ -16,11 +19,14 @@ pub(super) fn with_tap(source: &str) -> Result<String, String> {
     let imports: Vec<&str> = imports.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
     let mut text = source.to_owned();
     // Courses give the package other names.
-    let package = source.lines().find(|line| line.starts_with("package ")).ok_or("package")?;
+    let package = source
+        .lines()
+        .find(|line| line.starts_with("package "))
+        .ok_or_else(|| MissingCode("package".into()))?;
     let package = package.split(['/', ';']).next().unwrap_or_default().trim_end();
     let mut insert = |place: &str, offset: usize, new: &str| {
         text.insert_str(find(&text, place)? + offset, new);
-        Ok::<(), String>(())
+        Ok::<(), MissingCode>(())
     };
     for name in [process, "Connect", "Enable", "AddServer", "DeleteServer"] {
         insert(&format!("{METHOD}{name}("), METHOD.len(), "recraft")?;
@@ -33,23 +39,27 @@ pub(super) fn with_tap(source: &str) -> Result<String, String> {
     ] {
         insert(place, place.len(), new)?;
     }
+    // The tap reads these fields. Without this check, Go would report an error in code that the student cannot see.
     for field in ["reliable", "svcMeth", "endname", "replyCh"] {
         find(&text, field)?;
     }
     let dispatch = find(&text, "server.dispatch(")?;
-    let end = dispatch + text[dispatch..].find("req)").ok_or("server.dispatch(req)")? + "req)".len();
+    let Some(argument) = text[dispatch..].find("req)") else {
+        return Err(MissingCode("server.dispatch(req)".into()));
+    };
+    let end = dispatch + argument + "req)".len();
     text.insert_str(end, " })");
     text.insert_str(dispatch, "rn.recraftDispatch(req, server, func() replyMsg { return ");
     Ok(text + body)
 }
 
 /// The first place of some code. Comments and the ends of longer names do not count.
-fn find(text: &str, code: &str) -> Result<usize, String> {
+fn find(text: &str, code: &str) -> Result<usize, MissingCode> {
     let is_code = |at: &usize| {
         let before = text[..*at].rsplit('\n').next().unwrap_or_default();
         !before.contains("//") && !before.ends_with(char::is_alphanumeric)
     };
-    text.match_indices(code).map(|(at, _)| at).find(is_code).ok_or_else(|| code.to_owned())
+    text.match_indices(code).map(|(at, _)| at).find(is_code).ok_or_else(|| MissingCode(code.to_owned()))
 }
 
 #[cfg(test)]
@@ -83,6 +93,6 @@ mod tests {
     fn a_missing_place_is_named() {
         let source =
             SOURCE.replace("func (rn *Network) DeleteServer(", "// func (rn *Network) DeleteServer(");
-        assert_eq!(with_tap(&source), Err("func (rn *Network) DeleteServer(".into()));
+        assert_eq!(with_tap(&source), Err(MissingCode("func (rn *Network) DeleteServer(".into())));
     }
 }

@@ -71,7 +71,9 @@ impl Records {
     /// The networks in the order of their tests. If the test was killed, the last record can be incomplete.
     pub(super) fn networks(&mut self) -> io::Result<Vec<Network>> {
         let size = self.file.get_ref().metadata()?.len();
-        let (mut networks, mut line) = (BTreeMap::<u64, Network>::new(), Vec::new());
+        let mut networks = BTreeMap::<u64, Network>::new();
+        let mut line = Vec::new();
+        // A record is the line `NETWORK TIME WORDS… LENGTH`, and then so many bytes.
         loop {
             line.clear();
             self.at += self.file.read_until(b'\n', &mut line)? as u64;
@@ -81,7 +83,8 @@ impl Records {
             let (Ok(network), Ok(time), Ok(length)) = (network.parse(), time.parse(), length.parse()) else {
                 break;
             };
-            let (payload, end) = (Payload { at: self.at, length }, self.at + u64::from(length));
+            let payload = Payload { at: self.at, length };
+            let end = self.at + u64::from(length);
             if end > size {
                 break;
             }
@@ -94,8 +97,11 @@ impl Records {
         Ok(networks.into_values().collect())
     }
 
+    /// A relative step keeps the buffer.
     fn go_to(&mut self, at: u64) -> io::Result<()> {
-        self.file.seek_relative(at.cast_signed() - std::mem::replace(&mut self.at, at).cast_signed())
+        let distance = at.cast_signed() - self.at.cast_signed();
+        self.at = at;
+        self.file.seek_relative(distance)
     }
 
     pub(super) fn read(&mut self, Payload { at, length }: Payload) -> io::Result<Vec<u8>> {
@@ -108,13 +114,19 @@ impl Records {
 }
 
 impl Network {
+    /// The number of a server. A new name gets the next one.
     fn server(&mut self, name: &str) -> usize {
-        self.servers.iter().position(|known| known == name).unwrap_or_else(|| {
-            self.servers.push(name.to_owned());
-            self.servers.len() - 1
-        })
+        if let Some(known) = self.servers.iter().position(|known| known == name) {
+            return known;
+        }
+        self.servers.push(name.to_owned());
+        self.servers.len() - 1
     }
 
+    /// Takes the words of a record. `None` if it is no step: it only describes the network, or it is damaged.
+    ///
+    /// `labrpc` does not know who calls. But a tester connects the ends of a server just before it adds this server, in
+    /// the same goroutine. That gives each end its owner.
     fn take(&mut self, record: &[&str], payload: Payload) -> Option<Step> {
         let calls = self.calls.len();
         let call = |number: &str| number.parse::<usize>().ok()?.checked_sub(1).filter(|call| *call < calls);
@@ -131,7 +143,8 @@ impl Network {
                 return None;
             }
             ["add", goroutine, name] => {
-                let (server, instance) = (self.server(name), self.instances.len());
+                let server = self.server(name);
+                let instance = self.instances.len();
                 self.instances.push(server);
                 for end in self.unowned.remove(goroutine).unwrap_or_default() {
                     self.ends[end].owner = Some(instance);
@@ -141,10 +154,12 @@ impl Network {
             ["delete", name] => Step::Stop { server: self.server(name) },
             ["enable", end, is] => Step::Enable { end: *self.end_names.get(end)?, is_enabled: is == "true" },
             ["call", end, method] => {
-                let known =
-                    self.calls.last().map(|call| call.method.clone()).filter(|known| **known == *method);
-                let (end, method) =
-                    (self.end_names.get(end).copied(), known.unwrap_or_else(|| method.into()));
+                let end = self.end_names.get(end).copied();
+                // Most calls have the method of the one before, and share its text.
+                let method = match self.calls.last() {
+                    Some(last) if *last.method == *method => Rc::clone(&last.method),
+                    _ => method.into(),
+                };
                 self.calls.push(Call { end, method, is_handled: false, has_succeeded: None });
                 Step::Call { call: calls, arguments: payload }
             }

@@ -29,10 +29,16 @@ pub(super) fn groups(network: &Network) -> Vec<Group> {
     let used: BTreeSet<usize> = network.calls.iter().filter_map(|call| call.end).collect();
     let ends = || used.iter().map(|end| &network.ends[*end]);
     let mut labels: Vec<&str> = network.servers.iter().map(|name| stem(name)).collect();
+    // Each server begins in the group of its name. A call joins the groups of its two servers.
     for end in ends() {
         let Some(caller) = end.owner.map(|owner| network.instances[owner]) else { continue };
-        let (old, new) = (labels[end.server], labels[caller]);
-        labels.iter_mut().filter(|label| **label == old).for_each(|label| *label = new);
+        let old = labels[end.server];
+        let new = labels[caller];
+        for label in &mut labels {
+            if *label == old {
+                *label = new;
+            }
+        }
     }
     let group = |label: &str| {
         let mut servers: Vec<usize> = (0..labels.len()).filter(|server| labels[*server] == label).collect();
@@ -52,11 +58,16 @@ impl Group {
     }
 
     pub(super) fn recorder(&self, network: &Network) -> Recorder {
-        let name = |(place, server): (usize, &usize)| match self.is_numbered {
-            true => format!("S{}", &network.servers[*server][self.name.len()..]).into(),
-            false => format!("S{place}").into(),
-        };
-        Recorder::new(self.servers.iter().enumerate().map(name).collect())
+        let mut names = Vec::new();
+        for (place, &server) in self.servers.iter().enumerate() {
+            let name = if self.is_numbered {
+                format!("S{}", &network.servers[server][self.name.len()..])
+            } else {
+                format!("S{place}")
+            };
+            names.push(name.into());
+        }
+        Recorder::new(names)
     }
 
     /// Whether each call has a known caller. Otherwise a verdict could blame the wrong server.
@@ -64,10 +75,18 @@ impl Group {
         let used: BTreeSet<usize> =
             network.calls.iter().filter(|call| call.is_handled).filter_map(|call| call.end).collect();
         let mut links = BTreeSet::new();
-        used.iter().map(|end| &network.ends[*end]).filter(|end| self.node(end.server).is_some()).all(|end| {
+        for end in used {
+            let end = &network.ends[end];
+            if self.node(end.server).is_none() {
+                continue;
+            }
             let is_member = end.owner.is_some_and(|owner| self.node(network.instances[owner]).is_some());
-            is_member && links.insert((end.owner, end.server))
-        })
+            // An instance has one end for each peer. With two, it was given the ends of another server.
+            if !is_member || !links.insert((end.owner, end.server)) {
+                return false;
+            }
+        }
+        true
     }
 }
 
@@ -93,16 +112,15 @@ pub(super) fn replay(
     records: &mut Records,
     recorder: &mut Recorder,
 ) -> io::Result<usize> {
-    let (alive, in_flight) = (vec![None; group.servers.len()], vec![None; network.calls.len()]);
     let mut replay = Replay {
         network,
         group,
         records,
         recorder,
-        alive,
+        alive: vec![None; group.servers.len()],
         enabled: BTreeSet::new(),
         has_new_links: false,
-        in_flight,
+        in_flight: vec![None; network.calls.len()],
         calls: 0,
     };
     let begin_us = network.steps.first().map_or(0, |(time_us, _)| *time_us);
@@ -136,6 +154,8 @@ fn crashes(network: &Network, steps: &[(u64, Step)]) -> Vec<Option<usize>> {
 }
 
 /// Some testers stop all servers at the end. The last picture must show the test, not this.
+///
+/// It is tidying if all servers stop, and nothing is started or connected afterwards.
 fn without_tidying(network: &Network) -> &[(u64, Step)] {
     let steps = &network.steps[..];
     let is_mending =
@@ -162,18 +182,24 @@ impl Replay<'_> {
                     if is_enabled { self.enabled.insert(end) } else { self.enabled.remove(&end) };
             }
             Step::Call { call, arguments } => self.call(call, arguments)?,
-            Step::Handle { call } => {
-                self.in_flight[call].into_iter().for_each(|id| self.recorder.deliver(id))
-            }
+            Step::Handle { call } => self.deliver(call),
             Step::Reply { call, is_alive, reply } => self.reply(call, is_alive, reply)?,
             Step::Return { call } if self.network.calls[call].has_succeeded == Some(true) => {
-                self.in_flight[call].into_iter().for_each(|id| self.recorder.deliver(id));
+                self.deliver(call);
             }
             Step::Return { .. } | Step::Gone { .. } => {}
         }
         Ok(())
     }
 
+    /// The request or the reply of a call arrives. A call of another group has no message.
+    fn deliver(&mut self, call: usize) {
+        if let Some(id) = self.in_flight[call] {
+            self.recorder.deliver(id);
+        }
+    }
+
+    /// A new instance replaces the old one, so a restart is also a crash.
     fn set_alive(&mut self, server: usize, instance: Option<usize>) {
         let Some(node) = self.group.node(server) else { return };
         if std::mem::replace(&mut self.alive[node.place()], instance).is_some() {
@@ -187,24 +213,33 @@ impl Replay<'_> {
 
     /// A tester changes the links one by one. Only the result is an event.
     fn show_links(&mut self) {
-        let up =
-            || (0..).map(Node).zip(&self.alive).filter_map(|(node, instance)| Some((node, (*instance)?)));
-        for (node, instance) in up() {
-            let ends = self
-                .enabled
-                .iter()
-                .map(|end| &self.network.ends[*end])
-                .filter(|end| end.owner == Some(instance));
-            let reached =
-                ends.filter_map(|end| self.group.node(end.server)).fold(NodeSet::default(), NodeSet::with);
-            let others =
-                up().map(|(other, _)| other).filter(|other| *other != node && !reached.contains(*other));
-            self.recorder.cut(node, others.fold(NodeSet::default(), NodeSet::with));
+        for (node, instance) in (0..).map(Node).zip(&self.alive) {
+            if instance.is_none() {
+                continue;
+            }
+            let mut reached = NodeSet::default();
+            for &end in &self.enabled {
+                let end = &self.network.ends[end];
+                if end.owner == *instance
+                    && let Some(other) = self.group.node(end.server)
+                {
+                    reached = reached.with(other);
+                }
+            }
+            // A node that is down is not also cut off.
+            let mut cut = NodeSet::default();
+            for (other, instance) in (0..).map(Node).zip(&self.alive) {
+                if other != node && instance.is_some() && !reached.contains(other) {
+                    cut = cut.with(other);
+                }
+            }
+            self.recorder.cut(node, cut);
         }
     }
 
     fn call(&mut self, number: usize, arguments: Payload) -> io::Result<()> {
-        let (network, call) = (self.network, &self.network.calls[number]);
+        let network = self.network;
+        let call = &network.calls[number];
         let Some(end) = call.end.map(|end| &network.ends[end]) else { return Ok(()) };
         let from = end.owner.and_then(|owner| self.group.node(network.instances[owner]));
         let (Some(from), Some(to)) = (from, self.group.node(end.server)) else { return Ok(()) };
