@@ -100,24 +100,24 @@ const CAUSES: [(&str, Cause); 8] = [
 
 /// What is behind the `=` of a sentence: `leader`, `votes + pre-vote`, `stops + no memory`
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Told {
+pub(super) struct Interpretation {
     pub(super) meaning: Meaning,
     pub(super) is_pre_vote: bool,
     pub(super) cause: Option<Cause>,
 }
 
-impl Told {
+impl Interpretation {
     pub(super) fn named(names: &str) -> Option<Self> {
-        let mut told = Self { meaning: Meaning::Nothing, is_pre_vote: false, cause: None };
+        let mut interpretation = Self { meaning: Meaning::Nothing, is_pre_vote: false, cause: None };
         for name in names.split(" + ").map(str::trim) {
             let cause = CAUSES.into_iter().find(|(known, _)| *known == name).map(|(_, cause)| cause);
             match (name, cause) {
-                ("pre-vote", _) => told.is_pre_vote = true,
-                (_, Some(_)) => told.cause = cause,
-                _ => told.meaning = Meaning::named(name)?,
+                ("pre-vote", _) => interpretation.is_pre_vote = true,
+                (_, Some(_)) => interpretation.cause = cause,
+                _ => interpretation.meaning = Meaning::named(name)?,
             }
         }
-        Some(told)
+        Some(interpretation)
     }
 }
 

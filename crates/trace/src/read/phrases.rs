@@ -4,7 +4,7 @@
 //! line that contains words with these beginnings, one after the other. `|` separates words that mean the same.
 
 use crate::read::Source;
-use crate::read::meaning::Told;
+use crate::read::meaning::Interpretation;
 use crate::read::production::text::unwrap;
 use crate::read::sentence::{Program, Said, Values, words_of};
 use crate::read::tokens::{has_phrase, tokens, words};
@@ -22,7 +22,7 @@ struct Phrase {
     text: String,
     /// See [`words_of`].
     words: u128,
-    told: Told,
+    interpretation: Interpretation,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -74,17 +74,23 @@ impl Phrases {
     }
 
     /// What these words of a line mean.
-    pub(super) fn told(&self, words: &[&str]) -> Option<Told> {
+    pub(super) fn interpret(&self, words: &[&str]) -> Option<Interpretation> {
         let all = words.iter().fold(0, |all, word| all | words_of(word));
         let fits = |phrase: &&Phrase| phrase.words & !all == 0 && has_phrase(words, &phrase.text);
-        self.phrases.iter().find(fits).map(|phrase| phrase.told)
+        self.phrases.iter().find(fits).map(|phrase| phrase.interpretation)
     }
 
     /// What a line says in the words that users have described.
     pub(super) fn say<'a>(&self, line: &'a str) -> Option<Said<'a>> {
         let by_words = || {
-            let told = self.told(&words(&tokens(line)))?;
-            Some(Said { told, values: Values::default(), has_id: false, is_whole: false, mark: None })
+            let interpretation = self.interpret(&words(&tokens(line)))?;
+            Some(Said {
+                interpretation,
+                values: Values::default(),
+                has_id: false,
+                is_whole: false,
+                mark: None,
+            })
         };
         if self.is_empty() { None } else { self.sentence(line, false).or_else(by_words) }
     }
@@ -92,11 +98,11 @@ impl Phrases {
 
 fn read(line: &str) -> Option<Phrase> {
     let (text, meaning) = line.rsplit_once('=')?;
-    let told = Told::named(meaning.trim())?;
+    let interpretation = Interpretation::named(meaning.trim())?;
     let text = if text.contains('|') { text.trim().to_owned() } else { words(&tokens(text)).join(" ") };
     let sure = text.split(' ').filter(|word| !word.contains('|'));
     let words = sure.fold(0, |all, word| all | words_of(word));
-    (!text.is_empty()).then_some(Phrase { text, words, told })
+    (!text.is_empty()).then_some(Phrase { text, words, interpretation })
 }
 
 /// Whether a phrase cannot be used, because its meaning is not known.

@@ -1,6 +1,6 @@
 //! Sentences of programs, described in files: `{me} became leader at term {term} = leader`.
 //!
-//! A sentence is a text with holes. `…` or `...` stands for any text. After `=`, it has a [meaning](Told). A line that
+//! A sentence is a text with holes. `…` or `...` stands for any text. After `=`, it has a [meaning](Interpretation). A line that
 //! begins with `+` is a fact that can be anywhere in a line of this file: `+ raft_id={me}`. A line that begins with `?` is a
 //! text that all lines about Raft contain. Indented lines are samples, which a test reads.
 //! So a new sentence needs no code, and a new program only a file in `formats/systems`.
@@ -8,7 +8,7 @@
 use std::fmt;
 use std::sync::OnceLock;
 
-use crate::read::meaning::{Told, named};
+use crate::read::meaning::{Interpretation, named};
 
 named! {
     /// What a sentence leaves open.
@@ -128,7 +128,7 @@ enum Part {
 
 #[derive(Clone, Debug)]
 pub(super) struct Sentence {
-    pub(super) told: Told,
+    pub(super) interpretation: Interpretation,
     parts: Vec<Part>,
     /// See [`words_of`].
     words: u128,
@@ -146,7 +146,7 @@ pub(super) struct Program {
 /// A line that fits a sentence.
 #[derive(Clone, Debug)]
 pub(super) struct Said<'a> {
-    pub(super) told: Told,
+    pub(super) interpretation: Interpretation,
     pub(super) values: Values<'a>,
     /// Whether the name of the node is a hexadecimal number.
     pub(super) has_id: bool,
@@ -214,7 +214,7 @@ fn parts(text: &str) -> Vec<Part> {
 /// Reads `text = meaning`.
 pub(super) fn sentence(line: &str) -> Option<Sentence> {
     let (text, meaning) = line.rsplit_once('=')?;
-    let (told, parts) = (Told::named(meaning.trim())?, parts(text));
+    let (interpretation, parts) = (Interpretation::named(meaning.trim())?, parts(text));
     // A word after a hole or after `…` can be the end of a longer one.
     let text =
         Hole::NAMES.iter().fold(text.to_owned(), |text, (name, _)| text.replace(&format!("{{{name}}}"), "…"));
@@ -222,7 +222,7 @@ pub(super) fn sentence(line: &str) -> Option<Sentence> {
     let is_whole = |word: &&str| !text[..word.as_ptr() as usize - text.as_ptr() as usize].ends_with('…');
     let all =
         text.split(|c: char| !c.is_alphabetic()).filter(is_whole).fold(0, |all, word| all | words_of(word));
-    Some(Sentence { told, parts, words: all })
+    Some(Sentence { interpretation, parts, words: all })
 }
 
 /// The value at the beginning of a text. It ends at a space, comma, bracket or quotation mark. A value in quotation
@@ -365,7 +365,13 @@ impl Program {
             let has_id = has(Hole::Id);
             let is_named = values.get(Hole::Me).is_some() || !(has_id || has(Hole::Me));
             let is_whole = line[end..].trim().is_empty();
-            is_named.then_some(Said { told: sentence.told, values, has_id, is_whole, mark: None })
+            is_named.then_some(Said {
+                interpretation: sentence.interpretation,
+                values,
+                has_id,
+                is_whole,
+                mark: None,
+            })
         })
     }
 }

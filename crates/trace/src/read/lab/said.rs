@@ -36,13 +36,17 @@ impl Language {
     }
 
     /// The meaning that the file itself gives to the words of a line.
-    pub(super) fn told(&self, line: &[Token<'_>]) -> Option<Meaning> {
-        if self.0.is_empty() { None } else { self.0.told(&words(line)).map(|told| told.meaning) }
+    pub(super) fn interpret(&self, line: &[Token<'_>]) -> Option<Meaning> {
+        if self.0.is_empty() {
+            None
+        } else {
+            self.0.interpret(&words(line)).map(|interpretation| interpretation.meaning)
+        }
     }
 
     /// The most likely meaning of a line. `None` if the line is not understood.
     pub(super) fn meaning(&self, line: &[Token<'_>]) -> Option<Meaning> {
-        if let Some(meaning) = self.told(line) {
+        if let Some(meaning) = self.interpret(line) {
             return Some(meaning);
         }
         let words = words(line);
@@ -50,7 +54,7 @@ impl Language {
             [Token::Word(log), Token::Sign(':' | '='), Token::Sign('['), ..] if begins(log, "log") => {
                 Meaning::Log
             }
-            _ => usual().told(&words)?.meaning,
+            _ => usual().interpret(&words)?.meaning,
         };
         let is_vote = matches!(meaning, Meaning::Votes | Meaning::GetsVote);
         Some(if is_vote && has_phrase(&words, "false") { Meaning::Nothing } else { meaning })

@@ -12,9 +12,12 @@ fn each_sample_is_read_by_the_sentence_above_it() {
         let (mut above, mut samples) = (None, 0);
         for line in file.lines().filter(|line| !line.is_empty() && !line.starts_with(['#', '+', '?'])) {
             match line.strip_prefix("    ") {
-                None => above = Some(sentence(line).unwrap_or_else(|| panic!("no meaning: {line}")).told),
+                None => {
+                    above =
+                        Some(sentence(line).unwrap_or_else(|| panic!("no meaning: {line}")).interpretation);
+                }
                 Some(sample) => {
-                    assert_eq!(read(sample).map(|said| said.told), above, "{sample}");
+                    assert_eq!(read(sample).map(|said| said.interpretation), above, "{sample}");
                     samples += 1;
                 }
             }
@@ -52,8 +55,12 @@ fn no_sentence_fits_another_program() {
     for (place, (file, program)) in files().zip(programs()).enumerate().take(programs().len() - 1) {
         for sentence in &program.sentences {
             let line = line_of(sentence);
-            let told = program.say(&line, false).map(|said| said.told);
-            assert_eq!(told, Some(sentence.told), "an earlier sentence hides this one: {line}");
+            let interpretation = program.say(&line, false).map(|said| said.interpretation);
+            assert_eq!(
+                interpretation,
+                Some(sentence.interpretation),
+                "an earlier sentence hides this one: {line}"
+            );
             assert_eq!(writers(&line), [place], "another program says this, too: {line}");
         }
         for sample in file.lines().filter_map(|line| line.strip_prefix("    ")) {

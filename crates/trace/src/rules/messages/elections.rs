@@ -5,10 +5,10 @@ use recraft_words::t;
 use crate::event::{Node, Term};
 use crate::rules::{Checker, Rule};
 
-use super::{Note, Proof, Seen};
+use super::{MessageEvent, Note, Proof};
 
 impl Checker {
-    pub(super) fn sent_vote_request(&mut self, seen: &Seen<'_>, term: Term) {
+    pub(super) fn sent_vote_request(&mut self, seen: &MessageEvent<'_>, term: Term) {
         self.wire.has_asked_for_votes = true;
         self.wire.member(seen.from, term).asked.get_or_insert(seen.id);
         self.compare_votes(seen, term);
@@ -41,7 +41,7 @@ impl Checker {
         self.prove(seen, Proof { rule: Rule::AcknowledgedStays, what, earlier, is_sure: true });
     }
 
-    pub(super) fn sent_vote(&mut self, seen: &Seen<'_>) {
+    pub(super) fn sent_vote(&mut self, seen: &MessageEvent<'_>) {
         let (voter, candidate, message) = (seen.from, seen.to, seen.message);
         if message.ok == Some(false) {
             return;
@@ -69,7 +69,7 @@ impl Checker {
         self.wire.notes[seen.id.0] = Note::Means(meanings);
     }
 
-    fn count_vote(&mut self, seen: &Seen<'_>, candidate: Node, term: Term) {
+    fn count_vote(&mut self, seen: &MessageEvent<'_>, candidate: Node, term: Term) {
         let (first, event) = *self.wire.member(seen.from, term).vote.get_or_insert((candidate, seen.at));
         if self.can_check(Rule::OneVote, seen) && first != candidate {
             let (node, first, second) = (seen.sender(), seen.trace.name(first), seen.trace.name(candidate));
@@ -81,7 +81,7 @@ impl Checker {
 
     /// A node that leads a term has voted for itself. A request for votes does not prove this: a thread can send it after
     /// its node has stepped down, and a node can crash before it has saved or counted its own vote.
-    fn compare_votes(&mut self, seen: &Seen<'_>, term: Term) -> Option<()> {
+    fn compare_votes(&mut self, seen: &MessageEvent<'_>, term: Term) -> Option<()> {
         let leads =
             self.wire.in_term(term).leader.filter(|(leader, _)| *leader == seen.from).map(|(_, event)| event);
         let member = *self.wire.member(seen.from, term);
@@ -110,7 +110,7 @@ impl Checker {
         Some(())
     }
 
-    fn compare_logs(&mut self, seen: &Seen<'_>, term: Term) -> Option<()> {
+    fn compare_logs(&mut self, seen: &MessageEvent<'_>, term: Term) -> Option<()> {
         let trace = seen.trace;
         let first = self.wire.member(seen.to, term).asked.map(|id| trace.message(id));
         let (request, kept) = (seen.request().or(first)?, self.wire.promise(seen.from, term)?);
@@ -134,7 +134,7 @@ impl Checker {
     }
 
     /// Only a leader sends entries, heartbeats and snapshots.
-    pub(super) fn acts_as_leader(&mut self, seen: &Seen<'_>, term: Term) {
+    pub(super) fn acts_as_leader(&mut self, seen: &MessageEvent<'_>, term: Term) {
         let node = seen.sender();
         let (first, event) = *self.wire.in_term(term).leader.get_or_insert((seen.from, seen.at));
         if self.can_check(Rule::OneLeader, seen) && first != seen.from {

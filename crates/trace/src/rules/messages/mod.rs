@@ -50,7 +50,7 @@ struct Peer {
     heard: Term,
     kept: Option<Kept>,
     /// The highest commit index that it may know. Up to there, a snapshot can have replaced its log.
-    told: u64,
+    known_commit: u64,
     /// The last entry of the latest snapshot that it got.
     snapshot: u64,
     /// The event that last gave it a vote.
@@ -115,7 +115,7 @@ enum Note {
 }
 
 /// A message between two nodes, at one of its events.
-struct Seen<'a> {
+struct MessageEvent<'a> {
     trace: &'a Trace,
     at: usize,
     id: MessageId,
@@ -133,7 +133,7 @@ struct Proof {
     is_sure: bool,
 }
 
-impl Seen<'_> {
+impl MessageEvent<'_> {
     fn request(&self) -> Option<&Message> {
         self.trace.request_of(self.message)
     }
@@ -206,7 +206,7 @@ impl Checker {
             What::Sent(id) | What::Received(id) => {
                 let message = trace.message(id);
                 let (Some(from), Some(to)) = (message.from, message.to) else { return };
-                let seen = Seen { trace, at, id, message, from, to };
+                let seen = MessageEvent { trace, at, id, message, from, to };
                 let is_sent = step.event.what == What::Sent(id);
                 if is_sent && from != to {
                     self.sent(&seen);
@@ -223,7 +223,7 @@ impl Checker {
         }
     }
 
-    fn sent(&mut self, seen: &Seen<'_>) {
+    fn sent(&mut self, seen: &MessageEvent<'_>) {
         let message = seen.message;
         if message.is_unclear {
             self.wire.unclear = self.wire.unclear.with(seen.from);
@@ -248,7 +248,7 @@ impl Checker {
     }
 
     /// Whether a rule can be checked for the sender. If so, this counts as a check.
-    fn can_check(&mut self, rule: Rule, seen: &Seen<'_>) -> bool {
+    fn can_check(&mut self, rule: Rule, seen: &MessageEvent<'_>) -> bool {
         let trace = seen.trace;
         let is_clear = !self.wire.unclear.contains(seen.from);
         let can = match rule {
@@ -268,7 +268,7 @@ impl Checker {
         can
     }
 
-    fn prove(&mut self, seen: &Seen<'_>, mut proof: Proof) {
+    fn prove(&mut self, seen: &MessageEvent<'_>, mut proof: Proof) {
         let first = proof.earlier.iter().flatten().min().copied();
         let restarted = self.wire.peers[seen.from.place()].restarted;
         proof.earlier.push(restarted.filter(|_| first.is_some() && restarted > first));
@@ -292,7 +292,7 @@ impl Checker {
 }
 
 impl Wire {
-    fn delivered(&mut self, seen: &Seen<'_>) {
+    fn delivered(&mut self, seen: &MessageEvent<'_>) {
         let message = seen.message;
         if message.is_unclear {
             self.unclear = self.unclear.with(seen.to);

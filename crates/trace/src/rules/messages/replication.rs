@@ -5,7 +5,7 @@ use recraft_words::t;
 use crate::event::{Entry, Kind, Message, Node, Position, Term};
 use crate::rules::{Checker, Rule};
 
-use super::{Announcement, InTerm, Kept, Note, Peer, Proof, Seen, Wire};
+use super::{Announcement, InTerm, Kept, MessageEvent, Note, Peer, Proof, Wire};
 
 impl Wire {
     /// A node has all entries of this message.
@@ -27,7 +27,7 @@ impl Wire {
         }
     }
 
-    pub(super) fn delivered_append(&mut self, seen: &Seen<'_>, term: Term) {
+    pub(super) fn delivered_append(&mut self, seen: &MessageEvent<'_>, term: Term) {
         let (message, until) = (seen.message, seen.message.until.unwrap_or(0));
         let peer = &mut self.peers[seen.to.place()];
         self.notes[seen.id.0] = Note::Delivered(Box::new(*peer));
@@ -35,7 +35,7 @@ impl Wire {
         if message.kind == Kind::Snapshot {
             peer.snapshot = peer.snapshot.max(until);
         }
-        peer.told = peer.told.max(peer.snapshot).max(message.commit.unwrap_or(0));
+        peer.known_commit = peer.known_commit.max(peer.snapshot).max(message.commit.unwrap_or(0));
         let member = self.member(seen.to, term);
         (member.is_written_to, member.open, member.offered) =
             (true, member.open + 1, member.offered.max(until));
@@ -45,7 +45,7 @@ impl Wire {
         }
     }
 
-    pub(super) fn delivered_acknowledgement(&mut self, seen: &Seen<'_>, term: Term, index: u64) {
+    pub(super) fn delivered_acknowledgement(&mut self, seen: &MessageEvent<'_>, term: Term, index: u64) {
         let in_term = self.in_term(term);
         in_term.acknowledged = Some(seen.at);
         let member = &mut in_term.nodes[seen.from.place()];
@@ -87,7 +87,7 @@ impl InTerm {
 }
 
 impl Checker {
-    pub(super) fn sent_append(&mut self, seen: &Seen<'_>, term: Term) {
+    pub(super) fn sent_append(&mut self, seen: &MessageEvent<'_>, term: Term) {
         let message = seen.message;
         let previous = message.previous.map(|Position { index, term }| Entry { index, term, value: None });
         for entry in previous.iter().chain(message.entries.iter().flatten()) {
@@ -99,7 +99,7 @@ impl Checker {
         self.check_commit(seen, term, commit);
         let wire = &mut self.wire;
         let peer = &mut wire.peers[seen.from.place()];
-        (wire.safe, peer.told) = (wire.safe.max(commit), peer.told.max(commit));
+        (wire.safe, peer.known_commit) = (wire.safe.max(commit), peer.known_commit.max(commit));
         let announced = wire.announcements.last().map_or(0, |last| last.index);
         if commit > announced {
             for entry in wire.terms[&term].log.between(announced + 1, commit) {
@@ -109,7 +109,7 @@ impl Checker {
         }
     }
 
-    fn compare_with_committed(&mut self, seen: &Seen<'_>, term: Term, entry: &Entry) -> Option<()> {
+    fn compare_with_committed(&mut self, seen: &MessageEvent<'_>, term: Term, entry: &Entry) -> Option<()> {
         let (committed, other) = (self.wire.committed.term(entry.index)?, entry.term?);
         let announcements = &self.wire.announcements;
         let announced = *announcements.get(announcements.partition_point(|one| one.index < entry.index))?;
@@ -127,7 +127,7 @@ impl Checker {
         Some(())
     }
 
-    fn check_commit(&mut self, seen: &Seen<'_>, term: Term, commit: u64) {
+    fn check_commit(&mut self, seen: &MessageEvent<'_>, term: Term, commit: u64) {
         // If no response has ever said yes, the program says so in another way.
         if !self.wire.has_acknowledged || !self.can_check(Rule::CommittedByMajority, seen) {
             return;
@@ -165,7 +165,7 @@ impl Checker {
         self.prove(seen, Proof { rule, what, earlier, is_sure: true });
     }
 
-    pub(super) fn sent_acknowledgement(&mut self, seen: &Seen<'_>) {
+    pub(super) fn sent_acknowledgement(&mut self, seen: &MessageEvent<'_>) {
         let (message, node) = (seen.message, seen.from);
         let is_refusal = message.ok == Some(false);
         self.wire.has_acknowledged |= !is_refusal;
@@ -199,7 +199,7 @@ impl Checker {
         }
     }
 
-    fn check_acceptance(&mut self, seen: &Seen<'_>, request: &Message, term: Term, before: &Peer) {
+    fn check_acceptance(&mut self, seen: &MessageEvent<'_>, request: &Message, term: Term, before: &Peer) {
         let (node, is_sure) = (seen.sender(), request.count() > 0);
         if let Some((own, event)) = before.term
             && self.can_check(Rule::RefusesOldLeader, seen)
@@ -235,12 +235,18 @@ impl Checker {
         }
     }
 
-    fn check_refusal(&mut self, seen: &Seen<'_>, request: &Message, term: Term, before: &Peer) -> Option<()> {
+    fn check_refusal(
+        &mut self,
+        seen: &MessageEvent<'_>,
+        request: &Message,
+        term: Term,
+        before: &Peer,
+    ) -> Option<()> {
         let (kept, previous) = (before.kept?, request.previous?.index);
         let now = self.wire.peers[seen.from.place()];
         let is_same_term = seen.message.term == Some(term) && now.heard == term && kept.term == term;
         // An entry before the commit index can be in a snapshot.
-        let must_fit = is_same_term && now.told <= previous && previous <= kept.index;
+        let must_fit = is_same_term && now.known_commit <= previous && previous <= kept.index;
         (must_fit && seen.trace.is_recording() && self.can_check(Rule::AcknowledgedStays, seen))
             .then_some(())?;
         let what = t!(
