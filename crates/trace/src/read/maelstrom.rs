@@ -147,7 +147,7 @@ impl ReadLine for Maelstrom {
         let message = if second {
             Message { from: Some(src), to: Some(dest), ..Message::default() }
         } else {
-            self.dialect.read((src, dest), &Envelope::of_maelstrom(parts.body), parts.body, id)
+            self.dialect.read(src, dest, &Envelope::of_maelstrom(parts.body), parts.body, id)
         };
         out.index_shift = self.dialect.index_shift();
         if let Some((request, id)) = parts.responds_to().and_then(|name| self.waiting(&name)?.take()) {

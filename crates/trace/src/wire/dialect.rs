@@ -82,6 +82,9 @@ struct Call {
 }
 
 /// What the earlier messages have shown about a program.
+///
+/// Programs count their entries from 0 or from 1, and some send a length in place of an index. The first messages of a
+/// fresh cluster are about empty logs, so they show what a program writes for "no entry".
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Dialect {
     /// Whether the first message comes from a cluster with empty logs.
@@ -116,7 +119,8 @@ impl Dialect {
     /// Reads a message. Its response names it by `number`.
     pub(crate) fn read(
         &mut self,
-        (from, to): (Node, Node),
+        from: Node,
+        to: Node,
         envelope: &Envelope,
         body: &Value,
         number: usize,
@@ -128,22 +132,23 @@ impl Dialect {
         };
         let mut message = Message::new(other.clone(), Some(from), Some(to), None);
         message.own = Some(fields::own_words(&envelope.name, body));
-        let id = |from: Node, to: Node, id: &String| format!("{} {} {id}", from.0, to.0);
-        let answered =
-            envelope.in_reply_to.as_ref().and_then(|request| self.ids.find(&id(to, from, request)));
-        let call = answered.filter(|_| !self.ids_repeat).map(|place| self.calls[place].clone());
         if fields::is_for_clients(body) {
             return message;
         }
-        let (fields, name) = (Fields::of(body), plain(&envelope.name));
+        let call = envelope.in_reply_to.as_ref().and_then(|id| self.call(to, from, id));
+        let fields = Fields::of(body);
+        let name = plain(&envelope.name);
         message.term = fields.term().map(Term::new);
         let is_understood = match call {
             // Some programs use one structure with all fields for all messages.
             _ if fields.has_answer() && fields.names_entries() => false,
-            Some(call) if !fields.names_entries() => self.response(&mut message, &fields, call),
+            Some(call) if !fields.names_entries() => {
+                self.response(&mut message, &fields, call);
+                true
+            }
             _ if fields.has_answer() => unpaired_response(&mut message, &fields, &name),
             _ if is_response(&name) => false,
-            _ => self.request(&mut message, &fields, &name).is_some(),
+            _ => self.request(&mut message, &fields, &name),
         };
         if !is_understood {
             self.missing.get_or_insert_with(|| Missing::of(&fields, &name));
@@ -156,56 +161,87 @@ impl Dialect {
             Kind::Append | Kind::Snapshot => Kind::AppendResponse,
             _ => return message,
         };
-        if let Some(own) = &envelope.id {
+        if let Some(id) = &envelope.id {
             let call = Call { number: MessageId(number), response, term: message.term, until: message.until };
-            match self.calls.get(self.ids.number(&id(from, to, own))) {
-                Some(old) => {
-                    self.ids_repeat |=
-                        (&old.response, old.term, old.until) != (&call.response, call.term, call.until);
-                }
-                None => self.calls.push(call),
-            }
+            self.add_call(&call_key(from, to, id), call);
         }
         message
     }
 
-    fn response(&self, message: &mut Message, fields: &Fields<'_>, call: Call) -> bool {
-        (message.kind, message.request, message.ok) = (call.response, Some(call.number), fields.ok());
+    /// The request with this id, if ids can be trusted.
+    fn call(&self, from: Node, to: Node, id: &str) -> Option<Call> {
+        if self.ids_repeat {
+            return None;
+        }
+        let place = self.ids.find(&call_key(from, to, id))?;
+        Some(self.calls[place].clone())
+    }
+
+    /// A program may send a request again with the same id. That does no harm if a response means the same for both.
+    fn add_call(&mut self, key: &str, call: Call) {
+        match self.calls.get(self.ids.number(key)) {
+            Some(old) => {
+                let is_same =
+                    old.response == call.response && old.term == call.term && old.until == call.until;
+                self.ids_repeat |= !is_same;
+            }
+            None => self.calls.push(call),
+        }
+    }
+
+    fn response(&self, message: &mut Message, fields: &Fields<'_>, call: Call) {
+        message.kind = call.response;
+        message.request = Some(call.number);
+        message.ok = fields.ok();
         // A follower can say that it has taken only some of the entries.
         let matched = fields.matched().map(|matched| self.index(matched).unwrap_or(0));
         if message.ok == Some(true) && matched.is_some_and(|matched| Some(matched) < call.until) {
             message.ok = None;
         }
-        true
     }
 
-    fn request(&mut self, message: &mut Message, fields: &Fields<'_>, name: &str) -> Option<()> {
-        let term = message.term?;
+    /// Fills in a message that is no response. Returns whether it is understood, like the functions that it calls.
+    fn request(&mut self, message: &mut Message, fields: &Fields<'_>, name: &str) -> bool {
+        let Some(term) = message.term else { return false };
         let has = |parts: &[&str]| fields.any(&|name, _| has_any(name, parts));
         let says_append = has_any(name, &["append", "heartbeat"]);
         let says_vote = name.contains("vote") || has(&["candidate"]);
-        let has_entries =
-            fields.names_entries() || (fields.previous().is_some() && fields.commit().is_some());
+        let has_previous = fields.previous().is_some();
+        let has_entries = fields.names_entries() || (has_previous && fields.commit().is_some());
         if says_vote && !has_entries && !says_append {
-            self.vote(message, fields, name)
-        } else if has_entries || (says_append && (has(&["leader"]) || fields.previous().is_some())) {
-            // A snapshot inside of an AppendEntries changes a log in a way that the entries do not show.
-            fields.snapshot().is_none_or(|index| index <= self.index_shift()).then_some(())?;
-            (!name.contains("vote") && (says_append || fields.previous().is_some())).then_some(())?;
-            self.append(message, fields, term)
-        } else if fields.snapshot().is_some() || name.contains("snapshot") {
-            let index = self.index(fields.snapshot().or_else(|| fields.last())?)?;
-            (message.kind, message.until) = (Kind::Snapshot, Some(index));
-            message.last = Some(Position { index, term: None });
-            Some(())
-        } else {
-            (fields.last().is_some() && !says_append && !has(&["leader", "data", "snapshot"]))
-                .then_some(())?;
-            self.vote(message, fields, name)
+            return self.vote(message, fields, name);
         }
+        if has_entries || (says_append && (has(&["leader"]) || has_previous)) {
+            // A snapshot inside of an AppendEntries changes a log in a way that the entries do not show.
+            if fields.snapshot().is_some_and(|index| index > self.index_shift()) {
+                return false;
+            }
+            // Other messages can carry a log, too.
+            if name.contains("vote") || !(says_append || has_previous) {
+                return false;
+            }
+            return self.append(message, fields, term);
+        }
+        if fields.snapshot().is_some() || name.contains("snapshot") {
+            return self.snapshot(message, fields);
+        }
+        // The name says nothing. Only a candidate sends the end of its log, and nothing else.
+        if fields.last().is_some() && !says_append && !has(&["leader", "data", "snapshot"]) {
+            return self.vote(message, fields, name);
+        }
+        false
     }
 
-    fn vote(&mut self, message: &mut Message, fields: &Fields<'_>, name: &str) -> Option<()> {
+    fn snapshot(&self, message: &mut Message, fields: &Fields<'_>) -> bool {
+        let last = fields.snapshot().or_else(|| fields.last());
+        let Some(index) = last.and_then(|last| self.index(last)) else { return false };
+        message.kind = Kind::Snapshot;
+        message.until = Some(index);
+        message.last = Some(Position { index, term: None });
+        true
+    }
+
+    fn vote(&mut self, message: &mut Message, fields: &Fields<'_>, name: &str) -> bool {
         let is_set = |value: &Value| *value == true;
         let says_pre =
             |name: &str, value: &Value| is_set(value) && name.trim_start_matches("is").starts_with("pre");
@@ -215,28 +251,39 @@ impl Dialect {
             // This can be a Pre-Vote under another name, in which a node may vote twice.
             let has_kinds =
                 fields.any(&|name, value| is_set(value) || has_any(name, &["type", "kind", "phase", "mode"]));
-            (!has_kinds && self.vote_name.get_or_insert_with(|| name.to_owned()) == name).then_some(())?;
+            if has_kinds || self.vote_name.get_or_insert_with(|| name.to_owned()) != name {
+                return false;
+            }
             message.kind = Kind::Vote;
         }
-        let Some(last) = fields.last() else { return Some(()) };
+        self.end_of_log(message, fields);
+        true
+    }
+
+    /// Fills in where the log of a candidate ends, if its request shows this.
+    fn end_of_log(&mut self, message: &mut Message, fields: &Fields<'_>) {
+        let Some(last) = fields.last() else { return };
         let term = fields.last_term();
         let has_had_leader = !self.sent.is_empty();
         if !has_had_leader && (self.is_fresh || term.is_some_and(|term| term <= 0)) {
             self.empty_last.get_or_insert((last, term));
         }
         let empty = self.empty_last.map_or_else(|| self.index_shift(), |(index, _)| index);
-        let Ok(index) = u64::try_from(last - empty) else { return Some(()) };
+        let Ok(index) = u64::try_from(last - empty) else { return };
         let is_empty = index == 0 && (term <= Some(0) || self.empty_last == Some((last, term)));
         message.last =
             Some(Position { index, term: if is_empty { Some(Term::default()) } else { known(term) } });
         // If the two kinds of messages count differently, the number can be a length or an index.
-        message.until = self.index(last).filter(|other| *other > index && !is_empty);
-        Some(())
+        if !is_empty {
+            message.until = self.index(last).filter(|other| *other > index);
+        }
     }
 
-    fn append(&mut self, message: &mut Message, fields: &Fields<'_>, term: Term) -> Option<()> {
-        let (entries, leader) = (fields.entries()?, message.from?.place());
-        let (previous, previous_term) = (fields.previous(), fields.previous_term());
+    fn append(&mut self, message: &mut Message, fields: &Fields<'_>, term: Term) -> bool {
+        let Some(entries) = fields.entries() else { return false };
+        let Some(leader) = message.from.map(Node::place) else { return false };
+        let previous = fields.previous();
+        let previous_term = fields.previous_term();
         let is_at_start =
             previous_term <= Some(0) || previous.map(|index| (index, previous_term)) == self.empty_last;
         if self.sent.is_empty() && (self.is_fresh || is_at_start) {
@@ -256,18 +303,22 @@ impl Dialect {
             message.commit =
                 Some((commit - empty.max(self.empty_commit.unwrap_or(empty))).try_into().unwrap_or(0));
         }
-        let Some(index) =
-            previous.filter(|_| self.empty_previous.is_some()).and_then(|index| self.index(index))
-        else {
-            message.entries = Some(Vec::new());
-            return entries.is_empty().then_some(());
+        let index = match (previous, self.empty_previous) {
+            (Some(previous), Some(_)) => self.index(previous),
+            _ => None,
         };
-        let previous_term = known(previous_term).filter(|known| index > 0 && *known <= term);
-        message.previous = Some(Position { index, term: previous_term });
+        let Some(index) = index else {
+            // A heartbeat needs no place in the log, but entries do.
+            message.entries = Some(Vec::new());
+            return entries.is_empty();
+        };
+        let previous_term =
+            if index > 0 { known(previous_term).filter(|known| *known <= term) } else { None };
+        let previous = Position { index, term: previous_term };
+        message.previous = Some(previous);
         message.until = Some(index + entries.len() as u64);
-        message.entries =
-            Some(self.new_entries(leader, term, Position { index, term: previous_term }, entries));
-        Some(())
+        message.entries = Some(self.new_entries(leader, term, previous, entries));
+        true
     }
 
     /// The entries that this leader has not sent before. A lagging node gets the same ones thousands of times.
@@ -280,18 +331,22 @@ impl Dialect {
     ) -> Vec<Entry> {
         let terms: Vec<_> =
             entries.iter().map(|entry| fields::term_of_entry(entry, term.term).map(Term::new)).collect();
+        // The terms in a log never decrease. If these numbers do, they are something else.
         let are_terms = previous.term.iter().chain(terms.iter().flatten()).is_sorted();
         let (latest, sent) = &mut self.sent[leader];
         if *latest != term {
-            (*latest, *sent) = (term, Log::default());
+            *latest = term;
+            *sent = Log::default();
         }
         let mut new = Vec::new();
         for ((index, raw), term) in (previous.index + 1..).zip(entries).zip(terms) {
-            let term = term.filter(|_| are_terms);
+            let term = if are_terms { term } else { None };
             if sent.get(index).is_none_or(|old| old.term != term) {
                 let entry = Entry { index, term, value: fields::label(raw) };
                 sent.write(&entry);
-                new.extend((entry.term.is_some() || entry.value.is_some()).then_some(entry));
+                if entry.term.is_some() || entry.value.is_some() {
+                    new.push(entry);
+                }
             }
         }
         new
@@ -301,6 +356,11 @@ impl Dialect {
     fn index(&self, own: i64) -> Option<u64> {
         (own - self.index_shift()).try_into().ok()
     }
+}
+
+/// Each sender has its own ids, and can use the same one for each receiver.
+fn call_key(from: Node, to: Node, id: &str) -> String {
+    format!("{} {} {id}", from.0, to.0)
 }
 
 /// Programs write 0 or -1 if there is no term.

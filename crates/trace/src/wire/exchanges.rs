@@ -18,9 +18,14 @@ pub struct Exchange<'a> {
 /// The clients that have last sent or got something up to this event, the latest first.
 #[must_use]
 pub fn exchanges(trace: &Trace, event: usize) -> Vec<Exchange<'_>> {
+    if !trace.only_messages {
+        return Vec::new();
+    }
     let events = &trace.events()[..trace.events().len().min(event + 1)];
-    let (mut responses, mut found) = (Vec::new(), Vec::<Exchange<'_>>::new());
-    for (at, event) in events.iter().enumerate().rev().take(if trace.only_messages { EVENTS } else { 0 }) {
+    let mut found = Vec::<Exchange<'_>>::new();
+    // The search goes backwards, so a response comes before its request. It keeps a place among the clients until then.
+    let mut responses = Vec::new();
+    for (at, event) in events.iter().enumerate().rev().take(EVENTS) {
         match &event.what {
             What::Answered(response) if responses.len() + found.len() < CLIENTS => {
                 responses.push((at, &**response));

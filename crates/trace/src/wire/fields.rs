@@ -81,7 +81,8 @@ impl<'a> Fields<'a> {
     /// The value of the fields that fit. If they differ, it is not known which one is meant.
     fn one(&self, fits: &dyn Fn(&str, &Value) -> bool) -> Option<&'a Value> {
         let mut values = self.0.iter().filter(|(name, value)| fits(name, value)).map(|(_, value)| *value);
-        values.next().filter(|first| values.all(|other| other == *first))
+        let first = values.next()?;
+        if values.all(|other| other == first) { Some(first) } else { None }
     }
 
     fn number(&self, parts: &[&[&str]]) -> Option<i64> {
@@ -136,7 +137,7 @@ impl<'a> Fields<'a> {
             let is_bad = has_any(name, &["conflict", "reject", "fail", "outdate", "stale", "expire"]);
             !is_answer(name) && value.as_bool() == Some(is_bad)
         };
-        (!ok || !self.any(&objects)).then_some(ok)
+        if ok && self.any(&objects) { None } else { Some(ok) }
     }
 
     pub(super) fn has_answer(&self) -> bool {
@@ -160,7 +161,7 @@ impl<'a> Fields<'a> {
             Value::Object(_) => !name.starts_with("pre"),
             _ => is_entries(name) || has_any(name, &["command", "cmd", "data", "value"]),
         };
-        (!self.any(&hides_entries)).then_some(&[])
+        if self.any(&hides_entries) { None } else { Some(&[]) }
     }
 }
 
@@ -210,7 +211,8 @@ pub(super) fn term_of_entry(entry: &Value, message_term: u64) -> Option<u64> {
     let named = own_fields(entry).filter(|(name, _)| plain(name).contains("term")).map(|(_, value)| value);
     // In a tuple, the term is the only number that can be one.
     let mut terms = named.chain(entry.as_array().into_iter().flatten()).filter_map(possible);
-    terms.next().filter(|_| terms.next().is_none())
+    let first = terms.next()?;
+    if terms.next().is_none() { Some(first) } else { None }
 }
 
 /// What an entry contains, in a few characters.
@@ -219,7 +221,8 @@ pub(super) fn label(entry: &Value) -> Option<Arc<str>> {
     let Some(operation) = inside(entry, &|object| field(object, "key").is_some()) else {
         return ["command", "cmd", "op", "value"].iter().find_map(|name| filled(entry, name)).map(Arc::from);
     };
-    let (key, name) = (filled(operation, "key")?, filled(operation, "type"));
+    let key = filled(operation, "key")?;
+    let name = filled(operation, "type");
     Some(match (filled(operation, "value"), name) {
         (Some(value), name) if name.as_deref() != Some("read") => format!("{key} = {value}").into(),
         (_, Some(name)) => format!("{name} {key}").into(),

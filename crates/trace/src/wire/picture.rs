@@ -33,15 +33,18 @@ impl Picture {
         let is_granted = message.ok == Some(true) && request.is_none_or(|request| request.term == Some(term));
         match message.kind {
             Kind::Vote if is_new => {
-                (facts.role, facts.vote, facts.last) =
-                    (Some(Role::Candidate), Some(Vote::For(from)), message.last);
+                facts.role = Some(Role::Candidate);
+                facts.vote = Some(Vote::For(from));
+                facts.last = message.last;
             }
             Kind::Append | Kind::Snapshot => self.lead(from, term, sender, message, &mut facts),
             Kind::VoteResponse if is_granted => {
-                (facts.role, facts.vote) = (Some(Role::Follower), Some(Vote::For(to)));
+                facts.role = Some(Role::Follower);
+                facts.vote = Some(Vote::For(to));
             }
             Kind::AppendResponse if is_granted => {
-                (facts.role, facts.leader) = (Some(Role::Follower), Some(to));
+                facts.role = Some(Role::Follower);
+                facts.leader = Some(to);
                 if let Some(until) = request.and_then(|request| request.until) {
                     self.follow(to, term, &sender.log, until, &mut facts);
                 }
@@ -53,13 +56,15 @@ impl Picture {
         facts
     }
 
+    /// A leader has the entries that it sends, and the one before them.
     fn lead(&mut self, leader: Node, term: Term, sender: &NodeState, message: &Message, facts: &mut Facts) {
         if self.leaders.len() <= leader.place() {
             self.leaders.resize_with(leader.place() + 1, Default::default);
         }
         let (latest, log) = &mut self.leaders[leader.place()];
         if *latest != term {
-            (*latest, *log) = (term, sender.log.clone());
+            *latest = term;
+            *log = sender.log.clone();
         }
         let previous = message.previous.map(|Position { index, term }| Entry { index, term, value: None });
         let previous = previous.filter(|entry| entry.term.is_some() && entry.term != log.term(entry.index));
@@ -77,6 +82,7 @@ impl Picture {
         let Some((_, log)) = self.leaders.get(leader.place()).filter(|(latest, _)| *latest == term) else {
             return;
         };
+        // Two logs that agree in one entry also agree before it. So the search ends at the first such entry.
         let missing =
             |index| log.get(index).filter(|entry| own.get(index).is_none_or(|own| !own.agrees(entry)));
         facts.log = (1..=until).rev().map_while(missing).cloned().collect();

@@ -71,7 +71,7 @@ impl Recorder {
     }
 
     pub fn send(&mut self, from: Node, to: Node, envelope: &Envelope, body: &Value) -> MessageId {
-        let message = self.dialect.read((from, to), envelope, body, self.trace.messages().len());
+        let message = self.dialect.read(from, to, envelope, body, self.trace.messages().len());
         self.trace.index_shift = self.dialect.index_shift();
         let id = self.trace.add_message(message);
         self.add(from, What::Sent(id), Facts::default());
@@ -196,7 +196,7 @@ impl Recorder {
                 format::Line {
                     role: event.facts.role,
                     last: event.facts.last,
-                    config: event.facts.config.is_some().then_some(Some(config)),
+                    config: if event.facts.config.is_some() { Some(Some(config)) } else { None },
                     cut: event.facts.cut.map(|cut| cut.nodes().map(name).collect()),
                     ..of(format::Kind::State)
                 }

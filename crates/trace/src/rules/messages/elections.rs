@@ -2,12 +2,13 @@
 
 use recraft_words::t;
 
-use crate::event::{Node, Term};
+use crate::event::{Node, Position, Term};
 use crate::rules::{Checker, Rule};
 
 use super::{MessageEvent, Note, Proof};
 
 impl Checker {
+    /// A request for votes shows where the log of its sender ends. It must still have what it has promised to keep.
     pub(super) fn sent_vote_request(&mut self, seen: &MessageEvent<'_>, term: Term) {
         self.wire.has_asked_for_votes = true;
         self.wire.member(seen.from, term).asked.get_or_insert(seen.id);
@@ -20,8 +21,9 @@ impl Checker {
         {
             return;
         }
-        let (node, index, last) =
-            (seen.sender(), seen.trace.own_index(kept.index), seen.trace.own_index(last.index));
+        let node = seen.sender();
+        let index = seen.trace.own_index(kept.index);
+        let last = seen.trace.own_index(last.index);
         let what = if kept.is_own {
             t!(
                 "{node} had sent entry {index} as leader, but now its log ends with entry {last}.",
@@ -41,8 +43,10 @@ impl Checker {
         self.prove(seen, Proof { rule: Rule::AcknowledgedStays, what, earlier, is_sure: true });
     }
 
+    /// A response without its request can belong to several terms. It counts for the candidate in all of them, but
+    /// against the voter only if its term is certain. So a doubt never becomes an alarm.
     pub(super) fn sent_vote(&mut self, seen: &MessageEvent<'_>) {
-        let (voter, candidate, message) = (seen.from, seen.to, seen.message);
+        let MessageEvent { from: voter, to: candidate, message, .. } = *seen;
         if message.ok == Some(false) {
             return;
         }
@@ -72,7 +76,9 @@ impl Checker {
     fn count_vote(&mut self, seen: &MessageEvent<'_>, candidate: Node, term: Term) {
         let (first, event) = *self.wire.member(seen.from, term).vote.get_or_insert((candidate, seen.at));
         if self.can_check(Rule::OneVote, seen) && first != candidate {
-            let (node, first, second) = (seen.sender(), seen.trace.name(first), seen.trace.name(candidate));
+            let node = seen.sender();
+            let first = seen.trace.name(first);
+            let second = seen.trace.name(candidate);
             let what =
                 t!("{node} voted for {first} and for {second} in term {term}.", node, first, second, term);
             self.prove(seen, Proof { rule: Rule::OneVote, what, earlier: vec![Some(event)], is_sure: true });
@@ -81,16 +87,22 @@ impl Checker {
 
     /// A node that leads a term has voted for itself. A request for votes does not prove this: a thread can send it after
     /// its node has stepped down, and a node can crash before it has saved or counted its own vote.
-    fn compare_votes(&mut self, seen: &MessageEvent<'_>, term: Term) -> Option<()> {
-        let leads =
-            self.wire.in_term(term).leader.filter(|(leader, _)| *leader == seen.from).map(|(_, event)| event);
+    fn compare_votes(&mut self, seen: &MessageEvent<'_>, term: Term) {
+        let leads = match self.wire.in_term(term).leader {
+            Some((leader, event)) if leader == seen.from => Some(event),
+            _ => None,
+        };
         let member = *self.wire.member(seen.from, term);
-        let (other, voted) = member.vote?;
+        let Some((other, voted)) = member.vote else { return };
+        let restarted = self.wire.peers[seen.from.place()].restarted;
         let asked = member.asked.and_then(|id| seen.trace.message(id).sent);
-        let own =
-            leads.or(asked.filter(|asked| self.wire.peers[seen.from.place()].restarted < Some(*asked)))?;
-        self.can_check(Rule::OneVote, seen).then_some(())?;
-        let (node, other) = (seen.sender(), seen.trace.name(other));
+        let asked_since_restart = asked.filter(|asked| restarted < Some(*asked));
+        let Some(own) = leads.or(asked_since_restart) else { return };
+        if !self.can_check(Rule::OneVote, seen) {
+            return;
+        }
+        let node = seen.sender();
+        let other = seen.trace.name(other);
         let what = match leads {
             Some(_) => t!(
                 "{node} voted for {other} in term {term}, but was also leader of this term.",
@@ -107,16 +119,21 @@ impl Checker {
         };
         let earlier = vec![Some(voted), Some(own)];
         self.prove(seen, Proof { rule: Rule::OneVote, what, earlier, is_sure: leads.is_some() });
-        Some(())
     }
 
-    fn compare_logs(&mut self, seen: &MessageEvent<'_>, term: Term) -> Option<()> {
+    /// The log of a candidate must not be behind an entry that its voter still has to keep (§5.4.1).
+    fn compare_logs(&mut self, seen: &MessageEvent<'_>, term: Term) {
         let trace = seen.trace;
         let first = self.wire.member(seen.to, term).asked.map(|id| trace.message(id));
-        let (request, kept) = (seen.request().or(first)?, self.wire.promise(seen.from, term)?);
-        let (last, last_term, own_term) = (request.last?.index, request.last?.term?, kept.entry_term?);
+        let Some(request) = seen.request().or(first) else { return };
+        let Some(Position { index: last, term: Some(last_term) }) = request.last else { return };
+        let Some(kept) = self.wire.promise(seen.from, term) else { return };
+        let Some(own_term) = kept.entry_term else { return };
+        // If the index can be read in two ways, the later one counts.
         let is_behind = (last_term, request.until.unwrap_or(last)) < (own_term, kept.index);
-        (self.can_check(Rule::UpToDateCandidate, seen) && is_behind).then_some(())?;
+        if !self.can_check(Rule::UpToDateCandidate, seen) || !is_behind {
+            return;
+        }
         let what = t!(
             "{node} had entry {index} of term {term}, but voted for {candidate}, whose log ends with entry {last} of term {last_term}.",
             node = seen.sender(),
@@ -130,7 +147,6 @@ impl Checker {
         let late = kept.late.filter(|(end, _)| *end <= last).map(|(_, event)| event);
         let earlier = vec![Some(kept.event), late, request.sent];
         self.prove(seen, Proof { rule: Rule::UpToDateCandidate, what, earlier, is_sure: true });
-        Some(())
     }
 
     /// Only a leader sends entries, heartbeats and snapshots.
@@ -147,7 +163,9 @@ impl Checker {
         }
         self.compare_votes(seen, term);
         let member = *self.wire.member(seen.from, term);
-        let (votes, needed) = (member.voters.len() + 1, seen.majority());
+        // It also has its own vote.
+        let votes = member.voters.len() + 1;
+        let needed = seen.majority();
         if self.wire.has_asked_for_votes && self.can_check(Rule::ElectedByMajority, seen) && votes < needed {
             let what = t!(
                 "{node} acted as leader of term {term}, but had got only {votes} of the {needed} votes that it needed.",

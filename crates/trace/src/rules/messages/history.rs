@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use recraft_words::t;
 
-use crate::event::{Operation, What};
+use crate::event::{Operation, Request, Response, What};
 use crate::names::Names;
 use crate::rules::{Checker, Rule, Step};
 
@@ -39,30 +39,51 @@ impl History {
         });
         &mut self.values[key]
     }
+
+    /// Opens the zone of a new value. After any other change of a key, its reads prove nothing.
+    fn add_request(&mut self, request: &Request, at: usize) {
+        let Some(key) = &request.key else { return };
+        if request.operation == Operation::Read {
+            return;
+        }
+        let of_key = self.of(key);
+        let Some(zones) = of_key else { return };
+        if let Operation::Write(value) = &request.operation
+            && zones.iter().all(|zone| zone.value.as_ref() != Some(value))
+        {
+            zones.push(Zone { value: Some(value.clone()), first_end: usize::MAX, last_start: at });
+        } else {
+            *of_key = None;
+        }
+    }
+}
+
+impl Zone {
+    /// Whether one of its operations had ended before one of the other zone began.
+    const fn must_precede(&self, other: &Self) -> bool {
+        self.first_end < other.last_start
+    }
+}
+
+fn in_words(value: Option<&str>) -> &str {
+    value.unwrap_or(t!("no value"))
 }
 
 impl Checker {
-    pub(super) fn check_history(&mut self, step: &Step<'_>) -> Option<()> {
-        let response = match &step.event.what {
-            What::Asked(request) if request.operation != Operation::Read => {
-                let zones = self.wire.history.of(request.key.as_ref()?);
-                match &request.operation {
-                    Operation::Write(value)
-                        if zones.as_ref()?.iter().all(|zone| zone.value.as_ref() != Some(value)) =>
-                    {
-                        zones.as_mut()?.push(Zone {
-                            value: Some(value.clone()),
-                            first_end: usize::MAX,
-                            last_start: step.at,
-                        });
-                    }
-                    _ => *zones = None,
+    pub(super) fn check_history(&mut self, step: &Step<'_>) {
+        match &step.event.what {
+            What::Asked(request) => self.wire.history.add_request(request, step.at),
+            What::Answered(response) if response.ok == Some(true) => {
+                if let Some(proof) = self.add_response(step, response) {
+                    self.conclude(step.at, proof);
                 }
-                return None;
             }
-            What::Answered(response) if response.ok == Some(true) => response,
-            _ => return None,
-        };
+            _ => {}
+        }
+    }
+
+    /// Adds an operation that has ended to the zone of its value. Returns a proof if no order can explain it.
+    fn add_response(&mut self, step: &Step<'_>, response: &Response) -> Option<Proof> {
         let start = self.clients.asked_at(response)?;
         let What::Asked(request) = &step.trace.events()[start].what else { return None };
         let key = request.key.as_ref()?;
@@ -70,35 +91,36 @@ impl Checker {
             Operation::Write(value) => Some(value.clone()),
             _ => response.value.clone()?,
         };
+        let read = in_words(value.as_deref());
         let zones = self.wire.history.of(key).as_mut()?;
-        let said = |value: &Option<Arc<str>>| value.as_deref().unwrap_or(t!("no value")).to_owned();
-        let read = said(&value);
-        let (what, earlier) = match zones.iter_mut().find(|zone| zone.value == value) {
-            None => {
-                (t!("A client read {key} = {read}, but no client had written this value.", key, read), vec![])
-            }
-            Some(own) => {
-                (own.first_end, own.last_start) = (own.first_end.min(step.at), own.last_start.max(start));
-                let own = own.clone();
-                let overlaps =
-                    |other: &&Zone| other.first_end < own.last_start && own.first_end < other.last_start;
-                let other = zones.iter().filter(|other| other.value != value).find(overlaps)?;
-                let what = t!(
-                    "A client read {key} = {read}, although {other} had replaced this value.",
-                    key,
-                    read,
-                    other = said(&other.value)
-                );
-                (
-                    what,
-                    [own.first_end, other.last_start, other.first_end]
-                        .map(|event| Some(event).filter(|it| *it > 0))
-                        .to_vec(),
-                )
-            }
+        let Some(own) = zones.iter_mut().find(|zone| zone.value == value) else {
+            let what = t!("A client read {key} = {read}, but no client had written this value.", key, read);
+            return Some(Proof {
+                rule: Rule::ReadsSeeWrites,
+                what,
+                earlier: vec![Some(start)],
+                is_sure: true,
+            });
         };
-        let earlier = earlier.into_iter().chain([Some(start)]).collect();
-        self.conclude(step.at, Proof { rule: Rule::ReadsSeeWrites, what, earlier, is_sure: true });
-        Some(())
+        own.first_end = own.first_end.min(step.at);
+        own.last_start = own.last_start.max(start);
+        let own = own.clone();
+
+        let conflicts = |other: &&Zone| other.must_precede(&own) && own.must_precede(other);
+        let other = zones.iter().filter(|other| other.value != value).find(conflicts)?;
+        let what = t!(
+            "A client read {key} = {read}, although {other} had replaced this value.",
+            key,
+            read,
+            other = in_words(other.value.as_deref())
+        );
+        let mut earlier = vec![Some(start)];
+        for event in [own.first_end, other.last_start, other.first_end] {
+            // The time before the first write has no event.
+            if event > 0 {
+                earlier.push(Some(event));
+            }
+        }
+        Some(Proof { rule: Rule::ReadsSeeWrites, what, earlier, is_sure: true })
     }
 }

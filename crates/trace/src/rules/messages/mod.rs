@@ -128,6 +128,7 @@ struct MessageEvent<'a> {
 struct Proof {
     rule: Rule,
     what: String,
+    /// The events before this one that belong to the proof, as far as they are known.
     earlier: Vec<Option<usize>>,
     /// If not, a safe program can do this, too.
     is_sure: bool,
@@ -164,7 +165,8 @@ impl Wire {
         let peer = &self.peers[node.place()];
         let kept = peer.kept.filter(|kept| kept.term < term && peer.heard <= kept.term)?;
         let mut later = self.terms.range(kept.term..=term).filter(|(term, _)| **term > kept.term);
-        later.all(|(_, later)| !later.nodes[node.place()].is_written_to).then_some(kept)
+        // A later leader may have replaced the entry.
+        if later.any(|(_, later)| later.nodes[node.place()].is_written_to) { None } else { Some(kept) }
     }
 
     /// The lines of a log can be in another order than the events. So all its messages may have arrived before.
@@ -208,17 +210,21 @@ impl Checker {
                 let (Some(from), Some(to)) = (message.from, message.to) else { return };
                 let seen = MessageEvent { trace, at, id, message, from, to };
                 let is_sent = step.event.what == What::Sent(id);
-                if is_sent && from != to {
+                if from == to {
+                    return;
+                }
+                if is_sent {
                     self.sent(&seen);
                 }
-                // A log does not show for certain when a message arrived.
-                if is_sent != trace.is_recording() && from != to {
+                // A log does not show for certain when a message arrived. There it counts as soon as it is sent.
+                let may_arrive = if trace.is_recording() { !is_sent } else { is_sent };
+                if may_arrive {
                     self.wire.delivered(&seen);
                 }
             }
             What::Crashed => self.wire.crash(node),
             What::Restarted => self.wire.peers[node.place()].restarted = Some(at),
-            _ if trace.is_recording() => _ = self.check_history(step),
+            _ if trace.is_recording() => self.check_history(step),
             _ => {}
         }
     }
@@ -240,7 +246,10 @@ impl Checker {
         }
         // A refusal can repeat the term of the request.
         let is_request = matches!(message.kind, Kind::Vote | Kind::Append | Kind::Snapshot);
-        let term = message.term_of_sender(seen.request()).filter(|_| is_request || message.ok == Some(true));
+        if !is_request && message.ok != Some(true) {
+            return;
+        }
+        let term = message.term_of_sender(seen.request());
         let shown = &mut self.wire.peers[seen.from.place()].term;
         if term > shown.map(|(term, _)| term) {
             *shown = term.map(|term| (term, seen.at));
@@ -268,14 +277,19 @@ impl Checker {
         can
     }
 
+    /// A restart of the sender between the events can be the cause. So it becomes part of the proof.
     fn prove(&mut self, seen: &MessageEvent<'_>, mut proof: Proof) {
         let first = proof.earlier.iter().flatten().min().copied();
         let restarted = self.wire.peers[seen.from.place()].restarted;
-        proof.earlier.push(restarted.filter(|_| first.is_some() && restarted > first));
+        if first.is_some() && restarted > first {
+            proof.earlier.push(restarted);
+        }
         self.conclude(seen.at, proof);
     }
 
-    fn conclude(&mut self, at: usize, Proof { rule, what, earlier, is_sure }: Proof) {
+    /// Each rule keeps its first proof. Only a sure one replaces a suspicion.
+    fn conclude(&mut self, at: usize, proof: Proof) {
+        let Proof { rule, what, earlier, is_sure } = proof;
         let outcome = &mut self.outcomes[rule as usize];
         if matches!(outcome, Outcome::Broken(_)) || (!is_sure && matches!(outcome, Outcome::Suspected(_))) {
             return;

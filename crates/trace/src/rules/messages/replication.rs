@@ -28,7 +28,8 @@ impl Wire {
     }
 
     pub(super) fn delivered_append(&mut self, seen: &MessageEvent<'_>, term: Term) {
-        let (message, until) = (seen.message, seen.message.until.unwrap_or(0));
+        let message = seen.message;
+        let until = message.until.unwrap_or(0);
         let peer = &mut self.peers[seen.to.place()];
         self.notes[seen.id.0] = Note::Delivered(Box::new(*peer));
         peer.heard = peer.heard.max(term);
@@ -37,14 +38,18 @@ impl Wire {
         }
         peer.known_commit = peer.known_commit.max(peer.snapshot).max(message.commit.unwrap_or(0));
         let member = self.member(seen.to, term);
-        (member.is_written_to, member.open, member.offered) =
-            (true, member.open + 1, member.offered.max(until));
-        if let Some(previous) = message.previous.filter(|_| message.count() > 0) {
+        member.is_written_to = true;
+        member.open += 1;
+        member.offered = member.offered.max(until);
+        if message.count() > 0
+            && let Some(previous) = message.previous
+        {
             let (after, last) = member.given.unwrap_or((u64::MAX, 0));
             member.given = Some((after.min(previous.index), last.max(until)));
         }
     }
 
+    /// Raises the index that a leader may commit: the last entry that a majority has, if it can be of the leader's term.
     pub(super) fn delivered_acknowledgement(&mut self, seen: &MessageEvent<'_>, term: Term, index: u64) {
         let in_term = self.in_term(term);
         in_term.acknowledged = Some(seen.at);
@@ -99,7 +104,9 @@ impl Checker {
         self.check_commit(seen, term, commit);
         let wire = &mut self.wire;
         let peer = &mut wire.peers[seen.from.place()];
-        (wire.safe, peer.known_commit) = (wire.safe.max(commit), peer.known_commit.max(commit));
+        peer.known_commit = peer.known_commit.max(commit);
+        // Later leaders can repeat this index, and are not to blame for it.
+        wire.safe = wire.safe.max(commit);
         let announced = wire.announcements.last().map_or(0, |last| last.index);
         if commit > announced {
             for entry in wire.terms[&term].log.between(announced + 1, commit) {
@@ -109,12 +116,16 @@ impl Checker {
         }
     }
 
-    fn compare_with_committed(&mut self, seen: &MessageEvent<'_>, term: Term, entry: &Entry) -> Option<()> {
-        let (committed, other) = (self.wire.committed.term(entry.index)?, entry.term?);
+    /// A leader must have each entry that was committed in an earlier term (Leader Completeness).
+    fn compare_with_committed(&mut self, seen: &MessageEvent<'_>, term: Term, entry: &Entry) {
+        let Some(committed) = self.wire.committed.term(entry.index) else { return };
+        let Some(other) = entry.term else { return };
         let announcements = &self.wire.announcements;
-        let announced = *announcements.get(announcements.partition_point(|one| one.index < entry.index))?;
-        (announced.term < term && self.can_check(Rule::CommittedStays, seen) && committed != other)
-            .then_some(())?;
+        let first = announcements.partition_point(|one| one.index < entry.index);
+        let Some(&announced) = announcements.get(first) else { return };
+        if announced.term >= term || !self.can_check(Rule::CommittedStays, seen) || committed == other {
+            return;
+        }
         let what = t!(
             "Entry {index} of term {term} was committed, but leader {node} has an entry of term {other} there.",
             index = seen.trace.own_index(entry.index),
@@ -124,7 +135,6 @@ impl Checker {
         );
         let earlier = vec![Some(announced.event)];
         self.prove(seen, Proof { rule: Rule::CommittedStays, what, earlier, is_sure: true });
-        Some(())
     }
 
     fn check_commit(&mut self, seen: &MessageEvent<'_>, term: Term, commit: u64) {
@@ -139,8 +149,10 @@ impl Checker {
             return;
         }
         let in_term = self.wire.in_term(term);
-        let (copies, needed) = (in_term.copies(seen.from, commit), seen.majority());
-        let (node, index) = (seen.sender(), seen.trace.own_index(commit));
+        let copies = in_term.copies(seen.from, commit);
+        let needed = seen.majority();
+        let node = seen.sender();
+        let index = seen.trace.own_index(commit);
         let (rule, what) = if copies >= needed {
             let what = t!(
                 "In term {term}, {node} committed entry {index} of an earlier term by counting. A later leader can still overwrite it.",
@@ -165,8 +177,10 @@ impl Checker {
         self.prove(seen, Proof { rule, what, earlier, is_sure: true });
     }
 
+    /// Notes the most that a response can tell its leader. Too much can hide a mistake, but too little would raise a
+    /// false alarm.
     pub(super) fn sent_acknowledgement(&mut self, seen: &MessageEvent<'_>) {
-        let (message, node) = (seen.message, seen.from);
+        let MessageEvent { message, from: node, .. } = *seen;
         let is_refusal = message.ok == Some(false);
         self.wire.has_acknowledged |= !is_refusal;
         let Some((request, term)) = seen.request().and_then(|request| Some((request, request.term?))) else {
@@ -183,6 +197,7 @@ impl Checker {
         if !is_refusal {
             member.accepted = member.accepted.max(request.until.unwrap_or(0));
         }
+        // Now all messages are answered, so those that it has refused no longer count.
         if member.open == 0 {
             member.offered = member.accepted;
         }
@@ -191,7 +206,10 @@ impl Checker {
             self.wire.notes[seen.id.0] = Note::Means(vec![(term, member.offered)]);
         }
         let note = message.request.map(|id| std::mem::take(&mut self.wire.notes[id.0]));
-        let Some(Note::Delivered(before)) = note.filter(|_| request.kind == Kind::Append) else { return };
+        let Some(Note::Delivered(before)) = note else { return };
+        if request.kind != Kind::Append {
+            return;
+        }
         if is_refusal {
             self.check_refusal(seen, request, term, &before);
         } else if message.ok == Some(true) {
@@ -200,7 +218,9 @@ impl Checker {
     }
 
     fn check_acceptance(&mut self, seen: &MessageEvent<'_>, request: &Message, term: Term, before: &Peer) {
-        let (node, is_sure) = (seen.sender(), request.count() > 0);
+        let node = seen.sender();
+        // Some programs accept each heartbeat.
+        let is_sure = request.count() > 0;
         if let Some((own, event)) = before.term
             && self.can_check(Rule::RefusesOldLeader, seen)
             && term < own
@@ -235,20 +255,17 @@ impl Checker {
         }
     }
 
-    fn check_refusal(
-        &mut self,
-        seen: &MessageEvent<'_>,
-        request: &Message,
-        term: Term,
-        before: &Peer,
-    ) -> Option<()> {
-        let (kept, previous) = (before.kept?, request.previous?.index);
+    /// A follower that refuses to continue after an entry that it has acknowledged has probably lost this entry.
+    fn check_refusal(&mut self, seen: &MessageEvent<'_>, request: &Message, term: Term, before: &Peer) {
+        let Some(kept) = before.kept else { return };
+        let Some(Position { index: previous, .. }) = request.previous else { return };
         let now = self.wire.peers[seen.from.place()];
         let is_same_term = seen.message.term == Some(term) && now.heard == term && kept.term == term;
         // An entry before the commit index can be in a snapshot.
         let must_fit = is_same_term && now.known_commit <= previous && previous <= kept.index;
-        (must_fit && seen.trace.is_recording() && self.can_check(Rule::AcknowledgedStays, seen))
-            .then_some(())?;
+        if !must_fit || !seen.trace.is_recording() || !self.can_check(Rule::AcknowledgedStays, seen) {
+            return;
+        }
         let what = t!(
             "{node} had acknowledged entry {index}, but now refuses an AppendEntries that follows entry {previous}.",
             node = seen.sender(),
@@ -257,6 +274,5 @@ impl Checker {
         );
         let earlier = vec![Some(kept.event), kept.late.map(|(_, event)| event)];
         self.prove(seen, Proof { rule: Rule::AcknowledgedStays, what, earlier, is_sure: false });
-        Some(())
     }
 }
