@@ -54,7 +54,7 @@ pub fn assemble(form: Form, folder: &Path) -> Outcome {
             Ok(())
         }))
         .append_element_content_handler(element!("link[data-trunk]:not([rel=rust])", |link| {
-            Ok(follow(link, folder)?)
+            Ok(apply_link(link, folder)?)
         }))
         .append_element_content_handler(comments!("*", |comment| {
             comment.remove();
@@ -107,7 +107,7 @@ fn optimise(wasm: &Path, level: &str) -> Outcome {
 }
 
 /// Does what Trunk does for a tag that names a file.
-fn follow(link: &mut Element, folder: &Path) -> Outcome {
+fn apply_link(link: &mut Element, folder: &Path) -> Outcome {
     let rel = link.get_attribute("rel").unwrap_or_default();
     let source = project::root().join(link.get_attribute("href").unwrap_or_default());
     let place = folder.join(source.file_name().unwrap_or_default());

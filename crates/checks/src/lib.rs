@@ -221,7 +221,7 @@ impl Checker {
             return Vec::new();
         }
         self.findings.now_us = now_us;
-        self.follow_observations(view, lineage, &mut before);
+        self.check_observations(view, lineage, &mut before);
         self.votes.check_state(view, &before, &mut self.findings);
         if let Some(cluster) = view.cluster {
             self.ledgers.check_log(view, cluster, &before, &mut self.findings);
@@ -261,7 +261,7 @@ impl Checker {
     }
 
     /// Checks what the node did during the step. Its state after the step may no longer show this.
-    fn follow_observations(&mut self, view: &NodeView<'_>, lineage: &Lineage, before: &mut Seen) {
+    fn check_observations(&mut self, view: &NodeView<'_>, lineage: &Lineage, before: &mut Seen) {
         let node = view.node;
         for (seq, observation) in (view.first_seq..).zip(view.observations) {
             let witness = Witness::new(node, seq);

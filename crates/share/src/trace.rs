@@ -28,11 +28,11 @@ pub fn trace(run: &Run, until_us: u64) -> String {
     let mut writer = Writer::new(&world);
     writer.look(&world);
     for timed in run.commands.iter().filter(|timed| timed.at_us <= until_us) {
-        writer.follow(&mut world, timed.at_us);
+        writer.record_until(&mut world, timed.at_us);
         let _ = world.command(timed.command.clone());
         writer.look(&world);
     }
-    writer.follow(&mut world, until_us);
+    writer.record_until(&mut world, until_us);
     writer.out
 }
 
@@ -68,7 +68,7 @@ impl Writer {
         Self { out, now_us: 0, told: Table::new(), seen: (0, 0), flying: Vec::new(), asked: Table::new() }
     }
 
-    fn follow(&mut self, world: &mut World, until_us: u64) {
+    fn record_until(&mut self, world: &mut World, until_us: u64) {
         while world.next_event_us().is_some_and(|due_us| due_us <= until_us) {
             world.step();
             self.look(world);

@@ -80,7 +80,7 @@ impl<'a, M: Model> Expansion<'a, M> {
             let host = self.state[self.parts.receiver(message)];
             let Some(outcome) = self.parts.on_arrival(host, message) else { continue };
             if !(skips && self.parts.outcome(outcome).idle) {
-                self.follow(Step::Deliver(message), spent, Some(outcome), meet)?;
+                self.visit(Step::Deliver(message), spent, Some(outcome), meet)?;
             }
         }
         Some(())
@@ -93,7 +93,7 @@ impl<'a, M: Model> Expansion<'a, M> {
             for (act, spent) in self.parts.model.acts(self.parts.hosts.get(host), spent) {
                 let Some(outcome) = self.parts.on_act(host, act) else { continue };
                 if !self.parts.outcome(outcome).idle {
-                    self.follow(Step::Act(place, act), spent, Some(outcome), meet)?;
+                    self.visit(Step::Act(place, act), spent, Some(outcome), meet)?;
                 }
             }
         }
@@ -105,19 +105,19 @@ impl<'a, M: Model> Expansion<'a, M> {
         let (losses, duplications) = self.parts.model.accidents();
         if spent.at(Spent::LOSSES) < losses {
             for message in self.messages() {
-                self.follow(Step::Lose(message), spent.plus(Spent::LOSSES), None, meet)?;
+                self.visit(Step::Lose(message), spent.plus(Spent::LOSSES), None, meet)?;
             }
         }
         if spent.at(Spent::DUPLICATIONS) < duplications {
             for message in self.messages() {
-                self.follow(Step::Duplicate(message), spent.plus(Spent::DUPLICATIONS), None, meet)?;
+                self.visit(Step::Duplicate(message), spent.plus(Spent::DUPLICATIONS), None, meet)?;
             }
         }
         Some(())
     }
 
     /// Creates the successor, checks it, and passes it to `meet`.
-    fn follow(
+    fn visit(
         &mut self,
         step: Step<Id, M::Act>,
         spent: Spent,

@@ -8,7 +8,7 @@ use crate::trace::Trace;
 pub(super) struct Groups(Vec<usize>);
 
 impl Groups {
-    pub(super) fn follow(&mut self, trace: &Trace, event: &Event) {
+    pub(super) fn join_peers(&mut self, trace: &Trace, event: &Event) {
         let facts = &event.facts;
         if let What::Sent(id) | What::Received(id) = event.what {
             let message = trace.message(id);

@@ -227,7 +227,7 @@ struct Step<'a> {
 
 impl Checker {
     /// Checks the events that were added after the last call.
-    pub fn follow(&mut self, trace: &Trace) {
+    pub fn check_new_events(&mut self, trace: &Trace) {
         self.nodes.resize_with(trace.nodes().len(), NodeState::default);
         self.memories.resize_with(trace.nodes().len(), Memory::default);
         self.only_messages = trace.only_messages;
@@ -239,7 +239,7 @@ impl Checker {
             let before = state.without_entries();
             let edit = trace.edit(at, state);
             let (role_now, cluster) = (state.role, state.cluster);
-            self.groups.follow(trace, event);
+            self.groups.join_peers(trace, event);
             let same_cluster = before.cluster == cluster || before.cluster.is_none();
             if event.facts.fresh {
                 self.memories[node.place()] = Memory::default();
@@ -416,6 +416,6 @@ impl Checker {
 #[must_use]
 pub fn check(trace: &Trace) -> Vec<Finding> {
     let mut checker = Checker::default();
-    checker.follow(trace);
+    checker.check_new_events(trace);
     checker.findings()
 }

@@ -46,7 +46,7 @@ impl Picture {
                 facts.role = Some(Role::Follower);
                 facts.leader = Some(to);
                 if let Some(until) = request.and_then(|request| request.until) {
-                    self.follow(to, term, &sender.log, until, &mut facts);
+                    self.copy_from_leader(to, term, &sender.log, until, &mut facts);
                 }
             }
             Kind::VoteResponse | Kind::AppendResponse if is_new => facts.role = Some(Role::Follower),
@@ -78,7 +78,7 @@ impl Picture {
     }
 
     /// A success proves that the follower has the log of the leader up to `until`.
-    fn follow(&self, leader: Node, term: Term, own: &Log, until: u64, facts: &mut Facts) {
+    fn copy_from_leader(&self, leader: Node, term: Term, own: &Log, until: u64, facts: &mut Facts) {
         let Some((_, log)) = self.leaders.get(leader.place()).filter(|(latest, _)| *latest == term) else {
             return;
         };

@@ -60,7 +60,7 @@ impl Recorder {
 
     /// The results for all rules so far.
     pub fn findings(&mut self) -> Vec<Finding> {
-        self.checker.follow(&self.trace);
+        self.checker.check_new_events(&self.trace);
         self.checker.findings()
     }
 

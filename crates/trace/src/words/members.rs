@@ -53,8 +53,8 @@ impl Evidence {
         for (at, event) in trace.events().iter().enumerate() {
             let left_us = end_us.zip(event.time_us).map(|(end_us, now_us)| end_us.saturating_sub(now_us));
             let has_time_left = left_us.is_some_and(|us| us >= PATIENCE_US);
-            evidence.follow_node(at, event);
-            evidence.follow_complaint(at, event, at >= from, has_time_left);
+            evidence.observe_node(at, event);
+            evidence.observe_complaint(at, event, at >= from, has_time_left);
             match event.what {
                 What::Received(id) => {
                     if let Some(peer) = trace.message(id).from {
@@ -73,7 +73,7 @@ impl Evidence {
         evidence
     }
 
-    fn follow_node(&mut self, at: usize, event: &Event) {
+    fn observe_node(&mut self, at: usize, event: &Event) {
         let node = event.node;
         if event.what == What::Crashed {
             self.crashed.insert(node);
@@ -95,7 +95,7 @@ impl Evidence {
     }
 
     /// `is_recent` means that the event is after the last change of the leader.
-    fn follow_complaint(&mut self, at: usize, event: &Event, is_recent: bool, has_time_left: bool) {
+    fn observe_complaint(&mut self, at: usize, event: &Event, is_recent: bool, has_time_left: bool) {
         let link = |peer| Link { node: event.node, peer };
         match (event.facts.connection, event.facts.cause) {
             (Some(Connection::Opened(peer)), _) => {
