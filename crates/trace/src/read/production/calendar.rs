@@ -1,0 +1,60 @@
+//! What the lines of a log show together about their times: the year, the time zone, and how exact they are.
+
+use crate::clock::{clock, zone_us};
+use crate::read::Records;
+
+use super::{Production, time};
+
+impl Production {
+    /// The time of a line. Some tools write their own time without a year before the time of the program.
+    pub(super) fn time(&self, text: &str, field: Option<&str>, line: &str, out: &mut Records) -> Option<u64> {
+        let dated = field.and_then(time::dated).or_else(|| time::dated(text)).or_else(|| time::dated(line));
+        if dated.is_some() || self.is_dated {
+            return dated;
+        }
+        let texts = [field.unwrap_or_default(), text, line];
+        texts.into_iter().find_map(|text| out.undated.read(|year| time::undated(text, year)))
+    }
+}
+
+/// Notes the time zone of the latest line, and how exact the times are.
+pub(super) fn note_clock(line: &str, out: &mut Records) {
+    let Some(time_us) = out.time_us else { return };
+    let Some(written) = clock(line) else { return };
+    let has_fraction = written.contains(['.', ',']);
+    out.has_whole_seconds |= !has_fraction && time_us.is_multiple_of(1_000_000);
+    if out.zone.is_none_or(|zone| zone.seen_us < time_us) {
+        out.zone = zone_us(line, time_us).map(|offset_us| Zone { offset_us, seen_us: time_us });
+    }
+}
+
+/// The time zone of a log, and the time of the line that shows it.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Zone {
+    pub(crate) offset_us: u64,
+    seen_us: u64,
+}
+
+/// Times without a year. When such a time is half a year before the last one, another year has begun.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Undated {
+    /// The years after the first one, and the last time.
+    last: Option<(i64, u64)>,
+}
+
+impl Undated {
+    fn read(&mut self, time_in: impl Fn(i64) -> Option<u64>) -> Option<u64> {
+        const HALF_YEAR_US: u64 = 183 * 86_400_000_000;
+        let (year, last) = self.last.unwrap_or((time::YEAR, 0));
+        let now = time_in(year)?;
+        let year = match self.last {
+            Some(_) if now + HALF_YEAR_US < last => year + 1,
+            // The latest line can be the first one.
+            Some(_) if last + HALF_YEAR_US < now => year - 1,
+            _ => year,
+        };
+        let now = time_in(year)?;
+        self.last = Some((year, now));
+        Some(now)
+    }
+}

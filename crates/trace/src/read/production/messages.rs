@@ -1,0 +1,77 @@
+//! The sentences that are about a message: requests for votes, their responses, and the transfer of leadership.
+
+use recraft_words::t;
+
+use crate::event::{Kind, Message, Node, Position, Term, Vote, What};
+use crate::read::meaning::{Interpretation, Meaning};
+use crate::read::sentence::{Hole, Said};
+use crate::read::{Found, Records};
+
+use super::{Production, position};
+
+impl Production {
+    /// Adds the event of a message, if the sentence is about one.
+    pub(super) fn message(
+        &mut self,
+        Said { interpretation: Interpretation { meaning, is_pre_vote: pre, .. }, values, .. }: &Said<'_>,
+        (me, peer): (Node, Option<Node>),
+        (term, last): (Option<Term>, Option<Position>),
+        out: &mut Records,
+    ) -> bool {
+        let memory = self.memory(me);
+        let theirs = position(values, Hole::PeerLast, Hole::PeerLastTerm);
+        let request = |from, to, term, last| Message { last, ..vote(*pre, None, (from, to), term) };
+        match (meaning, peer) {
+            (Meaning::AsksForVote, Some(voter)) => {
+                out.message(true, request(me, voter, term, last)).last = last;
+            }
+            (Meaning::GetsRequest, Some(candidate)) => {
+                memory.asked = Some((candidate, term));
+                out.message(false, request(candidate, me, term, theirs));
+            }
+            (Meaning::Votes | Meaning::RefusesVote, _) => {
+                let Some((candidate, term)) = peer.map(|peer| (peer, term)).or(memory.asked) else {
+                    return false;
+                };
+                if peer.is_some() {
+                    out.message(false, request(candidate, me, term, theirs));
+                }
+                let ok = *meaning == Meaning::Votes;
+                let facts = out.message(true, vote(*pre, Some(ok), (me, candidate), term));
+                facts.last = last;
+                if ok && !pre {
+                    (facts.term, facts.vote) = (term, Some(Vote::For(candidate)));
+                }
+            }
+            (Meaning::GetsVote | Meaning::GetsRefusal, Some(voter)) if voter != me => {
+                let ok = Some(*meaning == Meaning::GetsVote);
+                out.message(false, vote(*pre, ok, (voter, me), term.or(memory.term)));
+            }
+            (Meaning::GetsVote | Meaning::GetsRefusal, _) => _ = out.push(me, Found::Other(What::Noted)),
+            (Meaning::GetsMessage | Meaning::GetsEntries, Some(other)) => {
+                let kind = Kind::Other(t!("a message").into());
+                out.message(false, Message::new(kind, Some(other), Some(me), None));
+                return *meaning == Meaning::GetsMessage;
+            }
+            (Meaning::HandsOver, Some(next)) => {
+                out.message(true, Message::new(Kind::TimeoutNow, Some(me), Some(next), None));
+            }
+            (Meaning::TakesOver, Some(old)) => {
+                out.message(false, Message::new(Kind::TimeoutNow, Some(old), Some(me), None));
+            }
+            _ => return false,
+        }
+        true
+    }
+}
+
+/// A request for a vote, or a response (`ok`).
+pub(super) fn vote(pre: bool, ok: Option<bool>, (from, to): (Node, Node), term: Option<Term>) -> Message {
+    let kind = match (pre, ok) {
+        (false, None) => Kind::Vote,
+        (false, _) => Kind::VoteResponse,
+        (true, None) => Kind::PreVote,
+        (true, _) => Kind::PreVoteResponse,
+    };
+    Message { ok, ..Message::new(kind, Some(from), Some(to), term) }
+}
