@@ -178,12 +178,14 @@ fn winners(counts: &Counts<'_>) -> BTreeMap<String, String> {
     fn note<'a>(best: &mut BTreeMap<&'a str, (usize, usize)>, key: &'a str, count: usize) {
         let (highest, pairs) = best.entry(key).or_default();
         if count > *highest {
-            (*highest, *pairs) = (count, 1);
+            *highest = count;
+            *pairs = 1;
         } else if count == *highest {
             *pairs += 1;
         }
     }
-    let (mut of_servers, mut of_names) = (BTreeMap::new(), BTreeMap::new());
+    let mut of_servers = BTreeMap::new();
+    let mut of_names = BTreeMap::new();
     for (&(server, name), &count) in counts {
         note(&mut of_servers, server, count);
         note(&mut of_names, name, count);

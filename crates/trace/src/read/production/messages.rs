@@ -2,25 +2,21 @@
 
 use recraft_words::t;
 
-use crate::event::{Kind, Message, Node, Position, Term, Vote, What};
+use crate::event::{Kind, Message, Node, Term, Vote, What};
 use crate::read::meaning::{Interpretation, Meaning};
 use crate::read::sentence::{Hole, Said};
 use crate::read::{Found, Records};
 
-use super::{Production, position};
+use super::{Production, Subject, position};
 
 impl Production {
-    /// Adds the event of a message, if the sentence is about one.
-    pub(super) fn message(
-        &mut self,
-        Said { interpretation: Interpretation { meaning, is_pre_vote: pre, .. }, values, .. }: &Said<'_>,
-        (me, peer): (Node, Option<Node>),
-        (term, last): (Option<Term>, Option<Position>),
-        out: &mut Records,
-    ) -> bool {
+    /// Adds the event of a message, if the sentence is about one. Returns whether that is all that the sentence says.
+    pub(super) fn message(&mut self, said: &Said<'_>, subject: Subject, out: &mut Records) -> bool {
+        let Said { interpretation: Interpretation { meaning, is_pre_vote: pre, .. }, values, .. } = said;
+        let Subject { me, peer, term, last } = subject;
         let memory = self.memory(me);
         let theirs = position(values, Hole::PeerLast, Hole::PeerLastTerm);
-        let request = |from, to, term, last| Message { last, ..vote(*pre, None, (from, to), term) };
+        let request = |from, to, term, last| Message { last, ..vote(*pre, None, from, to, term) };
         match (meaning, peer) {
             (Meaning::AsksForVote, Some(voter)) => {
                 out.message(true, request(me, voter, term, last)).last = last;
@@ -37,15 +33,16 @@ impl Production {
                     out.message(false, request(candidate, me, term, theirs));
                 }
                 let ok = *meaning == Meaning::Votes;
-                let facts = out.message(true, vote(*pre, Some(ok), (me, candidate), term));
+                let facts = out.message(true, vote(*pre, Some(ok), me, candidate, term));
                 facts.last = last;
                 if ok && !pre {
-                    (facts.term, facts.vote) = (term, Some(Vote::For(candidate)));
+                    facts.term = term;
+                    facts.vote = Some(Vote::For(candidate));
                 }
             }
             (Meaning::GetsVote | Meaning::GetsRefusal, Some(voter)) if voter != me => {
                 let ok = Some(*meaning == Meaning::GetsVote);
-                out.message(false, vote(*pre, ok, (voter, me), term.or(memory.term)));
+                out.message(false, vote(*pre, ok, voter, me, term.or(memory.term)));
             }
             (Meaning::GetsVote | Meaning::GetsRefusal, _) => _ = out.push(me, Found::Other(What::Noted)),
             (Meaning::GetsMessage | Meaning::GetsEntries, Some(other)) => {
@@ -65,8 +62,17 @@ impl Production {
     }
 }
 
+/// A voter that has a leader sends no response. But it is there, and will not vote. So this adds a refusal.
+pub(super) fn ignored_request(said: &Said<'_>, subject: Subject, out: &mut Records) {
+    let Subject { me, peer: Some(candidate), .. } = subject else { return };
+    let pre = said.interpretation.is_pre_vote;
+    let last = position(&said.values, Hole::PeerLast, Hole::PeerLastTerm);
+    out.message(false, Message { last, ..vote(pre, None, candidate, me, None) });
+    out.message(true, vote(pre, Some(false), me, candidate, None));
+}
+
 /// A request for a vote, or a response (`ok`).
-pub(super) fn vote(pre: bool, ok: Option<bool>, (from, to): (Node, Node), term: Option<Term>) -> Message {
+fn vote(pre: bool, ok: Option<bool>, from: Node, to: Node, term: Option<Term>) -> Message {
     let kind = match (pre, ok) {
         (false, None) => Kind::Vote,
         (false, _) => Kind::VoteResponse,

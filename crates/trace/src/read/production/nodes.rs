@@ -9,33 +9,47 @@ use crate::read::sentence::{Hole, Said};
 
 use super::{Production, is_about_connection, machine, survey};
 
+/// The node that wrote a line.
+pub(super) struct Writer {
+    pub(super) node: Node,
+    /// Whether it has the name by which other nodes know it.
+    pub(super) is_named: bool,
+}
+
 impl Production {
-    /// Sets the Raft group of the line.
+    /// Sets the Raft group of the line. Returns the name of the machine, if it was that name that gave the group.
     pub(super) fn enter_group(said: &Said<'_>, line: &str, out: &mut Records) -> Option<Arc<str>> {
-        let (mut machine, mut scope) = (None, None);
+        let mut machine = None;
+        let mut scope = None;
         let group = if let Some(region) = said.values.get(Hole::Region) {
             format!("region {region}")
         } else if let Some(group) = said.values.get(Hole::Group) {
             // In each group, the same name is another node.
-            scope = out.survey.has_many_groups().then(|| group.into());
+            if out.survey.has_many_groups() {
+                scope = Some(group.into());
+            }
             short(group).to_owned()
-        } else {
-            let (name, group) = out.survey.group(line, &out.file_name).filter(|_| said.has_id)?;
-            (machine, scope) = (Some(name.into()), Some(group.into()));
+        } else if said.has_id {
+            let (name, group) = out.survey.group(line, &out.file_name)?;
+            machine = Some(name.into());
+            scope = Some(group.into());
             group.to_owned()
+        } else {
+            return None;
         };
-        (out.cluster, out.scope) = (Some(out.cluster(&group)), scope);
+        out.cluster = Some(out.cluster(&group));
+        out.scope = scope;
         machine
     }
 
-    /// The node that wrote the line, and whether it has a name. `None` if no other line of this program is about Raft.
+    /// `None` if no other line of this program is about Raft.
     pub(super) fn writer(
         &mut self,
         said: &Said<'_>,
         text: &str,
         line: &str,
         out: &mut Records,
-    ) -> Option<(Node, bool)> {
+    ) -> Option<Writer> {
         let program = survey::program(text, line, out.line.file);
         let place = self.names.number(&program);
         self.programs.resize(self.names.list.len(), None);
@@ -48,30 +62,34 @@ impl Production {
                 {
                     out.nodes.rename(stranger.place(), &name);
                 }
-                (node(&name, out), true)
+                Writer { node: node(&name, out), is_named: true }
             }
             // A leader does not wait for its own heartbeats. So the file continues with the log of another server.
             (None, Some(last))
                 if said.values.get(Hole::OldLeader) == Some(&out.nodes.list[last.place()])
                     && self.memory(last).role == Some(Role::Leader) =>
             {
-                (*self.stranger.insert(out.node(&program)), false)
+                let node = out.node(&program);
+                self.stranger = Some(node);
+                Writer { node, is_named: false }
             }
             // Lines without a name belong to the last node of the program.
             (None, Some(last)) if logged_name.is_none() && said.values.get(Hole::Group).is_none() => {
-                (last, out.survey.name_of(&program).is_some())
+                Writer { node: last, is_named: out.survey.name_of(&program).is_some() }
             }
             _ => match out.survey.name_of(&program).map(ToOwned::to_owned) {
-                Some(name) => (node(&name, out), true),
+                Some(name) => Writer { node: node(&name, out), is_named: true },
                 None if makes_a_node(said) => {
                     let node = out.node(&program);
                     out.nameless.insert(node, program);
-                    (node, false)
+                    Writer { node, is_named: false }
                 }
-                None => (self.writer.filter(|_| machine::machine(line).is_empty())?, false),
+                // If nothing names another machine, the line belongs to the last node that wrote.
+                None if machine::machine(line).is_empty() => Writer { node: self.writer?, is_named: false },
+                None => return None,
             },
         };
-        self.programs[place] = Some(found.0);
+        self.programs[place] = Some(found.node);
         Some(found)
     }
 }

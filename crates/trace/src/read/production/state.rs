@@ -4,54 +4,54 @@ use std::sync::Arc;
 
 use crate::event::{Config, Connection, Facts, Node, Role, Term, Vote, What};
 use crate::read::meaning::{Interpretation, Meaning};
-use crate::read::sentence::{Hole, Said};
+use crate::read::sentence::{Hole, Said, Values};
 use crate::read::{Found, Record, Records};
 
 use super::nodes::{list, node};
-use super::{Production, is_about_connection};
+use super::{Production, Subject, is_about_connection};
 
 impl Production {
     /// Adds the event of a sentence about the state of its writer.
-    pub(super) fn change(
-        &mut self,
-        said: &Said<'_>,
-        (me, peer): (Node, Option<Node>),
-        mut facts: Facts,
-        out: &mut Records,
-    ) {
+    pub(super) fn change(&mut self, said: &Said<'_>, subject: Subject, out: &mut Records) {
         let Said { interpretation: Interpretation { meaning, cause, .. }, values, .. } = said;
-        let (memory, term) = (*self.memory(me), facts.term);
-        let mut named = |hole| {
-            let name = values.get(hole).filter(|name| out.survey.is_name(name))?.to_owned();
-            Some(node(&name, out))
+        let Subject { me, peer, term, last } = subject;
+        let memory = *self.memory(me);
+        let leader = named_node(values, Hole::Leader, out);
+        let voted = named_node(values, Hole::Vote, out);
+        let old_leader = named_node(values, Hole::OldLeader, out);
+        let mut facts = Facts {
+            term,
+            last,
+            cause: cause.map(|cause| (cause, peer)),
+            leader,
+            vote: voted.map(Vote::For),
+            config: configuration(said, out),
+            ..Facts::default()
         };
-        let (leader, voted, old_leader) = (named(Hole::Leader), named(Hole::Vote), named(Hole::OldLeader));
-        (facts.leader, facts.vote) = (leader, voted.map(Vote::For));
-        let is_decimal = *meaning == Meaning::DecimalMembers;
-        let mut members = |hole| values.get(hole).map(|text| list(text, is_decimal, out));
-        if let Some(voters) = members(Hole::Voters) {
-            let outgoing = members(Hole::Outgoing).unwrap_or_default();
-            let learners = members(Hole::Learners).unwrap_or_default();
-            let config = Config { voters, outgoing, learners, quorum: None };
-            facts.config = Some((!config.voters.is_empty()).then(|| Arc::new(config)));
-        }
         let mut what = Found::Other(What::Changed);
         match meaning {
             // A complaint of a leader says that it leads. This is new only if nothing else is known.
-            Meaning::Leader if cause.is_some() => facts.role = (!memory.is_known).then_some(Role::Leader),
+            Meaning::Leader if cause.is_some() => {
+                facts.role = if memory.is_known { None } else { Some(Role::Leader) };
+            }
             Meaning::Leader => {
-                (facts.role, facts.term) = (Some(Role::Leader), term.or(memory.term));
-                (facts.leader, facts.vote) = (None, None);
+                facts.role = Some(Role::Leader);
+                facts.term = term.or(memory.term);
+                facts.leader = None;
+                facts.vote = None;
             }
             // This does not raise its term.
             Meaning::PerhapsCandidate if out.survey.has_pre_vote => {
                 self.memory(me).term = term;
-                (facts.role, facts.term) = (Some(Role::PreCandidate), None);
+                facts.role = Some(Role::PreCandidate);
+                facts.term = None;
             }
             Meaning::Candidate | Meaning::PerhapsCandidate => {
                 // Old versions do not write the term. Then it is unknown from now on.
                 self.memory(me).term = term;
-                (facts.role, facts.vote, facts.leader) = (Some(Role::Candidate), Some(Vote::For(me)), None);
+                facts.role = Some(Role::Candidate);
+                facts.vote = Some(Vote::For(me));
+                facts.leader = None;
             }
             Meaning::PreCandidate => (facts.role, facts.leader) = (Some(Role::PreCandidate), None),
             Meaning::Follower | Meaning::Led => {
@@ -68,12 +68,15 @@ impl Production {
             Meaning::GetsEntries => facts.leader = leader.or(peer),
             // It asks for votes itself, so it has not heard from this leader for some time.
             Meaning::HasLeader if matches!(memory.role, Some(Role::PreCandidate | Role::Candidate)) => {
-                (facts.vote, facts.is_guessed) = (None, true);
+                facts.vote = None;
+                facts.is_guessed = true;
                 facts.old_leader = voted.filter(|voted| *voted != me).map(|voted| (voted, term));
             }
             Meaning::HasLeader => {
                 // It voted for this node, and a leader works. So this is probably the leader.
-                (facts.vote, facts.leader, facts.is_guessed) = (None, voted, true);
+                facts.vote = None;
+                facts.leader = voted;
+                facts.is_guessed = true;
             }
             // Such a complaint can be about a request from before the election.
             Meaning::HasNoLeader if memory.role == Some(Role::Leader) => what = Found::Other(What::Noted),
@@ -82,39 +85,69 @@ impl Production {
                 facts.old_leader = old_leader.map(|leader| (leader, None));
             }
             Meaning::LosesMajority => {
-                (facts.has_lost_majority, facts.old_leader) = (true, Some((me, term)));
+                facts.has_lost_majority = true;
+                facts.old_leader = Some((me, term));
                 facts.role = Some(Role::Follower);
             }
-            Meaning::Starts => {
-                // The node has no data: it is new, or its disk is.
-                let is_empty = values.number(Hole::Last) == Some(0) && term.is_none_or(|term| term.term == 0);
-                if term.is_none() {
-                    (what, facts) =
-                        (Found::Other(What::Restarted), Facts { fresh: is_empty, ..Facts::default() });
-                } else {
-                    (facts.role, facts.commit) = (Some(Role::Follower), values.number(Hole::Commit));
-                    self.memory(me).role = facts.role;
-                    return started(me, is_empty, facts, out);
-                }
-            }
+            Meaning::Starts => return self.start(values, me, facts, out),
             Meaning::Stops => what = Found::Other(What::Crashed),
             Meaning::LeaderClosesConnection => {
-                (facts.has_lost_leader, facts.connection) = (true, Some(Connection::LeaderClosed));
+                facts.has_lost_leader = true;
+                facts.connection = Some(Connection::LeaderClosed);
             }
             _ if *meaning == Meaning::Nothing || is_about_connection(*meaning) => {
-                (what, facts.term, facts.last) = (Found::Other(What::Noted), None, None);
+                what = Found::Other(What::Noted);
+                facts.term = None;
+                facts.last = None;
                 facts.connection = peer.and_then(|peer| connection(*meaning, peer));
             }
             _ => {}
         }
-        if let (Some(term), false) = (facts.term, *meaning == Meaning::PreCandidate) {
-            self.memory(me).term = Some(term);
+        // A Pre-Vote names a term that the node has not reached.
+        if facts.term.is_some() && *meaning != Meaning::PreCandidate {
+            self.memory(me).term = facts.term;
         }
-        self.memory(me).role =
-            facts.role.or(facts.leader.map(|_| Role::Follower).filter(|_| !facts.is_guessed)).or(memory.role);
+        if facts.role.is_some() {
+            self.memory(me).role = facts.role;
+        } else if facts.leader.is_some() && !facts.is_guessed {
+            self.memory(me).role = Some(Role::Follower);
+        }
         facts.cluster = out.cluster;
         *out.push(me, what) = facts;
     }
+
+    /// Adds the start of a node. Only a line with a term also says in which state the node starts.
+    fn start(&mut self, values: &Values<'_>, me: Node, mut facts: Facts, out: &mut Records) {
+        // The node has no data: it is new, or its disk is.
+        let is_empty = values.number(Hole::Last) == Some(0) && facts.term.is_none_or(|term| term.term == 0);
+        if facts.term.is_none() {
+            let facts = Facts { fresh: is_empty, cluster: out.cluster, ..Facts::default() };
+            *out.push(me, Found::Other(What::Restarted)) = facts;
+            return;
+        }
+        facts.role = Some(Role::Follower);
+        facts.commit = values.number(Hole::Commit);
+        self.memory(me).role = facts.role;
+        started(me, is_empty, facts, out);
+    }
+}
+
+fn named_node(values: &Values<'_>, hole: Hole, out: &mut Records) -> Option<Node> {
+    let name = values.get(hole)?;
+    if out.survey.is_name(name) { Some(node(name, out)) } else { None }
+}
+
+/// `None` if the sentence lists no voters, and `Some(None)` if its list is empty.
+fn configuration(said: &Said<'_>, out: &mut Records) -> Option<Option<Arc<Config>>> {
+    let is_decimal = said.interpretation.meaning == Meaning::DecimalMembers;
+    let mut members = |hole| said.values.get(hole).map(|text| list(text, is_decimal, out));
+    let voters = members(Hole::Voters)?;
+    let outgoing = members(Hole::Outgoing).unwrap_or_default();
+    let learners = members(Hole::Learners).unwrap_or_default();
+    if voters.is_empty() {
+        return Some(None);
+    }
+    Some(Some(Arc::new(Config { voters, outgoing, learners, quorum: None })))
 }
 
 const fn connection(meaning: Meaning, peer: Node) -> Option<Connection> {
@@ -144,5 +177,6 @@ fn started(node: Node, is_empty: bool, facts: Facts, out: &mut Records) {
     let cluster = out.cluster;
     *out.push(node, Found::Other(What::Changed)) = Facts { cluster, ..facts };
     let record = &mut out.list[first];
-    (record.what, record.facts.fresh) = (Found::Other(What::Restarted), is_empty);
+    record.what = Found::Other(What::Restarted);
+    record.facts.fresh = is_empty;
 }

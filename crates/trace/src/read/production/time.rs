@@ -61,7 +61,9 @@ fn date_and_time(text: &[u8]) -> Option<u64> {
     if !(sign(4, b"-/.") && sign(7, b"-/.") && sign(10, b"T ")) {
         return None;
     }
-    let (year, month, day) = (digits(text, 0, 4)?, digits(text, 5, 2)?, digits(text, 8, 2)?);
+    let year = digits(text, 0, 4)?;
+    let month = digits(text, 5, 2)?;
+    let day = digits(text, 8, 2)?;
     let (time, rest) = time_of_day(&text[11..])?;
     let days = days(i64::try_from(year).ok()?, month, day)?;
     let local = i64::try_from(days * 86_400_000_000 + time).ok()?;
@@ -120,7 +122,8 @@ fn zone(text: &[u8]) -> Option<i64> {
         _ => return None,
     };
     let minutes = if text.get(3) == Some(&b':') { 4 } else { 3 };
-    let (hours, minutes) = (digits(text, 1, 2)?, digits(text, minutes, 2)?);
+    let hours = digits(text, 1, 2)?;
+    let minutes = digits(text, minutes, 2)?;
     Some(sign * i64::try_from(hours * 60 + minutes).ok()? * 60_000_000)
 }
 
