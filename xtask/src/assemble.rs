@@ -78,7 +78,9 @@ fn program(link: &Element, form: Form, folder: &Path) -> Outcome<Program> {
         bindgen.web(true).and_then(|web| web.generate(folder)).map_err(|error| format!("{error:#}"));
     written.or_fail("the program cannot be prepared for the browser")?;
     let program = Program { script: format!("{name}.js"), wasm: format!("{name}_bg.wasm") };
-    if let Some(level) = link.get_attribute("data-wasm-opt").filter(|_| form == Form::Release) {
+    if let Some(level) = link.get_attribute("data-wasm-opt")
+        && form == Form::Release
+    {
         optimise(&folder.join(&program.wasm), &level)?;
     }
     Ok(program)

@@ -112,7 +112,9 @@ impl Site {
         let Some(path) = path.strip_prefix(self.under.as_str()) else {
             return Reply::text(404, "Not Found");
         };
-        if let Some(script) = self.first_script.filter(|_| path == FIRST_SCRIPT) {
+        if let Some(script) = self.first_script
+            && path == FIRST_SCRIPT
+        {
             return Reply { status: 200, kind: kind(Path::new(path)), body: script.into() };
         }
         match self.file(path).and_then(|file| Some((fs::read(&file).ok()?, kind(&file)))) {
@@ -182,15 +184,14 @@ fn decoded(path: &str) -> String {
     let mut bytes = Vec::with_capacity(path.len());
     let mut rest = path.as_bytes();
     while let [first, after @ ..] = rest {
-        match two_digits(after).filter(|_| *first == b'%') {
-            Some(byte) => {
-                bytes.push(byte);
-                rest = &after[2..];
-            }
-            None => {
-                bytes.push(*first);
-                rest = after;
-            }
+        if *first == b'%'
+            && let Some(byte) = two_digits(after)
+        {
+            bytes.push(byte);
+            rest = &after[2..];
+        } else {
+            bytes.push(*first);
+            rest = after;
         }
     }
     String::from_utf8_lossy(&bytes).into_owned()

@@ -33,7 +33,7 @@ const FIRST_VISIT: [&[&str]; 10] = [
 /// The line of [`FIRST_VISIT`] that has this file of the page.
 pub fn place_in_first_visit(path: &str) -> Option<usize> {
     let fits = |ends: &&[&str]| path.starts_with(ends[0]) && ends[1..].iter().all(|end| path.ends_with(end));
-    FIRST_VISIT.iter().position(fits).filter(|_| !path.contains("-lessons-"))
+    if path.contains("-lessons-") { None } else { FIRST_VISIT.iter().position(fits) }
 }
 
 struct File {

@@ -103,7 +103,9 @@ impl Lineage {
                 record.ended_us.get_or_insert(now_us);
             }
         }
-        born.into_iter().for_each(|record| self.add(record));
+        for record in born {
+            self.add(record);
+        }
     }
 
     fn add(&mut self, record: ClusterRecord) {

@@ -37,7 +37,7 @@ pub(super) fn check_quorum(
     let holders =
         |config: &Configuration| config.members.iter().filter(|&node| has(node)).collect::<NodeSet>();
     let enough = |config: &Configuration| config.commit_quorum(view.node).is_met_by(&holders(config));
-    let crossed = view.passed.get(&cluster).filter(|_| view.cluster != Some(cluster));
+    let crossed = if view.cluster == Some(cluster) { None } else { view.passed.get(&cluster) };
     let own = if crossed.is_none() { in_effect(view, before.last) } else { &[] };
     let of_boundary = crossed.map(|passed| &passed.snapshot.config);
     let mut configs = of_boundary.into_iter().chain(own.iter().map(|(_, config)| config));

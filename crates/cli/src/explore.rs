@@ -198,7 +198,10 @@ fn series(options: &Options, campaign: &Campaign, jobs: u64) -> Summary {
                 loop {
                     let place = next.fetch_add(1, Ordering::Relaxed);
                     let enough = !options.keep_going && failed.load(Ordering::Relaxed) >= ENOUGH;
-                    let Some(&nth) = numbers.get(place).filter(|_| !enough && !interrupt::asked()) else {
+                    if enough || interrupt::asked() {
+                        break;
+                    }
+                    let Some(&nth) = numbers.get(place) else {
                         break;
                     };
                     let outcome = campaign.explore(nth);

@@ -22,8 +22,9 @@ pub(crate) enum Bad {
 /// Reads a scenario from a file, or from the standard input if the path is `-`. If there is no such file, the path
 /// can name a scenario that this program contains, or be a link to the lab.
 pub(crate) fn load(path: &Path) -> Result<Scenario, Bad> {
-    let linked = path.to_str().filter(|_| !path.exists()).and_then(link::scenario);
-    if let Some(linked) = linked {
+    if !path.exists()
+        && let Some(linked) = path.to_str().and_then(link::scenario)
+    {
         return parsed(&linked.map_err(Bad::File)?);
     }
     // Read only as much as a scenario can have, so that the error for a huge file comes at once. In UTF-16,

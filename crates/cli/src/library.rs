@@ -26,14 +26,20 @@ pub(crate) fn text(path: &Path) -> Option<&'static str> {
 
 /// The name of a lesson of the course, if this names one.
 pub(crate) fn lesson(path: &Path) -> Option<&'static str> {
-    let text = text(path).filter(|_| !path.is_file())?;
+    if path.is_file() {
+        return None;
+    }
+    let text = text(path)?;
     let (path, _) = SCENARIOS.iter().find(|(path, own)| path.starts_with("lessons/") && *own == text)?;
     Some(name(path))
 }
 
 /// The whole name of a scenario that this program contains, if this names one.
 pub(crate) fn full_name(path: &Path) -> Option<&'static str> {
-    let text = text(path).filter(|_| !path.is_file())?;
+    if path.is_file() {
+        return None;
+    }
+    let text = text(path)?;
     SCENARIOS.iter().find(|(_, own)| *own == text).map(|(path, _)| name(path))
 }
 
@@ -45,7 +51,10 @@ pub(crate) fn earlier_texts(name: &str, scenario: &Scenario) -> Vec<(Edition, St
 
 /// The quiz that this names, such as `practice-10`.
 pub(crate) fn quiz(path: &Path) -> Result<Option<Assignment>, String> {
-    let name = path.to_str().filter(|_| !path.exists()).unwrap_or_default();
+    if path.exists() {
+        return Ok(None);
+    }
+    let name = path.to_str().unwrap_or_default();
     let Some(quiz) = Quiz::named(name) else { return Ok(None) };
     let templates = quiz.texts(&Entry::all_practice()).map_err(|why| format!("{name}: {why}"))?;
     Ok(Some(Assignment::quiz(name.to_owned(), quiz.title(), templates)))

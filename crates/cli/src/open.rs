@@ -95,7 +95,10 @@ fn opening(file: &Path) -> Result<Opening, Bad> {
         }
         Err(bad) => bad,
     };
-    let Some(text) = read_log(file).ok().filter(|_| file.is_file()).map(plain) else { return Err(bad) };
+    if !file.is_file() {
+        return Err(bad);
+    }
+    let Ok(text) = read_log(file).map(plain) else { return Err(bad) };
     let first =
         text.lines().find(|line| !line.trim().is_empty() && !line.starts_with('#')).unwrap_or_default();
     if first.starts_with("recraft ") || file.extension().is_some_and(|extension| extension == "scenario") {
@@ -122,8 +125,9 @@ fn with_opening(options: &Options, opening: &Opening) -> Result<String, String> 
     let mut html =
         fs::read_to_string(&page).map_err(|error| format!("{}: {error}.\n{get}", page.display()))?;
     let is_fresh = html.contains(OPENING) && !html.contains(&format!("id=\"{OPENING}\""));
-    let Some(head) = html.find("<script").filter(|_| is_fresh) else {
-        return Err(format!("{} is not the lab of this version.\n{get}", page.display()));
+    let head = match html.find("<script") {
+        Some(head) if is_fresh => head,
+        _ => return Err(format!("{} is not the lab of this version.\n{get}", page.display())),
     };
     // Browsers do not run scripts of this type, and neither an address nor base64 contains `<`.
     let block = |id: &str, text: &str| format!("<script type=\"text/plain\" id=\"{id}\">{text}</script>");
@@ -164,7 +168,9 @@ fn show(page: &Path) -> bool {
 
 /// A link that contains a log. `None` if it would be too long.
 pub(crate) fn link_to_log(lab: &str, log: &Path) -> Option<String> {
-    (fs::metadata(log).ok()?.len() <= LINKED_MAX).then_some(())?;
+    if fs::metadata(log).ok()?.len() > LINKED_MAX {
+        return None;
+    }
     let mut packer = DeflateEncoder::new(Vec::new(), Compression::best());
     packer.write_all(&fs::read(log).ok()?).ok()?;
     let code = text::write(Packing::Deflated, &packer.finish().ok()?);

@@ -87,7 +87,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     };
     let report = play_in_its_edition(&scenario);
     let end_us = report.world.now_us();
-    let linked = link::moment(&options.file, &report).filter(|_| options.at.is_none());
+    let linked = if options.at.is_none() { link::moment(&options.file, &report) } else { None };
     let at = linked.unwrap_or_else(|| moment_or_end(&report, options.at));
     let span = (options.from.unwrap_or(0), options.to.unwrap_or(end_us));
     if span.0 >= span.1 && (options.animate || options.film.is_some()) {

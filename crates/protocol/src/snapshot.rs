@@ -55,7 +55,9 @@ impl Passed {
         let boundary = self.snapshot.last.index;
         let before = self.log.id(boundary.saturating_sub(1)).unwrap_or_default();
         let mut log = Log::after(before);
-        if let Some(entry) = self.log.get(boundary).filter(|_| before.index + 1 == boundary) {
+        if let Some(entry) = self.log.get(boundary)
+            && before.index + 1 == boundary
+        {
             log.push(entry.clone());
         }
         // Nodes can still ask for the outcome of a merge much later, so keep it.

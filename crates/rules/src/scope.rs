@@ -53,7 +53,9 @@ impl Scopes {
         }
         let slot = self.unnamed()?;
         let variable = Variable { name, slot, is_constant, has_value: false };
-        self.scopes.last_mut().into_iter().for_each(|scope| scope.variables.push(variable));
+        if let Some(scope) = self.scopes.last_mut() {
+            scope.variables.push(variable);
+        }
         Ok(slot)
     }
 

@@ -82,7 +82,9 @@ impl Dice {
             // Just enough, or just too few.
             votes = of.iter().take(of.len() / 2 + self.up_to(2) as usize).collect();
         }
-        of.first().into_iter().for_each(|own| _ = votes.insert(own));
+        if let Some(own) = of.first() {
+            votes.insert(own);
+        }
         votes
     }
 

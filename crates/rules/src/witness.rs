@@ -51,7 +51,9 @@ impl Asked {
             }
         }
         let decides = self.trace.returned.and_then(|at| lines.get_mut(at.place(&self.text).0 - 1));
-        decides.into_iter().for_each(|line| line.decides = true);
+        if let Some(line) = decides {
+            line.decides = true;
+        }
         lines
     }
 }

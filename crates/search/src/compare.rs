@@ -247,7 +247,10 @@ pub fn data(clusters: &[ClusterSetup], bytes: u64) -> Table<NodeId, NodeStage> {
     };
     let values = (bytes.min(DATA_MAX) / VALUE_BYTES) as usize;
     let mut stage = Table::new();
-    for cluster in clusters.iter().filter(|_| values > 0) {
+    if values == 0 {
+        return stage;
+    }
+    for cluster in clusters {
         let log: Vec<StagedEntry> = (0..values)
             .map(entry)
             .filter(|operation| cluster.ranges.contains(operation.key()))

@@ -37,7 +37,7 @@ impl Form {
     /// The small world to search, if there is one. A wish needs random runs, because small worlds only show
     /// failures.
     pub fn small_world(&self) -> Option<u32> {
-        self.world.filter(|_| !matches!(self.goal, Goal::Wish(_)))
+        if matches!(self.goal, Goal::Wish(_)) { None } else { self.world }
     }
 
     /// The safety property that the search should violate.

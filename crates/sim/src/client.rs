@@ -202,7 +202,11 @@ pub(crate) fn random_operation(rng: &mut Rng, client: ClientId, seq: u64) -> Ope
         3 if third == 0 => Operation::Delete { key: name(hot, '0') },
         3 => {
             let place = (seq % 3) as usize;
-            let expected = place.checked_sub(1).or(Some(2).filter(|_| third == 1));
+            let expected = match place {
+                0 if third == 1 => Some(2),
+                0 => None,
+                _ => Some(place - 1),
+            };
             let number = |place: usize| Text::from(["0", "1", "2"][place]);
             Operation::CompareAndSet {
                 key: name(hot, '='),

@@ -135,7 +135,10 @@ impl Facts<'_> {
     #[must_use]
     pub fn fate(&self, node: NodeId, index: Index) -> Option<Fate> {
         let facts = self.node(node)?;
-        let entry = facts.log.id(index).filter(|_| index > 0)?;
+        if index == 0 {
+            return None;
+        }
+        let entry = facts.log.id(index)?;
         let wins = |node: &NodeId| self.chance(*node).is_some_and(|chance| chance.wins());
         let able: NodeSet = self.cluster(facts.cluster?)?.nodes.iter().filter(wins).collect();
         let keep =

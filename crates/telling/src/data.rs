@@ -75,13 +75,14 @@ impl<'a> Facts<'a> {
     /// other keys fill the free places.
     #[must_use]
     pub fn held(&self, node: &NodeFacts<'a>, asked: &[&'a Key]) -> Vec<(&'a Key, Held<'a>)> {
-        let Some(running) = node.node.filter(|_| node.standing != Standing::Spare && !asked.is_empty())
-        else {
+        if node.standing == Standing::Spare || asked.is_empty() {
             return Vec::new();
-        };
+        }
+        let Some(running) = node.node else { return Vec::new() };
         let gathers = is_gathering(node);
         let own = asked.iter().copied().filter(|key| gathers || running.machine().ranges.contains(key));
-        let parts = self.nodes.iter().filter(|_| gathers).flat_map(snapshots);
+        let sources = if gathers { &self.nodes[..] } else { &[] };
+        let parts = sources.iter().flat_map(snapshots);
         let mut held: Vec<(&Key, Held)> = Vec::new();
         for key in own.chain(parts.flat_map(|part| part.machine.data.keys().take(KEYS_MAX))) {
             if held.len() == KEYS_MAX {
@@ -143,7 +144,7 @@ impl<'a> Facts<'a> {
             request,
             waited_us: times.then(|| waited(request)),
             is_late: request.answer.is_none() && waited(request) > LONG_US,
-            fault: self.fault(client, request).filter(|_| torn != Some(request.operation.key())),
+            fault: if torn == Some(request.operation.key()) { None } else { self.fault(client, request) },
         };
         self.requests.iter().map(says).collect()
     }
@@ -227,7 +228,7 @@ fn is_gathering(node: &NodeFacts) -> bool {
 /// The data of the merged clusters that a node has, until it has all of them.
 fn snapshots<'a>(node: &NodeFacts<'a>) -> impl Iterator<Item = &'a Snapshot> {
     let disk = node.disk;
-    let decision = disk.exchange.as_ref().filter(|_| is_gathering(node));
+    let decision = if is_gathering(node) { disk.exchange.as_ref() } else { None };
     let own = move |cluster| disk.passed.get(cluster).filter(|passed| !passed.released);
     let parts = decision.into_iter().flat_map(|decision| &decision.participants);
     parts.filter_map(move |part| {
@@ -284,17 +285,17 @@ impl Says<'_> {
     pub fn words(&self) -> String {
         let (client, operation) = (self.client, &self.request.operation);
         let Some(answer) = &self.request.answer else {
-            return match self.waited_us.filter(|_| self.is_late) {
-                Some(time) => {
-                    t!(
-                        "{client}: {request}. It has waited for {time}.",
-                        client,
-                        request = operation,
-                        time = duration(time)
-                    )
-                }
-                None => t!("{client}: {request}. It waits for an answer.", client, request = operation),
-            };
+            if self.is_late
+                && let Some(time) = self.waited_us
+            {
+                return t!(
+                    "{client}: {request}. It has waited for {time}.",
+                    client,
+                    request = operation,
+                    time = duration(time)
+                );
+            }
+            return t!("{client}: {request}. It waits for an answer.", client, request = operation);
         };
         let told = match &answer.response {
             Response::Done => t!("done").to_owned(),

@@ -65,7 +65,7 @@ impl Now {
             Some((_, (_, now))) if is_one => now,
             Some((_, (Weight::Changes, now))) if going_on.len() > 1 => now,
             Some((cluster, (weight, now))) => {
-                let first = first_with_leader(&facts, cluster).filter(|_| weight == Weight::Works);
+                let first = if weight == Weight::Works { first_with_leader(&facts, cluster) } else { None };
                 first.unwrap_or_else(|| {
                     Self::new(t!("{cluster}: {what}", cluster = cluster.id, what = now.what), now.why)
                 })
@@ -117,7 +117,10 @@ fn first_with_leader(facts: &Facts, cluster: &ClusterFacts) -> Option<Now> {
     let leads = |id: ClusterId| facts.cluster(id).is_some_and(|cluster| cluster.leader.is_some());
     let waiting: Vec<ClusterId> =
         facts.lineage.live().map(|record| record.cluster).filter(|&id| !leads(id)).collect();
-    let leader = cluster.leader.filter(|_| !waiting.is_empty())?;
+    if waiting.is_empty() {
+        return None;
+    }
+    let leader = cluster.leader?;
     let what = t!("{cluster} already has a leader: {leader}", cluster = cluster.id, leader);
     Some(Now::new(what, t!("{clusters} must elect one first.", clusters = all_of(waiting))))
 }
@@ -337,7 +340,9 @@ fn election_under_a_leader(leader: &Node, members: &[&NodeFacts]) -> Option<Now>
 /// A leader that a scenario starts with has no no-op entry. So it can neither commit entries nor remove extra ones yet.
 fn without_own_entry(leader: &Node, members: &[&NodeFacts]) -> Option<Now> {
     let (node, last) = (leader.id(), leader.log().last());
-    (last.at < leader.at()).then_some(())?;
+    if last.at >= leader.at() {
+        return None;
+    }
     let has_more = |member: &&&NodeFacts| member.log.last().index > last.index && member.log.holds(last);
     let longer: NodeSet = members.iter().filter(has_more).map(|member| member.id).collect();
     let why = match longer.len() {

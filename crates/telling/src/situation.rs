@@ -146,7 +146,7 @@ fn could_vote(facts: &Facts, voter: &NodeFacts, at: EpochTerm, candidate: NodeId
         Some(Role::PreCandidate { .. }) => return facts.are_connected(voter.id, candidate),
         _ => false,
     };
-    let voted = voter.node.filter(|_| voter.at == at).and_then(Node::voted_for);
+    let voted = if voter.at == at { voter.node.and_then(Node::voted_for) } else { None };
     let may = voter.at <= at && voted.is_none_or(|voted| voted == candidate);
     may && !has_refused && facts.are_connected(voter.id, candidate)
 }

@@ -25,7 +25,8 @@ pub enum Change {
 impl Change {
     /// The most important difference between two states of `node`.
     pub(crate) fn between(before: &NodeState, node: Node, after: &NodeState) -> Self {
-        let role = after.role.filter(|_| after.role != before.role || after.term != before.term);
+        let has_new_role = after.role != before.role || after.term != before.term;
+        let role = if has_new_role { after.role } else { None };
         match (role, after.vote) {
             (Some(role @ (Role::Leader | Role::Candidate | Role::PreCandidate)), _) => {
                 return Self::Role(role);

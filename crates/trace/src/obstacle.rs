@@ -85,8 +85,8 @@ pub fn obstacle(trace: &Trace, gap: &Gap) -> Option<Obstacle> {
     // The logs of a program in production are often only a part of what it has written.
     let is_whole = trace.format != Format::Production;
     // Messages show a leader only after its votes, and a response can carry an earlier term.
-    let ignored = seen.votes_not_counted(trace).filter(|_| is_whole && !trace.only_messages);
-    let gave_up = seen.gave_up(trace, gap).filter(|_| is_whole);
+    let ignored = if is_whole && !trace.only_messages { seen.votes_not_counted(trace) } else { None };
+    let gave_up = if is_whole { seen.gave_up(trace, gap) } else { None };
     seen.restarted.or(ignored).or(seen.behind).or(split).or(gave_up).or(seen.refused)
 }
 
@@ -107,7 +107,10 @@ impl Seen {
 
     /// The last candidate, if the log goes on for a long time after its election.
     fn gave_up(&self, trace: &Trace, gap: &Gap) -> Option<Obstacle> {
-        let (candidate, at) = self.last_candidate.filter(|_| gap.until.is_none())?;
+        if gap.until.is_some() {
+            return None;
+        }
+        let (candidate, at) = self.last_candidate?;
         let time = |event: &Event| event.time_us;
         let last = trace.events().iter().rev().find(|event| event.node == candidate).and_then(time)?;
         let waited_us = last.checked_sub(time(&trace.events()[at])?)?;

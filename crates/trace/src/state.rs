@@ -92,7 +92,9 @@ impl NodeState {
         self.write(facts, leads, messages, &mut edit);
         // Only now, because the new commit index says nothing about the entries that the log had before. After a
         // restart, the node learns it again from the leader.
-        self.commit = facts.commit.or(self.commit.filter(|_| !restarted));
+        if restarted || facts.commit.is_some() {
+            self.commit = facts.commit;
+        }
         edit
     }
 
@@ -112,7 +114,8 @@ impl NodeState {
         }
         if let Some(last) = facts.last {
             self.log.end_at(last.index);
-            let entry = Entry { index: last.index, term: last.term.filter(|_| last.index > 0), value: None };
+            let term = if last.index > 0 { last.term } else { None };
+            let entry = Entry { index: last.index, term, value: None };
             self.log.write(&entry);
         }
         self.commit = facts.commit.or(self.commit);
@@ -226,9 +229,9 @@ impl NodeState {
         }
         let arrived = self.arrived.take().map(|id| &messages[id.0]);
         let newest = arrived.and_then(|message| message.entries.iter().flatten().next_back());
-        match arrived.filter(|_| newest.is_some_and(|entry| entry.index == last)) {
-            Some(message) => self.accept(message, edit),
-            None => self.forget_uncommitted(0),
+        match arrived {
+            Some(message) if newest.is_some_and(|entry| entry.index == last) => self.accept(message, edit),
+            _ => self.forget_uncommitted(0),
         }
     }
 

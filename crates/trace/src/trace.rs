@@ -302,7 +302,9 @@ impl Trace {
         [self.nodes, self.full_names, self.clusters] = names;
         self.messages = messages;
         self.make_room();
-        events.into_iter().for_each(|event| self.add(event));
+        for event in events {
+            self.add(event);
+        }
         self.crown();
     }
 

@@ -27,7 +27,9 @@ pub(crate) fn write(report: &Report) -> Vec<u8> {
 /// `None` if the bytes do not come from [`write`].
 pub(crate) fn read(bytes: &[u8]) -> Option<Report> {
     let mut from = Reader::of_own(bytes);
-    Report::unpack(&mut from).ok().filter(|_| from.end().is_ok())
+    let report = Report::unpack(&mut from).ok()?;
+    from.end().ok()?;
+    Some(report)
 }
 
 /// Types that are packed as another one.

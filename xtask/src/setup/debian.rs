@@ -15,7 +15,9 @@ fn is_allowed(is_ci: bool, answer: impl FnOnce() -> Option<String>) -> bool {
 pub(super) fn ask(packages: &[&str]) -> bool {
     let line = format!("apt-get install {}", packages.join(" "));
     let answer = || {
-        io::stdin().is_terminal().then_some(())?;
+        if !io::stdin().is_terminal() {
+            return None;
+        }
         eprint!("The tests need packages of the system. Run `{line}` as root? [y/N] ");
         io::stdin().lines().next()?.ok()
     };

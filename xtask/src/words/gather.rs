@@ -141,7 +141,10 @@ fn of_script(text: &str) -> Vec<Message> {
     for (at, _) in text.match_indices("t(\"") {
         let is_longer =
             text[..at].ends_with(|letter: char| letter.is_alphanumeric() || letter == '_' || letter == '.');
-        let Some((id, after)) = text[at + 3..].split_once('"').filter(|_| !is_longer) else { continue };
+        if is_longer {
+            continue;
+        }
+        let Some((id, after)) = text[at + 3..].split_once('"') else { continue };
         let flags = if after.starts_with(',') { vec![BRACES.to_owned()] } else { Vec::new() };
         found.push(Message { id: id.to_owned(), flags, ..Message::default() });
     }

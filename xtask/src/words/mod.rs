@@ -123,8 +123,8 @@ pub fn languages() -> Outcome<Vec<Language>> {
                 None => {
                     // The language may have more plural forms than English, so the last form is repeated.
                     let mut other = english.clone();
-                    if let Some(last) =
-                        english.translations.last().cloned().filter(|_| english.plural.is_some())
+                    if english.plural.is_some()
+                        && let Some(last) = english.translations.last().cloned()
                     {
                         other.translations.resize(rule.forms(), last);
                     }

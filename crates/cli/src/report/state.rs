@@ -132,7 +132,7 @@ pub(super) fn node(server: &Server) -> NodeJson {
         epoch: node.at().epoch,
         term: node.at().term,
         voted_for: node.voted_for().map(|node| node.to_string()),
-        leader: node.leader().filter(|_| server.is_up()).map(|node| node.to_string()),
+        leader: if server.is_up() { node.leader().map(|node| node.to_string()) } else { None },
         commit: node.commit(),
         applied: node.applied(),
         configuration: configuration(node.configuration()),

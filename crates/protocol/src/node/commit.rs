@@ -57,9 +57,10 @@ impl Node {
             Stage::SplitLeaving(plan) => ("C_new", plan),
             _ => return reached,
         };
-        let Some(sub) = plan.sub_of(self.id).filter(|_| out.asks(Rule::CommitsDuringSplit)) else {
+        let Some(sub) = plan.sub_of(self.id) else { return reached };
+        if !out.asks(Rule::CommitsDuringSplit) {
             return reached;
-        };
+        }
         let open = self.volatile.commit + 1..=self.durable.log.last().index;
         let indexes: SmallSet<Index> =
             config.members.iter().map(|node| self.matched(node)).chain([reached]).collect();

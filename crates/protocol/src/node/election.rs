@@ -170,7 +170,7 @@ impl Node {
     /// A node votes for one candidate in a term (§5.2), and only if the candidate's log, which ends with `last`,
     /// is at least as up to date as its own (§5.4.1). A Pre-Vote is about the next term, in which it has not voted.
     fn vote(&self, from: NodeId, last: LogId, how: Candidacy, out: &mut Output) -> Result<(), VoteRefusal> {
-        let voted_for = self.durable.voted_for.filter(|_| how != Candidacy::PreVote);
+        let voted_for = if how == Candidacy::PreVote { None } else { self.durable.voted_for };
         let mine = self.durable.log.last().max(self.removed_by());
         let is_behind = last < mine && !self.settings.makes(Mistake::VoteForStaleLog);
         let verdict = match voted_for {

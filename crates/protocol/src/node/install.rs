@@ -59,7 +59,10 @@ impl Node {
         if self.waits_for_snapshot(peer) {
             let round = self.leading().map_or(NO_ROUND, |leading| leading.reads.round);
             let sending = self.leading().and_then(|leading| leading.sending(peer));
-            let last = sending.filter(|_| self.recovers()).map_or(0, |sending| sending.last);
+            let last = match sending {
+                Some(sending) if self.recovers() => sending.last,
+                _ => 0,
+            };
             return self.send(peer, heartbeat(LogId::NONE, last, Echo { round, membership }), out);
         }
         let kept = self.leading().and_then(|leading| leading.snapshots.get(&peer)).cloned();

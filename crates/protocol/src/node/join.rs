@@ -100,8 +100,11 @@ impl Node {
     pub(super) fn vote_as_spare(&mut self, message: &Message, last: LogId, how: Candidacy, out: &mut Output) {
         let Message { from, cluster: Some(cluster), at, .. } = *message else { return };
         let known = self.durable.base.as_ref().is_some_and(|base| base.cluster == cluster);
-        let removed = self.knows_removed(from, cluster).filter(|left| last <= left.by);
-        if let Some(left) = removed.or_else(|| self.has_removed(from, last).filter(|_| known)) {
+        let mut removed = self.knows_removed(from, cluster).filter(|left| last <= left.by);
+        if removed.is_none() && known {
+            removed = self.has_removed(from, last);
+        }
+        if let Some(left) = removed {
             return self.say_removed(from, cluster, left, out);
         }
         // A Pre-Vote is about the next term, in which the election would take place.
@@ -145,7 +148,10 @@ impl Node {
     /// How the node left `cluster`. `None` if it is in this cluster now, or knows that the cluster has ended.
     fn has_left(&self, cluster: ClusterId) -> Option<&Left> {
         let over = self.durable.passed.contains_key(&cluster);
-        self.durable.left.get(&cluster).filter(|_| self.cluster() != Some(cluster) && !over)
+        if over || self.cluster() == Some(cluster) {
+            return None;
+        }
+        self.durable.left.get(&cluster)
     }
 
     /// The committed entry that removed `node` from `cluster`, if this node knows it. This node is in that

@@ -173,7 +173,10 @@ impl Node {
         }
         let undecided =
             matches!(&self.configuration().stage, Stage::MergePrepared(plan) if plan.txid == txid);
-        let Some(coordination) = self.coordination(txid).filter(|_| undecided) else { return };
+        if !undecided {
+            return;
+        }
+        let Some(coordination) = self.coordination(txid) else { return };
         let expected = coordination.plan.participant(cluster).map(|participant| participant.epoch);
         if expected.is_none() || coordination.yes.contains_key(&cluster) {
             return;
@@ -291,8 +294,11 @@ impl Node {
     /// A late request to prepare can reach a cluster after it has acknowledged the abort. Its leader may not remember
     /// this, and the members that it asks may be gone. So the aborts are announced again from time to time.
     pub(super) fn remind_of_earlier_aborts(&mut self, out: &mut Output) {
-        let (beats, recovers) = (self.beats_in_an_election_timeout(), self.recovers());
-        let Some(leading) = self.leading().filter(|_| recovers) else { return };
+        if !self.recovers() {
+            return;
+        }
+        let beats = self.beats_in_an_election_timeout();
+        let Some(leading) = self.leading() else { return };
         if leading.beats.is_multiple_of(beats.saturating_mul(ELECTIONS_BETWEEN_REMINDERS))
             && !core::mem::take(&mut leading.rare.acknowledged).is_empty()
         {

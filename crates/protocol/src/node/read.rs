@@ -58,7 +58,9 @@ impl Node {
         if self.settings.makes(Mistake::ReadFromDeposedLeader) {
             return true;
         }
-        if let Some(index) = index.filter(|_| self.has_lease()) {
+        if let Some(index) = index
+            && self.has_lease()
+        {
             out.observations.push(Observation::LeadershipConfirmed { index, how: ReadGround::Lease });
         }
         self.may_read(self.has_lease(), out)

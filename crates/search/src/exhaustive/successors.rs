@@ -126,7 +126,8 @@ impl<'a, M: Model> Expansion<'a, M> {
     ) -> Goes {
         let made = self.make(step, spent, outcome);
         let print = made.map(|()| print(self.parts, self.hosts, &self.next));
-        meet(Met { step, state: &self.next, print }).then_some(())
+        let needs_more = meet(Met { step, state: &self.next, print });
+        if needs_more { Some(()) } else { None }
     }
 
     fn make(&mut self, step: Step<Id, M::Act>, spent: Spent, outcome: Option<Id>) -> Result<(), Breach> {

@@ -119,7 +119,9 @@ impl Explorer {
     pub(super) fn catch_up(&mut self, patience: Patience) -> Progress {
         let began_us = self.world.now_us();
         let load = self.world.load();
-        while let Some(what) = behind(&self.world).filter(|_| self.goes_on()) {
+        while let Some(what) = behind(&self.world)
+            && self.goes_on()
+        {
             if self.world.now_us() - began_us <= CATCH_UP_WITHIN_US {
                 self.go_on_for(LOOK_EVERY_US, patience)?;
             } else if !self.lagging_nodes_get_entries(patience)? {

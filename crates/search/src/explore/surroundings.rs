@@ -67,7 +67,10 @@ impl Surroundings {
         let nodes: Vec<NodeId> = world.everyone().iter().collect();
         let leader = one_of(&mut self.rng, world.clusters().into_iter().filter_map(|view| view.leader));
         let (node, other) = (*self.rng.pick(&nodes)?, *self.rng.pick(&nodes)?);
-        let node = leader.filter(|_| self.rng.percent(50)).unwrap_or(node);
+        let node = match leader {
+            Some(leader) if self.rng.percent(50) => leader,
+            _ => node,
+        };
         let region = (*self.rng.pick(&NAMES)?).to_owned();
         let change = match self.rng.below(10) {
             0 => return Some(Command::CrashRegion { region }),

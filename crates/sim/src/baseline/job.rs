@@ -278,7 +278,7 @@ impl Job {
     /// The latest time for the next turn of this job. An order that needs no response any more does not
     /// count: nothing would move its time forward, and the manager would never sleep again.
     pub(crate) fn next_us(&self) -> Option<u64> {
-        let patience = self.enough_since_us.filter(|_| self.phase == Phase::Stopping);
+        let patience = if self.phase == Phase::Stopping { self.enough_since_us } else { None };
         let patience_us = patience.map(|since_us| since_us + self.patience_us);
         let orders_us = self.awaited().into_iter().filter_map(|node| self.due_us.get(&node).copied());
         orders_us.chain(patience_us).min()

@@ -99,8 +99,9 @@ impl World {
     }
 
     fn write_or_handle(&mut self, node: NodeId, inputs: Vec<Waiting>) {
-        let Some(time) = self.environment.disk_of(node).filter(|_| self.would_write(node, &inputs)) else {
-            return self.handle_all(node, inputs);
+        let time = match self.environment.disk_of(node) {
+            Some(time) if self.would_write(node, &inputs) => time,
+            _ => return self.handle_all(node, inputs),
         };
         let due_us = self.now_us.saturating_add(self.draw(time));
         let (done, beat) = (self.queue.push(due_us, Happening::Written(node)), self.next_beat(node));
@@ -170,7 +171,8 @@ impl World {
 
     /// A leader that waits for its disk repeats its last message to each follower.
     pub(super) fn beat_while_writing(&mut self, node: NodeId) {
-        let at = self.servers.get(&node).filter(|_| !self.is_paused(node)).map(|server| server.node.at());
+        let at =
+            if self.is_paused(node) { None } else { self.servers.get(&node).map(|server| server.node.at()) };
         let own = |message: &&Message| message.from == node && Some(message.at) == at;
         for message in self.disks.last_appends.values().filter(own).cloned().collect::<Vec<_>>() {
             self.send(Endpoint::Node(node), Endpoint::Node(message.to), Cargo::Message(message));

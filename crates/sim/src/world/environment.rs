@@ -15,7 +15,7 @@ use crate::world::World;
 
 /// The cluster in which a node can start an election. After a merge, it first needs all data.
 pub(super) fn ready_in(node: &Node) -> Option<ClusterId> {
-    node.cluster().filter(|_| node.durable().exchange.is_none())
+    if node.durable().exchange.is_some() { None } else { node.cluster() }
 }
 
 impl World {
@@ -93,7 +93,10 @@ impl World {
     /// member of a new cluster without a leader, its election timer runs out.
     pub(super) fn hurry_first_election(&mut self, node: NodeId, before: Option<ClusterId>) {
         let now = self.servers.get(&node).and_then(|server| ready_in(&server.node));
-        let Some(record) = now.filter(|_| now != before).and_then(|cluster| self.lineage.get(cluster)) else {
+        if now == before {
+            return;
+        }
+        let Some(record) = now.and_then(|cluster| self.lineage.get(cluster)) else {
             return;
         };
         let is_first = !record.parents.is_empty() && record.members.iter().max() == Some(node);

@@ -51,8 +51,11 @@ impl RightStep {
                 || out.messages != self.out.messages
                 || out.replies != self.out.replies
         };
-        let last = || out.observations.len().checked_sub(1).filter(|_| is_silent());
-        Some((out.observations.iter().position(|own| !is_right(own)).or_else(last)?, self.mistake))
+        if let Some(wrong) = out.observations.iter().position(|own| !is_right(own)) {
+            return Some((wrong, self.mistake));
+        }
+        let last = out.observations.len().checked_sub(1)?;
+        if is_silent() { Some((last, self.mistake)) } else { None }
     }
 }
 

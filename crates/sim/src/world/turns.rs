@@ -49,7 +49,10 @@ impl World {
 
     fn turn(&self, node: NodeId, flight: &Flight) -> Option<Turn> {
         // A node that waits will be in another state when it reads the message.
-        let me = self.server(node)?.node().filter(|_| !self.is_paused(node) && !self.is_writing(node))?;
+        if self.is_paused(node) || self.is_writing(node) {
+            return None;
+        }
+        let me = self.server(node)?.node()?;
         let Cargo::Message(message) = &flight.cargo else { return None };
         let decided = self.decided.iter().find(|decided| decided.flight == flight.id);
         let given = decided.map_or(&[][..], |decided| &decided.answers);

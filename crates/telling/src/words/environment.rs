@@ -87,7 +87,9 @@ pub(super) fn change_words(change: &Change) -> String {
 pub fn simulated(world: &World) -> String {
     let around = world.environment();
     let mut parts = vec![t!("messages take {time}", time = span(world.network().latency))];
-    if let Some(latency) = around.between_regions.latency.filter(|_| !around.regions.is_empty()) {
+    if let Some(latency) = around.between_regions.latency
+        && !around.regions.is_empty()
+    {
         parts.push(t!("{time} between regions", time = span(latency)));
     }
     let links = around.links.iter().enumerate().filter_map(|(place, link)| {

@@ -23,10 +23,14 @@ pub fn any_of<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
 pub fn sentence(text: &str) -> String {
     let mut letters = text.chars();
     let is_name = text.chars().nth(1).is_some_and(|second| second.is_ascii_digit());
-    let first = letters.next().filter(|_| !is_name).into_iter().flat_map(char::to_uppercase);
-    let rest = if is_name { text } else { letters.as_str() };
-    let stop = (!text.ends_with(['.', '?', '!'])).then_some('.');
-    first.chain(rest.chars()).chain(stop).collect()
+    let mut sentence: String = match letters.next() {
+        Some(first) if !is_name => first.to_uppercase().chain(letters).collect(),
+        _ => text.to_owned(),
+    };
+    if !text.ends_with(['.', '?', '!']) {
+        sentence.push('.');
+    }
+    sentence
 }
 
 /// The sentences of these texts as one text, each sentence only once.

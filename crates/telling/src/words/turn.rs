@@ -180,9 +180,10 @@ pub fn reason(turn: &Turn) -> String {
         ),
         Answer::Lead(_) => {
             let needed = turn.me.election_quorum();
-            let rule = match subclusters(&turn.me).filter(|_| needed.0.len() > 1) {
-                Some(_) => t!("During a split, you need a majority of every subcluster. That means {votes}.", votes = quorum(&needed)),
-                None => t!("You need these votes: {votes}.", votes = quorum(&needed)),
+            let rule = if subclusters(&turn.me).is_some() && needed.0.len() > 1 {
+                t!("During a split, you need a majority of every subcluster. That means {votes}.", votes = quorum(&needed))
+            } else {
+                t!("You need these votes: {votes}.", votes = quorum(&needed))
             };
             match missing(&needed, &turn.votes()) {
                 0 => rule + " " + t!("You have them."),
@@ -194,7 +195,9 @@ pub fn reason(turn: &Turn) -> String {
 
 fn reason_of_vote(turn: &Turn) -> String {
     let (from, theirs, mine) = (turn.message.from, turn.entry, turn.me.log().last());
-    if let Some(other) = turn.me.voted_for().filter(|_| turn.me.at() == turn.message.at) {
+    if let Some(other) = turn.me.voted_for()
+        && turn.me.at() == turn.message.at
+    {
         return t!(
             "You have already voted for {other} in this term. Each node has one vote in a term, so only one candidate can get a majority.",
             other

@@ -177,7 +177,10 @@ fn facts<'a>(of: &dyn Fn(&[&str]) -> Option<&'a Value>, config: &Arc<Config>, ou
         roles.iter().find(|(name, _)| role.contains(name)).map(|&(_, role)| role)
     });
     let vote = of(VOTE).map(|vote| {
-        let vote = as_text(vote.get("value").filter(|_| vote.get("tag").is_some()).unwrap_or(vote));
+        let vote = match vote.get("value") {
+            Some(value) if vote.get("tag").is_some() => as_text(value),
+            _ => as_text(vote),
+        };
         out.find(&vote).filter(|node| config.voters.contains(node)).map_or(Vote::NotYet, Vote::For)
     });
     let log = of(LOG).map(|log| {

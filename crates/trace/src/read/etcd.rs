@@ -45,7 +45,9 @@ impl ReadLine for EtcdTrace {
         }
         let facts = facts(event, self.loading.contains(&node), out);
         let sends = name.starts_with("Send");
-        if let Some(msg) = event.get("msg").filter(|_| sends || name.starts_with("Receive")) {
+        if let Some(msg) = event.get("msg")
+            && (sends || name.starts_with("Receive"))
+        {
             let message = message(msg, out)?;
             // Messages have no ids. Equal messages arrive in the order in which they were sent.
             what = Found::message(sends, message, out.messages.number(&json::as_text(msg)));
@@ -97,7 +99,7 @@ fn message(msg: &Value, out: &mut Records) -> Result<Message, Problem> {
         "MsgPreVoteResp" => (message.kind, message.ok) = (Kind::PreVoteResponse, Some(accepted)),
         "MsgApp" | "MsgHeartbeat" => {
             message.kind = Kind::Append;
-            message.previous = position.filter(|_| kind == "MsgApp");
+            message.previous = if kind == "MsgApp" { position } else { None };
             message.commit = Some(number("commit"));
             let indexes = index.saturating_add(1)..=index.saturating_add(entries.min(ENTRIES_MAX));
             message.entries = Some(indexes.map(|index| Entry { index, term: None, value: None }).collect());

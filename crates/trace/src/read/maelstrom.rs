@@ -77,7 +77,10 @@ impl Parts<'_> {
 impl Maelstrom {
     /// The place for a request until its response, if there is one.
     fn waiting(&mut self, request: &str) -> Option<&mut Option<(Message, usize)>> {
-        let place = self.answered.find(request).filter(|_| !self.twice)?;
+        if self.twice {
+            return None;
+        }
+        let place = self.answered.find(request)?;
         self.waiting.get_mut(place)
     }
 }

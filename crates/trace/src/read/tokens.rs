@@ -19,7 +19,9 @@ const TOKENS_MAX: usize = 5_000;
 pub(crate) fn tokens(text: &str) -> Vec<Token<'_>> {
     let mut found = Vec::new();
     let mut rest = text;
-    while let Some(first) = rest.chars().next().filter(|_| found.len() < TOKENS_MAX) {
+    while let Some(first) = rest.chars().next()
+        && found.len() < TOKENS_MAX
+    {
         let length = |is: fn(char) -> bool| rest.find(|c| !is(c)).unwrap_or(rest.len());
         let (token, taken) = if first.is_alphabetic() {
             let taken = length(char::is_alphabetic);

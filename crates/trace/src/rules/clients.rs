@@ -190,7 +190,7 @@ fn lost<'a>(writes: &[Write<'a>], read: Asked, value: Option<&str>) -> Option<(A
     let is_source = |(write, text): &&(Asked, Option<&str>)| {
         write.from < read.until.unwrap_or(usize::MAX) && *text == value
     };
-    let mut lost = replaced(None).filter(|_| value.is_none());
+    let mut lost = if value.is_none() { replaced(None) } else { None };
     for (source, _) in written.iter().filter(is_source) {
         lost = Some(replaced(Some(*source))?);
     }

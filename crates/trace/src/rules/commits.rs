@@ -34,7 +34,7 @@ impl Checker {
         }
         let Some(commit) = step.event.facts.commit else { return };
         // After a restart, a node must learn its commit index again.
-        let before = step.before.commit.filter(|_| step.same_cluster && !step.restarted);
+        let before = if step.same_cluster && !step.restarted { step.before.commit } else { None };
         self.check_commit_index(before, commit, step);
         self.note_committed(before.unwrap_or(0), commit, step);
         if self.nodes[step.node.place()].role == Some(Role::Leader) {
@@ -55,7 +55,10 @@ impl Checker {
             let may_be_lost = step.restarted && !step.trace.durable && kept < index;
             if entry.term.is_some() && entry.term == old.term && entry.agrees(old) && !may_be_lost {
                 let committed = seen.event;
-                let had_it = kept_since.filter(|_| kept >= index).unwrap_or(committed);
+                let had_it = match kept_since {
+                    Some(since) if kept >= index => since,
+                    _ => committed,
+                };
                 let node = step.trace.name(step.node);
                 let what = t!("{node} no longer has entry {index}, which was committed.", node, index);
                 self.broken(Rule::CommittedStays, what, &[had_it, committed], step);
@@ -185,7 +188,9 @@ impl Checker {
         if let (None, true, Some(before)) = (reign, step.trace.complete, step.before.commit) {
             reign = Some((term, before, step.at));
         }
-        let reign = reign.filter(|_| step.before.role == Some(Role::Leader) && step.same_cluster);
+        if step.before.role != Some(Role::Leader) || !step.same_cluster {
+            reign = None;
+        }
         if reign.is_none_or(|(_, before, _)| commit > before) {
             memory.reign = Some((term, commit, step.at));
         }

@@ -149,7 +149,7 @@ fn answered(Response { client, ok, value, .. }: &Response, node: &str) -> String
 /// The event in the evidence at which a late message arrives.
 fn late_message(trace: &Trace, broken: &Broken) -> Option<usize> {
     let is_delivery = |event: &usize| matches!(trace.events()[*event].what, What::Received(_));
-    broken.events.iter().copied().find(is_delivery).filter(|_| trace.only_messages)
+    if trace.only_messages { broken.events.iter().copied().find(is_delivery) } else { None }
 }
 
 /// The questions about progress, each with the moment of its example. `when` names the moment of an event.
@@ -240,8 +240,10 @@ pub(super) fn unchecked(rule: Rule) -> &'static str {
 pub fn unclear(trace: &Trace) -> Option<String> {
     let unclear = || trace.messages().iter().filter(|message| message.is_unclear);
     let first = unclear().next()?;
-    let ends =
-        unclear().flat_map(|message| [message.from, message.to.filter(|_| message.received.is_some())]);
+    let ends = unclear().flat_map(|message| {
+        let receiver = if message.received.is_some() { message.to } else { None };
+        [message.from, receiver]
+    });
     Some(t!(
         "This message was not understood: {message}. So only the rules about leaders and clients are checked for {nodes}.",
         message = first.own.as_deref().unwrap_or("?"),

@@ -241,6 +241,6 @@ impl Host {
 
     /// The cluster of which the node is leader, if it is up.
     pub(super) fn leads(&self) -> Option<ClusterId> {
-        self.node.cluster().filter(|_| self.up && self.node.is_leader())
+        if self.up && self.node.is_leader() { self.node.cluster() } else { None }
     }
 }

@@ -40,7 +40,10 @@ impl View {
     /// A violation that two nodes of the same cluster show together. They must have *matching logs*, and the
     /// same data after the same entries.
     pub(super) fn compare(&self, other: &Self) -> Option<Breach> {
-        let cluster = self.cluster.filter(|_| self.cluster == other.cluster)?;
+        if self.cluster != other.cluster {
+            return None;
+        }
+        let cluster = self.cluster?;
         if let Some((one, two)) = mismatch(&self.log, &other.log) {
             let detail = format!("in {cluster} the logs of two nodes agree at {one} but not at {two}");
             return Some(Breach { property: Property::LogMatching, detail });
@@ -105,7 +108,9 @@ fn mismatch(one: &Log, other: &Log) -> Option<(LogId, Index)> {
         if mine.id == theirs.id {
             agree.get_or_insert(mine.id);
         }
-        if let Some(above) = agree.filter(|_| mine != theirs) {
+        if let Some(above) = agree
+            && mine != theirs
+        {
             return Some((above, index));
         }
     }

@@ -56,13 +56,13 @@ impl Runs {
             let last_us = self.known.iter().map(|(_, time, _)| *time).max().unwrap_or(0);
             let is_young = last_us.saturating_sub(self.begin_us) < BACK_US;
             // The servers start before the test writes its name.
-            match self.run.filter(|_| !self.is_over && !self.is_named && is_young) {
-                Some(run) => {
+            match self.run {
+                Some(run) if !self.is_over && !self.is_named && is_young => {
                     let name = self.free_name(out);
                     out.clusters.rename(run.0 as usize, &name);
                     self.is_named = true;
                 }
-                None => self.is_over = true,
+                _ => self.is_over = true,
             }
             return true;
         }

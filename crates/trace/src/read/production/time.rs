@@ -20,7 +20,8 @@ pub(in crate::read) fn dated(text: &str) -> Option<u64> {
     epoch(text).or_else(|| {
         (0..bytes.len())
             .rev()
-            .find_map(|place| date_and_time(&bytes[place..]).filter(|_| !starts_in_number(bytes, place)))
+            .filter(|&place| !starts_in_number(bytes, place))
+            .find_map(|place| date_and_time(&bytes[place..]))
     })
 }
 
@@ -28,8 +29,11 @@ pub(in crate::read) fn dated(text: &str) -> Option<u64> {
 pub(in crate::read) fn undated(text: &str, year: i64) -> Option<u64> {
     let bytes = beginning(text);
     (0..bytes.len()).rev().find_map(|place| {
-        let starts = place == 0 || !bytes[place - 1].is_ascii_alphanumeric();
-        month_and_time(&bytes[place..], year).or_else(|| glog(&bytes[place..], year)).filter(|_| starts)
+        let is_inside_word = place > 0 && bytes[place - 1].is_ascii_alphanumeric();
+        if is_inside_word {
+            return None;
+        }
+        month_and_time(&bytes[place..], year).or_else(|| glog(&bytes[place..], year))
     })
 }
 
