@@ -88,7 +88,8 @@ fn program(link: &Element, form: Form, folder: &Path) -> Outcome<Program> {
 
 /// A new program has a new name, so that browsers never start it with the script of another build.
 fn with_hash(program: &Program, folder: &Path) -> Outcome<Program> {
-    let (script, wasm) = (folder.join(&program.script), folder.join(&program.wasm));
+    let script = folder.join(&program.script);
+    let wasm = folder.join(&program.wasm);
     let read = |file: &Path| fs::read(file).or_fail("the program cannot be read");
     let hash = digest::short([read(&script)?, read(&wasm)?].concat());
     let names = Program { script: format!("{PACKAGE}-{hash}.js"), wasm: format!("{PACKAGE}-{hash}_bg.wasm") };

@@ -70,7 +70,8 @@ const LEFT_OUT: [&str; 3] = ["boot.js", "offline.js", "recraft-lab.js"];
 
 /// The page in this folder as one document.
 pub fn document(dist: &Path) -> Outcome<String> {
-    let (mut scripts, mut blocks) = (Map::new(), String::new());
+    let mut scripts = Map::new();
+    let mut blocks = String::new();
     for file in &project::files(dist)? {
         let name = file.file_name().unwrap_or_default().to_string_lossy();
         match file.extension().and_then(|extension| extension.to_str()) {

@@ -66,7 +66,8 @@ pub fn complete(form: Form, folder: &Path) -> Outcome {
 }
 
 fn with_smaller_styles(page: &str, folder: &Path) -> Outcome<String> {
-    let (mut styles, file) = (String::new(), folder.join("styles.css"));
+    let mut styles = String::new();
+    let file = folder.join("styles.css");
     let settings = RewriteStrSettings::new().append_element_content_handler(text!("style", |chunk| {
         styles.push_str(chunk.as_str());
         chunk.remove();

@@ -159,7 +159,8 @@ fn pictures(page: &Path) -> Outcome<Vec<Entry>> {
     let folder = page.join("posters");
     // A quick build has no pictures.
     let files = if folder.is_dir() { project::files(&folder)? } else { Vec::new() };
-    let (mut modules, mut list) = (Vec::new(), String::new());
+    let mut modules = Vec::new();
+    let mut list = String::new();
     for light in &files {
         let name = light.file_name().unwrap_or_default().to_string_lossy();
         let Some(name) = name.strip_suffix(".light.svg") else { continue };

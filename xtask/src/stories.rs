@@ -117,7 +117,8 @@ fn run_in(browsers: &[Browser], part: Part, options: &Tests) -> Outcome {
     setup::for_page(form)?;
     page::build(form)?;
     process::run(stories().arg("--no-run"))?;
-    let (mut running, mut outcome) = (Vec::new(), Ok(()));
+    let mut running = Vec::new();
+    let mut outcome = Ok(());
     for &browser in browsers {
         let chosen = chosen_in(part, browser, options);
         controls::forget(browser);

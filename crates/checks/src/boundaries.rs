@@ -47,7 +47,8 @@ impl Boundaries {
         let node = by.node();
         let first = self.of.or_insert_with(left, || Boundary { id: boundary, by }).clone();
         findings.expect(AGREEMENT, first.id == boundary, &[first.by, by], || {
-            let (nodes, boundaries) = ([first.by.node(), node], [first.id, boundary]);
+            let nodes = [first.by.node(), node];
+            let boundaries = [first.id, boundary];
             Contradiction::DifferentBoundaries { left, nodes, boundaries }
         });
         findings.expect(Property::TimeNeverGoesBack, at > before.at, &[before.by, by], || {
@@ -85,7 +86,9 @@ impl Boundaries {
     ) {
         let Some(boundary) = self.of.get(&cluster) else { return };
         findings.expect(AGREEMENT, entry.id.index <= boundary.id.index, &[boundary.by, witness], || {
-            let (node, entry, boundary) = (witness.node(), entry.id, boundary.id);
+            let node = witness.node();
+            let entry = entry.id;
+            let boundary = boundary.id;
             Contradiction::CommittedAfterBoundary { node, cluster, entry, boundary }
         });
     }

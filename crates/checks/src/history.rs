@@ -132,7 +132,8 @@ impl KeyHistory {
             let after = Configuration { value, done: Vec::new() };
             return Some(if told == *answer { vec![after] } else { Vec::new() });
         }
-        let (mut found, mut seen) = (SmallSet::new(), SmallSet::new());
+        let mut found = SmallSet::new();
+        let mut seen = SmallSet::new();
         let mut open = self.possible.clone();
         while let Some(configuration) = open.pop() {
             if let Some(told) = configuration.answer(asked.ask) {

@@ -68,7 +68,9 @@ impl Leaders {
         if let Some((committed, by)) = ledgers.last_committed_before(cluster, at) {
             let holds = view.log.holds(committed) || committed.index <= view.log.base().index;
             findings.expect(Property::LeaderCompleteness, holds, &[by, leader], || {
-                let (leader, by, entry) = (node, by.node(), committed);
+                let leader = node;
+                let by = by.node();
+                let entry = committed;
                 let content = ledgers.payload(cluster, entry);
                 Contradiction::LeaderLacksCommitted { leader, at, cluster, by, entry, content }
             });

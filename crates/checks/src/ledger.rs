@@ -81,7 +81,8 @@ impl Ledger {
         let same = Arc::ptr_eq(&known.entry, &record.entry) || known.entry == record.entry;
         let holds = same && known.previous == record.previous;
         findings.expect(Property::LogMatching, holds, &[known.by, record.by], || {
-            let (entry, nodes) = (id, [known.by.node(), record.by.node()]);
+            let entry = id;
+            let nodes = [known.by.node(), record.by.node()];
             if same {
                 Contradiction::DifferentEntriesBefore { entry, cluster, nodes }
             } else {
@@ -227,7 +228,8 @@ impl Ledgers {
             return true;
         };
         findings.expect(Property::StateMachineSafety, first.made == id.at, &[first.by, by], || {
-            let (nodes, entries) = ([first.by.node(), by.node()], [LogId { at: first.made, ..id }, id]);
+            let nodes = [first.by.node(), by.node()];
+            let entries = [LogId { at: first.made, ..id }, id];
             Contradiction::DifferentCommits { cluster, nodes, entries }
         });
         false

@@ -252,7 +252,8 @@ impl Checker {
     ) -> Vec<Violation> {
         self.findings.now_us = now_us;
         let Some(cluster) = view.cluster else { return Vec::new() };
-        let (from, last) = (self.ledgers.committed(cluster).max(view.start), view.log.last());
+        let from = self.ledgers.committed(cluster).max(view.start);
+        let last = view.log.last();
         self.commit(view, &Seen::default(), (cluster, view.at), view.log, (from, last.index), before);
         let witness = view.witness();
         self.boundaries.close(cluster, last, witness, &mut self.findings);

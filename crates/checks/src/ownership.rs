@@ -39,7 +39,9 @@ impl Ownership {
         let Some(record) = lineage.get(cluster) else { return };
         let alive = record.parents.iter().find(|&&parent| !lineage.has_ended(parent));
         findings.expect(OWNERSHIP, alive.is_none(), &[witness], || {
-            let (node, entry, parent) = (witness.node(), entry.id, *alive.unwrap_or(&cluster));
+            let node = witness.node();
+            let entry = entry.id;
+            let parent = *alive.unwrap_or(&cluster);
             Contradiction::CommittedBeforeParentEnded { node, cluster, entry, parent }
         });
     }
@@ -51,7 +53,8 @@ impl Ownership {
         if (clusters, ended) == (self.clusters, self.ended) {
             return;
         }
-        (self.clusters, self.ended) = (clusters, ended);
+        self.clusters = clusters;
+        self.ended = ended;
         let live: Vec<&ClusterRecord> = lineage.live().collect();
         for (place, one) in live.iter().enumerate() {
             for other in &live[..place] {

@@ -43,7 +43,8 @@ pub(super) fn check_quorum(
     let mut configs = of_boundary.into_iter().chain(own.iter().map(|(_, config)| config));
     let Some(config) = configs.next() else { return };
     findings.expect(Property::CommittedOnQuorum, enough(config) || configs.any(enough), &[by], || {
-        let (holders, members) = (holders(config), config.members.clone());
+        let holders = holders(config);
+        let members = config.members.clone();
         Contradiction::NoQuorum { leader: view.node, cluster, entry, holders, members }
     });
 }

@@ -187,7 +187,10 @@ impl Store {
             let property = if copied { Property::ExactlyOnce } else { Property::NothingLost };
             let witnesses = [by, view.witness_of_commit()];
             findings.expect(property, is_right, &witnesses, || {
-                let (node, entry, key, value) = (view.node, entry.id, key.clone(), held.cloned());
+                let node = view.node;
+                let entry = entry.id;
+                let key = key.clone();
+                let value = held.cloned();
                 if copied {
                     Contradiction::AppliedTwice { node, cluster, entry, key, value }
                 } else {

@@ -25,8 +25,8 @@ pub(crate) fn run(options: &Options) -> Verdict {
         Ok(scenario) => {
             if !options.quiet {
                 let title = scenario.title.as_deref().unwrap_or("untitled scenario");
-                let (count, steps) =
-                    (scenario.steps.len(), if scenario.steps.len() == 1 { "step" } else { "steps" });
+                let count = scenario.steps.len();
+                let steps = if scenario.steps.len() == 1 { "step" } else { "steps" };
                 print(&format!("{}: {title}, {count} {steps}\n", path.display()));
             }
             for warning in scenario.warnings.iter().chain(&needs_no_action(&scenario)) {

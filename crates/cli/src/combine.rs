@@ -29,7 +29,9 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         save(file, &text)?;
     }
     let summary = &total.summary;
-    let (seed, shards, seconds) = (total.campaign.seed, total.shards.len() as u64, total.elapsed_seconds);
+    let seed = total.campaign.seed;
+    let shards = total.shards.len() as u64;
+    let seconds = total.elapsed_seconds;
     print(&if options.json { summary.json(seed, shards, seconds) + "\n" } else { summary.table(seconds) });
     if !total.is_whole() {
         eprintln!("recraft: these reports contain only {} of the {} runs", summary.runs, total.campaign.runs);

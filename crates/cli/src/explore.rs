@@ -189,7 +189,8 @@ fn series(options: &Options, campaign: &Campaign, jobs: u64) -> Summary {
         Some(only) => vec![only],
         None => campaign.numbers(options.shard).collect(),
     };
-    let (next, failed) = (AtomicUsize::new(0), AtomicU64::new(0));
+    let next = AtomicUsize::new(0);
+    let failed = AtomicU64::new(0);
     let total = Mutex::new(Summary::default());
     std::thread::scope(|scope| {
         for _ in 0..jobs.min(numbers.len() as u64) {
@@ -295,7 +296,9 @@ fn save_run(directory: &Path, name: &str, run: &Run, ended_us: u64, failure: &Fa
 fn replay(outcome: &Outcome) {
     let mut world = World::new(outcome.run.setup.clone());
     let mut commands = outcome.run.commands.iter().peekable();
-    let (mut seq, mut sent, ended_us) = (0, 0, outcome.world.now_us());
+    let mut seq = 0;
+    let mut sent = 0;
+    let ended_us = outcome.world.now_us();
     while world.now_us() < ended_us {
         let next_us = world.next_event_us().unwrap_or(ended_us);
         match commands.next_if(|timed| timed.at_us < next_us) {

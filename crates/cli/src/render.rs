@@ -128,7 +128,8 @@ fn style(options: &Options) -> Style {
 
 /// The space-time diagram up to this moment.
 fn space_time(report: &Report, options: &Options, at: Moment) -> String {
-    let (world, at_us) = (report.run.world_at(at), at.at_us);
+    let world = report.run.world_at(at);
+    let at_us = at.at_us;
     let mut lives = Lives::default();
     lives.take(&world);
     let Style { size: (width, height), theme, .. } = style(options);

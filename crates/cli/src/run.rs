@@ -62,7 +62,8 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     }
     interrupt::listen();
     let mut verdict = Verdict::Held;
-    let (mut held, mut told) = (0, 0);
+    let mut held = 0;
+    let mut told = 0;
     for path in &options.files {
         if interrupt::asked() {
             break;

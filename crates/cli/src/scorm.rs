@@ -105,7 +105,8 @@ fn page(folder: &Path) -> Result<Vec<(String, Vec<u8>)>, String> {
             folder.display()
         ));
     }
-    let (mut files, mut folders) = (Vec::new(), vec![folder.to_path_buf()]);
+    let mut files = Vec::new();
+    let mut folders = vec![folder.to_path_buf()];
     while let Some(next) = folders.pop() {
         let bad = |error: std::io::Error| format!("{}: {error}", next.display());
         for entry in fs::read_dir(&next).map_err(bad)? {
@@ -125,7 +126,9 @@ fn page(folder: &Path) -> Result<Vec<(String, Vec<u8>)>, String> {
 /// The page that shows the lab and the list of lessons.
 fn course(title: &str, items: &[Item]) -> String {
     let item = |Item { name, title, address }: &Item| {
-        let (name, title, address) = (escape(name), escape(title), escape(address));
+        let name = escape(name);
+        let title = escape(title);
+        let address = escape(address);
         format!(
             "<li><a href=\"{address}\" data-name=\"{name}\" data-title=\"{title}\">{title} <span></span></a></li>\n"
         )

@@ -39,7 +39,8 @@ pub fn with_figures(
     text: &str,
     mut figure: impl FnMut(&Block<'_>, &Told<'_>) -> Result<String, String>,
 ) -> Result<String, Vec<String>> {
-    let (mut out, mut errors) = (String::with_capacity(text.len()), Vec::new());
+    let mut out = String::with_capacity(text.len());
+    let mut errors = Vec::new();
     for piece in pieces(text) {
         match piece {
             Piece::Text(text) => out.push_str(text),
@@ -153,7 +154,9 @@ pub fn link(lab: &str, scenario: &str, report: &Report, at: Moment) -> Result<St
 /// A figure in HTML: a picture with a link and a caption.
 #[must_use]
 pub fn html(picture: &str, title: &str, link: &str) -> String {
-    let (title, picture, link) = (escape(title), escape(picture), escape(link));
+    let title = escape(title);
+    let picture = escape(picture);
+    let link = escape(link);
     let image = format!("<a href=\"{link}\"><img src=\"{picture}\" alt=\"{title}\"></a>");
     format!("<figure>\n  {image}\n  <figcaption>{title}</figcaption>\n</figure>\n")
 }

@@ -78,7 +78,8 @@ impl<'a> Film<'a> {
     fn go_to(&mut self, moment: Moment) {
         let now_us = self.world.now_us();
         // A caption is only true at its moment.
-        (self.said, self.view.tidy) = (None, false);
+        self.said = None;
+        self.view.tidy = false;
         if moment.at_us > now_us + AFTER_US + BEFORE_US {
             self.play(Moment::after(now_us + AFTER_US));
             let to_us = moment.at_us - BEFORE_US;
@@ -100,7 +101,8 @@ impl<'a> Film<'a> {
 
     fn read(&mut self, caption: &'a Caption) {
         let view = self.style.view_in(caption.layout, &self.world, &caption.showing);
-        (self.said, self.view) = (Some(caption), View { terms: caption.terms, tidy: true, ..view });
+        self.said = Some(caption);
+        self.view = View { terms: caption.terms, tidy: true, ..view };
         let words = caption.text.split_whitespace().count() as u32;
         self.rest(LOOKS_MS + READS_MS * words);
     }

@@ -63,7 +63,8 @@ impl Style {
 
     /// The view with the layout that a scenario asks for. `showing` is what its caption points at.
     fn view_in(self, layout: Layout, world: &World, showing: &[Target]) -> View {
-        let (chances, captioned) = (layout == Layout::Chances, leader_among(world, showing));
+        let chances = layout == Layout::Chances;
+        let captioned = leader_among(world, showing);
         let board = BoardView { chances, captioned, ..BoardView::default() };
         View { board: (self.logs || layout != Layout::Ring).then_some(board), ..self.view() }
     }

@@ -36,12 +36,14 @@ impl Document {
 
     /// Adds the picture of a scenario. Returns the text that shows it.
     fn add(&mut self, block: &Block<'_>, told: &Told<'_>, settings: Settings<'_>) -> Result<String, String> {
-        let (options, report) = (&told.options, &told.report);
+        let options = &told.options;
+        let report = &told.report;
         if block.text.contains("-->") {
             return Err("a scenario in a Markdown file cannot contain `-->`".into());
         }
         let title = told.title();
-        let (end_us, style) = (report.world.now_us(), Style { logs: options.shows_logs(), ..settings.style });
+        let end_us = report.world.now_us();
+        let style = Style { logs: options.shows_logs(), ..settings.style };
         let (svg, at) = if let Some(chart) = crate::experiment(&told.scenario)? {
             (chart, moment_at(report, 0))
         } else if options.animate {

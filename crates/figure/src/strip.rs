@@ -40,7 +40,8 @@ pub fn strip(report: &Report, moments: &[u64], columns: usize, title: &str, styl
     let row = h + LETTERS * 1.4 * lines as f32 + 2.0 * MARGIN;
     let head = if title.is_empty() { 0.0 } else { 2.4 * TITLE };
 
-    let (mut colours, mut body) = (Colours::new(style.theme), String::new());
+    let mut colours = Colours::new(style.theme);
+    let mut body = String::new();
     let mut put = |scene: &Scene, x: f32, y: f32| {
         let picture = Animation::still(scene).body(1, &mut colours);
         let _ = write!(body, "<g transform=\"translate({x} {y})\">{picture}</g>");

@@ -234,9 +234,11 @@ impl Machine {
     #[must_use]
     pub fn slice(&self, offset: usize, count: usize) -> Self {
         let data: Table<_, _> = copies(self.data.iter().skip(offset).take(count)).collect();
-        let (offset, count) = (offset.saturating_sub(self.data.len()), count - data.len());
+        let offset = offset.saturating_sub(self.data.len());
+        let count = count - data.len();
         let sessions: Table<_, _> = copies(self.sessions.iter().skip(offset).take(count)).collect();
-        let (offset, count) = (offset.saturating_sub(self.sessions.len()), count - sessions.len());
+        let offset = offset.saturating_sub(self.sessions.len());
+        let count = count - sessions.len();
         let outcomes = copies(self.outcomes.iter().skip(offset).take(count)).collect();
         Self {
             ranges: self.ranges.clone(),

@@ -184,7 +184,8 @@ const FEW: usize = 16;
 /// each node.
 #[must_use]
 pub fn reached(of: &NodeSet, need: usize, matched: impl Fn(NodeId) -> Index) -> Index {
-    let (mut few, mut many) = ([0; FEW], Vec::new());
+    let mut few = [0; FEW];
+    let mut many = Vec::new();
     let indexes = if of.len() <= FEW {
         &mut few[..of.len()]
     } else {

@@ -89,7 +89,9 @@ const WORDS: [&str; 48] = [
 
 /// The word of the language at the beginning of the list of words, which the parser needs as a field name.
 pub(crate) fn lex(text: &str, symbols: &mut Vec<Box<str>>) -> Result<Vec<Lexed>, Flaw> {
-    let (mut at, mut starts_line, mut all) = (0, true, Vec::new());
+    let mut at = 0;
+    let mut starts_line = true;
+    let mut all = Vec::new();
     loop {
         let rest = &text[at..];
         let blank = blank(rest)

@@ -104,9 +104,11 @@ impl<'p> Call<'p> {
         ask: &mut impl FnMut(&mut Self, &[Value]) -> Ran<Value>,
     ) -> Ran<Value> {
         // As in JavaScript: items that the function adds are not visited, and changed ones are visited as they are.
-        let (length, missing) = (self.heap.list(list).len(), self.heap.list(list).missing());
+        let length = self.heap.list(list).len();
+        let missing = self.heap.list(list).missing();
         let first = if let "find" | "findIndex" | "findLast" = name { 0 } else { missing };
-        let (mut made, mut last) = (Vec::new(), start.unwrap_or(Value::Undefined));
+        let mut made = Vec::new();
+        let mut last = start.unwrap_or(Value::Undefined);
         for step in first..length {
             let place = if name == "findLast" { length - 1 - step } else { step };
             let item = self.heap.list(list).get(place);
@@ -176,7 +178,9 @@ impl<'p> Call<'p> {
     ) -> Ran<bool> {
         // Items in the same group are equal for the function. What it says about an item and its copy does not matter,
         // unless other items are in their group.
-        let (mut groups, mut has_ties, mut has_odd_copies) = (vec![0; items.len()], false, false);
+        let mut groups = vec![0; items.len()];
+        let mut has_ties = false;
+        let mut has_odd_copies = false;
         for later in 1..items.len() {
             for earlier in (0..later).rev() {
                 let (one, other) = (items[earlier], items[later]);

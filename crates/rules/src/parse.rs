@@ -200,13 +200,15 @@ impl Parser {
             return self.fail(t!("Only functions can stand here. Begin with “function”."));
         }
         self.skip();
-        let (name, at) = (self.name()?, self.last_at());
+        let name = self.name()?;
+        let at = self.last_at();
         if is_arrow {
             self.skip();
         } else if self.token() != Token::Sign("(") {
             self.expect("(")?;
         }
-        (self.scopes, self.helpers) = (Scopes::default(), Vec::new());
+        self.scopes = Scopes::default();
+        self.helpers = Vec::new();
         self.scopes.open();
         let from = self.next;
         let (parameters, mut body) = self.parameters()?;
@@ -443,7 +445,8 @@ impl Parser {
 
     /// A call, or a change of a variable or an item.
     fn action(&mut self) -> Read<Statement> {
-        let (sign_before, begin) = (self.token(), self.at());
+        let sign_before = self.token();
+        let begin = self.at();
         if let Token::Sign("++" | "--") = sign_before {
             self.skip();
             let target = self.expression()?;

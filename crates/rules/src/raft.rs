@@ -152,7 +152,8 @@ impl ChangedRules {
     pub(crate) fn ask(&self, rule: Rule, own: Decision, facts: &[Fact<'_>], traced: bool) -> Asking {
         let (answer, trace) = self.answer(rule, own, facts, traced)?;
         let answer = answer.map_err(|Flaw { at, what }| {
-            let (line, written) = (at.place(&self.text).0, self.text.get(at.from as usize..at.to as usize));
+            let line = at.place(&self.text).0;
+            let written = self.text.get(at.from as usize..at.to as usize);
             let written =
                 written.filter(|written| (1..=60).contains(&written.len()) && !written.contains('\n'));
             let what = match written {
@@ -218,9 +219,11 @@ impl ChangedRules {
     }
 
     fn me<'a>(&'a self, call: &mut Call<'a>, me: &Me<'a>) -> Value {
-        let (fields, log) = (&self.fields, me.log);
+        let fields = &self.fields;
+        let log = me.log;
         let last = if_named(fields.last, || self.entry(call, me.last));
-        let (base, end) = (log.base().index, log.last().index);
+        let base = log.base().index;
+        let end = log.last().index;
         let entry = move |place: usize, name: Symbol| {
             let id = log.id(base + place as Index).unwrap_or_default();
             match Some(name) {

@@ -267,7 +267,8 @@ impl<'p> Call<'p> {
     /// Lets a function compare two items.
     pub(crate) fn comparing<T>(&mut self, first: Slot, compare: impl FnOnce(&mut Self) -> T) -> T {
         let around = (self.compares, self.heap.fixed);
-        (self.compares, self.heap.fixed) = (Some((self.frame, first)), self.heap.count());
+        self.compares = Some((self.frame, first));
+        self.heap.fixed = self.heap.count();
         let result = compare(self);
         (self.compares, self.heap.fixed) = around;
         result
@@ -309,7 +310,8 @@ impl<'p> Call<'p> {
         match words.copied().find(|group| group.contains(&own)) {
             Some(group) if !group.contains(&self.program.text(text)) => {
                 let known: Vec<String> = group.iter().map(|word| format!("\"{word}\"")).collect();
-                let (text, known) = (self.program.text(text), known.join(", "));
+                let text = self.program.text(text);
+                let known = known.join(", ");
                 Err(flaw(at, t!("This is never \"{text}\". It can be {known}.", text, known)))
             }
             _ => Ok(()),
@@ -532,7 +534,8 @@ impl<'p> Call<'p> {
     }
 
     fn no_field(&self, name: Symbol, at: Span) -> Stop {
-        let (name, known) = (self.program.text(name), self.program.words.fields);
+        let name = self.program.text(name);
+        let known = self.program.words.fields;
         let meant = known.iter().find(|field| field.eq_ignore_ascii_case(name));
         let Some(meant) = meant else { return flaw(at, t!("There is no field “{name}” here.", name)) };
         flaw(at, t!("There is no field “{name}” here. Do you mean “{meant}”?", name, meant))

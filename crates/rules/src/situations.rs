@@ -120,7 +120,8 @@ impl Logs {
                 now = dice.after(now);
             }
         }
-        let (common, mut theirs) = (mine.last().index, mine.clone());
+        let common = mine.last().index;
+        let mut theirs = mine.clone();
         for _ in 0..dice.up_to(3) {
             let log = if dice.is() { &mut mine } else { &mut theirs };
             (0..=dice.size(1, 200)).for_each(|_| append(log, now));
@@ -228,7 +229,8 @@ pub(crate) fn in_situation<T>(rule: Rule, nth: u64, ask: impl FnOnce(&[Fact<'_>]
         Rule::MayReconfigure => {
             let Logs { theirs, now, .. } = Logs::new(&mut dice).led();
             let last = theirs.last().index;
-            let (commit, configuration) = (dice.near(last), dice.near(last));
+            let commit = dice.near(last);
+            let configuration = dice.near(last);
             ask(&[Fact::Me(Me { configuration, ..me(&theirs, now, commit) })])
         }
         Rule::CommitsDuringSplit => ask(&entry_in_a_split(&mut dice)),
@@ -286,7 +288,8 @@ fn pull(dice: &mut Dice) -> [Fact<'static>; 2] {
 }
 
 fn votes_on_a_merge(dice: &mut Dice) -> [Fact<'static>; 4] {
-    let (clusters, is_coordinator) = (2 + dice.size(6, 60), dice.up_to(3) > 0);
+    let clusters = 2 + dice.size(6, 60);
+    let is_coordinator = dice.up_to(3) > 0;
     let no = u64::from(is_coordinator && dice.is());
     // Each cluster knows its own yes. The coordinator is asked when another vote has arrived.
     let yes = if is_coordinator { 2 - no + dice.near(clusters - 2) } else { 1 };

@@ -114,7 +114,8 @@ fn search(
     let mut search = Search::new(Recraft::new(scope.clone()));
     loop {
         let now = search.advance(SLICE);
-        let (states, waiting) = (now.states as u64, now.waiting as u64);
+        let states = now.states as u64;
+        let waiting = now.waiting as u64;
         tell(Report::Searched { states, waiting, depth: now.depth });
         if now.done || states >= states_max {
             let Some(trace) = search.found() else { return Report::Nothing { all: now.done } };

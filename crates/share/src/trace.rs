@@ -122,7 +122,8 @@ impl Writer {
             return;
         };
         let mut line = Line::new(name(from), Kind::Send);
-        (line.id, line.to) = (Some(text(sent.id)), Some(name(to)));
+        line.id = Some(text(sent.id));
+        line.to = Some(name(to));
         describe(message, &mut line);
         self.write(line);
         if sent.end.is_some() {
@@ -183,7 +184,8 @@ impl Writer {
             What::ClientAsked { client, seq, operation, node, .. } => {
                 self.asked.insert(*client, *node);
                 let mut line = Line::new(name(*node), Kind::Request);
-                (line.client, line.request) = (Some(text(client)), Some(text(seq)));
+                line.client = Some(text(client));
+                line.request = Some(text(seq));
                 line.key = Some(text(operation.key()));
                 let (op, value) = match operation {
                     Operation::Get { .. } => ("read", None),
@@ -192,13 +194,16 @@ impl Writer {
                     Operation::Delete { .. } => ("delete", None),
                     Operation::CompareAndSet { value, .. } => ("compare-and-set", Some(value)),
                 };
-                (line.op, line.value) = (Some(text(op)), value.map(|value| Some(text(value))));
+                line.op = Some(text(op));
+                line.value = value.map(|value| Some(text(value)));
                 self.write(line);
             }
             What::ClientAnswered { client, seq, result, .. } => {
                 let Some(&node) = self.asked.get(client) else { return };
                 let mut line = Line::new(name(node), Kind::Response);
-                (line.client, line.request, line.ok) = (Some(text(client)), Some(text(seq)), Some(false));
+                line.client = Some(text(client));
+                line.request = Some(text(seq));
+                line.ok = Some(false);
                 if let ClientResult::Applied { response, .. } = result {
                     line.ok = Some(matches!(response, Response::Done | Response::Value(_)));
                     if let Response::Value(value) = response {
@@ -292,12 +297,14 @@ fn describe(message: &Message, line: &mut Line) {
             "pre-vote-response"
         }
         Body::Append { previous, entries, commit, .. } => {
-            (line.prev, line.commit) = (Some(position(*previous)), Some(*commit));
+            line.prev = Some(position(*previous));
+            line.commit = Some(*commit);
             line.entries = Some(entries.iter().map(|one| entry(one)).collect());
             "append"
         }
         Body::AppendAccepted { matched, .. } => {
-            (line.ok, line.matched) = (Some(true), Some(*matched));
+            line.ok = Some(true);
+            line.matched = Some(*matched);
             "append-response"
         }
         Body::AppendRefused { .. } => {

@@ -34,8 +34,11 @@ impl Like {
         settings.timing.heartbeat_us = heartbeat_us;
         settings.timing.election = Delay { min_us: election_us, max_us: 2 * election_us };
         let extensions = &mut settings.extensions;
-        (extensions.pre_vote, extensions.check_quorum, extensions.fast_backup) = (true, true, true);
-        (extensions.reads, extensions.window) = (reads, 8);
+        extensions.pre_vote = true;
+        extensions.check_quorum = true;
+        extensions.fast_backup = true;
+        extensions.reads = reads;
+        extensions.window = 8;
         settings
     }
 }

@@ -135,7 +135,8 @@ impl Flights {
     #[inline(always)]
     pub(crate) fn insert(&mut self, from: Endpoint, to: Endpoint, now_us: u64, cargo: Cargo) -> FlightId {
         let (id, place) = self.make_room();
-        let (holds, fate) = (Vec::new(), Fate::Arrives);
+        let holds = Vec::new();
+        let fate = Fate::Arrives;
         let flight =
             Flight { id, from, to, sent_us: now_us, due_us: now_us, holds, fate, cargo, is_copy: false };
         *place = Some(Aloft { flight, ticket: None, held: true });
@@ -215,7 +216,8 @@ impl Flights {
     /// Marks a message as lost. It stays visible until the time at which it would have arrived.
     pub(crate) fn keep_broken(&mut self, id: FlightId) {
         if let Some(aloft) = self.aloft(id) {
-            (aloft.ticket, aloft.held) = (None, false);
+            aloft.ticket = None;
+            aloft.held = false;
             let due_us = aloft.flight.due_us;
             self.broken.insert((due_us, id));
         }

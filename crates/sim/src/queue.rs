@@ -99,7 +99,8 @@ impl Queue {
 
     /// Makes room for a slot in its list, after everything that is not due later. Returns its neighbours.
     fn link(&mut self, slot: u32, due_us: u64) -> (u32, u32) {
-        let (first, slots) = (&mut self.lists[list(span(due_us))], &mut self.slots[..]);
+        let first = &mut self.lists[list(span(due_us))];
+        let slots = &mut self.slots[..];
         let Some(&Slot { due_us: first_us, mut before, .. }) = slots.get(*first as usize) else {
             *first = slot;
             return (slot, slot);
@@ -146,7 +147,8 @@ impl Queue {
         let Slot { due_us, before, after, .. } = slots[slot as usize];
         slots[before as usize].after = after;
         slots[after as usize].before = before;
-        (slots[slot as usize].order, slots[slot as usize].after) = (0, self.free);
+        slots[slot as usize].order = 0;
+        slots[slot as usize].after = self.free;
         self.free = slot;
         let first = &mut self.lists[list(span(due_us))];
         if *first == slot {

@@ -89,7 +89,9 @@ impl Server {
 
     /// Replaces the disk of the node, and deletes everything that is not on it.
     pub(crate) fn change_disk(&mut self, change: impl FnOnce(Durable) -> Durable) {
-        let (id, settings, edition) = (self.node.id(), *self.node.settings(), self.node.edition());
+        let id = self.node.id();
+        let settings = *self.node.settings();
+        let edition = self.node.edition();
         let disk = std::mem::replace(&mut self.node, Node::spare(id, settings)).into_durable();
         self.node = Node::from_disk(id, change(disk), settings).in_edition(edition);
     }

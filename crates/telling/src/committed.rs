@@ -26,9 +26,11 @@ impl Facts<'_> {
     #[must_use]
     pub fn lost_entries(&self) -> Option<(ClusterId, RangeInclusive<Index>)> {
         self.lineage.live().find_map(|record| {
-            let (cluster, last) = (record.cluster, self.checks.ever_committed(record.cluster));
+            let cluster = record.cluster;
+            let last = self.checks.ever_committed(record.cluster);
             let kept = |node: &NodeFacts| {
-                let (log, base) = (node.log, node.log.base().index);
+                let log = node.log;
+                let base = node.log.base().index;
                 let is_kept = |&index: &Index| log.id(index) == self.checks.committed_entry(cluster, index);
                 (base + 1..=last.min(log.last().index)).rev().find(is_kept).unwrap_or(base)
             };

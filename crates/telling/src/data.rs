@@ -180,7 +180,8 @@ impl<'a> Facts<'a> {
     #[must_use]
     pub fn lost_writes(&self, node: &NodeFacts<'a>) -> Vec<(&'a Operation, LogId)> {
         let lost = |(client, request): (ClientId, &'a Request)| {
-            let (entry, operation) = (self.lost_entry(client, request)?, &request.operation);
+            let entry = self.lost_entry(client, request)?;
+            let operation = &request.operation;
             (*value(node, operation.key())? == *written(operation)?.as_str()).then_some((operation, entry))
         };
         self.requests.iter().filter_map(lost).collect()
@@ -283,7 +284,8 @@ impl Says<'_> {
     /// What the client wants and what it got, in one sentence.
     #[must_use]
     pub fn words(&self) -> String {
-        let (client, operation) = (self.client, &self.request.operation);
+        let client = self.client;
+        let operation = &self.request.operation;
         let Some(answer) = &self.request.answer else {
             if self.is_late
                 && let Some(time) = self.waited_us

@@ -314,7 +314,8 @@ fn merging<T: ToString>(clusters: impl Iterator<Item = T>) -> String {
 /// An old leader has not learned yet that there is a later term.
 fn two_leaders(facts: &Facts, leader: &Node, members: &[&NodeFacts]) -> Option<Now> {
     let old = members.iter().find(|node| node.standing == Standing::Leader && node.id != leader.id())?;
-    let (node, other) = (leader.id(), old.id);
+    let node = leader.id();
+    let other = old.id;
     let why = if facts.can_commit(other) {
         t!("Both can commit entries. That must never happen.").to_owned()
     } else {
@@ -339,7 +340,8 @@ fn election_under_a_leader(leader: &Node, members: &[&NodeFacts]) -> Option<Now>
 /// Normal work: which node is the leader, and why.
 /// A leader that a scenario starts with has no no-op entry. So it can neither commit entries nor remove extra ones yet.
 fn without_own_entry(leader: &Node, members: &[&NodeFacts]) -> Option<Now> {
-    let (node, last) = (leader.id(), leader.log().last());
+    let node = leader.id();
+    let last = leader.log().last();
     if last.at >= leader.at() {
         return None;
     }

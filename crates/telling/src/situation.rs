@@ -120,7 +120,8 @@ pub(crate) fn candidates<'a>(facts: &Facts, members: &[&'a NodeFacts]) -> Vec<Ca
     let up = running(members);
     let candidate = |node: &&'a NodeFacts| {
         let Standing::Candidate { votes, quorum } = &node.standing else { return None };
-        let (id, at) = (node.id, node.at);
+        let id = node.id;
+        let at = node.at;
         let lost = members.iter().filter(|voter| !could_vote(facts, voter, at, id));
         let will_not: NodeSet = lost.map(|voter| voter.id).collect();
         let can_win = quorum.is_met_by(&up.without(&will_not).union(votes));

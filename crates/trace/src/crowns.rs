@@ -80,11 +80,16 @@ impl Crowns {
             let is_shown = state.role == Some(Role::Leader);
             match crown {
                 Some(crown) if event < crown.sure_until && !is_shown => {
-                    (state.up, state.role, state.leader) = (Some(true), Some(Role::Leader), Some(node));
+                    state.up = Some(true);
+                    state.role = Some(Role::Leader);
+                    state.leader = Some(node);
                     state.term = crown.term;
                 }
                 Some(crown) if event < crown.until => {}
-                _ if is_shown => (state.role, state.leader) = (None, None),
+                _ if is_shown => {
+                    state.role = None;
+                    state.leader = None;
+                }
                 _ => {}
             }
         }

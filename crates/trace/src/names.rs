@@ -29,7 +29,8 @@ impl Names {
         if let Some(number) = self.find(name) {
             return number;
         }
-        let (number, name) = (self.list.len(), Arc::<str>::from(name));
+        let number = self.list.len();
+        let name = Arc::<str>::from(name);
         self.list.push(name.clone());
         self.numbers.insert(name, number);
         number

@@ -105,7 +105,11 @@ impl NodeState {
         self.event = Some(at);
         match event.what {
             What::Crashed => self.stop(),
-            What::Restarted => (self.up, self.role, self.commit) = (Some(true), Some(Role::Follower), None),
+            What::Restarted => {
+                self.up = Some(true);
+                self.role = Some(Role::Follower);
+                self.commit = None;
+            }
             _ => self.up = self.up.or(Some(true)),
         }
         self.learn(event.node, facts);
@@ -132,7 +136,9 @@ impl NodeState {
     }
 
     fn forget_role(&mut self) {
-        (self.role, self.leader, self.arrived) = (None, None, None);
+        self.role = None;
+        self.leader = None;
+        self.arrived = None;
     }
 
     /// If a follower accepts entries, they are in its log.
@@ -160,11 +166,17 @@ impl NodeState {
     fn learn(&mut self, node: Node, facts: &Facts) {
         if facts.cluster.is_some() && facts.cluster != self.cluster {
             self.cluster = facts.cluster;
-            (self.role, self.vote, self.leader, self.commit) = (None, None, None, None);
+            self.role = None;
+            self.vote = None;
+            self.leader = None;
+            self.commit = None;
         }
         if facts.term.is_some() && facts.term != self.term {
             // A new term resets the role, the vote and the leader of a node.
-            (self.term, self.role, self.vote, self.leader) = (facts.term, None, None, None);
+            self.term = facts.term;
+            self.role = None;
+            self.vote = None;
+            self.leader = None;
         }
         if let Some(role) = facts.role {
             if self.role != Some(role) {

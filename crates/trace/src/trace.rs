@@ -254,7 +254,8 @@ impl Trace {
 
     /// Adds what a reader has found.
     pub(crate) fn take(&mut self, records: &mut Records) {
-        (self.complete, self.durable) = (records.complete, records.durable);
+        self.complete = records.complete;
+        self.durable = records.durable;
         self.only_messages =
             records.only_messages && matches!(self.format, Format::Common | Format::Maelstrom);
         self.index_shift = records.index_shift;
@@ -340,7 +341,8 @@ impl Trace {
 
     /// Adds an event whose messages are already known.
     fn add(&mut self, event: Event) {
-        let (place, node) = (self.events.len(), event.node);
+        let place = self.events.len();
+        let node = event.node;
         let home = &mut self.homes[node.place()];
         *home = home.or(event.facts.cluster);
         if let What::Sent(message) = event.what {

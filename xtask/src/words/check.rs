@@ -97,7 +97,8 @@ fn one(message: &Message, translated: &Message, rule: Rule) -> Option<String> {
     }
     let english = message.plural.as_ref().unwrap_or(&message.id);
     let has_arguments = !message.flags.is_empty();
-    let (mut needed, last) = (arguments(english), forms - 1);
+    let mut needed = arguments(english);
+    let last = forms - 1;
     for (form, text) in translated.translations.iter().enumerate() {
         if text.contains(['\n', recraft_words::table::BETWEEN_FORMS]) {
             return says("has a line break in its translation");

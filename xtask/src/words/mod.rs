@@ -72,7 +72,8 @@ fn renewed(message: &Message, old: &Catalogue) -> Message {
 /// English. Only wrong translations are failures.
 pub fn test() -> Outcome {
     let template = template()?;
-    let (mut wrong, mut missing) = (check::messages(&english(&template).messages), Vec::new());
+    let mut wrong = check::messages(&english(&template).messages);
+    let mut missing = Vec::new();
     if read(&template_place())? != template {
         missing.push("words/messages.pot is older than the sources: run `cargo xtask words`".to_owned());
     }

@@ -59,7 +59,8 @@ pub fn table(language: &Language) -> Outcome<String> {
     let Language { name, rule, decimal_mark, messages, .. } = language;
     let (end, lines) =
         if name == "en" { (" plain", plain(messages)) } else { ("", lines_with_keys(messages)?) };
-    let (direction, rule) = (direction(name), rule.name());
+    let direction = direction(name);
+    let rule = rule.name();
     Ok(format!("recraft-words 1 {name} {direction} {rule} {decimal_mark}{end}\n{lines}"))
 }
 

@@ -23,7 +23,8 @@ pub(super) fn draw(options: &Options) -> Option<String> {
     let broken = broken(&findings).next();
     let last = broken.map_or(trace.events().len().saturating_sub(1), Broken::at);
     let end = |at_us: Option<u64>| at_us.map_or(last, |at_us| event_at(&trace, at_us));
-    let (title, style) = (options.title.as_deref().unwrap_or_default(), style(options));
+    let title = options.title.as_deref().unwrap_or_default();
+    let style = style(options);
     Some(if options.animate {
         let to = end(options.to) + 1;
         let from = options.from.map_or(to.saturating_sub(EVENTS), |from_us| event_at(&trace, from_us));

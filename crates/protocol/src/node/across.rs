@@ -15,7 +15,8 @@ use crate::types::{EpochTerm, LogId};
 impl Node {
     /// Makes one of these mistakes, if the settings say so. Returns whether it has answered the message.
     pub(super) fn answers_across_epochs(&mut self, message: &Message, out: &mut Output) -> bool {
-        let (from, at) = (message.from, message.at);
+        let from = message.from;
+        let at = message.at;
         let Some(cluster) = message.cluster else { return false };
         match &message.body {
             Body::RequestVote { last, .. }

@@ -31,7 +31,8 @@ impl Node {
             return;
         }
         if !self.accepts(message, out) {
-            let (at, try_after) = (message.previous.index, self.retry_after(message, out));
+            let at = message.previous.index;
+            let try_after = self.retry_after(message, out);
             return self.refuse_append(from, AppendRefusal::Mismatch { at, try_after }, out);
         }
         self.append_new_entries(from, message, out);
@@ -59,7 +60,8 @@ impl Node {
     /// before the whole conflicting term. Committed entries never conflict, so it is not before the commit
     /// index.
     fn retry_after(&self, message: Append<'_>, out: &mut Output) -> Index {
-        let (log, at) = (&self.durable.log, message.previous.index);
+        let log = &self.durable.log;
+        let at = message.previous.index;
         let within = |back: Index| back.min(log.last().index).max(self.volatile.commit);
         let is_urgent = |id: LogId| !out.asks(Rule::RetryAfter) && self.has_uncommitted_addition(id.at);
         match log.id(at) {

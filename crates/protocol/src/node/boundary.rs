@@ -26,7 +26,8 @@ impl Node {
     /// Enters the new epoch after a split, in the subcluster that the node belongs to.
     pub(super) fn cross_split(&mut self, plan: &SplitPlan, how: Crossing, out: &mut Output) {
         let Some(sealed) = self.seal(None) else { return };
-        let (left, boundary) = (sealed.cluster, sealed.last);
+        let left = sealed.cluster;
+        let boundary = sealed.last;
         let carries_term = self.is_leader() && self.settings.makes(Mistake::CarryTermAcrossBoundary);
         let at = EpochTerm::new(sealed.epoch + 1, if carries_term { self.durable.at.term } else { 0 });
         let leading = self.take_leader_state(out);
@@ -75,7 +76,8 @@ impl Node {
     /// member there, it keeps the snapshot for the others.
     pub(super) fn cross_merge(&mut self, decision: &Arc<MergeDecision>, how: Crossing, out: &mut Output) {
         let Some(sealed) = self.seal(Some(decision.epoch)) else { return };
-        let (left, boundary) = (sealed.cluster, sealed.last);
+        let left = sealed.cluster;
+        let boundary = sealed.last;
         out.observations.push(Observation::Sealed { cluster: left, last: boundary });
         let at = EpochTerm::new(decision.epoch, 0);
         let leading = self.take_leader_state(out);
@@ -173,7 +175,8 @@ impl Node {
     fn cross_as_spare(&mut self, sealed: &Snapshot, at: EpochTerm, how: Crossing, out: &mut Output) {
         self.durable.at = at;
         self.durable.voted_for = None;
-        let (left, boundary) = (sealed.cluster, sealed.last);
+        let left = sealed.cluster;
+        let boundary = sealed.last;
         out.observations.push(Observation::EpochEntered { left, entered: None, at, boundary, how });
         self.become_spare(None, out);
     }
@@ -181,7 +184,8 @@ impl Node {
     /// ReCraft's notifyCommit: the leader that committed the epoch boundary tells all nodes of the old
     /// cluster.
     fn notify_all(&self, sealed: &Snapshot, out: &mut Output) {
-        let (cluster, boundary) = (sealed.cluster, sealed.last);
+        let cluster = sealed.cluster;
+        let boundary = sealed.last;
         self.send_to_all(&sealed.config.members, &Body::NotifyCommit { cluster, boundary }, out);
     }
 

@@ -106,7 +106,8 @@ impl Node {
 
     fn cannot_serve_pull(&self, to: NodeId, cluster: ClusterId, out: &mut Output) {
         if let Some(snapshot) = self.snapshot_for_lagging_member(to, cluster) {
-            let (own, boundary) = (snapshot.cluster, snapshot.last);
+            let own = snapshot.cluster;
+            let boundary = snapshot.last;
             out.observations.push(Observation::PullServed { to, cluster: own, boundary });
             return self.send(to, Body::PulledSnapshot { snapshot: Arc::new(snapshot) }, out);
         }
@@ -188,7 +189,8 @@ impl Node {
         let LogId { at, index: end } = self.durable.log.last();
         if at > self.durable.at {
             // The log must never be ahead of the node's logical time, or the node could not append to it.
-            (self.durable.at, self.durable.voted_for) = (at, None);
+            self.durable.at = at;
+            self.durable.voted_for = None;
         }
         self.commit_to(end, Crossing::Pulled(from), out);
     }
@@ -245,7 +247,8 @@ impl Node {
     /// Tells a node of an earlier epoch that its epoch has ended.
     pub(super) fn notify_of_boundary(&self, to: NodeId, cluster: Option<ClusterId>, out: &mut Output) {
         let Some(passed) = cluster.and_then(|cluster| self.durable.passed.get(&cluster)) else { return };
-        let (cluster, boundary) = (passed.snapshot.cluster, passed.snapshot.last);
+        let cluster = passed.snapshot.cluster;
+        let boundary = passed.snapshot.last;
         out.observations.push(Observation::Notified { to, boundary });
         self.send(to, Body::NotifyCommit { cluster, boundary }, out);
     }
@@ -279,7 +282,8 @@ impl Node {
 
     /// Another node reports that a committed configuration has removed this node.
     pub(super) fn on_removed(&mut self, cluster: Option<ClusterId>, left: Left, out: &mut Output) {
-        let (by, last) = (left.by, self.durable.log.last());
+        let by = left.by;
+        let last = self.durable.log.last();
         let within = self.configuration().includes(self.id);
         let known = if self.volatile.configs[0].1.includes(self.id) {
             last <= by || !within

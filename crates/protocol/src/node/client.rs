@@ -12,7 +12,8 @@ use crate::types::{ClusterId, LogId, NodeSet};
 impl Node {
     /// The leader appends the command of a client to its log. It responds when it has applied the entry.
     pub(super) fn on_client(&mut self, command: Command, out: &mut Output) {
-        let (client, seq) = (command.client, command.seq);
+        let client = command.client;
+        let seq = command.seq;
         let config = self.configuration();
         let refusal = if !self.is_leader() {
             self.restart_election_timer(TimerEvent::ClientRequest, out);

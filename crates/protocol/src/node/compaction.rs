@@ -37,7 +37,8 @@ impl Node {
     /// Compacts the log if it contains as many applied entries as the settings say.
     pub(super) fn compact_if_due(&mut self, out: &mut Output) {
         let Some(after) = self.settings.extensions.compact_after else { return };
-        let (applied, base) = (self.volatile.applied, self.durable.log.base().index);
+        let applied = self.volatile.applied;
+        let base = self.durable.log.base().index;
         if applied.saturating_sub(base) < u64::from(after) {
             return;
         }

@@ -193,7 +193,8 @@ impl Node {
                 );
             }
             _ => {
-                let (vote, append) = (VoteRefusal::HigherEpoch { mine }, AppendRefusal::HigherEpoch { mine });
+                let vote = VoteRefusal::HigherEpoch { mine };
+                let append = AppendRefusal::HigherEpoch { mine };
                 self.refuse(message, vote, append, out);
                 self.keep_if_early(message);
             }
@@ -253,7 +254,9 @@ impl Node {
 
     pub(super) fn send(&self, to: NodeId, body: Body, out: &mut Output) {
         if to != self.id {
-            let (from, cluster, at) = (self.id, self.cluster(), self.durable.at);
+            let from = self.id;
+            let cluster = self.cluster();
+            let at = self.durable.at;
             out.messages.push(Message { from, to, cluster, at, body });
         }
     }

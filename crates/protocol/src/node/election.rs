@@ -134,7 +134,8 @@ impl Node {
     /// Becomes a candidate: enters the next term, votes for itself, and asks all other voters.
     pub(super) fn start_election(&mut self, how: Candidacy, out: &mut Output) {
         let at = EpochTerm::new(self.durable.at.epoch, self.durable.at.term.saturating_add(1));
-        (self.durable.at, self.durable.voted_for) = (at, Some(self.id));
+        self.durable.at = at;
+        self.durable.voted_for = Some(self.id);
         let votes: NodeSet = [self.id].into_iter().collect();
         let quorum = self.election_quorum();
         let won = self.wins(&quorum, &votes, out);

@@ -75,7 +75,8 @@ impl Node {
             members.insert(leader);
         }
         for participant in decision.participants.iter().filter(|part| !self.holds_part(part.cluster)) {
-            let (own, others) = (&participant.members, members.without(&participant.members));
+            let own = &participant.members;
+            let others = members.without(&participant.members);
             let count = if round < own.len() { own.len() } else { own.len() + others.len() };
             if let Some(whom) = own.iter().chain(others.iter()).nth((start + round) % count.max(1)) {
                 let body = Body::PullSnapshot { part: participant.cluster, decision: decision.clone() };

@@ -291,7 +291,8 @@ impl Node {
         }
         match self.assemble(message.from, Chunk { snapshot, offset, done }, out) {
             Ok(snapshot) => {
-                let (from, last) = (message.from, snapshot.last.index);
+                let from = message.from;
+                let last = snapshot.last.index;
                 self.join(message, &snapshot, out);
                 if self.is_patient() {
                     self.durable.added_after = Some(LogId { at: message.at, index: membership });

@@ -108,7 +108,8 @@ impl Node {
             return self.say_removed(from, cluster, left, out);
         }
         // A Pre-Vote is about the next term, in which the election would take place.
-        let (said, asks) = (at, how == Candidacy::PreVote);
+        let said = at;
+        let asks = how == Candidacy::PreVote;
         let at = if asks { EpochTerm::new(at.epoch, at.term.saturating_add(1)) } else { at };
         let own = known.then_some((self.durable.at, self.durable.voted_for));
         let (time, vote) = own.max(self.durable.ballots.get(&cluster).copied()).unwrap_or_default();

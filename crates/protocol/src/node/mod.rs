@@ -155,7 +155,8 @@ impl Node {
     pub fn start(&mut self, restarted: bool, out: &mut Output) {
         if restarted {
             self.survive_restart(out);
-            let (at, last) = (self.durable.at, self.durable.log.last());
+            let at = self.durable.at;
+            let last = self.durable.log.last();
             out.observations.push(Observation::Restarted { at, last });
         }
         if self.durable.keeping.is_some() {

@@ -130,7 +130,8 @@ impl Node {
         );
         let Some(prepared) = self.leading().and_then(|leading| leading.prepared.as_mut()) else { return };
         if decides_alone {
-            let (from, outcome) = (prepared.coordinator, Outcome::Aborted(AbortReason::Cancelled));
+            let from = prepared.coordinator;
+            let outcome = Outcome::Aborted(AbortReason::Cancelled);
             return self.log_outcome(from, plan.txid, &outcome, out);
         }
         if let Some(next) = coordinator.members.after(prepared.coordinator) {
@@ -180,7 +181,8 @@ impl Node {
         if let Role::Leader(leading) = &self.volatile.role {
             // Both can be true. The cluster may still have to announce the abort of its own merge while it is
             // prepared for another one.
-            let (coordinates, prepared) = (leading.coordination.is_some(), leading.prepared.is_some());
+            let coordinates = leading.coordination.is_some();
+            let prepared = leading.prepared.is_some();
             if coordinates {
                 self.resend_as_coordinator(out);
             }

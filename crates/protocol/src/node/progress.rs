@@ -135,7 +135,9 @@ impl Progress {
             // The node has acknowledged `at`, so this refusal is probably older than the acknowledgement. To
             // believe it would cost a snapshot. So the leader asks again, and believes a second refusal. It
             // believes an empty log at once: that node has lost its disk.
-            (self.matched, self.streaming, self.outstanding) = (try_after, false, 0);
+            self.matched = try_after;
+            self.streaming = false;
+            self.outstanding = 0;
             return true;
         }
         self.outstanding = if self.streaming { self.outstanding.saturating_sub(1) } else { 0 };
@@ -149,7 +151,8 @@ impl Progress {
         // `try_after` can be after `at`: the node has the entries, but does not acknowledge them yet, because
         // it left the cluster and returned. It can also be an index that the node has acknowledged before:
         // its disk has lost entries, and it needs them again.
-        (self.streaming, self.outstanding) = (false, 0);
+        self.streaming = false;
+        self.outstanding = 0;
         self.next = try_after.saturating_add(1).min(last + 1);
         self.next != at.saturating_add(1) // The same message would be refused again.
     }

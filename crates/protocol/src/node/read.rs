@@ -163,7 +163,8 @@ impl Node {
                 }
             }
             Stage::MergeLeaving(_) => {
-                let (client, seq) = (read.command.client, read.command.seq);
+                let client = read.command.client;
+                let seq = read.command.seq;
                 self.reply(ClientReply { client, seq, result: ClientResult::Merging }, out);
             }
             _ => self.answer_read(&read.command, out),

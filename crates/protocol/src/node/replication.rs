@@ -126,7 +126,8 @@ impl Node {
         if !entries.is_empty() || progress.streaming || !is_patient {
             progress.sent(entries.len());
         }
-        let (round, membership) = (leading.reads.round, progress.membership);
+        let round = leading.reads.round;
+        let membership = progress.membership;
         let commit = self.volatile.commit;
         self.send(peer, Body::Append { previous, entries, commit, round, membership }, out);
     }
@@ -136,7 +137,8 @@ impl Node {
         if !self.is_of_present_membership(from, echo) {
             return;
         }
-        let (last, window) = (self.durable.log.last().index, self.settings.extensions.window);
+        let last = self.durable.log.last().index;
+        let window = self.settings.extensions.window;
         let is_patient = self.is_patient();
         self.note_arrival_of_snapshot(from, matched);
         let Some(leading) = self.leading() else { return };
@@ -195,7 +197,8 @@ impl Node {
 
     /// If the logs do not match, the leader goes back and tries again.
     pub(super) fn on_append_refused(&mut self, from: NodeId, reason: AppendRefusal, out: &mut Output) {
-        let (base, last) = (self.durable.log.base().index, self.durable.log.last().index);
+        let base = self.durable.log.base().index;
+        let last = self.durable.log.last().index;
         let is_patient = self.is_patient();
         let Some(leading) = self.leading() else { return };
         let Some(progress) = leading.progress.get_mut(&from) else { return };

@@ -36,9 +36,11 @@ impl Parser {
             _ => return Ok(Pattern::Name(self.name()?, self.last_at())),
         };
         self.skip();
-        let (mut parts, mut place) = (Vec::new(), 0);
+        let mut parts = Vec::new();
+        let mut place = 0;
         while !self.takes(Token::Sign(end)) {
-            let (at, inner) = (self.at(), self.deeper(Self::pattern)?);
+            let at = self.at();
+            let inner = self.deeper(Self::pattern)?;
             parts.push(match (end, inner) {
                 ("]", inner) => (Key::Item(place), at, inner),
                 (_, Pattern::Name(name, _)) if self.takes(Token::Sign(":")) => {
@@ -128,7 +130,8 @@ impl Parser {
         } else {
             patterns.push(self.pattern()?);
         }
-        let (mut slots, mut begin) = (Vec::new(), Vec::new());
+        let mut slots = Vec::new();
+        let mut begin = Vec::new();
         for pattern in &patterns {
             slots.push(self.place_of(pattern, false)?);
         }

@@ -156,7 +156,8 @@ impl<M: Model> Search<M> {
             }
         }
         let number = number as u32;
-        let (mut step, mut goes_on) = (0u16, false);
+        let mut step = 0u16;
+        let mut goes_on = false;
         let Self { parts, hosts, reached, waiting, broken, progress, .. } = self;
         successors(parts, *hosts, &state, |met| {
             progress.steps += 1;

@@ -75,7 +75,8 @@ impl<'a, M: Model> Expansion<'a, M> {
     }
 
     fn arrivals(&mut self, meet: &mut impl FnMut(Met<'_, M::Act>) -> bool) -> Goes {
-        let (skips, spent) = (self.parts.model.skips_idle_arrivals(), self.spent());
+        let skips = self.parts.model.skips_idle_arrivals();
+        let spent = self.spent();
         for message in self.messages() {
             let host = self.state[self.parts.receiver(message)];
             let Some(outcome) = self.parts.on_arrival(host, message) else { continue };
@@ -137,7 +138,8 @@ impl<'a, M: Model> Expansion<'a, M> {
             }
             Step::Act(place, _) => place,
         };
-        let (mut host, mut memory) = (self.state[place], self.state[self.hosts]);
+        let mut host = self.state[place];
+        let mut memory = self.state[self.hosts];
         if let Some(outcome) = outcome {
             let done = self.parts.outcome(outcome);
             if let Some(breach) = &done.breach {
@@ -159,7 +161,8 @@ impl<'a, M: Model> Expansion<'a, M> {
     /// longer have an effect at the changed host are removed.
     fn carry_messages(&mut self, step: Step<Id, M::Act>, outcome: Option<Id>, place: usize) {
         let Self { parts, state, next, .. } = self;
-        let (first, host) = (next.len(), next[place]);
+        let first = next.len();
+        let host = next[place];
         let changed = host != state[place];
         let mut gone = match step {
             Step::Deliver(message) | Step::Lose(message) => Some(message),
@@ -187,7 +190,8 @@ impl<'a, M: Model> Expansion<'a, M> {
 
     /// Compares the changed host with the other hosts, and the hosts with the memory.
     fn look(&mut self, place: usize) -> Result<(), Breach> {
-        let (host, memory) = (self.next[place], self.next[self.hosts]);
+        let host = self.next[place];
+        let memory = self.next[self.hosts];
         let looks_the_same = self.parts.has_same_view(host, self.state[place]);
         let breach = |breach: Option<Breach>| breach.map_or(Ok(()), Err);
         for other in 0..self.hosts {

@@ -125,7 +125,8 @@ impl Explorer {
             self.moving = one_of(&mut self.rng, self.world.everyone().iter());
         }
         let node = self.moving?;
-        let (this, none) = (NodeSet::from_iter([node]), NodeSet::new());
+        let this = NodeSet::from_iter([node]);
+        let none = NodeSet::new();
         let views = self.world.clusters();
         let home = views.into_iter().find(|view| !view.ended && view.configuration.includes(node));
         let Some(home) = home else {

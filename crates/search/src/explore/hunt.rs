@@ -154,7 +154,8 @@ impl Hunt {
         knobs.rules.clone_from(&self.rules);
         knobs.extensions = self.extensions.or(knobs.extensions);
         if !self.faults.messages {
-            (knobs.lossy_percent, knobs.doubling_percent) = (0, 0);
+            knobs.lossy_percent = 0;
+            knobs.doubling_percent = 0;
         }
         if !self.faults.changes {
             knobs.several_clusters_percent = 0;
@@ -184,13 +185,16 @@ impl Hunt {
     /// Plays run `nth` of the series. If it reaches the goal, this returns the run, the part of it that can be made
     /// shorter, and what must still happen in this part.
     fn look(&self, knobs: &Knobs, nth: u64) -> Option<(Find, Run, Aim)> {
-        let (goal, seed, nth) = (self.goal, seed_of(self.seed, nth), Some(nth));
+        let goal = self.goal;
+        let seed = seed_of(self.seed, nth);
+        let nth = Some(nth);
         if let Goal::Wish(wish) = goal {
             let explorer = Explorer::after_storm(knobs, seed, goal);
             if !explorer.has_shown() {
                 return None;
             }
-            let (run, at_us) = (explorer.run, explorer.world.now_us());
+            let run = explorer.run;
+            let at_us = explorer.world.now_us();
             let find = Find { nth, run: run.clone(), at_us, what: Found::Shown(wish) };
             return Some((find, run, Aim { goal, kind: None, last_phase: None }));
         }
@@ -199,8 +203,8 @@ impl Hunt {
         if matches!(goal, Goal::Violation(_)) && !matches!(failure, Failure::Unsafe(_)) {
             return None;
         }
-        let (part, aim) =
-            (outcome.failing_part(), Aim { goal, kind: Some(failure.kind()), last_phase: None });
+        let part = outcome.failing_part();
+        let aim = Aim { goal, kind: Some(failure.kind()), last_phase: None };
         let find = Find { nth, run: outcome.run, at_us: outcome.world.now_us(), what: failure.into() };
         Some((find, part, aim))
     }

@@ -175,7 +175,9 @@ impl Knobs {
     /// before the explorer had these faults.
     #[must_use]
     pub fn without_pauses(mut self) -> Self {
-        (self.slow_percent, self.keep_going_percent, self.environment_percent) = (0, 0, 0);
+        self.slow_percent = 0;
+        self.keep_going_percent = 0;
+        self.environment_percent = 0;
         self.weights.remove(&RandomAction::Pause);
         self.weights.remove(&RandomAction::ReadFromOldLeader);
         self

@@ -123,7 +123,9 @@ impl Explorer {
             // The record of a run is only needed if the run fails, and it takes time.
             Goal::AnythingWrong | Goal::Violation(_) => (world.without_record(), None),
         };
-        let (run, rng, actions) = (Run::new(setup), Rng::new(0), Table::new());
+        let run = Run::new(setup);
+        let rng = Rng::new(0);
+        let actions = Table::new();
         Self {
             world,
             run,
@@ -151,7 +153,8 @@ impl Explorer {
     fn after_storm(knobs: &Knobs, seed: u64, goal: Goal) -> Self {
         let mut rng = Rng::new(seed);
         let plan = Plan::draw(knobs, &mut rng);
-        let (keeps_going, last_phase) = (plan.keeps_going, knobs.last_phase());
+        let keeps_going = plan.keeps_going;
+        let last_phase = knobs.last_phase();
         let mut explorer = Self { rng, keeps_going, last_phase, ..Self::replaying(plan.setup.clone(), goal) };
         if !knobs.rules.is_empty() {
             explorer.command(Command::SetRules { text: knobs.rules.clone() });

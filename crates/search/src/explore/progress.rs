@@ -172,8 +172,10 @@ impl Explorer {
     /// it returns, it joins again.
     fn miss_a_node(&mut self) -> Progress {
         let Some((view, away)) = self.some_follower(3) else { return Ok(()) };
-        let (cluster, this) = (view.cluster, NodeSet::from_iter([away]));
-        let (patience, none) = (self.usual(away), NodeSet::new());
+        let cluster = view.cluster;
+        let this = NodeSet::from_iter([away]);
+        let patience = self.usual(away);
+        let none = NodeSet::new();
         let cut_off = self.rng.percent(50);
         self.command(if cut_off {
             Command::Partition { groups: vec![this.clone()] }

@@ -77,7 +77,8 @@ impl Explorer {
         let Some(largest) = views.iter().max_by_key(|view| view.configuration.members.len()) else {
             return Ok(());
         };
-        let (cluster, size) = (largest.cluster, if views.len() == 1 { 4 } else { 3 });
+        let cluster = largest.cluster;
+        let size = if views.len() == 1 { 4 } else { 3 };
         for _ in largest.configuration.members.len()..size {
             let add = NodeSet::from_iter([self.new_machine()]);
             self.change(cluster, add, NodeSet::new(), ENDLESS)?;

@@ -109,7 +109,8 @@ fn restless_cluster(world: &World, view: &ClusterView) -> Option<String> {
         return Some(t!("the leader of {cluster} has not committed an entry of its term yet", cluster));
     }
     for node in view.nodes.iter().filter_map(|node| world.server(node)?.node()) {
-        let (id, committed) = (node.id(), node.commit().min(node.applied()));
+        let id = node.id();
+        let committed = node.commit().min(node.applied());
         if committed != last.index {
             return Some(t!(
                 "{id} has committed {committed} of the {last} entries of {cluster}",

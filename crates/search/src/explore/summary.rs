@@ -47,7 +47,8 @@ const FAILED_LISTED: usize = 20;
 
 impl Summary {
     pub fn add(&mut self, nth: u64, outcome: &Outcome) {
-        let (world, checks) = (&outcome.world, outcome.world.checks());
+        let world = &outcome.world;
+        let checks = outcome.world.checks();
         let mut one = Self {
             runs: 1,
             statistics: world.statistics().clone(),

@@ -22,7 +22,8 @@ pub(super) struct Surroundings {
 
 impl Surroundings {
     pub(super) fn draw(knobs: &Knobs, seed: u64) -> Option<Self> {
-        let (mut rng, needs_disks) = (Rng::new(seed ^ SALT), knobs.disks_and_leases);
+        let mut rng = Rng::new(seed ^ SALT);
+        let needs_disks = knobs.disks_and_leases;
         (rng.percent(knobs.environment_percent) || needs_disks).then_some(Self { rng, needs_disks })
     }
 

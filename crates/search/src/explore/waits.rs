@@ -93,7 +93,8 @@ impl Explorer {
     /// A new member needs a snapshot that takes many election timeouts. Meanwhile, clients write, and the leader compacts.
     fn send_slow_snapshot(&mut self, home: &ClusterView) -> Progress {
         let settings = *self.world.settings();
-        let (compact_after, batch) = (Some(self.rng.between(8, 64) as u32), Extensions::default().batch);
+        let compact_after = Some(self.rng.between(8, 64) as u32);
+        let batch = Extensions::default().batch;
         let extensions = Extensions { compact_after, batch, ..settings.extensions };
         self.command(Command::SetSettings { settings: Settings { extensions, ..settings } });
         self.command(Command::SetNetwork { network: NetworkSetup::default() });

@@ -70,7 +70,8 @@ fn write_network(network: &NetworkSetup, Extras { manager, edition }: Extras, ou
 }
 
 fn read_network(from: &mut Reader<'_>) -> Result<(NetworkSetup, Extras), Unreadable> {
-    let (latency, loss_ppm) = (Code::read(from)?, Code::read(from)?);
+    let latency = Code::read(from)?;
+    let loss_ppm = Code::read(from)?;
     let number = from.number()?;
     if number >= 2 * HAS_EDITION {
         return Err(Unreadable::Number);
@@ -145,10 +146,14 @@ impl Code for Setup {
     }
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
-        let (seed, clusters, spares) = (Code::read(from)?, Code::read(from)?, Code::read(from)?);
+        let seed = Code::read(from)?;
+        let clusters = Code::read(from)?;
+        let spares = Code::read(from)?;
         let (network, Extras { manager, edition }) = read_network(from)?;
-        let (manager, edition) = (manager.unwrap_or_default(), edition.unwrap_or(UNRECORDED_EDITION));
-        let (settings, stage) = (Code::read(from)?, Code::read(from)?);
+        let manager = manager.unwrap_or_default();
+        let edition = edition.unwrap_or(UNRECORDED_EDITION);
+        let settings = Code::read(from)?;
+        let stage = Code::read(from)?;
         Ok(Self { seed, edition, clusters, spares, network, settings, stage, manager })
     }
 }

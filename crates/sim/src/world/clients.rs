@@ -106,7 +106,10 @@ impl World {
     fn begin_request(&mut self, id: ClientId, operation: Operation, of: Option<NodeId>) {
         let Some(client) = self.clients.get_mut(&id) else { return };
         client.view.asked += 1;
-        (client.hops, client.searches, client.hint, client.merge_waits) = (0, 0, None, 0);
+        client.hops = 0;
+        client.searches = 0;
+        client.hint = None;
+        client.merge_waits = 0;
         let seq = client.view.asked;
         if self.setup.edition >= Edition::PATIENCE {
             client.search = Some(LeaderSearch::new(&(self.setup.seed, id, seq)));
@@ -229,7 +232,8 @@ impl World {
         if client.merge_waits < MERGE_WAITS {
             client.hint = Some(from);
         } else {
-            (client.merge_waits, client.hint) = (0, None);
+            client.merge_waits = 0;
+            client.hint = None;
             self.lineage.live().for_each(|record| self.directory.learn(record));
         }
         self.wake(id, RETRY_PAUSE_US);

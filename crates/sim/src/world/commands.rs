@@ -246,7 +246,9 @@ impl World {
 
     fn duplicate_flight(&mut self, id: FlightId) -> Result<(), CommandError> {
         let flight = &self.flights.unsettled(id).ok_or(CommandError::UnknownFlight(id))?.flight;
-        let (from, to, cargo) = (flight.from, flight.to, flight.cargo.clone());
+        let from = flight.from;
+        let to = flight.to;
+        let cargo = flight.cargo.clone();
         self.send_copy(from, to, &cargo);
         Ok(())
     }

@@ -104,7 +104,8 @@ impl World {
             _ => return self.handle_all(node, inputs),
         };
         let due_us = self.now_us.saturating_add(self.draw(time));
-        let (done, beat) = (self.queue.push(due_us, Happening::Written(node)), self.next_beat(node));
+        let done = self.queue.push(due_us, Happening::Written(node));
+        let beat = self.next_beat(node);
         self.disks.writes.insert(node, Write { inputs, later: Vec::new(), done, beat });
     }
 
@@ -112,7 +113,8 @@ impl World {
         let Some(own) = self.servers.get(&node).and_then(Server::node) else { return false };
         // Not the rules of `self.out`: they may be watched, and this step does not really happen.
         let rules = self.rules.clone().map(|rules| rules as _);
-        let (mut copy, mut out) = (own.clone(), Output { terse: true, rules, ..Output::default() });
+        let mut copy = own.clone();
+        let mut out = Output { terse: true, rules, ..Output::default() };
         inputs.iter().any(|waiting| {
             let is_set =
                 |timer| self.is_timer_set(node, timer) || out.timers.iter().any(|set| set.0 == timer);

@@ -75,7 +75,8 @@ impl World {
 
 fn put_server(server: &Server, out: &mut Vec<u8>) {
     let node = server.node_or_disk();
-    let (config, log) = (node.configuration(), node.log());
+    let config = node.configuration();
+    let log = node.log();
     put!(out, server.is_up(), node.role().name().to_owned(), node.cluster(), node.at().epoch, node.at().term);
     put!(
         out,

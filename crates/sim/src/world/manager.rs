@@ -83,7 +83,9 @@ impl World {
         if config.stage != Stage::Stable || self.manager.jobs.iter().any(taken) {
             return Err(CommandError::ClusterBusy(cluster));
         }
-        let (members, learners, ranges) = (config.members, config.learners, config.ranges);
+        let members = config.members;
+        let learners = config.learners;
+        let ranges = config.ranges;
         Ok(Old { cluster, epoch: view.epoch, members, learners, ranges })
     }
 
@@ -160,7 +162,8 @@ impl World {
     fn end_clusters(&mut self, job: &Job, sources: &[NodeId]) {
         let parents: Vec<ClusterId> = job.olds.iter().map(|old| old.cluster).collect();
         let record = |sub| ClusterRecord::new(sub, job.epoch(), &parents, self.now_us);
-        let (born, before) = (job.into.iter().map(record).collect(), self.lineage.clone());
+        let born = job.into.iter().map(record).collect();
+        let before = self.lineage.clone();
         self.lineage.replace(&parents, born, self.now_us);
         self.changes += 1;
         self.record(|| What::Managed { step: Step::Ended { clusters: parents } });

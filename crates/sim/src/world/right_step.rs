@@ -29,7 +29,8 @@ impl World {
         let Some(own) = self.server(id).and_then(|server| server.node()) else { return Vec::new() };
         let take = |mistake| {
             let rules = self.rules.clone().map(|rules| rules as _);
-            let (mut node, mut out) = (own.without_mistake(mistake), Output { rules, ..Output::default() });
+            let mut node = own.without_mistake(mistake);
+            let mut out = Output { rules, ..Output::default() };
             step(&mut node, &mut out);
             RightStep { mistake, node, out }
         };

@@ -227,7 +227,8 @@ impl World {
             if !self.network.is_open(flight.from, flight.to) {
                 flight.judge(false, self.now_us);
             }
-            (*ticket, *held) = (Some(self.queue.push(flight.settles_us(), Happening::Flight(id))), false);
+            *ticket = Some(self.queue.push(flight.settles_us(), Happening::Flight(id)));
+            *held = false;
         }
         if self.recording {
             self.traffic.send(flight, self.last_seq);

@@ -31,7 +31,8 @@ impl World {
         let arrives = |flight: &&Flight| {
             (flight.to, flight.due_us, flight.fate) == (Endpoint::Node(node), due_us, Fate::Arrives)
         };
-        let (mut world, mut open) = (Cow::Borrowed(self), self.flights().filter(arrives).count());
+        let mut world = Cow::Borrowed(self);
+        let mut open = self.flights().filter(arrives).count();
         while open > 0 && world.next_event_us() == Some(due_us) {
             if let Some(Happening::Flight(id)) = world.queue.peek()
                 && let Some(flight) = world.flight(id).filter(arrives)

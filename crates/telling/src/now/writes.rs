@@ -72,7 +72,8 @@ pub(super) fn replicates(world: &World, leader: &Node, members: &[&NodeFacts]) -
     let holds = |node: &&&NodeFacts| node.node.is_some_and(|node| node.log().holds(id));
     let holders: NodeSet = members.iter().filter(holds).map(|node| node.id).collect();
     let quorum = leader.commit_quorum();
-    let (have, of) = (holders.len(), quorum.voters().len());
+    let have = holders.len();
+    let of = quorum.voters().len();
     let need: usize = quorum.0.iter().map(|count| count.need).sum();
     let why = if quorum.is_met_by(&holders) {
         t!(

@@ -62,7 +62,8 @@ pub(super) fn sentence(what: &What) -> Sentence {
             Sentence::detail(Kind::Client, nodes([*node]), text)
         }
         What::ClientAnswered { client, operation, result, took_us, retried, .. } => {
-            let (duration, answer) = (duration(*took_us), client_result(result));
+            let duration = duration(*took_us);
+            let answer = client_result(result);
             let text = match retried {
                 Some(number) => t!(
                     "{client} gets a response to “{operation}” after {duration}: {answer}, at {attempt}",

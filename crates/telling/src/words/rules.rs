@@ -293,7 +293,8 @@ pub fn wrong_rule(rule: Rule, likeness: &Likeness) -> Option<String> {
 /// solution.
 fn example(example: &Example) -> String {
     let given: Vec<String> = example.given.iter().map(|(name, value)| format!("{name} = {value}")).collect();
-    let (given, papers) = (given.join(", "), answer_words(example.papers));
+    let given = given.join(", ");
+    let papers = answer_words(example.papers);
     match &example.answer {
         Ok(answer) => t!(
             "An example: {values}. Your rule answers “{own}”, and the rule of the papers “{papers}”.",

@@ -23,8 +23,10 @@ pub fn role(turn: &Turn) -> String {
 /// What the message says.
 #[must_use]
 pub fn situation(turn: &Turn) -> String {
-    let (from, now, index, then) =
-        (turn.message.from, time(turn.message.at), turn.entry.index, time(turn.entry.at));
+    let from = turn.message.from;
+    let now = time(turn.message.at);
+    let index = turn.entry.index;
+    let then = time(turn.entry.at);
     let sent = entries(index + 1, turn.sent());
     match turn.right {
         Answer::Vote(_) if index == 0 => {
@@ -145,7 +147,9 @@ pub fn correction(turn: &Turn) -> String {
 /// Why the right answer is right.
 #[must_use]
 pub fn reason(turn: &Turn) -> String {
-    let (index, then, log) = (turn.entry.index, time(turn.entry.at), turn.me.log());
+    let index = turn.entry.index;
+    let then = time(turn.entry.at);
+    let log = turn.me.log();
     match turn.right {
         Answer::Vote(_) => reason_of_vote(turn),
         Answer::Accept(true) if index == 0 => t!("No entry comes before these, so nothing can differ.").into(),
@@ -194,7 +198,9 @@ pub fn reason(turn: &Turn) -> String {
 }
 
 fn reason_of_vote(turn: &Turn) -> String {
-    let (from, theirs, mine) = (turn.message.from, turn.entry, turn.me.log().last());
+    let from = turn.message.from;
+    let theirs = turn.entry;
+    let mine = turn.me.log().last();
     if let Some(other) = turn.me.voted_for()
         && turn.me.at() == turn.message.at
     {
@@ -203,7 +209,8 @@ fn reason_of_vote(turn: &Turn) -> String {
             other
         );
     }
-    let (own, then) = (time(mine.at), time(theirs.at));
+    let own = time(mine.at);
+    let then = time(theirs.at);
     let logs = match theirs.at.cmp(&mine.at) {
         _ if theirs == mine => t!("Both logs end in the same way.").into(),
         _ if mine.index == 0 => t!("Your own log is empty.").into(),
@@ -241,7 +248,9 @@ pub fn knowledge(me: &Node, turn: Option<&Turn>) -> Vec<String> {
         let entries = entries(ids.first()?.index, ids.last()?.index);
         Some(t!("Log of {owner}, terms of {entries}: {terms}", owner, entries, terms = terms.join(" ")))
     };
-    let (node, now, last) = (me.id(), time(me.at()), me.log().last().index);
+    let node = me.id();
+    let now = time(me.at());
+    let last = me.log().last().index;
     let first =
         turn.map_or(last, |turn| turn.entry.index.min(last)).min((last + 1).saturating_sub(ENTRIES_MAX));
     let own = terms(node, (first.max(1)..=last).filter_map(|index| me.log().id(index)).collect());

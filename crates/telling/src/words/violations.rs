@@ -18,7 +18,8 @@ const VALUES_NAMED: usize = 3;
 /// The sentence with the name that the property has in scenarios.
 #[must_use]
 pub fn with_name(violation: &Violation) -> String {
-    let (property, detail) = (violation.property, detail(&violation.what));
+    let property = violation.property;
+    let detail = detail(&violation.what);
     t!("{property} is violated: {detail}", property, detail)
 }
 

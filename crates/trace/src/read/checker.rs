@@ -50,7 +50,11 @@ pub(crate) fn read(text: &str, out: &mut Records) -> Result<(), Problem> {
 /// The line of each state. The states are the objects at this depth of brackets in a field. The field can be
 /// inside of `outer` other objects.
 fn lines(text: &str, field: &str, outer: u32, depth: u32) -> Vec<u32> {
-    let (mut lines, mut line, mut open, mut quote, mut name) = (Vec::new(), 1, 0, None, "");
+    let mut lines = Vec::new();
+    let mut line = 1;
+    let mut open = 0;
+    let mut quote = None;
+    let mut name = "";
     let mut bytes = text.bytes().enumerate();
     while let Some((place, byte)) = bytes.next() {
         match (byte, quote) {

@@ -214,7 +214,8 @@ fn term(value: &Value) -> Option<Term> {
 
 fn entry(value: &Value) -> Option<Entry> {
     let mut fields = Fields { line: value, wrong: None };
-    let (index, term) = (fields.number("index")?, fields.get("term", term));
+    let index = fields.number("index")?;
+    let term = fields.get("term", term);
     let value = fields.name("value");
     fields.wrong.is_none().then_some(Entry { index, term, value })
 }

@@ -88,15 +88,29 @@ fn message(msg: &Value, out: &mut Records) -> Result<Message, Problem> {
     let (from, to) = (node("from")?, node("to")?);
     let kind = json::text(msg, "type").ok_or_else(|| json::missing("type"))?;
     let number = |name| json::number(msg, &[name]).unwrap_or(0);
-    let (index, entries, accepted) = (number("index"), number("entries"), msg["reject"] != true);
+    let index = number("index");
+    let entries = number("entries");
+    let accepted = msg["reject"] != true;
     let position = Some(Position { index, term: Some(Term::new(number("logTerm"))) });
     let term = Some(Term::new(number("term")));
     let mut message = Message::new(Kind::Other(kind.into()), Some(from), Some(to), term);
     match kind {
-        "MsgVote" => (message.kind, message.last) = (Kind::Vote, position),
-        "MsgPreVote" => (message.kind, message.last) = (Kind::PreVote, position),
-        "MsgVoteResp" => (message.kind, message.ok) = (Kind::VoteResponse, Some(accepted)),
-        "MsgPreVoteResp" => (message.kind, message.ok) = (Kind::PreVoteResponse, Some(accepted)),
+        "MsgVote" => {
+            message.kind = Kind::Vote;
+            message.last = position;
+        }
+        "MsgPreVote" => {
+            message.kind = Kind::PreVote;
+            message.last = position;
+        }
+        "MsgVoteResp" => {
+            message.kind = Kind::VoteResponse;
+            message.ok = Some(accepted);
+        }
+        "MsgPreVoteResp" => {
+            message.kind = Kind::PreVoteResponse;
+            message.ok = Some(accepted);
+        }
         "MsgApp" | "MsgHeartbeat" => {
             message.kind = Kind::Append;
             message.previous = if kind == "MsgApp" { position } else { None };
@@ -105,14 +119,16 @@ fn message(msg: &Value, out: &mut Records) -> Result<Message, Problem> {
             message.entries = Some(indexes.map(|index| Entry { index, term: None, value: None }).collect());
         }
         "MsgAppResp" => {
-            (message.kind, message.ok) = (Kind::AppendResponse, Some(accepted));
+            message.kind = Kind::AppendResponse;
+            message.ok = Some(accepted);
             message.matched = accepted.then_some(index);
         }
         "MsgHeartbeatResp" => message.kind = Kind::AppendResponse,
         "MsgTimeoutNow" => message.kind = Kind::TimeoutNow,
         // Here `entries` is the index of the last entry in the snapshot.
         "MsgSnap" => {
-            (message.kind, message.last) = (Kind::Snapshot, Some(Position { index: entries, term: None }));
+            message.kind = Kind::Snapshot;
+            message.last = Some(Position { index: entries, term: None });
         }
         _ => {}
     }

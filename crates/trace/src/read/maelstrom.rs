@@ -66,7 +66,10 @@ impl Parts<'_> {
 
     fn name(&self) -> String {
         let field = |name: &str| as_text(&self.body[name]);
-        let (kind, id, reply, term) = (field("type"), field("msg_id"), field("in_reply_to"), field("term"));
+        let kind = field("type");
+        let id = field("msg_id");
+        let reply = field("in_reply_to");
+        let term = field("term");
         if self.body["msg_id"].is_null() && self.body["in_reply_to"].is_null() {
             return format!("{} {} {}", self.src, self.dest, as_text(self.body));
         }

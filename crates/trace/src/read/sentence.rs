@@ -167,16 +167,20 @@ impl<'a> Said<'a> {
 /// The words of a text, as a set: one bit for the first three letters of each. Most sentences differ from a line in
 /// a word, so they need no closer look.
 pub(super) fn words_of(text: &str) -> u128 {
-    let (mut set, mut length, mut sum) = (0, 0, 0_u32);
+    let mut set = 0;
+    let mut length = 0;
+    let mut sum = 0_u32;
     let mut bytes = text.bytes();
     while let Some(byte) = bytes.next() {
         if !byte.is_ascii_alphabetic() {
-            (length, sum) = (0, 0);
+            length = 0;
+            sum = 0;
             if byte == b'\\' {
                 bytes.next(); // The line can be inside of JSON: `\nvote`
             }
         } else if length < 3 {
-            (length, sum) = (length + 1, sum * 31 + u32::from(byte | 0x20));
+            length += 1;
+            sum = sum * 31 + u32::from(byte | 0x20);
             if length == 3 {
                 set |= 1 << (sum % 127);
             }
@@ -187,7 +191,8 @@ pub(super) fn words_of(text: &str) -> u128 {
 
 /// Splits a sentence at its holes and gaps.
 fn parts(text: &str) -> Vec<Part> {
-    let (mut parts, mut rest) = (Vec::new(), text.trim());
+    let mut parts = Vec::new();
+    let mut rest = text.trim();
     loop {
         let next = rest.char_indices().find_map(|(at, c)| match c {
             '…' => Some((at, Part::Gap, at + c.len_utf8())),
@@ -214,7 +219,8 @@ fn parts(text: &str) -> Vec<Part> {
 /// Reads `text = meaning`.
 pub(super) fn sentence(line: &str) -> Option<Sentence> {
     let (text, meaning) = line.rsplit_once('=')?;
-    let (interpretation, parts) = (Interpretation::named(meaning.trim())?, parts(text));
+    let interpretation = Interpretation::named(meaning.trim())?;
+    let parts = parts(text);
     // A word after a hole or after `…` can be the end of a longer one.
     let text =
         Hole::NAMES.iter().fold(text.to_owned(), |text, (name, _)| text.replace(&format!("{{{name}}}"), "…"));
@@ -274,7 +280,9 @@ fn fill_from<'a>(
     values: &mut Values<'a>,
 ) -> Option<usize> {
     // The place in the line, whether the next words can be anywhere after it, and the hole before them.
-    let (mut at, mut is_free, mut open) = (0, true, None);
+    let mut at = 0;
+    let mut is_free = true;
+    let mut open = None;
     let last_value = |at: usize| {
         let rest = &line[at..];
         value(if line[..at].ends_with('=') { rest } else { rest.trim_start() })
@@ -298,7 +306,8 @@ fn fill_from<'a>(
                     let is_end = |c| matches!(c, ' ' | '"' | '\t') || (c == ':' && !words.starts_with('@'));
                     values.set(hole, before.rsplit(is_end).next().unwrap_or_default())?;
                 }
-                (at, is_free) = (place + words.len(), false);
+                at = place + words.len();
+                is_free = false;
             }
             Part::Text(words) => {
                 let place = at + lower[at..].find(words.as_str())?;
@@ -397,7 +406,8 @@ pub(super) fn is_likely(words: u128) -> bool {
 
 /// What a line of a program in production says.
 pub(super) fn read(line: &str) -> Option<Said<'_>> {
-    let (words, lower) = (words_of(line), plain(line));
+    let words = words_of(line);
+    let lower = plain(line);
     programs().iter().find_map(|program| {
         let mut said = program.read(line, &lower, words)?;
         said.values.keep_only_names(said.has_id);

@@ -77,7 +77,8 @@ impl Reign {
                 if !was_missed && !has_waited {
                     return Some(Outage::since(trace, event, next));
                 }
-                (failure.shown, failure.is_timeout) = (event, has_waited);
+                failure.shown = event;
+                failure.is_timeout = has_waited;
                 if has_waited && failure.first_timeout.is_none_or(|timeout| timeout > event) {
                     failure.first_timeout = Some(event);
                 }
@@ -187,6 +188,7 @@ struct Failure {
 
 impl Failure {
     const fn show(&mut self, doubt: Doubt) {
-        (self.shown, self.is_timeout) = (doubt.event, !doubt.is_after_restart);
+        self.shown = doubt.event;
+        self.is_timeout = !doubt.is_after_restart;
     }
 }

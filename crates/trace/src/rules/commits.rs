@@ -14,7 +14,8 @@ impl Checker {
             {
                 let memory = &mut self.memories[step.node.place()];
                 if memory.kept < matched {
-                    (memory.kept, memory.kept_since) = (matched, Some(step.at));
+                    memory.kept = matched;
+                    memory.kept_since = Some(step.at);
                 }
             }
             // A leader sends its commit index together with entries.
@@ -162,7 +163,8 @@ impl Checker {
                 self.committed.insert(key, Link { entry, previous: None, seen });
                 continue;
             };
-            let (agree, other) = (known.entry.agrees(&entry), known.seen);
+            let agree = known.entry.agrees(&entry);
+            let other = known.seen;
             known.entry.fill_in(&entry);
             self.checked(Rule::SameCommits);
             self.checked(Rule::CommittedStays);

@@ -238,7 +238,8 @@ impl Checker {
             let state = &mut self.nodes[node.place()];
             let before = state.without_entries();
             let edit = trace.edit(at, state);
-            let (role_now, cluster) = (state.role, state.cluster);
+            let role_now = state.role;
+            let cluster = state.cluster;
             self.groups.join_peers(trace, event);
             let same_cluster = before.cluster == cluster || before.cluster.is_none();
             if event.facts.fresh {
@@ -250,7 +251,8 @@ impl Checker {
             }
             if before.cluster != cluster {
                 let memory = &mut self.memories[node.place()];
-                (memory.highest, memory.lower) = (None, None);
+                memory.highest = None;
+                memory.lower = None;
             }
             let restarted = event.what == What::Restarted || before.up == Some(false);
             if restarted {
@@ -378,7 +380,8 @@ impl Checker {
     fn can_have_accepted(&mut self, least: (Term, u64), step: &Step<'_>) -> Vec<bool> {
         let events = step.trace.events();
         let memory = &self.memories[step.node.place()];
-        let (heard, responses) = (memory.heard.clone(), memory.responses);
+        let heard = memory.heard.clone();
+        let responses = memory.responses;
         // If the node logs the responses that it receives, a missing response did not arrive.
         let is_sure = !memory.unclear && responses >= Some(least.1.min(1));
         let mut can = Vec::new();

@@ -92,7 +92,8 @@ fn now(trace: &Trace, elections: &[Election], gaps: &[Gap], when: &dyn Fn(usize)
     let open = gaps.iter().find(|gap| gap.until.is_none());
     let now = match (end.or(open), sign) {
         (Some(gap), _) if end.is_none() => {
-            let (other, time) = (trace.full_name(trace.events()[gap.from].node), when(gap.from));
+            let other = trace.full_name(trace.events()[gap.from].node);
+            let time = when(gap.from);
             match doubt(trace, gap) {
                 Doubt::Asks => {
                     t!(
@@ -155,7 +156,8 @@ fn outages(trace: &Trace, elections: &[Election], gaps: &[Gap]) -> Option<String
     if trace.format != Format::Production || trace.clusters().len() > 1 {
         return None;
     }
-    let (mut count, mut sum) = (0, Length::exactly(0));
+    let mut count = 0;
+    let mut sum = Length::exactly(0);
     // Every cluster begins without a leader.
     let first_leader = elections.iter().filter_map(|election| Some(election.leader?.1)).min()?;
     for gap in gaps.iter().filter(|gap| gap.until > Some(first_leader) && gap.kind == GapKind::Sure) {

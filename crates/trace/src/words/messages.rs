@@ -16,7 +16,8 @@ pub fn said(trace: &Trace, at: usize) -> String {
         What::Sent(id) => sent(trace, trace.message(*id)),
         What::Received(id) => received(trace, *id),
         What::Lost(id) => {
-            let (message, (from, to)) = (trace.message(*id), ends(trace, trace.message(*id)));
+            let message = trace.message(*id);
+            let (from, to) = ends(trace, trace.message(*id));
             t!("{message} from {from} to {to} is lost", message = name(message), from, to)
         }
         What::Crashed => t!("{node} stops", node),
@@ -52,7 +53,8 @@ fn name(message: &Message) -> String {
 }
 
 fn sent(trace: &Trace, message: &Message) -> String {
-    let ((node, to), request) = (ends(trace, message), trace.request_of(message));
+    let (node, to) = ends(trace, message);
+    let request = trace.request_of(message);
     let term = message.term_of_sender(request).unwrap_or_default();
     let own = |index| trace.own_index(index);
     let acknowledged = request.and_then(|request| request.until).filter(|until| *until > 0);
@@ -72,7 +74,8 @@ fn sent(trace: &Trace, message: &Message) -> String {
         }
         (Kind::AppendResponse, Some(false), ..) => t!("{node} refuses an AppendEntries of {to}", node, to),
         (Kind::Append, ..) => {
-            let (count, last) = (message.count(), own(message.until.unwrap_or(0)));
+            let count = message.count();
+            let last = own(message.until.unwrap_or(0));
             let sends = match count {
                 0 => t!("{node} sends a heartbeat of term {term} to {to}", node, term, to),
                 _ => tn!(
@@ -99,7 +102,8 @@ fn sent(trace: &Trace, message: &Message) -> String {
 
 fn received(trace: &Trace, id: MessageId) -> String {
     let message = trace.message(id);
-    let ((from, node), request) = (ends(trace, message), trace.request_of(message));
+    let (from, node) = ends(trace, message);
+    let request = trace.request_of(message);
     let term = message.term_of_sender(request).unwrap_or_default();
     let until = request.unwrap_or(message).until.map(|until| trace.own_index(until));
     match (&message.kind, message.ok, until) {

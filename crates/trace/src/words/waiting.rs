@@ -117,7 +117,8 @@ fn refusals(trace: &Trace, node: Node, when: &dyn Fn(usize) -> String) -> Option
         |response: &&Message| trace.request_of(response).is_none_or(|it| it.term >= response.term);
     let refusals = responses.filter(is_for_leader).take_while(|message| message.ok == Some(false));
     let (last, first) = refusals.enumerate().last()?;
-    let (count, time) = (last + 1, when(first.sent?));
+    let count = last + 1;
+    let time = when(first.sent?);
     (count >= SEVERAL).then(|| {
         t!(
             "Since {time}, {node} has refused all {count} AppendEntries.",

@@ -61,7 +61,8 @@ impl Host {
 
     /// The node crashes and keeps only its disk.
     pub(super) fn crash(&self) -> Effect<Recraft> {
-        let (id, settings) = (self.node.id(), *self.node.settings());
+        let id = self.node.id();
+        let settings = *self.node.settings();
         let disk = self.node.clone().into_durable();
         let after = Self { node: Node::from_disk(id, disk, settings), up: false, timers: SmallSet::new() };
         self.turn_into(after, Output::default())
@@ -119,10 +120,13 @@ impl Host {
                         boundary: *boundary,
                         entry,
                     });
-                    (cluster, crossed, known) = (*entered, true, 0);
+                    cluster = *entered;
+                    crossed = true;
+                    known = 0;
                 }
                 Observation::Joined { cluster: joined, .. } if cluster != Some(*joined) => {
-                    (cluster, known) = (Some(*joined), 0);
+                    cluster = Some(*joined);
+                    known = 0;
                 }
                 Observation::BecameSpare { .. } => cluster = None,
                 _ => {}
@@ -144,7 +148,8 @@ impl Host {
 
     /// Adds a vote that the node no longer shows, although its term has not ended.
     fn tell_forgotten_vote(&self, after: &Self, crossed: bool, facts: &mut Vec<Fact>) {
-        let (node, at) = (self.node.id(), self.node.at());
+        let node = self.node.id();
+        let at = self.node.at();
         let (Some(cluster), Some(to)) = (self.node.cluster(), self.node.voted_for()) else { return };
         let same = after.node.cluster() == Some(cluster);
         let gone = same && after.node.at() == at && after.node.voted_for() != Some(to);
@@ -157,7 +162,9 @@ impl Host {
     fn answer(&self, reply: &ClientReply) -> Option<Fact> {
         let cluster = self.node.cluster()?;
         let ClientResult::Applied { response, entry } = &reply.result else { return None };
-        let (client, seq, index) = (reply.client, reply.seq, entry.index);
+        let client = reply.client;
+        let seq = reply.seq;
+        let index = entry.index;
         Some(match response {
             Response::Value(_) => Fact::Read { client, seq, cluster, index },
             _ => Fact::Acknowledged { cluster, index },
@@ -196,7 +203,8 @@ impl Host {
         if !now.settings().extensions.sessions || now.exchange().is_some() {
             return None;
         }
-        let (mut machine, mut copies) = ((*now.durable().base.as_ref()?.machine).clone(), 0);
+        let mut machine = (*now.durable().base.as_ref()?.machine).clone();
+        let mut copies = 0;
         for (_, command) in now.log().slice(now.log().base().index + 1, now.applied()).filter_map(command) {
             machine.apply(&command);
             copies += u32::from(command == newest);
@@ -204,7 +212,8 @@ impl Host {
         if machine.data == now.machine().data {
             return None;
         }
-        let (id, client) = (now.id(), newest.client);
+        let id = now.id();
+        let client = newest.client;
         Some(if copies > 1 {
             let detail = format!(
                 "{id} carried out {entry}, though what {client} asked had taken effect by an earlier entry"
@@ -227,7 +236,8 @@ impl Host {
 
     /// The committed entries that a node knows if it starts with entries in its log.
     pub(super) fn knows_committed(&self) -> Option<Fact> {
-        let (node, cluster) = (&self.node, self.node.cluster()?);
+        let node = &self.node;
+        let cluster = self.node.cluster()?;
         let entries: Vec<_> = node.log().slice(node.epoch_start() + 1, node.commit()).cloned().collect();
         let at = entries.last()?.id.at;
         Some(Fact::Committed { cluster, at, entries })

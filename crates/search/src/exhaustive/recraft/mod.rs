@@ -60,7 +60,9 @@ pub struct Recraft {
 impl Recraft {
     #[must_use]
     pub fn new(scope: Scope) -> Self {
-        let (nodes, renamings, sweeps) = (scope.nodes(), scope.renamings(), !scope.has_epochs());
+        let nodes = scope.nodes();
+        let renamings = scope.renamings();
+        let sweeps = !scope.has_epochs();
         let reads = scope.commands.iter().any(|command| !command.operation.is_write());
         Self { scope, nodes, renamings, reads, sweeps }
     }

@@ -161,7 +161,8 @@ fn ask(
     if let Some(copy) = on_its_way(world, true) {
         return give(world, run, Command::Deliver { flight: copy, up_to: None });
     }
-    let (client, operation) = (command.client, command.operation.clone());
+    let client = command.client;
+    let operation = command.operation.clone();
     give(world, run, Command::RequestAt { client, node, operation })?;
     let flight = on_its_way(world, false)?; // The request has the same number as the command.
     for _ in 0..again {

@@ -65,7 +65,9 @@ impl View {
     /// *Nothing lost*: all later data must contain the effect of a client's request. This includes the data
     /// of clusters that come from this cluster.
     fn lacks_request(&self, memory: &Memory) -> Option<Breach> {
-        let (cluster, sessions, (applied, _)) = (self.cluster?, self.sessions.as_ref()?, self.state?);
+        let cluster = self.cluster?;
+        let sessions = self.sessions.as_ref()?;
+        let (applied, _) = self.state?;
         let ancestors = memory.ancestors(cluster);
         let concerned = memory.committed.iter().filter(|((owner, index), _)| {
             (*owner == cluster && *index <= applied) || ancestors.contains(owner)
@@ -82,7 +84,8 @@ impl View {
 
     /// *Leader completeness*: a leader must have all entries that were committed in earlier terms.
     fn lacks_entry(&self, memory: &Memory) -> Option<Breach> {
-        let ((leader, at), cluster) = (self.leads?, self.cluster?);
+        let (leader, at) = self.leads?;
+        let cluster = self.cluster?;
         let lacks = |commit: &Commit| {
             commit.at < at && commit.id.index > self.log.base().index && !self.log.holds(commit.id)
         };

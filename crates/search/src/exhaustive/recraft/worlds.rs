@@ -185,9 +185,11 @@ fn led_by_the_first(scope: Scope) -> Scope {
 /// A request to the leader of the cluster `by`: merge with the cluster `with`. The two numbers are the ids of
 /// the transaction and of the new cluster.
 fn merge((txid, into): (u32, u32), by: &ClusterSetup, with: &ClusterSetup) -> Request {
-    let (members, ranges) = (with.members.clone(), with.ranges.clone());
+    let members = with.members.clone();
+    let ranges = with.ranges.clone();
     let others = vec![Participant { cluster: with.cluster, epoch: 0, members, ranges }];
-    let (txid, into) = (TxId(txid), ClusterId(into));
+    let txid = TxId(txid);
+    let into = ClusterId(into);
     Request { cluster: by.cluster, request: AdminRequest::Merge { txid, into, others, members: None } }
 }
 

@@ -88,7 +88,8 @@ pub(super) struct Showing {
 pub fn shrink(outcome: &Outcome, limits: Limits) -> Option<Shrunk> {
     let kind = Some(outcome.failure.as_ref()?.kind());
     let aim = Aim { goal: Goal::AnythingWrong, kind, last_phase: outcome.last_phase };
-    let (part, mut ignore) = (outcome.failing_part(), |_| {});
+    let part = outcome.failing_part();
+    let mut ignore = |_| {};
     let small = shrink_to(&part, aim, outcome.world.now_us(), limits, &mut ignore)?;
     let Showing { run, failure, ended_us, .. } = small.best;
     Some(Shrunk { run, failure: failure?, ended_us, replays: small.replays })
@@ -120,7 +121,8 @@ pub(super) fn shrink_to<'a>(
     shrinker.shrink();
     if let Some(Failure::Unsafe(_)) = shrinker.best.failure {
         // A replay without a record leaves out events, so the violation names them by other numbers.
-        let (run, end_us) = (&shrinker.best.run, shrinker.best.ended_us);
+        let run = &shrinker.best.run;
+        let end_us = shrinker.best.ended_us;
         let again = Explorer::recording(run, aim.goal, end_us);
         shrinker.best.failure = again.violation().cloned().map(Failure::Unsafe);
     }

@@ -62,7 +62,9 @@ fn term(row: &str) -> Option<u64> {
 fn rows(text: &str) -> Vec<&str> {
     let Some(start) = text.find("[{") else { return Vec::new() };
     let list = &text[start + 1..];
-    let (mut rows, mut depth, mut begin) = (Vec::new(), 0, 0);
+    let mut rows = Vec::new();
+    let mut depth = 0;
+    let mut begin = 0;
     for (place, c) in list.char_indices() {
         match c {
             '{' => {

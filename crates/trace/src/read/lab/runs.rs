@@ -96,7 +96,8 @@ impl Runs {
         self.highest = self.highest.max(term);
         match self.known.iter_mut().find(|(known, ..)| *known == node) {
             Some((_, last, known_term)) => {
-                (*last, *known_term) = (time, term.or(*known_term));
+                *last = time;
+                *known_term = term.or(*known_term);
                 Some(false)
             }
             None => {
@@ -122,7 +123,9 @@ impl Runs {
         self.run = Some(out.cluster(&name));
         let last = out.list.iter().rev().take(NEAR_END).filter_map(|record| record.time_us).max();
         self.ahead_us = last.filter(|last| *last > time).map_or(0, |last| last - time + BACK_US);
-        (self.is_over, self.is_named, self.begin_us) = (false, !self.test.is_empty(), time);
+        self.is_over = false;
+        self.is_named = !self.test.is_empty();
+        self.begin_us = time;
         self.highest_before = self.highest.take();
         self.known.clear();
     }

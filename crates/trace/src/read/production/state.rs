@@ -53,7 +53,10 @@ impl Production {
                 facts.vote = Some(Vote::For(me));
                 facts.leader = None;
             }
-            Meaning::PreCandidate => (facts.role, facts.leader) = (Some(Role::PreCandidate), None),
+            Meaning::PreCandidate => {
+                facts.role = Some(Role::PreCandidate);
+                facts.leader = None;
+            }
             Meaning::Follower | Meaning::Led => {
                 let config = facts.config.as_ref().and_then(Option::as_ref);
                 let votes = config.is_none_or(|config| config.voters.contains(&me));
