@@ -68,7 +68,7 @@ pub enum Verdict {
     Skipped(String),
 }
 
-struct Result {
+struct PartResult {
     part: Part,
     verdict: Outcome<Verdict>,
     took: Duration,
@@ -84,19 +84,19 @@ pub fn test(options: &Tests) -> Outcome {
         bundlers: parts.contains(&Part::EndToEnd) || parts.contains(&Part::Sites),
         generators: parts.contains(&Part::Sites) && setup::generators::has_new_node(),
     })?;
-    let results: Vec<Result> = parts.iter().map(|&part| run(part, options)).collect();
+    let results: Vec<PartResult> = parts.iter().map(|&part| run(part, options)).collect();
     print!("\n{}", summary(&results));
     outcome(&results, setup::is_ci())
 }
 
-fn run(part: Part, options: &Tests) -> Result {
+fn run(part: Part, options: &Tests) -> PartResult {
     eprintln!("\n── {} ──", part.name());
     let begin = Instant::now();
     let verdict = check(part, options);
     if let Err(failure) = &verdict {
         eprintln!("{}: {failure}", part.name());
     }
-    Result { part, verdict, took: begin.elapsed() }
+    PartResult { part, verdict, took: begin.elapsed() }
 }
 
 fn check(part: Part, options: &Tests) -> Outcome<Verdict> {
@@ -134,7 +134,7 @@ fn check(part: Part, options: &Tests) -> Outcome<Verdict> {
     Ok(Verdict::Passed)
 }
 
-fn summary(results: &[Result]) -> String {
+fn summary(results: &[PartResult]) -> String {
     let mut text = format!("{:<10} {:>8}  result\n", "part", "seconds");
     let (mut passed, mut failed, mut skipped) = (0, 0, 0);
     for result in results {
@@ -150,8 +150,8 @@ fn summary(results: &[Result]) -> String {
 }
 
 /// In CI, no person reads the summary, and a publication can depend on the exit code. So every part must run there.
-fn outcome(results: &[Result], is_ci: bool) -> Outcome {
-    let counts = |result: &&Result| match result.verdict {
+fn outcome(results: &[PartResult], is_ci: bool) -> Outcome {
+    let counts = |result: &&PartResult| match result.verdict {
         Ok(Verdict::Passed) => false,
         Ok(Verdict::Skipped(_)) => is_ci,
         Err(_) => true,
@@ -171,7 +171,7 @@ mod tests {
 
     #[test]
     fn a_part_that_could_not_run_never_counts_as_passed() {
-        let result = |part, verdict| Result { part, verdict, took: Duration::ZERO };
+        let result = |part, verdict| PartResult { part, verdict, took: Duration::ZERO };
         let mut results = vec![
             result(Part::Format, Ok(Verdict::Passed)),
             result(Part::Trunk, Ok(Verdict::Skipped("Trunk is not installed".into()))),
