@@ -56,7 +56,7 @@ const APPLIED_AT_ONCE: Index = 64;
 
 /// Whether an entry after `from` and up to `to` was a copy of a command for `key` that had already taken
 /// effect.
-fn copied(log: &Log, cluster: ClusterId, (from, to): (Index, Index), key: &Key, ledgers: &Ledgers) -> bool {
+fn copied(log: &Log, cluster: ClusterId, from: Index, to: Index, key: &Key, ledgers: &Ledgers) -> bool {
     let is_copy = |entry: &Entry| {
         matches!(&entry.payload, Payload::Command(command) if command.operation.key() == key)
             && ledgers.effect(cluster, entry.id).is_some_and(|(effect, _)| effect.copy)
@@ -181,8 +181,8 @@ impl Store {
             let is_right = digest(held) == after;
             let copied = match index - from {
                 1 => effect.copy,
-                2..=APPLIED_AT_ONCE => copied(view.log, cluster, (from, index), key, ledgers),
-                _ => !is_right && copied(view.log, cluster, (from, index), key, ledgers),
+                2..=APPLIED_AT_ONCE => copied(view.log, cluster, from, index, key, ledgers),
+                _ => !is_right && copied(view.log, cluster, from, index, key, ledgers),
             };
             let property = if copied { Property::ExactlyOnce } else { Property::NothingLost };
             let witnesses = [by, view.witness_of_commit()];

@@ -182,14 +182,11 @@ fn led_by_the_first(scope: Scope) -> Scope {
     Scope { opening: vec![NodeId(1)], bounds, ..scope }
 }
 
-/// A request to the leader of the cluster `by`: merge with the cluster `with`. The two numbers are the ids of
-/// the transaction and of the new cluster.
-fn merge((txid, into): (u32, u32), by: &ClusterSetup, with: &ClusterSetup) -> Request {
+/// A request to the leader of the cluster `by`: merge with the cluster `with`. `into` is the new cluster.
+fn merge(txid: TxId, into: ClusterId, by: &ClusterSetup, with: &ClusterSetup) -> Request {
     let members = with.members.clone();
     let ranges = with.ranges.clone();
     let others = vec![Participant { cluster: with.cluster, epoch: 0, members, ranges }];
-    let txid = TxId(txid);
-    let into = ClusterId(into);
     Request { cluster: by.cluster, request: AdminRequest::Merge { txid, into, others, members: None } }
 }
 
@@ -204,7 +201,7 @@ fn merge_of(each: u32, bounds: Bounds) -> Scope {
     let (one, other) = (half(1, 1, low), half(2, 1 + each, high));
     let mut scope = Scope {
         opening: vec![NodeId(1), NodeId(1 + each)],
-        requests: vec![merge((1, 3), &one, &other)],
+        requests: vec![merge(TxId(1), ClusterId(3), &one, &other)],
         bounds,
         ..cluster(1)
     };
@@ -250,7 +247,10 @@ pub fn two_merges_of_three() -> Scope {
     let clusters: Vec<ClusterSetup> = (1..).zip(thirds).map(single).collect();
     let mut scope = Scope {
         opening: vec![NodeId(1), NodeId(2), NodeId(3)],
-        requests: vec![merge((1, 4), &clusters[0], &clusters[1]), merge((2, 5), &clusters[2], &clusters[1])],
+        requests: vec![
+            merge(TxId(1), ClusterId(4), &clusters[0], &clusters[1]),
+            merge(TxId(2), ClusterId(5), &clusters[2], &clusters[1]),
+        ],
         bounds: Bounds { last_term: 2, elections: 1, retries: 1, ..Bounds::default() },
         ..cluster(1)
     };
