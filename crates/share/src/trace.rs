@@ -38,7 +38,7 @@ pub fn trace(run: &Run, until_us: u64) -> String {
 
 /// The state of a node in the last line about it.
 #[derive(Clone, Debug, PartialEq)]
-struct Told {
+struct WrittenState {
     up: bool,
     cluster: String,
     role: event::Role,
@@ -51,7 +51,7 @@ struct Told {
 struct Writer {
     out: String,
     now_us: u64,
-    told: Table<NodeId, (Told, Log)>,
+    written: Table<NodeId, (WrittenState, Log)>,
     /// The numbers of the last event and the last message that were written.
     seen: (u64, u64),
     /// The messages that have neither arrived nor been dropped.
@@ -65,7 +65,7 @@ impl Writer {
         let nodes = world.everyone().iter().map(name).collect();
         let header = Header { version: VERSION, nodes, unit: "us", complete: true, ..Header::default() };
         let out = serde_json::to_string(&header).unwrap_or_default() + "\n";
-        Self { out, now_us: 0, told: Table::new(), seen: (0, 0), flying: Vec::new(), asked: Table::new() }
+        Self { out, now_us: 0, written: Table::new(), seen: (0, 0), flying: Vec::new(), asked: Table::new() }
     }
 
     fn record_until(&mut self, world: &mut World, until_us: u64) {
@@ -146,7 +146,7 @@ impl Writer {
 
     /// Writes what has changed in a node.
     fn compare(&mut self, node: &Node, up: bool) {
-        let now = Told {
+        let now = WrittenState {
             up,
             cluster: node.cluster().map_or_else(|| "none".to_owned(), |cluster| cluster.to_string()),
             role: role(node),
@@ -155,8 +155,8 @@ impl Writer {
             commit: node.commit(),
             config: config(node.configuration()),
         };
-        let (before, log) = match self.told.get(&node.id()) {
-            Some((told, log)) => (Some(told.clone()), log.clone()),
+        let (before, log) = match self.written.get(&node.id()) {
+            Some((written, log)) => (Some(written.clone()), log.clone()),
             None => (None, Log::default()),
         };
         let mut line = Line::new(name(node.id()), Kind::State);
@@ -176,7 +176,7 @@ impl Writer {
         line.commit = old.as_ref().is_none_or(|old| old.commit != now.commit).then_some(now.commit);
         line.config = old.as_ref().is_none_or(|old| old.config != now.config).then(|| now.config.clone());
         self.write(line);
-        self.told.insert(node.id(), (now, node.log().clone()));
+        self.written.insert(node.id(), (now, node.log().clone()));
     }
 
     fn client(&mut self, event: &Event) {

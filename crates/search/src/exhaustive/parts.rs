@@ -53,7 +53,7 @@ impl<T> Kept<T> {
 
 /// The result of something that happened to a host.
 #[derive(Clone, Debug)]
-pub(super) struct Outcome {
+pub(super) struct Transition {
     pub(super) host: Id,
     pub(super) messages: Box<[Id]>,
     /// The number of the list of facts plus one, or 0 without facts.
@@ -77,8 +77,8 @@ pub(super) struct Parts<M: Model> {
     view_of: Vec<Id>,
     /// The position of each message's receiver.
     receivers: Vec<u8>,
-    outcomes: Vec<Outcome>,
-    outcome_of: Numbers,
+    transitions: Vec<Transition>,
+    transition_of: Numbers,
     learnt: Vec<Result<Id, Breach>>,
     learnt_of: Numbers,
     /// Pairs of views without a violation.
@@ -105,8 +105,8 @@ impl<M: Model> Parts<M> {
             views: Kept::new(1),
             view_of: Vec::new(),
             receivers: Vec::new(),
-            outcomes: Vec::new(),
-            outcome_of: Numbers::default(),
+            transitions: Vec::new(),
+            transition_of: Numbers::default(),
             learnt: Vec::new(),
             learnt_of: Numbers::default(),
             agreed: Numbers::default(),
@@ -119,7 +119,7 @@ impl<M: Model> Parts<M> {
 
     /// How many hosts, messages and results are stored.
     pub(super) fn counts(&self) -> [usize; 3] {
-        [self.hosts.things.len(), self.messages.things.len(), self.outcomes.len()]
+        [self.hosts.things.len(), self.messages.things.len(), self.transitions.len()]
     }
 
     pub(super) fn keep_host(&mut self, host: M::Host) -> Id {
@@ -161,15 +161,15 @@ impl<M: Model> Parts<M> {
     /// The result of the thing with this number at a host.
     fn on(&mut self, host: Id, number: u32, effect: impl Fn(&Self) -> Option<Effect<M>>) -> Option<Id> {
         let key = pair(host, number);
-        let outcome = self.outcome_of.get(key).unwrap_or_else(|| {
-            let outcome = effect(self).map_or(CLOSED, |effect| self.keep_outcome(host, effect));
-            self.outcome_of.insert(key, outcome);
-            outcome
+        let transition = self.transition_of.get(key).unwrap_or_else(|| {
+            let transition = effect(self).map_or(CLOSED, |effect| self.keep_transition(host, effect));
+            self.transition_of.insert(key, transition);
+            transition
         });
-        (outcome != CLOSED).then_some(outcome)
+        (transition != CLOSED).then_some(transition)
     }
 
-    fn keep_outcome(&mut self, before: Id, effect: Effect<M>) -> Id {
+    fn keep_transition(&mut self, before: Id, effect: Effect<M>) -> Id {
         let host = self.keep_host(effect.host);
         let messages: Box<[Id]> =
             effect.messages.into_iter().map(|message| self.keep_message(message)).collect();
@@ -179,18 +179,18 @@ impl<M: Model> Parts<M> {
             self.facts.keep(effect.facts, |facts, _| self.model.print_facts(facts)).0 + 1
         };
         let idle = host == before && messages.is_empty() && facts == 0 && effect.breach.is_none();
-        self.outcomes.push(Outcome { host, messages, facts, breach: effect.breach, idle });
-        (self.outcomes.len() - 1) as Id
+        self.transitions.push(Transition { host, messages, facts, breach: effect.breach, idle });
+        (self.transitions.len() - 1) as Id
     }
 
     #[inline]
-    pub(super) fn outcome(&self, id: Id) -> &Outcome {
-        &self.outcomes[id as usize]
+    pub(super) fn transition(&self, id: Id) -> &Transition {
+        &self.transitions[id as usize]
     }
 
     /// The memory after a result.
-    pub(super) fn remember(&mut self, memory: Id, outcome: Id) -> Result<Id, Breach> {
-        let facts = self.outcome(outcome).facts;
+    pub(super) fn remember(&mut self, memory: Id, transition: Id) -> Result<Id, Breach> {
+        let facts = self.transition(transition).facts;
         if facts == 0 {
             return Ok(memory);
         }

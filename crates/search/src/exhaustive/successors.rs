@@ -79,9 +79,9 @@ impl<'a, M: Model> Expansion<'a, M> {
         let spent = self.spent();
         for message in self.messages() {
             let host = self.state[self.parts.receiver(message)];
-            let Some(outcome) = self.parts.on_arrival(host, message) else { continue };
-            if !(skips && self.parts.outcome(outcome).idle) {
-                self.visit(Step::Deliver(message), spent, Some(outcome), meet)?;
+            let Some(transition) = self.parts.on_arrival(host, message) else { continue };
+            if !(skips && self.parts.transition(transition).idle) {
+                self.visit(Step::Deliver(message), spent, Some(transition), meet)?;
             }
         }
         Some(())
@@ -92,9 +92,9 @@ impl<'a, M: Model> Expansion<'a, M> {
         for place in 0..self.hosts {
             let host = self.state[place];
             for (act, spent) in self.parts.model.acts(self.parts.hosts.get(host), spent) {
-                let Some(outcome) = self.parts.on_act(host, act) else { continue };
-                if !self.parts.outcome(outcome).idle {
-                    self.visit(Step::Act(place, act), spent, Some(outcome), meet)?;
+                let Some(transition) = self.parts.on_act(host, act) else { continue };
+                if !self.parts.transition(transition).idle {
+                    self.visit(Step::Act(place, act), spent, Some(transition), meet)?;
                 }
             }
         }
@@ -122,16 +122,16 @@ impl<'a, M: Model> Expansion<'a, M> {
         &mut self,
         step: Step<Id, M::Act>,
         spent: Spent,
-        outcome: Option<Id>,
+        transition: Option<Id>,
         meet: &mut impl FnMut(Met<'_, M::Act>) -> bool,
     ) -> Goes {
-        let made = self.make(step, spent, outcome);
+        let made = self.make(step, spent, transition);
         let print = made.map(|()| print(self.parts, self.hosts, &self.next));
         let needs_more = meet(Met { step, state: &self.next, print });
         if needs_more { Some(()) } else { None }
     }
 
-    fn make(&mut self, step: Step<Id, M::Act>, spent: Spent, outcome: Option<Id>) -> Result<(), Breach> {
+    fn make(&mut self, step: Step<Id, M::Act>, spent: Spent, transition: Option<Id>) -> Result<(), Breach> {
         let place = match step {
             Step::Deliver(message) | Step::Lose(message) | Step::Duplicate(message) => {
                 self.parts.receiver(message)
@@ -140,26 +140,26 @@ impl<'a, M: Model> Expansion<'a, M> {
         };
         let mut host = self.state[place];
         let mut memory = self.state[self.hosts];
-        if let Some(outcome) = outcome {
-            let done = self.parts.outcome(outcome);
+        if let Some(transition) = transition {
+            let done = self.parts.transition(transition);
             if let Some(breach) = &done.breach {
                 return Err(breach.clone());
             }
             host = done.host;
-            memory = self.parts.remember(memory, outcome)?;
+            memory = self.parts.remember(memory, transition)?;
         }
         self.next.clear();
         self.next.extend_from_slice(&self.state[..self.hosts]);
         self.next[place] = host;
         self.next.push(memory);
         self.next.extend(pack(spent));
-        self.carry_messages(step, outcome, place);
+        self.carry_messages(step, transition, place);
         self.look(place)
     }
 
     /// Writes the messages of the successor: the remaining messages and the new ones. Messages that can no
     /// longer have an effect at the changed host are removed.
-    fn carry_messages(&mut self, step: Step<Id, M::Act>, outcome: Option<Id>, place: usize) {
+    fn carry_messages(&mut self, step: Step<Id, M::Act>, transition: Option<Id>, place: usize) {
         let Self { parts, state, next, .. } = self;
         let first = next.len();
         let host = next[place];
@@ -178,8 +178,8 @@ impl<'a, M: Model> Expansion<'a, M> {
         if let Step::Duplicate(message) = step {
             next.push(message);
         }
-        if let Some(outcome) = outcome {
-            for &message in &parts.outcome(outcome).messages {
+        if let Some(transition) = transition {
+            for &message in &parts.transition(transition).messages {
                 if !parts.is_void(next[parts.receiver(message)], message) {
                     next.push(message);
                 }

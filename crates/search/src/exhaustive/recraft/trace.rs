@@ -224,9 +224,9 @@ fn flight(world: &World, message: &Message) -> Option<FlightId> {
 impl fmt::Display for Action {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Deliver(message) => write!(f, "{} takes in {}", message.to, Told(message)),
-            Self::Lose(message) => write!(f, "lost: {} to {}", Told(message), message.to),
-            Self::Duplicate(message) => write!(f, "doubled: {} to {}", Told(message), message.to),
+            Self::Deliver(message) => write!(f, "{} takes in {}", message.to, ShortMessage(message)),
+            Self::Lose(message) => write!(f, "lost: {} to {}", ShortMessage(message), message.to),
+            Self::Duplicate(message) => write!(f, "doubled: {} to {}", ShortMessage(message), message.to),
             Self::Timeout(node, timer) => write!(f, "{node}'s {timer} timer runs out"),
             Self::Crash(node) => write!(f, "{node} crashes"),
             Self::Restart(node) => write!(f, "{node} comes back"),
@@ -264,9 +264,9 @@ fn requested(request: &AdminRequest) -> String {
 }
 
 /// Displays a message in a few words.
-struct Told<'a>(&'a Message);
+struct ShortMessage<'a>(&'a Message);
 
-impl fmt::Display for Told<'_> {
+impl fmt::Display for ShortMessage<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Message { from, cluster, at, body, .. } = self.0;
         match body {
