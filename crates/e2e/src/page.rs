@@ -93,9 +93,9 @@ impl Page {
             self.go_to("about:blank")?;
         }
         self.go_to(&address)?;
-        self.wait_for("the page to be ready (data-ready on its root)", || {
+        self.wait_until("the page to be ready (data-ready on its root)", || {
             let ready: bool = self.script("return document.documentElement.dataset.ready === 'true';")?;
-            Ok(ready.then_some(()))
+            Ok(ready)
         })
     }
 
@@ -170,6 +170,11 @@ impl Page {
         })
     }
 
+    /// Repeats `is_so` until it says yes. If this never happens, the error contains `what`.
+    pub fn wait_until(&self, what: &str, mut is_so: impl FnMut() -> Outcome<bool>) -> Outcome {
+        self.wait_for(what, || Ok(if is_so()? { Some(()) } else { None }))
+    }
+
     /// Waits for the element with this role and name for screen readers. Fails if there are several.
     pub fn by_role(&self, role: &str, name: &str) -> Outcome<Element<'_>> {
         self.the_one(&format!("the {role} “{name}”"), || self.all_by_role(role, Some(name)))
@@ -202,9 +207,9 @@ impl Page {
 
     /// Waits until the page shows this text.
     pub fn wait_for_text(&self, text: &str) -> Outcome {
-        self.wait_for(&format!("the text “{text}”"), || {
+        self.wait_until(&format!("the text “{text}”"), || {
             let shown: String = self.script("return document.body.innerText;")?;
-            Ok(shown.contains(text).then_some(()))
+            Ok(shown.contains(text))
         })
     }
 

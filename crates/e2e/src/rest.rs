@@ -28,6 +28,6 @@ impl Page {
     /// Waits until nothing moves, and the page shows the result of all earlier clicks and keys. It does not wait for
     /// workers or for files.
     pub fn wait_for_rest(&self) -> Outcome {
-        self.wait_for("the page to rest", || Ok(self.script::<bool>(IS_AT_REST)?.then_some(())))
+        self.wait_until("the page to rest", || self.script::<bool>(IS_AT_REST))
     }
 }

@@ -17,9 +17,9 @@ fn heir_of(page: &Page, id: &str) -> Outcome<String> {
 }
 
 fn wait_for_speech(page: &Page, words: &str) -> Outcome {
-    page.wait_for(&format!("that “{words}” is spoken"), || {
+    page.wait_until(&format!("that “{words}” is spoken"), || {
         let said: String = page.script("return document.querySelector('#narration').textContent;")?;
-        Ok(said.contains(words).then_some(()))
+        Ok(said.contains(words))
     })
 }
 
@@ -57,7 +57,7 @@ fn each_act_is_answered_aloud_and_a_grey_button_says_why() {
         page.find("#write")?.click()?;
         wait_for_speech(page, "apple")?;
         page.press("k")?;
-        page.wait_for("the focus in the legend", || Ok((focused_id(page)? == "legend-close").then_some(())))
+        page.wait_until("the focus in the legend", || Ok(focused_id(page)? == "legend-close"))
     });
 }
 
@@ -89,10 +89,10 @@ fn a_screen_reader_stays_in_the_search_field_until_an_arrow_key_is_pressed() {
         page.open("preset=three&seed=7")?;
         page.press_holding(key::CONTROL, "k")?;
         page.find("[role=combobox]:focus:not([aria-activedescendant])")?.type_text("crash n2")?;
-        page.wait_for("the first result", || {
+        page.wait_until("the first result", || {
             let said: String =
                 page.script("return document.querySelector('.search [role=status]').textContent;")?;
-            Ok((said == "Crash n2").then_some(()))
+            Ok(said == "Crash n2")
         })?;
         page.press(key::UP)?;
         page.find("[role=combobox][aria-activedescendant=found-0]").map(drop)

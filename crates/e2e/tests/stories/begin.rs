@@ -39,7 +39,7 @@ fn a_click_on_the_start_button_starts_the_clock() {
         page.open("preset=five&seed=7&speed=1")?;
         assert_eq!(now_us(page)?, 0);
         page.find("#begin")?.click()?;
-        page.wait_for("the clock to run", || Ok((now_us(page)? > 50_000).then_some(())))?;
+        page.wait_until("the clock to run", || Ok(now_us(page)? > 50_000))?;
         assert!(page.all("#begin")?.is_empty(), "the button stays after the start");
         assert_eq!(page.find("#outline")?.attribute("data-playing")?.as_deref(), Some("true"));
         page.find("#play")?.click()
@@ -71,8 +71,8 @@ fn a_resize_redraws_the_stage_of_a_paused_run() {
         page.open("preset=five&seed=7")?;
         for size in [Size::TABLET, Size::PHONE, Size::DESKTOP] {
             page.resize(size)?;
-            page.wait_for(&format!("the stage to be drawn for a {}", size.name), || {
-                Ok(page.script::<bool>(IS_DRAWN)?.then_some(()))
+            page.wait_until(&format!("the stage to be drawn for a {}", size.name), || {
+                page.script::<bool>(IS_DRAWN)
             })?;
         }
         assert_eq!(now_us(page)?, 0);

@@ -7,14 +7,14 @@ const SLIDE_29: &str = "1 2 3 4 5 6 7 8 9 10 11 12\n1 1 1 4 4 5 5 6 6 6\n1 1 1 4
 
 /// Waits until the board has a line with this text.
 fn board_says(page: &Page, text: &str) -> Outcome {
-    page.wait_for(text, || {
+    page.wait_until(text, || {
         let lines: String = page.script("return document.getElementById('board')?.textContent ?? '';")?;
-        Ok(lines.contains(text).then_some(()))
+        Ok(lines.contains(text))
     })
 }
 
 fn has_ring(page: &Page) -> Outcome {
-    page.wait_for("the ring", || Ok(page.all("#board")?.is_empty().then_some(())))
+    page.wait_until("the ring", || Ok(page.all("#board")?.is_empty()))
 }
 
 #[test]
@@ -105,10 +105,10 @@ fn a_question_has_raised_hands_and_a_worksheet() {
         page.wait_for_text("75 %")?;
         page.find("#hall-print")?.click()?;
         assert!(page.find("#worksheet")?.text()?.contains("Will n1 vote for n3?"));
-        page.wait_for("both pictures", || {
+        page.wait_until("both pictures", || {
             let drawn: usize =
                 page.script("return [...document.querySelectorAll('#worksheet img')].filter((it) => it.naturalWidth).length;")?;
-            Ok((drawn == 2).then_some(()))
+            Ok(drawn == 2)
         })?;
         page.press(key::ESCAPE)?;
         page.find("#hands-1")?.focus()?;

@@ -29,7 +29,7 @@ fn a_change_in_the_past_offers_the_later_commands_and_a_link_opens_the_compariso
         page.wait_for_text("Kept: 1 of 2.")?;
         assert!(page.find("#later")?.text()?.contains("crash n2 (n2 is down)"));
         page.find("#forget-later")?.click()?;
-        page.wait_for("the note to close", || Ok(page.all("#later")?.is_empty().then_some(())))?;
+        page.wait_until("the note to close", || Ok(page.all("#later")?.is_empty()))?;
 
         page.find("#branches summary")?.click()?;
         page.by_role("button", "Compare with Original")?.click()?;

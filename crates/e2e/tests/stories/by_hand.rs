@@ -143,7 +143,7 @@ fn with_the_keyboard_the_editor_shows_its_plan_beside_the_stage() {
             assert_eq!(home()?.as_deref(), Some("c2"));
             page.find("#home-n1")?.focus()?;
             page.press(key::ENTER)?;
-            page.wait_for("n1 to move", || Ok((home()?.as_deref() == Some("c3")).then_some(())))?;
+            page.wait_until("n1 to move", || Ok(home()?.as_deref() == Some("c3")))?;
             assert_eq!(page.focused()?.attribute("id")?.as_deref(), Some("home-n1"), "the focus stays");
             let [_, y, _, height] = page.find("#split")?.place()?;
             assert!(y + height <= f64::from(size.height), "the button is visible on a {}", size.name);

@@ -16,12 +16,12 @@ fn texts_have_high_contrast_in_light_and_dark_colours() {
     for (scheme, stage) in [(Scheme::Light, [255; 3]), (Scheme::Dark, [0; 3])] {
         in_each_browser_as(&Look { scheme, ..Look::default() }, |page| {
             page.open("preset=five&seed=7&theme=contrast&speed=1&play=1")?;
-            page.wait_for("a leader", || {
+            page.wait_until("a leader", || {
                 let said: String = page.script("return document.querySelector('#outline').textContent;")?;
-                Ok(said.contains("leader").then_some(()))
+                Ok(said.contains("leader"))
             })?;
             page.press(" ")?;
-            page.wait_for(&format!("a stage of {stage:?}"), || Ok((corner(page)? == stage).then_some(())))?;
+            page.wait_until(&format!("a stage of {stage:?}"), || Ok(corner(page)? == stage))?;
             for tab in ["Diagram", "Lineage", "Quorums", "Data", "Charts", "Checks", "Explore"] {
                 page.by_role("tab", tab)?.click()?;
                 page.expect_high_contrast(&format!("the tab {tab}"))?;

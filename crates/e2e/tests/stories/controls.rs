@@ -17,14 +17,14 @@ fn slide(page: &Page, id: &str) -> Outcome {
     let before = words()?;
     page.find(&format!("#{id}"))?.focus()?;
     page.press(key::RIGHT)?;
-    page.wait_for(&format!("{id} to move"), || Ok((words()? != before).then_some(())))
+    page.wait_until(&format!("{id} to move"), || Ok(words()? != before))
 }
 
 fn toggle(page: &Page, id: &str) -> Outcome {
     let is_on = || page.script::<bool>(&format!("return document.getElementById('{id}').checked;"));
     let before = is_on()?;
     page.find(&format!("#{id}"))?.click()?;
-    page.wait_for(&format!("{id} to be turned"), || Ok((is_on()? != before).then_some(())))
+    page.wait_until(&format!("{id} to be turned"), || Ok(is_on()? != before))
 }
 
 #[test]
@@ -94,9 +94,9 @@ fn the_node_panel_can_pause_a_node_and_delete_its_disk() {
         page.select(other)?;
         page.press("z")?;
         let line = |text: &str| {
-            page.wait_for(text, || {
+            page.wait_until(text, || {
                 let line = page.find(&format!("#outline-{other}"))?.text()?;
-                Ok(line.contains(text).then_some(()))
+                Ok(line.contains(text))
             })
         };
         line("paused")?;
@@ -117,7 +117,7 @@ fn the_node_panel_can_isolate_nodes_and_start_elections() {
         let other = if leader == "n1" { "n2" } else { "n1" };
         page.select(other)?;
         page.find("#isolate")?.click()?;
-        page.wait_for("a way back", || Ok((page.find("#isolate")?.text()? == "Reconnect").then_some(())))?;
+        page.wait_until("a way back", || Ok(page.find("#isolate")?.text()? == "Reconnect"))?;
         page.find("#isolate")?.click()?;
         page.find("#link")?.choose("Link to n5")?;
         page.by_role("button", &format!("Cut n5 → {other}"))?.click()?;
@@ -128,14 +128,14 @@ fn the_node_panel_can_isolate_nodes_and_start_elections() {
         let event = || page.find(".card.event")?.attribute("data-event");
         let latest = event()?;
         page.find("#event-before")?.click()?;
-        page.wait_for("the event before", || Ok((event()? != latest).then_some(())))?;
+        page.wait_until("the event before", || Ok(event()? != latest))?;
         page.find("#event-after")?.click()?;
-        page.wait_for("the event again", || Ok((event()? == latest).then_some(())))?;
+        page.wait_until("the event again", || Ok(event()? == latest))?;
         // The inspector links to the message that caused the vote.
         page.script::<()>(
             "[...document.querySelectorAll('.line button')].find((line) => line.textContent.includes(' votes for ')).click();",
         )?;
-        page.wait_for("a vote", || Ok((event()? != latest).then_some(())))?;
+        page.wait_until("a vote", || Ok(event()? != latest))?;
         let facts = page.all(".card.event .facts .link")?;
         facts.last().ok_or_else(|| Failure::new("a vote comes of something"))?.click()?;
         page.find(".card.message").map(drop)
@@ -199,7 +199,7 @@ fn learners_and_leadership_transfer_work_after_they_are_enabled() {
         let other = if old == "n1" { "n2" } else { "n1" };
         page.select(other)?;
         page.find("#hand-over")?.click()?;
-        page.wait_for("the other to lead", || Ok((page.leader("c1")? == other).then_some(())))
+        page.wait_until("the other to lead", || Ok(page.leader("c1")? == other))
     });
 }
 
@@ -215,7 +215,7 @@ fn all_settings_of_searches_and_comparisons_can_be_changed() {
         page.find("[role=dialog] #mistake-vote-for-stale-log")?;
         page.press(key::ESCAPE)?;
         page.find("#method")?.choose("three nodes")?;
-        page.wait_for("no faults to choose", || Ok(page.all("#with-crashes")?.is_empty().then_some(())))?;
+        page.wait_until("no faults to choose", || Ok(page.all("#with-crashes")?.is_empty()))?;
 
         page.find("#tab-quorums")?.click()?;
         slide_number(page, "change-from")?;
@@ -250,7 +250,7 @@ fn a_phone_shows_views_as_tabs_and_speeds_as_menu() {
         open_with_leader(page, "preset=three&seed=5&speed=1")?;
         page.find("#speed-menu")?.choose("10×")?;
         page.find("#tab-events")?.click()?;
-        page.wait_for("the events", || Ok((!page.all("#panel .events .line")?.is_empty()).then_some(())))?;
+        page.wait_until("the events", || Ok(!page.all("#panel .events .line")?.is_empty()))?;
         page.find("#tab-inspector")?.click()?;
         page.find("#panel .card.start").map(drop)
     });
@@ -264,9 +264,7 @@ fn typed_text_stays_while_the_run_plays() {
         let seed = page.find("#seed")?;
         seed.type_text("4")?;
         let before = page.find("#now-what")?.text()?;
-        page.wait_for("the run to continue", || {
-            Ok((page.find("#now-what")?.text()? != before).then_some(()))
-        })?;
+        page.wait_until("the run to continue", || Ok(page.find("#now-what")?.text()? != before))?;
         assert!(seed.value()?.contains('4') && seed.value()?.contains('5'), "{}", seed.value()?);
         Ok(())
     });

@@ -88,11 +88,11 @@ fn messages_can_control_a_lab() {
         assert_eq!(state["hash"], json!(hash(Preset::Three, 3, 100_000)), "{state}");
         ask(page, "#a", "events('milestones')")?;
         assert_eq!(ask(page, "#a", "play(5)")?["playing"], json!(true));
-        page.wait_for("the leader to be heard of", || {
+        page.wait_until("the leader to be heard of", || {
             let (heard, clocks): (String, u32) = page.script(
                 "const { heard, clocks } = document.querySelector('#a').dataset; return [heard ?? '', Number(clocks ?? 0)];",
             )?;
-            Ok((heard.contains("became-leader 1; ") && clocks > 1).then_some(()))
+            Ok(heard.contains("became-leader 1; ") && clocks > 1)
         })?;
         let state = ask(page, "#a", "pause()")?;
         assert_eq!(state["playing"], json!(false));
@@ -246,9 +246,7 @@ fn hostile_messages_are_refused_and_change_nothing() {
         let [fine, refused]: [usize; 2] = page.script(&as_async(FLOOD))?;
         assert_eq!(fine + refused, 3000);
         assert!(refused > 1000, "only {refused} were refused");
-        page.wait_for("the lab to have patience again", || {
-            Ok((ask(page, "#a", "state()")? == before).then_some(()))
-        })?;
+        page.wait_until("the lab to have patience again", || Ok(ask(page, "#a", "state()")? == before))?;
         page.within(&frame(page, "#a")?, |page| {
             let scripts: u32 =
                 page.script("return document.querySelectorAll('#app script, #app img').length;")?;
@@ -341,9 +339,9 @@ fn a_lab_follows_the_colours_of_its_page() {
         };
         assert_eq!(theme(page)?, "light");
         page.script::<()>("document.documentElement.style.color = 'rgb(240 240 240)';")?;
-        page.wait_for("the lab to be dark", || Ok((theme(page)? == "dark").then_some(())))?;
+        page.wait_until("the lab to be dark", || Ok(theme(page)? == "dark"))?;
         page.script::<()>("document.documentElement.style.color = '';")?;
-        page.wait_for("the lab to be light", || Ok((theme(page)? == "light").then_some(())))
+        page.wait_until("the lab to be light", || Ok(theme(page)? == "light"))
     });
 }
 
@@ -362,7 +360,7 @@ fn a_scenario_in_an_attribute_runs_and_replaces_the_picture() {
             Ok((state["ms"] == json!(5)).then_some(state))
         })?;
         assert_eq!(state["nodes"][1]["up"], json!(false), "{state}");
-        page.wait_for("the picture to give way", || Ok((!page.find("#picture")?.is_shown()?).then_some(())))
+        page.wait_until("the picture to give way", || Ok(!page.find("#picture")?.is_shown()?))
     });
 }
 
@@ -375,10 +373,10 @@ fn the_authors_picture_stays_until_the_reader_starts_the_run() {
         );
         open(page, "pressed", &body)?;
         let below = page.find("#below")?.place()?;
-        page.wait_for("the button that starts the lab", || {
+        page.wait_until("the button that starts the lab", || {
             let is_hidden: bool = page
                 .script("return document.querySelector('#a').shadowRoot.querySelector('.start').hidden;")?;
-            Ok((!is_hidden).then_some(()))
+            Ok(!is_hidden)
         })?;
         page.wait_for_rest()?;
         assert!(page.find("#picture")?.is_shown()? && !page.find("#a > iframe")?.is_shown()?);
@@ -387,7 +385,7 @@ fn the_authors_picture_stays_until_the_reader_starts_the_run() {
              return [x, y, width, height];",
         )?;
         page.click_at(x + width / 2.0, y + height / 2.0)?;
-        page.wait_for("the lab", || Ok(page.find("#a > iframe")?.is_shown()?.then_some(())))?;
+        page.wait_until("the lab", || page.find("#a > iframe")?.is_shown())?;
         assert!(!page.find("#picture")?.is_shown()?);
         let state = ask(page, "#a", "state()")?;
         assert_eq!((&state["playing"], &state["nodes"][1]["up"]), (&json!(true), &json!(false)), "{state}");
@@ -406,20 +404,20 @@ fn a_library_scenario_has_its_captions_and_a_page_can_play_it_to_its_end() {
             page.wait_for_text("A merge of two clusters")?;
             page.wait_for_text("Two clusters merge by a two-phase commit")?;
             page.find("#lesson-next")?.click()?;
-            page.wait_for("the next caption", || {
-                Ok((page.find("#lesson")?.attribute("data-place")?.as_deref() == Some("1")).then_some(()))
+            page.wait_until("the next caption", || {
+                Ok(page.find("#lesson")?.attribute("data-place")?.as_deref() == Some("1"))
             })
         })?;
         page.script::<()>("scrollTo(0, 0);")?;
         assert_eq!(page.find("#below")?.place()?, below, "nothing has jumped");
         // A page that plays the scenario does not press Next.
         ask(page, "#a", "play(10)")?;
-        page.wait_for("the merge", || {
+        page.wait_until("the merge", || {
             let state = ask(page, "#a", "state()")?;
             let merged = state["clusters"].as_array().is_some_and(|clusters| {
                 clusters.iter().any(|cluster| cluster["members"].as_array().map(Vec::len) == Some(6))
             });
-            Ok(merged.then_some(()))
+            Ok(merged)
         })
     });
 }
@@ -431,9 +429,9 @@ fn events_go_on_after_an_attribute_has_changed() {
         ask(page, "#a", "events('milestones')")?;
         page.script::<()>("const lab = document.querySelector('#a'); lab.dataset.heard = ''; lab.setAttribute('seed', '4');")?;
         ask(page, "#a", "play(5)")?;
-        page.wait_for("an event", || {
+        page.wait_until("an event", || {
             let heard: String = page.script("return document.querySelector('#a').dataset.heard;")?;
-            Ok(heard.contains("became-leader").then_some(()))
+            Ok(heard.contains("became-leader"))
         })
     });
 }
@@ -454,9 +452,9 @@ fn the_whole_lab_opens_with_this_run_at_this_moment() {
                  });",
             )?;
             page.find("#open-in-lab")?.click()?;
-            page.wait_for("the address", || {
+            page.wait_until("the address", || {
                 let opened: String = page.script("return document.body.dataset.opened ?? '';")?;
-                Ok(opened.contains("#r=").then_some(()))
+                Ok(opened.contains("#r="))
             })
         })
     });
@@ -483,16 +481,16 @@ fn an_embedded_scenario_shows_its_captions_and_questions() {
             assert_eq!(page.find("h1")?.text()?, "A node stops");
             page.expect_accessible("an embedded scenario with captions")?;
             page.find("#lesson-next")?.click()?;
-            page.wait_for("the question", || Ok(says()?.contains("Does n2 run").then_some(())))?;
+            page.wait_until("the question", || Ok(says()?.contains("Does n2 run")))?;
             crate::lessons::choose(page, 1)?;
             page.find("[data-choice='1'].chosen")?;
             page.find("#lesson-next")?.click()?;
-            page.wait_for("the answer", || Ok(says()?.contains("Correct").then_some(())))?;
+            page.wait_until("the answer", || Ok(says()?.contains("Correct")))?;
             page.find("#lesson-next")?.click()?;
             // The author's last sentence stays.
-            page.wait_for("the end", || {
+            page.wait_until("the end", || {
                 let is_over = page.find("#lesson")?.attribute("data-place")?.as_deref() == Some("3");
-                Ok((is_over && says()?.contains("A node that has crashed does nothing.")).then_some(()))
+                Ok(is_over && says()?.contains("A node that has crashed does nothing."))
             })?;
             page.find("#lesson-next")?.click()?;
             page.wait_for_text("Three nodes have started.")
@@ -506,10 +504,10 @@ fn autoplay_starts_an_embedded_scenario_at_the_given_moment() {
         let code = "recraft scenario 1&#10;nodes 3&#10;";
         open(page, "autoplay", &format!("<recraft-lab id=a autoplay at=640ms code='{code}'></recraft-lab>"))?;
         frame(page, "#a")?;
-        page.wait_for("the run to play", || {
+        page.wait_until("the run to play", || {
             let state = ask(page, "#a", "state()")?;
             let is_there = state["ms"].as_f64().is_some_and(|ms| ms >= 640.0);
-            Ok((state["playing"] == json!(true) && is_there).then_some(()))
+            Ok(state["playing"] == json!(true) && is_there)
         })
     });
 }
@@ -532,7 +530,7 @@ fn a_dark_lab_is_printed_in_light_colours() {
             };
             assert!(light("none")? < 60);
             assert!(light("beforeprint")? > 200);
-            page.wait_for("the dark colours", || Ok((light("afterprint")? < 60).then_some(())))
+            page.wait_until("the dark colours", || Ok(light("afterprint")? < 60))
         })
     });
 }
@@ -572,9 +570,7 @@ fn a_lab_opens_valid_logs_and_refuses_invalid_logs() {
         assert_eq!(ask(page, "#a", "command('crash n1')")?["code"], "impossible");
         assert_eq!(ask(page, "#a", "until('n9 leads')")?["code"], "impossible");
         ask(page, "#a", "load({ preset: 'three' })")?;
-        page.within(&frame, |page| {
-            page.wait_for("the stage", || Ok(page.find("#stage")?.is_shown()?.then_some(())))
-        })
+        page.within(&frame, |page| page.wait_until("the stage", || page.find("#stage")?.is_shown()))
     });
 }
 
@@ -644,13 +640,11 @@ fn a_lab_accepts_properties_and_the_values_true_and_false() {
 
         // React sets `play` as a property, because the element has a method with this name.
         page.script::<()>("document.querySelector('#a').play = true;")?;
-        page.wait_for("the attribute", || Ok(address(page, "#a")?.contains("&play=1").then_some(())))?;
+        page.wait_until("the attribute", || Ok(address(page, "#a")?.contains("&play=1")))?;
         let state = ask(page, "#a", "play(0.1)")?;
         assert_eq!(state["playing"], json!(true), "{state}");
         page.script::<()>("document.querySelector('#a').play = false;")?;
-        page.wait_for("the attribute to be gone", || {
-            Ok((!address(page, "#a")?.contains("&play=1")).then_some(()))
-        })
+        page.wait_until("the attribute to be gone", || Ok(!address(page, "#a")?.contains("&play=1")))
     });
 }
 

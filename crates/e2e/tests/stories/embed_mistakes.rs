@@ -46,7 +46,7 @@ fn an_element_without_a_run_shows_none() {
         // The page can still load a run.
         let state = ask(page, "#a", "load({ preset: 'three' })")?;
         assert_eq!(state["nodes"].as_array().map(Vec::len), Some(3), "{state}");
-        page.wait_for("the lab", || Ok(page.find("#a > iframe")?.is_shown()?.then_some(())))
+        page.wait_until("the lab", || page.find("#a > iframe")?.is_shown())
     });
 }
 

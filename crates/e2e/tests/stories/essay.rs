@@ -7,14 +7,14 @@ use super::host::{ask, frame, open};
 /// Waits until a script is true for the `document` of a figure. Chromium's driver does not answer inside the last frame of this
 /// page, so the page looks into its frames.
 fn in_figure(page: &Page, number: usize, script: &str) -> Outcome {
-    page.wait_for(script, || {
+    page.wait_until(script, || {
         let is_true: bool = page.script(&format!(
             "const lab = window.document.querySelector('recraft-lab:nth-of-type({number})');
              lab.scrollIntoView({{ block: 'center' }});
              const document = lab.querySelector('iframe')?.contentDocument;
              return Boolean(document?.body && ({script}));"
         ))?;
-        Ok(is_true.then_some(()))
+        Ok(is_true)
     })
 }
 
@@ -23,10 +23,10 @@ fn the_first_screen_leads_to_the_essay_and_its_dare_can_be_won() {
     in_each_browser(|page| {
         page.open_as_is("")?;
         page.find("#start-essay")?.click()?;
-        page.wait_for("the pictures for readers without scripts", || {
+        page.wait_until("the pictures for readers without scripts", || {
             let script =
                 "return [...document.images].filter((image) => image.naturalWidth > 0 && image.alt).length;";
-            Ok((page.script::<usize>(script).ok() == Some(7)).then_some(()))
+            Ok(page.script::<usize>(script).ok() == Some(7))
         })?;
         let says = |number, text: &str| {
             in_figure(page, number, &format!("document.body.innerText.includes('{text}')"))

@@ -90,13 +90,13 @@ fn check_cards(page: &Page) -> Outcome {
     // must still see the focus.
     let state = page.find("#whole-state")?;
     state.focus()?;
-    page.wait_for("what has the keyboard to be in sight", || {
+    page.wait_until("what has the keyboard to be in sight", || {
         let seen: bool = state.script(
             "const { left, top, width, height } = element.getBoundingClientRect();
              return document.elementFromPoint(left + width / 2, top + height / 2) === element;",
             &().into(),
         )?;
-        Ok(seen.then_some(()))
+        Ok(seen)
     })?;
     page.press(key::ENTER)?;
     audit(page, "a node")?;
@@ -186,9 +186,9 @@ fn check_lesson(page: &Page) -> Outcome {
     page.find("#lesson[data-place='0']")?;
     audit(page, "a lesson")?;
     (0..4).try_for_each(|_| page.press("+"))?;
-    page.wait_for("a question", || {
+    page.wait_until("a question", || {
         page.press("n")?;
-        Ok((!page.all("[data-choice]:not(:disabled)")?.is_empty()).then_some(()))
+        Ok(!page.all("[data-choice]:not(:disabled)")?.is_empty())
     })?;
     audit(page, "a question")?;
     page.press("p")?;

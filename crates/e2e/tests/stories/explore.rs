@@ -32,15 +32,15 @@ fn a_search_finds_the_violation_of_a_deliberate_mistake() {
         assert!(found.contains("A run in which “No double vote” is violated"), "{found}");
         page.expect_accessible("a run that was found")?;
         page.find("#load-find")?.click()?;
-        page.wait_for("nothing wrong yet", || {
+        page.wait_until("nothing wrong yet", || {
             let verdict = page.find("#verdict")?.text()?;
-            Ok((verdict == "Safe").then_some(()))
+            Ok(verdict == "Safe")
         })?;
-        page.wait_for("the violation, after the next event", || {
+        page.wait_until("the violation, after the next event", || {
             page.find("#next")?.click()?;
             page.wait_for_rest()?;
             let verdict = page.find("#verdict")?.text()?;
-            Ok(verdict.contains("Violations").then_some(()))
+            Ok(verdict.contains("Violations"))
         })?;
         page.find("#verdict")?.click()?;
         page.find("[data-property='NoDoubleVote'][data-state='violated']")?;
@@ -72,20 +72,20 @@ fn a_search_can_be_stopped_and_a_scenario_opened_instead() {
         page.find("#tab-explore")?.click()?;
         page.find("#effort")?.choose("10,000 runs")?;
         page.find("#search")?.click()?;
-        page.wait_for("how far it is", || {
+        page.wait_until("how far it is", || {
             let words = page.find("#search-state")?.text()?;
-            Ok(words.contains("per second").then_some(()))
+            Ok(words.contains("per second"))
         })?;
         page.find("#stop-search")?.click()?;
         assert_eq!(page.find("#search-state")?.text()?, "Stopped.");
 
         page.find("#preset")?.choose("More scenarios…")?;
         page.find("#story-figure-8")?.click()?;
-        page.wait_for("its title as what the run is", || {
+        page.wait_until("its title as what the run is", || {
             let title: String = page.script(
                 "const menu = document.querySelector('#preset'); return menu.options[menu.selectedIndex].text;",
             )?;
-            Ok((title == "Figure 8 of the Raft paper").then_some(()))
+            Ok(title == "Figure 8 of the Raft paper")
         })?;
         page.find("#outline-n5")?;
         let rows: String = page.script("return document.getElementById('board').textContent;")?;

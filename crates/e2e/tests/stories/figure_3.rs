@@ -111,9 +111,9 @@ fn wait_for_clusters(page: &Page, expected: &[Expected]) -> Outcome<Vec<Cluster>
 fn select(page: &Page, name: &str) -> Outcome {
     page.find(&format!("#outline-{name}"))?.focus()?;
     page.press(key::ENTER)?;
-    page.wait_for(&format!("{name} to be selected"), || {
+    page.wait_until(&format!("{name} to be selected"), || {
         let current = page.find(&format!("#outline-{name}"))?.attribute("aria-current")?;
-        Ok((current.as_deref() == Some("true")).then_some(()))
+        Ok(current.as_deref() == Some("true"))
     })
 }
 

@@ -46,9 +46,9 @@ fn save(page: &Page, button: &str) -> Outcome<Saved> {
 }
 
 fn saved_after(page: &Page, before: usize, what: &str) -> Outcome<Saved> {
-    page.wait_for(&format!("what {what} saves"), || {
+    page.wait_until(&format!("what {what} saves"), || {
         let now: usize = page.script("return window.saved.length;")?;
-        Ok((now > before).then_some(()))
+        Ok(now > before)
     })?;
     let (name, kind, bytes, text) = page.script(LAST_SAVED_FILE)?;
     Ok(Saved { name, kind, bytes, text })
@@ -59,7 +59,7 @@ fn open_share_sheet(page: &Page) -> Outcome {
     page.open("preset=three&seed=4&speed=1")?;
     page.script::<()>(KEEP_SAVED_FILES)?;
     page.find("#begin")?.click()?;
-    page.wait_for("some time to pass", || Ok((now_us(page)? > 600_000).then_some(())))?;
+    page.wait_until("some time to pass", || Ok(now_us(page)? > 600_000))?;
     page.press("2")?;
     page.press("c")?;
     page.find("#share-button")?.click()?;
@@ -116,9 +116,7 @@ fn saving_a_film_does_not_change_the_run() {
         page.find("#record-span")?.choose("200 ms")?;
         let film = save(page, "#record-film")?;
         assert!(film.text.starts_with("<svg ") && film.text.matches("<animate ").count() >= 20);
-        page.wait_for("the moment before", || {
-            Ok((now_us(page)? == now && outline(page)? == words).then_some(()))
-        })
+        page.wait_until("the moment before", || Ok(now_us(page)? == now && outline(page)? == words))
     });
 }
 
@@ -136,7 +134,7 @@ fn a_video_is_saved_if_the_browser_can_record_it() {
         let video = saved_after(page, before, "the recording")?;
         assert!(video.name.ends_with(".webm") && video.kind == "video/webm", "{} {}", video.name, video.kind);
         assert_eq!(video.bytes[..4], [0x1a, 0x45, 0xdf, 0xa3], "it is a Matroska file");
-        page.wait_for("the moment before", || Ok((now_us(page)? == now).then_some(())))?;
+        page.wait_until("the moment before", || Ok(now_us(page)? == now))?;
 
         // This recording would take 100 seconds.
         page.open("preset=three&seed=4&speed=1/10")?;
@@ -147,7 +145,7 @@ fn a_video_is_saved_if_the_browser_can_record_it() {
         page.find("#record-progress")?;
         page.find("#stop-recording")?.click()?;
         page.find("#record-video")?;
-        page.wait_for("the moment before", || Ok((now_us(page)? == 0).then_some(())))?;
+        page.wait_until("the moment before", || Ok(now_us(page)? == 0))?;
         assert_eq!(page.script::<usize>("return window.saved.length;")?, 0, "what was stopped is not saved");
         Ok(())
     });
@@ -163,7 +161,7 @@ fn a_run_is_saved_as_a_scenario_and_opened_again() {
 
         page.open("preset=five&seed=1")?;
         choose_file(page, &file(&format!("run-{}.scenario", page.browser()), &scenario.text))?;
-        page.wait_for("the run of three nodes", || Ok(page.all("#outline-n5")?.is_empty().then_some(())))?;
+        page.wait_until("the run of three nodes", || Ok(page.all("#outline-n5")?.is_empty()))?;
         page.find("#outline-n3")?;
         assert_eq!(now_us(page)?, 0, "it starts at its beginning");
         assert!(page.all("#share-said")?.is_empty(), "the sheet is closed");
@@ -186,10 +184,10 @@ fn a_dropped_file_is_opened_or_its_error_is_shown() {
         };
         let words = outline(page)?;
         let notice = |says: &str| {
-            page.wait_for(&format!("the notice: {says}"), || {
+            page.wait_until(&format!("the notice: {says}"), || {
                 let notices = page.all("#notice")?;
-                let Some(notice) = notices.first() else { return Ok(None) };
-                Ok(notice.text()?.contains(says).then_some(()))
+                let Some(notice) = notices.first() else { return Ok(false) };
+                Ok(notice.text()?.contains(says))
             })
         };
         drop("a.scenario", "recraft scenario 1\nnodes 3\ncrush n1\n")?;

@@ -18,9 +18,9 @@ fn on_a_blank_page(look: &Look, body: &str, story: impl Fn(&Page) -> Outcome) {
 /// Runs a script, and waits until the browser reports the expected error.
 fn reported(page: &Page, script: &str, expected: &str, level: Level) -> Outcome {
     page.script::<()>(script)?;
-    page.wait_for(&format!("a report of “{expected}”"), || {
+    page.wait_until(&format!("a report of “{expected}”"), || {
         let reports = page.trouble()?;
-        Ok(reports.iter().any(|report| report.text.contains(expected) && report.level == level).then_some(()))
+        Ok(reports.iter().any(|report| report.text.contains(expected) && report.level == level))
     })?;
     assert!(page.expect_no_trouble().is_err());
     page.forget_reports()

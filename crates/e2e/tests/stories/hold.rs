@@ -24,12 +24,12 @@ fn writes_get_a_response_after_a_scenario_that_holds_everything() {
             && now < beats
         {
             page.find("#lesson-next")?.click()?;
-            page.wait_for("the next caption", || Ok((place()?[0] > now).then_some(())))?;
+            page.wait_until("the next caption", || Ok(place()?[0] > now))?;
         }
         assert_eq!(page.find("#on-hold .words")?.text()?, "Everything is on hold");
         page.expect_accessible("a scenario that holds everything")?;
         page.find("#play")?.click()?;
-        page.wait_for("everything to be released", || Ok(page.all("#on-hold")?.is_empty().then_some(())))?;
+        page.wait_until("everything to be released", || Ok(page.all("#on-hold")?.is_empty()))?;
         write(page)
     });
 }
@@ -41,12 +41,12 @@ fn everything_on_hold_can_be_released_with_the_keyboard() {
         page.find("#lesson .close")?.click()?;
         page.find("#release-all")?;
         page.find("#menu-button")?.focus()?;
-        page.wait_for("the way to the button by Tab", || {
+        page.wait_until("the way to the button by Tab", || {
             page.press(key::TAB)?;
-            Ok((page.focused()?.attribute("id")?.as_deref() == Some("release-all")).then_some(()))
+            Ok(page.focused()?.attribute("id")?.as_deref() == Some("release-all"))
         })?;
         page.press(key::ENTER)?;
-        page.wait_for("everything to be released", || Ok(page.all("#on-hold")?.is_empty().then_some(())))?;
+        page.wait_until("everything to be released", || Ok(page.all("#on-hold")?.is_empty()))?;
         page.find("#play")?.click()?;
         write(page)
     });

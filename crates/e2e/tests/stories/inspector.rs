@@ -60,7 +60,7 @@ fn a_cluster_shows_its_data_and_the_last_response() {
         page.wait_for_text("gets a response to “put apple = red”")?;
         assert_eq!(page.all("#answer")?.len(), 1);
         page.press(key::ESCAPE)?;
-        page.wait_for("no answer", || Ok(page.all("#answer")?.is_empty().then_some(())))
+        page.wait_until("no answer", || Ok(page.all("#answer")?.is_empty()))
     });
 }
 
@@ -125,7 +125,7 @@ fn a_phone_panel_opens_at_the_top_and_scrolls_completely() {
         page.resize(Size::PHONE)?;
         let leader = open_with_leader(page)?;
         page.select(&leader)?;
-        let at_the_top = |what: &str| page.wait_for(what, || Ok((scrolled(page)?[0] == 0.0).then_some(())));
+        let at_the_top = |what: &str| page.wait_until(what, || Ok(scrolled(page)?[0] == 0.0));
         let to_the_end = || -> Outcome {
             page.script::<()>("document.getElementById('panel').scrollTop = 1e6;")?;
             assert!(scrolled(page)?[0] > 100.0, "there is something to scroll");
@@ -145,12 +145,12 @@ fn a_phone_panel_opens_at_the_top_and_scrolls_completely() {
         page.wait_for_text("unknown while it is down")?;
         page.find("#try-this")?.click()?;
         // The opened part scrolls into view, and has no scroll bar of its own.
-        page.wait_for("what there is to try", || {
+        page.wait_until("what there is to try", || {
             let seen: bool = page.script(
                 "const [panel, trying] = ['panel', 'trying'].map((id) => document.getElementById(id).getBoundingClientRect());
                  return trying.top >= panel.top - 1 && (trying.top <= panel.top + 1 || trying.bottom <= panel.bottom + 1);",
             )?;
-            Ok(seen.then_some(()))
+            Ok(seen)
         })?;
         let inner: f64 = page.script("const { scrollHeight, clientHeight } = document.getElementById('trying'); return scrollHeight - clientHeight;")?;
         assert!(inner < 2.0, "{inner}");

@@ -11,7 +11,7 @@ fn read_to_the_end(page: &Page) -> Outcome<String> {
     };
     let steps = number("data-beats")?;
     for step in 0..steps {
-        page.wait_for(&format!("step {step}"), || Ok((number("data-place")? == step).then_some(())))?;
+        page.wait_until(&format!("step {step}"), || Ok(number("data-place")? == step))?;
         read += &page.find("#lesson-says")?.text()?;
         page.find("#lesson-next")?.click()?;
         if card()?.attribute("data-moving")?.as_deref() == Some("true") {
@@ -19,7 +19,7 @@ fn read_to_the_end(page: &Page) -> Outcome<String> {
             page.press("n")?;
         }
     }
-    page.wait_for("the end", || Ok((number("data-place")? == steps).then_some(())))?;
+    page.wait_until("the end", || Ok(number("data-place")? == steps))?;
     Ok(read + &page.find("#lesson-says")?.text()?)
 }
 
@@ -39,13 +39,13 @@ const STORY: [(&str, &str); 9] = [
 /// Presses the key for the next page until it has these words.
 fn hurry_to(page: &Page, words: &str) -> Outcome {
     page.press("n")?;
-    page.wait_for(words, || {
+    page.wait_until(words, || {
         let is_there = page.find("#lesson-says")?.text()?.contains(words);
         // A click could come too late, and would then leave the next page.
         page.script::<bool>(
             "const next = document.querySelector('#lesson[data-moving=true] #lesson-next'); next?.click(); return !next;",
         )
-        .map(|stands| (is_there && stands).then_some(()))
+        .map(|stands| is_there && stands)
     })
 }
 

@@ -7,7 +7,7 @@ use recraft_sim::setup::UNRECORDED_EDITION_OF_TEXTS;
 const LESSON: &str = "02-leader-election";
 
 fn wait_until(page: &Page, condition: &str) -> Outcome {
-    page.wait_for(condition, || Ok(page.script::<bool>(&format!("return {condition};"))?.then_some(())))
+    page.wait_until(condition, || page.script::<bool>(&format!("return {condition};")))
 }
 
 /// Runs a script that loads the page again, and waits for the new page.
@@ -258,9 +258,7 @@ fn what_an_earlier_release_has_stored_opens_whole() {
         page.open("practice=2:1,3")?;
         page.wait_for_text("Question 2 of 2 in your quiz.")?;
         page.find("#tab-rules")?.click()?;
-        page.wait_for("the own rule", || {
-            Ok(page.find("#rule-code")?.value()?.contains("My own words").then_some(()))
-        })?;
+        page.wait_until("the own rule", || Ok(page.find("#rule-code")?.value()?.contains("My own words")))?;
         page.find("#lessons-button")?.click()?;
         assert_eq!(page.find("#lesson-stop-a-cluster .reached")?.text()?, "Solved");
         page.find("#write-lesson")?.click()?;

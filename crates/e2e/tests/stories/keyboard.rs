@@ -11,7 +11,7 @@ fn tab_to(page: &Page, what: &str, is_it: impl Fn(&Page) -> Outcome<bool>) -> Ou
             return Ok(());
         }
     }
-    page.wait_for(&format!("{what} by Tab"), || Ok(is_it(page)?.then_some(())))
+    page.wait_until(&format!("{what} by Tab"), || is_it(page))
 }
 
 /// Records the text of the live region, which a screen reader would read out.
@@ -35,14 +35,14 @@ fn a_split_works_with_the_keyboard_and_a_screen_reader() {
         page.script::<()>(RECORD_NARRATION)?;
         tab_to(page, "the way to “Play”", |page| has_keyboard(page, "play"))?;
         page.press(key::ENTER)?;
-        page.wait_for("a leader in the outline", || Ok(outline(page)?.contains("leader n").then_some(())))?;
-        page.wait_for("the leader to have committed", || {
+        page.wait_until("a leader in the outline", || Ok(outline(page)?.contains("leader n")))?;
+        page.wait_until("the leader to have committed", || {
             let commits: bool = page.script("return [...document.querySelectorAll('#outline [data-node]')].every((node) => Number(node.dataset.commit) > 0);")?;
-            Ok(commits.then_some(()))
+            Ok(commits)
         })?;
 
         page.press("o")?;
-        page.wait_for("the keyboard in the outline", || Ok(has_keyboard(page, "outline-c1")?.then_some(())))?;
+        page.wait_until("the keyboard in the outline", || has_keyboard(page, "outline-c1"))?;
         let name = page.focused()?.label()?;
         page.by_role("button", &name)?;
         assert!(name.contains("c1") && name.contains("5"), "the cluster is called “{name}”");
@@ -59,15 +59,15 @@ fn a_split_works_with_the_keyboard_and_a_screen_reader() {
         })?;
         page.press(key::ENTER)?;
 
-        page.wait_for("two clusters in the outline", || {
+        page.wait_until("two clusters in the outline", || {
             let words = outline(page)?;
-            Ok((words.contains("c2") && words.contains("c3")).then_some(()))
+            Ok(words.contains("c2") && words.contains("c3"))
         })?;
-        page.wait_for("a leader of the new epoch to be told", || {
+        page.wait_until("a leader of the new epoch to be told", || {
             let heard: String = page.script("return document.body.dataset.heard;")?;
             // The leader of the new epoch. Changes that came too quickly to be announced are only in the
             // event list.
-            Ok((heard.contains("epoch 1") && heard.contains("lead")).then_some(()))
+            Ok(heard.contains("epoch 1") && heard.contains("lead"))
         })?;
         page.expect_accessible("two clusters")
     });

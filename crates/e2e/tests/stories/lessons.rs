@@ -20,7 +20,7 @@ fn has_flag(page: &Page, name: &str) -> Outcome<bool> {
 
 /// Waits until the lesson has reached a beat.
 fn wait_for_beat(page: &Page, expected: usize) -> Outcome {
-    page.wait_for(&format!("beat {expected}"), || Ok((place(page)? == expected).then_some(())))
+    page.wait_until(&format!("beat {expected}"), || Ok(place(page)? == expected))
 }
 
 /// Goes to the next beat with a key, and waits until it is reached. An earlier second press would skip the
@@ -40,9 +40,9 @@ fn speed_up(page: &Page) -> Outcome {
 /// Clicks an answer until it is chosen. The page ignores clicks right after the question has appeared.
 pub(crate) fn choose(page: &Page, answer: usize) -> Outcome {
     let choice = page.find(&format!("[data-choice='{answer}']"))?;
-    page.wait_for("the answer to be chosen", || {
+    page.wait_until("the answer to be chosen", || {
         choice.click()?;
-        Ok((choice.attribute("aria-pressed")?.as_deref() == Some("true")).then_some(()))
+        Ok(choice.attribute("aria-pressed")?.as_deref() == Some("true"))
     })
 }
 
@@ -55,19 +55,18 @@ fn a_lesson_can_be_completed_with_the_keyboard() {
     in_each_browser(|page| {
         page.open("preset=three&seed=1")?;
         let button = page.find("#lessons-button")?;
-        page.wait_for("the way to the lessons by Tab", || {
+        page.wait_until("the way to the lessons by Tab", || {
             page.press(key::TAB)?;
             let here: bool =
                 button.script("return document.activeElement === element;", &serde_json::Value::Null)?;
-            Ok(here.then_some(()))
+            Ok(here)
         })?;
         page.press(key::ENTER)?;
         page.find(".course")?;
         page.expect_accessible("the list of lessons")?;
-        page.wait_for("the way to the lesson by Tab", || {
+        page.wait_until("the way to the lesson by Tab", || {
             page.press(key::TAB)?;
-            Ok((page.focused()?.attribute("id")?.as_deref() == Some(&format!("lesson-{LESSON}")))
-                .then_some(()))
+            Ok(page.focused()?.attribute("id")?.as_deref() == Some(&format!("lesson-{LESSON}")))
         })?;
         page.press(key::ENTER)?;
         wait_for_beat(page, 0)?;
@@ -129,20 +128,20 @@ fn a_lesson_corrects_wrong_answers_and_continues_after_a_break() {
         wait_for_beat(page, question)?;
         choose(page, 1)?;
         page.find("#lesson-next")?.click()?;
-        page.wait_for("the right answer", || Ok(caption(page)?.starts_with("Correct").then_some(())))?;
+        page.wait_until("the right answer", || Ok(caption(page)?.starts_with("Correct")))?;
         let role_of_n1 = |page: &Page| page.find("#outline [data-node='n1']")?.attribute("data-role");
         let before = role_of_n1(page)?;
         page.find("#outline-n1")?.script::<()>("element.click();", &serde_json::Value::Null)?;
         page.press("c")?;
-        page.wait_for("the way out of the script", || Ok(has_flag(page, "data-left")?.then_some(())))?;
+        page.wait_until("the way out of the script", || has_flag(page, "data-left"))?;
         page.wait_for_text("You are exploring on your own")?;
         page.expect_accessible("a lesson that was left")?;
         assert_eq!(role_of_n1(page)?.as_deref(), Some("down"));
         page.find("#lesson-next")?.click()?;
-        page.wait_for("the way back", || Ok((!has_flag(page, "data-left")?).then_some(())))?;
+        page.wait_until("the way back", || Ok(!has_flag(page, "data-left")?))?;
         assert_eq!((place(page)?, role_of_n1(page)?), (question + 1, before));
         page.find("#lesson-close")?.click()?;
-        page.wait_for("no lesson", || Ok(page.all("#lesson")?.is_empty().then_some(())))
+        page.wait_until("no lesson", || Ok(page.all("#lesson")?.is_empty()))
     });
 }
 
@@ -188,9 +187,7 @@ fn a_click_right_after_a_question_appears_is_ignored() {
         while page.all("[data-choice]")?.is_empty() {
             next_beat(page, "n")?;
         }
-        page.wait_for("the press", || {
-            Ok(page.script::<bool>("return window.hasty === true;")?.then_some(()))
-        })?;
+        page.wait_until("the press", || page.script::<bool>("return window.hasty === true;"))?;
         page.wait_for_rest()?;
         assert!(page.all("[data-choice][aria-pressed=true]")?.is_empty(), "nobody has read the question yet");
         page.script::<()>("delete performance.now;")?;
@@ -209,7 +206,7 @@ fn a_user_run_returns_unchanged_after_a_lesson() {
         page.open("preset=five&seed=7")?;
         let start = page.find("#clock")?.text()?;
         page.press("n")?;
-        page.wait_for("time to pass", || Ok((page.find("#clock")?.text()? != start).then_some(())))?;
+        page.wait_until("time to pass", || Ok(page.find("#clock")?.text()? != start))?;
         page.wait_for_rest()?;
         page.press("3")?;
         page.press("c")?;
@@ -233,7 +230,7 @@ fn a_user_run_returns_unchanged_after_a_lesson() {
         page.expect_accessible("the way back to one's own run")?;
         assert_eq!(page.focused()?.attribute("id")?.as_deref(), Some("come-home"));
         page.press(key::ENTER)?;
-        page.wait_for("one's own run", || Ok((looks(page)? == own).then_some(())))?;
+        page.wait_until("one's own run", || Ok(looks(page)? == own))?;
         let said = page.find("#narration")?.text()?;
         assert!(said.contains("Your own run is back"), "{said}");
         // After a scenario, the first suggestion is the way back.
@@ -243,7 +240,7 @@ fn a_user_run_returns_unchanged_after_a_lesson() {
         let first = page.find(".suggestions li:first-child button")?;
         assert!(first.text()?.contains("Back to your run"), "{}", first.text()?);
         first.click()?;
-        page.wait_for("one's own run", || Ok((looks(page)? == own).then_some(())))?;
+        page.wait_until("one's own run", || Ok(looks(page)? == own))?;
         // A lesson opens again after a reload.
         page.find("#lessons-button")?.click()?;
         page.find(&format!("#lesson-{LESSON}"))?.click()?;
@@ -309,11 +306,11 @@ fn the_presenter_view_shows_only_the_stage_and_large_texts() {
         wait_for_beat(page, 0)?;
         page.expect_accessible("the presenter view")?;
         page.press(key::ESCAPE)?;
-        page.wait_for("the whole page", || Ok(page.find("#preset")?.is_shown()?.then_some(())))?;
+        page.wait_until("the whole page", || page.find("#preset")?.is_shown())?;
         page.press("p")?;
-        page.wait_for("the presenter view", || Ok((!page.find("#preset")?.is_shown()?).then_some(())))?;
+        page.wait_until("the presenter view", || Ok(!page.find("#preset")?.is_shown()?))?;
         page.find("#present")?.click()?;
-        page.wait_for("the whole page again", || Ok(page.find("#preset")?.is_shown()?.then_some(())))
+        page.wait_until("the whole page again", || page.find("#preset")?.is_shown())
     });
 }
 

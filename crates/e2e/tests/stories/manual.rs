@@ -125,9 +125,9 @@ fn slides_and_a_lab_control_each_other() {
         frame(page, "recraft-lab")?;
         for (step, has_leader) in [("next", true), ("prev", false)] {
             page.script::<()>(&format!("Reveal.{step}();"))?;
-            page.wait_for("the moment of the step", || {
+            page.wait_until("the moment of the step", || {
                 let leader = &ask(page, "recraft-lab", "state()")?["clusters"][0]["leader"];
-                Ok(((*leader != json!(null)) == has_leader).then_some(()))
+                Ok((*leader != json!(null)) == has_leader)
             })?;
         }
         Ok(())

@@ -94,9 +94,9 @@ fn a_complete_update_is_used_at_the_next_visit() {
         go(page, &lab.url())?;
         assert_eq!(build(page)?, "");
         page.script::<bool>("return navigator.serviceWorker.getRegistration().then((it) => it.update()).then(() => true, () => false);")?;
-        page.wait_for("the half-way build to be refused", || {
+        page.wait_until("the half-way build to be refused", || {
             let waits: bool = page.script("return navigator.serviceWorker.getRegistration().then((it) => Boolean(it.waiting || it.installing));")?;
-            Ok((!waits).then_some(()))
+            Ok(!waits)
         })?;
         assert_eq!(caches(page)?, first);
         page.forget_reports()?;
@@ -107,13 +107,13 @@ fn a_complete_update_is_used_at_the_next_visit() {
         go(page, &lab.url())?;
         assert_eq!(build(page)?, "", "an update is taken while the page is open");
 
-        page.wait_for("the newer page", || {
+        page.wait_until("the newer page", || {
             // When no tab shows the page any more, the next visit uses the new version. Without the `unload`
             // handler, Firefox would keep the page in memory for its Back button.
             page.script::<()>("addEventListener('unload', () => {});")?;
             page.go_to("about:blank")?;
             go(page, &lab.url())?;
-            Ok((build(page)? == "newer").then_some(()))
+            Ok(build(page)? == "newer")
         })?;
         let second = caches(page)?;
         assert!(second.len() == 1 && second != first, "{first:?}, then {second:?}");
@@ -135,7 +135,7 @@ fn the_single_file_version_works_from_the_disk() {
         go(page, &format!("file://{}?lesson=02-leader-election", file.display()))?;
         page.find("#lesson")?;
         page.find("#lessons-button")?.click()?;
-        page.wait_for("all lessons", || Ok((page.all(".lessons button")?.len() >= 16).then_some(())))?;
+        page.wait_until("all lessons", || Ok(page.all(".lessons button")?.len() >= 16))?;
         go(page, &format!("file://{}?lesson=99-nothing", file.display()))?;
         page.wait_for_text("There is no lesson called “99-nothing”")
     });

@@ -20,8 +20,8 @@ fn next_event(page: &Page) -> Outcome {
     let now = || page.script::<u64>("return Number(document.querySelector('#outline').dataset.nowUs);");
     let before = now()?;
     page.press(key::RIGHT)?;
-    page.wait_for("the next event", || {
-        Ok((now()? > before && !page.all("#outline[data-playing=false]")?.is_empty()).then_some(()))
+    page.wait_until("the next event", || {
+        Ok(now()? > before && !page.all("#outline[data-playing=false]")?.is_empty())
     })
 }
 
@@ -73,8 +73,8 @@ fn cancel_a_merge(page: &Page) -> Outcome {
     click(page, "#cancel-merge")?;
     page.wait_for_text("Command: cancel")?;
     click(page, "#play")?;
-    page.wait_for("the merge to be over", || {
-        Ok((page.all("#cancel-merge")?.is_empty() && page.all(".card .waiting")?.is_empty()).then_some(()))
+    page.wait_until("the merge to be over", || {
+        Ok(page.all("#cancel-merge")?.is_empty() && page.all(".card .waiting")?.is_empty())
     })?;
     let clusters: usize = page.script(
         "return document.querySelectorAll('#outline section[data-cluster][data-ended=false]').length;",
@@ -108,9 +108,7 @@ fn running_splits_can_be_inspected_and_running_merges_cancelled() {
         let leaves = if cluster(page, "c1", "data-leader")? == "n5" { "n4" } else { "n5" };
         click(page, &format!("#leave-{leaves}"))?;
         click(page, "#change-members")?;
-        page.wait_for("it to leave", || {
-            Ok((!cluster(page, "c1", "data-members")?.contains(leaves)).then_some(()))
-        })?;
+        page.wait_until("it to leave", || Ok(!cluster(page, "c1", "data-members")?.contains(leaves)))?;
         click(page, "#play")?;
         inspect_a_running_split(page)?;
         cancel_a_merge(page)
@@ -157,7 +155,7 @@ fn step_through_events(page: &Page) -> Outcome {
     let moves = |how: &dyn Fn() -> Outcome| {
         let before = event()?;
         how()?;
-        page.wait_for("another event", || Ok((event()? != before).then_some(())))
+        page.wait_until("another event", || Ok(event()? != before))
     };
     page.press("1")?;
     page.press("[")?;
@@ -202,7 +200,7 @@ fn clock(page: &Page) -> Outcome<String> {
 fn play_and_pause(page: &Page) -> Outcome<String> {
     let before = clock(page)?;
     click(page, "#play")?;
-    page.wait_for("time to pass", || Ok((clock(page)? != before).then_some(())))?;
+    page.wait_until("time to pass", || Ok(clock(page)? != before))?;
     click(page, "#play")?;
     page.find("#outline[data-playing=false]")?;
     clock(page)
@@ -217,7 +215,7 @@ fn the_user_can_switch_between_two_runs() {
         page.find("#outline-n3[data-role=down]")?;
         let first = clock(page)?;
         page.find("#preset")?.choose("Three nodes")?;
-        page.wait_for("three nodes", || Ok(page.all("#outline-n5")?.is_empty().then_some(())))?;
+        page.wait_until("three nodes", || Ok(page.all("#outline-n5")?.is_empty()))?;
         play_and_pause(page)?;
         page.press("1c")?;
         page.find("#outline-n1[data-role=down]")?;
@@ -234,10 +232,10 @@ fn the_user_can_switch_between_two_runs() {
         };
         switch_run()?;
         page.find("#outline-n3[data-role=down]")?;
-        page.wait_for("its moment", || Ok((clock(page)? == first).then_some(())))?;
+        page.wait_until("its moment", || Ok(clock(page)? == first))?;
         switch_run()?;
         page.find("#outline-n1[data-role=down]")?;
-        page.wait_for("the other's moment", || Ok((clock(page)? == second).then_some(())))?;
+        page.wait_until("the other's moment", || Ok(clock(page)? == second))?;
         assert!(page.all("#outline-n5")?.is_empty());
         // The second shortcut for Redo also works.
         page.press_holding(key::CONTROL, "z")?;
@@ -253,7 +251,7 @@ fn notices_can_be_closed_and_embedded_runs_opened_in_full() {
         page.open("preset=five&seed=5")?;
         page.press("d")?;
         click(page, "#notice .button")?;
-        page.wait_for("no notice", || Ok(page.all("#notice")?.is_empty().then_some(())))?;
+        page.wait_until("no notice", || Ok(page.all("#notice")?.is_empty()))?;
         click(page, "#share-button")?;
         let link = page.wait_for("the link", || {
             let link = page.find("#run-link")?.value()?;
@@ -268,8 +266,8 @@ fn notices_can_be_closed_and_embedded_runs_opened_in_full() {
             assert!(selected.contains(says), "{selected}");
         }
         click(page, "#copy-frame")?;
-        page.wait_for("that it is said", || {
-            Ok((!page.find("#copy-frame + [role='status']")?.text()?.is_empty()).then_some(()))
+        page.wait_until("that it is said", || {
+            Ok(!page.find("#copy-frame + [role='status']")?.text()?.is_empty())
         })?;
         click(page, "#sheet-close")?;
         page.go_to(&format!("{}embed.html?preset=three&seed=3", page.url()))?;
@@ -283,7 +281,7 @@ fn notices_can_be_closed_and_embedded_runs_opened_in_full() {
             page.script("const { dataset, textContent } = document.querySelector('#outline'); return [dataset.nowUs, textContent];")
         };
         page.press(".")?;
-        page.wait_for("time to go on", || Ok((outline(page)?[0] != "0").then_some(())))?;
+        page.wait_until("time to go on", || Ok(outline(page)?[0] != "0"))?;
         page.press("2")?;
         page.press("c")?;
         page.find("#outline-n2[data-role='down']")?;
@@ -294,7 +292,7 @@ fn notices_can_be_closed_and_embedded_runs_opened_in_full() {
         let middle = (left + width / 2.0, top + height / 2.0);
         page.drag(middle, middle)?;
         page.find("#lessons-button")?;
-        page.wait_for("the same run at the same moment", || Ok((outline(page)? == before).then_some(())))?;
+        page.wait_until("the same run at the same moment", || Ok(outline(page)? == before))?;
         Ok(())
     });
 }

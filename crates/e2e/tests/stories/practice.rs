@@ -9,16 +9,15 @@ fn place(page: &Page) -> Outcome<usize> {
 }
 
 fn wait_for_place(page: &Page, expected: usize) -> Outcome {
-    page.wait_for(&format!("place {expected}"), || Ok((place(page)? == expected).then_some(())))
+    page.wait_until(&format!("place {expected}"), || Ok(place(page)? == expected))
 }
 
 /// Chooses an answer with its key, and lets the run answer.
 pub(crate) fn answer(page: &Page) -> Outcome {
     page.find("#lesson-next")?.focus()?;
-    page.wait_for("the answer to be chosen", || {
+    page.wait_until("the answer to be chosen", || {
         page.press(&page.find("[data-choice='0'] kbd")?.text()?.to_lowercase())?;
-        Ok((page.find("[data-choice='0']")?.attribute("aria-pressed")?.as_deref() == Some("true"))
-            .then_some(()))
+        Ok(page.find("[data-choice='0']")?.attribute("aria-pressed")?.as_deref() == Some("true"))
     })?;
     page.press("n")?;
     wait_for_place(page, 1)

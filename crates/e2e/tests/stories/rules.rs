@@ -65,9 +65,9 @@ fn a_task_asks_for_a_rule_and_explains_a_wrong_one() {
         assert!(page.all("#rule-restore")?.is_empty(), "the right text stays hidden");
         code.fill("function vote(me, candidate) { return candidate.last.index >= me.last.index; }")?;
         page.find("#rule-use")?.click()?;
-        page.wait_for("what is wrong", || {
+        page.wait_until("what is wrong", || {
             let limits = page.find("#task .limits")?.text()?;
-            Ok(limits.contains("Your rule answers").then_some(()))
+            Ok(limits.contains("Your rule answers"))
         })?;
         page.expect_accessible("a task that asks for a rule")?;
         page.find("#rule-code")?.fill(

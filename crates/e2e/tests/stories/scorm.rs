@@ -78,7 +78,7 @@ fn a_learning_platform_gets_the_score_and_the_completion() {
                     ))
                 })
             })?;
-            page.wait_for("the score", || Ok((value(page, "cmi.core.score.raw")? == score).then_some(())))?;
+            page.wait_until("the score", || Ok(value(page, "cmi.core.score.raw")? == score))?;
             assert_eq!(value(page, "cmi.core.lesson_status")?, status);
         }
         assert_eq!(value(page, "cmi.suspend_data")?, "100e,50e");
@@ -89,10 +89,10 @@ fn a_learning_platform_gets_the_score_and_the_completion() {
 /// Does something in the lab inside the module.
 fn in_lab<T>(page: &Page, what: impl FnOnce(&Page) -> Outcome<T>) -> Outcome<T> {
     page.within(&page.find("iframe")?, |page| {
-        page.wait_for("the lab", || {
+        page.wait_until("the lab", || {
             let ready =
                 "return !!document.querySelector('iframe').contentDocument?.querySelector('#lesson');";
-            Ok(page.script::<bool>(ready)?.then_some(()))
+            page.script::<bool>(ready)
         })?;
         page.within(&page.find("iframe")?, what)
     })

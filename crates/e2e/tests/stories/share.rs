@@ -24,9 +24,9 @@ fn link(page: &Page) -> Outcome<String> {
 
 fn go_and_wait(page: &Page, url: &str) -> Outcome {
     page.go_to(url)?;
-    page.wait_for("the page to be ready", || {
+    page.wait_until("the page to be ready", || {
         let ready: bool = page.script("return document.documentElement.dataset.ready === 'true';")?;
-        Ok(ready.then_some(()))
+        Ok(ready)
     })
 }
 
@@ -34,14 +34,14 @@ fn go_and_wait(page: &Page, url: &str) -> Outcome {
 fn create_branch(page: &Page) -> Outcome {
     page.open("preset=five&seed=7&speed=1")?;
     page.find("#begin")?.click()?;
-    page.wait_for("some time to pass", || Ok((now_us(page)? > 700_000).then_some(())))?;
+    page.wait_until("some time to pass", || Ok(now_us(page)? > 700_000))?;
     page.press("3")?;
     page.press("c")?;
-    page.wait_for("more time to pass", || Ok((now_us(page)? > 1_000_000).then_some(())))?;
+    page.wait_until("more time to pass", || Ok(now_us(page)? > 1_000_000))?;
     page.press(" ")?;
     page.press(key::HOME)?;
     page.find("#next")?.click()?;
-    page.wait_for("the first event", || Ok((now_us(page)? > 0).then_some(())))?;
+    page.wait_until("the first event", || Ok(now_us(page)? > 0))?;
     page.press("2")?;
     page.press("c")?;
     page.find("#tab-data")?.click()
@@ -60,7 +60,7 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
 
         page.go_to("about:blank")?;
         go_and_wait(page, &first_link)?;
-        page.wait_for("the moment of the link", || Ok((now_us(page)? == now).then_some(())))?;
+        page.wait_until("the moment of the link", || Ok(now_us(page)? == now))?;
         assert_eq!(outline(page)?, words);
         assert_eq!(page.find("#tab-data")?.attribute("aria-selected")?.as_deref(), Some("true"));
         assert!(page.all("#notice")?.is_empty(), "nothing has to be said");
@@ -79,8 +79,8 @@ fn a_link_is_copied_with_one_click_and_a_message() {
         page.open("preset=three&seed=4")?;
         let link = link(page)?;
         page.find("#copy-run-link")?.click()?;
-        page.wait_for("that it is said", || {
-            Ok((!page.find("#copy-run-link + [role='status']")?.text()?.is_empty()).then_some(()))
+        page.wait_until("that it is said", || {
+            Ok(!page.find("#copy-run-link + [role='status']")?.text()?.is_empty())
         })?;
         let selected: String = page.script("return document.getSelection().toString() || document.activeElement.value || document.querySelector('#run-link').value;")?;
         assert_eq!(selected, link);
@@ -89,7 +89,7 @@ fn a_link_is_copied_with_one_click_and_a_message() {
         assert!(frame.starts_with(&format!("<iframe src=\"{run}\"")), "{frame}");
         let all = page.all("input[name='link-from']")?;
         all[1].click()?;
-        page.wait_for("another link", || Ok((page.find("#run-link")?.value()? == link).then_some(())))
+        page.wait_until("another link", || Ok(page.find("#run-link")?.value()? == link))
             .map_err(|_| Failure::new("the beginning is the beginning, by either way"))
     });
 }
@@ -116,18 +116,16 @@ fn an_invalid_link_shows_an_error_and_changes_nothing() {
             (long.as_str(), "It is too long"),
         ] {
             page.script::<()>(&format!("location.hash = 'r={bad}'; return null;"))?;
-            page.wait_for(&format!("what is wrong with {}", &bad[..bad.len().min(20)]), || {
+            page.wait_until(&format!("what is wrong with {}", &bad[..bad.len().min(20)]), || {
                 let notices = page.all("#notice")?;
-                let Some(notice) = notices.first() else { return Ok(None) };
-                Ok(notice.text()?.contains(says).then_some(()))
+                let Some(notice) = notices.first() else { return Ok(false) };
+                Ok(notice.text()?.contains(says))
             })?;
             assert_eq!(outline(page)?, words, "nothing has changed");
         }
         // After these errors, a valid link still opens.
         page.script::<()>(&format!("location.hash = 'r={text}'; return null;"))?;
-        page.wait_for("the good one", || {
-            Ok((outline(page)? != words && page.all("#notice")?.is_empty()).then_some(()))
-        })?;
+        page.wait_until("the good one", || Ok(outline(page)? != words && page.all("#notice")?.is_empty()))?;
         // If the page opens with an invalid link, it shows its default run.
         page.go_to("about:blank")?;
         go_and_wait(page, &format!("{base}#r=BwAB"))?;
@@ -154,7 +152,7 @@ fn a_link_to_a_scenario_shows_its_captions() {
 fn a_link_of_the_first_release_to_a_library_scenario_opens() {
     in_each_browser(|page| {
         page.go_to(&format!("{}#r=AQACCmxvZy1yZXBhaXLPMhgB6AcAAQDSoAoZ7_J6AA", page.url()))?;
-        page.wait_for("the crash", || Ok(outline(page)?.contains("n1, down").then_some(())))
+        page.wait_until("the crash", || Ok(outline(page)?.contains("n1, down")))
     });
 }
 

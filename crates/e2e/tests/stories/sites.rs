@@ -104,7 +104,7 @@ fn expect_figures(page: &Page, site: &Running) -> Outcome {
     page.go_to(&site.url())?;
     page.within(&frame(page, "#first")?, |page| page.wait_for_text("There is no leader yet."))?;
     next_page(page)?;
-    page.wait_for("the next page", || Ok((!page.all("recraft-lab[size=medium]")?.is_empty()).then_some(())))?;
+    page.wait_until("the next page", || Ok(!page.all("recraft-lab[size=medium]")?.is_empty()))?;
     expect_own(page, "[size=medium]")
 }
 
@@ -121,11 +121,11 @@ fn expect_own(page: &Page, lab: &str) -> Outcome {
 
 /// Waits until the lab shows the author's own run: three nodes, of which this one has crashed.
 fn wait_for_crash(page: &Page, lab: &str, node: usize) -> Outcome {
-    page.wait_for("the author's own run", || {
+    page.wait_until("the author's own run", || {
         let state = ask(page, lab, "state()")?;
         let down: Vec<&Value> = state["nodes"].as_array().into_iter().flatten().map(|it| &it["up"]).collect();
         let expected: Vec<Value> = (0..3).map(|other| json!(other != node)).collect();
-        Ok(down.into_iter().eq(&expected).then_some(()))
+        Ok(down.into_iter().eq(&expected))
     })
 }
 
@@ -151,9 +151,9 @@ fn expect_whole_lab(page: &Page) -> Outcome {
     page.within(&frame(page, "#first")?, |page| {
         page.script::<()>("const { open } = window; window.open = (...all) => (window.whole = open(...all));")?;
         page.find("#open-in-lab")?.click()?;
-        page.wait_for("the whole lab", || {
+        page.wait_until("the whole lab", || {
             let script = "return window.whole?.document.querySelector('.app:not(.embedded) .says')?.textContent ?? '';";
-            Ok(page.script::<String>(script)?.contains("There is no leader yet.").then_some(()))
+            Ok(page.script::<String>(script)?.contains("There is no leader yet."))
         })?;
         page.script("window.whole.close();")
     })
@@ -192,9 +192,9 @@ fn three_figures_of_the_npm_package_are_light_and_do_not_jump() {
         page.go_to(&format!("{}three.html", site.url()))?;
         // Only the release page has pictures.
         if tested_page() != Form::Quick.folder() {
-            page.wait_for("the first pictures", || {
+            page.wait_until("the first pictures", || {
                 let script = "return [...document.querySelectorAll('recraft-lab')].every((lab) => lab.shadowRoot?.querySelector('img')?.complete);";
-                Ok(page.script::<bool>(script)?.then_some(()))
+                page.script::<bool>(script)
             })?;
         }
         let (bytes, height): (u32, u32) = (page.script(LOADED)?, page.script(HEIGHT)?);
@@ -348,8 +348,8 @@ fn the_cells_for_jupyter_work() {
         open(page, "jupyter", &figures)?;
         page.within(&page.find("body > iframe")?, |page| page.wait_for_text("Two clusters merge"))?;
         page.script::<()>(&shown(cells[cells.len() - 1], "javascript")?)?;
-        page.wait_for("the lab to play", || {
-            Ok((ask(page, "recraft-lab", "state()")?["playing"] == json!(true)).then_some(()))
+        page.wait_until("the lab to play", || {
+            Ok(ask(page, "recraft-lab", "state()")?["playing"] == json!(true))
         })
     });
 }

@@ -21,7 +21,7 @@ fn usable(page: &Page, css: &str) -> Outcome<bool> {
 
 fn wait_until(page: &Page, css: &str, is_usable: bool) -> Outcome {
     let what = if is_usable { "to be usable" } else { "not to be usable" };
-    page.wait_for(&format!("{css} {what}"), || Ok((usable(page, css)? == is_usable).then_some(())))
+    page.wait_until(&format!("{css} {what}"), || Ok(usable(page, css)? == is_usable))
 }
 
 fn zoom_the_stage(page: &Page) -> Outcome {
@@ -184,9 +184,7 @@ fn an_embedded_lab_fills_the_width_of_its_frame() {
         for (width, height) in [(390, 380), (700, 420), (844, 390), (700, 640)] {
             page.resize(Size { name: "a frame", width, height })?;
             page.go_to(&format!("{}embed.html?preset=five&seed=7&play=1", page.url()))?;
-            page.wait_for("the stage", || {
-                Ok((!page.all(".embedded #stage canvas")?.is_empty()).then_some(()))
-            })?;
+            page.wait_until("the stage", || Ok(!page.all(".embedded #stage canvas")?.is_empty()))?;
             let [left, _, across, _] = stage(page)?;
             assert_eq!((left, across), (0.0, f64::from(width)), "in a frame of {width} by {height}");
         }

@@ -14,7 +14,7 @@ fn attribute(page: &Page, name: &str) -> Outcome<String> {
 }
 
 fn wait_for(page: &Page, name: &str, expected: &str) -> Outcome {
-    page.wait_for(&format!("{name} {expected}"), || Ok((attribute(page, name)? == expected).then_some(())))
+    page.wait_until(&format!("{name} {expected}"), || Ok(attribute(page, name)? == expected))
 }
 
 /// Crashes a node with the keyboard.
@@ -110,9 +110,9 @@ fn a_lesson_leads_to_its_task_and_scripts_hear_of_both() {
             "window.heard = []; addEventListener('recraft-result', ({ detail }) => window.heard.push(detail));",
         )?;
         page.find("#lesson")?;
-        page.wait_for("the end of the lesson", || {
+        page.wait_until("the end of the lesson", || {
             page.press("n")?;
-            Ok((!page.all("#lesson-task")?.is_empty()).then_some(()))
+            Ok(!page.all("#lesson-task")?.is_empty())
         })?;
         page.find("#lesson-task")?.click()?;
         wait_for(page, "data-left", "3")?;
@@ -137,9 +137,8 @@ fn an_author_writes_a_task_and_shares_it_without_its_solution() {
         page.find("#lessons-button")?.click()?;
         page.find("#write-lesson")?.click()?;
         page.find("#writing-begin")?.choose("Simple task")?;
-        let says = |what: &str| {
-            page.wait_for(what, || Ok(page.find("#writing-verdict")?.text()?.contains(what).then_some(())))
-        };
+        let says =
+            |what: &str| page.wait_until(what, || Ok(page.find("#writing-verdict")?.text()?.contains(what)));
         says("No errors")?;
         page.find("#writing-play")?.click()?;
         wait_for(page, "data-left", "3")?;

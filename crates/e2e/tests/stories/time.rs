@@ -108,13 +108,13 @@ fn a_command_can_be_undone_and_two_branches_compared() {
         };
         page.press("1")?;
         page.press("c")?;
-        page.wait_for("n1 to crash", || Ok(down("n1")?.then_some(())))?;
+        page.wait_until("n1 to crash", || down("n1"))?;
         page.press_holding(key::CONTROL, "z")?;
-        page.wait_for("n1 to be up again", || Ok((!down("n1")?).then_some(())))?;
+        page.wait_until("n1 to be up again", || Ok(!down("n1")?))?;
         page.find("#redo")?.click()?;
-        page.wait_for("n1 to be down again", || Ok(down("n1")?.then_some(())))?;
+        page.wait_until("n1 to be down again", || down("n1"))?;
         page.find("#undo")?.click()?;
-        page.wait_for("n1 to be up", || Ok((!down("n1")?).then_some(())))?;
+        page.wait_until("n1 to be up", || Ok(!down("n1")?))?;
 
         page.press("2")?;
         page.press("c")?;
@@ -143,16 +143,16 @@ fn a_command_can_be_undone_and_two_branches_compared() {
 
         page.find("#branch-1")?.focus()?;
         page.press(key::ENTER)?;
-        page.wait_for("the first branch to be shown", || {
-            Ok((page.find("#branch-1")?.attribute("aria-pressed")?.as_deref() == Some("true")).then_some(()))
+        page.wait_until("the first branch to be shown", || {
+            Ok(page.find("#branch-1")?.attribute("aria-pressed")?.as_deref() == Some("true"))
         })?;
         page.find("#go")?.choose("Latest moment")?;
-        page.wait_for("n1 to be down on this branch", || Ok((down("n1")? && !down("n2")?).then_some(())))?;
+        page.wait_until("n1 to be down on this branch", || Ok(down("n1")? && !down("n2")?))?;
         if !is_open()? {
             page.find("#branches summary")?.click()?;
         }
         page.by_role("button", "Delete the other way")?.click()?;
-        page.wait_for("one branch to be left", || Ok(page.all(".branches li")?.is_empty().then_some(())))?;
+        page.wait_until("one branch to be left", || Ok(page.all(".branches li")?.is_empty()))?;
         page.expect_no_trouble()
     });
 }

@@ -13,10 +13,10 @@ const BUTTONS: &str = "
 const STAGE: &str = "const { x, y, width, height } = document.getElementById('stage').getBoundingClientRect(); return [x, y, width, height];";
 
 fn hint(page: &Page, part: &str) -> Outcome {
-    page.wait_for(&format!("the tour to say “{part}”"), || {
+    page.wait_until(&format!("the tour to say “{part}”"), || {
         let hints = page.all("#hint")?;
-        let Some(hint) = hints.first() else { return Ok(None) };
-        Ok(hint.text()?.contains(part).then_some(()))
+        let Some(hint) = hints.first() else { return Ok(false) };
+        Ok(hint.text()?.contains(part))
     })
 }
 
@@ -103,7 +103,7 @@ fn one_key_shows_all_panels_and_the_page_remembers_them() {
         page.open("")?;
         page.find("#tab-explore")?;
         page.find("#panels")?.click()?;
-        page.wait_for("the first screen", || Ok(page.all("#tab-explore")?.is_empty().then_some(())))
+        page.wait_until("the first screen", || Ok(page.all("#tab-explore")?.is_empty()))
     });
 }
 
@@ -113,8 +113,8 @@ fn the_search_finds_actions_views_scenarios_and_lessons() {
         first_visit(page)?;
         let choose = |words: &str| -> Outcome {
             page.press_holding(key::CONTROL, "k")?;
-            page.wait_for("the field", || {
-                Ok((page.focused()?.attribute("id")?.as_deref() == Some("search-field")).then_some(()))
+            page.wait_until("the field", || {
+                Ok(page.focused()?.attribute("id")?.as_deref() == Some("search-field"))
             })?;
             page.press(words)?;
             page.press(key::ENTER)
@@ -175,8 +175,8 @@ fn the_legend_explains_only_symbols_on_the_stage() {
         assert!(!first.contains("crown"), "{first}");
         page.press(key::ESCAPE)?;
         page.find("#play")?.click()?;
-        page.wait_for("the leader in the legend", || Ok(shown()?.contains("Leader").then_some(())))?;
-        page.wait_for("a message in the legend", || Ok(shown()?.contains("Heartbeat").then_some(())))?;
+        page.wait_until("the leader in the legend", || Ok(shown()?.contains("Leader")))?;
+        page.wait_until("a message in the legend", || Ok(shown()?.contains("Heartbeat")))?;
         page.find("#play")?.click()?;
         page.expect_accessible("the legend")?;
         page.find("#legend-close")?.click()?;
@@ -185,7 +185,7 @@ fn the_legend_explains_only_symbols_on_the_stage() {
         page.press("k")?;
         page.find("#legend")?;
         page.resize(Size::PHONE)?;
-        page.wait_for("the legend on a phone", || Ok(page.find("#legend")?.is_shown()?.then_some(())))
+        page.wait_until("the legend on a phone", || page.find("#legend")?.is_shown())
     });
 }
 
@@ -213,9 +213,9 @@ fn the_key_e_shows_all_terms_and_hides_them_again() {
         page.press("e")?;
         let with_terms = crate::lessons::still_picture(page)?;
         page.press("e")?;
-        page.wait_for("the data", || Ok((picture()? != with_terms).then_some(())))?;
+        page.wait_until("the data", || Ok(picture()? != with_terms))?;
         page.press("e")?;
-        page.wait_for("the terms", || Ok((picture()? == with_terms).then_some(())))
+        page.wait_until("the terms", || Ok(picture()? == with_terms))
     });
 }
 
@@ -240,8 +240,8 @@ fn a_story_that_the_keyboard_opens_continues_with_enter() {
         first_visit(page)?;
         page.find("#start-raft")?.focus()?;
         page.press(key::ENTER)?;
-        page.wait_for("the focus on Next", || {
-            Ok((page.focused()?.attribute("id")?.as_deref() == Some("lesson-next")).then_some(()))
+        page.wait_until("the focus on Next", || {
+            Ok(page.focused()?.attribute("id")?.as_deref() == Some("lesson-next"))
         })
     });
 }

@@ -33,13 +33,13 @@ fn a_log_shows_its_first_broken_rule() {
         let shown = || page.find("#trace-current")?.text();
         assert!(shown()?.contains("n3"), "the proof is shown first");
         page.find("#back")?.click()?;
-        page.wait_for("the line before", || Ok(shown()?.contains("n2").then_some(())))?;
+        page.wait_until("the line before", || Ok(shown()?.contains("n2")))?;
         page.press(key::RIGHT)?;
-        page.wait_for("the line after", || Ok(shown()?.contains("n3").then_some(())))?;
+        page.wait_until("the line after", || Ok(shown()?.contains("n3")))?;
         page.find("#trace-node")?.choose("n1")?;
         assert!(page.find("#trace-facts")?.text()?.contains("leader"));
         page.find("#back")?.click()?;
-        page.wait_for("the only line of n1", || Ok(shown()?.contains("n1").then_some(())))?;
+        page.wait_until("the only line of n1", || Ok(shown()?.contains("n1")))?;
         page.find("#next")?.click()?;
         assert!(
             page.find("#notice")?.text()?.contains("no later event"),
@@ -50,7 +50,7 @@ fn a_log_shows_its_first_broken_rule() {
         page.script::<()>("document.querySelector('.trace-diagram').scrollIntoView({ block: 'center' });")?;
         let [x, y, width, height] = page.find(".trace-diagram canvas")?.place()?;
         page.click_at(x + 58.0 + (width - 58.0) * 2.0 / 45.0, y + (height - 20.0) / 2.0)?;
-        page.wait_for("the line of the event", || Ok(shown()?.contains("n2").then_some(())))?;
+        page.wait_until("the line of the event", || Ok(shown()?.contains("n2")))?;
         let lesson = page.find("#trace-lesson")?.attribute("href")?.unwrap_or_default();
         page.open_as_is(lesson.trim_start_matches("./?"))?;
         page.find("#lesson").map(drop)
@@ -75,9 +75,9 @@ fn a_log_can_be_played_and_shared_as_a_link() {
         assert!(colours()? > 20, "the stage is drawn");
         page.find("#speed-menu")?.choose("10 events per second")?;
         page.find("#play")?.click()?;
-        page.wait_for("the end of the log", || {
+        page.wait_until("the end of the log", || {
             let event = page.find("#scrubber")?.attribute("aria-valuenow")?;
-            Ok((page.find("#play")?.text()? == "Play" && event.as_deref() == Some("2")).then_some(()))
+            Ok(page.find("#play")?.text()? == "Play" && event.as_deref() == Some("2"))
         })?;
 
         page.open_as_is("preset=five&panels=0")?;
@@ -160,9 +160,7 @@ fn a_recording_opens_from_the_disk_with_its_late_message() {
         assert!(page.find("#trace-current")?.text()?.contains("last_log_index: 2"));
         page.find(".trace-evidence li:nth-child(2) button")?.click()?;
         let shown = || page.find("#trace-current")?.text();
-        page.wait_for("the late message", || {
-            Ok(shown()?.contains("n2 receives an older AppendEntries").then_some(()))
-        })?;
+        page.wait_until("the late message", || Ok(shown()?.contains("n2 receives an older AppendEntries")))?;
         let outline = page.script::<String>("return document.getElementById('outline').textContent;")?;
         for part in
             ["last index 3, n2 cannot reach n1, n3", "c3 asks n1 to write 501 = 1003; c3 gets a confirmation"]

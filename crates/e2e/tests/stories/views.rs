@@ -27,18 +27,18 @@ fn the_diagram_can_be_zoomed_and_panned_and_follows_again() {
         show(page, "space-time")?;
         let view = page.find(".spacetime")?;
         let follows = |expected: &str| {
-            page.wait_for("the diagram to follow, or not", || {
-                Ok((view.attribute("data-follows")?.as_deref() == Some(expected)).then_some(()))
+            page.wait_until("the diagram to follow, or not", || {
+                Ok(view.attribute("data-follows")?.as_deref() == Some(expected))
             })
         };
         let span = || view.attribute("data-span");
         follows("true")?;
         let whole = span()?;
         page.find("#past-in")?.click()?;
-        page.wait_for("less time", || Ok((span()? != whole).then_some(())))?;
+        page.wait_until("less time", || Ok(span()? != whole))?;
         page.find(".plot")?.focus()?;
         page.press("-")?;
-        page.wait_for("as much as before", || Ok((span()? == whole).then_some(())))?;
+        page.wait_until("as much as before", || Ok(span()? == whole))?;
         let [x, y, width, height] = page.find(".plot canvas")?.place()?;
         page.drag((x + width / 2.0, y + height / 2.0), (x + width / 2.0 + 120.0, y + height / 2.0))?;
         follows("false")?;
@@ -85,6 +85,6 @@ fn the_keyboard_can_choose_the_key_that_the_nodes_show() {
         let before = picture()?;
         page.find("button.kv:first-child")?.focus()?;
         page.press(key::ENTER)?;
-        page.wait_for("another picture", || Ok((picture()? != before).then_some(())))
+        page.wait_until("another picture", || Ok(picture()? != before))
     });
 }

@@ -70,7 +70,7 @@ fn a_ready_experiment_can_be_stopped_changed_and_brought_back() {
         page.press(key::ENTER)?;
         page.wait_for_text("“nodes many”: found `many`")?;
         page.find("#what-if-undo")?.click()?;
-        page.wait_for("the error to go", || Ok(page.all("#what-if-problems p")?.is_empty().then_some(())))?;
+        page.wait_until("the error to go", || Ok(page.all("#what-if-problems p")?.is_empty()))?;
         assert_eq!(verdict(page, 2)?, said);
 
         page.find("#what-if-edit")?.click()?;
@@ -96,7 +96,7 @@ fn a_reload_keeps_the_experiment_and_the_way_back_to_it() {
         page.wait_for_text("ms without a leader")?;
         page.expect_accessible("a gap with the time without a leader")?;
         page.by_role("button", "Without a leader")?.click()?;
-        page.wait_for("another measure", || Ok((verdict(page, 3)? != of_gap).then_some(())))?;
+        page.wait_until("another measure", || Ok(verdict(page, 3)? != of_gap))?;
         let said = verdict(page, 3)?;
 
         reload(page)?;

@@ -75,8 +75,8 @@ fn step_through_node_events(page: &Page) -> Outcome {
     })?;
     assert!(before.parse::<u64>().ok() < last.parse().ok(), "{before} and {last}");
     page.find("#walk-on")?.click()?;
-    page.wait_for("the event after it again", || {
-        Ok((attribute(page, "[data-event]", "data-event")? == last).then_some(()))
+    page.wait_until("the event after it again", || {
+        Ok(attribute(page, "[data-event]", "data-event")? == last)
     })?;
     page.find("#go-there")?.click()?;
     page.find(".card.event")?.text()?;
@@ -118,8 +118,8 @@ fn save_the_diagram(page: &Page) -> Outcome {
 /// The charts over the time of the run. A click goes to that time.
 fn use_the_charts(page: &Page, head: f64) -> Outcome {
     show(page, "charts")?;
-    page.wait_for("all of the run to be measured", || {
-        Ok((!page.all("#charts")?.is_empty() && page.all(".plots .reading")?.is_empty()).then_some(()))
+    page.wait_until("all of the run to be measured", || {
+        Ok(!page.all("#charts")?.is_empty() && page.all(".plots .reading")?.is_empty())
     })?;
     assert_eq!(
         page.all("#charts svg[role=img]")?.len(),
@@ -167,7 +167,7 @@ fn change_every_setting(page: &Page) -> Outcome {
             let is_on = || page.script::<bool>(&format!("return document.getElementById('{id}').checked;"));
             let was = is_on()?;
             page.script::<()>(&format!("document.getElementById('{id}').click();"))?;
-            page.wait_for(&format!("{id} to be turned"), || Ok((is_on()? != was).then_some(())))?;
+            page.wait_until(&format!("{id} to be turned"), || Ok(is_on()? != was))?;
         }
         for menu in page.all(".switches select")? {
             let other: String =
@@ -175,10 +175,10 @@ fn change_every_setting(page: &Page) -> Outcome {
             menu.choose(&other)?;
         }
         page.find("#plain")?.click()?;
-        page.wait_for("all to be as they were", || Ok(page.all("#plain")?.is_empty().then_some(())))?;
+        page.wait_until("all to be as they were", || Ok(page.all("#plain")?.is_empty()))?;
         page.press(key::ESCAPE)?;
     }
-    page.wait_for("nothing wrong on purpose", || Ok(page.all("#mistaken")?.is_empty().then_some(())))
+    page.wait_until("nothing wrong on purpose", || Ok(page.all("#mistaken")?.is_empty()))
 }
 
 /// Tests the slowest speed (a thousandth of real time) and the fastest (a hundred times real time).
@@ -213,9 +213,9 @@ fn find_a_membership_change(page: &Page) -> Outcome {
     }
     page.find("#change-members")?.click()?;
     page.find("#play")?.click()?;
-    page.wait_for("n6 to be a member", || {
+    page.wait_until("n6 to be a member", || {
         let members = attribute(page, "#outline section[data-cluster='c1']", "data-members")?;
-        Ok(members.split(' ').any(|node| node == "n6").then_some(()))
+        Ok(members.split(' ').any(|node| node == "n6"))
     })?;
     page.find("#play")?.click()?;
     page.find("#outline[data-playing=false]")?;
@@ -231,9 +231,9 @@ fn speeds_settings_and_members_can_be_changed() {
     in_each_browser(|page| {
         page.open("preset=five&seed=5&speed=1")?;
         page.find("#play")?.click()?;
-        page.wait_for("a leader", || {
+        page.wait_until("a leader", || {
             let leader = attribute(page, "#outline section[data-cluster='c1']", "data-leader")?;
-            Ok((!leader.is_empty()).then_some(()))
+            Ok(!leader.is_empty())
         })?;
         page.find("#play")?.click()?;
         change_every_setting(page)?;

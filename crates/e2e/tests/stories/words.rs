@@ -123,10 +123,7 @@ fn all_texts_of_the_views_come_from_message_files() {
             page.find(&format!("#{button}"))?.click()?;
             page.find("[role=dialog] h2")?;
             if sheet == "the lessons" {
-                page.wait_for(
-                    "the lessons",
-                    || Ok((!page.all(".lessons button")?.is_empty()).then_some(())),
-                )?;
+                page.wait_until("the lessons", || Ok(!page.all(".lessons button")?.is_empty()))?;
             }
             expect_no_plain_word(page, sheet)?;
             page.press(key::ESCAPE)?;
@@ -137,12 +134,9 @@ fn all_texts_of_the_views_come_from_message_files() {
 
 /// Waits until an element has a text.
 fn wait_for(page: &Page, css: &str) -> Outcome {
-    page.wait_for(css, || {
+    page.wait_until(css, || {
         let shown = page.all(css)?;
-        Ok(shown
-            .first()
-            .is_some_and(|element| element.text().is_ok_and(|text| !text.is_empty()))
-            .then_some(()))
+        Ok(shown.first().is_some_and(|element| element.text().is_ok_and(|text| !text.is_empty())))
     })
 }
 
@@ -173,9 +167,7 @@ fn all_errors_in_scenarios_come_from_message_files() {
         ] {
             let place = page.find("#writing-verdict")?.text()?;
             page.find("#writing")?.fill(&format!("recraft scenario 1\nnodes 3\n{line}"))?;
-            page.wait_for("another verdict", || {
-                Ok((page.find("#writing-verdict")?.text()? != place).then_some(()))
-            })?;
+            page.wait_until("another verdict", || Ok(page.find("#writing-verdict")?.text()? != place))?;
             expect_no_plain_word(page, line)?;
         }
         Ok(())
@@ -191,9 +183,7 @@ fn all_notices_about_failed_scenarios_come_from_message_files() {
             ["expect n1 leads", "expect everything is settled", "crash n9", "n1 times out\nlet n1 n2 talk"]
         {
             page.find("#writing")?.fill(&format!("recraft scenario 1\nnodes 3\n{line}\n"))?;
-            page.wait_for("a text that can be played", || {
-                Ok(page.find("#writing-play")?.is_enabled()?.then_some(()))
-            })?;
+            page.wait_until("a text that can be played", || page.find("#writing-play")?.is_enabled())?;
             page.find("#writing-play")?.click()?;
             said = page.wait_for("a notice about this text", || {
                 let notices = page.all(".notice p")?;

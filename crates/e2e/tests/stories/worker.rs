@@ -13,9 +13,7 @@ fn search(page: &Page) -> Outcome {
 fn all_workers_of_a_search_share_one_copy_of_their_program() {
     in_each_browser(|page| {
         search(page)?;
-        page.wait_for("the state of the search", || {
-            Ok((!page.find("#search-state")?.text()?.is_empty()).then_some(()))
-        })?;
+        page.wait_until("the state of the search", || Ok(!page.find("#search-state")?.text()?.is_empty()))?;
         let programs: Vec<String> = page.script(
             "return performance.getEntriesByType('resource').filter((it) => it.name.includes('.wasm')).map((it) => it.name);",
         )?;
@@ -77,9 +75,7 @@ fn a_search_that_is_stopped_at_once_leaves_its_worker_to_the_next_one() {
             return press().then(press).then(press).then(() => [window.workers, navigator.hardwareConcurrency]);",
         )?;
         assert_eq!(started, cores.clamp(1, 8));
-        page.wait_for("the state of the search", || {
-            Ok((!page.find("#search-state")?.text()?.is_empty()).then_some(()))
-        })
+        page.wait_until("the state of the search", || Ok(!page.find("#search-state")?.text()?.is_empty()))
     });
 }
 
@@ -103,13 +99,9 @@ fn the_answer_to_an_earlier_request_does_not_cancel_the_next_one() {
         page.open("preset=three&seed=3")?;
         page.find("#lessons-button")?.click()?;
         page.find("#write-lesson")?.click()?;
-        page.wait_for("the first answer", || {
-            page.script::<bool>("return Boolean(window.giveAnswer);").map(|held| held.then_some(()))
-        })?;
+        page.wait_until("the first answer", || page.script::<bool>("return Boolean(window.giveAnswer);"))?;
         page.script::<()>("document.querySelector('#record').click(); giveAnswer();")?;
-        page.wait_for("the recorded run", || {
-            Ok(page.find("#writing")?.value()?.contains("say \"…\"").then_some(()))
-        })
+        page.wait_until("the recorded run", || Ok(page.find("#writing")?.value()?.contains("say \"…\"")))
     });
 }
 
@@ -120,8 +112,8 @@ fn a_worker_that_does_not_start_is_reported() {
             "() => { URL.createObjectURL = () => 'data:text/javascript,postMessage(\"it failed\")'; }",
         )?;
         search(page)?;
-        page.wait_for("why there is no search", || {
-            Ok(page.find("#search-state")?.text()?.contains("could not be loaded").then_some(()))
+        page.wait_until("why there is no search", || {
+            Ok(page.find("#search-state")?.text()?.contains("could not be loaded"))
         })?;
         page.find("#next")?.click()?;
         page.find("#outline-n1")?;

@@ -13,8 +13,8 @@ fn text(page: &Page) -> Outcome<String> {
 }
 
 fn wait_for_verdict(page: &Page, says: &str) -> Outcome {
-    page.wait_for(&format!("the verdict “{says}”"), || {
-        Ok(page.find("#writing-verdict")?.text()?.contains(says).then_some(()))
+    page.wait_until(&format!("the verdict “{says}”"), || {
+        Ok(page.find("#writing-verdict")?.text()?.contains(says))
     })
 }
 
@@ -36,10 +36,10 @@ fn the_editor_locates_errors_and_suggests_the_next_word() {
         )?;
         assert_eq!(selected, "crush", "the caret goes to what is wrong");
         page.press("cra")?;
-        page.wait_for("the offer", || Ok((page.find("#offer-0")?.text()? == "crash").then_some(())))?;
+        page.wait_until("the offer", || Ok(page.find("#offer-0")?.text()? == "crash"))?;
         page.press_holding(key::CONTROL, " ")?;
         page.press(key::ENTER)?;
-        page.wait_for("the word", || Ok(text(page)?.contains("\ncrash  n1\n").then_some(())))?;
+        page.wait_until("the word", || Ok(text(page)?.contains("\ncrash  n1\n")))?;
         wait_for_verdict(page, "No errors")?;
         page.press(key::ESCAPE)?;
         page.open("preset=three&seed=1")?;
@@ -76,21 +76,20 @@ fn a_replaced_text_can_be_brought_back() {
         wait_for_verdict(page, "No errors")?;
         let own = "recraft scenario 1\nnodes 3\ncrash n1\n";
         page.find("#writing")?.fill(own)?;
-        let shows =
-            |what: &str, text: &str| page.wait_for(what, || Ok((self::text(page)? == text).then_some(())));
+        let shows = |what: &str, text: &str| page.wait_until(what, || Ok(self::text(page)? == text));
         shows("the own text", own)?;
         page.find("#record")?.click()?;
-        page.wait_for("the record", || Ok(text(page)?.contains("say \"…\"").then_some(())))?;
+        page.wait_until("the record", || Ok(text(page)?.contains("say \"…\"")))?;
         page.press_holding(key::CONTROL, "z")?;
         shows("the own text after Undo", own)?;
         page.find("#writing-begin")?.choose("Empty lesson")?;
-        page.wait_for("a new lesson", || Ok(text(page)?.contains("title \"My lesson\"").then_some(())))?;
+        page.wait_until("a new lesson", || Ok(text(page)?.contains("title \"My lesson\"")))?;
         page.expect_accessible("the way back to an earlier text")?;
         page.open("preset=three&seed=1")?;
         open_desk(page)?;
         page.find("#writing-back")?.click()?;
         shows("the own text after a reload", own)?;
-        page.wait_for("no way back", || Ok(page.all("#writing-back")?.is_empty().then_some(())))
+        page.wait_until("no way back", || Ok(page.all("#writing-back")?.is_empty()))
     });
 }
 
@@ -99,24 +98,22 @@ fn recorded_runs_and_course_lessons_can_be_edited() {
     in_each_browser(|page| {
         page.open("preset=three&seed=4&speed=1")?;
         page.find("#begin")?.click()?;
-        page.wait_for("some time", || {
+        page.wait_until("some time", || {
             let now: u64 = page.script("return Number(document.querySelector('#outline').dataset.nowUs);")?;
-            Ok((now > 400_000).then_some(()))
+            Ok(now > 400_000)
         })?;
         page.press("2c")?;
         page.find("#outline [data-node='n2'][data-role='down']")?;
         page.find("#play")?.click()?;
         open_desk(page)?;
         page.find("#record")?.click()?;
-        page.wait_for("the record", || Ok(text(page)?.contains("say \"…\"\ncrash n2").then_some(())))?;
+        page.wait_until("the record", || Ok(text(page)?.contains("say \"…\"\ncrash n2")))?;
         wait_for_verdict(page, "No errors")?;
         page.find("#writing-begin")?.choose("Electing a leader")?;
-        page.wait_for("the lesson", || {
-            Ok(text(page)?.contains("title \"Electing a leader\"").then_some(()))
-        })?;
+        page.wait_until("the lesson", || Ok(text(page)?.contains("title \"Electing a leader\"")))?;
         wait_for_verdict(page, "No errors")?;
         page.find("#writing-begin")?.choose("Empty lesson")?;
-        page.wait_for("a new lesson", || Ok(text(page)?.contains("title \"My lesson\"").then_some(())))?;
+        page.wait_until("a new lesson", || Ok(text(page)?.contains("title \"My lesson\"")))?;
         save_and_open_file(page)
     });
 }
@@ -135,7 +132,7 @@ fn save_and_open_file(page: &Page) -> Outcome {
     let other = saved.replace("My lesson", "Another lesson");
     std::fs::write(&file, &other).or_fail("the file cannot be written")?;
     page.find("#writing-open")?.choose_file(&file)?;
-    page.wait_for("the text of the file", || Ok((text(page)? == other).then_some(())))
+    page.wait_until("the text of the file", || Ok(text(page)? == other))
 }
 
 #[test]
