@@ -182,6 +182,8 @@ pub enum MarksMsg {
     Unpacked(Result<Vec<recraft_worker::Piece>, String>),
     /// What is in the file of the class list.
     Class(Result<Vec<recraft_worker::Piece>, String>),
+    /// The reading of the class list at this place has the right letters.
+    Reading(usize),
     /// What is in the files of the teacher's own tasks and lessons.
     Own(Result<Vec<recraft_worker::Piece>, String>),
     /// The task, lesson or quiz at this place counts, or no longer counts.

@@ -20,7 +20,7 @@ use crate::page::Form;
 use crate::process::{cargo, command, output, run_aside};
 use crate::{bundle, page, project, setup};
 
-const LICENCES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
+const LICENCES: [&str; 3] = ["LICENSE-APACHE", "LICENSE-MIT", "LICENSE-WHATWG"];
 /// The hook for MkDocs, which is beside the page in every package.
 const HOOK: &str = "recraft_mkdocs.py";
 const VERSION: &str = env!("CARGO_PKG_VERSION");

@@ -34,6 +34,9 @@ pub(crate) struct Options {
     /// The students of the class: a table from a learning platform or a spreadsheet, as CSV or as a workbook
     #[arg(long, value_name = "FILE.csv")]
     class: Option<PathBuf>,
+    /// The encoding of the class list, such as windows-1252, gbk or shift_jis (default: UTF-8 or UTF-16, or else a guess)
+    #[arg(long, value_name = "NAME", requires = "class")]
+    encoding: Option<String>,
     /// Write the class list with the points, to import it into Moodle or Canvas
     #[arg(long, requires = "class", conflicts_with_all = ["csv", "excel", "json"])]
     gradebook: bool,
@@ -70,7 +73,8 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     if places.is_empty() {
         return Err("name the hand-ins after the tasks: a folder, or files".into());
     }
-    let class = options.class.as_deref().map(class_list).transpose()?;
+    let class =
+        options.class.as_deref().map(|path| class_list(path, options.encoding.as_deref())).transpose()?;
     let (mut finder, mut folders) = (Finder::default(), BTreeSet::new());
     let mut look_into = |piece| finder.look_into(piece);
     let mut unpacker = Unpacker::new(&mut look_into, interrupt::asked);
@@ -119,10 +123,23 @@ fn tell(done: usize, all: usize) {
     }
 }
 
-fn class_list(path: &Path) -> Result<ClassList, String> {
-    let bytes = read(path, containers::BYTES_MAX).map_err(|error| format!("{}: {error}", path.display()))?;
-    let class = containers::table_of(&bytes).and_then(|text| ClassList::read(text.as_bytes()));
-    class.map_err(|why| format!("{}: {why}", path.display()))
+/// Reads the class list. If its encoding is a guess, this says so.
+fn class_list(path: &Path, encoding: Option<&str>) -> Result<ClassList, String> {
+    let in_file = |why: String| format!("{}: {why}", path.display());
+    let bytes = read(path, containers::BYTES_MAX).map_err(|error| in_file(error.to_string()))?;
+    let readings = containers::table_of(&bytes, encoding).map_err(in_file)?;
+    let likely = &readings[0];
+    let class = ClassList::read(&likely.text).map_err(in_file)?;
+    if let Some(guess) = &likely.guessed_encoding {
+        eprintln!("The encoding of the class list is unclear. It was read as {guess}: {}", likely.sample());
+        eprintln!("  If these letters are wrong, save the list as “CSV UTF-8”, or add `--encoding NAME`.");
+        let others: Vec<&str> =
+            readings[1..].iter().filter_map(|other| other.guessed_encoding.as_deref()).collect();
+        if !others.is_empty() {
+            eprintln!("  It can also be {}.", others.join(", "));
+        }
+    }
+    Ok(class)
 }
 
 /// Separates the tasks and lessons from the places of the hand-ins. A scenario without a task and without questions can

@@ -1,12 +1,16 @@
 //! The students of a class, from a table in any of its usual forms.
 
+use std::ops::Deref;
+
 use csv_core::{ReadFieldResult, ReaderBuilder};
+use recraft_sim::code_of_record;
 use recraft_words::{t, tn};
 
-use crate::containers::text_of;
 use crate::names::{likeness, words};
 use crate::table::clean;
 
+/// The byte order mark.
+pub(crate) const BOM: char = '\u{feff}';
 /// The head is among so many lines at the beginning.
 const HEAD_WITHIN: usize = 30;
 /// The words in the head of a column, in several languages. `*` stands for more letters.
@@ -45,12 +49,60 @@ const TOTALS: [&str; 12] = [
     "durchschnitt",
 ];
 
+/// The text of a class list in one encoding.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reading {
+    /// `None` if there is no doubt about the encoding.
+    pub guessed_encoding: Option<String>,
+    pub text: String,
+}
+
+code_of_record!(Reading { guessed_encoding, text });
+
+impl Reading {
+    pub(crate) const fn certain(text: String) -> Self {
+        Self { guessed_encoding: None, text }
+    }
+
+    /// A few cells in which the teacher sees whether the encoding is right. Each has a letter that the others lack.
+    #[must_use]
+    pub fn sample(&self) -> String {
+        let mut cells: Vec<String> = Vec::new();
+        for cell in self.text.split([',', ';', '\t', '"', '\r', '\n', BOM]) {
+            let cell = clean(cell.trim(), 30);
+            if cell.chars().any(|c| !c.is_ascii() && !cells.iter().any(|shown| shown.contains(c))) {
+                cells.push(cell);
+            }
+            if cells.len() == 4 {
+                break;
+            }
+        }
+        cells.join(", ")
+    }
+}
+
+/// A line of a table. It stands for its cells without the spaces around them.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Row {
+    cells: Vec<String>,
+    /// The cells exactly as the table has them. A gradebook gives them back.
+    pub(crate) written: Vec<String>,
+}
+
+impl Deref for Row {
+    type Target = [String];
+
+    fn deref(&self) -> &[String] {
+        &self.cells
+    }
+}
+
 /// A class list: the export of a learning platform, or any table with a line for each student.
 #[derive(Clone, Debug)]
 pub struct ClassList {
     pub(crate) head: Vec<String>,
     /// The lines of the students.
-    pub(crate) rows: Vec<Vec<String>>,
+    pub(crate) rows: Vec<Row>,
     /// Canvas adds a line with the points that are possible.
     pub(crate) possible: Option<Vec<String>>,
     /// The columns with the names of the students.
@@ -59,6 +111,8 @@ pub struct ClassList {
     words: Vec<Vec<String>>,
     /// The first cell of each line that is neither the head nor a student.
     left_out: Vec<String>,
+    /// Whether the text begins with a byte order mark.
+    pub(crate) has_bom: bool,
 }
 
 /// Whether a cell has one of these words.
@@ -89,10 +143,10 @@ fn filled(row: &[String]) -> impl Iterator<Item = &String> {
 }
 
 /// The place of the head. Titles can stand above it.
-fn head_of(rows: &[Vec<String>]) -> Option<usize> {
+fn head_of(rows: &[Row]) -> Option<usize> {
     let first = rows.iter().take(HEAD_WITHIN).enumerate().rev();
     let (place, row) = first.max_by_key(|(_, row)| (heads(row), filled(row).count()))?;
-    let fullest = |rows: &[Vec<String>]| rows.iter().map(|row| filled(row).count()).max().unwrap_or(0);
+    let fullest = |rows: &[Row]| rows.iter().map(|row| filled(row).count()).max().unwrap_or(0);
     // In a table without a head, a title or a student can have such a word.
     let is_head = heads(row) > 1
         || (heads(row) == 1 && fullest(rows) <= 2 * filled(row).count() && fullest(&rows[..place]) < 2);
@@ -100,16 +154,16 @@ fn head_of(rows: &[Vec<String>]) -> Option<usize> {
 }
 
 impl ClassList {
-    /// Reads a table whose cells are separated by commas, semicolons or tabs. For a workbook, see
-    /// [`table_of`](crate::containers::table_of).
+    /// Reads a table whose cells are separated by commas, semicolons or tabs.
+    /// [`table_of`](crate::containers::table_of) gives the text of a file.
     ///
     /// # Errors
     /// Says what is wrong with it.
-    pub fn read(bytes: &[u8]) -> Result<Self, String> {
-        let text = text_of(bytes);
-        // Old programs fill cells and end a file with control characters.
-        let text = text.replace(['\0', '\u{1a}'], "");
-        let text = text.trim_start_matches('\u{feff}');
+    pub fn read(text: &str) -> Result<Self, String> {
+        let has_bom = text.starts_with(BOM);
+        // Old programs fill cells with zero bytes, and end a file with a control character.
+        let text = text.replace('\0', "");
+        let text = text.trim_start_matches(BOM).trim_end_matches(['\u{1a}', '\r', '\n']);
         if text.contains(|c| c < '\t')
             || text.trim_start().starts_with(['<', '{'])
             || text.starts_with("%PDF")
@@ -118,18 +172,18 @@ impl ClassList {
         }
         let text =
             text.strip_prefix("sep=").and_then(|rest| rest.split_once('\n')).map_or(text, |(_, rest)| rest);
-        let fit = |rows: &Vec<Vec<String>>| {
+        let fit = |rows: &Vec<Row>| {
             let head = head_of(rows).map(|place| &rows[place]);
-            let width = |row: &Vec<String>| row.len().min(head.map_or(usize::MAX, Vec::len));
+            let width = |row: &Row| row.len().min(head.map_or(usize::MAX, |head| head.len()));
             // One such word can also be in a title.
             (head.map(|head| heads(head)).filter(|heads| *heads > 1), rows.iter().map(width).sum::<usize>())
         };
         let mut rows =
             [b',', b';', b'\t'].map(|one| rows(text, one)).into_iter().max_by_key(fit).unwrap_or_default();
         let mut above: Vec<_> = rows.drain(..head_of(&rows).map_or(0, |place| place + 1)).collect();
-        let head = above.pop().unwrap_or_default();
+        let head = above.pop().unwrap_or_default().cells;
         let possible = rows.iter().position(|row| row.iter().any(|cell| cell == "Points Possible"));
-        let possible = possible.map(|place| rows.remove(place));
+        let possible = possible.map(|place| rows.remove(place).cells);
         let is_name = |head: &String| {
             has_word(head, &NAME_HEADS)
                 && !is_id(head)
@@ -143,7 +197,7 @@ impl ClassList {
         let is_mostly = |column: usize, is: fn(&str) -> bool| {
             2 * lines().filter(|row| row.get(column).is_some_and(|cell| is(cell))).count() > lines().count()
         };
-        let columns = 0..rows.iter().map(Vec::len).max().unwrap_or(0);
+        let columns = 0..rows.iter().map(|row| row.len()).max().unwrap_or(0);
         if head.is_empty() {
             names.extend(
                 columns
@@ -153,12 +207,12 @@ impl ClassList {
             );
         }
         let ids: Vec<usize> = columns.filter(|&column| is_mostly(column, is_id)).collect();
-        above.extend(rows.extract_if(.., |row| *row == head || !is_student(row, &names, &ids)));
+        above.extend(rows.extract_if(.., |row| row.cells == head || !is_student(row, &names, &ids)));
         if rows.is_empty() {
             return Err(t!("there is no student in this table").into());
         }
         let left_out = above.iter().filter_map(|row| filled(row).next().cloned()).collect();
-        let mut class = Self { head, rows, possible, names, words: Vec::new(), left_out };
+        let mut class = Self { head, rows, possible, names, words: Vec::new(), left_out, has_bom };
         class.words = (0..class.rows.len()).map(|row| words(&class.name(row))).collect();
         Ok(class)
     }
@@ -303,9 +357,9 @@ fn is_student(row: &[String], names: &[usize], ids: &[usize]) -> bool {
 }
 
 /// The rows of a table that are not empty.
-fn rows(text: &str, separator: u8) -> Vec<Vec<String>> {
+fn rows(text: &str, separator: u8) -> Vec<Row> {
     let mut reader = ReaderBuilder::new().delimiter(separator).build();
-    let (mut rest, mut rows, mut row) = (text.as_bytes(), Vec::new(), Vec::new());
+    let (mut rest, mut rows, mut row) = (text.as_bytes(), Vec::new(), Row::default());
     // No cell is longer than the text.
     let (mut cell, mut length) = (vec![0; text.len() + 1], 0);
     loop {
@@ -315,7 +369,9 @@ fn rows(text: &str, separator: u8) -> Vec<Vec<String>> {
             ReadFieldResult::InputEmpty => {}
             ReadFieldResult::End | ReadFieldResult::OutputFull => return rows,
             ReadFieldResult::Field { record_end } => {
-                row.push(String::from_utf8_lossy(&cell[..std::mem::take(&mut length)]).trim().to_owned());
+                let written = String::from_utf8_lossy(&cell[..std::mem::take(&mut length)]);
+                row.cells.push(written.trim().to_owned());
+                row.written.push(written.into_owned());
                 if record_end {
                     rows.extend(Some(std::mem::take(&mut row)).filter(|row| filled(row).next().is_some()));
                 }
@@ -342,7 +398,7 @@ mod tests {
     use super::*;
 
     fn names(text: &str) -> Vec<String> {
-        let class = ClassList::read(text.as_bytes()).unwrap();
+        let class = ClassList::read(text).unwrap();
         (0..class.rows.len()).map(|row| class.name(row)).collect()
     }
 
@@ -368,7 +424,7 @@ mod tests {
         assert_eq!(names("Name\nDavid Noma\nIda Yew\n"), ["David Noma", "Ida Yew"]);
         assert_eq!(names("Student\n48001\n48002\n"), ["48001", "48002"]);
         assert_eq!(names("David Noma\nIda Yew\n"), ["David Noma", "Ida Yew"]);
-        let class = ClassList::read(format!("Class list\n{head}{ida}Total,,1,\n").as_bytes()).unwrap();
+        let class = ClassList::read(&format!("Class list\n{head}{ida}Total,,1,\n")).unwrap();
         assert_eq!(
             class.remark().unwrap(),
             "2 lines of the class list are not students: “Class list”, “Total”."
@@ -379,15 +435,15 @@ mod tests {
     fn a_number_can_be_written_as_spreadsheets_do() {
         for number in ["048001", "48001.0", "\"48,001\"", "48.001", "48 001", "'48001", "\"=\"\"48001\"\"\""]
         {
-            let class = ClassList::read(format!("Name,Number\nAda,{number}\n").as_bytes()).unwrap();
+            let class = ClassList::read(&format!("Name,Number\nAda,{number}\n")).unwrap();
             assert_eq!(class.with_id("48001"), [0], "{number}");
         }
     }
 
     #[test]
     fn other_files_are_refused() {
-        for bytes in [&b"PK\x03\x04\x14\x00binary"[..], b"%PDF-1.7\n", b"<html><table>", b"Name,ID\n"] {
-            assert!(ClassList::read(bytes).is_err(), "{bytes:?}");
+        for text in ["PK\x03\x04\x14\x00binary", "%PDF-1.7\n", "<html><table>", "Name,ID\n"] {
+            assert!(ClassList::read(text).is_err(), "{text:?}");
         }
     }
 }

@@ -7,10 +7,10 @@ use std::io::{self, Cursor, Read, Seek};
 use calamine::Reader;
 use mail_parser::mailbox::mbox::{Message, MessageIterator};
 use mail_parser::{Address, MessageParser, PartType};
-use recraft_script::decode;
 use recraft_words::t;
 
-use crate::{ClassList, Piece};
+use crate::encoding::{self, text_of};
+use crate::{ClassList, Piece, Reading};
 
 /// Larger files are not read. A file with all hand-ins of a class is far smaller.
 pub const BYTES_MAX: u64 = 32_000_000;
@@ -45,16 +45,16 @@ impl<'a> Unpacker<'a> {
         }
     }
 
-    /// Reads a class list. Its only piece is its text, or the reason why it has none.
+    /// Reads a class list. Its only piece has its readings, or the reason why it has none.
     pub fn add_table(&mut self, place: &str, file: io::Result<impl Read>) {
         let mut bytes = Vec::new();
         let table = match file.and_then(|file| file.take(BYTES_MAX + 1).read_to_end(&mut bytes)) {
             Ok(length) if length as u64 > BYTES_MAX => Err(too_large()),
-            Ok(_) => table_of(&bytes).map_err(|why| t!("The class list cannot be read: {why}.", why)),
+            Ok(_) => table_of(&bytes, None).map_err(|why| t!("The class list cannot be read: {why}.", why)),
             Err(error) => Err(t!("This file cannot be read: {error}.", error = error.to_string())),
         };
         match table {
-            Ok(text) => self.add_text(place, "", text),
+            Ok(readings) => (self.take)(Piece::Table { place: place.to_owned(), readings }),
             Err(why) => self.fail(place, why),
         }
     }
@@ -155,12 +155,10 @@ impl<'a> Unpacker<'a> {
         let is_document =
             ["[Content_Types].xml", "mimetype"].iter().any(|name| zip.index_for_name(name).is_some());
         let mut parts = Vec::new();
-        for number in 0..zip.len() {
+        for (number, name) in names_in(&zip).into_iter().enumerate() {
             if (self.stops)() {
                 return;
             }
-            let name = zip.name_for_index(number).and_then(Result::ok).map(std::borrow::Cow::into_owned);
-            let name = name.unwrap_or_else(|| number.to_string());
             let inner = if is_document { place.to_owned() } else { format!("{place}/{name}") };
             if name.ends_with('/') || is_of_system(&name) {
                 continue;
@@ -207,15 +205,44 @@ impl<'a> Unpacker<'a> {
     }
 }
 
-/// A table as text for [`ClassList::read`]. Of a workbook, it is the sheet that looks most like a class list.
+/// The names of the files in a zip. Those that are not UTF-8 are from one system, so they have one encoding.
+fn names_in(zip: &zip::ZipArchive<impl Read + Seek>) -> Vec<String> {
+    let raw_name =
+        |number| zip.by_index_data(number).map(|file| file.name_raw().to_vec()).unwrap_or_default();
+    let is_utf8 = |name: &[u8]| str::from_utf8(name).is_ok();
+    let others: Vec<Vec<u8>> = (0..zip.len()).map(raw_name).filter(|name| !is_utf8(name)).collect();
+    let encoding = encoding::of_zip_names(&others.join(&b'\n'));
+    let name = |number: usize| {
+        let raw = raw_name(number);
+        match (encoding, zip.name_for_index(number)) {
+            (Some(encoding), _) if !is_utf8(&raw) => {
+                encoding.decode_without_bom_handling(&raw).0.into_owned()
+            }
+            (_, Some(Ok(name))) => name.into_owned(),
+            _ => number.to_string(),
+        }
+    };
+    (0..zip.len()).map(name).collect()
+}
+
+/// A table as text for [`ClassList::read`]. If its encoding is neither clear nor named, there can be several readings. The
+/// first one is the most likely.
 ///
 /// # Errors
-/// If it is a workbook that cannot be read.
-pub fn table_of(bytes: &[u8]) -> Result<String, String> {
+/// If it is no text in this encoding, or a workbook that cannot be read.
+pub fn table_of(bytes: &[u8], encoding: Option<&str>) -> Result<Vec<Reading>, String> {
     // The second one is the beginning of a file of old versions of Excel.
-    if !is_zip(bytes) && !bytes.starts_with(b"\xd0\xcf\x11\xe0") {
-        return Ok(text_of(bytes));
+    if is_zip(bytes) || bytes.starts_with(b"\xd0\xcf\x11\xe0") {
+        return Ok(vec![Reading::certain(encoding::with_bom(&best_sheet(bytes)?))]);
     }
+    match encoding {
+        Some(label) => Ok(vec![encoding::reading_in(bytes, label)?]),
+        None => encoding::readings(bytes),
+    }
+}
+
+/// The sheet of a workbook that looks most like a class list, as CSV.
+fn best_sheet(bytes: &[u8]) -> Result<String, String> {
     let mut workbook = calamine::open_workbook_auto_from_rs(Cursor::new(bytes)).map_err(|_| {
         t!("this is not a workbook, or it is damaged or has a password. Save the list as CSV")
     })?;
@@ -226,18 +253,12 @@ pub fn table_of(bytes: &[u8]) -> Result<String, String> {
         let quoted = |cell: &calamine::Data| format!("\"{}\"", cell.to_string().replace('"', "\"\""));
         let text: String =
             cells.rows().map(|row| row.iter().map(quoted).collect::<Vec<_>>().join(",") + "\n").collect();
-        let fit =
-            ClassList::read(text.as_bytes()).ok().map(|class| (!class.head.is_empty(), class.rows.len()));
+        let fit = ClassList::read(&text).ok().map(|class| (!class.head.is_empty(), class.rows.len()));
         if fit > best_fit {
             (best, best_fit) = (text, fit);
         }
     }
     Ok(best)
-}
-
-/// The text of a file: UTF-8, UTF-16, or the code of old versions of Excel.
-pub(crate) fn text_of(bytes: &[u8]) -> String {
-    decode(bytes.to_vec()).unwrap_or_else(|_| bytes.iter().copied().map(char::from).collect())
 }
 
 /// Why a file was not read.

@@ -10,6 +10,8 @@ use recraft_share::hand_in::{self, HandIn, Played, Work};
 use recraft_sim::code_of_choice;
 use recraft_words::t;
 
+use crate::Reading;
+
 /// A saved scenario can have so many events, in steps of 4,096.
 const LOOKS_MAX: u32 = crate::EVENTS_MAX / 4_096;
 
@@ -42,6 +44,11 @@ pub enum Piece {
         place: String,
         sender: String,
     },
+    /// A class list, with the most likely reading first.
+    Table {
+        place: String,
+        readings: Vec<Reading>,
+    },
 }
 
 code_of_choice!(Piece {
@@ -49,6 +56,7 @@ code_of_choice!(Piece {
     1 => Problem { place, why },
     2 => Begin,
     3 => End { place, sender },
+    4 => Table { place, readings },
 });
 
 /// Looks for hand-ins in one file after the other.
@@ -66,6 +74,7 @@ impl Finder {
             Piece::Problem { place, why } => self.add(&place, "", Err(why)),
             Piece::Begin => self.begun.push(self.found.len()),
             Piece::End { place, sender } => self.end_parts(&place, &sender),
+            Piece::Table { .. } => {}
         }
     }
 

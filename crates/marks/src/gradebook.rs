@@ -4,9 +4,12 @@
 //! - The export of a Canvas gradebook has a column for each assignment, and a line with their maximums. Other assignments
 //!   are left out.
 //! - Everywhere else, the points are a new column.
+//!
+//! The text is always UTF-8, which both platforms expect. It keeps the byte order mark of the list, which Excel needs.
 
-use recraft_words::t;
+use recraft_words::{t, tn};
 
+use crate::class::BOM;
 use crate::table::{Points, clean, points, points_possible, points_possible_in_class};
 use crate::{ClassList, Course, Marks, Student};
 
@@ -48,21 +51,25 @@ pub fn gradebook(
     let known = known_column(class, title, column);
     let out_of = points_possible_in_class(course, marks, worth);
     let name = known.map_or_else(|| column.unwrap_or(title).to_owned(), |place| class.head[place].clone());
-    let widest = || class.rows.iter().chain([&class.head]).map(Vec::len).max().unwrap_or(0);
+    let widest = || class.rows.iter().map(|row| row.len()).chain([class.head.len()]).max().unwrap_or(0);
     let width = class.canvas_width().unwrap_or_else(widest);
     let place = known.filter(|place| *place < width).unwrap_or(width);
-    let line = |row: &[String], value: Option<String>| {
+    let mut formulas = 0;
+    let mut line = |row: &[String], value: Option<String>| {
         let value = value.or_else(|| row.get(known?).cloned()).unwrap_or_default();
         let cell = |column| {
             let cell = if column == place { &value } else { row.get(column).map_or("", String::as_str) };
-            quoted(cell, class.names.contains(&column))
+            if is_formula(cell, class.names.contains(&column)) {
+                formulas += 1;
+                return quoted(&format!("'{cell}"));
+            }
+            quoted(cell)
         };
         (0..width.max(place + 1)).map(cell).collect::<Vec<_>>().join(",") + "\r\n"
     };
     let maximum = |row: &[String]| {
         maximum(class, known?, row).map(|(written, hundredths)| (written.to_owned(), hundredths))
     };
-    // Without a byte order mark: Canvas would take it for a part of the first head.
     let mut text = line(&class.head, Some(name.clone()));
     if let Some(row) = &class.possible {
         text += &line(row, maximum(row).is_none().then(|| out_of.to_string()));
@@ -78,10 +85,14 @@ pub fn gradebook(
             let all = u128::from(points_possible(course, student, worth).max(1));
             number((own * u128::from(full_hundredths) + all / 2) / all, decimal_mark)
         };
-        text += &line(row, student.map(scaled));
+        text += &line(&row.written, student.map(scaled));
+    }
+    // Moodle removes the mark. Canvas finds `Student` after it, but not `LastName`.
+    if class.has_bom && !text.is_ascii() && !text.starts_with("LastName,") {
+        text.insert(0, BOM);
     }
     let column = clean(&name, 60);
-    let remark = match (known, maximum(&class.rows[0])) {
+    let mut remark = match (known, maximum(&class.rows[0])) {
         (_, Some((maximum, _))) => {
             t!(
                 "The points go to the column “{column}”. Full marks are its maximum, {maximum}.",
@@ -96,6 +107,14 @@ pub fn gradebook(
             t!("The points go to the new column “{column}”. Full marks are {out_of}.", column, out_of)
         }
     };
+    if formulas > 0 {
+        remark.push(' ');
+        remark += &tn!(
+            formulas,
+            "{count} cell gets an apostrophe, because a spreadsheet would calculate it.",
+            "{count} cells get an apostrophe, because a spreadsheet would calculate them."
+        );
+    }
     let first = class.canvas_width().unwrap_or(0);
     let is_free = |place: &usize| !class.names.contains(place) && !class.head[*place].is_empty();
     let mut columns: Vec<String> =
@@ -144,13 +163,18 @@ fn number(hundredths: u128, decimal_mark: char) -> String {
     }
 }
 
-/// A cell of CSV, with quotation marks only where they are needed. What a spreadsheet would calculate gets an apostrophe. Only
-/// a name gets one before other signs, because Moodle writes `-` into empty cells, and feedback can begin with it.
-fn quoted(cell: &str, is_name: bool) -> String {
-    let is_formula =
-        cell.starts_with('=') || (is_name && cell.len() > 1 && cell.starts_with(['+', '-', '@']));
-    // Moodle takes feedback with other line breaks for new feedback.
-    let kept = cell.chars().filter(|c| !c.is_control() || "\r\n\t".contains(*c));
-    let cell: String = is_formula.then_some('\'').into_iter().chain(kept).collect();
-    if cell.contains([',', '"', '\n', '\r']) { format!("\"{}\"", cell.replace('"', "\"\"")) } else { cell }
+/// Whether a spreadsheet would calculate this cell. Other signs than `=` count only in a name, because Moodle writes `-` into
+/// empty cells, and feedback can begin with it.
+fn is_formula(cell: &str, is_name: bool) -> bool {
+    let cell = cell.trim_start_matches(|c: char| c.is_whitespace() || c.is_control());
+    cell.starts_with('=') || (is_name && cell.len() > 1 && cell.starts_with(['+', '-', '@']))
+}
+
+/// A cell of CSV, with quotation marks only where they are needed.
+fn quoted(cell: &str) -> String {
+    if cell.contains([',', '"', '\n', '\r']) {
+        format!("\"{}\"", cell.replace('"', "\"\""))
+    } else {
+        cell.to_owned()
+    }
 }

@@ -13,6 +13,7 @@
 mod class;
 pub mod containers;
 mod course;
+mod encoding;
 pub mod exam;
 mod found;
 mod gradebook;
@@ -25,7 +26,7 @@ mod students;
 pub mod table;
 pub mod tally;
 
-pub use class::ClassList;
+pub use class::{ClassList, Reading};
 pub use course::{Assignment, Course};
 pub use found::{Finder, Found, Piece};
 pub use gradebook::{Gradebook, gradebook};

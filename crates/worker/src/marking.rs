@@ -78,7 +78,7 @@ pub(crate) fn mark(
             assignment.ok_or_else(|| t!("“{name}” has no task and no questions, or it has errors.", name))?,
         );
     }
-    let class = class.map(|text| ClassList::read(text.as_bytes())).transpose();
+    let class = class.map(|text| ClassList::read(&text)).transpose();
     let class = class.map_err(|why| t!("The class list cannot be read: {why}.", why))?;
     let mut finder = Finder::default();
     pieces.into_iter().for_each(|piece| finder.look_into(piece));

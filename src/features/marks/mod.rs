@@ -7,7 +7,7 @@ pub mod view;
 use recraft_protocol::edition::Edition;
 use recraft_script::practice::quiz::Quiz;
 use recraft_words::t;
-use recraft_worker::{Answer, Marked, Marking, Piece, Request, Subject};
+use recraft_worker::{Answer, Marked, Marking, Piece, Reading, Request, Subject};
 
 use crate::activity::Handout;
 use crate::browser;
@@ -29,6 +29,15 @@ struct Assignment {
     counts: bool,
 }
 
+/// The file of a class list.
+struct ClassFile {
+    name: String,
+    /// There are several if its encoding is unclear.
+    readings: Vec<Reading>,
+    /// The place of the reading that is used.
+    chosen: usize,
+}
+
 #[derive(Default)]
 pub struct Marks {
     /// What is on the stage, what the hand-ins contain, and the teacher's own files.
@@ -36,8 +45,7 @@ pub struct Marks {
     /// The name of what was on the stage when the dialog opened.
     on_stage: Option<String>,
     pieces: Vec<Piece>,
-    /// The name and the text of the class list.
-    class: Option<(String, String)>,
+    class: Option<ClassFile>,
     /// What the teacher has chosen in each unclear case.
     chosen: Vec<Option<u32>>,
     column: Option<String>,
@@ -67,12 +75,23 @@ impl Marks {
                 self.look_at_stage(page, lessons);
             }
             MarksMsg::Class(pieces) => {
-                let Some(class) = self.texts(pieces).pop() else { return };
-                (self.class, self.chosen, self.column, self.marked) = (Some(class), Vec::new(), None, None);
+                let Some(Piece::Table { place, readings }) = self.readable(pieces).pop() else { return };
+                self.class = Some(ClassFile { name: place, readings, chosen: 0 });
+                self.chosen.clear();
+                self.column = None;
+                self.marked = None;
+            }
+            MarksMsg::Reading(place) => {
+                let Some(class) = &mut self.class else { return };
+                class.chosen = place.min(class.readings.len() - 1);
+                // Other names give other unclear cases, and the heads of the columns change, too.
+                self.chosen.clear();
+                self.column = None;
             }
             MarksMsg::Own(pieces) => {
-                for (name, text) in self.texts(pieces) {
-                    let name = name.trim_end_matches(".scenario").to_owned();
+                for piece in self.readable(pieces) {
+                    let Piece::Text { place, text, .. } = piece else { continue };
+                    let name = place.trim_end_matches(".scenario").to_owned();
                     self.put(Assignment {
                         title: name.clone(),
                         name,
@@ -131,17 +150,16 @@ impl Marks {
         self.assignments.push(assignment);
     }
 
-    /// The names and texts of files. If one cannot be read, this is the problem.
-    fn texts(&mut self, pieces: Result<Vec<Piece>, String>) -> Vec<(String, String)> {
-        let mut texts = Vec::new();
+    /// The pieces of the files that can be read. If one cannot be read, this is the problem.
+    fn readable(&mut self, pieces: Result<Vec<Piece>, String>) -> Vec<Piece> {
+        let mut readable = Vec::new();
         for piece in pieces.unwrap_or_else(|why| vec![Piece::Problem { place: String::new(), why }]) {
             match piece {
-                Piece::Text { place, text, .. } => texts.push((place, text)),
                 Piece::Problem { why, .. } => self.problem = Some(why),
-                Piece::Begin | Piece::End { .. } => {}
+                piece => readable.push(piece),
             }
         }
-        texts
+        readable
     }
 
     /// Offers what else the hand-ins contain. If the teacher has had nothing to choose from, all of it counts.
@@ -175,7 +193,7 @@ impl Marks {
         let request = Request::Mark(Marking {
             subjects: self.counted().map(|one| (one.name.clone(), one.subject.clone())).collect(),
             pieces: self.pieces.clone(),
-            class: self.class.clone().map(|(_, text)| text),
+            class: self.class.as_ref().map(|class| class.readings[class.chosen].text.clone()),
             chosen: self.chosen.clone(),
             column: self.column.clone(),
             points: self.points.unwrap_or(1),

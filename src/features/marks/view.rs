@@ -10,7 +10,7 @@ use crate::ui::checkbox::checkbox;
 use crate::ui::element::{Element, button, div, el, p, section, span};
 use crate::ui::press::press;
 
-use super::{Marks, POINTS_MAX};
+use super::{ClassFile, Marks, POINTS_MAX};
 
 /// Unpacks the files that were dropped or chosen with this event, and marks them.
 pub fn take(event: &Event, on: &Callback<Msg>) {
@@ -29,7 +29,7 @@ pub fn marks(state: &Marks, on: &Callback<Msg>) -> Html {
     let field = |id, told| el("input").id(id).attr("type", "file").on_change(told);
     let choose =
         |words: &str, field: Element| el("label").class("button file").child(words.to_owned()).child(field);
-    let list = state.class.as_ref().map_or(t!("Choose a class list…"), |(name, _)| name);
+    let list = state.class.as_ref().map_or(t!("Choose a class list…"), |class| &class.name);
     let points = el("input")
         .class("input")
         .id("marks-points")
@@ -58,6 +58,7 @@ pub fn marks(state: &Marks, on: &Callback<Msg>) -> Html {
                 .child(choose(list, field("marks-class", unpacked(MarksMsg::Class)).attr("data-table", true)))
                 .child(choose(t!("Add your own tasks…"), field("marks-own", unpacked(MarksMsg::Own)).attr("multiple", true))),
         )
+        .child(state.class.as_ref().and_then(|class| encoding(class, on)))
         .child((!state.assignments.is_empty()).then(|| {
             div("row").role("group").label(t!("What counts")).child(el("strong").child(t!("What counts"))).children(counts)
         }))
@@ -79,6 +80,23 @@ pub fn marks(state: &Marks, on: &Callback<Msg>) -> Html {
 
 fn action(id: &'static str, words: &'static str, msg: MarksMsg, on: &Callback<Msg>) -> Element {
     button("button").id(id).on_click(press(on, Msg::Marks(msg))).child(words)
+}
+
+/// If the encoding of the class list is a guess, the teacher chooses by the look of the names.
+fn encoding(class: &ClassFile, on: &Callback<Msg>) -> Option<Element> {
+    let mut select = el("select").class("select").id("marks-encoding").on_change(
+        on.reform(|event: Event| Msg::Marks(MarksMsg::Reading(value_of(&event).parse().unwrap_or(0)))),
+    );
+    for (place, reading) in class.readings.iter().enumerate() {
+        let words = format!("{} ({})", reading.sample(), reading.guessed_encoding.as_ref()?);
+        select = select.child(
+            el("option").value(place.to_string()).attr("selected", place == class.chosen).child(words),
+        );
+    }
+    let asks = t!(
+        "The encoding of the class list is unclear. Choose the line with the right letters, or save the list as “CSV UTF-8”."
+    );
+    Some(div("note warn").role("status").child(el("label").class("stack").child(asks).child(select)))
 }
 
 /// The unclear hand-ins. A second press takes a choice back.

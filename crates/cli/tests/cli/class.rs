@@ -225,3 +225,34 @@ fn the_answers_of_a_class_are_counted() {
         err(&output)
     );
 }
+
+#[test]
+fn names_in_the_encodings_of_excel_come_back_whole() {
+    let files = [("a.txt", &*solved("Šimon O'Brien", ""))];
+    let western = b"Name;Number\r\n\x8aimon O\x92Brien;1\r\n\x8eofia C\x9cur;2\r\n";
+    let guessed = grade("class-encoding", &files, western, &["--gradebook"]);
+    assert_eq!(with_point(&guessed), ["Šimon O’Brien"]);
+    let said = err(&guessed);
+    assert!(said.contains("encoding of the class list is unclear") && said.contains("--encoding"), "{said}");
+    let named = grade("class-encoding", &files, western, &["--gradebook", "--encoding", "windows-1252"]);
+    assert_eq!(out(&named), "\u{feff}Name,Number,Stop a cluster\r\nŠimon O’Brien,1,1\r\nŽofia Cœur,2,\r\n");
+    assert!(!err(&named).contains("unclear"), "{}", err(&named));
+    for (label, why) in [("utf-8", "no text in UTF-8"), ("western", "Excel uses these: windows-1252")] {
+        let refused = grade("class-encoding", &files, western, &["--encoding", label]);
+        assert!(refused.status.code() == Some(2) && err(&refused).contains(why), "{}", err(&refused));
+    }
+    let canvas = "\u{feff}LastName,FirstName,ID,Section\nO’Brien,Šimon,1,A\n";
+    assert!(
+        out(&grade("class-encoding", &files, canvas.as_bytes(), &["--gradebook"])).starts_with("LastName")
+    );
+}
+
+#[test]
+fn cells_without_points_come_back_as_they_were() {
+    let files = [("a.txt", &*solved("Ada Quill", ""))];
+    let class = "Name,Number,Note,Stop a cluster\r\n Ada  Quill ,007,\"a\u{b}b\u{85}\n\",\r\nIda Yew,008,\u{a0}, 1 \r\n";
+    let output = grade("class-cells", &files, class.as_bytes(), &["--gradebook"]);
+    assert_eq!(out(&output), class.replace("\",\r", "\",1\r"));
+    let output = grade("class-cells", &files, b"Name,Number,Note\nAda Quill,007, =1+1\n", &["--gradebook"]);
+    assert!(out(&output).contains(",' =1+1,") && err(&output).contains("1 cell gets an apostrophe"));
+}
