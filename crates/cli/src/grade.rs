@@ -9,7 +9,7 @@ use std::time::Instant;
 use clap::Args;
 use recraft_marks::containers::{self, Unpacker};
 use recraft_marks::table::{self, Points};
-use recraft_marks::{Assignment, Class, ClassList, Course, Finder, Host, tally};
+use recraft_marks::{Assignment, Class, ClassList, Course, Finder, Host, Marks, counting, tally};
 
 use crate::files::{Bad, load, print, read};
 use crate::verdict::Verdict;
@@ -90,6 +90,9 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         class.as_ref().map(|list| Class { list, chosen: &[] }),
         host,
     );
+    if course.is_empty() {
+        return Err(no_task(&marks));
+    }
     let points = Points { task: options.task_points, answer: options.answer_points };
     let is_submission = options.gradescope || (options.json && places == [Path::new(SUBMISSION)]);
     let mut remarks: Vec<String> = class.iter().filter_map(ClassList::remark).collect();
@@ -108,11 +111,26 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     } else {
         table::text(&course, &marks)
     });
+    remarks.push(counting::remark(&course, &marks, points));
+    let warnings = counting::warnings(&course, &marks);
+    if !warnings.is_empty() || !counting::not_counted(&marks).is_empty() {
+        remarks.extend(warnings);
+        remarks.push("  Only the tasks, lessons and quizzes in your command count. To change this, add or remove their names.".into());
+    }
     remarks.extend(marks.warning());
     remarks.extend(marks.unclear.iter().map(|case| format!("  {}", case.what)));
     remarks.iter().for_each(|remark| eprintln!("{remark}"));
     eprintln!("{} ({:.1} s)", marks.summary(&course), began.elapsed().as_secs_f64());
     Ok(if interrupt::asked() { Verdict::Interrupted } else { Verdict::Held })
+}
+
+/// The command line never guesses what counts. It shows what the teacher can name.
+fn no_task(marks: &Marks) -> String {
+    let advice = "name at least one task first, for example `recraft grade my-task.scenario handed-in/`";
+    match &counting::not_counted(marks)[..] {
+        [] => advice.to_owned(),
+        works => format!("{advice}. The hand-ins contain {}", counting::listed(works)),
+    }
 }
 
 fn tell(done: usize, all: usize) {
@@ -178,11 +196,6 @@ fn course(paths: &[PathBuf]) -> Result<(Course, Vec<PathBuf>), String> {
             }
             None => places.push(path.clone()),
         }
-    }
-    if course.is_empty() {
-        return Err(
-            "name at least one task first, for example `recraft grade my-task.scenario handed-in/`".into()
-        );
     }
     Ok((course, places))
 }

@@ -1,7 +1,7 @@
 //! Marks for what students hand in.
 //!
 //! 1. [`containers`] takes the texts out of mails, documents, tables and zips, and [`Finder`] finds the codes in them.
-//! 2. [`Course`] has the tasks and lessons of the teacher, and [`ClassList`] the students.
+//! 2. [`Course`] has the tasks and lessons of the teacher, and [`ClassList`] the students. [`counting`] says what counts.
 //! 3. [`grade`] decides who is who, plays each run again, and collects the [`Marks`].
 //! 4. [`table`] writes them as text and as CSV, and [`gradebook`] for learning platforms. [`tally`] counts the answers.
 //!
@@ -12,6 +12,7 @@
 
 mod class;
 pub mod containers;
+pub mod counting;
 mod course;
 mod encoding;
 pub mod exam;

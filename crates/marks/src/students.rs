@@ -23,8 +23,6 @@ pub struct Marks {
     pub equal: Vec<(usize, Vec<String>)>,
     /// The hand-ins whose owner the teacher must choose, or has chosen.
     pub unclear: Vec<Unclear>,
-    /// The names of the lessons, tasks and quizzes that students have handed in, but that are not marked.
-    pub other_works: SmallSet<String>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -38,6 +36,8 @@ pub struct Student {
     pub marks: Vec<Mark>,
     /// What the teacher should know about the student's files.
     pub remarks: Vec<String>,
+    /// The names of the lessons, tasks and quizzes that the student has handed in, but that do not count.
+    pub(crate) other_works: SmallSet<String>,
     /// The line in the class list.
     pub row: Option<usize>,
     /// Whether this is only a hand-in whose owner is unclear. It gives no points yet.
@@ -56,7 +56,7 @@ pub struct Mark {
     /// The number of questions in the student's edition. Without a choice, it is that of the [class](Marks::edition).
     pub questions: usize,
     /// The edition in which the student chose the answers to a lesson.
-    edition: Option<Edition>,
+    pub(crate) edition: Option<Edition>,
     /// What the student chose for each question.
     pub(crate) chosen: Vec<Option<Chosen>>,
     /// The answers to a quiz whose questions cannot be made again.
@@ -69,11 +69,15 @@ impl Student {
     /// Whether any run or answer was found.
     #[must_use]
     pub fn has_work(&self) -> bool {
-        self.marks.iter().any(|mark| mark.runs > 0 || mark.right.is_some())
+        self.marks.iter().any(Mark::has_work)
     }
 }
 
 impl Mark {
+    pub(crate) const fn has_work(&self) -> bool {
+        self.runs > 0 || self.right.is_some()
+    }
+
     #[must_use]
     pub fn is_solved(&self) -> bool {
         self.verdict.as_ref().is_some_and(Verdict::is_solved)
@@ -248,7 +252,7 @@ impl Sorting<'_> {
         for work in hand_in.works {
             let Some(assignment) = meant(course, &work.of, work.played.as_ref()) else {
                 own.remarks.push(t!("“{name}” is not one of these tasks.", name = work.of));
-                self.marks.other_works.insert(work.of);
+                own.other_works.insert(work.of);
                 continue;
             };
             own.marks[assignment].answer(&course[assignment], &work.answers);

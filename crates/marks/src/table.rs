@@ -179,7 +179,7 @@ fn points_of(mark: &Mark, points: Points) -> u32 {
     u32::from(mark.is_solved()) * points.task + mark.right.unwrap_or(0) as u32 * points.answer
 }
 
-fn points_max(assignment: &Assignment, questions: usize, points: Points) -> u32 {
+pub(crate) fn points_max(assignment: &Assignment, questions: usize, points: Points) -> u32 {
     u32::from(assignment.judge.is_some()) * points.task + questions as u32 * points.answer
 }
 

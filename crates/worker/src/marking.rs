@@ -1,5 +1,6 @@
 //! Marks for the hand-ins of a class, as `recraft grade` gives them.
 
+use recraft_marks::counting::{self, HandedIn};
 use recraft_marks::table::{self, Points};
 use recraft_marks::tally::{Tally, tallies};
 use recraft_marks::{
@@ -45,14 +46,14 @@ pub enum Subject {
 pub struct Marked {
     /// The cells of the table. The first row is its head.
     pub rows: Vec<Vec<String>>,
-    /// How many cases are still unclear.
-    pub warning: Option<String>,
+    /// What the teacher should check before saving.
+    pub warnings: Vec<String>,
     pub unclear: Vec<Unclear>,
     /// The other sentences above it.
     pub remarks: Vec<String>,
     pub tallies: Vec<Tally>,
-    /// The names of what students have also handed in.
-    pub other_works: Vec<String>,
+    /// What counts, and then what else the students have handed in.
+    pub works: Vec<HandedIn>,
     pub csv: String,
     pub excel: String,
     /// The class list with the points, if there is one.
@@ -61,7 +62,7 @@ pub struct Marked {
 
 code_of_record!(Marking { subjects, pieces, class, chosen, column, points });
 code_of_choice!(Subject { 0 => Scenario { text, edition, earlier }, 1 => Quiz { title, templates } });
-code_of_record!(Marked { rows, warning, unclear, remarks, tallies, other_works, csv, excel, gradebook });
+code_of_record!(Marked { rows, warnings, unclear, remarks, tallies, works, csv, excel, gradebook });
 
 pub(crate) fn mark(
     Marking { subjects, pieces, class, chosen, column, points }: Marking,
@@ -87,16 +88,18 @@ pub(crate) fn mark(
     let marks =
         grade(&course, finder.finish(), class.as_ref().map(|list| Class { list, chosen: &chosen }), host);
     let points = Points { task: points, answer: points };
-    let remarks = [marks.summary(&course)].into_iter().chain(class.iter().filter_map(ClassList::remark));
+    let remarks = [marks.summary(&course), counting::remark(&course, &marks, points)]
+        .into_iter()
+        .chain(class.iter().filter_map(ClassList::remark));
     Ok(Marked {
         rows: table::cells(&course, &marks),
-        warning: marks.warning(),
+        warnings: marks.warning().into_iter().chain(counting::warnings(&course, &marks)).collect(),
         remarks: remarks.chain(table::equal_runs(&course, &marks)).collect(),
         tallies: tallies(&course, &marks),
         csv: table::csv(&course, &marks, points, ','),
         excel: table::csv(&course, &marks, points, ';'),
         gradebook: class.map(|class| gradebook(&course, &marks, &class, column.as_deref(), points)),
-        other_works: marks.other_works.into_vec(),
+        works: [counting::counted(&course, &marks), counting::not_counted(&marks)].concat(),
         unclear: marks.unclear,
     })
 }

@@ -4,6 +4,7 @@
 
 pub mod view;
 
+use recraft_marks::counting::{HandedIn, only_work};
 use recraft_protocol::edition::Edition;
 use recraft_script::practice::quiz::Quiz;
 use recraft_words::t;
@@ -29,6 +30,13 @@ struct Assignment {
     counts: bool,
 }
 
+impl Assignment {
+    /// A hand-in can also name it by its title.
+    fn is_called(&self, name: &str) -> bool {
+        self.name == name || self.title == name
+    }
+}
+
 /// The file of a class list.
 struct ClassFile {
     name: String,
@@ -44,6 +52,14 @@ pub struct Marks {
     assignments: Vec<Assignment>,
     /// The name of what was on the stage when the dialog opened.
     on_stage: Option<String>,
+    /// The name of what counts only because the hand-ins contain nothing else.
+    assumed: Option<String>,
+    /// Whether the teacher has changed what counts since these hand-ins came. Then the page assumes nothing.
+    has_chosen: bool,
+    /// Whether there are no marks because nothing counts.
+    asks_what_counts: bool,
+    /// What the hand-ins contain.
+    works: Vec<HandedIn>,
     pieces: Vec<Piece>,
     class: Option<ClassFile>,
     /// What the teacher has chosen in each unclear case.
@@ -65,6 +81,7 @@ impl Marks {
             MarksMsg::Unpacking => {
                 (self.pieces, self.marked, self.job, self.unpacks) = (Vec::new(), None, None, true);
                 self.chosen.clear();
+                self.forget_works();
                 return page.places.open(Some(Dialog::Marks));
             }
             MarksMsg::Unpacked(_) if !self.unpacks => return,
@@ -101,7 +118,10 @@ impl Marks {
                 }
             }
             MarksMsg::Count(place) => {
-                self.assignments.get_mut(place).into_iter().for_each(|one| one.counts ^= true);
+                let Some(one) = self.assignments.get_mut(place) else { return };
+                one.counts = !one.counts;
+                self.assumed = None;
+                self.has_chosen = true;
             }
             MarksMsg::Choose { case, choice } => {
                 self.chosen.resize(self.chosen.len().max(case + 1), None);
@@ -145,7 +165,30 @@ impl Marks {
         true
     }
 
+    /// What was assumed for some hand-ins says nothing about others. What the teacher has chosen stays.
+    fn forget_works(&mut self) {
+        self.drop_assumption();
+        self.has_chosen = false;
+        self.asks_what_counts = false;
+        self.works.clear();
+    }
+
+    fn drop_assumption(&mut self) {
+        if let Some(name) = self.assumed.take() {
+            self.set_counts(&name, false);
+        }
+    }
+
+    /// Returns whether there is an assignment with this name or title.
+    fn set_counts(&mut self, name: &str, counts: bool) -> bool {
+        let Some(one) = self.assignments.iter_mut().find(|one| one.is_called(name)) else { return false };
+        one.counts = counts;
+        true
+    }
+
+    /// Adds what the teacher has named.
     fn put(&mut self, assignment: Assignment) {
+        self.drop_assumption();
         self.assignments.retain(|other| other.name != assignment.name);
         self.assignments.push(assignment);
     }
@@ -162,22 +205,24 @@ impl Marks {
         readable
     }
 
-    /// Offers what else the hand-ins contain. If the teacher has had nothing to choose from, all of it counts.
+    /// Offers what else the hand-ins contain. There are no marks until it is clear what counts.
     fn take(&mut self, marked: Marked, page: &Page, lessons: &Lessons) {
-        let is_first = self.assignments.is_empty();
-        for known in marked.other_works.iter().filter_map(|name| of_lab(name, lessons)) {
+        self.works.clone_from(&marked.works);
+        for known in marked.works.iter().filter_map(|work| of_lab(&work.name, lessons)) {
             if self.assignments.iter().all(|other| other.name != known.name) {
-                self.assignments.push(Assignment { counts: is_first, ..known });
+                self.assignments.push(Assignment { counts: false, ..known });
             }
         }
-        if is_first && !self.assignments.is_empty() {
-            self.mark(page);
-        } else if self.counted().next().is_some() {
+        if self.counted().next().is_some() {
             self.marked = Some(marked);
+        } else if !self.has_chosen
+            && let Some(name) = only_work(&marked.works)
+            && self.set_counts(name, true)
+        {
+            self.assumed = Some(name.to_owned());
+            self.mark(page);
         } else {
-            self.problem = Some(
-                t!("Choose what counts. If your students got your own task, open it or add its file.").into(),
-            );
+            self.asks_what_counts = true;
         }
     }
 
@@ -187,6 +232,7 @@ impl Marks {
 
     fn mark(&mut self, page: &Page) {
         self.job = None;
+        self.asks_what_counts = false;
         if self.pieces.is_empty() {
             return;
         }

@@ -1,5 +1,6 @@
 //! The dialog in which a teacher chooses the hand-ins and the class list, and gets the table of marks.
 
+use recraft_marks::counting;
 use recraft_words::t;
 use recraft_worker::{Marked, Piece, Share, Tally};
 use yew::prelude::*;
@@ -40,10 +41,6 @@ pub fn marks(state: &Marks, on: &Callback<Msg>) -> Html {
         .on_change(
             on.reform(|event: Event| Msg::Marks(MarksMsg::Points(value_of(&event).parse().unwrap_or(1)))),
         );
-    let counts = state.assignments.iter().enumerate().map(|(place, one)| {
-        let change = on.reform(move |_: Event| Msg::Marks(MarksMsg::Count(place)));
-        checkbox(format!("marks-counts-{place}"), one.counts, change).child(&one.title)
-    });
     let is_busy = state.unpacks || state.job.is_some();
     let done = state.marked.as_ref().filter(|_| !is_busy);
     div("marks stack")
@@ -59,9 +56,8 @@ pub fn marks(state: &Marks, on: &Callback<Msg>) -> Html {
                 .child(choose(t!("Add your own tasks…"), field("marks-own", unpacked(MarksMsg::Own)).attr("multiple", true))),
         )
         .child(state.class.as_ref().and_then(|class| encoding(class, on)))
-        .child((!state.assignments.is_empty()).then(|| {
-            div("row").role("group").label(t!("What counts")).child(el("strong").child(t!("What counts"))).children(counts)
-        }))
+        .child(state.asks_what_counts.then(|| question(state)))
+        .child((!state.assignments.is_empty()).then(|| what_counts(state, on)))
         .child(el("label").class("row").child(t!("Points for a solved task or a right answer")).child(points))
         .child(state.problem.as_ref().map(|why| p("note bad").role("alert").child(why)))
         .child(state.marked.as_ref().filter(|marked| !marked.unclear.is_empty()).map(|marked| cases(marked, &state.chosen, on)))
@@ -70,7 +66,7 @@ pub fn marks(state: &Marks, on: &Callback<Msg>) -> Html {
                 .id("marks-said")
                 .role("status")
                 .child(is_busy.then(|| p("dim").child(t!("Marking…"))))
-                .child(done.and_then(|marked| marked.warning.as_ref()).map(|warning| p("note warn").child(warning)))
+                .children(done.iter().flat_map(|marked| &marked.warnings).map(|warning| p("note warn").child(warning)))
                 .children(done.iter().flat_map(|marked| &marked.remarks).map(|remark| p("").child(remark))),
         )
         .child(is_busy.then(|| action("marks-stop", t!("Cancel"), MarksMsg::Stop, on)))
@@ -80,6 +76,40 @@ pub fn marks(state: &Marks, on: &Callback<Msg>) -> Html {
 
 fn action(id: &'static str, words: &'static str, msg: MarksMsg, on: &Callback<Msg>) -> Element {
     button("button").id(id).on_click(press(on, Msg::Marks(msg))).child(words)
+}
+
+/// Asks what counts. It also names the works that have no checkbox, because the lab does not know them.
+fn question(state: &Marks) -> Element {
+    let mut unknown = state.works.clone();
+    unknown.retain(|work| !state.assignments.iter().any(|one| one.is_called(&work.name)));
+    let mut note = div("note warn stack").id("marks-question").role("alert");
+    if state.works.is_empty() {
+        return note.child(t!(
+            "No work was found in these files. Choose the files with the codes of your students."
+        ));
+    }
+    note = note.child(p("").child(t!(
+        "What did you ask your class to hand in? Everything that you choose counts for every student."
+    )));
+    if !unknown.is_empty() {
+        note = note.child(p("").child(t!(
+            "The lab does not know {works}. If this is your own task, open it or add its file.",
+            works = counting::listed(&unknown)
+        )));
+    }
+    note
+}
+
+fn what_counts(state: &Marks, on: &Callback<Msg>) -> Element {
+    let mut row =
+        div("row").role("group").label(t!("What counts")).child(el("strong").child(t!("What counts")));
+    for (place, one) in state.assignments.iter().enumerate() {
+        let work = state.works.iter().find(|work| one.is_called(&work.name));
+        let words = work.map_or_else(|| one.title.clone(), |work| work.label(&one.title));
+        let change = on.reform(move |_: Event| Msg::Marks(MarksMsg::Count(place)));
+        row = row.child(checkbox(format!("marks-counts-{place}"), one.counts, change).child(words));
+    }
+    row
 }
 
 /// If the encoding of the class list is a guess, the teacher chooses by the look of the names.

@@ -256,3 +256,21 @@ fn cells_without_points_come_back_as_they_were() {
     let output = grade("class-cells", &files, b"Name,Number,Note\nAda Quill,007, =1+1\n", &["--gradebook"]);
     assert!(out(&output).contains(",' =1+1,") && err(&output).contains("1 cell gets an apostrophe"));
 }
+
+#[test]
+fn extra_work_of_one_student_does_not_count_and_the_program_says_so() {
+    let lesson =
+        Work { of: "02-leader-election".into(), answers: vec![Answer::choice(0)], ..Work::default() };
+    let more = code("Ida Yew", vec![work("stop-a-cluster", SOLVED), lesson]);
+    let files = [("a.txt", &*solved("Ada Quill", "")), ("b.txt", &*more)];
+    let output = grade("class-extra", &files, CLASS.as_bytes(), &["--gradebook"]);
+    assert_eq!(with_point(&output), ["Ada", "Ida"]);
+    let said = "Counted: “Stop a cluster” (1 point). Not counted: “02-leader-election” (1 student).";
+    assert!(err(&output).contains(said) && err(&output).contains("To change this"), "{}", err(&output));
+    let both = err(&grade("class-extra", &files, b"", &["leader-election"]));
+    assert!(both.contains("counts for every student, but it is in only 1 of 2 hand-ins."), "{both}");
+    let file = folder("class-extra").join("b.txt");
+    fs::write(&file, more).expect("it can be written");
+    let unnamed = recraft(&["grade", file.to_str().expect("a path")]);
+    assert!(out(&unnamed).is_empty() && err(&unnamed).contains("“02-leader-election” (1 student)"));
+}

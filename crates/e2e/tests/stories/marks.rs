@@ -150,6 +150,13 @@ fn a_teacher_gives_out_work_and_decides_unclear_hand_ins() {
         page.find("#marks-class")?.choose_file(&class)?;
         page.wait_for_text("class.csv")?;
         page.find("#marks-files")?.choose_file(&work)?;
+        page.wait_for_text("What did you ask your class to hand in?")?;
+        assert!(page.script::<bool>("return !document.querySelector('#marks-table, #marks-gradebook');")?);
+        page.expect_accessible("the question what counts")?;
+        page.find("#marks-counts-0")?.click()?;
+        page.wait_for_text("Not counted: “stop-a-cluster” (1 student).")?;
+        page.find("#marks-counts-1")?.click()?;
+        page.wait_for_text("counts for every student, but it is in only 1 of 2 hand-ins.")?;
         page.wait_for_text("1 hand-in is unclear.")?;
         page.wait_for_text("The folder or file of Cy has the code of Ada L.")?;
         page.find("#marks-answers")?.click()?;
