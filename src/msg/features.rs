@@ -195,6 +195,11 @@ pub enum MarksMsg {
     },
     /// The column of the class list that gets the points.
     Column(String),
+    /// From which share of the points a student gets a word of the scale. `None` if its field is empty.
+    Threshold {
+        step: usize,
+        percent: Option<u32>,
+    },
     /// What a solved task and a right answer are worth.
     Points(u32),
     /// The worker has finished.

@@ -9,7 +9,9 @@ use std::time::Instant;
 use clap::Args;
 use recraft_marks::containers::{self, Unpacker};
 use recraft_marks::table::{self, Points};
-use recraft_marks::{Assignment, Class, ClassList, Course, Finder, Host, Marks, counting, tally};
+use recraft_marks::{
+    Assignment, Class, ClassList, Course, Filling, Finder, Gradebook, Host, Marks, counting, tally,
+};
 
 use crate::files::{Bad, load, print, read};
 use crate::verdict::Verdict;
@@ -43,6 +45,10 @@ pub(crate) struct Options {
     /// The column of the class list for the points (default: the column of the task, or a new one)
     #[arg(long, value_name = "NAME", requires = "gradebook")]
     column: Option<String>,
+    /// For a Moodle assignment with a scale: from how many percent of the points a student gets each word after the lowest,
+    /// such as 50 or 50,80
+    #[arg(long, value_name = "PERCENT", value_delimiter = ',', requires = "gradebook")]
+    scale: Vec<u32>,
     /// Write a table for spreadsheets, with one row for each student
     #[arg(long, conflicts_with_all = ["json", "excel"])]
     csv: bool,
@@ -105,9 +111,11 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     } else if options.csv || options.excel {
         table::csv(&course, &marks, points, if options.excel { ';' } else { ',' })
     } else if let Some(class) = class.as_ref().filter(|_| options.gradebook) {
-        let gradebook = recraft_marks::gradebook(&course, &marks, class, options.column.as_deref(), points);
-        remarks.push(gradebook.remark);
-        gradebook.text
+        let filling =
+            Filling { column: options.column.as_deref(), worth: points, thresholds: &options.scale };
+        let gradebook = recraft_marks::gradebook(&course, &marks, class, filling);
+        remarks.push(gradebook.remark.clone());
+        text_of_gradebook(gradebook, options)?
     } else {
         table::text(&course, &marks)
     });
@@ -122,6 +130,27 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     remarks.iter().for_each(|remark| eprintln!("{remark}"));
     eprintln!("{} ({:.1} s)", marks.summary(&course), began.elapsed().as_secs_f64());
     Ok(if interrupt::asked() { Verdict::Interrupted } else { Verdict::Held })
+}
+
+/// The text of the gradebook, or why there is none, with the option that helps.
+fn text_of_gradebook(gradebook: Gradebook, options: &Options) -> Result<String, String> {
+    let Gradebook { text, column, steps, remark, .. } = gradebook;
+    match text {
+        Some(_) if steps.is_empty() && !options.scale.is_empty() => Err(format!(
+            "the column “{column}” has no scale. Remove `--scale`, or name another column with `--column`"
+        )),
+        Some(text) => Ok(text),
+        None if steps.is_empty() => Err(format!("{remark} Name a column with `--column`.")),
+        None => {
+            let percentages: Vec<String> =
+                (0..steps.len()).map(|step| (50 + 50 * step / steps.len()).to_string()).collect();
+            let first = steps[0].escape_debug();
+            Err(format!(
+                "{remark} For example, `--scale {}` gives “{first}” from 50 %.",
+                percentages.join(",")
+            ))
+        }
+    }
 }
 
 /// The command line never guesses what counts. It shows what the teacher can name.

@@ -23,6 +23,7 @@ mod json;
 mod judged;
 mod names;
 mod owner;
+mod scale;
 mod students;
 pub mod table;
 pub mod tally;
@@ -30,7 +31,7 @@ pub mod tally;
 pub use class::{ClassList, Reading};
 pub use course::{Assignment, Course};
 pub use found::{Finder, Found, Piece};
-pub use gradebook::{Gradebook, gradebook};
+pub use gradebook::{Filling, Gradebook, gradebook};
 #[cfg(feature = "files")]
 pub use json::{json, json_of_one};
 pub use judged::EVENTS_MAX;

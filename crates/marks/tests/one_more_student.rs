@@ -2,7 +2,7 @@
 
 use recraft_marks::counting::{self, only_work};
 use recraft_marks::table::Points;
-use recraft_marks::{Assignment, Class, ClassList, Course, Found, Host, Marks, grade, gradebook};
+use recraft_marks::{Assignment, Class, ClassList, Course, Filling, Found, Host, Marks, grade, gradebook};
 use recraft_protocol::edition::Edition;
 use recraft_script::library::Entry;
 use recraft_script::parse;
@@ -94,7 +94,10 @@ fn outcome(named: &Course, list: &ClassList, students: &[(usize, &HandIn)]) -> O
         named
     };
     let marks = marks(course, list, students);
-    let text = |column| gradebook(course, &marks, list, Some(column), Points { task: 1, answer: 1 }).text;
+    let text = |column| {
+        let filling = Filling { column: Some(column), worth: Points { task: 1, answer: 1 }, thresholds: &[] };
+        gradebook(course, &marks, list, filling).text.expect("the column takes points")
+    };
     let lines = text("Grade")
         .lines()
         .zip(text("New").lines())

@@ -26,7 +26,7 @@ pub use log::{LogFile, ReadLog, read_log};
 pub use marking::{Marked, Marking, Subject};
 pub use recraft_marks::exam::Exam;
 pub use recraft_marks::tally::{Share, Tally};
-pub use recraft_marks::{Piece, Reading};
+pub use recraft_marks::{Gradebook, Piece, Reading};
 pub use recraft_script::Completion;
 pub use serve::{Program, serve, serve_logs, serve_many_runs};
 pub use team::Team;

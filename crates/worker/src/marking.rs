@@ -4,7 +4,7 @@ use recraft_marks::counting::{self, HandedIn};
 use recraft_marks::table::{self, Points};
 use recraft_marks::tally::{Tally, tallies};
 use recraft_marks::{
-    Assignment, Class, ClassList, Finder, Gradebook, Host, Piece, Unclear, grade, gradebook,
+    Assignment, Class, ClassList, Filling, Finder, Gradebook, Host, Piece, Unclear, grade, gradebook,
 };
 use recraft_protocol::edition::Edition;
 use recraft_script::parse;
@@ -22,6 +22,8 @@ pub struct Marking {
     pub chosen: Vec<Option<u32>>,
     /// The column of the class list for the points, if the teacher has chosen one.
     pub column: Option<String>,
+    /// If this column has a scale: the percentage from which a student gets each of its words.
+    pub thresholds: Vec<u32>,
     /// What a solved task and a right answer are worth.
     pub points: u32,
 }
@@ -60,12 +62,12 @@ pub struct Marked {
     pub gradebook: Option<Gradebook>,
 }
 
-code_of_record!(Marking { subjects, pieces, class, chosen, column, points });
+code_of_record!(Marking { subjects, pieces, class, chosen, column, thresholds, points });
 code_of_choice!(Subject { 0 => Scenario { text, edition, earlier }, 1 => Quiz { title, templates } });
 code_of_record!(Marked { rows, warnings, unclear, remarks, tallies, works, csv, excel, gradebook });
 
 pub(crate) fn mark(
-    Marking { subjects, pieces, class, chosen, column, points }: Marking,
+    Marking { subjects, pieces, class, chosen, column, thresholds, points }: Marking,
 ) -> Result<Marked, String> {
     let mut course = Vec::new();
     for (name, subject) in subjects {
@@ -88,6 +90,7 @@ pub(crate) fn mark(
     let marks =
         grade(&course, finder.finish(), class.as_ref().map(|list| Class { list, chosen: &chosen }), host);
     let points = Points { task: points, answer: points };
+    let filling = Filling { column: column.as_deref(), worth: points, thresholds: &thresholds };
     let remarks = [marks.summary(&course), counting::remark(&course, &marks, points)]
         .into_iter()
         .chain(class.iter().filter_map(ClassList::remark));
@@ -98,7 +101,7 @@ pub(crate) fn mark(
         tallies: tallies(&course, &marks),
         csv: table::csv(&course, &marks, points, ','),
         excel: table::csv(&course, &marks, points, ';'),
-        gradebook: class.map(|class| gradebook(&course, &marks, &class, column.as_deref(), points)),
+        gradebook: class.map(|class| gradebook(&course, &marks, &class, filling)),
         works: [counting::counted(&course, &marks), counting::not_counted(&marks)].concat(),
         unclear: marks.unclear,
     })
@@ -119,6 +122,7 @@ mod tests {
             class: Some("Name\nCy\n".into()),
             chosen: Vec::new(),
             column: None,
+            thresholds: Vec::new(),
             points: 1,
         };
         mark(marking).expect("it can be marked")

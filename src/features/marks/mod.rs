@@ -66,6 +66,8 @@ pub struct Marks {
     chosen: Vec<Option<u32>>,
     column: Option<String>,
     points: Option<u32>,
+    /// If the column has a scale: the percentage that the teacher has typed for each word.
+    thresholds: Vec<Option<u32>>,
     /// Whether files are being unpacked.
     unpacks: bool,
     job: Option<Job>,
@@ -96,6 +98,7 @@ impl Marks {
                 self.class = Some(ClassFile { name: place, readings, chosen: 0 });
                 self.chosen.clear();
                 self.column = None;
+                self.thresholds.clear();
                 self.marked = None;
             }
             MarksMsg::Reading(place) => {
@@ -128,6 +131,10 @@ impl Marks {
                 self.chosen[case] = Some(choice).filter(|_| self.chosen[case] != Some(choice));
             }
             MarksMsg::Column(column) => self.column = Some(column),
+            MarksMsg::Threshold { step, percent } => {
+                self.thresholds.resize(self.thresholds.len().max(step + 1), None);
+                self.thresholds[step] = percent;
+            }
             MarksMsg::Points(points) => self.points = Some(points.clamp(1, POINTS_MAX)),
             MarksMsg::Stop => return (self.job, self.marked, self.unpacks) = (None, None, false),
             MarksMsg::Marked(sent) => {
@@ -242,6 +249,7 @@ impl Marks {
             class: self.class.as_ref().map(|class| class.readings[class.chosen].text.clone()),
             chosen: self.chosen.clone(),
             column: self.column.clone(),
+            thresholds: self.thresholds.iter().flatten().copied().collect(),
             points: self.points.unwrap_or(1),
         });
         page.start_job(&mut self.job, &request, |sent| Msg::Marks(MarksMsg::Marked(sent)));
@@ -252,7 +260,12 @@ impl Marks {
         let text = match sheet {
             Sheet::Csv => &marked.csv,
             Sheet::Excel => &marked.excel,
-            Sheet::Gradebook => marked.gradebook.as_ref().map_or(&marked.csv, |gradebook| &gradebook.text),
+            Sheet::Gradebook => {
+                let Some(text) = marked.gradebook.as_ref().and_then(|book| book.text.as_ref()) else {
+                    return;
+                };
+                text
+            }
         };
         let title =
             self.counted().next().filter(|_| self.counted().count() == 1).map_or("recraft", |one| &one.title);

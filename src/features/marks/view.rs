@@ -2,7 +2,7 @@
 
 use recraft_marks::counting;
 use recraft_words::t;
-use recraft_worker::{Marked, Piece, Share, Tally};
+use recraft_worker::{Gradebook, Marked, Piece, Share, Tally};
 use yew::prelude::*;
 
 use crate::browser::{unpack_hand_ins, value_of};
@@ -70,7 +70,7 @@ pub fn marks(state: &Marks, on: &Callback<Msg>) -> Html {
                 .children(done.iter().flat_map(|marked| &marked.remarks).map(|remark| p("").child(remark))),
         )
         .child(is_busy.then(|| action("marks-stop", t!("Cancel"), MarksMsg::Stop, on)))
-        .child(state.marked.as_ref().map(|marked| result(marked, is_busy, on)))
+        .child(state.marked.as_ref().map(|marked| result(state, marked, is_busy, on)))
         .into()
 }
 
@@ -156,7 +156,7 @@ fn cases(marked: &Marked, chosen: &[Option<u32>], on: &Callback<Msg>) -> Element
     section("stack").child(el("h3").child(t!("Unclear hand-ins"))).child(list)
 }
 
-fn result(marked: &Marked, is_old: bool, on: &Callback<Msg>) -> Element {
+fn result(state: &Marks, marked: &Marked, is_old: bool, on: &Callback<Msg>) -> Element {
     let save = |id, words, sheet| action(id, words, MarksMsg::Save(sheet), on).attr("disabled", is_old);
     let mut table = el("table").id("marks-table");
     for (place, row) in marked.rows.iter().enumerate() {
@@ -164,34 +164,56 @@ fn result(marked: &Marked, is_old: bool, on: &Callback<Msg>) -> Element {
             el("tr").children(row.iter().map(|cell| el(if place == 0 { "th" } else { "td" }).child(cell))),
         );
     }
-    let column = marked.gradebook.as_ref().map(|gradebook| {
-        let option = |head: &String| {
-            el("option").value(head.clone()).attr("selected", *head == gradebook.column).child(head)
-        };
-        let chosen = on.reform(|event: Event| Msg::Marks(MarksMsg::Column(value_of(&event))));
-        let select = el("select")
-            .class("select")
-            .id("marks-column")
-            .on_change(chosen)
-            .children(gradebook.columns.iter().map(option));
-        div("row")
-            .child(el("label").class("row").child(t!("Column for the points")).child(select))
-            .child(span("dim").child(&gradebook.remark))
-    });
     div("stack")
         .class_if("dim", is_old)
-        .child(column)
+        .child(marked.gradebook.as_ref().map(|gradebook| column(gradebook, &state.thresholds, on)))
         .child(
             div("row")
-                .child(marked.gradebook.as_ref().map(|_| {
-                    save("marks-gradebook", t!("Save for Moodle or Canvas"), Sheet::Gradebook)
-                        .class("primary")
+                .child(marked.gradebook.as_ref().map(|gradebook| {
+                    action(
+                        "marks-gradebook",
+                        t!("Save for Moodle or Canvas"),
+                        MarksMsg::Save(Sheet::Gradebook),
+                        on,
+                    )
+                    .attr("disabled", is_old || gradebook.text.is_none())
+                    .class("primary")
                 }))
                 .child(save("marks-csv", t!("Save as CSV"), Sheet::Csv))
                 .child(save("marks-excel", t!("Save for Excel with decimal commas"), Sheet::Excel)),
         )
         .child((!marked.tallies.is_empty()).then(|| tallies(&marked.tallies)))
         .child(div("sheet").attr("tabindex", "0").child(table))
+}
+
+/// The column that gets the marks. If it has a scale, each word has a field. The lab suggests no pass mark.
+fn column(gradebook: &Gradebook, thresholds: &[Option<u32>], on: &Callback<Msg>) -> Element {
+    let option = |head: &String| {
+        el("option").value(head.clone()).attr("selected", *head == gradebook.column).child(head)
+    };
+    let select = el("select")
+        .class("select")
+        .id("marks-column")
+        .on_change(on.reform(|event: Event| Msg::Marks(MarksMsg::Column(value_of(&event)))))
+        .children(gradebook.columns.iter().map(option));
+    let mut row = div("row").child(el("label").class("row").child(t!("Column for the points")).child(select));
+    for (step, word) in gradebook.steps.iter().enumerate() {
+        let typed = thresholds.get(step).copied().flatten();
+        let change = move |event: Event| {
+            Msg::Marks(MarksMsg::Threshold { step, percent: value_of(&event).parse().ok() })
+        };
+        let input = el("input")
+            .class("input")
+            .id(format!("marks-threshold-{step}"))
+            .attr("type", "number")
+            .attr("min", "0")
+            .attr("max", "100")
+            .first_value(typed.map(|percent| percent.to_string()).unwrap_or_default())
+            .on_change(on.reform(change));
+        row = row.child(el("label").class("row").child(t!("“{word}” from (%)", word)).child(input));
+    }
+    let remark = p(if gradebook.text.is_some() { "dim" } else { "note warn" });
+    div("stack").child(row).child(remark.role("status").child(&gradebook.remark))
 }
 
 /// For each question, a bar for each answer.

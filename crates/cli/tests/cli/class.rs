@@ -274,3 +274,44 @@ fn extra_work_of_one_student_does_not_count_and_the_program_says_so() {
     let unnamed = recraft(&["grade", file.to_str().expect("a path")]);
     assert!(out(&unnamed).is_empty() && err(&unnamed).contains("“02-leader-election” (1 student)"));
 }
+
+#[test]
+fn a_scale_gets_its_words_from_the_thresholds_of_the_teacher() {
+    let failed = code("Ida Yew", vec![work("stop-a-cluster", "crash n1")]);
+    let files = [("a.txt", &*solved("Ada Quill", "")), ("b.txt", &*failed)];
+    let worksheet = |head: &str, words: &str, grades: [&str; 3]| {
+        let mut text = format!("Identifier,Full name,Grade,{head}\r\n");
+        for (number, (name, grade)) in ["Ada Quill", "Ida Yew", "Jon Zed"].iter().zip(grades).enumerate() {
+            text += &format!("Participant {number},{name},{grade},{words}\r\n");
+        }
+        text
+    };
+    let filled = |class: String, options: &[&str]| {
+        grade("class-scale", &files, class.as_bytes(), &[&["--gradebook"], options].concat())
+    };
+    let three = "\"Fail\n Pass\n Merit\"";
+    for head in ["Scale", "Asteikko"] {
+        for (option, grades) in [("50,100", ["Merit", "Fail", "Pass"]), ("0,80", ["Merit", "Pass", "Pass"])] {
+            let output = filled(worksheet(head, three, ["", "", "Pass"]), &["--scale", option]);
+            assert_eq!(out(&output), worksheet(head, three, grades), "{}", err(&output));
+        }
+    }
+    let one_word = filled(worksheet("Scale", "Done", [""; 3]), &["--scale", "100"]);
+    assert_eq!(out(&one_word), worksheet("Scale", "Done", ["Done", "", ""]));
+    for options in [&[][..], &["--scale", "50"], &["--scale", "80,50"], &["--scale", "50,101"]] {
+        let refused = filled(worksheet("Scale", three, [""; 3]), options);
+        assert!(refused.status.code() == Some(2) && out(&refused).is_empty(), "{options:?}");
+        assert!(
+            err(&refused).contains("scale: Fail, Pass, Merit.") && err(&refused).contains("`--scale 50,75`")
+        );
+    }
+    assert!(
+        err(&filled(worksheet("Maximum Grade", "10", [""; 3]), &["--scale", "50"])).contains("has no scale")
+    );
+    for (head, cell, is_refused) in
+        [("Quiz (Letter)", "-", true), ("Quiz (Real)", "Pass", true), ("Quiz (Real)", "2.00", false)]
+    {
+        let output = filled(format!("First name,Last name,{head}\nAda,Quill,{cell}\n"), &["--column", head]);
+        assert_eq!(err(&output).contains("instead of points"), is_refused, "{head}: {}", err(&output));
+    }
+}

@@ -174,6 +174,43 @@ fn a_teacher_gives_out_work_and_decides_unclear_hand_ins() {
 }
 
 #[test]
+fn a_teacher_chooses_the_encoding_and_the_pass_mark_of_a_worksheet() {
+    in_each_browser(|page| {
+        let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("scale-{}", page.browser()));
+        let work = folder.join("work.txt");
+        let class = folder.join("class.csv");
+        // `Zoë`, as Excel saves it on a Mac.
+        let worksheet = b"Identifier,Full name,Grade,Scale\r\nParticipant 1,Zo\x91 Berg,,\"Fail\nPass\"\r\n";
+        fs::create_dir_all(&folder)
+            .and_then(|()| fs::write(&work, code("Zoë Berg", "n1 n2 n3")))
+            .and_then(|()| fs::write(&class, worksheet))
+            .or_fail("a file cannot be written")?;
+        page.open("seed=1")?;
+        page.find("#menu-button")?.click()?;
+        page.find("#menu-teachers")?.click()?;
+        page.wait_for_text("Kinds of questions: 17 of 17")?;
+        page.find("#teachers-marks")?.click()?;
+        page.find("#marks-files")?.choose_file(&work)?;
+        page.wait_for_text("Counted: “Stop a cluster” (1 point).")?;
+        page.find("#marks-class")?.choose_file(&class)?;
+        page.wait_for_text("The encoding of the class list is unclear.")?;
+        page.wait_for_text("This assignment has a scale: Fail, Pass.")?;
+        assert!(page.script::<bool>("return document.querySelector('#marks-gradebook').disabled;")?);
+        page.expect_accessible("an unclear encoding and a scale")?;
+        page.script::<()>(
+            "const [list, field] = document.querySelectorAll('#marks-encoding, #marks-threshold-0');
+             list.value = [...list.options].find((option) => option.text.startsWith('Zoë Berg')).value;
+             field.value = 50;
+             for (const changed of [list, field]) changed.dispatchEvent(new Event('change', { bubbles: true }));
+             return null;",
+        )?;
+        page.wait_for_text("0 × Fail, 1 × Pass")?;
+        assert!(saved(page, "#marks-gradebook")?.contains("Participant 1,Zoë Berg,Pass,"));
+        Ok(())
+    });
+}
+
+#[test]
 fn a_teacher_saves_an_exam() {
     in_each_browser(|page| {
         page.open("seed=1")?;
