@@ -13,6 +13,9 @@ use recraft_words::t;
 
 use crate::tally::{right_answer, wrong_answer};
 
+/// People type smaller seeds than this into a link. The page draws one for only one student in a thousand.
+const TYPED_SEEDS: u64 = 1_000;
+
 pub type Course = Vec<Assignment>;
 
 /// A task, a lesson, or both. Or a quiz.
@@ -163,6 +166,18 @@ impl Assignment {
         }
         let is_right = right.is_some() && *last_game.as_ref()?.key.right.get(place)? == Some(choice);
         Some(Chosen { text: if is_right { right_answer() } else { wrong_answer() }.into(), is_right })
+    }
+
+    /// The seed of the game in which these answers to a level began. `None` if the teacher has fixed it, in the text of the level
+    /// or in a link.
+    pub(crate) fn drawn_seed(&self, answers: &[Answer]) -> Option<u64> {
+        let lesson = self.lesson.as_deref()?;
+        let (seed, edition) = answers.iter().find_map(|answer| match *answer {
+            Answer::Decided { seed, edition, .. } => Some((seed, edition)),
+            _ => None,
+        })?;
+        let is_fixed = seed < TYPED_SEEDS || seed == lesson.scenario_in(edition).setup.seed;
+        if is_fixed { None } else { Some(seed) }
     }
 
     /// The number of questions whose answers can be checked. Chance can give another number in another edition.

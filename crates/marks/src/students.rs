@@ -15,6 +15,9 @@ use crate::owner::{Owner, Owners, Unclear, typed};
 use crate::table::clean;
 use crate::{Class, Found};
 
+/// So many students can share a game as friends. If more do, and they are most of the class, the teacher has shared it.
+const FRIENDS_MAX: usize = 3;
+
 /// The marks of a class.
 #[derive(Clone, Debug, Default)]
 pub struct Marks {
@@ -59,6 +62,8 @@ pub struct Mark {
     pub(crate) edition: Option<Edition>,
     /// What the student chose for each question.
     pub(crate) chosen: Vec<Option<Chosen>>,
+    /// The seeds of the student's games of a level, unless the teacher has fixed them.
+    seeds: SmallSet<u64>,
     /// The answers to a quiz whose questions cannot be made again.
     pub foreign: usize,
     /// The answers in the student's own words.
@@ -100,6 +105,9 @@ impl Mark {
             return;
         }
         self.keep_best(assignment, assignment.edition_of(answers), assignment.choices(answers));
+        if let Some(seed) = assignment.drawn_seed(answers) {
+            self.seeds.insert(seed);
+        }
         self.words.extend(answers.iter().filter_map(|answer| match answer {
             Answer::Words(words) => Some(words.clone()),
             _ => None,
@@ -283,6 +291,9 @@ pub(crate) fn note(course: &Course, marks: &mut Marks, jobs: &[Job], verdicts: V
         }
     }
     marks.equal = equal_runs(course, jobs, students);
+    for assignment in 0..course.len() {
+        marks.equal.extend(equal_games(assignment, students));
+    }
     let mut sorted = Table::new();
     for (place, student) in students.drain(..).enumerate() {
         let row = (!student.is_unclear).then_some(student.row.unwrap_or(usize::MAX));
@@ -325,6 +336,20 @@ fn equal_runs(course: &Course, jobs: &[Job], students: &[Student]) -> Vec<(usize
     let several = owners.iter().filter(|(_, owners)| owners.len() > 1);
     let names = |owners: &[usize]| owners.iter().map(|&one| students[one].name.clone()).collect();
     several.map(|(&(assignment, _), owners)| (assignment, names(owners))).collect()
+}
+
+/// The students who handed in the same game of a level, although each one should have got another seed.
+fn equal_games(assignment: usize, students: &[Student]) -> Vec<(usize, Vec<String>)> {
+    let mut owners: Table<u64, Vec<String>> = Table::new();
+    for student in students {
+        for &seed in student.marks[assignment].seeds.iter() {
+            owners.or_default(seed).push(student.name.clone());
+        }
+    }
+    let players = students.iter().filter(|student| student.marks[assignment].has_work()).count();
+    let is_of_class = |names: &[String]| names.len() > FRIENDS_MAX && 2 * names.len() > players;
+    let copied = owners.iter().filter(|(_, names)| names.len() > 1 && !is_of_class(names));
+    copied.map(|(_, names)| (assignment, names.clone())).collect()
 }
 
 impl Marks {

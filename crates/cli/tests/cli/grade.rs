@@ -474,3 +474,26 @@ fn an_old_quiz_with_all_kinds_of_questions_keeps_its_points() {
         "{table}"
     );
 }
+
+#[test]
+fn a_copied_game_of_a_level_is_reported_unless_the_teacher_has_shared_it() {
+    let remark = |level: &str, of: &str, seeds: &[u64]| {
+        let student = |(&seed, name): (&u64, char)| {
+            let answers = vec![Answer::Decided { seed, choice: 0, edition: Edition::LATEST }];
+            code(&name.to_string(), vec![Work { of: of.into(), answers, ..Work::default() }])
+        };
+        let file = folder("grade-games").join("codes.txt");
+        let codes: Vec<String> = seeds.iter().zip('A'..).map(student).collect();
+        fs::write(&file, codes.join("\n")).expect("it can be written");
+        let table = out(&recraft(&["grade", level, file.to_str().expect("a path")]));
+        assert!(table.contains(" of "), "{table}");
+        table.lines().find(|line| line.starts_with("The same run")).map(str::to_owned)
+    };
+    let of_lab = |seeds: &[u64]| remark("level-2-whose-log", "level-2-whose-log", seeds);
+    assert_eq!(of_lab(&[481_516, 481_516]).as_deref(), Some("The same run of “Whose log?”: A, B."));
+    assert_eq!(of_lab(&[481_516, 234_200]), None);
+    assert_eq!(of_lab(&[7, 7]), None, "a seed that somebody has typed");
+    assert_eq!(of_lab(&[481_516, 481_516, 481_516, 481_516, 234_200]), None, "the game on the projector");
+    let own = include_str!("../saved/own-level.scenario").replace("seed 5", "seed 481516");
+    assert_eq!(remark(&super::file("fixed-level.scenario", &own), "Votes by chance", &[481_516; 2]), None);
+}
