@@ -323,6 +323,14 @@ impl ClassList {
         })
     }
 
+    /// The students whose whole listed name is a part of this text. A list can have only last names.
+    pub(crate) fn named_within(&self, text: &str) -> Vec<usize> {
+        let parts = words(text);
+        self.places(|row| {
+            !self.words[row].is_empty() && self.words[row].iter().all(|word| parts.contains(word))
+        })
+    }
+
     fn places(&self, is_it: impl Fn(usize) -> bool) -> Vec<usize> {
         (0..self.rows.len()).filter(|&row| is_it(row)).collect()
     }

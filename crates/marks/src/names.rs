@@ -41,6 +41,17 @@ pub(crate) fn likeness(one: &[String], other: &[String]) -> usize {
     one.iter().map(worth).sum()
 }
 
+/// Whether each name has a word that the other lacks. A missing middle name and `Ben` for `Benny` are no such difference.
+pub(crate) fn contradict(one: &str, other: &str) -> bool {
+    let has_own_word = |name: &str, other: &str| {
+        let other = words(other);
+        words(name)
+            .iter()
+            .any(|word| !other.iter().any(|known| known.starts_with(word) || word.starts_with(known)))
+    };
+    has_own_word(one, other) && has_own_word(other, one)
+}
+
 /// Whether two names can belong to one person.
 pub(crate) fn are_alike(one: &str, other: &str) -> bool {
     let (one, other) = (words(one), words(other));

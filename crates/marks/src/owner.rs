@@ -4,7 +4,7 @@ use recraft_protocol::table::{SmallSet, Table};
 use recraft_sim::code_of_record;
 use recraft_words::t;
 
-use crate::names::are_alike;
+use crate::names::{are_alike, contradict};
 use crate::table::clean;
 use crate::{ClassList, Found};
 
@@ -71,6 +71,12 @@ fn in_moodle(folder: &str) -> Option<(&str, &str)> {
     folder.split_once("_assignsubmission")?.0.rsplit_once('_')
 }
 
+/// The name on Moodle's folder around this file. In anonymous marking, the folder is called `Participant`, and has none.
+fn owner_in_moodle(place: &str) -> Option<&str> {
+    let (owner, _) = parts(place).find_map(|(_, part)| in_moodle(part))?;
+    owner.contains(' ').then_some(owner)
+}
+
 /// The folders around a file and the file itself, from the inside: each with its whole path, and its name.
 fn parts(place: &str) -> impl Iterator<Item = (&str, &str)> {
     let ends = [place.len()].into_iter().chain(place.rmatch_indices(['/', '\\']).map(|(end, _)| end));
@@ -119,11 +125,9 @@ impl<'a> Owners<'a> {
     /// What does not fit, as far as this shows without a class list.
     fn without_list(&self, found: &Found) -> Option<String> {
         let (name, id) = typed(found);
-        // In anonymous marking, the folder is called `Participant`.
-        let folder = parts(&found.place)
-            .find_map(|(_, part)| in_moodle(part))
-            .filter(|(owner, _)| owner.contains(' '));
-        if let Some((owner, _)) = folder.filter(|(owner, _)| !are_alike(owner, &name)) {
+        if let Some(owner) = owner_in_moodle(&found.place)
+            && !are_alike(owner, &name)
+        {
             return Some(t!("The folder or file of {owner} has the code of {name}.", owner, name));
         }
         let other = self
@@ -146,6 +150,32 @@ impl<'a> Owners<'a> {
             .unwrap_or_default()
     }
 
+    /// What does not fit if the folder is not exactly that of a listed student, as with a list of last names. A part of a name is
+    /// too little to give a student the points. But it is enough to doubt that they belong to the student who is typed.
+    fn in_other_folder(&self, class: &ClassList, found: &Found, typed_rows: &[usize]) -> Option<Doubt> {
+        let (name, _) = typed(found);
+        if name.is_empty() {
+            return None;
+        }
+        let own = [typed_rows, &class.named_within(&name)].concat();
+        let doubt = |owner: &str, rows: &[usize]| {
+            let why =
+                t!("The folder or file of {owner} has the code of {name}.", owner, name = clean(&name, 60));
+            Some(Doubt::new(why, &[rows, &own]))
+        };
+        if let Some(owner) = owner_in_moodle(&found.place) {
+            return if contradict(owner, &name) { doubt(owner, &class.named_within(owner)) } else { None };
+        }
+        for (_, part) in parts(&found.place).filter(|(path, _)| self.is_personal(path)) {
+            let mut others = class.named_within(part);
+            others.retain(|row| !own.contains(row));
+            if !others.is_empty() {
+                return doubt(&names(class, &others), &others);
+            }
+        }
+        None
+    }
+
     fn in_list(&self, class: &ClassList, found: &Found) -> Owner {
         let (name, id) = typed(found);
         let (by_id, by_name) = (class.with_id(id), class.with_name(&name));
@@ -157,6 +187,11 @@ impl<'a> Owners<'a> {
         let by_sender =
             if self.is_personal(&found.sender) { class.with_id(&found.sender) } else { Vec::new() };
         let by_place = self.by_place(class, &found.place);
+        if by_place.is_empty()
+            && let Some(doubt) = self.in_other_folder(class, found, &[&by_id[..], &by_name].concat())
+        {
+            return Owner::Unclear(doubt);
+        }
         let is_exact = !by_name.is_empty();
         if !is_exact && by_id.is_empty() && by_sender.is_empty() && by_place.is_empty() {
             return Owner::Unlisted;

@@ -315,3 +315,34 @@ fn a_scale_gets_its_words_from_the_thresholds_of_the_teacher() {
         assert_eq!(err(&output).contains("instead of points"), is_refused, "{head}: {}", err(&output));
     }
 }
+
+#[test]
+fn last_names_are_enough_to_doubt_a_code_in_the_folder_of_a_friend() {
+    let class = b"Last name,Number\nRossi,48001\nVega,48002\nVega,48003\nMia,48004\n";
+    let graded = |file: &str, name, id| {
+        grade("class-last-names", &[(file, &solved(name, id))], class, &["--gradebook"])
+    };
+    for (file, name, id) in [
+        ("Lou Vega_7_assignsubmission_file/a.txt", "Mia Rossi", "48001"),
+        ("Lou Vega_7_assignsubmission_file/a.txt", "Mia Rossi", ""),
+        ("Lou Vega_7_assignsubmission_file/a.txt", "Ana Vega", "48003"),
+        ("Gus Guest_7_assignsubmission_file/a.txt", "Mia Rossi", "48001"),
+        ("Lou Vega/a.txt", "Mia Rossi", "48001"),
+        ("lou-vega.txt", "Mia Rossi", "48001"),
+    ] {
+        let output = graded(file, name, id);
+        let said = err(&output);
+        assert!(
+            with_point(&output).is_empty() && said.contains(&format!("has the code of {name}.")),
+            "{file}: {said}"
+        );
+    }
+    for file in [
+        "Mia Rossi_7_assignsubmission_file/a.txt",
+        "Mia Anna Rossi_7_assignsubmission_file/a.txt",
+        "Mia Rossi/a.txt",
+        "week 3/a.txt",
+    ] {
+        assert_eq!(with_point(&graded(file, "Mia Rossi", "48001")), ["Rossi"], "{file}");
+    }
+}
