@@ -220,6 +220,8 @@ pub enum TeachersMsg {
     Kind(usize),
     /// The part after `#` of the link to the teacher's own text.
     Packed(String),
+    /// Leaves out the kinds of questions that need more than Raft, or asks them again.
+    OnlyRaft,
     MakeExam,
     /// The worker has made the exam.
     Made(Box<Sent>),

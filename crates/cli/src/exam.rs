@@ -25,6 +25,9 @@ pub(crate) struct Options {
     /// Ask only these kinds of questions, such as 03-winner (default: all, in the order of the course)
     #[arg(long, value_name = "KIND", num_args = 1..)]
     kinds: Vec<String>,
+    /// Ask only about Raft: nothing about membership changes, splits and merges
+    #[arg(long, conflicts_with = "kinds")]
+    only_raft: bool,
     /// Another seed makes another exam. The same seed makes the same exam with the same version of `recraft`
     #[arg(long, value_name = "N", default_value_t = 1)]
     seed: u64,
@@ -32,9 +35,9 @@ pub(crate) struct Options {
     /// after that
     #[arg(long, value_name = "QUESTION", num_args = 1..)]
     replace: Vec<String>,
-    /// The title of the exam
-    #[arg(long, default_value = "Raft and ReCraft")]
-    title: String,
+    /// The title of the exam (default: "Raft and ReCraft", or "Raft" with --only-raft)
+    #[arg(long)]
+    title: Option<String>,
     /// The file to write (default: the standard output)
     #[arg(short, long, value_name = "FILE.html")]
     output: Option<PathBuf>,
@@ -43,7 +46,11 @@ pub(crate) struct Options {
 }
 
 pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
-    let kinds = kinds(&options.kinds)?;
+    let mut kinds = kinds(&options.kinds)?;
+    if options.only_raft {
+        kinds.retain(Entry::needs_only_raft);
+    }
+    let usual_title = if options.only_raft { "Raft" } else { "Raft and ReCraft" };
     let last = (b'A' + options.variants as u8 - 1) as char;
     if let Some(wrong) = options.replace.iter().find(|name| place(name, options).is_none()) {
         return Err(format!(
@@ -52,7 +59,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         ));
     }
     let exam = Exam {
-        title: options.title.clone(),
+        title: options.title.as_deref().unwrap_or(usual_title).to_owned(),
         templates: kinds.iter().map(|kind| (kind.name().to_owned(), kind.text())).collect(),
         questions: options.questions,
         variants: options.variants,

@@ -111,7 +111,11 @@ fn page(title: &str, variants: &[Vec<Item>], addresses: Addresses<'_>) -> Result
         "<!doctype html>\n<html lang=\"{language}\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width\">\
          <title>{title}</title><style>{STYLE}{pages}</style></head><body>\n"
     );
-    let name = format!("<p class=\"name\">{}: <span></span></p>", t!("Name"));
+    let name = format!(
+        "<p class=\"name\">{}: <span></span> {}: <span></span></p>",
+        t!("Name"),
+        t!("Student number")
+    );
     let all = || variants.iter().enumerate().map(|(variant, items)| (letter(variant), items));
     for (own, items) in all() {
         let _ = writeln!(

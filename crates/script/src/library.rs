@@ -77,6 +77,11 @@ const SHELVES: [(&str, Shelf); 16] = [
 /// The number of the last lesson in each part of the course.
 const PARTS: [(u32, Part); 3] = [(10, Part::Raft), (19, Part::Recraft), (u32::MAX, Part::Puzzles)];
 
+fn part_of_lesson(name: &str) -> Option<Part> {
+    let number: u32 = name.split('-').next()?.parse().ok()?;
+    PARTS.into_iter().find(|(last, _)| number <= *last).map(|(_, part)| part)
+}
+
 /// A scenario of the lab.
 #[derive(Debug)]
 pub struct Entry {
@@ -233,12 +238,15 @@ impl Entry {
         match self.file() {
             ("tasks", _) => Some(Part::Tasks),
             ("levels", _) => Some(Part::Levels),
-            ("lessons", name) => {
-                let number: u32 = name.split('-').next()?.parse().ok()?;
-                PARTS.into_iter().find(|(last, _)| number <= *last).map(|(_, part)| part)
-            }
+            ("lessons", name) => part_of_lesson(name),
             _ => None,
         }
+    }
+
+    /// Whether a kind of practice question needs only the lessons about Raft. These end before membership changes.
+    #[must_use]
+    pub fn needs_only_raft(&self) -> bool {
+        self.scenario().after.as_deref().and_then(part_of_lesson) == Some(Part::Raft)
     }
 
     /// A test makes sure that each scenario of the project can be read. If not, it is empty.

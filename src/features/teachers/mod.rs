@@ -2,6 +2,7 @@
 
 pub mod view;
 
+use recraft_script::library::Entry;
 use recraft_script::practice::quiz::QUESTIONS_MAX;
 use recraft_words::t;
 use recraft_worker::{Answer, Exam, Request};
@@ -69,11 +70,12 @@ impl Teachers {
                 self.left_out.retain(|other| *other != place);
             }
             TeachersMsg::Kind(place) => self.left_out.push(place),
+            TeachersMsg::OnlyRaft => self.switch_only_raft(kinds),
             TeachersMsg::Packed(link) => self.own.iter_mut().for_each(|(_, own)| own.clone_from(&link)),
             TeachersMsg::MakeExam => {
                 let asked = kinds.iter().enumerate().filter(|(place, _)| !self.left_out.contains(place));
                 let exam = Exam {
-                    title: t!("Raft and ReCraft").into(),
+                    title: if self.is_only_raft(kinds) { "Raft" } else { t!("Raft and ReCraft") }.into(),
                     templates: asked.map(|(_, kind)| (kind.name().to_owned(), kind.text())).collect(),
                     questions: self.questions,
                     variants: self.variants,
@@ -94,6 +96,20 @@ impl Teachers {
                     Some(news) => news.err().unwrap_or(WorkFailure::BrokeDown).words(),
                 }
             }
+        }
+    }
+
+    /// The switch has no state of its own, so it cannot contradict the list of kinds.
+    fn is_only_raft(&self, kinds: &[Entry]) -> bool {
+        !kinds.is_empty() && beyond_raft(kinds).iter().all(|place| self.left_out.contains(place))
+    }
+
+    fn switch_only_raft(&mut self, kinds: &[Entry]) {
+        let was_on = self.is_only_raft(kinds);
+        let beyond = beyond_raft(kinds);
+        self.left_out.retain(|place| !beyond.contains(place));
+        if !was_on {
+            self.left_out.extend(beyond);
         }
     }
 
@@ -120,9 +136,25 @@ impl Teachers {
     }
 }
 
+/// The places of the kinds of questions that need more than the lessons about Raft.
+fn beyond_raft(kinds: &[Entry]) -> Vec<usize> {
+    (0..kinds.len()).filter(|&place| !kinds[place].needs_only_raft()).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_raft_leaves_out_the_other_kinds_and_keeps_the_choice_among_those_of_raft() {
+        let kinds = Entry::all_practice();
+        let mut teachers = Teachers { left_out: vec![0, 12], ..Teachers::default() };
+        teachers.switch_only_raft(&kinds);
+        assert!(teachers.is_only_raft(&kinds));
+        assert_eq!(teachers.link(kinds.len()).unwrap(), "?practice=10:2-11,17&ask=number");
+        teachers.switch_only_raft(&kinds);
+        assert_eq!(teachers.left_out, [0]);
+    }
 
     #[test]
     fn the_link_has_the_work_and_what_a_hand_in_asks_for() {

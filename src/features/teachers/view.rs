@@ -32,6 +32,8 @@ pub fn teachers(state: &Teachers, lessons: &Lessons, on: &Callback<Msg>) -> Html
         count = kinds.len().saturating_sub(state.left_out.len()),
         all = kinds.len()
     );
+    let switch = on.reform(|_: Event| Msg::Teachers(TeachersMsg::OnlyRaft));
+    let only_raft = checkbox("teachers-only-raft", state.is_only_raft(kinds), switch).child(t!("Only Raft"));
     let questions = Number {
         id: "teachers-questions",
         value: state.questions,
@@ -55,6 +57,7 @@ pub fn teachers(state: &Teachers, lessons: &Lessons, on: &Callback<Msg>) -> Html
         .child(
             part(t!("Questions of a quiz or an exam"))
                 .child(p("dim").child(t!("Each student or variant gets the same kinds of questions, about other runs.")))
+                .child(only_raft)
                 .child(el("details").child(el("summary").id("teachers-kinds").child(summary)).child(div("kinds").children(asked)))
                 .child(div("row").child(questions.field(t!("Questions"), on)).child(variants.field(t!("Variants of the exam"), on)).child(exam))
                 .child(p("dim").role("status").child(if state.job.is_some() { t!("Making the exam…") } else { state.said })),

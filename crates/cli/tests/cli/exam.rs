@@ -37,3 +37,20 @@ fn wrong_names_get_an_answer_that_helps() {
     assert!(wrong(&["exam", "--kinds", "winner"]).contains("03-winner"));
     assert!(wrong(&["exam", "--replace", "Z9"]).contains("from A1 to D10"));
 }
+
+#[test]
+fn an_exam_can_ask_only_about_raft_and_has_a_field_for_the_student_number() {
+    let exam =
+        |more: &[&str]| out(&recraft(&[&["exam", "--variants", "1", "--questions", "17"], more].concat()));
+    let (all, raft) = (exam(&[]), exam(&["--only-raft"]));
+    for word in ["ReCraft", "Joint consensus", "merge"] {
+        let has = |page: &str| {
+            between(page, "<h1>", "</h1>")
+                .iter()
+                .chain(&between(page, "</h2><p>", "</p>"))
+                .any(|text| text.contains(word))
+        };
+        assert!(has(&all) && !has(&raft), "{word}");
+    }
+    assert_eq!(raft.matches("Student number: <span>").count(), 2, "on the variant, and on its sheet");
+}

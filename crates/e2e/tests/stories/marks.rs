@@ -226,9 +226,12 @@ fn a_teacher_saves_an_exam() {
              }
              return null;",
         )?;
+        page.find("#teachers-only-raft")?.click()?;
+        page.wait_for_text("Kinds of questions: 12 of 17")?;
         page.find("#teachers-exam")?.click()?;
         page.wait_for_text("Open the file, read each question")?;
         let exam: String = page.script("return window.saved.text();")?;
+        assert!(exam.contains("<h1>Raft: variant A</h1>") && exam.contains("Student number"));
         assert_eq!(
             (exam.matches("<img src=\"data:image/svg").count(), exam.matches("class=\"key\"").count()),
             (4, 2)
