@@ -38,9 +38,11 @@ pub(super) fn are_hand_ins(dropped: &DataTransfer) -> bool {
 pub fn unpack_hand_ins(event: &Event, then: Callback<Result<Vec<Piece>, String>>) {
     let pieces = Promise::resolve(&call(&global(), "recraftHandIns", event));
     // So the teacher can choose the same files again.
-    target::<HtmlInputElement>(event)
-        .filter(|_| event.type_() == "change")
-        .inspect(|field| field.set_value(""));
+    if event.type_() == "change"
+        && let Some(field) = target::<HtmlInputElement>(event)
+    {
+        field.set_value("");
+    }
     spawn_local(async move {
         let code = JsFuture::from(pieces).await.ok().and_then(|code| code.dyn_into::<Uint8Array>().ok());
         let why = || t!("The files could not be read. Check your connection, and try again.").to_owned();

@@ -84,7 +84,9 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     let (mut finder, mut folders) = (Finder::default(), BTreeSet::new());
     let mut look_into = |piece| finder.look_into(piece);
     let mut unpacker = Unpacker::new(&mut look_into, interrupt::asked);
-    places.iter().for_each(|place| look(place, place, &mut folders, &mut unpacker));
+    for place in &places {
+        look(place, place, &mut folders, &mut unpacker);
+    }
     let host = Host {
         threads: std::thread::available_parallelism().map_or(1, usize::from),
         stops: interrupt::asked,
@@ -110,7 +112,9 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         recraft_marks::json(&course, &marks, points)
     } else if options.csv || options.excel {
         table::csv(&course, &marks, points, if options.excel { ';' } else { ',' })
-    } else if let Some(class) = class.as_ref().filter(|_| options.gradebook) {
+    } else if options.gradebook
+        && let Some(class) = &class
+    {
         let filling =
             Filling { column: options.column.as_deref(), worth: points, thresholds: &options.scale };
         let gradebook = recraft_marks::gradebook(&course, &marks, class, filling);
@@ -127,7 +131,9 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     }
     remarks.extend(marks.warning());
     remarks.extend(marks.unclear.iter().map(|case| format!("  {}", case.what)));
-    remarks.iter().for_each(|remark| eprintln!("{remark}"));
+    for remark in remarks {
+        eprintln!("{remark}");
+    }
     eprintln!("{} ({:.1} s)", marks.summary(&course), began.elapsed().as_secs_f64());
     Ok(if interrupt::asked() { Verdict::Interrupted } else { Verdict::Held })
 }
@@ -256,7 +262,11 @@ fn look(path: &Path, root: &Path, folders: &mut BTreeSet<PathBuf>, unpacker: &mu
         unpacker.add_file("standard input", whole());
     } else if path.is_dir() {
         match inside(path, folders) {
-            Ok(paths) => paths.iter().for_each(|path| look(path, root, folders, unpacker)),
+            Ok(paths) => {
+                for path in paths {
+                    look(&path, root, folders, unpacker);
+                }
+            }
             Err(error) => unpacker.fail(&place, format!("This folder cannot be read: {error}.")),
         }
     } else if path.is_file() || !path.exists() {

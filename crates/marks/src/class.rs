@@ -252,7 +252,10 @@ impl ClassList {
     /// Canvas begins with `Student` and `ID`. Its last column about students is `Section`, and each later one is an assignment.
     pub(crate) fn canvas_width(&self) -> Option<usize> {
         let is_canvas = self.head.first().is_some_and(|head| head == "Student" || head == "LastName");
-        self.head.iter().rposition(|head| head == "Section").filter(|_| is_canvas).map(|last| last + 1)
+        if !is_canvas {
+            return None;
+        }
+        self.head.iter().rposition(|head| head == "Section").map(|last| last + 1)
     }
 
     /// Whether it is the grading worksheet of a Moodle assignment. Its lines begin like `Participant 4711`.
@@ -381,7 +384,10 @@ fn rows(text: &str, separator: u8) -> Vec<Row> {
                 row.cells.push(written.trim().to_owned());
                 row.written.push(written.into_owned());
                 if record_end {
-                    rows.extend(Some(std::mem::take(&mut row)).filter(|row| filled(row).next().is_some()));
+                    let row = std::mem::take(&mut row);
+                    if filled(&row).next().is_some() {
+                        rows.push(row);
+                    }
                 }
             }
         }

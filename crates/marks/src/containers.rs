@@ -69,10 +69,13 @@ impl<'a> Unpacker<'a> {
             self.of_zip(place, "", file, 0);
         } else if is_media(place) {
             self.add_text(place, "", String::new());
-        } else if file.take(BYTES_MAX).read_to_end(&mut bytes).map(|_| bytes.len() as u64)? > BYTES_MAX {
-            self.fail(place, too_large());
         } else {
-            self.of_file(place, "", bytes, 0);
+            file.take(BYTES_MAX).read_to_end(&mut bytes)?;
+            if bytes.len() as u64 > BYTES_MAX {
+                self.fail(place, too_large());
+            } else {
+                self.of_file(place, "", bytes, 0);
+            }
         }
         Ok(())
     }

@@ -127,7 +127,9 @@ fn page(title: &str, variants: &[Vec<Item>], addresses: Addresses<'_>) -> Result
             ),
             legend(items),
         );
-        items.iter().for_each(|item| write_item(&mut out, own, item, addresses));
+        for item in items {
+            write_item(&mut out, own, item, addresses);
+        }
         out += "</section>\n";
     }
     for (own, items) in all() {

@@ -53,10 +53,10 @@ pub(crate) fn judged(course: &Course, jobs: &[Job], host: Host) -> Vec<Judged> {
     let (next, done) = (AtomicUsize::new(0), AtomicUsize::new(0));
     let verdicts = Mutex::new(vec![Judged::Nothing; jobs.len()]);
     let work = || {
-        while let Some((number, job)) =
-            Some(next.fetch_add(1, Ordering::Relaxed)).and_then(|n| Some((n, jobs.get(n)?)))
-            && !(host.stops)()
-        {
+        // Each thread takes the next job that no other one has taken.
+        while !(host.stops)() {
+            let number = next.fetch_add(1, Ordering::Relaxed);
+            let Some(job) = jobs.get(number) else { break };
             let assignment = &course[job.assignment];
             let verdict = match (&job.done, &assignment.judge) {
                 (Done::Run(played), Some(judge)) => one(judge, played, host),
@@ -71,7 +71,11 @@ pub(crate) fn judged(course: &Course, jobs: &[Job], host: Host) -> Vec<Judged> {
     };
     match host.threads.min(jobs.len()) {
         #[cfg(not(target_family = "wasm"))]
-        threads @ 2.. => std::thread::scope(|scope| (0..threads).for_each(|_| _ = scope.spawn(work))),
+        threads @ 2.. => std::thread::scope(|scope| {
+            for _ in 0..threads {
+                scope.spawn(work);
+            }
+        }),
         _ => work(),
     }
     verdicts.into_inner().unwrap_or_default()

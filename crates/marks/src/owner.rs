@@ -104,7 +104,11 @@ impl<'a> Owners<'a> {
                 owners.names.or_default(path.to_owned()).insert(name.to_lowercase());
             }
             owners.first_names.or_insert_with(id.to_lowercase(), || name);
-            class.iter().flat_map(|class| class.with_id(id)).for_each(|row| _ = owners.claimed.insert(row));
+            if let Some(class) = class {
+                for row in class.with_id(id) {
+                    owners.claimed.insert(row);
+                }
+            }
         }
         owners
     }
@@ -179,7 +183,9 @@ impl<'a> Owners<'a> {
     fn in_list(&self, class: &ClassList, found: &Found) -> Owner {
         let (name, id) = typed(found);
         let (by_id, by_name) = (class.with_id(id), class.with_name(&name));
-        if let Some(rows) = team(class, &name, id).filter(|_| by_name.is_empty() || by_id.is_empty()) {
+        if (by_name.is_empty() || by_id.is_empty())
+            && let Some(rows) = team(class, &name, id)
+        {
             let why =
                 t!("Several students have handed this in together: {names}.", names = names(class, &rows));
             return Owner::Unclear(Doubt { is_of_team: true, ..Doubt::new(why, &[&rows]) });
@@ -258,14 +264,17 @@ fn team(class: &ClassList, name: &str, id: &str) -> Option<Vec<usize>> {
         [" and ", " y ", " und ", " et "].iter().fold(name.to_owned(), |name, and| name.replace(and, ";"));
     let ids: Vec<&str> = id.split(|c: char| BETWEEN.contains(&c) || c == ' ').collect();
     let names: Vec<&str> = name.split(BETWEEN).collect();
+    let mut matches = Vec::new();
+    if ids.len() > 1 {
+        matches.extend(ids.iter().map(|id| class.with_id(id)));
+    }
+    if names.len() > 1 {
+        // One word can be the first name of any student.
+        let whole_names = names.iter().filter(|name| name.trim().contains(' '));
+        matches.extend(whole_names.map(|name| class.with_name(name)));
+    }
     let mut rows = SmallSet::new();
-    let by_ids = ids.iter().filter(|_| ids.len() > 1).map(|id| class.with_id(id));
-    // One word can be the first name of any student.
-    let by_names = names
-        .iter()
-        .filter(|name| names.len() > 1 && name.trim().contains(' '))
-        .map(|name| class.with_name(name));
-    for found in by_ids.chain(by_names) {
+    for found in matches {
         if let [row] = found[..] {
             rows.insert(row);
         }

@@ -157,8 +157,9 @@ pub(crate) fn sort_out(course: &Course, found: Vec<Found>, class: Option<Class<'
         let own = &mut sorting.marks.students[student];
         let files = sorting.perhaps.iter().filter(|(other, _)| *other == row);
         own.remarks.extend(files.map(|(_, file)| t!("Unclear: {file} may belong to this student.", file)));
-        own.remarks
-            .extend((own.files.is_empty() && own.remarks.is_empty()).then(|| t!("No hand-in.").to_owned()));
+        if own.files.is_empty() && own.remarks.is_empty() {
+            own.remarks.push(t!("No hand-in.").to_owned());
+        }
     }
     for student in &mut sorting.marks.students {
         let mut said = SmallSet::new();
@@ -202,9 +203,9 @@ impl Sorting<'_> {
                 let key =
                     if id.is_empty() { Key::Name(name.to_lowercase()) } else { Key::Id(id.to_lowercase()) };
                 let student = self.student(key, &name);
-                self.marks.students[student]
-                    .remarks
-                    .extend(self.class.map(|_| t!("Not in the class list.").into()));
+                if self.class.is_some() {
+                    self.marks.students[student].remarks.push(t!("Not in the class list.").into());
+                }
                 return vec![student];
             }
             Owner::Unclear(doubt) => doubt,
@@ -264,9 +265,11 @@ impl Sorting<'_> {
                 continue;
             };
             own.marks[assignment].answer(&course[assignment], &work.answers);
-            let run = work.played.map(|played| Done::Run(Box::new(played)));
-            let quiz = (!work.practised.is_empty()).then_some(Done::Quiz(work.practised));
-            self.jobs.extend(run.or(quiz).map(|done| Job { student, assignment, done }));
+            if let Some(played) = work.played {
+                self.jobs.push(Job { student, assignment, done: Done::Run(Box::new(played)) });
+            } else if !work.practised.is_empty() {
+                self.jobs.push(Job { student, assignment, done: Done::Quiz(work.practised) });
+            }
         }
     }
 }
@@ -286,7 +289,9 @@ pub(crate) fn note(course: &Course, marks: &mut Marks, jobs: &[Job], verdicts: V
             }
             Judged::Run(verdict) => {
                 let is_best = mark.verdict.as_ref().is_none_or(|best| worth(&verdict) > worth(best));
-                mark.verdict = if is_best { Some(verdict) } else { mark.verdict.take() };
+                if is_best {
+                    mark.verdict = Some(verdict);
+                }
             }
         }
     }
@@ -320,9 +325,12 @@ fn equal_runs(course: &Course, jobs: &[Job], students: &[Student]) -> Vec<(usize
     for job in jobs {
         let judge = course[job.assignment].judge.as_ref();
         let own = match &job.done {
-            Done::Run(played) => judge
-                .filter(|judge| played.run.commands.len() > judge.start().commands.len())
-                .map(|_| code::write_run(&played.run)),
+            Done::Run(played) => {
+                // Runs without an action of the student are all equal.
+                let has_acted =
+                    judge.is_some_and(|judge| played.run.commands.len() > judge.start().commands.len());
+                has_acted.then(|| code::write_run(&played.run))
+            }
             // Each student begins with another seed.
             Done::Quiz(answers) => answers.first().map(|first| code::write(&first.seed)),
         };

@@ -152,7 +152,9 @@ pub fn text(course: &Course, marks: &Marks) -> String {
         text += cells.collect::<Vec<_>>().join("  ").trim_end();
         text.push('\n');
     }
-    equal_runs(course, marks).into_iter().for_each(|sentence| text += &format!("{sentence}\n"));
+    for sentence in equal_runs(course, marks) {
+        text += &format!("{sentence}\n");
+    }
     text
 }
 
@@ -189,7 +191,9 @@ pub(crate) fn points_max(assignment: &Assignment, questions: usize, points: Poin
 pub fn csv(course: &Course, marks: &Marks, points: Points, separator: char) -> String {
     let has_ids = marks.students.iter().any(|student| !student.id.is_empty());
     let mut head = vec![t!("Name").to_owned()];
-    head.extend(has_ids.then(|| t!("Number or mail").to_owned()));
+    if has_ids {
+        head.push(t!("Number or mail").to_owned());
+    }
     head.extend([t!("Points").into(), t!("Out of").into()]);
     let editions: Vec<_> = (0..course.len()).map(|place| marks.edition(place)).collect();
     let has_choices = |place: usize| {
@@ -219,7 +223,9 @@ pub fn csv(course: &Course, marks: &Marks, points: Points, separator: char) -> S
         let own = self::points(student, points);
         let all = points_possible(course, student, points);
         let mut cells = vec![shown(student)];
-        cells.extend(has_ids.then(|| student.id.clone()));
+        if has_ids {
+            cells.push(student.id.clone());
+        }
         cells.extend([if student.is_unclear { String::new() } else { own.to_string() }, all.to_string()]);
         let mut notes = student.remarks.clone();
         for (place, (one, mark)) in course.iter().zip(&student.marks).enumerate() {

@@ -84,7 +84,9 @@ pub(crate) fn mark(
     let class = class.map(|text| ClassList::read(&text)).transpose();
     let class = class.map_err(|why| t!("The class list cannot be read: {why}.", why))?;
     let mut finder = Finder::default();
-    pieces.into_iter().for_each(|piece| finder.look_into(piece));
+    for piece in pieces {
+        finder.look_into(piece);
+    }
     // The page stops a worker by ending it.
     let host = Host { threads: 1, stops: || false, tells: |_, _| () };
     let marks =

@@ -128,7 +128,8 @@ impl Marks {
             }
             MarksMsg::Choose { case, choice } => {
                 self.chosen.resize(self.chosen.len().max(case + 1), None);
-                self.chosen[case] = Some(choice).filter(|_| self.chosen[case] != Some(choice));
+                let takes_back = self.chosen[case] == Some(choice);
+                self.chosen[case] = if takes_back { None } else { Some(choice) };
             }
             MarksMsg::Column(column) => self.column = Some(column),
             MarksMsg::Threshold { step, percent } => {
@@ -167,7 +168,9 @@ impl Marks {
         if is_known && before == self.on_stage {
             return false;
         }
-        self.assignments.iter_mut().for_each(|one| one.counts &= Some(&one.name) != before.as_ref());
+        if let Some(one) = self.assignments.iter_mut().find(|one| Some(&one.name) == before.as_ref()) {
+            one.counts = false;
+        }
         self.put(now);
         true
     }
@@ -256,7 +259,11 @@ impl Marks {
     }
 
     fn save(&mut self, sheet: Sheet) {
-        let Some(marked) = self.marked.as_ref().filter(|_| self.job.is_none()) else { return };
+        // While a job runs, the marks are those of the earlier choices.
+        if self.job.is_some() {
+            return;
+        }
+        let Some(marked) = &self.marked else { return };
         let text = match sheet {
             Sheet::Csv => &marked.csv,
             Sheet::Excel => &marked.excel,
@@ -267,8 +274,8 @@ impl Marks {
                 text
             }
         };
-        let title =
-            self.counted().next().filter(|_| self.counted().count() == 1).map_or("recraft", |one| &one.title);
+        let counted: Vec<&Assignment> = self.counted().collect();
+        let title = if let [only] = counted[..] { &only.title } else { "recraft" };
         if !browser::save(&format!("marks-{}.csv", file_part(title)), "text/csv", text) {
             self.problem = Some(t!("This browser does not allow the page to save files.").into());
         }

@@ -42,7 +42,7 @@ pub fn marks(state: &Marks, on: &Callback<Msg>) -> Html {
             on.reform(|event: Event| Msg::Marks(MarksMsg::Points(value_of(&event).parse().unwrap_or(1)))),
         );
     let is_busy = state.unpacks || state.job.is_some();
-    let done = state.marked.as_ref().filter(|_| !is_busy);
+    let done = if is_busy { None } else { state.marked.as_ref() };
     div("marks stack")
         .id("marks")
         .child(p("dim").child(t!(

@@ -71,7 +71,11 @@ impl Teachers {
             }
             TeachersMsg::Kind(place) => self.left_out.push(place),
             TeachersMsg::OnlyRaft => self.switch_only_raft(kinds),
-            TeachersMsg::Packed(link) => self.own.iter_mut().for_each(|(_, own)| own.clone_from(&link)),
+            TeachersMsg::Packed(link) => {
+                if let Some((_, own)) = &mut self.own {
+                    *own = link;
+                }
+            }
             TeachersMsg::MakeExam => {
                 let asked = kinds.iter().enumerate().filter(|(place, _)| !self.left_out.contains(place));
                 let exam = Exam {
@@ -128,7 +132,9 @@ impl Teachers {
                     [first, .., last] => format!("{first}-{last}"),
                     _ => row[0].to_string(),
                 });
-                asked.first()?;
+                if asked.is_empty() {
+                    return None;
+                }
                 format!("?practice={}:{}{ask}", self.questions, ranges.collect::<Vec<_>>().join(","))
             }
             (name, _) => format!("?lesson={name}{ask}"),

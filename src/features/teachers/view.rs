@@ -94,17 +94,17 @@ fn work(state: &Teachers, lessons: &Lessons, on: &Callback<Msg>) -> Element {
         ("mail", t!("Name and mail address")),
         ("", t!("Only the name")),
     ];
-    let link =
-        state.link(lessons.practice.kinds.len()).filter(|_| browser::home() != Home::Package).map(|link| {
-            component::<CopyField>(copy_field::Props {
-                id: "teachers-link",
-                label: t!("The link for your students"),
-                text: (browser::address() + &link).into(),
-                verb: t!("Copy link"),
-                is_primary: true,
-                next: None,
-            })
-        });
+    let link = if browser::home() == Home::Package { None } else { state.link(lessons.practice.kinds.len()) };
+    let link = link.map(|link| {
+        component::<CopyField>(copy_field::Props {
+            id: "teachers-link",
+            label: t!("The link for your students"),
+            text: (browser::address() + &link).into(),
+            verb: t!("Copy link"),
+            is_primary: true,
+            next: None,
+        })
+    });
     div("stack")
         .child(
             div("row")
