@@ -81,7 +81,8 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     }
     let class =
         options.class.as_deref().map(|path| class_list(path, options.encoding.as_deref())).transpose()?;
-    let (mut finder, mut folders) = (Finder::default(), BTreeSet::new());
+    let mut finder = Finder::default();
+    let mut folders = BTreeSet::new();
     let mut look_into = |piece| finder.look_into(piece);
     let mut unpacker = Unpacker::new(&mut look_into, interrupt::asked);
     for place in &places {
@@ -198,7 +199,8 @@ fn class_list(path: &Path, encoding: Option<&str>) -> Result<ClassList, String> 
 /// Separates the tasks and lessons from the places of the hand-ins. A scenario without a task and without questions can
 /// be a run that a student saved.
 fn course(paths: &[PathBuf]) -> Result<(Course, Vec<PathBuf>), String> {
-    let (mut course, mut places) = (Vec::new(), Vec::new());
+    let mut course = Vec::new();
+    let mut places = Vec::new();
     for path in paths {
         if let Some(quiz) = library::quiz(path)? {
             course.push(quiz);

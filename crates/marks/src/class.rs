@@ -308,7 +308,8 @@ impl ClassList {
 
     /// The students whose number, mail address or name is in this name of a file or a folder.
     pub(crate) fn in_file_name(&self, name: &str) -> Vec<usize> {
-        let (lower, parts) = (name.to_lowercase(), words(name));
+        let lower = name.to_lowercase();
+        let parts = words(name);
         let is_in = |cell: &String| {
             cell.len() >= 3 && is_id(cell) && {
                 let cell = cell.to_lowercase();
@@ -345,7 +346,8 @@ fn is_student(row: &[String], names: &[usize], ids: &[usize]) -> bool {
     let cells = |columns: &[usize]| -> Vec<&String> {
         columns.iter().filter_map(|&column| row.get(column)).filter(|cell| !cell.is_empty()).collect()
     };
-    let (name, count) = (cells(names), filled(row).count());
+    let name = cells(names);
+    let count = filled(row).count();
     let texts: Vec<&String> =
         filled(row).filter(|cell| cell.contains(char::is_alphabetic) && !cell.starts_with('=')).collect();
     if matches!(texts[..], [only] if has_word(only, &TOTALS) && (words(only).len() == 1 || has_word(only, &["total"])))
@@ -370,12 +372,16 @@ fn is_student(row: &[String], names: &[usize], ids: &[usize]) -> bool {
 /// The rows of a table that are not empty.
 fn rows(text: &str, separator: u8) -> Vec<Row> {
     let mut reader = ReaderBuilder::new().delimiter(separator).build();
-    let (mut rest, mut rows, mut row) = (text.as_bytes(), Vec::new(), Row::default());
+    let mut rest = text.as_bytes();
+    let mut rows = Vec::new();
+    let mut row = Row::default();
     // No cell is longer than the text.
-    let (mut cell, mut length) = (vec![0; text.len() + 1], 0);
+    let mut cell = vec![0; text.len() + 1];
+    let mut length = 0;
     loop {
         let (result, read, written) = reader.read_field(rest, &mut cell[length..]);
-        (rest, length) = (&rest[read..], length + written);
+        rest = &rest[read..];
+        length += written;
         match result {
             ReadFieldResult::InputEmpty => {}
             ReadFieldResult::End | ReadFieldResult::OutputFull => return rows,
@@ -419,7 +425,8 @@ mod tests {
     #[test]
     fn titles_second_heads_sums_and_notes_are_no_students() {
         let head = "First name,Last name,ID number,Email address\n";
-        let (ida, sum) = ("Ida,Ismail,48001,ida@u.example\n", "Wing,Sum,48002,wing@u.example\n");
+        let ida = "Ida,Ismail,48001,ida@u.example\n";
+        let sum = "Wing,Sum,48002,wing@u.example\n";
         for text in [
             format!("{head}{ida}{sum}"),
             format!("{ida}{sum}"),

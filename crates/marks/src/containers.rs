@@ -249,7 +249,8 @@ fn best_sheet(bytes: &[u8]) -> Result<String, String> {
     let mut workbook = calamine::open_workbook_auto_from_rs(Cursor::new(bytes)).map_err(|_| {
         t!("this is not a workbook, or it is damaged or has a password. Save the list as CSV")
     })?;
-    let (mut best, mut best_fit) = (String::new(), None);
+    let mut best = String::new();
+    let mut best_fit = None;
     let sheets = workbook.sheets_metadata().to_vec();
     for sheet in sheets.iter().filter(|sheet| sheet.visible == calamine::SheetVisible::Visible) {
         let Ok(cells) = workbook.worksheet_range(&sheet.name) else { continue };
@@ -258,7 +259,8 @@ fn best_sheet(bytes: &[u8]) -> Result<String, String> {
             cells.rows().map(|row| row.iter().map(quoted).collect::<Vec<_>>().join(",") + "\n").collect();
         let fit = ClassList::read(&text).ok().map(|class| (!class.head.is_empty(), class.rows.len()));
         if fit > best_fit {
-            (best, best_fit) = (text, fit);
+            best = text;
+            best_fit = fit;
         }
     }
     Ok(best)

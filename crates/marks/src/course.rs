@@ -220,7 +220,8 @@ impl Lesson {
 impl Key {
     fn of(scenario: &Scenario, edition: Edition) -> Self {
         let report = play_in_its_edition(&scenario.clone().as_of(edition));
-        let (mut right, mut asked) = (Vec::new(), Vec::<Asked>::new());
+        let mut right = Vec::new();
+        let mut asked = Vec::<Asked>::new();
         for beat in script(report).beats {
             match beat.says {
                 Says::Question { text, choices, .. } => {

@@ -66,7 +66,8 @@ impl Exam {
     /// If a question or a link cannot be made.
     pub fn page(&self, addresses: Addresses<'_>) -> Result<String, String> {
         let kinds = spread(&self.templates.iter().collect::<Vec<_>>(), self.questions as usize);
-        let (mut variants, mut seen) = (Vec::new(), Vec::new());
+        let mut variants = Vec::new();
+        let mut seen = Vec::new();
         for variant in 0..self.variants {
             let mut items = Vec::new();
             for (kind, number) in kinds.iter().zip(1..) {
@@ -103,7 +104,8 @@ fn letter(place: usize) -> char {
 }
 
 fn page(title: &str, variants: &[Vec<Item>], addresses: Addresses<'_>) -> Result<String, String> {
-    let (title, language) = (escape(title), recraft_words::language());
+    let title = escape(title);
+    let language = recraft_words::language();
     let pages: String = (0..variants.len()).map(letter).fold(String::new(), |all, own| {
         format!("{all}@page {own} {{ @top-right {{ content: \"{}\"; }} }}", t!("Variant {own}", own))
     });
@@ -164,7 +166,8 @@ fn asked_at(question: &Question) -> Moment {
 fn scene(question: &Question) -> Scene {
     // Clusters side by side have less room for their logs.
     let high = if question.report.world.lineage().iter().count() > 1 { 430.0 } else { 330.0 };
-    let (at, report) = (asked_at(question), &question.report);
+    let at = asked_at(question);
+    let report = &question.report;
     let layout = report.layout_at(at);
     let board = (layout != Layout::Ring)
         .then(|| BoardView { chances: layout == Layout::Chances, ..BoardView::default() });
@@ -182,7 +185,8 @@ fn legend(items: &[Item]) -> String {
     let is_needed = |mark| signs.contains(&mark) && !matches!(mark, Mark::Badge | Mark::Keys | Mark::Hull);
     for item in legend::legend().into_iter().filter(|item| is_needed(item.mark)) {
         let picture = legend_mark(item.mark, hue_of_first(0), THEME, 48.0);
-        let (title, meaning) = (escape(item.title), escape(item.meaning));
+        let title = escape(item.title);
+        let meaning = escape(item.meaning);
         let _ = write!(out, "<div><dt>{picture}</dt><dd><b>{title}.</b> {meaning}</dd></div>");
     }
     out + "</dl>"

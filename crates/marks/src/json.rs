@@ -59,7 +59,8 @@ fn result(course: &Course, student: &Student, points: Points) -> Value {
             test(one.title.clone(), u32::from(mark.is_solved()) * points.task, points.task, output.join(" "));
         }
         if mark.questions > 0 {
-            let (right, all) = (mark.right.unwrap_or(0) as u32, mark.questions as u32);
+            let right = mark.right.unwrap_or(0) as u32;
+            let all = mark.questions as u32;
             let output = format!("{right} of {all} answers are right.");
             test(format!("{}: questions", one.title), right * points.answer, all * points.answer, output);
         }

@@ -50,7 +50,8 @@ pub(crate) enum Judged {
 }
 
 pub(crate) fn judged(course: &Course, jobs: &[Job], host: Host) -> Vec<Judged> {
-    let (next, done) = (AtomicUsize::new(0), AtomicUsize::new(0));
+    let next = AtomicUsize::new(0);
+    let done = AtomicUsize::new(0);
     let verdicts = Mutex::new(vec![Judged::Nothing; jobs.len()]);
     let work = || {
         // Each thread takes the next job that no other one has taken.
@@ -83,7 +84,8 @@ pub(crate) fn judged(course: &Course, jobs: &[Job], host: Host) -> Vec<Judged> {
 
 /// Judges the answers to a quiz. An answer counts only for a question of the kind that the quiz has at this place, and only once.
 fn quiz(templates: &[(String, String)], answers: &[Practised]) -> Judged {
-    let (mut foreign, mut chosen) = (0, vec![None; templates.len()]);
+    let mut foreign = 0;
+    let mut chosen = vec![None; templates.len()];
     for (place, ((name, template), own)) in templates.iter().zip(answers).enumerate() {
         let is_new = answers[..place].iter().all(|other| (&other.template, other.seed) != (name, own.seed));
         let counts = is_new && own.template == *name;

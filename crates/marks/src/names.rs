@@ -54,6 +54,7 @@ pub(crate) fn contradict(one: &str, other: &str) -> bool {
 
 /// Whether two names can belong to one person.
 pub(crate) fn are_alike(one: &str, other: &str) -> bool {
-    let (one, other) = (words(one), words(other));
+    let one = words(one);
+    let other = words(other);
     one == other || one.is_empty() || other.is_empty() || likeness(&one, &other) > 0
 }

@@ -182,7 +182,8 @@ impl<'a> Owners<'a> {
 
     fn in_list(&self, class: &ClassList, found: &Found) -> Owner {
         let (name, id) = typed(found);
-        let (by_id, by_name) = (class.with_id(id), class.with_name(&name));
+        let by_id = class.with_id(id);
+        let by_name = class.with_name(&name);
         if (by_name.is_empty() || by_id.is_empty())
             && let Some(rows) = team(class, &name, id)
         {
@@ -214,7 +215,8 @@ impl<'a> Owners<'a> {
         };
         let is_confirmed = !by_sender.is_empty() || !by_place.is_empty();
         let is_strange = by_name.is_empty() && !name.is_empty() && !class.names.is_empty();
-        let (name, of) = (clean(&name, 60), |rows: &[usize]| names(class, rows));
+        let name = clean(&name, 60);
+        let of = |rows: &[usize]| names(class, rows);
         let why = match agree(&signs)[..] {
             [row] if is_strange && !is_confirmed && !are_alike(&class.name(row), &name) => {
                 t!(

@@ -235,12 +235,14 @@ impl Sorting<'_> {
         self.perhaps.extend(doubt.rows.iter().map(|&row| (row, found.place.clone())));
         let student = self.student(Key::Case(case), &name);
         let own = &mut self.marks.students[student];
-        (own.is_unclear, own.remarks) = (true, vec![t!("Unclear: {why}", why = doubt.why)]);
+        own.is_unclear = true;
+        own.remarks = vec![t!("Unclear: {why}", why = doubt.why)];
         vec![student]
     }
 
     fn add(&mut self, student: usize, Found { place, what, .. }: Found) {
-        let (own, course) = (&mut self.marks.students[student], self.course);
+        let own = &mut self.marks.students[student];
+        let course = self.course;
         if !own.files.contains(&place) {
             own.files.push(place);
         }

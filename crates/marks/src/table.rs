@@ -58,7 +58,8 @@ pub fn equal_runs(course: &Course, marks: &Marks) -> Vec<String> {
     let sentence = |(assignment, names): &(usize, Vec<String>)| {
         let more = names.len().saturating_sub(NAMES_MAX);
         let shown: Vec<String> = names.iter().take(NAMES_MAX).map(|name| clean(name, WIDTH_MAX)).collect();
-        let (title, names) = (&course[*assignment].title, shown.join(", "));
+        let title = &course[*assignment].title;
+        let names = shown.join(", ");
         if more > 0 {
             t!("The same run of “{title}”: {names}, and {more} more.", title, names, more)
         } else {

@@ -116,7 +116,8 @@ pub fn tallies(course: &Course, marks: &Marks) -> Vec<Tally> {
 /// The same for the terminal.
 #[must_use]
 pub fn text(course: &Course, marks: &Marks) -> String {
-    let (mut text, mut title) = (String::new(), String::new());
+    let mut text = String::new();
+    let mut title = String::new();
     for Tally { of, question, answers } in tallies(course, marks) {
         if of != title {
             text += &format!("{}\n", clean(&of, 200));

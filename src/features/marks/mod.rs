@@ -81,7 +81,10 @@ impl Marks {
         self.problem = None;
         match msg {
             MarksMsg::Unpacking => {
-                (self.pieces, self.marked, self.job, self.unpacks) = (Vec::new(), None, None, true);
+                self.pieces = Vec::new();
+                self.marked = None;
+                self.job = None;
+                self.unpacks = true;
                 self.chosen.clear();
                 self.forget_works();
                 return page.places.open(Some(Dialog::Marks));
@@ -137,7 +140,12 @@ impl Marks {
                 self.thresholds[step] = percent;
             }
             MarksMsg::Points(points) => self.points = Some(points.clamp(1, POINTS_MAX)),
-            MarksMsg::Stop => return (self.job, self.marked, self.unpacks) = (None, None, false),
+            MarksMsg::Stop => {
+                self.job = None;
+                self.marked = None;
+                self.unpacks = false;
+                return;
+            }
             MarksMsg::Marked(sent) => {
                 let Some(news) = sent.to(&mut self.job) else { return };
                 self.marked = None;
@@ -298,7 +306,8 @@ fn of_lab(name: &str, lessons: &Lessons) -> Option<Assignment> {
 
 /// What students can hand in of that which is on the stage.
 fn on_stage(page: &Page, lessons: &Lessons) -> Option<Assignment> {
-    let (session, activity) = (&page.session, page.activity());
+    let session = &page.session;
+    let activity = page.activity();
     if let Some(name) = lessons.practice.quiz_on_stage(activity).or(activity.name_in_course()) {
         return of_lab(name, lessons);
     }

@@ -37,8 +37,16 @@ pub struct Teachers {
 
 impl Default for Teachers {
     fn default() -> Self {
-        let (work, ask) = (QUIZ.into(), "number".into());
-        Self { work, own: None, ask, questions: 10, variants: 4, left_out: Vec::new(), job: None, said: "" }
+        Self {
+            work: QUIZ.into(),
+            own: None,
+            ask: "number".into(),
+            questions: 10,
+            variants: 4,
+            left_out: Vec::new(),
+            job: None,
+            said: "",
+        }
     }
 }
 
@@ -47,7 +55,8 @@ impl Teachers {
     pub fn open(&mut self, page: &Page) {
         self.own = None;
         if let Some(Handout::Scenario { text, edition }) = page.activity().handout(&page.session) {
-            (self.work, self.own) = (OWN.into(), Some((page.session.title().to_string(), String::new())));
+            self.work = OWN.into();
+            self.own = Some((page.session.title().to_string(), String::new()));
             let on = page.on.clone();
             NewLink::scenario(text, edition)
                 .pack(move |link| on.emit(Msg::Teachers(TeachersMsg::Packed(link))));
