@@ -86,12 +86,12 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     let mut look_into = |piece| finder.look_into(piece);
     let mut unpacker = Unpacker::new(&mut look_into, interrupt::asked);
     for place in &places {
-        look(place, place, &mut folders, &mut unpacker);
+        add_files(place, place, &mut folders, &mut unpacker);
     }
     let host = Host {
         threads: std::thread::available_parallelism().map_or(1, usize::from),
         stops: interrupt::asked,
-        tells: tell,
+        tells: show_progress,
     };
     let marks = recraft_marks::grade(
         &course,
@@ -169,7 +169,7 @@ fn no_task(marks: &Marks) -> String {
     }
 }
 
-fn tell(done: usize, all: usize) {
+fn show_progress(done: usize, all: usize) {
     let mut stderr = std::io::stderr().lock();
     if stderr.is_terminal() && (done.is_multiple_of(10) || done == all) {
         let end = if done == all { "\n" } else { "" };
@@ -252,7 +252,7 @@ fn begins_like_scenario(path: &Path) -> bool {
 
 /// Looks into a file, or into all files of a folder in the order of their names. A file that cannot be read is a remark,
 /// and costs nobody else the mark.
-fn look(path: &Path, root: &Path, folders: &mut BTreeSet<PathBuf>, unpacker: &mut Unpacker<'_>) {
+fn add_files(path: &Path, root: &Path, folders: &mut BTreeSet<PathBuf>, unpacker: &mut Unpacker<'_>) {
     if interrupt::asked() {
         return;
     }
@@ -263,10 +263,10 @@ fn look(path: &Path, root: &Path, folders: &mut BTreeSet<PathBuf>, unpacker: &mu
     if path.as_os_str() == "-" {
         unpacker.add_file("standard input", whole());
     } else if path.is_dir() {
-        match inside(path, folders) {
+        match files_in(path, folders) {
             Ok(paths) => {
                 for path in paths {
-                    look(&path, root, folders, unpacker);
+                    add_files(&path, root, folders, unpacker);
                 }
             }
             Err(error) => unpacker.fail(&place, format!("This folder cannot be read: {error}.")),
@@ -283,7 +283,7 @@ fn look(path: &Path, root: &Path, folders: &mut BTreeSet<PathBuf>, unpacker: &mu
 }
 
 /// What is in a folder. Nothing if it is one of the known `folders`: a link can lead back to its own folder.
-fn inside(folder: &Path, folders: &mut BTreeSet<PathBuf>) -> std::io::Result<Vec<PathBuf>> {
+fn files_in(folder: &Path, folders: &mut BTreeSet<PathBuf>) -> std::io::Result<Vec<PathBuf>> {
     if !folders.insert(fs::canonicalize(folder)?) {
         return Ok(Vec::new());
     }

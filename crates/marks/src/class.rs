@@ -6,8 +6,8 @@ use csv_core::{ReadFieldResult, ReaderBuilder};
 use recraft_sim::code_of_record;
 use recraft_words::{t, tn};
 
-use crate::names::{likeness, words};
-use crate::table::clean;
+use crate::names::{likeness, sorted_words};
+use crate::table::one_line;
 
 /// The byte order mark.
 pub(crate) const BOM: char = '\u{feff}';
@@ -69,7 +69,7 @@ impl Reading {
     pub fn sample(&self) -> String {
         let mut cells: Vec<String> = Vec::new();
         for cell in self.text.split([',', ';', '\t', '"', '\r', '\n', BOM]) {
-            let cell = clean(cell.trim(), 30);
+            let cell = one_line(cell.trim(), 30);
             if cell.chars().any(|c| !c.is_ascii() && !cells.iter().any(|shown| shown.contains(c))) {
                 cells.push(cell);
             }
@@ -122,7 +122,7 @@ fn has_word(cell: &str, known: &[&str]) -> bool {
         (_, Some(begin)) => word.starts_with(begin),
         _ => word == known,
     };
-    words(cell).iter().any(|word| known.iter().any(|known| fits(word, known)))
+    sorted_words(cell).iter().any(|word| known.iter().any(|known| fits(word, known)))
 }
 
 fn is_id(cell: &str) -> bool {
@@ -130,7 +130,7 @@ fn is_id(cell: &str) -> bool {
 }
 
 /// How many cells of a line look like the head of a column about students.
-fn heads(row: &[String]) -> usize {
+fn head_cells(row: &[String]) -> usize {
     let is_head = |cell: &&String| !is_id(cell) && (has_word(cell, &NAME_HEADS) || has_word(cell, &ID_HEADS));
     let count = row.iter().filter(is_head).count();
     let is_number = |cell: &String| cell.len() >= 3 && cell.bytes().all(|byte| byte.is_ascii_digit());
@@ -145,11 +145,11 @@ fn filled(row: &[String]) -> impl Iterator<Item = &String> {
 /// The place of the head. Titles can stand above it.
 fn head_of(rows: &[Row]) -> Option<usize> {
     let first = rows.iter().take(HEAD_WITHIN).enumerate().rev();
-    let (place, row) = first.max_by_key(|(_, row)| (heads(row), filled(row).count()))?;
+    let (place, row) = first.max_by_key(|(_, row)| (head_cells(row), filled(row).count()))?;
     let fullest = |rows: &[Row]| rows.iter().map(|row| filled(row).count()).max().unwrap_or(0);
     // In a table without a head, a title or a student can have such a word.
-    let is_head = heads(row) > 1
-        || (heads(row) == 1 && fullest(rows) <= 2 * filled(row).count() && fullest(&rows[..place]) < 2);
+    let is_head = head_cells(row) > 1
+        || (head_cells(row) == 1 && fullest(rows) <= 2 * filled(row).count() && fullest(&rows[..place]) < 2);
     is_head.then_some(place)
 }
 
@@ -176,10 +176,16 @@ impl ClassList {
             let head = head_of(rows).map(|place| &rows[place]);
             let width = |row: &Row| row.len().min(head.map_or(usize::MAX, |head| head.len()));
             // One such word can also be in a title.
-            (head.map(|head| heads(head)).filter(|heads| *heads > 1), rows.iter().map(width).sum::<usize>())
+            (
+                head.map(|head| head_cells(head)).filter(|heads| *heads > 1),
+                rows.iter().map(width).sum::<usize>(),
+            )
         };
-        let mut rows =
-            [b',', b';', b'\t'].map(|one| rows(text, one)).into_iter().max_by_key(fit).unwrap_or_default();
+        let mut rows = [b',', b';', b'\t']
+            .map(|one| parse_rows(text, one))
+            .into_iter()
+            .max_by_key(fit)
+            .unwrap_or_default();
         let mut above: Vec<_> = rows.drain(..head_of(&rows).map_or(0, |place| place + 1)).collect();
         let head = above.pop().unwrap_or_default().cells;
         let possible = rows.iter().position(|row| row.iter().any(|cell| cell == "Points Possible"));
@@ -213,14 +219,14 @@ impl ClassList {
         }
         let left_out = above.iter().filter_map(|row| filled(row).next().cloned()).collect();
         let mut class = Self { head, rows, possible, names, words: Vec::new(), left_out, has_bom };
-        class.words = (0..class.rows.len()).map(|row| words(&class.name(row))).collect();
+        class.words = (0..class.rows.len()).map(|row| sorted_words(&class.name(row))).collect();
         Ok(class)
     }
 
     /// How the table was read, if it has more than a head and students.
     #[must_use]
     pub fn remark(&self) -> Option<String> {
-        let shown = |cell: &String| t!("“{line}”", line = clean(cell, 30));
+        let shown = |cell: &String| t!("“{line}”", line = one_line(cell, 30));
         let lines = self.left_out.iter().take(5).map(shown).collect::<Vec<_>>().join(", ");
         (!lines.is_empty()).then(|| {
             tn!(
@@ -287,7 +293,7 @@ impl ClassList {
 
     /// The students with this name. Its parts can have another order.
     pub(crate) fn with_name(&self, name: &str) -> Vec<usize> {
-        let name = words(name);
+        let name = sorted_words(name);
         let named = self.places(|row| !name.is_empty() && self.words[row] == name);
         if !named.is_empty() || name.is_empty() {
             return named;
@@ -295,13 +301,13 @@ impl ClassList {
         // It can stand in a column that is not known as one with names, or in two.
         self.places(|row| {
             let pairs = self.rows[row].windows(2).map(|pair| pair.join(" "));
-            self.cells(row).cloned().chain(pairs).any(|cell| words(&cell) == name)
+            self.cells(row).cloned().chain(pairs).any(|cell| sorted_words(&cell) == name)
         })
     }
 
     /// The students whose names are most like this one: `Ben` for `Benny`.
     pub(crate) fn like_name(&self, name: &str) -> Vec<usize> {
-        let name = words(name);
+        let name = sorted_words(name);
         let most = self.words.iter().map(|own| likeness(own, &name)).max().filter(|most| *most > 0);
         self.places(|row| Some(likeness(&self.words[row], &name)) == most)
     }
@@ -309,7 +315,7 @@ impl ClassList {
     /// The students whose number, mail address or name is in this name of a file or a folder.
     pub(crate) fn in_file_name(&self, name: &str) -> Vec<usize> {
         let lower = name.to_lowercase();
-        let parts = words(name);
+        let parts = sorted_words(name);
         let is_in = |cell: &String| {
             cell.len() >= 3 && is_id(cell) && {
                 let cell = cell.to_lowercase();
@@ -320,7 +326,7 @@ impl ClassList {
         if !by_id.is_empty() {
             return by_id;
         }
-        let stem = words(name.rsplit_once('.').map_or(name, |(stem, _)| stem));
+        let stem = sorted_words(name.rsplit_once('.').map_or(name, |(stem, _)| stem));
         self.places(|row| match &self.words[row][..] {
             own @ [_, _, ..] => own.iter().all(|word| parts.contains(word)),
             own => !own.is_empty() && own == stem,
@@ -329,7 +335,7 @@ impl ClassList {
 
     /// The students whose whole listed name is a part of this text. A list can have only last names.
     pub(crate) fn named_within(&self, text: &str) -> Vec<usize> {
-        let parts = words(text);
+        let parts = sorted_words(text);
         self.places(|row| {
             !self.words[row].is_empty() && self.words[row].iter().all(|word| parts.contains(word))
         })
@@ -350,7 +356,7 @@ fn is_student(row: &[String], names: &[usize], ids: &[usize]) -> bool {
     let count = filled(row).count();
     let texts: Vec<&String> =
         filled(row).filter(|cell| cell.contains(char::is_alphabetic) && !cell.starts_with('=')).collect();
-    if matches!(texts[..], [only] if has_word(only, &TOTALS) && (words(only).len() == 1 || has_word(only, &["total"])))
+    if matches!(texts[..], [only] if has_word(only, &TOTALS) && (sorted_words(only).len() == 1 || has_word(only, &["total"])))
     {
         return false;
     }
@@ -362,15 +368,15 @@ fn is_student(row: &[String], names: &[usize], ids: &[usize]) -> bool {
         cell.contains(char::is_alphanumeric)
             && !is_id(cell)
             && !cell.contains([':', '#', '*', '`'])
-            && words(cell).len() <= 6
+            && sorted_words(cell).len() <= 6
     };
     let is_whole = name.len() >= names.len().min(2) && name.iter().all(is_plain);
     // A student can lack a number, but then has nothing else in its place.
-    2 * heads(row) < count && is_whole && cells(ids).is_empty() && (!names.is_empty() || ids.is_empty())
+    2 * head_cells(row) < count && is_whole && cells(ids).is_empty() && (!names.is_empty() || ids.is_empty())
 }
 
 /// The rows of a table that are not empty.
-fn rows(text: &str, separator: u8) -> Vec<Row> {
+fn parse_rows(text: &str, separator: u8) -> Vec<Row> {
     let mut reader = ReaderBuilder::new().delimiter(separator).build();
     let mut rest = text.as_bytes();
     let mut rows = Vec::new();

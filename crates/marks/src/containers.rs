@@ -66,7 +66,7 @@ impl<'a> Unpacker<'a> {
         let mut bytes = Vec::new();
         file.by_ref().take(4).read_to_end(&mut bytes)?;
         if is_zip(&bytes) {
-            self.of_zip(place, "", file, 0);
+            self.unpack_zip(place, "", file, 0);
         } else if is_media(place) {
             self.add_text(place, "", String::new());
         } else {
@@ -74,7 +74,7 @@ impl<'a> Unpacker<'a> {
             if bytes.len() as u64 > BYTES_MAX {
                 self.fail(place, too_large());
             } else {
-                self.of_file(place, "", bytes, 0);
+                self.unpack_file(place, "", bytes, 0);
             }
         }
         Ok(())
@@ -89,21 +89,21 @@ impl<'a> Unpacker<'a> {
         (self.take)(Piece::Text { place: place.to_owned(), sender: sender.to_owned(), text });
     }
 
-    fn of_file(&mut self, place: &str, sender: &str, bytes: Vec<u8>, depth: u32) {
+    fn unpack_file(&mut self, place: &str, sender: &str, bytes: Vec<u8>, depth: u32) {
         if is_of_system(place) || (self.stops)() {
             return;
         }
         if is_zip(&bytes) {
-            return self.of_zip(place, sender, Cursor::new(bytes), depth);
+            return self.unpack_zip(place, sender, Cursor::new(bytes), depth);
         }
         if is_mail(&bytes) && depth < DEPTH_MAX {
-            return self.of_mails(place, &bytes, depth);
+            return self.unpack_mails(place, &bytes, depth);
         }
         self.add_text(place, sender, text_of(&bytes));
     }
 
     /// The mails in a file. Their texts and attachments are decoded.
-    fn of_mails(&mut self, place: &str, bytes: &[u8], depth: u32) {
+    fn unpack_mails(&mut self, place: &str, bytes: &[u8], depth: u32) {
         let is_box = bytes.starts_with(b"From ");
         let mails: Vec<Vec<u8>> = if is_box {
             MessageIterator::new(bytes).filter_map(Result::ok).map(Message::unwrap_contents).collect()
@@ -132,20 +132,20 @@ impl<'a> Unpacker<'a> {
                     PartType::Multipart(_) => None,
                 })
                 .collect();
-            self.of_parts(&place, from, parts, depth);
+            self.unpack_parts(&place, from, parts, depth);
         }
     }
 
-    fn of_parts(&mut self, place: &str, sender: &str, parts: Vec<Vec<u8>>, depth: u32) {
+    fn unpack_parts(&mut self, place: &str, sender: &str, parts: Vec<Vec<u8>>, depth: u32) {
         (self.take)(Piece::Begin);
         for bytes in parts {
-            self.of_file(place, sender, bytes, depth + 1);
+            self.unpack_file(place, sender, bytes, depth + 1);
         }
         (self.take)(Piece::End { place: place.to_owned(), sender: sender.to_owned() });
     }
 
     /// The files in a zip. The parts of a document are one file.
-    fn of_zip(&mut self, place: &str, sender: &str, zip: impl Read + Seek, depth: u32) {
+    fn unpack_zip(&mut self, place: &str, sender: &str, zip: impl Read + Seek, depth: u32) {
         if depth >= DEPTH_MAX {
             return self.fail(place, t!("This zip is inside too many others. Unpack the outer ones."));
         }
@@ -199,11 +199,11 @@ impl<'a> Unpacker<'a> {
                 }
                 Ok(_) if bytes.len() as u64 > BYTES_MAX => self.fail(&inner, too_large()),
                 Ok(_) if is_document => parts.push(bytes),
-                Ok(_) => self.of_file(&inner, sender, bytes, depth + 1),
+                Ok(_) => self.unpack_file(&inner, sender, bytes, depth + 1),
             }
         }
         if is_document {
-            self.of_parts(place, sender, parts, depth);
+            self.unpack_parts(place, sender, parts, depth);
         }
     }
 }

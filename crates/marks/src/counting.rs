@@ -6,7 +6,7 @@ use recraft_protocol::table::{SmallSet, Table};
 use recraft_sim::code_of_record;
 use recraft_words::{t, tn};
 
-use crate::table::{Points, clean, points_max};
+use crate::table::{Points, one_line, points_max};
 use crate::{Course, Marks};
 
 /// A remark names so many works that do not count.
@@ -30,7 +30,7 @@ impl HandedIn {
             self.students,
             "“{title}” ({count} student)",
             "“{title}” ({count} students)",
-            title = clean(title, 80)
+            title = one_line(title, 80)
         )
     }
 }
@@ -89,7 +89,7 @@ pub fn remark(course: &Course, marks: &Marks, worth: Points) -> String {
             points,
             "“{title}” ({count} point)",
             "“{title}” ({count} points)",
-            title = clean(&one.title, 80)
+            title = one_line(&one.title, 80)
         ));
     }
     let counted = t!("Counted: {works}.", works = works.join(", "));
@@ -108,7 +108,7 @@ pub fn warnings(course: &Course, marks: &Marks) -> Vec<String> {
         if work.students < all && 2 * work.students <= all {
             warnings.push(t!(
                 "“{title}” counts for every student, but it is in only {count} of {all} hand-ins.",
-                title = clean(&one.title, 80),
+                title = one_line(&one.title, 80),
                 count = work.students,
                 all
             ));
@@ -132,7 +132,7 @@ pub fn maximums_by_majority(course: &Course, marks: &Marks) -> Vec<String> {
         if maximums.len() > 1 {
             warnings.push(t!(
                 "“{title}” has other questions in other editions. Where a common maximum is needed, it is that of most students: {count} questions.",
-                title = clean(&one.title, 80),
+                title = one_line(&one.title, 80),
                 count = one.questions(marks.edition(place))
             ));
         }

@@ -37,12 +37,12 @@ struct Lesson {
     /// What a lesson of the lab was before, each with its last edition.
     earlier: Vec<(Edition, Scenario)>,
     /// One for each edition of the protocol. An edition is played when the first answer needs it.
-    keys: Vec<(Edition, OnceLock<Key>)>,
+    keys: Vec<(Edition, OnceLock<AnswerKey>)>,
 }
 
 /// The questions of a run, and the right choice of each.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Key {
+pub(crate) struct AnswerKey {
     pub(crate) asked: Vec<Asked>,
     /// For each question with choices: the number of the right choice, counted from 0. `None` for other questions.
     pub(crate) right: Vec<Option<u32>>,
@@ -52,7 +52,7 @@ pub(crate) struct Key {
 struct Game {
     seed: u64,
     edition: Edition,
-    key: Key,
+    key: AnswerKey,
 }
 
 /// A student's choice in one question.
@@ -109,13 +109,13 @@ impl Assignment {
     }
 
     /// The questions of the lesson in an edition, or else in that of its scenario.
-    fn key(&self, edition: Option<Edition>) -> Option<&Key> {
+    fn key(&self, edition: Option<Edition>) -> Option<&AnswerKey> {
         let lesson = self.lesson.as_deref()?;
         lesson.key(edition.unwrap_or(lesson.scenario.setup.edition))
     }
 
     /// The same, as a tally shows them.
-    pub(crate) fn key_for_tally(&self, edition: Option<Edition>) -> Key {
+    pub(crate) fn key_for_tally(&self, edition: Option<Edition>) -> AnswerKey {
         let mut key = self.key(edition).cloned().unwrap_or_default();
         if self.lesson.as_ref().is_some_and(|lesson| lesson.is_drawn()) {
             for (asked, right) in
@@ -161,7 +161,7 @@ impl Assignment {
         }
         let seed = seed?;
         if last_game.as_ref().is_none_or(|game| (game.seed, game.edition) != (seed, edition)) {
-            let key = Key::of(&lesson.scenario_in(edition).with_seed(seed)?, edition);
+            let key = AnswerKey::of(&lesson.scenario_in(edition).with_seed(seed)?, edition);
             *last_game = Some(Game { seed, edition, key });
         }
         let is_right = right.is_some() && *last_game.as_ref()?.key.right.get(place)? == Some(choice);
@@ -211,13 +211,13 @@ impl Lesson {
         earlier.map_or(&self.scenario, |(_, scenario)| scenario)
     }
 
-    fn key(&self, edition: Edition) -> Option<&Key> {
+    fn key(&self, edition: Edition) -> Option<&AnswerKey> {
         let (_, key) = self.keys.iter().find(|(own, _)| *own == edition)?;
-        Some(key.get_or_init(|| Key::of(self.scenario_in(edition), edition)))
+        Some(key.get_or_init(|| AnswerKey::of(self.scenario_in(edition), edition)))
     }
 }
 
-impl Key {
+impl AnswerKey {
     fn of(scenario: &Scenario, edition: Edition) -> Self {
         let report = play_in_its_edition(&scenario.clone().as_of(edition));
         let mut right = Vec::new();
@@ -244,7 +244,7 @@ impl Key {
 }
 
 /// The assignment that a work belongs to: by its name, or by the beginning of its run.
-pub(crate) fn meant(course: &Course, of: &str, played: Option<&Played>) -> Option<usize> {
+pub(crate) fn assignment_of(course: &Course, of: &str, played: Option<&Played>) -> Option<usize> {
     let is_named = |one: &Assignment| one.name == of || one.title == of;
     let begins_so = |one: &Assignment| {
         one.judge.as_ref().zip(played).is_some_and(|(judge, played)| judge.is_attempt(&played.run))

@@ -71,7 +71,10 @@ impl Exam {
         for variant in 0..self.variants {
             let mut items = Vec::new();
             for (kind, number) in kinds.iter().zip(1..) {
-                items.push(Item { question: find(kind, self.seed, (variant, number), &mut seen)?, number });
+                items.push(Item {
+                    question: unseen_question(kind, self.seed, (variant, number), &mut seen)?,
+                    number,
+                });
             }
             variants.push(items);
         }
@@ -79,14 +82,14 @@ impl Exam {
         for &(variant, number) in &self.replaced {
             let nth = number as usize - 1;
             variants[variant as usize][nth].question =
-                find(kinds[nth], self.seed, (variant, number), &mut seen)?;
+                unseen_question(kinds[nth], self.seed, (variant, number), &mut seen)?;
         }
         page(&self.title, &variants, addresses)
     }
 }
 
 /// A question that the exam has not had yet.
-fn find(
+fn unseen_question(
     (name, template): &(String, String),
     seed: u64,
     (variant, number): (u32, u32),

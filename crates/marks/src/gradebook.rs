@@ -12,7 +12,7 @@ use recraft_words::{t, tn};
 
 use crate::class::BOM;
 use crate::scale::Scale;
-use crate::table::{Points, clean, points, points_possible, points_possible_in_class};
+use crate::table::{Points, one_line, points, points_possible, points_possible_in_class};
 use crate::{ClassList, Course, Marks};
 
 /// The head of the column for the grade in a worksheet of Moodle, in several languages.
@@ -75,7 +75,7 @@ pub fn gradebook(course: &Course, marks: &Marks, class: &ClassList, filling: Fil
     } else if column.has_no_points() {
         let remark = t!(
             "The column “{column}” has letters, words or percentages instead of points. Choose another column, or use the grading worksheet of the assignment.",
-            column = clean(&column.head, 60)
+            column = one_line(&column.head, 60)
         );
         return Gradebook { remark, ..book };
     }
@@ -99,7 +99,7 @@ pub fn gradebook(course: &Course, marks: &Marks, class: &ClassList, filling: Fil
     book.remark = match &scale {
         Some(scale) => t!(
             "The column “{column}” gets the words of its scale: {words}.",
-            column = clean(&column.head, 60),
+            column = one_line(&column.head, 60),
             words = scale.tally(&grades)
         ),
         None => column.remark(out_of),
@@ -163,7 +163,7 @@ impl Column<'_> {
     }
 
     fn remark(&self, out_of: u32) -> String {
-        let column = clean(&self.head, 60);
+        let column = one_line(&self.head, 60);
         match (self.place, self.maximum(&self.class.rows[0])) {
             (_, Some(Maximum { written: maximum, .. })) => {
                 t!(

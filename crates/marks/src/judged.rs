@@ -49,7 +49,7 @@ pub(crate) enum Judged {
     },
 }
 
-pub(crate) fn judged(course: &Course, jobs: &[Job], host: Host) -> Vec<Judged> {
+pub(crate) fn judge_all(course: &Course, jobs: &[Job], host: Host) -> Vec<Judged> {
     let next = AtomicUsize::new(0);
     let done = AtomicUsize::new(0);
     let verdicts = Mutex::new(vec![Judged::Nothing; jobs.len()]);
@@ -60,9 +60,9 @@ pub(crate) fn judged(course: &Course, jobs: &[Job], host: Host) -> Vec<Judged> {
             let Some(job) = jobs.get(number) else { break };
             let assignment = &course[job.assignment];
             let verdict = match (&job.done, &assignment.judge) {
-                (Done::Run(played), Some(judge)) => one(judge, played, host),
+                (Done::Run(played), Some(judge)) => judge_run(judge, played, host),
                 (Done::Run(_), None) => Judged::Nothing,
-                (Done::Quiz(answers), _) => quiz(&assignment.templates, answers),
+                (Done::Quiz(answers), _) => judge_quiz(&assignment.templates, answers),
             };
             if let Ok(mut verdicts) = verdicts.lock() {
                 verdicts[number] = verdict;
@@ -83,7 +83,7 @@ pub(crate) fn judged(course: &Course, jobs: &[Job], host: Host) -> Vec<Judged> {
 }
 
 /// Judges the answers to a quiz. An answer counts only for a question of the kind that the quiz has at this place, and only once.
-fn quiz(templates: &[(String, String)], answers: &[Practised]) -> Judged {
+fn judge_quiz(templates: &[(String, String)], answers: &[Practised]) -> Judged {
     let mut foreign = 0;
     let mut chosen = vec![None; templates.len()];
     for (place, ((name, template), own)) in templates.iter().zip(answers).enumerate() {
@@ -104,7 +104,7 @@ fn quiz(templates: &[(String, String)], answers: &[Practised]) -> Judged {
 }
 
 /// Judges one run. It ends when the task is solved, or when nothing can solve it any more.
-fn one(judge: &Judge, Played { run, at }: &Played, host: Host) -> Judged {
+fn judge_run(judge: &Judge, Played { run, at }: &Played, host: Host) -> Judged {
     let of_edition = judge.of_other_edition(run.setup.edition);
     let judge = of_edition.as_ref().unwrap_or(judge);
     let end_us = (at.at_us + GRACE_US).min(LASTS_US_MAX);

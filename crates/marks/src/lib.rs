@@ -60,8 +60,8 @@ pub struct Class<'a> {
 /// Gives the marks. Students are in the order of the class list, and then in that of their names. Unclear hand-ins come first.
 #[must_use]
 pub fn grade(course: &Course, found: Vec<Found>, class: Option<Class<'_>>, host: Host) -> Marks {
-    let (mut marks, jobs) = students::sort_out(course, found, class);
-    let verdicts = judged::judged(course, &jobs, host);
-    students::note(course, &mut marks, &jobs, verdicts);
+    let (mut marks, jobs) = students::assign_hand_ins(course, found, class);
+    let verdicts = judged::judge_all(course, &jobs, host);
+    students::add_verdicts(course, &mut marks, &jobs, verdicts);
     marks
 }

@@ -16,18 +16,21 @@ const ACCENTS: [(&str, char); 12] = [
     ("źżž", 'z'),
 ];
 
-/// The words of a name, in small letters without accents, in the order of the alphabet.
-pub(crate) fn words(name: &str) -> Vec<String> {
+/// The words of a name, in small letters without accents. They are sorted, because lists and people put the last name in
+/// different places.
+pub(crate) fn sorted_words(name: &str) -> Vec<String> {
     let plain = |c: char| {
         ACCENTS.iter().find(|(all, _)| !c.is_ascii() && all.contains(c)).map_or(c, |(_, plain)| *plain)
     };
     // In the names of files, macOS writes an accent as a character of its own.
     let is_kept = |c: &char| !matches!(c, '\u{300}'..='\u{36f}' | '\'' | '’');
     let name: String = name.to_lowercase().chars().filter(is_kept).map(plain).collect();
-    let mut words = Vec::<String>::new();
-    for word in name.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()) {
-        words.insert(words.partition_point(|other| **other < *word), word.to_owned());
-    }
+    let mut words: Vec<String> = name
+        .split(|c: char| !c.is_alphanumeric())
+        .filter(|word| !word.is_empty())
+        .map(str::to_owned)
+        .collect();
+    words.sort_unstable();
     words
 }
 
@@ -44,8 +47,8 @@ pub(crate) fn likeness(one: &[String], other: &[String]) -> usize {
 /// Whether each name has a word that the other lacks. A missing middle name and `Ben` for `Benny` are no such difference.
 pub(crate) fn contradict(one: &str, other: &str) -> bool {
     let has_own_word = |name: &str, other: &str| {
-        let other = words(other);
-        words(name)
+        let other = sorted_words(other);
+        sorted_words(name)
             .iter()
             .any(|word| !other.iter().any(|known| known.starts_with(word) || word.starts_with(known)))
     };
@@ -54,7 +57,7 @@ pub(crate) fn contradict(one: &str, other: &str) -> bool {
 
 /// Whether two names can belong to one person.
 pub(crate) fn are_alike(one: &str, other: &str) -> bool {
-    let one = words(one);
-    let other = words(other);
+    let one = sorted_words(one);
+    let other = sorted_words(other);
     one == other || one.is_empty() || other.is_empty() || likeness(&one, &other) > 0
 }

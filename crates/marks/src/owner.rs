@@ -5,7 +5,7 @@ use recraft_sim::code_of_record;
 use recraft_words::t;
 
 use crate::names::{are_alike, contradict};
-use crate::table::clean;
+use crate::table::one_line;
 use crate::{ClassList, Found};
 
 /// A folder or a sender with the codes of more students belongs to none of them.
@@ -52,7 +52,7 @@ impl Doubt {
     /// What the teacher can choose, with the lines that then get the hand-in.
     pub(crate) fn choices(&self, class: &ClassList) -> Vec<(String, Vec<usize>)> {
         let team = self.is_of_team.then(|| (t!("All of them").to_owned(), self.rows.clone()));
-        let one = |&row: &usize| (clean(&class.full_name(row), 60), vec![row]);
+        let one = |&row: &usize| (one_line(&class.full_name(row), 60), vec![row]);
         team.into_iter()
             .chain(self.rows.iter().map(one))
             .chain([(t!("Nobody").to_owned(), Vec::new())])
@@ -163,8 +163,11 @@ impl<'a> Owners<'a> {
         }
         let own = [typed_rows, &class.named_within(&name)].concat();
         let doubt = |owner: &str, rows: &[usize]| {
-            let why =
-                t!("The folder or file of {owner} has the code of {name}.", owner, name = clean(&name, 60));
+            let why = t!(
+                "The folder or file of {owner} has the code of {name}.",
+                owner,
+                name = one_line(&name, 60)
+            );
             Some(Doubt::new(why, &[rows, &own]))
         };
         if let Some(owner) = owner_in_moodle(&found.place) {
@@ -215,7 +218,7 @@ impl<'a> Owners<'a> {
         };
         let is_confirmed = !by_sender.is_empty() || !by_place.is_empty();
         let is_strange = by_name.is_empty() && !name.is_empty() && !class.names.is_empty();
-        let name = clean(&name, 60);
+        let name = one_line(&name, 60);
         let of = |rows: &[usize]| names(class, rows);
         let why = match agree(&signs)[..] {
             [row] if is_strange && !is_confirmed && !are_alike(&class.name(row), &name) => {
@@ -256,7 +259,11 @@ impl<'a> Owners<'a> {
 }
 
 fn names(class: &ClassList, rows: &[usize]) -> String {
-    rows.iter().take(CHOICES_MAX).map(|&row| clean(&class.full_name(row), 60)).collect::<Vec<_>>().join(", ")
+    rows.iter()
+        .take(CHOICES_MAX)
+        .map(|&row| one_line(&class.full_name(row), 60))
+        .collect::<Vec<_>>()
+        .join(", ")
 }
 
 /// The students, if the typed numbers or names are those of several.

@@ -6,7 +6,7 @@
 use recraft_words::t;
 
 use crate::ClassList;
-use crate::table::clean;
+use crate::table::one_line;
 
 /// The head of the column with the words, in several languages.
 const HEADS: [&str; 8] =
@@ -60,7 +60,7 @@ impl Scale {
     pub(crate) fn question(&self) -> String {
         t!(
             "This assignment has a scale: {words}. Moodle takes only these words. Say from which share of the points a student gets each one: from 0 to 100 %, in rising order.",
-            words = clean(&self.words.join(", "), 300)
+            words = one_line(&self.words.join(", "), 300)
         )
     }
 
@@ -69,7 +69,7 @@ impl Scale {
         let count = |word: &String| grades.iter().flatten().filter(|grade| *grade == word).count();
         self.words
             .iter()
-            .map(|word| format!("{} × {}", count(word), clean(word, 40)))
+            .map(|word| format!("{} × {}", count(word), one_line(word, 40)))
             .collect::<Vec<_>>()
             .join(", ")
     }

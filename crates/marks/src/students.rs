@@ -9,10 +9,10 @@ use recraft_share::hand_in::{Answer, HandIn};
 use recraft_sim::code;
 use recraft_words::{t, tn};
 
-use crate::course::{Assignment, Chosen, Course, meant};
+use crate::course::{Assignment, Chosen, Course, assignment_of};
 use crate::judged::{Done, Job, Judged};
 use crate::owner::{Owner, Owners, Unclear, typed};
-use crate::table::clean;
+use crate::table::one_line;
 use crate::{Class, Found};
 
 /// So many students can share a game as friends. If more do, and they are most of the class, the teacher has shared it.
@@ -117,7 +117,7 @@ impl Mark {
 
 /// What makes a student one student.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Key {
+enum Identity {
     Row(usize),
     Id(String),
     Name(String),
@@ -126,42 +126,46 @@ enum Key {
 }
 
 /// The marks so far, and the runs that must be judged.
-struct Sorting<'a> {
+struct Register<'a> {
     course: &'a Course,
     class: Option<Class<'a>>,
     marks: Marks,
     jobs: Vec<Job>,
-    known: Table<Key, usize>,
+    known: Table<Identity, usize>,
     /// The lines of the class list to which an unclear hand-in can belong, with its file.
-    perhaps: Vec<(usize, String)>,
+    possible_owners: Vec<(usize, String)>,
 }
 
 /// Finds out who is who, and which runs must be judged.
-pub(crate) fn sort_out(course: &Course, found: Vec<Found>, class: Option<Class<'_>>) -> (Marks, Vec<Job>) {
+pub(crate) fn assign_hand_ins(
+    course: &Course,
+    found: Vec<Found>,
+    class: Option<Class<'_>>,
+) -> (Marks, Vec<Job>) {
     let owners = Owners::new(&found, class.map(|class| class.list));
-    let mut sorting = Sorting {
+    let mut register = Register {
         course,
         class,
         marks: Marks::default(),
         jobs: Vec::new(),
         known: Table::new(),
-        perhaps: Vec::new(),
+        possible_owners: Vec::new(),
     };
     for found in found {
-        for student in sorting.students_of(&found, owners.of(&found)) {
-            sorting.add(student, found.clone());
+        for student in register.students_of(&found, owners.of(&found)) {
+            register.add(student, found.clone());
         }
     }
     for row in 0..class.map_or(0, |class| class.list.rows.len()) {
-        let student = sorting.student(Key::Row(row), "");
-        let own = &mut sorting.marks.students[student];
-        let files = sorting.perhaps.iter().filter(|(other, _)| *other == row);
+        let student = register.student(Identity::Row(row), "");
+        let own = &mut register.marks.students[student];
+        let files = register.possible_owners.iter().filter(|(other, _)| *other == row);
         own.remarks.extend(files.map(|(_, file)| t!("Unclear: {file} may belong to this student.", file)));
         if own.files.is_empty() && own.remarks.is_empty() {
             own.remarks.push(t!("No hand-in.").to_owned());
         }
     }
-    for student in &mut sorting.marks.students {
+    for student in &mut register.marks.students {
         let mut said = SmallSet::new();
         student.remarks.retain(|remark| said.insert(remark.clone()));
         // Nothing shows that these are not two people.
@@ -172,15 +176,15 @@ pub(crate) fn sort_out(course: &Course, found: Vec<Found>, class: Option<Class<'
                 .push(t!("Several files have this name: {files}. Are they from one student?", files));
         }
     }
-    (sorting.marks, sorting.jobs)
+    (register.marks, register.jobs)
 }
 
-impl Sorting<'_> {
+impl Register<'_> {
     /// The place of a student, who can be new. The class list has a better name than the typed one.
-    fn student(&mut self, key: Key, name: &str) -> usize {
-        let row = if let Key::Row(row) = key { Some(row) } else { None };
+    fn student(&mut self, identity: Identity, name: &str) -> usize {
+        let row = if let Identity::Row(row) = identity { Some(row) } else { None };
         let students = &mut self.marks.students;
-        *self.known.or_insert_with(key, || {
+        *self.known.or_insert_with(identity, || {
             let name =
                 self.class.zip(row).map_or_else(|| name.to_owned(), |(class, row)| class.list.name(row));
             students.push(Student {
@@ -198,11 +202,14 @@ impl Sorting<'_> {
         let (name, id) = typed(found);
         let name = if name.is_empty() { found.place.clone() } else { name };
         let doubt = match owner {
-            Owner::Listed(row) => return vec![self.student(Key::Row(row), "")],
+            Owner::Listed(row) => return vec![self.student(Identity::Row(row), "")],
             Owner::Unlisted => {
-                let key =
-                    if id.is_empty() { Key::Name(name.to_lowercase()) } else { Key::Id(id.to_lowercase()) };
-                let student = self.student(key, &name);
+                let identity = if id.is_empty() {
+                    Identity::Name(name.to_lowercase())
+                } else {
+                    Identity::Id(id.to_lowercase())
+                };
+                let student = self.student(identity, &name);
                 if self.class.is_some() {
                     self.marks.students[student].remarks.push(t!("Not in the class list.").into());
                 }
@@ -217,13 +224,13 @@ impl Sorting<'_> {
             .class
             .and_then(|class| *class.chosen.get(case)?)
             .filter(|&place| (place as usize) < rows.len());
-        let what = format!("{}: {}", clean(&found.place, 200), clean(&doubt.why, 400));
+        let what = format!("{}: {}", one_line(&found.place, 200), one_line(&doubt.why, 400));
         self.marks.unclear.push(Unclear { what, choices, chosen });
         if let Some(chosen) = chosen {
             let students: Vec<usize> = rows
                 .swap_remove(chosen as usize)
                 .into_iter()
-                .map(|row| self.student(Key::Row(row), ""))
+                .map(|row| self.student(Identity::Row(row), ""))
                 .collect();
             for &student in &students {
                 self.marks.students[student]
@@ -232,8 +239,8 @@ impl Sorting<'_> {
             }
             return students;
         }
-        self.perhaps.extend(doubt.rows.iter().map(|&row| (row, found.place.clone())));
-        let student = self.student(Key::Case(case), &name);
+        self.possible_owners.extend(doubt.rows.iter().map(|&row| (row, found.place.clone())));
+        let student = self.student(Identity::Case(case), &name);
         let own = &mut self.marks.students[student];
         own.is_unclear = true;
         own.remarks = vec![t!("Unclear: {why}", why = doubt.why)];
@@ -261,7 +268,7 @@ impl Sorting<'_> {
             ));
         }
         for work in hand_in.works {
-            let Some(assignment) = meant(course, &work.of, work.played.as_ref()) else {
+            let Some(assignment) = assignment_of(course, &work.of, work.played.as_ref()) else {
                 own.remarks.push(t!("“{name}” is not one of these tasks.", name = work.of));
                 own.other_works.insert(work.of);
                 continue;
@@ -277,7 +284,7 @@ impl Sorting<'_> {
 }
 
 /// Adds the verdicts to the marks, and finds equal runs.
-pub(crate) fn note(course: &Course, marks: &mut Marks, jobs: &[Job], verdicts: Vec<Judged>) {
+pub(crate) fn add_verdicts(course: &Course, marks: &mut Marks, jobs: &[Job], verdicts: Vec<Judged>) {
     let students = &mut marks.students;
     for (job, judged) in jobs.iter().zip(verdicts) {
         let mark = &mut students[job.student].marks[job.assignment];
@@ -290,7 +297,7 @@ pub(crate) fn note(course: &Course, marks: &mut Marks, jobs: &[Job], verdicts: V
                 mark.foreign = mark.foreign.max(foreign);
             }
             Judged::Run(verdict) => {
-                let is_best = mark.verdict.as_ref().is_none_or(|best| worth(&verdict) > worth(best));
+                let is_best = mark.verdict.as_ref().is_none_or(|best| rank(&verdict) > rank(best));
                 if is_best {
                     mark.verdict = Some(verdict);
                 }
@@ -317,7 +324,7 @@ pub(crate) fn note(course: &Course, marks: &mut Marks, jobs: &[Job], verdicts: V
 }
 
 /// The better of two verdicts has the greater value.
-fn worth(verdict: &Verdict) -> impl Ord + use<> {
+fn rank(verdict: &Verdict) -> impl Ord + use<> {
     (verdict.is_solved(), verdict.reached.len(), Reverse(verdict.faults.len()), Reverse(verdict.actions))
 }
 

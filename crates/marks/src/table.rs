@@ -18,7 +18,7 @@ pub struct Points {
 }
 
 /// The text in one line, with at most so many characters, and without characters that change the text around them.
-pub(crate) fn clean(text: &str, most: usize) -> String {
+pub(crate) fn one_line(text: &str, most: usize) -> String {
     let is_hidden = |c: &char| matches!(c, '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}');
     let text = text.chars().filter(|c| !is_hidden(c)).map(|c| if c.is_control() { ' ' } else { c });
     let mut text: String = text.take(most.saturating_add(1)).collect();
@@ -57,7 +57,7 @@ pub(crate) fn remarks(assignment: &Assignment, mark: &Mark) -> Vec<String> {
 pub fn equal_runs(course: &Course, marks: &Marks) -> Vec<String> {
     let sentence = |(assignment, names): &(usize, Vec<String>)| {
         let more = names.len().saturating_sub(NAMES_MAX);
-        let shown: Vec<String> = names.iter().take(NAMES_MAX).map(|name| clean(name, WIDTH_MAX)).collect();
+        let shown: Vec<String> = names.iter().take(NAMES_MAX).map(|name| one_line(name, WIDTH_MAX)).collect();
         let title = &course[*assignment].title;
         let names = shown.join(", ");
         if more > 0 {
@@ -136,8 +136,9 @@ pub fn cells(course: &Course, marks: &Marks) -> Vec<Vec<String>> {
         _ => rows[1..].iter().any(|row| !row[column].is_empty()),
     };
     let columns: Vec<usize> = (0..6).filter(|&column| column == 0 || is_needed(column)).collect();
-    let cell =
-        |row: &[String], column: usize| clean(&row[column], if column == 5 { REMARK_MAX } else { WIDTH_MAX });
+    let cell = |row: &[String], column: usize| {
+        one_line(&row[column], if column == 5 { REMARK_MAX } else { WIDTH_MAX })
+    };
     rows.iter().map(|row| columns.iter().map(|&column| cell(row, column)).collect()).collect()
 }
 
@@ -260,7 +261,7 @@ pub fn csv(course: &Course, marks: &Marks, points: Points, separator: char) -> S
 fn line(cells: &[String], separator: char) -> String {
     let quoted = |cell: &String| {
         // Answers can have several lines.
-        let cell = cell.split('\n').map(|line| clean(line, usize::MAX)).collect::<Vec<_>>().join("\n");
+        let cell = cell.split('\n').map(|line| one_line(line, usize::MAX)).collect::<Vec<_>>().join("\n");
         let is_formula = cell.trim_start().starts_with(['=', '+', '-', '@']);
         format!("\"{}{}\"", if is_formula { "'" } else { "" }, cell.replace('"', "\"\""))
     };

@@ -4,8 +4,8 @@ use recraft_script::parse;
 use recraft_sim::code_of_record;
 use recraft_words::t;
 
-use crate::course::{Chosen, Key};
-use crate::table::clean;
+use crate::course::{AnswerKey, Chosen};
+use crate::table::one_line;
 use crate::{Assignment, Course, Marks};
 
 /// The answers of a class to one question.
@@ -41,7 +41,7 @@ pub(crate) fn of_quiz(choice: &str, is_right: bool) -> String {
 
 /// The tally marks the right choice of the class's edition. If the student's edition had another one, the answer counts
 /// apart.
-fn counts_as<'a>(key: &Key, place: usize, chosen: &'a Chosen) -> &'a str {
+fn counts_as<'a>(key: &AnswerKey, place: usize, chosen: &'a Chosen) -> &'a str {
     let right = key.right.get(place).copied().flatten();
     let right = right.and_then(|right| key.asked[place].choices.get(right as usize));
     match (chosen.is_right, right == Some(&chosen.text)) {
@@ -60,7 +60,7 @@ pub(crate) fn wrong_answer() -> &'static str {
 }
 
 /// The questions, each with its known answers and no students yet.
-fn questions(assignment: &Assignment, key: &Key) -> Vec<(String, Vec<Share>)> {
+fn questions(assignment: &Assignment, key: &AnswerKey) -> Vec<(String, Vec<Share>)> {
     let share = |answer: &str, is_right| Share { answer: answer.to_owned(), is_right, students: 0 };
     let of_lesson = key.asked.iter().zip(&key.right).map(|(asked, right)| {
         let choices =
@@ -120,13 +120,13 @@ pub fn text(course: &Course, marks: &Marks) -> String {
     let mut title = String::new();
     for Tally { of, question, answers } in tallies(course, marks) {
         if of != title {
-            text += &format!("{}\n", clean(&of, 200));
+            text += &format!("{}\n", one_line(&of, 200));
             title = of;
         }
-        text += &format!("  {}\n", clean(&question, 400));
+        text += &format!("  {}\n", one_line(&question, 400));
         for Share { answer, is_right, students } in answers {
             text +=
-                &format!("  {students:>5} {} {}\n", if is_right { '✓' } else { ' ' }, clean(&answer, 200));
+                &format!("  {students:>5} {} {}\n", if is_right { '✓' } else { ' ' }, one_line(&answer, 200));
         }
     }
     text
