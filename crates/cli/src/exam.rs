@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 use recraft_figure::{data_address, link};
-use recraft_marks::exam::{Addresses, Exam, THEME};
+use recraft_marks::exam::{Addresses, Exam, Position, THEME};
 use recraft_scene::animate::Animation;
 use recraft_script::library::Entry;
 use recraft_script::practice::Question;
@@ -52,7 +52,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     }
     let usual_title = if options.only_raft { "Raft" } else { "Raft and ReCraft" };
     let last = (b'A' + options.variants as u8 - 1) as char;
-    if let Some(wrong) = options.replace.iter().find(|name| place(name, options).is_none()) {
+    if let Some(wrong) = options.replace.iter().find(|name| position(name, options).is_none()) {
         return Err(format!(
             "there is no question {wrong}. Write a name from A1 to {last}{}",
             options.questions
@@ -64,7 +64,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         questions: options.questions,
         variants: options.variants,
         seed: options.seed,
-        replaced: options.replace.iter().filter_map(|name| place(name, options)).collect(),
+        replaced: options.replace.iter().filter_map(|name| position(name, options)).collect(),
     };
     let link = |question: &Question, at| {
         options.lab.lab.as_ref().map(|lab| link(lab, &question.text, &question.report, at))
@@ -91,10 +91,10 @@ fn kinds(wanted: &[String]) -> Result<Vec<Entry>, String> {
     Ok(all)
 }
 
-/// The variant, from 0, and the number of a question such as `A3`.
-fn place(name: &str, options: &Options) -> Option<(u32, u32)> {
+/// The position of a question such as `A3`.
+fn position(name: &str, options: &Options) -> Option<Position> {
     let letter = name.bytes().next()?.to_ascii_uppercase().checked_sub(b'A')?;
     let number = name.get(1..)?.parse().ok()?;
     let exists = u32::from(letter) < options.variants && (1..=options.questions).contains(&number);
-    exists.then_some((u32::from(letter), number))
+    exists.then_some(Position { variant: u32::from(letter), number })
 }

@@ -31,11 +31,22 @@ pub struct Exam {
     pub questions: u32,
     pub variants: u32,
     pub seed: u64,
-    /// The questions to replace by others of their kind: the variant, from 0, and the number, from 1.
-    pub replaced: Vec<(u32, u32)>,
+    /// The questions to replace by others of their kind.
+    pub replaced: Vec<Position>,
 }
 
 code_of_record!(Exam { title, templates, questions, variants, seed, replaced });
+
+/// Where a question stands in an exam, such as `B3`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Position {
+    /// From 0.
+    pub variant: u32,
+    /// From 1.
+    pub number: u32,
+}
+
+code_of_record!(Position { variant, number });
 
 /// How the command line or the page makes addresses. They have different libraries for this.
 #[derive(Clone, Copy)]
@@ -72,17 +83,17 @@ impl Exam {
             let mut items = Vec::new();
             for (kind, number) in kinds.iter().zip(1..) {
                 items.push(Item {
-                    question: unseen_question(kind, self.seed, (variant, number), &mut seen)?,
+                    question: unseen_question(kind, self.seed, Position { variant, number }, &mut seen)?,
                     number,
                 });
             }
             variants.push(items);
         }
         // Only now, so that all other questions stay as they are.
-        for &(variant, number) in &self.replaced {
+        for &Position { variant, number } in &self.replaced {
             let nth = number as usize - 1;
             variants[variant as usize][nth].question =
-                unseen_question(kinds[nth], self.seed, (variant, number), &mut seen)?;
+                unseen_question(kinds[nth], self.seed, Position { variant, number }, &mut seen)?;
         }
         page(&self.title, &variants, addresses)
     }
@@ -90,12 +101,14 @@ impl Exam {
 
 /// A question that the exam has not had yet.
 fn unseen_question(
-    (name, template): &(String, String),
+    kind: &(String, String),
     seed: u64,
-    (variant, number): (u32, u32),
+    position: Position,
     seen: &mut Vec<u64>,
 ) -> Result<Question, String> {
-    let mut sequence = seed ^ (u64::from(variant) << 40) ^ (u64::from(number) << 32);
+    let (name, template) = kind;
+    // Each position has its own seed, so that it does not depend on the number of variants.
+    let mut sequence = seed ^ (u64::from(position.variant) << 40) ^ (u64::from(position.number) << 32);
     let (_, question) = new_question(template, split_mix(&mut sequence) >> 32, seen)
         .ok_or_else(|| t!("no question of the kind {name} was found. Try another seed", name))?;
     seen.push(question.looks());

@@ -36,7 +36,7 @@ pub use gradebook::{Filling, Gradebook, gradebook};
 pub use json::{json, json_of_one};
 pub use judged::EVENTS_MAX;
 pub use owner::Unclear;
-pub use students::{Mark, Marks, Student};
+pub use students::{EqualRuns, Mark, Marks, Student};
 
 /// How the host follows and stops the work.
 #[derive(Clone, Copy, Debug)]

@@ -22,10 +22,17 @@ const FRIENDS_MAX: usize = 3;
 #[derive(Clone, Debug, Default)]
 pub struct Marks {
     pub students: Vec<Student>,
-    /// The students who handed in the same run of the same task: the assignment, and their names.
-    pub equal: Vec<(usize, Vec<String>)>,
+    pub equal: Vec<EqualRuns>,
     /// The hand-ins whose owner the teacher must choose, or has chosen.
     pub unclear: Vec<Unclear>,
+}
+
+/// Students who handed in the same run of a task, the same quiz, or the same game of a level.
+#[derive(Clone, Debug)]
+pub struct EqualRuns {
+    /// Its place in the course.
+    pub assignment: usize,
+    pub names: Vec<String>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -329,7 +336,7 @@ fn rank(verdict: &Verdict) -> impl Ord + use<> {
 }
 
 /// The students who handed in the same run of the same task.
-fn equal_runs(course: &Course, jobs: &[Job], students: &[Student]) -> Vec<(usize, Vec<String>)> {
+fn equal_runs(course: &Course, jobs: &[Job], students: &[Student]) -> Vec<EqualRuns> {
     let mut owners: Table<(usize, Vec<u8>), Vec<usize>> = Table::new();
     for job in jobs {
         let judge = course[job.assignment].judge.as_ref();
@@ -352,11 +359,11 @@ fn equal_runs(course: &Course, jobs: &[Job], students: &[Student]) -> Vec<(usize
     }
     let several = owners.iter().filter(|(_, owners)| owners.len() > 1);
     let names = |owners: &[usize]| owners.iter().map(|&one| students[one].name.clone()).collect();
-    several.map(|(&(assignment, _), owners)| (assignment, names(owners))).collect()
+    several.map(|(&(assignment, _), owners)| EqualRuns { assignment, names: names(owners) }).collect()
 }
 
 /// The students who handed in the same game of a level, although each one should have got another seed.
-fn equal_games(assignment: usize, students: &[Student]) -> Vec<(usize, Vec<String>)> {
+fn equal_games(assignment: usize, students: &[Student]) -> Vec<EqualRuns> {
     let mut owners: Table<u64, Vec<String>> = Table::new();
     for student in students {
         for &seed in student.marks[assignment].seeds.iter() {
@@ -366,7 +373,7 @@ fn equal_games(assignment: usize, students: &[Student]) -> Vec<(usize, Vec<Strin
     let players = students.iter().filter(|student| student.marks[assignment].has_work()).count();
     let is_of_class = |names: &[String]| names.len() > FRIENDS_MAX && 2 * names.len() > players;
     let copied = owners.iter().filter(|(_, names)| names.len() > 1 && !is_of_class(names));
-    copied.map(|(_, names)| (assignment, names.clone())).collect()
+    copied.map(|(_, names)| EqualRuns { assignment, names: names.clone() }).collect()
 }
 
 impl Marks {

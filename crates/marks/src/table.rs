@@ -2,7 +2,7 @@
 
 use recraft_words::t;
 
-use crate::{Assignment, Course, Mark, Marks, Student};
+use crate::{Assignment, Course, EqualRuns, Mark, Marks, Student};
 
 /// The longest cells of the text table, in characters: the first columns, and the last one.
 const WIDTH_MAX: usize = 40;
@@ -55,7 +55,7 @@ pub(crate) fn remarks(assignment: &Assignment, mark: &Mark) -> Vec<String> {
 /// One sentence for each group of students who handed in the same run.
 #[must_use]
 pub fn equal_runs(course: &Course, marks: &Marks) -> Vec<String> {
-    let sentence = |(assignment, names): &(usize, Vec<String>)| {
+    let sentence = |EqualRuns { assignment, names }: &EqualRuns| {
         let more = names.len().saturating_sub(NAMES_MAX);
         let shown: Vec<String> = names.iter().take(NAMES_MAX).map(|name| one_line(name, WIDTH_MAX)).collect();
         let title = &course[*assignment].title;
@@ -244,7 +244,9 @@ pub fn csv(course: &Course, marks: &Marks, points: Points, separator: char) -> S
                 |remark: String| if course.len() > 1 { format!("{}: {remark}", one.title) } else { remark };
             notes.extend(remarks(one, mark).into_iter().map(named));
         }
-        for (assignment, names) in marks.equal.iter().filter(|(_, names)| names.contains(&student.name)) {
+        for EqualRuns { assignment, names } in
+            marks.equal.iter().filter(|equal| equal.names.contains(&student.name))
+        {
             notes.push(t!(
                 "The same run of “{title}” as {count} others.",
                 title = course[*assignment].title,

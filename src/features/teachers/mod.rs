@@ -19,11 +19,17 @@ use crate::work::{Job, WorkFailure};
 const QUIZ: &str = "quiz";
 const OWN: &str = "own";
 
+/// The teacher's own text on the stage.
+struct OwnText {
+    title: String,
+    /// The part of its link after `#`. It is empty until the text is packed.
+    link: String,
+}
+
 pub struct Teachers {
     /// What the students get.
     work: String,
-    /// The title of the teacher's own text on the stage, and the part of its link after `#`.
-    own: Option<(String, String)>,
+    own: Option<OwnText>,
     /// What a hand-in asks for besides the name.
     ask: String,
     questions: u32,
@@ -56,7 +62,7 @@ impl Teachers {
         self.own = None;
         if let Some(Handout::Scenario { text, edition }) = page.activity().handout(&page.session) {
             self.work = OWN.into();
-            self.own = Some((page.session.title().to_string(), String::new()));
+            self.own = Some(OwnText { title: page.session.title().to_string(), link: String::new() });
             let on = page.on.clone();
             NewLink::scenario(text, edition)
                 .pack(move |link| on.emit(Msg::Teachers(TeachersMsg::Packed(link))));
@@ -81,8 +87,8 @@ impl Teachers {
             TeachersMsg::Kind(place) => self.left_out.push(place),
             TeachersMsg::OnlyRaft => self.switch_only_raft(kinds),
             TeachersMsg::Packed(link) => {
-                if let Some((_, own)) = &mut self.own {
-                    *own = link;
+                if let Some(own) = &mut self.own {
+                    own.link = link;
                 }
             }
             TeachersMsg::MakeExam => {
@@ -131,8 +137,8 @@ impl Teachers {
     fn link(&self, kinds: usize) -> Option<String> {
         let ask = if self.ask.is_empty() { String::new() } else { format!("&ask={}", self.ask) };
         Some(match (&*self.work, &self.own) {
-            (OWN, Some((_, link))) if link.is_empty() => return None,
-            (OWN, Some((_, link))) => format!("{}#{link}", ask.replace('&', "?")),
+            (OWN, Some(OwnText { link, .. })) if link.is_empty() => return None,
+            (OWN, Some(OwnText { link, .. })) => format!("{}#{link}", ask.replace('&', "?")),
             (QUIZ, _) if self.left_out.is_empty() => format!("?practice={}{ask}", self.questions),
             (QUIZ, _) => {
                 let asked: Vec<usize> =
@@ -182,7 +188,7 @@ mod tests {
         assert_eq!(link(task).unwrap(), "?lesson=stop-a-cluster");
         let own = Teachers {
             work: OWN.into(),
-            own: Some((String::new(), "scenario=AQ".into())),
+            own: Some(OwnText { title: String::new(), link: "scenario=AQ".into() }),
             ..Teachers::default()
         };
         assert_eq!(link(own).unwrap(), "?ask=number#scenario=AQ");

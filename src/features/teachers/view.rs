@@ -87,7 +87,7 @@ fn work(state: &Teachers, lessons: &Lessons, on: &Callback<Msg>) -> Element {
             el("select").class("select").id(id).on_change(change).children(options.iter().map(option))
         };
     let mut works = vec![(QUIZ, t!("A quiz with the questions below"))];
-    works.extend(state.own.iter().map(|(title, _)| (OWN, &**title)));
+    works.extend(state.own.iter().map(|own| (OWN, &*own.title)));
     works.extend(lessons.all().iter().map(|entry| (entry.name(), entry.title())));
     let asks = [
         ("number", t!("Name and student number")),
