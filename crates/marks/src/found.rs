@@ -1,6 +1,7 @@
 //! Finds hand-ins in the texts that students send, and that learning platforms export.
 
 use std::cell::Cell;
+use std::fmt;
 
 use recraft_history::Moment;
 use recraft_protocol::table::{SmallSet, Table};
@@ -22,7 +23,25 @@ pub struct Found {
     pub place: String,
     /// The mail address of the sender, or an empty string.
     pub sender: String,
-    pub what: Result<HandIn, String>,
+    pub what: Result<HandIn, NoHandIn>,
+}
+
+/// Why a file gives no hand-in.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum NoHandIn {
+    /// It has no code. Beside a hand-in of the same student, this is no problem.
+    NoCode,
+    /// The file or its code cannot be read. The text says why, and what to do.
+    Unreadable(String),
+}
+
+impl fmt::Display for NoHandIn {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NoCode => f.write_str(t!("There is no hand-in code in this file.")),
+            Self::Unreadable(why) => f.write_str(why),
+        }
+    }
 }
 
 /// What the [unpacker](crate::containers::Unpacker) has taken out of a file. `place` and `sender` are those of [`Found`].
@@ -71,7 +90,7 @@ impl Finder {
     pub fn look_into(&mut self, piece: Piece) {
         match piece {
             Piece::Text { place, sender, text } => self.add_text(&place, &sender, &text),
-            Piece::Problem { place, why } => self.add(&place, "", Err(why)),
+            Piece::Problem { place, why } => self.add(&place, "", Err(NoHandIn::Unreadable(why))),
             Piece::Begin => self.begun.push(self.found.len()),
             Piece::End { place, sender } => self.end_parts(&place, &sender),
             Piece::Table { .. } => {}
@@ -95,7 +114,7 @@ impl Finder {
         self.found
     }
 
-    fn add(&mut self, place: &str, sender: &str, what: Result<HandIn, String>) {
+    fn add(&mut self, place: &str, sender: &str, what: Result<HandIn, NoHandIn>) {
         self.found.push(Found { place: place.to_owned(), sender: sender.to_owned(), what });
     }
 
@@ -117,7 +136,7 @@ impl Finder {
         for (why, &many) in bad.iter() {
             let why =
                 if many == 1 { why.clone() } else { t!("{many} codes have this problem: {why}", many, why) };
-            self.add(place, sender, Err(why));
+            self.add(place, sender, Err(NoHandIn::Unreadable(why)));
         }
     }
 
@@ -131,19 +150,15 @@ impl Finder {
             }
         }
         if self.found.len() == first {
-            self.add(place, sender, Err(no_code().into()));
+            self.add(place, sender, Err(NoHandIn::NoCode));
         }
     }
 }
 
 impl Found {
     fn has_no_code(&self) -> bool {
-        self.what.as_ref().is_err_and(|why| why == no_code())
+        matches!(self.what, Err(NoHandIn::NoCode))
     }
-}
-
-fn no_code() -> &'static str {
-    t!("There is no hand-in code in this file.")
 }
 
 /// The text of a web page, a mail or a document without its tags, which can be in the middle of a code.
@@ -159,20 +174,20 @@ fn without_tags(text: &str) -> String {
 }
 
 /// A run that a student saved without a hand-in: as a run file, or as a scenario.
-fn saved_run(text: &str) -> Result<HandIn, String> {
+fn saved_run(text: &str) -> Result<HandIn, NoHandIn> {
     let (title, played) = if text.trim_start().starts_with('{') {
-        run_file(text)?
+        run_file(text).map_err(NoHandIn::Unreadable)?
     } else if text.trim_start().starts_with("recraft scenario") {
         let scenario = parse(text).map_err(|errors| {
-            t!(
+            NoHandIn::Unreadable(t!(
                 "This scenario has an error in line {line}: {error}",
                 line = errors[0].line,
                 error = errors[0].problem
-            )
+            ))
         })?;
-        (scenario.title.clone(), played(&scenario)?)
+        (scenario.title.clone(), played(&scenario).map_err(NoHandIn::Unreadable)?)
     } else {
-        return Err(no_code().into());
+        return Err(NoHandIn::NoCode);
     };
     let work = Work { of: title.unwrap_or_default(), played: Some(played), ..Work::default() };
     Ok(HandIn { works: vec![work], ..HandIn::default() })

@@ -30,7 +30,7 @@ pub mod tally;
 
 pub use class::{ClassList, Reading};
 pub use course::{Assignment, Course};
-pub use found::{Finder, Found, Piece};
+pub use found::{Finder, Found, NoHandIn, Piece};
 pub use gradebook::{Filling, Gradebook, gradebook};
 #[cfg(feature = "files")]
 pub use json::{json, json_of_one};

@@ -261,7 +261,7 @@ impl Register<'_> {
             own.files.push(place);
         }
         let hand_in = what.unwrap_or_else(|why| {
-            own.remarks.push(why);
+            own.remarks.push(why.to_string());
             HandIn::default()
         });
         let id = hand_in.id.trim();
