@@ -144,6 +144,7 @@ fn filled(row: &[String]) -> impl Iterator<Item = &String> {
 
 /// The place of the head. Titles can stand above it.
 fn head_of(rows: &[Row]) -> Option<usize> {
+    // Of equally good lines, `max_by_key` takes the last one. So the first of two heads wins.
     let first = rows.iter().take(HEAD_WITHIN).enumerate().rev();
     let (place, row) = first.max_by_key(|(_, row)| (head_cells(row), filled(row).count()))?;
     let fullest = |rows: &[Row]| rows.iter().map(|row| filled(row).count()).max().unwrap_or(0);
@@ -151,6 +152,59 @@ fn head_of(rows: &[Row]) -> Option<usize> {
     let is_head = head_cells(row) > 1
         || (head_cells(row) == 1 && fullest(rows) <= 2 * filled(row).count() && fullest(&rows[..place]) < 2);
     is_head.then_some(place)
+}
+
+/// A separator can also occur inside cells. The right one gives the clearest head, or else the most cells below it.
+fn rows_with_best_separator(text: &str) -> Vec<Row> {
+    let fit = |rows: &Vec<Row>| {
+        let head = head_of(rows).map(|place| &rows[place]);
+        // One such word can also be in a title.
+        let clear_heads = head.map(|head| head_cells(head)).filter(|heads| *heads > 1);
+        let width = head.map_or(usize::MAX, |head| head.len());
+        let cells: usize = rows.iter().map(|row| row.len().min(width)).sum();
+        (clear_heads, cells)
+    };
+    [b',', b';', b'\t']
+        .map(|separator| parse_rows(text, separator))
+        .into_iter()
+        .max_by_key(fit)
+        .unwrap_or_default()
+}
+
+/// The columns that say who a student is.
+struct Columns {
+    names: Vec<usize>,
+    /// Numbers and mail addresses.
+    ids: Vec<usize>,
+}
+
+impl Columns {
+    /// Names are found by their head. Numbers are found by their cells, because each university has another word for them.
+    fn of(head: &[String], rows: &[Row]) -> Self {
+        // Notes and titles have a single cell, and say nothing about the columns.
+        let least = rows.iter().map(|row| filled(row).count().min(2)).max().unwrap_or(0);
+        let lines: Vec<&Row> = rows.iter().filter(|row| filled(row).count() >= least).collect();
+        let is_mostly = |column: usize, is: fn(&str) -> bool| {
+            2 * lines.iter().filter(|row| row.get(column).is_some_and(|cell| is(cell))).count() > lines.len()
+        };
+        let width = rows.iter().map(|row| row.len()).max().unwrap_or(0);
+        let ids = (0..width).filter(|&column| is_mostly(column, is_id)).collect();
+        let names = if head.is_empty() {
+            // The first two columns with words are taken for the first and the last name.
+            (0..width)
+                .filter(|&column| is_mostly(column, |cell| !cell.is_empty() && !is_id(cell)))
+                .take(2)
+                .collect()
+        } else {
+            (0..head.len()).filter(|&column| is_head_of_names(&head[column])).collect()
+        };
+        Self { names, ids }
+    }
+}
+
+/// `Student number` and `Group name` also have a word for names.
+fn is_head_of_names(head: &str) -> bool {
+    has_word(head, &NAME_HEADS) && !is_id(head) && !has_word(head, &ID_HEADS) && !has_word(head, &OTHER_HEADS)
 }
 
 impl ClassList {
@@ -170,49 +224,15 @@ impl ClassList {
         {
             return Err(t!("this is not a table. Save the list as CSV, or as a workbook").into());
         }
+        // Such a first line tells Excel the separator.
         let text =
             text.strip_prefix("sep=").and_then(|rest| rest.split_once('\n')).map_or(text, |(_, rest)| rest);
-        let fit = |rows: &Vec<Row>| {
-            let head = head_of(rows).map(|place| &rows[place]);
-            let width = |row: &Row| row.len().min(head.map_or(usize::MAX, |head| head.len()));
-            // One such word can also be in a title.
-            (
-                head.map(|head| head_cells(head)).filter(|heads| *heads > 1),
-                rows.iter().map(width).sum::<usize>(),
-            )
-        };
-        let mut rows = [b',', b';', b'\t']
-            .map(|one| parse_rows(text, one))
-            .into_iter()
-            .max_by_key(fit)
-            .unwrap_or_default();
+        let mut rows = rows_with_best_separator(text);
         let mut above: Vec<_> = rows.drain(..head_of(&rows).map_or(0, |place| place + 1)).collect();
         let head = above.pop().unwrap_or_default().cells;
         let possible = rows.iter().position(|row| row.iter().any(|cell| cell == "Points Possible"));
         let possible = possible.map(|place| rows.remove(place).cells);
-        let is_name = |head: &String| {
-            has_word(head, &NAME_HEADS)
-                && !is_id(head)
-                && !has_word(head, &ID_HEADS)
-                && !has_word(head, &OTHER_HEADS)
-        };
-        let mut names: Vec<usize> = (0..head.len()).filter(|&column| is_name(&head[column])).collect();
-        // Notes and titles have a single cell.
-        let least = rows.iter().map(|row| filled(row).count().min(2)).max().unwrap_or(0);
-        let lines = || rows.iter().filter(|row| filled(row).count() >= least);
-        let is_mostly = |column: usize, is: fn(&str) -> bool| {
-            2 * lines().filter(|row| row.get(column).is_some_and(|cell| is(cell))).count() > lines().count()
-        };
-        let columns = 0..rows.iter().map(|row| row.len()).max().unwrap_or(0);
-        if head.is_empty() {
-            names.extend(
-                columns
-                    .clone()
-                    .filter(|&column| is_mostly(column, |cell| !cell.is_empty() && !is_id(cell)))
-                    .take(2),
-            );
-        }
-        let ids: Vec<usize> = columns.filter(|&column| is_mostly(column, is_id)).collect();
+        let Columns { names, ids } = Columns::of(&head, &rows);
         above.extend(rows.extract_if(.., |row| row.cells == head || !is_student(row, &names, &ids)));
         if rows.is_empty() {
             return Err(t!("there is no student in this table").into());
@@ -356,10 +376,12 @@ fn is_student(row: &[String], names: &[usize], ids: &[usize]) -> bool {
     let count = filled(row).count();
     let texts: Vec<&String> =
         filled(row).filter(|cell| cell.contains(char::is_alphabetic) && !cell.starts_with('=')).collect();
+    // A line with sums has no other words. `Wing Sum` is a student, but `Grand total` is not.
     if matches!(texts[..], [only] if has_word(only, &TOTALS) && (sorted_words(only).len() == 1 || has_word(only, &["total"])))
     {
         return false;
     }
+    // A number alone is a student only in a list that has nothing but numbers.
     if cells(ids).iter().any(|cell| is_id(cell)) && (count > 1 || names.iter().all(|name| ids.contains(name)))
     {
         return true;

@@ -183,6 +183,8 @@ impl<'a> Owners<'a> {
         None
     }
 
+    /// Four signs can each name some students: the typed number, the typed name, the sender and the place. A sign that names
+    /// nobody says nothing. A student gets the hand-in only as the single one whom all other signs name.
     fn in_list(&self, class: &ClassList, found: &Found) -> Owner {
         let (name, id) = typed(found);
         let by_id = class.with_id(id);
@@ -216,12 +218,13 @@ impl<'a> Owners<'a> {
                 .find(|rows| !rows.is_empty())
                 .map_or_else(Vec::new, |rows| rows.iter().copied().filter(is_in_all).collect())
         };
+        // A student types name and number, and can type those of anybody. The sender and the place come from elsewhere.
         let is_confirmed = !by_sender.is_empty() || !by_place.is_empty();
-        let is_strange = by_name.is_empty() && !name.is_empty() && !class.names.is_empty();
+        let has_unknown_name = by_name.is_empty() && !name.is_empty() && !class.names.is_empty();
         let name = one_line(&name, 60);
         let of = |rows: &[usize]| names(class, rows);
         let why = match agree(&signs)[..] {
-            [row] if is_strange && !is_confirmed && !are_alike(&class.name(row), &name) => {
+            [row] if has_unknown_name && !is_confirmed && !are_alike(&class.name(row), &name) => {
                 t!(
                     "The number belongs to {listed}, but the name is “{typed}”.",
                     listed = of(&by_id),
@@ -236,6 +239,7 @@ impl<'a> Owners<'a> {
                 )
             }
             [row] => return Owner::Listed(row),
+            // Nobody is left. The reason names the first sign that contradicts those before it.
             [] if !by_id.is_empty() && agree(&signs[..2]).is_empty() => {
                 t!(
                     "The number belongs to {listed}, but the name is “{typed}”.",

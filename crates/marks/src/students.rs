@@ -315,6 +315,7 @@ pub(crate) fn add_verdicts(course: &Course, marks: &mut Marks, jobs: &[Job], ver
     for assignment in 0..course.len() {
         marks.equal.extend(equal_games(assignment, students));
     }
+    // Unclear hand-ins come first, then the class list, and then the other students by their names.
     let mut sorted = Table::new();
     for (place, student) in students.drain(..).enumerate() {
         let row = (!student.is_unclear).then_some(student.row.unwrap_or(usize::MAX));
@@ -322,6 +323,7 @@ pub(crate) fn add_verdicts(course: &Course, marks: &mut Marks, jobs: &[Job], ver
     }
     *students = sorted.values_mut().map(std::mem::take).collect();
     for (place, assignment) in course.iter().enumerate() {
+        // Only now is it known which edition most students used.
         let of_class = marks.edition(place);
         for student in &mut marks.students {
             let mark = &mut student.marks[place];
