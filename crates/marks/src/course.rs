@@ -56,7 +56,7 @@ struct Game {
 }
 
 /// A student's choice in one question.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Chosen {
     pub(crate) text: String,
     pub(crate) is_right: bool,

@@ -61,6 +61,8 @@ pub struct Mark {
     pub runs: usize,
     /// Runs with too many events, which were not played to their end.
     pub endless: usize,
+    /// Whether the student has handed in several different sets of answers to a lesson. The best one counts.
+    pub(crate) has_other_answers: bool,
     /// The number of right answers, if the student answered any question.
     pub right: Option<usize>,
     /// The number of questions in the student's edition. Without a choice, it is that of the [class](Marks::edition).
@@ -111,7 +113,10 @@ impl Mark {
         if answers.iter().all(|answer| *answer == Answer::Nothing) {
             return;
         }
-        self.keep_best(assignment, assignment.edition_of(answers), assignment.choices(answers));
+        let chosen = assignment.choices(answers);
+        // The second hand-in can be that of another person with the same name.
+        self.has_other_answers |= self.right.is_some() && chosen != self.chosen;
+        self.keep_best(assignment, assignment.edition_of(answers), chosen);
         if let Some(seed) = assignment.drawn_seed(answers) {
             self.seeds.insert(seed);
         }

@@ -49,6 +49,9 @@ pub(crate) fn remarks(assignment: &Assignment, mark: &Mark) -> Vec<String> {
     if mark.runs > 1 {
         remarks.push(t!("{count} runs, and the best one counts.", count = mark.runs));
     }
+    if mark.has_other_answers {
+        remarks.push(t!("Several hand-ins have different answers, and the best one counts.").into());
+    }
     remarks
 }
 

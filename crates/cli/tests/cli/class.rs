@@ -346,3 +346,23 @@ fn last_names_are_enough_to_doubt_a_code_in_the_folder_of_a_friend() {
         assert_eq!(with_point(&graded(file, "Mia Rossi", "48001")), ["Rossi"], "{file}");
     }
 }
+
+#[test]
+fn other_answers_under_the_same_name_get_a_remark() {
+    let has_remark = |choices: [u32; 2]| {
+        let lesson = |choice| Work {
+            of: "02-leader-election".into(),
+            answers: vec![Answer::choice(choice)],
+            ..Work::default()
+        };
+        let [first, second] = choices.map(|choice| code("Ada Quill", vec![lesson(choice)]));
+        let output = grade(
+            "class-namesake",
+            &[("a.txt", &first), ("b.txt", &second)],
+            CLASS.as_bytes(),
+            &["leader-election"],
+        );
+        out(&output).contains("Several hand-ins have different answers")
+    };
+    assert!(has_remark([0, 1]) && !has_remark([1, 1]));
+}
