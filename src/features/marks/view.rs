@@ -119,9 +119,10 @@ fn encoding(class: &ClassFile, on: &Callback<Msg>) -> Option<Element> {
     );
     for (place, reading) in class.readings.iter().enumerate() {
         let words = format!("{} ({})", reading.sample(), reading.guessed_encoding.as_ref()?);
-        select = select.child(
-            el("option").value(place.to_string()).attr("selected", place == class.chosen).child(words),
-        );
+        let is_chosen = place == class.chosen;
+        // An option that the user has touched ignores `selected`. Another list must show its own guess, so it gets a new one.
+        let option = el("option").key(format!("{place} {is_chosen}")).value(place.to_string());
+        select = select.child(option.attr("selected", is_chosen).child(words));
     }
     let asks = t!(
         "The encoding of the class list is unclear. Choose the line with the right letters, or save the list as “CSV UTF-8”."
@@ -196,7 +197,8 @@ fn column(gradebook: &Gradebook, thresholds: &[Option<u32>], on: &Callback<Msg>)
         .id("marks-column")
         .on_change(on.reform(|event: Event| Msg::Marks(MarksMsg::Column(value_of(&event)))))
         .children(gradebook.columns.iter().map(option));
-    let mut row = div("row").child(el("label").class("row").child(t!("Column for the points")).child(select));
+    let choice = el("label").class("row").child(t!("Column for the points")).child(select);
+    let mut row = div("row");
     for (step, word) in gradebook.steps.iter().enumerate() {
         let typed = thresholds.get(step).copied().flatten();
         let change = move |event: Event| {
@@ -213,7 +215,10 @@ fn column(gradebook: &Gradebook, thresholds: &[Option<u32>], on: &Callback<Msg>)
         row = row.child(el("label").class("row").child(t!("“{word}” from (%)", word)).child(input));
     }
     let remark = p(if gradebook.text.is_some() { "dim" } else { "note warn" });
-    div("stack").child(row).child(remark.role("status").child(&gradebook.remark))
+    div("stack")
+        .child(choice)
+        .child(remark.role("status").child(&gradebook.remark))
+        .child((!gradebook.steps.is_empty()).then_some(row))
 }
 
 /// For each question, a bar for each answer.
