@@ -111,6 +111,9 @@ impl Facts<'_> {
     #[must_use]
     pub fn chance(&self, candidate: NodeId) -> Option<Chance> {
         let (facts, node) = self.running(candidate)?;
+        if facts.paused {
+            return None;
+        }
         if !has_data(facts) || facts.cluster.is_none() || node.configuration().learners.contains(candidate) {
             return None;
         }

@@ -24,6 +24,7 @@ mod digest;
 pub mod doing;
 pub mod facts;
 pub mod glyph;
+mod loyalty;
 pub mod node_log;
 pub mod now;
 pub mod order;

@@ -192,6 +192,8 @@ fn of_cluster(world: &World, facts: &Facts, cluster: &ClusterFacts) -> (Weight, 
                     "It does not reach a majority, but the others still get its heartbeats. So they do not elect a new leader."
                 );
                 (Weight::Stuck, Now::new(what, why))
+            } else if world.is_paused(leader) {
+                (Weight::Elects, Now::new(what, t!("It is paused. The other nodes will elect a new leader.")))
             } else {
                 let why = match writes::in_log(world, facts, cluster, leader) {
                     Some(written) => t!(
@@ -251,6 +253,12 @@ fn lack(facts: &Facts, obstacle: &Obstacle) -> String {
                 need = count.need
             )
         }
+        Obstacle::Paused(nodes) => tn!(
+            nodes.len(),
+            "{nodes} is paused, and the others are too few. Resume it.",
+            "{nodes} are paused, and the others are too few. Resume them.",
+            nodes = all_of(nodes.iter())
+        ),
         Obstacle::Partition { count, largest } => t!(
             "The largest part of the network has {largest} of {of} nodes, and {need} are needed. Heal the network.",
             largest,

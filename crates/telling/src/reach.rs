@@ -2,16 +2,18 @@
 
 use recraft_protocol::node::Node;
 use recraft_protocol::quorum::Count;
-use recraft_protocol::settings::Reads;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 
 use crate::facts::{ClusterFacts, Facts, NodeFacts};
+use crate::loyalty::Loyalty;
 
 /// Why no node of a cluster can get the votes that it needs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Obstacle {
     /// Too few of these nodes are up.
     Down(Count),
+    /// Enough nodes are up, but these are paused.
+    Paused(NodeSet),
     /// A partition separates these nodes. `largest` of them are on the same side.
     Partition { count: Count, largest: usize },
     /// Several majorities are needed, and a partition separates them from each other.
@@ -23,6 +25,11 @@ pub enum Obstacle {
 /// Whether the node has all data of its cluster. After a merge, a node takes part only then.
 pub(crate) fn has_data(node: &NodeFacts) -> bool {
     node.parts.is_none_or(|(held, of)| held == of)
+}
+
+/// Whether the node handles messages and timers.
+pub(crate) const fn is_active(node: &NodeFacts) -> bool {
+    node.node.is_some() && !node.paused
 }
 
 impl Facts<'_> {
@@ -37,13 +44,31 @@ impl Facts<'_> {
         self.reaches(one, other) && self.reaches(other, one)
     }
 
-    /// Whether this leader can commit entries: enough nodes are up and connected to it, and none of them is
-    /// in a later term.
+    /// Whether this node is a leader that [can commit](recraft_sim::world::World::can_commit) entries.
     #[must_use]
     pub fn can_commit(&self, leader: NodeId) -> bool {
-        let Some((facts, node)) = self.running(leader) else { return false };
-        let accepts = |other: &NodeFacts| has_data(other) && other.at <= facts.at;
-        node.commit_quorum().is_met_by(&self.reached_by(leader, &accepts))
+        self.node(leader).is_some_and(|node| node.can_commit)
+    }
+
+    /// Whether a cluster can commit entries if nobody helps it: with its leader, or with one that it will elect.
+    #[must_use]
+    pub fn cluster_can_commit(&self, cluster: ClusterId) -> bool {
+        let Some(cluster) = self.cluster(cluster) else { return false };
+        if cluster.leader.is_some_and(|leader| self.can_commit(leader)) {
+            return true;
+        }
+        let loyal = Loyalty::of(self, cluster).followers;
+        let votes = |node: &NodeFacts| has_data(node) && !loyal.contains(node.id);
+        cluster.nodes.iter().any(|node| self.can_win(node, &votes))
+    }
+
+    /// The leader that cannot commit, and whose heartbeats prevent the election of another one.
+    pub(crate) fn blocking_leader(&self, cluster: &ClusterFacts) -> Option<NodeId> {
+        if self.cluster_can_commit(cluster.id) || !self.can_elect(cluster.id, None) {
+            return None;
+        }
+        let leaders = Loyalty::of(self, cluster).leaders;
+        leaders.iter().max_by_key(|&leader| self.node(leader).map(|leader| leader.at))
     }
 
     /// Whether the leader can write to a majority of each of these groups. A split waits until it can.
@@ -65,31 +90,6 @@ impl Facts<'_> {
             .is_some_and(|cluster| cluster.nodes.iter().any(|node| self.can_win(node, &votes)))
     }
 
-    /// Whether a leader without a quorum will be replaced. Nodes that still get its heartbeats do not start an
-    /// election.
-    pub(crate) fn is_replaceable(&self, leader: &Node) -> bool {
-        let extensions = &leader.settings().extensions;
-        if extensions.check_quorum {
-            return true;
-        }
-        let others = || self.nodes.iter().filter(|node| node.node.is_some() && node.id != leader.id());
-        let misses_it = |node: &NodeFacts| node.id != leader.id() && !self.reaches(leader.id(), node.id);
-        if extensions.pre_vote || extensions.reads == Reads::Lease {
-            // A node that hears from the leader refuses its vote.
-            return others().any(|node| self.can_win(node.id, &misses_it));
-        }
-        // The others learn of the later term when a node asks them for votes. Then they leave the leader, too.
-        let mut free: NodeSet = others().filter(|node| misses_it(node)).map(|node| node.id).collect();
-        loop {
-            let is_asked = |node: &&NodeFacts| {
-                !free.contains(node.id) && free.iter().any(|asks| self.reaches(asks, node.id))
-            };
-            let Some(next) = others().find(is_asked).map(|node| node.id) else { break };
-            free.insert(next);
-        }
-        free.iter().any(|node| self.can_win(node, &|_| true))
-    }
-
     /// What prevents each node of a cluster from becoming leader. `None` if nothing does, or if a node still
     /// waits for data that other nodes have.
     pub(crate) fn obstacle(&self, cluster: &ClusterFacts) -> Option<Obstacle> {
@@ -104,7 +104,11 @@ impl Facts<'_> {
         if let Some(count) = counts.iter().find(|count| count.missing(&up) > 0) {
             return Some(Obstacle::Down(count.clone()));
         }
-        let sides = self.sides(&up);
+        let active: NodeSet = self.nodes.iter().filter(|node| is_active(node)).map(|node| node.id).collect();
+        if let Some(count) = counts.iter().find(|count| count.missing(&active) > 0) {
+            return Some(Obstacle::Paused(count.of.intersection(&up).without(&active)));
+        }
+        let sides = self.sides(&active);
         let meets = |side: &NodeSet| counts.iter().all(|count| count.missing(side) == 0);
         if sides.iter().any(meets) {
             return Some(Obstacle::Links);
@@ -135,7 +139,8 @@ impl Facts<'_> {
     fn can_win(&self, candidate: NodeId, votes: &dyn Fn(&NodeFacts) -> bool) -> bool {
         let Some((facts, node)) = self.running(candidate) else { return false };
         let votes = |voter: &NodeFacts| votes(voter) && voter.log.last() <= facts.log.last();
-        votes(facts)
+        is_active(facts)
+            && votes(facts)
             && !node.configuration().learners.contains(candidate)
             && node.election_quorum().is_met_by(&self.reached_by(candidate, &votes))
     }
@@ -145,9 +150,9 @@ impl Facts<'_> {
         Some((facts, facts.node?))
     }
 
-    /// The running nodes that are connected to this one and fulfil a condition, including this node.
+    /// The active nodes that are connected to this one and fulfil a condition, including this node.
     pub(crate) fn reached_by(&self, from: NodeId, condition: &dyn Fn(&NodeFacts) -> bool) -> NodeSet {
-        let is_reached = |node: &&NodeFacts| node.node.is_some() && self.are_connected(from, node.id);
+        let is_reached = |node: &&NodeFacts| is_active(node) && self.are_connected(from, node.id);
         self.nodes.iter().filter(is_reached).filter(|node| condition(node)).map(|node| node.id).collect()
     }
 }

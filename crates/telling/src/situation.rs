@@ -23,7 +23,7 @@ pub enum Situation<'a> {
     NoQuorum(Obstacle),
     /// It is the result of a merge, and too few of its nodes have all data for an election.
     Gathering,
-    /// Its leader does not reach a quorum, although the other nodes could elect a new one. If `is_heard`, they
+    /// Its leader is paused or does not reach a quorum, although the other nodes could elect a new one. If `is_heard`, they
     /// never do that, because they still get its heartbeats.
     Powerless {
         leader: NodeId,
@@ -64,11 +64,14 @@ impl<'a> Situation<'a> {
         if let Some(obstacle) = facts.obstacle(cluster) {
             return Self::NoQuorum(obstacle);
         }
+        if let Some(leader) = facts.blocking_leader(cluster) {
+            return Self::Powerless { leader, is_heard: true };
+        }
         // As soon as another node is in a later term, this leader does not matter any more.
         let is_latest =
             |leader: &&Node| members.iter().all(|node| node.node.is_none() || node.at <= leader.at());
         if let Some(leader) = leader.filter(is_latest) {
-            return Self::Powerless { leader: leader.id(), is_heard: !facts.is_replaceable(leader) };
+            return Self::Powerless { leader: leader.id(), is_heard: false };
         }
         let candidates = candidates(facts, &members);
         if candidates.iter().any(|candidate| candidate.can_win) {
@@ -141,6 +144,9 @@ pub(crate) fn running(members: &[&NodeFacts]) -> NodeSet {
 
 /// Whether this node has voted for the candidate in this term, or can still do so.
 fn could_vote(facts: &Facts, voter: &NodeFacts, at: EpochTerm, candidate: NodeId) -> bool {
+    if voter.paused {
+        return false;
+    }
     let has_refused = match facts.node(candidate).and_then(|candidate| candidate.node).map(Node::role) {
         Some(Role::Candidate { refusals, .. }) => refusals.contains(voter.id),
         // In a Pre-Vote, nodes only say whether they would vote. They can still vote differently.

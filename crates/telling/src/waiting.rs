@@ -338,6 +338,14 @@ pub(crate) fn tallies(quorum: &Quorum, have: &NodeSet) -> Vec<Tally> {
 fn overcome(facts: &Facts, obstacle: &Obstacle) -> String {
     let count = match obstacle {
         Obstacle::Down(count) => count,
+        Obstacle::Paused(nodes) => {
+            return tn!(
+                nodes.len(),
+                "{nodes} is paused; resume it",
+                "{nodes} are paused; resume them",
+                nodes = all_of(nodes.iter())
+            );
+        }
         Obstacle::Partition { count, .. } => {
             return t!(
                 "{need} of {nodes} are needed, but the partition separates them; heal the network",

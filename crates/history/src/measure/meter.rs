@@ -13,8 +13,7 @@
 //! A [`Meter`] looks at the state of the world after each step. So it needs no record of events.
 
 use recraft_protocol::keys::Key;
-use recraft_protocol::node::Node;
-use recraft_protocol::types::{ClientId, ClusterId, NodeSet};
+use recraft_protocol::types::{ClientId, ClusterId};
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use serde::Serialize;
@@ -298,14 +297,6 @@ impl Meter {
 
 /// Whether a leader of this cluster reaches a quorum of running nodes that would accept its entries.
 fn has_working_leader(world: &World, cluster: ClusterId) -> bool {
-    let running = || world.servers().filter_map(Server::node).filter(|node| !world.is_paused(node.id()));
-    running().filter(|node| node.is_leader() && node.cluster() == Some(cluster)).any(|leader| {
-        let accepts = |other: &&Node| {
-            other.at() <= leader.at()
-                && other.durable().exchange.is_none()
-                && world.can_reach(leader.id(), other.id())
-                && world.can_reach(other.id(), leader.id())
-        };
-        leader.commit_quorum().is_met_by(&running().filter(accepts).map(Node::id).collect::<NodeSet>())
-    })
+    let mut nodes = world.servers().filter_map(Server::node);
+    nodes.any(|node| node.is_leader() && node.cluster() == Some(cluster) && world.can_commit(node.id()))
 }

@@ -124,9 +124,8 @@ pub(super) fn check_chance(world: &World, names: Scope<'_>, server: &Server, fac
             let counted = chance.as_ref().map_or(0, Chance::counted);
             includes(&counted, votes, |_| account_of(id, chance.clone()))
         }
-        NodeFact::CanCommit if server.is_up() && node.is_leader() && Facts::of(world).can_commit(id) => {
-            Ok(())
-        }
+        NodeFact::CanCommit if world.can_commit(id) => Ok(()),
+        NodeFact::CanCommit if world.is_paused(id) => Err(t!("{id} is paused", id)),
         NodeFact::CanCommit if server.is_up() && node.is_leader() => {
             Err(t!("{id} is a leader, but does not reach enough nodes", id))
         }

@@ -42,9 +42,7 @@ pub(super) fn check_cluster(world: &World, names: Scope<'_>, cluster: ClusterId,
             }
         }
         ClusterFact::CanCommit(expected) => {
-            let facts = Facts::of(world);
-            let can =
-                view.leader.is_some_and(|leader| facts.can_commit(leader)) || facts.can_elect(cluster, None);
+            let can = Facts::of(world).cluster_can_commit(cluster);
             equal(&can, expected, |can| {
                 if *can {
                     t!("{cluster} can commit entries", cluster)

@@ -9,6 +9,7 @@ use recraft_sim::event::What;
 use recraft_sim::world::World;
 use recraft_telling::chances;
 use recraft_telling::facts::Facts;
+use recraft_telling::waiting::waiting_for;
 use recraft_telling::words::lists::{all_of, quorum, sentence};
 use recraft_telling::words::observed;
 use recraft_words::{t, tn};
@@ -43,7 +44,12 @@ fn reason(world: &World, names: Scope<'_>, condition: &Condition) -> Option<Stri
         Condition::Node { node, fact } => of_node(world, names, the_node(world, names, node).ok()?, fact),
         Condition::Cluster { cluster, fact: ClusterFact::Quorum(_) } => new_quorum(world, *cluster),
         Condition::Cluster { cluster, fact: ClusterFact::CanCommit(_) } => {
-            let found = Facts::of(world).reserve(*cluster)?;
+            let facts = Facts::of(world);
+            let found = facts.reserve(*cluster)?;
+            if found.spare().is_some() && !facts.cluster_can_commit(*cluster) {
+                // Enough members are running, so their number explains nothing.
+                return waiting_for(&facts, *cluster).map(|waiting| sentence(&waiting.text));
+            }
             Some(tn!(
                 found.running,
                 "In {cluster}, {count} of {all} members is running, and {need} are needed.",

@@ -171,3 +171,14 @@ fn the_reference_lists_every_kind_of_message() {
     kinds.sort_unstable();
     assert_eq!(named, kinds);
 }
+
+#[test]
+fn a_cluster_cannot_commit_while_it_follows_a_leader_that_receives_nothing() {
+    let deaf =
+        "nodes 3\nn1 starts as leader, with term 1, log 1\ncut n2 -> n1, n3 -> n1\nk1 puts x = 1\nafter 3s";
+    all_pairs(deaf, &[("c1 cannot commit", "c1 can commit"), ("n1 leads and k1 waits", "n1 can commit")]);
+    // n2 misses the heartbeats, and takes n3 with it into a later term.
+    let replaced = format!("{deaf}\ncut n1 -> n2");
+    all_pairs(&replaced, &[("c1 can commit", "c1 cannot commit")]);
+    all_pairs(&format!("{replaced}\nafter 3s"), &[("c1 has a leader other than n1", "n1 can commit")]);
+}

@@ -13,6 +13,7 @@ mod admin;
 mod clients;
 mod clock;
 mod commands;
+mod commit;
 mod disk;
 mod environment;
 mod hashes;

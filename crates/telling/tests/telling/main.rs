@@ -1,5 +1,6 @@
 //! Tests of the texts. They play runs, and compare what the texts say with what is true.
 
+mod can_commit;
 mod doing;
 mod now;
 mod possible;
