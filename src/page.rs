@@ -41,8 +41,6 @@ pub struct Page {
     has_opened: bool,
     /// Whether the page waits for the run that its address asks for. Until then, it shows no other run.
     pub awaits_run: bool,
-    /// The beat of a lesson that the address asks for, until the lesson is open.
-    pub awaits_beat: Option<usize>,
     pub places: Places,
     pub device: Device,
     /// The options of the lab inside another page.
@@ -70,7 +68,6 @@ impl Page {
             tab: None,
             has_opened: false,
             awaits_run: false,
-            awaits_beat: None,
             places,
             device: Device::new(&on),
             embedded,

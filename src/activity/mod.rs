@@ -11,8 +11,10 @@
 //! lesson again, and plays the run on top of them. A change of the language does the same. The price is time: a long run
 //! comes back over several frames.
 
+mod arrival;
 mod open;
 mod opening;
+mod question_link;
 mod stored;
 #[cfg(test)]
 mod tests;
@@ -26,8 +28,10 @@ use recraft_worker::PlayedScenario;
 use crate::session::{LessonCard, LogSession, Session};
 
 pub use crate::session::Event;
+pub use arrival::Arrival;
 pub use open::{Activities, Opened, Visit};
 pub use opening::{Opening, Setting, StartAt};
+pub use question_link::{QuestionLink, Seed};
 pub use way_back::{Kept, Returned, Shelves};
 
 pub enum Activity {

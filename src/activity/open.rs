@@ -7,7 +7,7 @@ use crate::session::{Action, LogSession, Session};
 
 use super::opening::Begun;
 use super::way_back::Returning;
-use super::{Activity, Event, Kept, Opening, Setting};
+use super::{Activity, Arrival, Event, Kept, Opening, Setting};
 
 /// The activity on the stage, and those that were there before. The run of the present one is the page's [`Session`].
 pub struct Activities {
@@ -19,6 +19,10 @@ pub struct Activities {
     pub(super) visits: u32,
     pub(super) returning: Option<Returning>,
     pub(super) events: Vec<Event>,
+    /// Where the address of the page leads, until its activity has opened.
+    awaited: Arrival,
+    /// The same afterwards. The captions for the run of a link come later, and only then can it go to its step.
+    arrived: Arrival,
 }
 
 /// An activity, from the moment at which the user opens it.
@@ -42,9 +46,23 @@ pub struct Opened {
 
 impl Activities {
     /// The page begins with a run of the user's own.
-    pub const fn new(setting: Setting) -> Self {
+    pub fn new(setting: Setting) -> Self {
         let now = Visit { number: 1, activity: Activity::Free, address: None, from: None };
-        Self { setting, now, kept: Vec::new(), visits: 1, returning: None, events: Vec::new() }
+        Self {
+            setting,
+            now,
+            kept: Vec::new(),
+            visits: 1,
+            returning: None,
+            events: Vec::new(),
+            awaited: Arrival::default(),
+            arrived: Arrival::default(),
+        }
+    }
+
+    /// The next activity that opens goes to this place.
+    pub const fn await_arrival(&mut self, arrival: Arrival) {
+        self.awaited = arrival;
     }
 
     pub const fn now(&self) -> &Visit {
@@ -79,6 +97,8 @@ impl Activities {
         let from = if leads_to(session, &activity) { Some(self.now.number) } else { None };
         self.visits += 1;
         self.exchange(Visit { number: self.visits, activity, address: None, from }, begun, session);
+        self.arrived = std::mem::take(&mut self.awaited);
+        self.arrived.go_there(session);
         if renews {
             self.kept.pop();
         }
@@ -96,22 +116,26 @@ impl Activities {
         let left = std::mem::replace(&mut self.now, visit);
         self.kept.push(Kept::new(left, &std::mem::replace(session, next)));
         self.returning = None;
+        self.arrived = Arrival::default();
         self.events = vec![Event::Opened];
     }
 
     /// A link contains only the run of a lesson or scenario. This adds its captions, if the user has not changed the run.
     /// Returns whether it has.
     pub fn recognise(&mut self, entry: &Entry, session: &mut Session) -> bool {
-        let captions =
-            self.setting.captions_of(entry).filter(|_| matches!(self.now.activity, Activity::Free));
-        let is_added = captions.is_some_and(|captions| session.add_captions(captions));
-        if is_added {
-            let name = entry.name().to_owned();
-            self.now.activity =
-                if entry.part().is_some() { Activity::Course(name) } else { Activity::Library(name) };
-            session.origin.title = Some(entry.title().into());
+        if !matches!(self.now.activity, Activity::Free) {
+            return false;
         }
-        is_added
+        let Some(captions) = self.setting.captions_of(entry) else { return false };
+        if !session.add_captions(captions) {
+            return false;
+        }
+        let name = entry.name().to_owned();
+        self.now.activity =
+            if entry.part().is_some() { Activity::Course(name) } else { Activity::Library(name) };
+        session.origin.title = Some(entry.title().into());
+        self.arrived.go_there(session);
+        true
     }
 
     /// Carries out an action of the user on what is on the stage. Returns whether it has closed the captions or the task.

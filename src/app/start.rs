@@ -5,6 +5,7 @@ use recraft_sim::command::Command;
 use recraft_words::t;
 use yew::Callback;
 
+use crate::activity::Arrival;
 use crate::app::embedding::Embedding;
 use crate::browser::{self, Listener, Stopwatch, on_key};
 use crate::features::lessons::Lessons;
@@ -48,7 +49,8 @@ pub fn app(on: &Callback<Msg>) -> App {
     let embedding = embedded.as_ref().map(|options| Embedding::new(options, on)).unwrap_or_default();
     let places = Places::new(start.panels, start.present, tour::was_shown());
     let mut page = Page::new(session, places, embedded, on.clone());
-    (page.places.logs, page.awaits_beat) = (start.logs, start.step.map(|step| step - 1));
+    page.places.logs = start.logs;
+    page.activities.await_arrival(Arrival::of(&start));
     let panels = Panels::of(&mut page.session, &page.activities, Tab::Inspector);
     let stored = if page.embedded.is_none() { page.join_tab() } else { None };
     page.awaits_run = stored.is_some()
@@ -99,7 +101,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         Some(visit) => {
             // The address has had its effect before the reload. Its clients must not make a second run.
             app.page.session = app.page.session.blank();
-            app.page.awaits_beat = None;
+            app.page.activities.await_arrival(Arrival::default());
             app.what_if.restore(&app.page);
             app.go_back(visit);
             app.refresh();
@@ -160,6 +162,7 @@ impl App {
         let question = start.practice.clone().map(|question| LessonsMsg::Practise(Some(question)));
         if let Some(wanted) = question.or_else(|| start.lesson.clone().map(LessonsMsg::Begin)) {
             self.lessons.seed = start.seed;
+            self.lessons.edition = start.edition;
             self.lessons.update(wanted, &mut self.page, self.hand_in.works());
         } else if start.story.is_none() && !self.page.awaits_run {
             self.page.activities.set_address(browser::place());

@@ -5,6 +5,7 @@ mod dare;
 mod endings;
 mod lessons;
 mod outline;
+mod sharing;
 mod tasks;
 mod time_travel;
 mod you;

@@ -19,9 +19,4 @@ impl Page {
         let has_logs = self.activity().layout(&self.session) != Layout::Ring;
         self.places.logs = (logs != has_logs).then_some(logs);
     }
-
-    /// The option of an address that gives others the reader's choice.
-    pub fn layout_option(&self) -> Option<String> {
-        self.places.logs.map(|logs| format!("layout={}", if logs { "logs" } else { "ring" }))
-    }
 }

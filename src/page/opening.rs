@@ -8,7 +8,7 @@ use recraft_worker::PlayedScenario;
 use crate::activity::{Activity, Asker, Opened, Opening, Returned, Shelves, StartAt, Written};
 use crate::browser;
 use crate::msg::{Msg, WhatIfMsg};
-use crate::session::{Action, LessonStep, Preset};
+use crate::session::Preset;
 use crate::ui::notice::HOME;
 
 use super::Page;
@@ -32,9 +32,6 @@ impl Page {
         };
         let was_in_dialog = self.places.dialog.is_some();
         self.begin_again();
-        if let Some((beat, card)) = self.awaits_beat.take().zip(self.session.lesson()) {
-            self.session.act(Action::Lesson(LessonStep::To(card.lesson.place_of(beat))));
-        }
         self.enter_address(renews);
         // The controls for these are in the menu and in the views, and the user may want to press them again.
         if !matches!(self.activity(), Activity::Free | Activity::Example) {

@@ -1,10 +1,12 @@
 //! Reads the page's address, which says what to start with.
 //!
 //! `?preset=three|five|seven|figure-3|five-by-five|ten-by-ten|hundred &scenario=NAME &lesson=NAME &practice=KIND-SEED|QUESTIONS &present=1
-//! &step=N &layout=ring|logs &ask=number|mail &panels=0|1 &seed=N &play=0|1 &speed=1/20 &load=CLIENTS &theme=light|dark|contrast &measure=1|sim|history`
+//! &edition=N &step=N &us=N &given=N &you=NODE &layout=ring|logs &ask=number|mail &panels=0|1 &seed=N &play=0|1 &speed=1/20 &load=CLIENTS &theme=light|dark|contrast &measure=1|sim|history`
 //!
 //! An invalid value is reported, and its default is used. So a link with a typing mistake still opens.
 
+use recraft_protocol::edition::Edition;
+use recraft_protocol::types::NodeId;
 use recraft_words::t;
 
 use super::preset::{Preset, named};
@@ -35,6 +37,14 @@ pub struct Start {
     pub practice: Option<String>,
     /// The step of the lesson or scenario to start at, counted from 1.
     pub step: Option<usize>,
+    /// The simulated time in microseconds, if the run has gone on from this step.
+    pub us: Option<u64>,
+    /// How many commands have been given at this time.
+    pub given: Option<usize>,
+    /// The node for which the reader decides.
+    pub you: Option<NodeId>,
+    /// The edition of the protocol in which the lesson is played. If there is none, it is the latest.
+    pub edition: Option<Edition>,
     /// Whether the stage shows the board, whatever the lesson or scenario says.
     pub logs: Option<bool>,
     /// What a hand-in must contain, besides the name.
@@ -133,6 +143,17 @@ impl Start {
             "step" => {
                 let step = value.parse().ok().filter(|step| *step > 0);
                 self.step = Some(step.ok_or(t!("the step must be a whole number from 1"))?);
+            }
+            "us" => self.us = Some(number(|| t!("the value must be a whole number"))?),
+            "given" => self.given = Some(value.parse().map_err(|_| t!("the value must be a whole number"))?),
+            "you" => {
+                let node = value.strip_prefix('n').and_then(|number| number.parse().ok());
+                self.you = Some(NodeId(node.ok_or(t!("the value must be a node, such as n3"))?));
+            }
+            "edition" => {
+                let edition = value.parse::<u32>().ok().and_then(|number| Edition::try_from(number).ok());
+                self.edition =
+                    Some(edition.ok_or(t!("this lab does not have that edition of the protocol"))?);
             }
             "layout" if matches!(value, "ring" | "logs") => self.logs = Some(value == "logs"),
             "layout" => return Err(t!("the layout must be ring or logs").to_owned()),

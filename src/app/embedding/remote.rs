@@ -9,6 +9,7 @@ use crate::activity::Asker;
 use crate::app::App;
 use crate::browser::{self, Fields, Peer, Value};
 use crate::features::sharing::Outcome;
+use crate::features::sharing::address::{OnStage, Purpose};
 use crate::features::sharing::model::NewLink;
 use crate::msg::{Msg, StartAt, Waits};
 use crate::page::embed::Embed;
@@ -26,9 +27,10 @@ impl App {
             return;
         }
         let Ok(sent) = NewLink::of(&self.page.session, false, self.page.places.tab) else { return };
-        let link = sent.text(None);
+        let address = OnStage::of(&self.page).address(Purpose::Link);
         let looks = self.page.embedded.as_ref().map_or_else(String::new, Embed::looks);
-        self.embedding.whole = format!("{}?{looks}#{link}", browser::whole_lab()).into();
+        let place = address.place_with(&looks, &sent.text(None));
+        self.embedding.whole = format!("{}{place}", browser::whole_lab()).into();
     }
 
     /// Carries out a request of the embedding page, and responds. Returns whether the lab can have changed.

@@ -10,6 +10,7 @@ mod standing;
 use std::rc::Rc;
 
 use recraft_history::lesson::{Link, Part};
+use recraft_protocol::edition::Edition;
 use recraft_script::library::{self, Entry};
 use recraft_share::hand_in::{Work, read};
 use recraft_words::t;
@@ -49,6 +50,8 @@ pub struct Lessons {
     pub practice: Practice,
     /// The seed of the first level that begins, if the address has one.
     pub seed: Option<u64>,
+    /// The edition of the first lesson that begins, if the address has one.
+    pub edition: Option<Edition>,
     /// What waits until the lessons are loaded.
     waiting: Option<LessonsMsg>,
     /// The view to which the shown caption refers.
@@ -177,7 +180,8 @@ impl Lessons {
     }
 
     fn begin(&mut self, name: &str, page: &mut Page) {
-        let seed = self.seed.take();
+        let seed = self.seed.take().unwrap_or_else(browser::fresh_seed);
+        let edition = self.edition.take().unwrap_or(Edition::LATEST);
         let Some(entry) = self.named(name) else {
             if page.embedded.is_some() {
                 return page.refuse(unknown(name, self.all()));
@@ -187,11 +191,7 @@ impl Lessons {
                 name
             ));
         };
-        page.open(match entry.game(seed.unwrap_or_else(browser::fresh_seed)) {
-            // Another seed is another game, so it begins at its start.
-            Some(game) => Opening::Course { entry: Rc::new(game), place: 0 },
-            None => Opening::Course { entry: entry.clone(), place: self.progress.place(name) },
-        });
+        page.open(Opening::of_course(entry, edition, seed, self.progress.place(name)));
     }
 
     /// Shows the first work of a hand-in.

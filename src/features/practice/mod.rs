@@ -1,7 +1,6 @@
 //! Practice: one question after the other, each with a new run. The run answers it.
 
 pub mod boxes;
-mod link;
 mod quiz;
 pub mod view;
 
@@ -12,12 +11,11 @@ use recraft_script::practice::{Question, new_question};
 use recraft_share::hand_in::Work;
 use recraft_words::t;
 
-use crate::activity::{self, Activity, Event, Opening};
+use crate::activity::{self, Activity, Event, Opening, QuestionLink, Seed};
 use crate::browser;
 use crate::page::Page;
 
 use boxes::Boxes;
-use link::QuestionLink;
 use quiz::Taking;
 
 /// The storage key of the boxes.
@@ -99,7 +97,8 @@ impl Practice {
         let (seed, question) = new_question(&entry.text(), browser::fresh_seed(), &self.seen)?;
         Some((
             entry,
-            QuestionLink { kind: entry.name(), seed, edition: question.edition() }.write(),
+            QuestionLink { kind: entry.name(), seed: Seed::OfSearch(seed), edition: question.edition() }
+                .write(),
             question,
         ))
     }

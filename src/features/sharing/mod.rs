@@ -1,12 +1,13 @@
 //! Links, files, pictures and recordings of the run, and shared runs that are opened. See `recraft_share`.
 
+pub mod address;
 mod files;
 pub mod html;
 pub mod model;
 pub mod qr;
-mod recording;
+pub mod recording;
 pub mod span;
-mod students;
+pub mod students;
 pub mod view;
 pub mod worksheet;
 
@@ -20,7 +21,7 @@ use recraft_words::t;
 use yew::Callback;
 
 use crate::activity::Opening;
-use crate::browser::{self, Home, Listener, Timeout, Way, on_drop, on_fragment, pack};
+use crate::browser::{self, Listener, Timeout, Way, on_drop, on_fragment, pack};
 use crate::features::log_reader::{FILE_MAX as LOG_MAX, LINK as LOG_LINK, LINKED_MAX};
 use crate::features::marks;
 use crate::msg::{LessonsMsg, Linked, LogMsg, Msg, SharingMsg, StartAt};
@@ -29,7 +30,7 @@ use crate::page::library::scenario_with;
 use crate::session::Action;
 use crate::work::Job;
 
-use html::Named;
+use address::{OnStage, Purpose};
 use model::{Coming, NewLink, branches_note};
 use recording::Recording;
 use span::Span;
@@ -143,7 +144,7 @@ impl Sharing {
             SharingMsg::Span(us) => self.form_mut().span.span_us = us,
             SharingMsg::Svg => self.save_svg(page, view),
             SharingMsg::Png => self.save_png(page, view),
-            SharingMsg::Record(video) => self.start_recording(page, video, view.board),
+            SharingMsg::Record(video) => self.start_recording(page, video, view),
             SharingMsg::Stop => self.stop_recording(page),
             SharingMsg::Recorded(video) => self.recorded(video),
             SharingMsg::Saved(saved) => self.say_saved(saved),
@@ -187,22 +188,23 @@ impl Sharing {
         }
     }
 
-    fn show_link(&mut self, link: &str, page: &Page) {
-        let html = html::of(
-            browser::home(),
-            &browser::address(),
-            link,
-            &Named { layout: page.layout_option(), ..Named::of(page.activity(), &page.session) },
-        );
-        self.form_mut().html = html.into();
-        self.form_mut().link = if link.len() > TEXT_MAX {
-            Link::TooLong
-        } else if browser::home() == Home::Package {
-            Link::Nowhere
+    /// `fragment` is the link of the run, without its `#`.
+    fn show_link(&mut self, fragment: &str, page: &Page) {
+        let stage = OnStage::of(page);
+        let (for_link, for_html) = if self.form.from_the_beginning {
+            (Purpose::Beginning, Purpose::ShortBeginning)
         } else {
-            let layout = page.layout_option().map(|option| format!("?{option}")).unwrap_or_default();
-            Link::Made(format!("{}{layout}#{link}", browser::address()).into())
+            (Purpose::Link, Purpose::Short)
         };
+        let figure =
+            html::Figure { title: &page.session.title(), address: &stage.address(for_html), fragment };
+        let address = stage.address(for_link);
+        let form = self.form_mut();
+        form.html = figure.html(browser::home(), &browser::address()).into();
+        form.fragment =
+            if fragment.len() > TEXT_MAX { Link::TooLong } else { Link::Made(fragment.to_owned().into()) };
+        form.link = form.link_to(&address);
+        form.omission = address.omission;
     }
 
     fn open_content(&mut self, page: &mut Page, linked: Linked, content: Vec<u8>) -> Result<(), Bad> {
@@ -236,7 +238,8 @@ impl Sharing {
         page.session.pause();
         let span = Span::of(&page.session);
         let branches = branches_note(&page.session);
-        self.form = Rc::new(Form { span, branches, dark: self.form.dark, ..Form::default() });
+        let students_get = students::what_they_get(OnStage::of(page));
+        self.form = Rc::new(Form { span, branches, students_get, dark: self.form.dark, ..Form::default() });
         self.make_link(page);
     }
 
@@ -247,6 +250,7 @@ impl Sharing {
         students::make_link(page, number);
         let Ok(sent) = NewLink::of(&page.session, from_the_beginning, page.places.tab) else {
             self.form_mut().link = Link::TooLong;
+            self.form_mut().fragment = Link::TooLong;
             return;
         };
         let on = page.on.clone();
@@ -254,6 +258,7 @@ impl Sharing {
             return self.show_link(&sent.text(None), page);
         }
         self.form_mut().link = Link::Coming;
+        self.form_mut().fragment = Link::Coming;
         sent.pack(move |link| on.emit(Msg::Sharing(SharingMsg::Packed(number, link))));
     }
 

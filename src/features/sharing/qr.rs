@@ -4,40 +4,18 @@ use qrcodegen::{QrCode, QrCodeEcc};
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::activity::Activity;
-use crate::browser::{self, Home};
 use crate::msg::{Msg, SharingMsg};
 use crate::page::Page;
 use crate::ui::element::{Element, button, div, el, p};
 use crate::ui::press::press;
 
+use super::address::{OnStage, Purpose};
 use super::view::{Form, Link};
 
 /// The light margin that a QR code needs, in modules.
 const MARGIN: i32 = 4;
 /// The code of a longer link has more than 100 modules on each side.
 const EASY_TO_SCAN: usize = 800;
-
-/// The address that opens what is on the stage: this step of a lesson, or else `run`, the link to the moment of the run.
-/// With `answers`, it leads on to the answer of an open question, or plays.
-pub(super) fn address_of_moment(page: &Page, run: &Link, answers: bool) -> Link {
-    let (session, activity) = (&page.session, page.activity());
-    let card = session.lesson().filter(|card| !card.left && card.fork.is_none());
-    let step = card.as_ref().map(|card| card.place + 1 + usize::from(answers && card.asks()));
-    // A question of a quiz depends on the student, and a task begins at its start.
-    let is_quiz = matches!(activity, Activity::Practice(question) if question.in_quiz.is_some());
-    let named = activity.option().filter(|_| (card.is_some() || session.has_task()) && !(is_quiz && answers));
-    let fragment = match run {
-        _ if named.is_some() && browser::home() != Home::Package => "",
-        Link::Made(link) => link.find('#').map_or("", |from| &link[from..]),
-        other => return other.clone(),
-    };
-    let step = step.filter(|_| !is_quiz).map(|step| format!("step={step}"));
-    let play = (answers && !card.is_some_and(|card| card.asks())).then(|| "play=1".to_owned());
-    let options: Vec<String> = [named, step, page.layout_option(), play].into_iter().flatten().collect();
-    let mark = if options.is_empty() { "" } else { "?" };
-    Link::Made(format!("{}{mark}{}{fragment}", browser::address(), options.join("&")).into())
-}
 
 /// The picture of a link.
 ///
@@ -58,7 +36,8 @@ pub(super) fn code(link: &Link) -> Result<Element, &'static str> {
 }
 
 pub fn whole_screen(form: &Form, page: &Page) -> Html {
-    let link = address_of_moment(page, &form.link, false);
+    let address = OnStage::of(page).address(Purpose::Short);
+    let link = form.link_to(&address);
     let is_dense = matches!(&link, Link::Made(link) if link.len() > EASY_TO_SCAN);
     let dense = t!("This code is dense. Phones at the back of the room may not read it.");
     let content = match code(&link) {
@@ -66,6 +45,7 @@ pub fn whole_screen(form: &Form, page: &Page) -> Html {
         Err(why) => div("code").child(or_file(why, form, &page.on)),
     };
     content
+        .child(address.omission.map(|note| div("or-file").child(p("").child(note))))
         .id("moment-code")
         .attr("data-link", if let Link::Made(link) = link { Some(link) } else { None })
         .into()

@@ -1,21 +1,23 @@
 //! Pictures of the stage to save: one moment, or a recording while the run plays.
 
 use recraft_history::Moment;
-use recraft_scene::compose::{frame, still};
+use recraft_scene::compose::frame;
 use recraft_scene::film::Film;
 use recraft_scene::motion::Motion;
 use recraft_scene::palette;
 use recraft_scene::scene::Scene;
 use recraft_scene::svg::svg;
-use recraft_scene::view::{BoardView, Grip, View};
+use recraft_scene::view::{Grip, View};
 use recraft_words::t;
 
 use crate::browser::{self, Camera, Recorded};
+use crate::features::stage::picture::still;
 use crate::msg::{Msg, SharingMsg};
 use crate::page::Page;
 use crate::session::Action;
 
 use super::Sharing;
+use super::address::OnStage;
 use super::files::file_name;
 use super::span::Span;
 
@@ -45,19 +47,30 @@ enum Means {
     Ending(Camera),
 }
 
+/// A picture of the stage at this moment, without the marks of the pointer. `seen` is the view of the stage.
+pub fn picture(stage: OnStage<'_>, seen: &View) -> Scene {
+    // There is no page around it, so it says what each cluster waits for. But this can be the answer to a question.
+    let captions = !stage.session.lesson().is_some_and(|card| card.is_open());
+    let mut view = View { hover: None, grip: Grip::Free, captions, ..*seen };
+    if view.width < LEAST || view.height < LEAST {
+        (view.width, view.height) = FILM;
+    }
+    still(stage.activity, stage.session, &view)
+}
+
+/// Whether playing up to this time would pass a question, which then counts as not answered, or show what a turn hides.
+pub fn gives_away(stage: OnStage<'_>, until_us: u64) -> bool {
+    stage.activity.hides_the_answer(stage.session)
+        || stage.session.hidden_from_us().is_some_and(|from_us| from_us < until_us)
+}
+
 impl Sharing {
     fn picture_theme(&self) -> palette::Theme {
         if self.form.dark { palette::Theme::Dark } else { palette::Theme::Light }
     }
 
-    /// A picture of the stage at this moment. It has no marks of the pointer. It has captions, because there
-    /// is no page around it.
     fn picture(&self, page: &Page, seen: &View) -> Scene {
-        let view =
-            View { theme: self.picture_theme(), hover: None, grip: Grip::Free, captions: true, ..*seen };
-        let large = view.width >= LEAST && view.height >= LEAST;
-        let view = if large { view } else { View { width: FILM.0, height: FILM.1, ..view } };
-        still(page.session.world(), &view)
+        picture(OnStage::of(page), &View { theme: self.picture_theme(), ..*seen })
     }
 
     pub fn save_svg(&mut self, page: &Page, view: &View) {
@@ -74,8 +87,17 @@ impl Sharing {
         });
     }
 
-    pub fn start_recording(&mut self, page: &mut Page, video: bool, board: Option<BoardView>) {
-        let (span, theme, name) = (self.form.span, self.picture_theme(), file_name(page));
+    pub fn start_recording(&mut self, page: &mut Page, video: bool, seen: &View) {
+        let span = self.form.span;
+        // A video stops at the next beat by itself.
+        let until_us = if video { span.from_us + 1 } else { span.end_us() };
+        if gives_away(OnStage::of(page), until_us) {
+            return self.form_mut().say(t!(
+                "A recording would give away the answer to a question. Answer it first, or close the lesson."
+            ));
+        }
+        let theme = self.picture_theme();
+        let name = file_name(page);
         let means = if video {
             let on = page.on.clone();
             match Camera::start(VIDEO, &name, move |video| on.emit(Msg::Sharing(SharingMsg::Recorded(video))))
@@ -91,9 +113,10 @@ impl Sharing {
             Means::Film(Film::new(FILM, theme, &page.session.title()))
         };
         let mut motion = Motion::new();
-        let ((width, height), selection) =
-            (if video { VIDEO } else { FILM }, page.session.selected_on_stage());
-        let view = View { theme, selection, slow: true, board, ..View::sized(width, height) };
+        let (width, height) = if video { VIDEO } else { FILM };
+        let View { selection, terms, is_puzzle, board, .. } = *seen;
+        let view =
+            View { theme, selection, slow: true, terms, is_puzzle, board, ..View::sized(width, height) };
         motion.jump(page.session.world(), &view);
         let from = page.session.history().moment();
         if video {

@@ -1,5 +1,6 @@
 //! The link with which a teacher gives out the task, the lesson or the quiz on the stage, and its QR code for the lecture room.
 
+use recraft_history::lesson::Part;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -11,6 +12,7 @@ use crate::ui::copy_field::{self, CopyField};
 use crate::ui::element::{self, Element, button, component, div, el, p};
 use crate::ui::press::press;
 
+use super::address::OnStage;
 use super::model::NewLink;
 use super::qr;
 use super::view::Link;
@@ -32,7 +34,21 @@ pub(super) fn make_link(page: &Page, number: u32) {
     }
 }
 
-pub(super) fn section(link: &AttrValue, on: &Callback<Msg>) -> Element {
+/// The link for students does not open this moment. This says what it opens.
+pub fn what_they_get(stage: OnStage<'_>) -> &'static str {
+    let is_level = stage.session.lesson().is_some_and(|card| card.lesson.part == Some(Part::Levels));
+    if is_level {
+        t!("With this link, each student plays another game of this level, from its start.")
+    } else if stage.activity.question().is_some_and(|question| question.in_quiz.is_some()) {
+        t!(
+            "With this link, each student begins this quiz. They get the same kinds of questions, about other runs."
+        )
+    } else {
+        t!("With this link, each student begins at the start.")
+    }
+}
+
+pub(super) fn section(link: &AttrValue, they_get: &'static str, on: &Callback<Msg>) -> Element {
     let copied = copy_field::Props {
         id: "students-link",
         label: t!("The link for your students"),
@@ -48,7 +64,7 @@ pub(super) fn section(link: &AttrValue, on: &Callback<Msg>) -> Element {
     element::section("wide")
         .id("for-students")
         .child(el("h3").child(t!("For your students")))
-        .child(p("dim").child(t!("With this link, each student begins at the start.")))
+        .child(p("dim").child(they_get))
         .child((browser::home() != Home::Package).then(|| component::<CopyField>(copied)))
         .child(code)
         .child(

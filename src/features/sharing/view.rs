@@ -4,13 +4,14 @@ use recraft_telling::words::lists::duration;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::browser::{take_files, value_of};
+use crate::browser::{self, Home, take_files, value_of};
 use crate::msg::{Msg, SharingMsg};
 use crate::ui::copy_field::{self, CopyField};
 use crate::ui::element::{button, component, div, el, fragment, p, section};
 use crate::ui::press::press;
 use crate::ui::words::milliseconds;
 
+use super::address::Address;
 use super::span::{SPANS_US, Span};
 use super::{FILE_MAX, students};
 
@@ -21,12 +22,18 @@ pub struct Form {
     /// Whether the link shows the run from its beginning.
     pub from_the_beginning: bool,
     pub link: Link,
+    /// The part of a link after its `#`, which carries the run.
+    pub fragment: Link,
+    /// Says what is on the stage, but not in the link.
+    pub omission: Option<&'static str>,
     /// Says which branches the link contains.
     pub branches: Option<&'static str>,
     /// The HTML that shows the run in another page.
     pub html: AttrValue,
     /// The link that opens the task, the lesson or the quiz on the stage at its beginning.
     pub for_students: Option<AttrValue>,
+    /// Says what the students get with it.
+    pub students_get: &'static str,
     pub dark: bool,
     /// The scale of a PNG, relative to the stage.
     pub scale: u8,
@@ -53,9 +60,12 @@ impl Default for Form {
             span: Span::default(),
             from_the_beginning: false,
             link: Link::Coming,
+            fragment: Link::Coming,
+            omission: None,
             branches: None,
             html: AttrValue::Static(""),
             for_students: None,
+            students_get: "",
             dark: false,
             scale: 3,
             progress: None,
@@ -65,6 +75,19 @@ impl Default for Form {
 }
 
 impl Form {
+    /// The whole link with this address.
+    pub fn link_to(&self, address: &Address) -> Link {
+        let fragment = match &self.fragment {
+            _ if !address.needs_fragment => "",
+            Link::Made(fragment) => fragment,
+            missing => return missing.clone(),
+        };
+        if browser::home() == Home::Package {
+            return Link::Nowhere;
+        }
+        Link::Made((browser::address() + &address.place(fragment)).into())
+    }
+
     /// Shows the result of an action.
     pub fn say(&mut self, text: &'static str) {
         self.said = AttrValue::Static(text);
@@ -73,12 +96,13 @@ impl Form {
 
 pub fn share(sharing: &Form, on: &Callback<Msg>) -> Html {
     div("share")
-    .child(sharing.for_students.as_ref().map(|link| students::section(link, on)))
+    .child(sharing.for_students.as_ref().map(|link| students::section(link, sharing.students_get, on)))
     .child(section("wide")
         .child(el("h3").child(t!("Link")))
         .child(p("dim")
             .child(t!("The link contains the run itself: the seed, the setup and all commands. Nothing is stored on a server.")))
         .child(sharing.branches.map(|note| p("dim").id("shared-branches").child(note)))
+        .child(sharing.omission.map(|note| p("dim").id("shared-without").child(note)))
         .child(div("row")
             .role("radiogroup")
             .label(t!("Where the shared run starts"))

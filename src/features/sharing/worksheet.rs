@@ -1,20 +1,24 @@
-//! A worksheet of this moment: the logs, empty rows for afterwards, and a QR code of the solution.
+//! A worksheet of this moment: the question, the logs, empty rows for afterwards, and a QR code of the solution.
 
-use recraft_history::lesson::Says;
+use recraft_history::lesson::{Part, Says};
 use recraft_scene::board::worksheet as pictures;
+use recraft_scene::compose::still;
 use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
 use recraft_scene::svg::svg;
-use recraft_scene::view::View;
+use recraft_scene::view::{BoardView, View, You};
+use recraft_telling::words::turn as words;
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser;
 use crate::page::Page;
+use crate::session::{Session, YouCard};
 use crate::ui::element::{Element, button, div, el, p};
 
+use super::address::{OnStage, Purpose};
 use super::qr;
-use super::view::Form;
+use super::view::{Form, Link};
 
 /// The width of the pictures, and the height of a row and of what is above the rows, in pixels. With seven rows, both
 /// pictures fit on one page.
@@ -22,38 +26,89 @@ const WIDTH: f32 = 860.0;
 const ROW: f32 = 46.0;
 const HEAD: f32 = 100.0;
 
-pub fn worksheet(form: &Form, page: &Page) -> Html {
-    let (session, world) = (&page.session, page.session.world());
-    let height = (HEAD + ROW * world.servers().count() as f32).min(WIDTH);
-    let (asks, selection) = (page.activity().hides_the_answer(session), None);
-    let view = View { theme: Theme::LightContrast, asks, selection, ..View::sized(WIDTH, height) };
-    let [now, afterwards] = pictures(world, &view);
+/// What is printed.
+pub struct Sheet {
+    /// Who the reader is, if the sheet shows only what one node knows.
+    pub role: Option<String>,
+    pub question: String,
+    pub choices: Vec<String>,
+    pub now: Scene,
+    /// A node cannot know what the others will have, so its sheet has no such rows.
+    pub afterwards: Option<Scene>,
+}
+
+impl Sheet {
+    pub fn of(stage: OnStage<'_>) -> Self {
+        let session = stage.session;
+        let world = session.world();
+        let height = (HEAD + ROW * world.servers().count() as f32).min(WIDTH);
+        let view = View {
+            theme: Theme::LightContrast,
+            asks: stage.activity.hides_the_answer(session),
+            is_puzzle: session.lesson().is_some_and(|card| card.lesson.part == Some(Part::Puzzles)),
+            ..View::sized(WIDTH, height)
+        };
+        let (question, choices) = question(session);
+        let alone = if session.is_alone() { session.you() } else { None };
+        let Some(node) = alone else {
+            let [now, afterwards] = pictures(world, &view);
+            return Self { role: None, question, choices, now, afterwards: Some(afterwards) };
+        };
+        let role = match session.you_card() {
+            Some(YouCard::Turn(turn)) => words::role(&turn),
+            _ => t!("You are {node}", node),
+        };
+        let role = t!("{role}. You see only what {node} knows.", role, node);
+        let board = BoardView { you: Some(You { node, is_alone: true }), ..BoardView::default() };
+        let now = still(world, &View { board: Some(board), terms: true, ..view });
+        Self { role: Some(role), question, choices, now, afterwards: None }
+    }
+}
+
+/// The question on the stage, with its choices.
+fn question(session: &Session) -> (String, Vec<String>) {
+    if let Some(YouCard::Turn(turn)) = session.you_card() {
+        let text = format!("{} {}", words::situation(&turn), words::question(&turn));
+        return (text, turn.answers().into_iter().map(words::choice).collect());
+    }
     let card = session.lesson();
-    let (task, choices) = match card.as_ref().and_then(|card| card.says()) {
-        Some(Says::Question { text, choices, .. }) => (text.as_str(), &choices[..]),
-        _ => (t!("What happens next? Write the terms of the entries into the empty rows."), &[][..]),
-    };
-    let solution = match qr::code(&qr::address_of_moment(page, &form.link, true)) {
+    match card.as_ref().and_then(|card| card.says()) {
+        Some(Says::Question { text, choices, .. }) => (text.clone(), choices.clone()),
+        // The empty rows are missing.
+        _ if session.is_alone() => (t!("What happens next?").into(), Vec::new()),
+        _ => {
+            (t!("What happens next? Write the terms of the entries into the empty rows.").into(), Vec::new())
+        }
+    }
+}
+
+pub fn worksheet(form: &Form, page: &Page) -> Html {
+    let stage = OnStage::of(page);
+    let sheet = Sheet::of(stage);
+    let link = form.link_to(&stage.address(Purpose::Solution));
+    let solution = match qr::code(&link) {
         Ok(code) => el("figure").child(code).child(el("figcaption").child(t!("Solution"))),
         Err(why) => qr::or_file(why, form, &page.on),
     };
     let print = button("button primary").id("print-worksheet").on_click(|_: MouseEvent| browser::print());
     div("worksheet")
         .id("worksheet")
+        .attr("data-link", if let Link::Made(link) = link { Some(link) } else { None })
         .child(print.child(t!("Print")))
         .child(
             div("head")
                 .child(
                     div("")
-                        .child(el("h3").child(session.title().to_string()))
+                        .child(el("h3").child(page.session.title().to_string()))
                         .child(p("name").child(t!("Name:")))
-                        .child(p("").child(task.to_owned()))
-                        .child(el("ul").children(choices.iter().map(|choice| el("li").child(choice)))),
+                        .child(sheet.role.map(|role| p("").child(el("strong").child(role))))
+                        .child(p("").child(sheet.question))
+                        .child(el("ul").children(sheet.choices.iter().map(|choice| el("li").child(choice)))),
                 )
                 .child(solution),
         )
-        .child(figure(t!("Now"), &now))
-        .child(figure(t!("Afterwards"), &afterwards))
+        .child(figure(t!("Now"), &sheet.now))
+        .child(sheet.afterwards.map(|afterwards| figure(t!("Afterwards"), &afterwards)))
         .into()
 }
 

@@ -14,7 +14,7 @@ mod cells;
 mod covered;
 mod line;
 pub mod message_tools;
-mod picture;
+pub mod picture;
 mod pointer;
 mod tips;
 mod tools;

@@ -3,14 +3,16 @@
 use recraft_history::lesson::{Layout, Part};
 use recraft_scene::board::leader_among;
 use recraft_scene::compose::{frame_with, logged};
+use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;
 use recraft_scene::view::{BoardView, Covered, Labels, Target, View, You};
 use recraft_sim::world::World;
 
+use crate::activity::Activity;
 use crate::browser;
 use crate::features::introductions::shows_waits;
 use crate::page::Page;
-use crate::session::{LessonCard, LogSession};
+use crate::session::{LessonCard, LogSession, Session};
 
 use super::Stage;
 use super::bars::Bars;
@@ -46,21 +48,12 @@ impl Stage {
     }
 
     fn scene_of_run(&mut self, real_ms: f64, view: &View, page: &Page) -> Scene {
-        let world = page.session.world();
-        let proposal = page.session.draft().map(|draft| draft.proposal(world));
         // The nodes also move while the bars hide them. Otherwise, the stage would never settle.
-        let mut scene = frame_with(world, proposal.as_ref(), view, &mut self.motion, seconds(real_ms));
-        if let Some(bars) = &mut self.waits {
-            return bars.draw(real_ms, view);
+        let scene = scene_of(&page.session, view, &mut self.motion, seconds(real_ms));
+        match &mut self.waits {
+            Some(bars) => bars.draw(real_ms, view),
+            None => scene,
         }
-        // The card of the session, not the one in the panels: the panels change only after this picture.
-        if let Some(card) = page.session.lesson() {
-            scene.shed_light(&card.shows());
-            if card.is_open() {
-                scene.hush();
-            }
-        }
-        scene
     }
 
     pub fn is_settled(&self) -> bool {
@@ -147,6 +140,29 @@ impl Stage {
         let size = (f64::from(self.scene.width), f64::from(self.scene.height));
         let at = mark.map(|mark| (f64::from(mark.at.x), f64::from(mark.at.y)));
         browser::pin(&self.tools, at, size);
+    }
+}
+
+fn scene_of(session: &Session, view: &View, motion: &mut Motion, seconds: f32) -> Scene {
+    let world = session.world();
+    let proposal = session.draft().map(|draft| draft.proposal(world));
+    let mut scene = frame_with(world, proposal.as_ref(), view, motion, seconds);
+    // The card of the session, not the one in the panels: the panels change only after this picture.
+    if let Some(card) = session.lesson() {
+        scene.shed_light(&card.shows());
+        if card.is_open() {
+            scene.hush();
+        }
+    }
+    scene
+}
+
+/// What the stage shows when nothing moves any more.
+pub fn still(activity: &Activity, session: &Session, view: &View) -> Scene {
+    let card = session.lesson().filter(|card| shows_waits(card, activity));
+    match card.as_ref().and_then(Bars::of) {
+        Some(mut bars) => bars.draw(f64::INFINITY, view),
+        None => scene_of(session, view, &mut Motion::new(), 0.0),
     }
 }
 

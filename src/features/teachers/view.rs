@@ -1,5 +1,6 @@
 //! The dialog “For teachers”.
 
+use recraft_history::lesson::Part;
 use recraft_script::practice::quiz::QUESTIONS_MAX;
 use recraft_words::t;
 use recraft_worker::Exam;
@@ -104,6 +105,8 @@ fn work(state: &Teachers, lessons: &Lessons, on: &Callback<Msg>) -> Element {
             next: None,
         })
     });
+    let is_level =
+        lessons.all().iter().any(|entry| entry.name() == state.work && entry.part() == Some(Part::Levels));
     div("stack")
         .child(
             div("row")
@@ -111,6 +114,7 @@ fn work(state: &Teachers, lessons: &Lessons, on: &Callback<Msg>) -> Element {
                 .child(field(t!("They hand in with"), select("teachers-ask", &state.ask, &asks, TeachersMsg::Ask))),
         )
         .child(link)
+        .child(is_level.then(|| p("dim").child(t!("With this link, each student plays another game of this level, from its start."))))
         .child(p("dim").child(t!(
             "Students can read the answers and hints in a link, but not the solution of your own task. So use links for homework, not for exams."
         )))

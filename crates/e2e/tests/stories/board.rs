@@ -97,6 +97,31 @@ fn a_remote_control_crashes_a_node_in_the_presenter_view() {
 }
 
 #[test]
+fn the_worksheet_and_the_code_of_a_level_lead_to_the_same_game() {
+    in_each_browser(|page| {
+        let link_of = |id: &str| -> Outcome<String> {
+            let link = page.find(&format!("{id}[data-link]"))?.attribute("data-link")?.unwrap_or_default();
+            Ok(link.split_once('?').map_or_else(String::new, |(_, query)| query.to_owned()))
+        };
+        page.open("lesson=level-2-whose-log&seed=7&step=2&present=1")?;
+        let question = page.find("#you[data-shows=turn] .caption-text")?.text()?;
+        page.press("q")?;
+        let code = link_of("#moment-code")?;
+        page.press("q")?;
+        page.find("#hall-print")?.click()?;
+        let sheet = page.find("#worksheet")?.text()?;
+        assert!(sheet.contains("You are n3, a voter") && sheet.contains(&question), "{sheet}");
+        assert_eq!(page.all("#worksheet img")?.len(), 1);
+        let solution = link_of("#worksheet")?;
+
+        page.open(&code)?;
+        assert_eq!(page.find("#you[data-shows=turn] .caption-text")?.text()?, question);
+        page.open(&solution)?;
+        page.wait_for_text("Answer: Vote for it")
+    });
+}
+
+#[test]
 fn a_question_has_raised_hands_and_a_worksheet() {
     in_each_browser(|page| {
         page.open("lesson=05-repairing-logs&step=3&present=1")?;
