@@ -148,7 +148,9 @@ impl Activities {
         session.act(action);
         let closes = was_guided && !session.has_lesson() && !session.has_task();
         if closes {
-            (self.now.activity, self.now.address, self.now.from) = (Activity::Example, None, None);
+            self.now.activity = Activity::Example;
+            self.now.address = None;
+            self.now.from = None;
             self.events.push(Event::Closed);
         }
         closes

@@ -106,7 +106,8 @@ impl Opening {
     /// # Errors
     /// Says why the activity cannot begin.
     pub(super) fn begin(self, before: &Session, setting: Setting) -> Result<Begun, String> {
-        let (mut session, mut problem) = (before.blank(), None);
+        let mut session = before.blank();
+        let mut problem = None;
         let (activity, title) = match self {
             Self::Preset { preset, seed } => {
                 session.start(preset, seed);
@@ -132,16 +133,17 @@ impl Opening {
             }
             Self::Library(entry) => {
                 session.load(entry.run().clone(), 0);
-                setting
-                    .captions_of(&entry)
-                    .into_iter()
-                    .for_each(|captions| _ = session.add_captions(captions));
+                if let Some(captions) = setting.captions_of(&entry) {
+                    session.add_captions(captions);
+                }
                 (Activity::Library(entry.name().into()), Some(entry.title().into()))
             }
             Self::Written(written, start) => {
+                problem = written.begin(setting, &mut session);
                 // The reader of a figure has no use for this note. Its author gets it from `recraft run`.
-                let note = written.played.edition_note.clone().filter(|_| setting == Setting::Page);
-                problem = written.begin(setting, &mut session).or(note);
+                if problem.is_none() && setting == Setting::Page {
+                    problem.clone_from(&written.played.edition_note);
+                }
                 start.go_there(&written.played.script, &mut session);
                 let title = written.title().into();
                 (Activity::Written(written), Some(title))
@@ -179,8 +181,9 @@ fn begin_course(entry: &Entry, place: usize, session: &mut Session) -> Result<()
 }
 
 fn begin_work(entry: Option<&Entry>, attempt: Option<Played>, session: &mut Session) {
-    let judge = entry.and_then(|entry| Judge::new(entry.scenario()).ok());
-    judge.into_iter().for_each(|judge| session.play_task(TaskPlayer::new(judge)));
+    if let Some(judge) = entry.and_then(|entry| Judge::new(entry.scenario()).ok()) {
+        session.play_task(TaskPlayer::new(judge));
+    }
     match attempt {
         Some(Played { run, at }) if session.has_task() => session.show_attempt(Solution { run, end: at }),
         Some(Played { run, at }) => session.load(run, at.at_us),
@@ -216,7 +219,8 @@ impl Written {
 
     /// Opens everything that the author has written. Returns why the task is missing, if its start fails.
     fn begin(&self, setting: Setting, session: &mut Session) -> Option<String> {
-        let (mut lesson, is_embedded) = (Rc::new(self.lesson()), setting != Setting::Page);
+        let mut lesson = Rc::new(self.lesson());
+        let is_embedded = setting != Setting::Page;
         // Authors always get the card, because it has the way back to the editor.
         let shows_card = (self.asker == Asker::Author || !lesson.script.beats.is_empty())
             && setting != Setting::Embedded { captions: false };
@@ -231,7 +235,9 @@ impl Written {
         let problem = judge.as_ref().err();
         let problem = problem.map(|why| t!("The task cannot begin, because its start fails: {why}.", why));
         let mut task = judge.ok().flatten().map(TaskPlayer::new);
-        match task.take_if(|_| !shows_card || lesson.script.beats.is_empty()) {
+        let begins_with_task = !shows_card || lesson.script.beats.is_empty();
+        let first_task = if begins_with_task { task.take() } else { None };
+        match first_task {
             Some(task) => session.play_task(task),
             None if !shows_card => session.load(lesson.script.run.clone(), 0),
             None if !is_embedded => session.play_lesson(lesson, 0),
@@ -242,24 +248,29 @@ impl Written {
             }
         }
         let text = with_task.map_or_else(|| self.played.text.clone(), |scenario| scenario.without_solution());
-        (session.origin.text, session.origin.task) = (Some(text.into()), task.map(Box::new));
+        session.origin.text = Some(text.into());
+        session.origin.task = task.map(Box::new);
         problem
     }
 }
 
 impl StartAt {
     fn go_there(self, script: &Script, session: &mut Session) {
-        let (Self::Time { us, given }, end_us) = (self, script.end.at_us) else { return };
+        let Self::Time { us, given } = self else { return };
+        let end_us = script.end.at_us;
         // The time of a caption means the state at that caption, without the commands that follow it at the same time. The
         // time of the end means the end.
-        let caption = script.beats.iter().find(|beat| beat.at.at_us == us).filter(|_| us == 0 || us < end_us);
+        let means_the_end = us > 0 && us >= end_us;
+        let caption = if means_the_end { None } else { script.beats.iter().find(|beat| beat.at.at_us == us) };
         let given = given.or(caption.map(|beat| beat.at.given));
         // A task begins where its start ends, and a lesson at its first caption: this is the present moment. A link
         // to an earlier one means the beginning.
         let begins_us = if session.has_task() || session.has_lesson() { session.world().now_us() } else { 0 };
         if (begins_us..=end_us.max(begins_us) + AHEAD_US).contains(&us) {
             session.reach(us);
-            given.into_iter().for_each(|given| session.before_commands(given));
+            if let Some(given) = given {
+                session.before_commands(given);
+            }
         }
     }
 }

@@ -17,7 +17,8 @@ impl Activities {
     /// The texts to store, from the best to the shortest: everything, what the user would miss, and only the stage.
     pub fn texts<'a>(&'a self, session: &'a Session) -> impl Iterator<Item = String> + 'a {
         let choices: [fn(&Kept) -> bool; 3] = [|_| true, |kept| kept.has_work, |_| false];
-        let (has_work, run) = (self.has_work(session), session.save());
+        let has_work = self.has_work(session);
+        let run = session.save();
         choices.into_iter().map(move |is_chosen| {
             let kept = self.kept.iter().filter(|kept| is_chosen(kept));
             let all = kept.map(|kept| (&kept.visit, kept.has_work, &kept.run));
@@ -40,7 +41,9 @@ impl Activities {
     /// Takes the visits of an earlier page as kept ones. Returns `false` if the text is damaged, or from another version.
     pub fn read(&mut self, text: &str) -> bool {
         let Some((visits, kept)) = read(text) else { return false };
-        (self.visits, self.now.number, self.kept) = (visits + 1, visits + 1, kept);
+        self.visits = visits + 1;
+        self.now.number = visits + 1;
+        self.kept = kept;
         true
     }
 }
@@ -50,7 +53,8 @@ fn read(text: &str) -> Option<(u32, Vec<Kept>)> {
     let (bytes, _) = bytes.split_last_chunk().filter(|(bytes, sum)| checksum(bytes) == **sum)?;
     let mut from = Reader::of_own(bytes);
     from.number().ok().filter(|version| *version == VERSION)?;
-    let (visits, mut kept) = (u32::read(&mut from).ok()?, Vec::new());
+    let visits = u32::read(&mut from).ok()?;
+    let mut kept = Vec::new();
     while from.end().is_err() {
         let (visit, has_work) = <(Visit, bool)>::read(&mut from).ok()?;
         kept.push(Kept { visit, has_work, run: Saved::read(&mut from).ok()? });

@@ -82,7 +82,8 @@ impl Activity {
                 }
             }
             Self::Work { student, of } => {
-                let (student, entry) = (student.clone(), named(shelves.course, of));
+                let student = student.clone();
+                let entry = named(shelves.course, of);
                 Opening::Work { student, of: of.clone(), entry, attempt: None }
             }
         })
@@ -124,7 +125,9 @@ impl Activities {
             let opening = kept.visit.activity.opening(shelves, setup);
             let mut begun = opening.and_then(|opening| opening.begin(session, self.setting).ok());
             let script = |name: &str| Some(entry_for(setup, shelves.library, name)?.lesson().script.clone());
-            begun.take_if(|begun| !begun.session.prepare_for(&kept.run, script));
+            if begun.as_mut().is_some_and(|begun| !begun.session.prepare_for(&kept.run, script)) {
+                begun = None;
+            }
             let replay = kept.run.replay(begun.as_ref().map(|begun| &begun.session));
             // From one run of their own to the next, the user comes past all of them.
             let rotates = kept.is_own_run() && matches!(self.now.activity, Activity::Free);
@@ -153,7 +156,8 @@ impl Activities {
         // The run does not need its captions. They can have changed with a new version of the lab.
         if begun.is_none() && !matches!(visit.activity, Activity::Free | Activity::Example | Activity::Log(_))
         {
-            (visit.activity, visit.address) = (Activity::Example, None);
+            visit.activity = Activity::Example;
+            visit.address = None;
         }
         let mut next = begun.map_or_else(|| session.blank(), |begun| begun.session);
         next.restore(run, replay.finish());

@@ -22,7 +22,8 @@ pub const WRITE: &str = "hall-text";
 const ACTS_MAX: usize = 3;
 
 pub fn bar(page: &Page) -> Element {
-    let (session, on) = (&page.session, &page.on);
+    let session = &page.session;
+    let on = &page.on;
     let selected = if let Some(Selection::Node(node)) = session.selection() { Some(node) } else { None };
     let acts = selected.map(|node| session.acts(Some(Selection::Node(node)))).unwrap_or_default();
     let play =

@@ -13,6 +13,8 @@ use crate::page::Page;
 use crate::page::library::scenario;
 use crate::session::{LessonCard, Session, YouCard};
 
+use super::model::text_to_share;
+
 /// What is on the stage.
 #[derive(Clone, Copy)]
 pub struct OnStage<'a> {
@@ -153,7 +155,7 @@ impl<'a> OnStage<'a> {
 
     /// Whether a link carries the text of the scenario, and not only its run.
     fn has_text(self) -> bool {
-        self.session.text().is_some() && self.session.compared_branch().is_none()
+        text_to_share(self.session).is_some()
     }
 
     fn is_level(self) -> bool {

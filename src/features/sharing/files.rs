@@ -37,7 +37,8 @@ impl Sharing {
             return self.say_saved(save(page, &text));
         }
         let history = page.session.history();
-        let (run, now_us) = (history.run(), history.moment().at_us);
+        let run = history.run();
+        let now_us = history.moment().at_us;
         self.form_mut().say(t!("Saving the file…"));
         self.file(page, &Request::Write { until_us: run.last_command_us().max(now_us), run });
     }
@@ -60,9 +61,10 @@ impl Sharing {
             return page.on.emit(Msg::Marks(MarksMsg::Unpacked(Ok(given.into_iter().map(piece).collect()))));
         }
         let is_one = given.len() == 1 && is_scenario(&given[0].0, given[0].1.as_deref());
-        let Some((name, text)) = given.pop_if(|_| is_one) else {
+        if !is_one {
             return page.on.emit(Msg::Log(LogMsg::Open(given)));
-        };
+        }
+        let (name, text) = given.remove(0);
         let name: String = name.chars().take(80).collect();
         let Some(text) = text.filter(|text| text.len() <= FILE_MAX as usize) else {
             let limit = FILE_MAX / 1000;
@@ -75,7 +77,8 @@ impl Sharing {
 
     /// Asks the worker to play a scenario as of this edition. It will be shown at this moment.
     pub(super) fn open_scenario(&mut self, page: &mut Page, text: String, edition: Edition, start: StartAt) {
-        (self.start, self.coming) = (start, None);
+        self.start = start;
+        self.coming = None;
         self.links += 1;
         self.file(page, &Request::Play { text, edition });
         let on = page.on.clone();

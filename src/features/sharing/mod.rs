@@ -100,7 +100,9 @@ impl Sharing {
     /// The state at the start of the page. From now on, links in the address and dropped files are opened.
     /// `plays_on` says whether the first shared run plays at once.
     pub fn new(on: &Callback<Msg>, plays_on: bool) -> Self {
-        let (address, drops, hand_ins) = (on.clone(), on.clone(), on.clone());
+        let address = on.clone();
+        let drops = on.clone();
+        let hand_ins = on.clone();
         Self {
             plays_on,
             _fragment: on_fragment(move || address.emit(Msg::Sharing(SharingMsg::Address))),
@@ -136,7 +138,8 @@ impl Sharing {
             SharingMsg::ForStudents(_, link) => self.form_mut().for_students = Some(link.into()),
             SharingMsg::Packed(_, link) => self.show_link(&link, page),
             SharingMsg::Play(text) => {
-                (self.opening, self.plays_on) = (t!("A scenario").into(), true);
+                self.opening = t!("A scenario").into();
+                self.plays_on = true;
                 self.open_scenario(page, text, Edition::LATEST, StartAt::Beginning);
             }
             SharingMsg::Dark(dark) => self.form_mut().dark = dark,
@@ -211,7 +214,8 @@ impl Sharing {
         let text = |content| String::from_utf8(content).map_err(|_| Bad::Spoilt);
         match linked {
             Linked::Run if Shared::needs_library(&content) => {
-                let (on, number) = (page.on.clone(), self.links);
+                let on = page.on.clone();
+                let number = self.links;
                 browser::fetch(LIBRARY_RUNS, move |file| {
                     on.emit(Msg::Sharing(SharingMsg::LibraryRuns(number, content, file)));
                 });
@@ -245,7 +249,8 @@ impl Sharing {
 
     fn make_link(&mut self, page: &mut Page) {
         self.links += 1;
-        let (number, from_the_beginning) = (self.links, self.form.from_the_beginning);
+        let number = self.links;
+        let from_the_beginning = self.form.from_the_beginning;
         self.form_mut().say("");
         students::make_link(page, number);
         let Ok(sent) = NewLink::of(&page.session, from_the_beginning, page.places.tab) else {
@@ -266,7 +271,8 @@ impl Sharing {
     /// until the new one has arrived.
     pub fn open_link(&mut self, page: &mut Page, link: &str) {
         self.links += 1;
-        (self.coming, self.filing) = (None, None);
+        self.coming = None;
+        self.filing = None;
         let (linked, code, max) = if let Some(code) = link.strip_prefix(LOG_LINK) {
             (Linked::Log, code, LINKED_MAX)
         } else if let Some(scenario) = link.strip_prefix(SCENARIO_LINK) {
@@ -278,7 +284,8 @@ impl Sharing {
         } else {
             (Linked::Run, link.strip_prefix(RUN_LINK).unwrap_or(link), BODY_MAX)
         };
-        let (on, number) = (page.on.clone(), self.links);
+        let on = page.on.clone();
+        let number = self.links;
         unpack(code, max, move |content| {
             on.emit(Msg::Sharing(SharingMsg::Unpacked(number, linked, content)));
         });
@@ -308,7 +315,8 @@ impl Sharing {
             return false;
         }
         let Some(coming) = self.coming.take() else { return false };
-        let (title, tab) = (coming.title.clone(), coming.looks.tab);
+        let title = coming.title.clone();
+        let tab = coming.looks.tab;
         let logs = coming.looks.logs;
         let mut session = page.session.blank();
         let same = coming.open_in(&mut session);
@@ -342,7 +350,8 @@ impl Sharing {
 
     /// Stops loading shared runs and files.
     pub fn stop(&mut self) {
-        (self.coming, self.filing) = (None, None);
+        self.coming = None;
+        self.filing = None;
         self.links += 1;
         self.outcome = Some(Outcome::GivenUp);
     }

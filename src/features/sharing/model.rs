@@ -163,7 +163,7 @@ impl NewLink {
     /// # Errors
     /// If the run is too long for a link.
     pub fn of(session: &Session, from_the_beginning: bool, tab: Tab) -> Result<Self, Bad> {
-        let Some(text) = session.text().filter(|_| session.compared_branch().is_none()) else {
+        let Some(text) = text_to_share(session) else {
             let content = shared(session, from_the_beginning, tab)?;
             return Ok(Self { content, kind: Kind::Run });
         };
@@ -201,6 +201,11 @@ impl NewLink {
             then(self.text(packed.ok().as_deref()));
         });
     }
+}
+
+/// The text of the scenario, if a link carries it in place of the run. A text cannot have two branches.
+pub fn text_to_share(session: &Session) -> Option<&str> {
+    if session.compared_branch().is_some() { None } else { session.text() }
 }
 
 /// The moment that a link to a scenario shows.

@@ -80,7 +80,8 @@ impl Sharing {
     }
 
     pub fn save_png(&self, page: &Page, view: &View) {
-        let (name, on) = (format!("{}.png", file_name(page)), page.on.clone());
+        let name = format!("{}.png", file_name(page));
+        let on = page.on.clone();
         let scale = f64::from(self.form.scale);
         browser::save_png(&self.picture(page, view), scale, name, move |saved| {
             on.emit(Msg::Sharing(SharingMsg::Saved(saved)));
@@ -164,7 +165,8 @@ impl Sharing {
         page.session.go_back(recording.from);
         match recording.means {
             Means::Film(film) => {
-                let (name, picture_ms) = (format!("{}.svg", recording.name), recording.span.pictures().1);
+                let name = format!("{}.svg", recording.name);
+                let picture_ms = recording.span.pictures().1;
                 let saved = browser::save(&name, "image/svg+xml", &film.svg(picture_ms));
                 self.form_mut().progress = None;
                 self.say_saved(saved);

@@ -19,7 +19,9 @@ use super::view::Link;
 
 /// Makes the link, if there is something for students on the stage. `number` is that of the link to the run.
 pub(super) fn make_link(page: &Page, number: u32) {
-    let (on, address, query) = (page.on.clone(), browser::address(), browser::query());
+    let on = page.on.clone();
+    let address = browser::address();
+    let query = browser::query();
     let asks = query.split('&').find(|option| option.starts_with("ask="));
     let made = move |link| on.emit(Msg::Sharing(SharingMsg::ForStudents(number, link)));
     match page.activity().handout(&page.session) {

@@ -190,7 +190,8 @@ fn record(sharing: &Form, on: &Callback<Msg>) -> Html {
     }
     let spans = SPANS_US.map(|us| (us, duration(us))).into();
     let span = on.reform(|event: Event| Msg::Sharing(SharingMsg::Span(chosen(&event))));
-    let (plays_ms, (pictures, picture_ms)) = (sharing.span.plays_ms(), sharing.span.pictures());
+    let plays_ms = sharing.span.plays_ms();
+    let (pictures, picture_ms) = sharing.span.pictures();
     fragment()
         .child(p("dim").child(t!("Starts at this moment and uses the colours chosen for pictures.")))
         .child(menu("record-span", t!("Simulated time"), spans, sharing.span.span_us, span))

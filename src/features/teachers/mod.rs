@@ -143,13 +143,13 @@ impl Teachers {
             (QUIZ, _) => {
                 let asked: Vec<usize> =
                     (1..=kinds).filter(|number| !self.left_out.contains(&(number - 1))).collect();
+                if asked.is_empty() {
+                    return None;
+                }
                 let ranges = asked.chunk_by(|one, next| one + 1 == *next).map(|row| match row {
                     [first, .., last] => format!("{first}-{last}"),
                     _ => row[0].to_string(),
                 });
-                if asked.is_empty() {
-                    return None;
-                }
                 format!("?practice={}:{}{ask}", self.questions, ranges.collect::<Vec<_>>().join(","))
             }
             (name, _) => format!("?lesson={name}{ask}"),

@@ -94,7 +94,8 @@ fn work(state: &Teachers, lessons: &Lessons, on: &Callback<Msg>) -> Element {
         ("mail", t!("Name and mail address")),
         ("", t!("Only the name")),
     ];
-    let link = if browser::home() == Home::Package { None } else { state.link(lessons.practice.kinds.len()) };
+    let has_address = browser::home() != Home::Package;
+    let link = if has_address { state.link(lessons.practice.kinds.len()) } else { None };
     let link = link.map(|link| {
         component::<CopyField>(copy_field::Props {
             id: "teachers-link",
