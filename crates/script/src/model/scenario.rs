@@ -1,0 +1,110 @@
+//! A whole scenario: its texts, its setup and its steps.
+
+use recraft_history::lesson;
+use recraft_protocol::settings::Settings;
+use recraft_sim::command::Command;
+use recraft_sim::setup::{NetworkSetup, Setup};
+
+use crate::data::StartData;
+use crate::task::Task;
+use crate::warning::Warning;
+
+use super::{Instruction, Step};
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Scenario {
+    pub title: Option<String>,
+    /// The description, with one string for each paragraph.
+    pub about: Vec<String>,
+    /// The lesson that explains it.
+    pub after: Option<String>,
+    /// What students know after the scenario, with one sentence in each string.
+    pub learned: Vec<String>,
+    pub setup: Setup,
+    /// Whether the edition in the setup comes from a line of the scenario. If not, it is the latest one, or that of
+    /// [a link or an answer](Self::as_of).
+    pub names_edition: bool,
+    /// The line `data`, if there is one. The setup has its entries already.
+    pub data: Option<StartData>,
+    /// Whether each caption shows the terms of all nodes and entries.
+    pub shows_terms: bool,
+    /// The layout of the stage, unless a caption names another one.
+    pub layout: lesson::Layout,
+    pub steps: Vec<Step>,
+    /// The line `seeds` of an experiment, and its number.
+    pub seeds: Option<(usize, u32)>,
+    /// Medians that others have published for this case of an experiment: who, and the time in microseconds.
+    pub published: Vec<(String, u64)>,
+    /// Whether the seed has chosen a part of the setup, or some of the lines.
+    pub has_drawn_setup: bool,
+    /// What is probably wrong, in the order of the lines.
+    pub warnings: Vec<Warning>,
+    /// What people do after the steps, if the scenario sets a task.
+    pub task: Option<Task>,
+    /// The text of the scenario in its plain form: with the quotation marks, blanks and capitals of the
+    /// language.
+    pub text: String,
+}
+
+impl Scenario {
+    /// One node, and nothing else.
+    pub(crate) fn empty() -> Self {
+        Self {
+            title: None,
+            about: Vec::new(),
+            after: None,
+            learned: Vec::new(),
+            setup: Setup::one_cluster(1, crate::grammar::USUAL_SEED),
+            names_edition: false,
+            data: None,
+            shows_terms: false,
+            layout: lesson::Layout::Ring,
+            warnings: Vec::new(),
+            seeds: None,
+            published: Vec::new(),
+            has_drawn_setup: false,
+            steps: Vec::new(),
+            task: None,
+            text: String::new(),
+        }
+    }
+
+    /// Whether the reader is a node in it.
+    #[must_use]
+    pub fn is_level(&self) -> bool {
+        self.steps.iter().any(|step| matches!(step.instruction, Instruction::You(Some(_))))
+    }
+
+    /// The same scenario with another seed.
+    #[must_use]
+    pub fn with_seed(&self, seed: u64) -> Option<Self> {
+        crate::grammar::parse_plain(&self.text, Some(seed)).ok()
+    }
+
+    /// The text that people may see who solve the task: everything before the line `solution`.
+    #[must_use]
+    pub fn without_solution(&self) -> String {
+        let solution = self.task.as_ref().and_then(|task| task.solution_line);
+        let lines = self.text.split_inclusive('\n').take(solution.map_or(usize::MAX, |line| line - 1));
+        let text: String = lines.collect();
+        if solution.is_some() { text.trim_end().to_owned() + "\n" } else { text }
+    }
+}
+
+/// The settings and the network after the lines that have been read or written so far.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(crate) struct Present {
+    pub(crate) settings: Settings,
+    pub(crate) network: NetworkSetup,
+}
+
+impl Present {
+    /// Notes what a command changes.
+    pub(crate) const fn note(&mut self, command: &Command) {
+        match command {
+            Command::SetSettings { settings } => self.settings = *settings,
+            Command::SetNetwork { network } => self.network = *network,
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,64 @@
+//! The steps that follow the setup.
+
+use crate::experiment::Quantity;
+
+use super::{Caption, Condition, Group, Order, Question, Who};
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Step {
+    /// Counted from 1.
+    pub line: usize,
+    pub instruction: Instruction,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Instruction {
+    /// Let time pass until this time, in microseconds since the beginning.
+    At(u64),
+    /// Let time pass, in microseconds.
+    After(u64),
+    /// Let time pass: as long as the seed chooses between these times.
+    AfterBetween(u64, u64),
+    Until {
+        condition: Condition,
+        /// How long it must be true without a break, in microseconds.
+        for_us: u64,
+        /// The longest time to wait, in microseconds.
+        within_us: u64,
+    },
+    Do {
+        order: Order,
+        /// Whether the scenario continues if the command cannot be carried out.
+        trying: bool,
+    },
+    Name {
+        name: String,
+        nodes: Group,
+    },
+    /// From now on, measure for this long, in microseconds. `until` is the condition of [`Quantity::TimeUntil`].
+    Measure {
+        quantity: Quantity,
+        until: Option<Condition>,
+        within_us: u64,
+    },
+    /// From now on, the reader decides for this node, or for none.
+    You(Option<Who>),
+    Say(Caption),
+    Ask(Question),
+    /// Show the answer to the last question.
+    Reveal {
+        because: Option<String>,
+    },
+    /// A condition that must be met now.
+    Expect(Condition),
+    /// Let time pass, in microseconds. The condition must be met all the time.
+    ExpectFor {
+        condition: Condition,
+        for_us: u64,
+    },
+    /// From now on, the condition must never be met for so long without a break, in microseconds.
+    ExpectNever {
+        condition: Condition,
+        for_us: u64,
+    },
+}

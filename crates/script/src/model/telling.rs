@@ -1,0 +1,61 @@
+//! Captions and questions.
+
+use recraft_history::lesson;
+use recraft_protocol::types::{ClientId, ClusterId, NodeId};
+
+use super::{Condition, Pick, Who};
+
+/// A caption, and the items that it points at.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Caption {
+    pub text: String,
+    pub showing: Vec<Shown>,
+    /// The lessons and scenarios that the reader can open from here.
+    pub see: Vec<lesson::Link>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Shown {
+    Node(Who),
+    Cluster(ClusterId),
+    Client(ClientId),
+    /// The terms of all nodes and entries.
+    Terms,
+    Layout(lesson::Layout),
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Choice {
+    pub text: String,
+    /// This answer is right if the condition is met when the answer is revealed. Without a condition,
+    /// [`Question::answer`] says which answer is right, if any.
+    pub when: Option<Condition>,
+    /// This stands for several choices: one for each of these nodes. The condition calls the node [`IT`](super::IT).
+    pub among: Option<Pick>,
+}
+
+/// A question for the class. The scenario can name the right answer. It is better if the run shows it. Then
+/// each choice has a condition, and the choice whose condition is met is right.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Question {
+    pub text: String,
+    /// The choices. An open question has none.
+    pub choices: Vec<Choice>,
+    /// The right answer, if the scenario names it. If there are choices, it is one of them.
+    pub answer: Option<String>,
+    pub because: Option<String>,
+    /// Whether the state at the question decides which choice is right, and not the state when the answer is shown.
+    pub is_answered_now: bool,
+    /// Whether the seed chooses the order of the choices.
+    pub is_mixed: bool,
+    /// The node that the reader is, if the question is its turn.
+    pub you: Option<NodeId>,
+}
+
+impl Question {
+    /// Whether the run itself shows which answer is right.
+    #[must_use]
+    pub fn is_open_until_revealed(&self) -> bool {
+        self.choices.iter().any(|choice| choice.when.is_some())
+    }
+}
