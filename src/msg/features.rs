@@ -1,10 +1,10 @@
 //! The messages of single features.
 
+use recraft_experiment::Quantity;
+use recraft_experiment::export::Format;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::rules::Rule;
 use recraft_scene::hand::Pointer;
-use recraft_script::experiment::Quantity;
-use recraft_script::experiment::export::Format;
 use recraft_search::form::Form;
 use recraft_share::Bad;
 use recraft_worker::Flaw;

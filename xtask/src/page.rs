@@ -16,6 +16,7 @@ pub const SOURCES: &[&str] = &[
     "Trunk.toml",
     "assets",
     "crates/checks",
+    "crates/experiment",
     "crates/history",
     "crates/marks",
     "crates/protocol",

@@ -209,7 +209,8 @@ fn lower_layers_do_not_depend_on_higher_layers() {
         ("recraft-history", ["recraft-search", "recraft-telling", "yew", "web-sys"].as_slice()),
         ("recraft-telling", ["recraft-search", "recraft-scene", "yew", "web-sys"].as_slice()),
         ("recraft-scene", ["recraft-search", "yew", "web-sys", "js-sys"].as_slice()),
-        ("recraft-script", ["recraft-scene", "yew", "web-sys"].as_slice()),
+        ("recraft-script", ["recraft-experiment", "recraft-scene", "yew", "web-sys"].as_slice()),
+        ("recraft-experiment", ["recraft-worker", "yew", "web-sys"].as_slice()),
     ];
     let mut places = Vec::new();
     for (package, above) in forbidden {

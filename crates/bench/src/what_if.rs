@@ -1,6 +1,6 @@
 //! An experiment beside the random search. Both play many short runs with all checks, on one thread.
 
-use recraft_script::experiment::{Experiment, Host};
+use recraft_experiment::{Experiment, Host};
 use recraft_search::explore::Campaign;
 
 /// Plays the three cases of `what-if.scenario` with this many seeds, and returns the number of events.

@@ -4,7 +4,7 @@ use std::io::{Error, ErrorKind, Read, Write};
 use std::path::{Path, PathBuf};
 
 use flate2::read::MultiGzDecoder;
-use recraft_script::experiment::Experiment;
+use recraft_experiment::Experiment;
 use recraft_script::model::Scenario;
 use recraft_script::{ScenarioError, TEXT_MAX, decode, parse, parse_as_of, setup_error, write};
 use recraft_share::file::{self, RunFile, Wrong};

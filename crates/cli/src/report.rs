@@ -7,9 +7,9 @@ mod state;
 use std::collections::BTreeMap;
 
 use recraft_checks::{Property, Violation};
+use recraft_experiment::Quantity;
 use recraft_history::measure::{Figures, Meter};
 use recraft_protocol::types::NodeId;
-use recraft_script::experiment::Quantity;
 use recraft_script::model::Scenario;
 use recraft_script::player::{Telling, Told};
 use recraft_script::{Report, ScenarioError, command_lines};

@@ -4,8 +4,8 @@ use std::io::{IsTerminal, Write};
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
-use recraft_script::experiment::export::{self, Format};
-use recraft_script::experiment::{Experiment, Host, Quantity};
+use recraft_experiment::export::{self, Format};
+use recraft_experiment::{Experiment, Host, Quantity};
 
 use crate::files::{Bad, complain, load, print};
 use crate::interrupt;

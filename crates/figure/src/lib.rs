@@ -15,6 +15,7 @@ mod stage;
 mod strip;
 mod time;
 
+use recraft_experiment::{Experiment, Host, export};
 use recraft_history::lesson::Layout;
 use recraft_scene::animate::Animation;
 use recraft_scene::board::leader_among;
@@ -23,7 +24,6 @@ use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
 use recraft_scene::view::{BoardView, Target, View};
 use recraft_script::Report;
-use recraft_script::experiment::{Experiment, Host, export};
 use recraft_script::model::Scenario;
 use recraft_script::player::Telling;
 use recraft_sim::run::Moment;

@@ -22,9 +22,11 @@
 //!   does the same step by step. The result is a [`Run`](recraft_sim::run::Run), a setup and timed commands.
 //!   You can replay it without the scenario.
 //! - [`play_in_its_edition`] also plays scenarios that were written for an earlier edition of the protocol.
-//! - [`write`] turns any run into a scenario that gives the same run.
+//! - [`write()`] turns any run into a scenario that gives the same run.
 //! - A scenario can end with a [`task`]: a goal and limits. Its [`Judge`](task::Judge) says whether a run solves it.
-//! - A scenario that measures something is an [`experiment`]: it is played with many seeds, in a few cases.
+//! - A scenario that measures something is an experiment. The language has its lines, and the crate `recraft-experiment`
+//!   plays its cases with many seeds.
+//! - [`source`] keeps a text as it is written, for programs that show or change it.
 //! - In a level, the reader is a node: `you are n3`. [`harm`] looks for what a wrong answer can lead to.
 //! - [`slide`] reads logs as they stand on a slide, and writes the scenario that starts from them.
 //! - [`complete`] suggests the next word while you write a scenario.
@@ -46,7 +48,6 @@ mod data;
 mod edition;
 mod error;
 mod expected;
-pub mod experiment;
 mod grammar;
 mod hint;
 pub mod lesson;
@@ -57,12 +58,13 @@ mod plausible;
 pub mod player;
 pub mod practice;
 pub mod slide;
+pub mod source;
 mod start;
 pub mod task;
 mod typed;
 mod warning;
 mod words;
-mod write;
+pub mod write;
 
 pub use check::holds;
 pub use complete::{Completion, complete};
@@ -71,7 +73,7 @@ pub use edition::{edition_note, parse_as_of, play_in_its_edition, play_in_its_ed
 pub use error::{Problem, ScenarioError, most_similar};
 pub use expected::{Expected, Kind};
 pub use grammar::names::{kebab, kinds_of_messages};
-pub use grammar::{TEXT_MAX, VERSION, parse};
+pub use grammar::{TEXT_MAX, VERSION, parse, whole_line};
 pub use player::{Report, harm, play};
 pub use typed::decode;
 pub use warning::Warning;

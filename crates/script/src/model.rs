@@ -16,7 +16,6 @@ pub use facts::{Amount, ClientFact, ClusterFact, EntryOf, NodeFact, Pattern, Say
 pub use nodes::{Group, Names, Pick, Pool, Who};
 pub(crate) use nodes::{IT, RIGHT, WRONG};
 pub use orders::{Handling, Link, Order, Place, Which};
-pub(crate) use scenario::Present;
-pub use scenario::Scenario;
-pub use steps::{Instruction, Step};
+pub use scenario::{Present, Scenario};
+pub use steps::{Instruction, Quantity, Step};
 pub use telling::{Caption, Choice, Question, Shown};

@@ -8,6 +8,7 @@ mod settings;
 use std::fmt::Write as _;
 
 use recraft_sim::baseline::ManagerSetup;
+use recraft_sim::command::Command;
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
@@ -16,10 +17,10 @@ use crate::check::{is_request, last_refusal};
 use crate::grammar::VERSION;
 use crate::model::Present;
 
-pub(crate) use commands::command;
-pub(crate) use pieces::{list, log, quoted, set, staged_entry};
-pub use pieces::{ranges, time};
-pub(crate) use settings::delay;
+pub use commands::command;
+pub(crate) use pieces::{list, log, staged_entry};
+pub use pieces::{quoted, ranges, set, time};
+pub use settings::delay;
 
 /// Writes a run as a scenario. If you play it, you get the same setup, and the same commands at the same
 /// times. At `until_us` or at the last command, whichever is later, you also get the same state.
@@ -39,15 +40,21 @@ pub fn write(run: &Run, until_us: u64) -> String {
             last_us = Some(timed.at_us);
         }
         world.run_until(timed.at_us);
-        let fails = world.command(timed.command.clone()).is_err()
-            || (is_request(&timed.command) && last_refusal(&world).is_some());
-        let trying = if fails { "try " } else { "" };
+        let trying = if succeeds(&mut world, &timed.command) { "" } else { "try " };
         let _ = writeln!(text, "{trying}{}", command(&timed.command, &mut present));
     }
     if until_us > run.last_command_us() || last_us.is_none() {
         let _ = writeln!(text, "\nat {}", time(until_us));
     }
     text
+}
+
+/// Gives a command to the world. Returns `false` if it fails, or if the leader refuses it. Its line then needs `try`.
+pub fn succeeds(world: &mut World, command: &Command) -> bool {
+    if world.command(command.clone()).is_err() {
+        return false;
+    }
+    !is_request(command) || last_refusal(world).is_none()
 }
 
 /// The commands of a run as lines of a scenario, in order.
@@ -58,7 +65,8 @@ pub fn command_lines(run: &Run) -> Vec<String> {
 }
 
 /// The lines of a setup, without its seed and without what is as usual.
-pub(crate) fn short_setup(start: &Setup) -> Vec<String> {
+#[must_use]
+pub fn short_setup(start: &Setup) -> Vec<String> {
     let mut text = String::new();
     setup(&mut text, start);
     let count = start.clusters.first().map_or(0, |cluster| cluster.members.len() as u32);

@@ -1,7 +1,7 @@
-//! Reads and plays [experiments](recraft_script::experiment).
+//! Reads and plays [experiments](recraft_experiment).
 
-use recraft_script::experiment::export::{self, Format};
-use recraft_script::experiment::{Design, Dot, Experiment, Form, Opened, Quantity, Results, from_run};
+use recraft_experiment::export::{self, Format};
+use recraft_experiment::{Design, Dot, Experiment, Form, Opened, Quantity, Results, from_run};
 use recraft_search::explore::Shard;
 use recraft_sim::code_of_choice;
 use recraft_sim::run::Run;
@@ -87,7 +87,7 @@ fn play(
 
 #[cfg(test)]
 mod tests {
-    use recraft_script::experiment::Host;
+    use recraft_experiment::Host;
     use recraft_sim::code;
 
     use super::*;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_script::experiment::{Chart, Row, Stack, Value};
+use recraft_experiment::{Chart, Row, Stack, Value};
 use recraft_words::{t, tn};
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_script::experiment::{FIELD, Field, Form, Offer, Sentence, Variation};
+use recraft_experiment::{FIELD, Field, Form, Offer, Sentence, Variation};
 use recraft_words::t;
 use yew::prelude::*;
 

@@ -1,4 +1,4 @@
-//! What if? Plays an [experiment](recraft_script::experiment) in workers, shows its runs as dots, and opens each of them.
+//! What if? Plays an [experiment](recraft_experiment) in workers, shows its runs as dots, and opens each of them.
 //!
 //! The text of the experiment is the only thing that the user changes. A worker turns it into a form, and all workers
 //! play its runs.
@@ -12,9 +12,9 @@ pub mod view;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
+use recraft_experiment::export::Format;
+use recraft_experiment::{Form, Opened};
 use recraft_protocol::edition::Edition;
-use recraft_script::experiment::export::Format;
-use recraft_script::experiment::{Form, Opened};
 use recraft_script::library::{Entry, experiments};
 use recraft_script::with_edition;
 use recraft_search::explore::Shard;

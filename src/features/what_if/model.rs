@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_script::experiment::{Chart, Dot, Form, Quantity, Results, Value};
+use recraft_experiment::{Chart, Dot, Form, Quantity, Results, Value};
 use recraft_words::t;
 use recraft_worker::Flaw;
 
@@ -102,7 +102,7 @@ impl Played {
     pub fn words_of(&self, RunOfCase { case, nth }: RunOfCase) -> String {
         let (design, quantity) = (&self.form.design, self.chart.quantity);
         let value = match self.results.get(case, nth).and_then(|dot| dot.value(quantity)) {
-            Some(value) => format!("{}: {}", quantity.title(design), self.chart.words(value)),
+            Some(value) => format!("{}: {}", design.title_of(quantity), self.chart.words(value)),
             None => t!("It did not apply").into(),
         };
         if design.varied.is_empty() {
@@ -141,7 +141,7 @@ pub fn nearest(chart: &Chart, case: usize, share: f32) -> Option<RunOfCase> {
 
 #[cfg(test)]
 mod tests {
-    use recraft_script::experiment::{Experiment, Host};
+    use recraft_experiment::{Experiment, Host};
 
     use super::*;
 

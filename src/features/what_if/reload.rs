@@ -1,7 +1,7 @@
 //! What a reload brings back: the experiment of this tab, and whether its sheet was open. The runs are played again.
 
+use recraft_experiment::Quantity;
 use recraft_protocol::edition::Edition;
-use recraft_script::experiment::Quantity;
 use recraft_script::with_edition;
 use recraft_sim::{code, code_of_record};
 

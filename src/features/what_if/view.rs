@@ -1,7 +1,7 @@
 //! The sheet of an experiment: its chart with the verdict, and beside it the sentences, the text or the ready experiments.
 
-use recraft_script::experiment::Quantity;
-use recraft_script::experiment::export::{Format, cells, heading};
+use recraft_experiment::Quantity;
+use recraft_experiment::export::{Format, cells, heading};
 use recraft_script::library::Entry;
 use recraft_words::t;
 use yew::prelude::*;
@@ -62,7 +62,7 @@ fn findings(state: &WhatIf, played: &Played, on: &Callback<Msg>) -> Element {
             .id(format!("measure-{}", quantity as usize))
             .truth("aria-pressed", quantity == chart.quantity)
             .on_click(press(on, message(WhatIfMsg::Measure(quantity))))
-            .child(quantity.title(design))
+            .child(design.title_of(quantity))
     };
     let verdict = match (played.results.is_complete(), state.job.is_some()) {
         (true, _) => chart.verdict.clone(),

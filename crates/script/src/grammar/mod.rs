@@ -40,6 +40,7 @@ use crate::lex::{
     word_as, words, wrong,
 };
 use crate::model::{Instruction, Order, Present, Says, Scenario};
+use crate::source::Outline;
 use crate::typed::{self, Plain, is_blank};
 
 pub const VERSION: u32 = 1;
@@ -104,14 +105,14 @@ pub fn parse(text: &str) -> Result<Scenario, Vec<ScenarioError>> {
         );
         return Err(vec![whole_line(1, "", what)]);
     }
-    if !experiment::Outline::is_needed(text) {
+    if !Outline::is_needed(text) {
         return parse_plain(text, None);
     }
-    let outline = experiment::Outline::of(text).map_err(|error| vec![error])?;
+    let outline = Outline::of(text).map_err(|error| vec![error])?;
     if outline.blocks.is_empty() {
         return parse_plain(text, None);
     }
-    let first = crate::experiment::cases_of(&outline)?.swap_remove(0);
+    let first = outline.scenarios()?.swap_remove(0);
     Ok(Scenario {
         text: outline.lines.iter().flat_map(|line| [line.trim_end_matches('\r'), "\n"]).collect(),
         ..first
@@ -203,7 +204,9 @@ struct Repeat {
     left: u32,
 }
 
-pub(crate) fn whole_line(line: usize, text: &str, what: String) -> ScenarioError {
+/// An error that points at a whole line. `line` is counted from 1.
+#[must_use]
+pub fn whole_line(line: usize, text: &str, what: String) -> ScenarioError {
     let lead = text.chars().take_while(|c| c.is_whitespace()).count();
     let width = text.trim().chars().count().max(1);
     ScenarioError { line, column: lead + 1, width, problem: Problem::Wrong(what), text: text.into() }

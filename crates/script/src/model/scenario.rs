@@ -93,9 +93,9 @@ impl Scenario {
 
 /// The settings and the network after the lines that have been read or written so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(crate) struct Present {
-    pub(crate) settings: Settings,
-    pub(crate) network: NetworkSetup,
+pub struct Present {
+    pub settings: Settings,
+    pub network: NetworkSetup,
 }
 
 impl Present {

@@ -1,6 +1,6 @@
 //! The steps that follow the setup.
 
-use crate::experiment::Quantity;
+use recraft_sim::code_of_choice;
 
 use super::{Caption, Condition, Group, Order, Question, Who};
 
@@ -62,3 +62,41 @@ pub enum Instruction {
         for_us: u64,
     },
 }
+
+/// What can be measured. [`Meter`](recraft_history::measure::Meter) has the definitions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Quantity {
+    LongestGap,
+    /// From the line `measure` until a condition is first met after the last command.
+    TimeUntil,
+    WithoutLeader,
+    Elections,
+    Latency50,
+    Latency99,
+}
+
+impl Quantity {
+    pub const ALL: [Self; 6] = [
+        Self::LongestGap,
+        Self::TimeUntil,
+        Self::WithoutLeader,
+        Self::Elections,
+        Self::Latency50,
+        Self::Latency99,
+    ];
+
+    /// Its name for programs. Times are in microseconds.
+    #[must_use]
+    pub const fn key(self) -> &'static str {
+        match self {
+            Self::LongestGap => "longest_gap_us",
+            Self::TimeUntil => "time_until_us",
+            Self::WithoutLeader => "without_leader_us",
+            Self::Elections => "elections",
+            Self::Latency50 => "latency_50_us",
+            Self::Latency99 => "latency_99_us",
+        }
+    }
+}
+
+code_of_choice!(Quantity { 0 => LongestGap, 1 => TimeUntil, 2 => WithoutLeader, 3 => Elections, 4 => Latency50, 5 => Latency99 });

@@ -55,7 +55,8 @@ impl Scenario {
     }
 
     /// Whether it splits or merges clusters.
-    pub(crate) fn makes_clusters(&self) -> bool {
+    #[must_use]
+    pub fn makes_clusters(&self) -> bool {
         use Command::{ManagedMerge, ManagedSplit, Merge, Split};
         self.steps.iter().any(|step| {
             matches!(
@@ -71,7 +72,8 @@ impl Scenario {
     }
 
     /// Whether one of its steps reads the record of events.
-    pub(crate) fn reads_events(&self) -> bool {
+    #[must_use]
+    pub fn reads_events(&self) -> bool {
         let reads = |condition: &Condition| {
             let is_told =
                 |part: &&Condition| part.is_about_request() || matches!(part, Condition::Client { .. });
@@ -97,13 +99,15 @@ impl<'a> Player<'a> {
     }
 
     /// What the figures of an experiment depend on. This plays up to its line `measure`.
-    pub(crate) fn simulated(mut self) -> String {
+    #[must_use]
+    pub fn simulated(mut self) -> String {
         while self.window.is_none() && self.step() {}
         simulated(&self.world)
     }
 
     /// The commands that have been given so far.
-    pub(crate) fn commands(&self) -> &[TimedCommand] {
+    #[must_use]
+    pub fn commands(&self) -> &[TimedCommand] {
         &self.run.commands
     }
 

@@ -11,7 +11,7 @@ use super::pieces::{list, operation, quoted, ranges, set, time};
 use super::settings;
 
 /// A command as a line of a scenario. `present` has the settings before the command.
-pub(crate) fn command(command: &Command, present: &mut Present) -> String {
+pub fn command(command: &Command, present: &mut Present) -> String {
     let before = *present;
     present.note(command);
     match command {

@@ -38,11 +38,14 @@ pub(crate) fn list<T: Display>(items: &[T]) -> String {
 }
 
 /// Nodes: `n1 n2`, `nobody`.
-pub(crate) fn set(nodes: &NodeSet) -> String {
+#[must_use]
+pub fn set(nodes: &NodeSet) -> String {
     list(&nodes.iter().collect::<Vec<_>>())
 }
 
-pub(crate) fn quoted(text: &str) -> String {
+/// A text in quotation marks, as the language reads it.
+#[must_use]
+pub fn quoted(text: &str) -> String {
     let mut out = String::from("\"");
     for c in text.chars() {
         match c {

@@ -25,7 +25,9 @@ pub(super) fn percentage(ppm: u32) -> String {
     decimal(u64::from(ppm), 4)
 }
 
-pub(crate) fn delay(delay: Delay) -> String {
+/// A range of times: `10ms to 20ms`.
+#[must_use]
+pub fn delay(delay: Delay) -> String {
     format!("{} to {}", time(delay.min_us), time(delay.max_us))
 }
 

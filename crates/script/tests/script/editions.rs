@@ -2,13 +2,11 @@
 
 use recraft_history::Moment;
 use recraft_protocol::edition::Edition;
-use recraft_script::experiment::{Experiment, from_run};
 use recraft_script::library::{Entry, PRACTICE, SCENARIOS};
 use recraft_script::model::Scenario;
 use recraft_script::task::{Judge, solve};
-use recraft_script::{edition_note, parse, parse_as_of, play, play_in_its_edition, with_edition, write};
+use recraft_script::{edition_note, parse, play, play_in_its_edition, with_edition, write};
 use recraft_sim::code::{read_run, write_run};
-use recraft_sim::command::Command;
 
 const SNAPSHOT: &str = "nodes 3
 n1 starts with log 1(x = 1), committed 1
@@ -118,32 +116,6 @@ fn a_text_gets_one_line_with_its_edition() {
         assert_eq!(with_edition(&named, Edition::FIRST), named);
     }
     assert_eq!(with_edition("no scenario", Edition::FIRST), "no scenario");
-}
-
-#[test]
-fn each_case_of_a_saved_experiment_keeps_its_edition() {
-    let text = "recraft scenario 1\nnodes 3\nvary \"Edition\"\ncase \"named\"\nedition 2\ncase \"not named\"\nend\n\
-                until c1 has a leader\nmeasure longest gap within 1s\n";
-    let saved = parse_as_of(text, Edition::RECOVERY).expect("it can be read");
-    let mut experiment = Experiment::read(&saved.text).expect("it is an experiment");
-    let editions = [0, 1].map(|case| experiment.open(case, 0).expect("a case").run.setup.edition);
-    assert_eq!(editions, [Edition::PROGRESS, Edition::RECOVERY]);
-}
-
-#[test]
-fn an_experiment_from_a_run_names_its_edition_and_leaves_out_the_answers_of_a_level() {
-    for level in Entry::all().iter().filter(|entry| entry.scenario().is_level()) {
-        let mut run = level.run().clone();
-        let without_answers = |text: &str| !text.lines().any(|line| line.contains("decide"));
-        assert!(!without_answers(&write(&run, 0)), "{}", level.name());
-        let text = from_run(&run);
-        assert!(
-            without_answers(&text) && parse(&text).is_ok_and(|scenario| scenario.names_edition),
-            "{text}"
-        );
-        run.commands.retain(|timed| matches!(timed.command, Command::Decide { .. }));
-        assert!(from_run(&run).contains(&format!("leaves them out: {}.", run.commands.len())));
-    }
 }
 
 /// In edition 4, this run shows a second violation before it ends.

@@ -5,7 +5,7 @@ use recraft_telling::words::environment::span;
 use recraft_telling::words::lists::{all_of, sentence};
 use recraft_words::{t, tn};
 
-use super::{Chart, Design, Impossible, Results, Row, Unrecovered, Value, comparison};
+use crate::{Chart, Design, Impossible, Results, Row, Unrecovered, Value, comparison};
 
 /// At most this many lines are named as reasons why runs did not apply.
 const REASONS_MAX: usize = 3;
@@ -13,7 +13,7 @@ const REASONS_MAX: usize = 3;
 const NAMED_MAX: usize = 3;
 
 /// One line for each topic, the most serious one first.
-pub(super) fn verdict(design: &Design, chart: &Chart) -> String {
+pub(crate) fn verdict(design: &Design, chart: &Chart) -> String {
     let mut lines = Vec::new();
     if chart.violations() > 0 {
         lines.push(tn!(
@@ -49,7 +49,7 @@ pub(super) fn verdict(design: &Design, chart: &Chart) -> String {
     lines.join("\n")
 }
 
-pub(super) fn quoted(label: &str) -> String {
+pub(crate) fn quoted(label: &str) -> String {
     t!("“{label}”", label)
 }
 
@@ -83,7 +83,7 @@ fn unrecovered(design: &Design, chart: &Chart, unrecovered: Unrecovered) -> Stri
     );
     if quantity != chart.quantity {
         said.push(' ');
-        said += &t!("Another measure shows this: {measure}.", measure = quantity.title(design));
+        said += &t!("Another measure shows this: {measure}.", measure = design.title_of(quantity));
     }
     said
 }
@@ -136,7 +136,7 @@ struct Stopped<'a> {
 }
 
 /// Why runs did not apply: one text for each impossible line.
-pub(super) fn reasons(design: &Design, results: &Results) -> Vec<String> {
+pub(crate) fn reasons(design: &Design, results: &Results) -> Vec<String> {
     let mut lines: Vec<Stopped<'_>> = Vec::new();
     for dot in results.dots() {
         let Some(impossible) = &dot.impossible else { continue };

@@ -3,7 +3,7 @@
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use super::{Design, Experiment, Results};
+use crate::{Design, Experiment, Results};
 
 /// How to play an experiment.
 #[derive(Clone, Copy)]

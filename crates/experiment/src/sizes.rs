@@ -10,28 +10,27 @@
 use std::cmp::Reverse;
 
 use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_script::source::is_empty;
+use recraft_script::write;
 use recraft_sim::environment::Region;
 use recraft_telling::order::Order as _;
 use recraft_words::tn;
 
-use crate::grammar::experiment::is_empty;
-use crate::write;
-
-use super::form::Lines;
+use crate::form::Lines;
 
 const USUAL: [usize; 3] = [3, 5, 7];
 
 /// An experiment that is ready for a block with the number of nodes.
-pub(super) struct Sizes {
-    pub(super) lines: Vec<String>,
+pub(crate) struct Sizes {
+    pub(crate) lines: Vec<String>,
     /// The place of the line `nodes`, which the block replaces.
-    pub(super) place: usize,
+    pub(crate) place: usize,
     /// The label and the lines of each case.
-    pub(super) cases: Vec<(String, String)>,
+    pub(crate) cases: Vec<(String, String)>,
 }
 
 /// `None` if some line needs certain nodes. `leader` is the first leader, if a line fixes it.
-pub(super) fn sizes(lines: &Lines<'_>, regions: &[&Region], leader: Option<NodeId>) -> Option<Sizes> {
+pub(crate) fn sizes(lines: &Lines<'_>, regions: &[&Region], leader: Option<NodeId>) -> Option<Sizes> {
     let (nodes_place, line) = lines.find("nodes ")?;
     let size: u32 = line.strip_prefix("nodes ")?.parse().ok()?;
     let members: NodeSet = (1..=size).map(NodeId).collect();

@@ -12,6 +12,7 @@ mod chart;
 mod comparison;
 pub mod export;
 mod form;
+mod quantity;
 mod results;
 mod roles;
 mod run;
@@ -23,26 +24,22 @@ mod verdict;
 
 use recraft_history::Moment;
 use recraft_protocol::edition::Edition;
+use recraft_script::model::{Instruction, Scenario};
+use recraft_script::player::Player;
+use recraft_script::source::{Outline, no_measure, too_many};
+use recraft_script::{ScenarioError, parse, whole_line};
 use recraft_sim::run::Run;
 use recraft_sim::{code_of_choice, code_of_record};
 use recraft_telling::words::violations;
 use recraft_words::t;
 
-use crate::error::ScenarioError;
-use crate::grammar::experiment::Outline;
-use crate::grammar::{parse, parse_plain, whole_line};
-use crate::model::{Instruction, Scenario};
-use crate::player::Player;
-
 pub use chart::{Axis, Chart, Figures, Row, Stack, Unrecovered};
 pub use form::{FIELD, Field, Form, Offer, Sentence, Variation, VariedCase};
-pub use results::{Dot, Impossible, Quantity, Results, Value};
+pub use recraft_script::model::Quantity;
+pub use results::{Dot, Impossible, Results, Value};
 pub use roles::from_run;
 pub use threads::Host;
 
-pub const CASES_MAX: usize = 24;
-/// The most runs of all cases together.
-pub const RUNS_MAX: u32 = 100_000;
 /// The number of seeds if the scenario does not say it.
 pub const SEEDS: u32 = 200;
 
@@ -131,7 +128,7 @@ impl Experiment {
             )]);
         }
         let outline = Outline::of(text).map_err(|error| vec![error])?;
-        let cases = cases_of(&outline)?;
+        let cases = outline.scenarios()?;
         if let Some(error) = odd_case(&outline, &cases) {
             return Err(vec![error]);
         }
@@ -172,7 +169,7 @@ impl Experiment {
         let written = || first.text.lines().nth(line - 1)?.split_once("until ")?.1.rsplit_once("within");
         let until = match until {
             Some(_) => written().map_or("…", |(condition, _)| condition.trim()),
-            None if self.cases.iter().any(Scenario::makes_clusters) => results::SERVE,
+            None if self.cases.iter().any(Scenario::makes_clusters) => quantity::SERVE,
             None => "",
         };
         let case = |(nth, scenario): (usize, &Scenario)| Case {
@@ -214,7 +211,7 @@ impl Experiment {
         let (seed, scenario) = (self.first_seed.wrapping_add(nth.into()), &mut self.cases[case]);
         if scenario.has_drawn_setup {
             // Only a setup that the seed chooses needs the text again. If that fails, the last setup stays.
-            parse_plain(&self.outline.text(case), Some(seed)).into_iter().for_each(|drawn| *scenario = drawn);
+            self.outline.scenario(case, Some(seed)).into_iter().for_each(|drawn| *scenario = drawn);
         }
         scenario.setup.seed = seed;
         scenario
@@ -309,50 +306,6 @@ fn odd_case(outline: &Outline, cases: &[Scenario]) -> Option<ScenarioError> {
     Some(whole_line(case.lines.start + 1, &outline.lines[case.lines.start], what))
 }
 
-fn no_measure() -> String {
-    t!("an experiment must measure something; add a line such as `measure longest gap within 2s` before the fault").into()
-}
-
-fn too_many(cases: usize, seeds: u32) -> Option<String> {
-    let (runs, most) = (cases as u64 * u64::from(seeds), RUNS_MAX / cases as u32);
-    (runs > RUNS_MAX.into()).then(|| {
-        t!(
-            "an experiment can have at most {limit} runs, and this one has {runs}; use at most {most} seeds",
-            limit = RUNS_MAX,
-            runs,
-            most
-        )
-    })
-}
-
-/// Reads each case. Lines outside the blocks are in all cases, but their errors are told only once.
-pub(crate) fn cases_of(outline: &Outline) -> Result<Vec<Scenario>, Vec<ScenarioError>> {
-    let (mut cases, mut errors) = (Vec::new(), Vec::<ScenarioError>::new());
-    let at = |line: usize, what| whole_line(line, &outline.lines[line - 1], what);
-    for nth in 0..outline.count() {
-        let found = match (parse_plain(&outline.text(nth), None), outline.blocks.first()) {
-            (Err(found), _) => found,
-            (Ok(scenario), Some(block)) if !scenario.is_experiment() => {
-                vec![at(block.start + 1, no_measure())]
-            }
-            (Ok(scenario), _) => {
-                let too_many = scenario
-                    .seeds
-                    .and_then(|(line, seeds)| Some(at(line, too_many(outline.count(), seeds)?)));
-                cases.push(scenario);
-                too_many.into_iter().collect()
-            }
-        };
-        for mut error in found {
-            if let Err(place) = errors.binary_search_by_key(&error.line, |known| known.line) {
-                error.text = outline.lines.get(error.line - 1).cloned().unwrap_or(error.text);
-                errors.insert(place, error);
-            }
-        }
-    }
-    if errors.is_empty() { Ok(cases) } else { Err(errors) }
-}
-
 code_of_record!(Design {
     title,
     about,
@@ -370,4 +323,3 @@ code_of_record!(Opened { run, at, problem });
 code_of_record!(Dot { case, nth, values, silent_wait_us, impossible, had_no_leader, is_violated, events });
 code_of_record!(Impossible { line, text, why });
 code_of_choice!(Value { 0 => Is(amount), 1 => Never, 2 => Missing });
-code_of_choice!(Quantity { 0 => LongestGap, 1 => TimeUntil, 2 => WithoutLeader, 3 => Elections, 4 => Latency50, 5 => Latency99 });

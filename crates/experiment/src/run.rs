@@ -1,27 +1,26 @@
 //! Plays one run of an experiment, and turns it into a [`Dot`].
 
 use recraft_history::measure::Lasted;
+use recraft_script::model::Instruction;
+use recraft_script::player::{Player, Report, Until};
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_words::t;
 
-use crate::model::Instruction;
-use crate::player::{Player, Report, Until};
+use crate::{Dot, Impossible, Quantity, Value};
 
-use super::{Dot, Impossible, Quantity, Value};
-
-pub(super) struct Played {
-    pub(super) report: Report,
+pub(crate) struct Played {
+    pub(crate) report: Report,
     /// The first line that was impossible, and why. The run ends there.
     impossible: Option<(usize, String)>,
     /// Whether a leader has refused this line, in a run without a record of events.
-    pub(super) was_refused: bool,
+    pub(crate) was_refused: bool,
     /// See [`Dot::had_no_leader`].
     had_no_leader: bool,
 }
 
 /// Plays a run up to its first impossible line.
-pub(super) fn play(mut player: Player<'_>) -> Played {
+pub(crate) fn play(mut player: Player<'_>) -> Played {
     let mut is_before_fault = true;
     let mut had_no_leader = false;
     while let Some(step) = player.next_step() {
@@ -78,7 +77,7 @@ fn could_have_leader(world: &World) -> bool {
 
 impl Played {
     /// `text` is the plain scenario of the run.
-    pub(super) fn into_dot(self, case: usize, nth: u32, text: &str) -> Dot {
+    pub(crate) fn into_dot(self, case: usize, nth: u32, text: &str) -> Dot {
         let mut dot = Dot {
             case,
             nth,

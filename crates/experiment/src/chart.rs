@@ -7,7 +7,8 @@ use recraft_protocol::settings::Delay;
 use recraft_telling::words::environment::span;
 use recraft_words::{t, tn};
 
-use super::{Design, Dot, Quantity, Results, Value, comparison, verdict};
+use crate::quantity::{Unit, meaning};
+use crate::{Design, Dot, Quantity, Results, Value, comparison, verdict};
 
 /// A row has no figures if more than this percentage of its runs did not apply. The rest would not be a fair sample.
 const UNAPPLIED_PERCENT_MAX: usize = 5;
@@ -217,13 +218,13 @@ impl Row {
     /// The medians that others have published.
     #[must_use]
     pub fn published_words(&self, quantity: Quantity) -> String {
-        let each = self.published.iter().map(|(who, us)| format!("{who} {}", quantity.number(*us)));
+        let each = self.published.iter().map(|(who, us)| format!("{who} {}", Unit::of(quantity).number(*us)));
         each.collect::<Vec<_>>().join(", ")
     }
 
     #[must_use]
     pub fn without_leader_words(&self) -> Option<String> {
-        let time = Quantity::WithoutLeader.words(self.without_leader_us?);
+        let time = Unit::Milliseconds.words(self.without_leader_us?);
         Some(t!("{time} without a leader", time))
     }
 
@@ -307,7 +308,7 @@ impl Chart {
     }
 
     /// Whether all runs recover, by each measure.
-    pub(super) fn all_recover(&self) -> bool {
+    pub(crate) fn all_recover(&self) -> bool {
         self.rows.iter().all(|row| row.unrecovered.is_none())
     }
 
@@ -321,7 +322,7 @@ impl Chart {
     #[must_use]
     pub fn number(&self, value: Value) -> String {
         match value {
-            Value::Is(amount) => self.quantity.number(amount),
+            Value::Is(amount) => Unit::of(self.quantity).number(amount),
             Value::Never => t!("not within {time}", time = self.limit()),
             Value::Missing => "–".into(),
         }
@@ -331,7 +332,7 @@ impl Chart {
     #[must_use]
     pub fn words(&self, value: Value) -> String {
         match value {
-            Value::Is(amount) => self.quantity.words(amount),
+            Value::Is(amount) => Unit::of(self.quantity).words(amount),
             Value::Never | Value::Missing => self.number(value),
         }
     }
@@ -370,7 +371,7 @@ impl Chart {
 }
 
 fn caption(design: &Design, chart: &Chart) -> String {
-    let mut said = vec![chart.quantity.meaning().to_owned(), design.simulated.clone()];
+    let mut said = vec![meaning(chart.quantity).to_owned(), design.simulated.clone()];
     if !design.varied.is_empty() {
         said.push(t!("These are the settings of the first row.").into());
     }

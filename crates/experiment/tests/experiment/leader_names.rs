@@ -1,6 +1,6 @@
 //! What clients see after a crash must not depend on the name of the leader.
 
-use recraft_script::experiment::{Chart, Experiment, Host, Value};
+use recraft_experiment::{Chart, Experiment, Host, Value};
 
 /// The 95 % interval of the median gap after the crash of each of five leaders.
 fn intervals(settings: &str) -> Vec<[u64; 2]> {

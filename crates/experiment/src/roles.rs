@@ -10,6 +10,8 @@
 
 use recraft_protocol::config::Stage;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_script::model::Present;
+use recraft_script::write::{self, time};
 use recraft_sim::command::{Command, CommandKind, TimedCommand};
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
@@ -18,17 +20,13 @@ use recraft_sim::world::World;
 use recraft_telling::order::Order as _;
 use recraft_words::t;
 
-use crate::check::{is_request, last_refusal};
-use crate::model::Present;
-use crate::write::{self, time};
-
 /// How long the clients work before the first fault, in microseconds.
 const WARM_UP_US: u64 = 1_000_000;
 /// The shortest time to measure after the last command, in microseconds.
 const AFTER_US_MIN: u64 = 4_000_000;
 const LOAD: Command = Command::Load { clients: 3, pause_us: 30_000 };
 
-pub(super) const fn reconfigures(command: &Command) -> bool {
+pub(crate) const fn reconfigures(command: &Command) -> bool {
     matches!(command.kind(), CommandKind::AdminRequest)
         || matches!(command, Command::ManagedSplit { .. } | Command::ManagedMerge { .. })
 }
@@ -129,7 +127,7 @@ struct Writer<'a> {
 
 impl Writer<'_> {
     fn beginning(&mut self, before: &[TimedCommand], by_hand: usize) {
-        self.lines.push(format!("recraft scenario {}", crate::VERSION));
+        self.lines.push(format!("recraft scenario {}", recraft_script::VERSION));
         if by_hand > 0 {
             let note = t!(
                 "Commands for single messages do not fit other seeds. This experiment leaves them out: {count}.",
@@ -228,8 +226,7 @@ impl Writer<'_> {
     fn command(&mut self, command: &Command, later: &[TimedCommand]) {
         let line = write::command(command, &mut self.present);
         let mut played = self.world.clone();
-        let fails = played.command(command.clone()).is_err()
-            || (is_request(command) && last_refusal(&played).is_some());
+        let fails = !write::succeeds(&mut played, command);
         match command {
             _ if fails || is_by_hand(command) => {}
             Command::Partition { .. } => self.partition(&played),

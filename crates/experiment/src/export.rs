@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use recraft_sim::code_of_choice;
 use recraft_words::t;
 
-use super::{Chart, Design, Impossible, Quantity, Results, Value, svg};
+use crate::{Chart, Design, Impossible, Quantity, Results, Value, svg};
 
 /// The name of the JSON format, and its version.
 const FORMAT: &str = "recraft-what-if";
@@ -86,7 +86,7 @@ pub fn cells(design: &Design, chart: &Chart) -> Vec<Vec<String>> {
 #[must_use]
 pub fn heading(design: &Design, chart: &Chart) -> String {
     let unit = if chart.quantity == Quantity::Elections { "" } else { " (ms)" };
-    let measure = chart.quantity.title(design) + unit;
+    let measure = design.title_of(chart.quantity) + unit;
     if chart.seeds == design.seeds {
         t!("{measure}. Runs in each row: {runs}.", measure, runs = chart.seeds)
     } else {
@@ -180,10 +180,10 @@ fn object(fields: &[(&str, String)]) -> String {
 
 fn json(design: &Design, results: &Results) -> String {
     let charts = Quantity::ALL.map(|quantity| Chart::of(design, results, quantity));
-    let case = |(place, case): (usize, &super::Case)| {
+    let case = |(place, case): (usize, &crate::Case)| {
         let figures = charts.each_ref().map(|chart| {
             let row = &chart.rows[place];
-            let of = |figures: super::Figures| {
+            let of = |figures: crate::Figures| {
                 object(&[
                     ("median", value(Some(figures.median))),
                     ("median_from", value(figures.interval.map(|interval| interval[0]))),

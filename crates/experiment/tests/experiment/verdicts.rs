@@ -1,7 +1,7 @@
 //! What the chart of an experiment says, and what it must not say.
 
-use recraft_script::experiment::export::{Format, write};
-use recraft_script::experiment::{Chart, Design, Dot, Quantity, Results, Value};
+use recraft_experiment::export::{Format, write};
+use recraft_experiment::{Chart, Design, Dot, Quantity, Results, Value};
 
 use crate::experiments::{chart, error, played, read};
 

@@ -5,13 +5,12 @@
 
 use std::ops::Range;
 
+use recraft_script::source::{Block, CASES_MAX, Outline, RUNS_MAX, is_empty};
+use recraft_script::write::{quoted, time};
 use recraft_sim::code_of_record;
 use recraft_words::{t, tn};
 
-use crate::grammar::experiment::{Block, Outline, is_empty};
-use crate::write::{quoted, time};
-
-use super::{CASES_MAX, Design, Experiment, RUNS_MAX, variations};
+use crate::{Design, Experiment, variations};
 
 /// Stands for a field in the words of a [`Sentence`].
 pub const FIELD: char = '\u{fffc}';
@@ -141,34 +140,34 @@ fn captures(line: &str, pattern: &str) -> Option<Vec<Range<usize>>> {
 }
 
 /// The lines of an experiment, for making other texts from them.
-pub(super) struct Lines<'a> {
-    pub(super) outline: &'a Outline,
+pub(crate) struct Lines<'a> {
+    pub(crate) outline: &'a Outline,
 }
 
 impl Lines<'_> {
-    pub(super) fn all(&self) -> &[String] {
+    pub(crate) fn all(&self) -> &[String] {
         &self.outline.lines
     }
 
     /// The text with other lines in the place of these.
-    pub(super) fn with(&self, replaced: Range<usize>, new: &[String]) -> String {
+    pub(crate) fn with(&self, replaced: Range<usize>, new: &[String]) -> String {
         let (before, after) = (&self.all()[..replaced.start], &self.all()[replaced.end..]);
         let text: String =
             before.iter().chain(new).chain(after).flat_map(|line| [line.as_str(), "\n"]).collect();
         text.trim_end().to_owned() + "\n"
     }
 
-    pub(super) fn block_at(&self, place: usize) -> Option<&Block> {
+    pub(crate) fn block_at(&self, place: usize) -> Option<&Block> {
         self.outline.blocks.iter().find(|block| (block.start..=block.end).contains(&place))
     }
 
     /// The lines outside all blocks, with their places.
-    pub(super) fn outside(&self) -> impl DoubleEndedIterator<Item = (usize, &str)> {
+    pub(crate) fn outside(&self) -> impl DoubleEndedIterator<Item = (usize, &str)> {
         let lines = self.all().iter().map(|line| line.trim()).enumerate();
         lines.filter(|(place, line)| !is_empty(line) && self.block_at(*place).is_none())
     }
 
-    pub(super) fn find(&self, beginning: &str) -> Option<(usize, &str)> {
+    pub(crate) fn find(&self, beginning: &str) -> Option<(usize, &str)> {
         self.outside().find(|(_, line)| line.starts_with(beginning))
     }
 
@@ -207,7 +206,7 @@ impl Lines<'_> {
     }
 
     fn variation(&self, block: &Block, room: usize, wordings: &[(&str, String)]) -> Variation {
-        let case = |case: &crate::grammar::experiment::Case| {
+        let case = |case: &recraft_script::source::Case| {
             let (head, start) = (&self.all()[case.lines.start][..case.head], self.start_of(case.lines.start));
             let skipped = |place| if place == case.lines.start { case.head } else { 0 };
             VariedCase {
@@ -223,7 +222,7 @@ impl Lines<'_> {
                 without: (block.cases.len() > 1).then(|| self.with(case.lines.clone(), &[])),
             }
         };
-        let lines_of = |case: &crate::grammar::experiment::Case, head: &str| {
+        let lines_of = |case: &recraft_script::source::Case, head: &str| {
             let mut lines = self.all()[case.lines.clone()].to_vec();
             lines[0].replace_range(..case.head, head);
             lines.retain(|line| !line.trim().is_empty() && !line.trim().starts_with("published"));
@@ -245,7 +244,7 @@ impl Lines<'_> {
     }
 
     /// The text with another time to measure.
-    pub(super) fn with_window(&self, us: u64) -> Option<String> {
+    pub(crate) fn with_window(&self, us: u64) -> Option<String> {
         let (place, line) = self.find("measure ")?;
         Some(self.with(place..place + 1, &[format!("{}within {}", line.rsplit_once("within")?.0, time(us))]))
     }

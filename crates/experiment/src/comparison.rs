@@ -9,8 +9,8 @@ use recraft_telling::order::Order as _;
 use recraft_telling::words::lists::{all_of, any_of};
 use recraft_words::t;
 
-use super::verdict::quoted;
-use super::{Chart, Design, Value};
+use crate::verdict::quoted;
+use crate::{Chart, Design, Value};
 
 /// With more values than this, only the best one is compared with the others.
 const ALL_COMPARED_MAX: usize = 3;
@@ -84,7 +84,7 @@ fn factors(design: &Design) -> Vec<Factor<'_>> {
 }
 
 /// Whether the verdict speaks of pairs.
-pub(super) fn has_pairs(design: &Design) -> bool {
+pub(crate) fn has_pairs(design: &Design) -> bool {
     factors(design).len() > 1
 }
 
@@ -217,7 +217,7 @@ impl<'a> Comparison<'a> {
 }
 
 /// One line for each factor about which there is something to say.
-pub(super) fn compare(design: &Design, chart: &Chart) -> Vec<String> {
+pub(crate) fn compare(design: &Design, chart: &Chart) -> Vec<String> {
     let factors = factors(design);
     // The last block changes from row to row, so it is the comparison that the reader sees first.
     let all: Vec<Comparison<'_>> =

@@ -1,11 +1,11 @@
 //! Experiments: their language, their statistics, their forms, and how a recorded run becomes one.
 
-use recraft_history::measure::{Meter, rank};
-use recraft_protocol::types::NodeSet;
-use recraft_script::experiment::export::{Format, write};
-use recraft_script::experiment::{
+use recraft_experiment::export::{Format, write};
+use recraft_experiment::{
     Case, Chart, Design, Dot, Experiment, Form, Host, Offer, Opened, Quantity, Results, Row, Value, from_run,
 };
+use recraft_history::measure::{Meter, rank};
+use recraft_protocol::types::NodeSet;
 use recraft_script::library::EXPERIMENTS;
 use recraft_script::{parse, play};
 use recraft_sim::command::Command;

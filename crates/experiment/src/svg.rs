@@ -4,8 +4,8 @@ use std::fmt::Write as _;
 
 use recraft_words::{t, tn};
 
-use super::export::heading;
-use super::{Chart, Design, Row, Value};
+use crate::export::heading;
+use crate::{Chart, Design, Row, Value};
 
 const WIDTH: f32 = 900.0;
 /// The left and the right end of the axis.
@@ -76,7 +76,7 @@ impl Picture {
     }
 }
 
-pub(super) fn svg(design: &Design, chart: &Chart) -> String {
+pub(crate) fn svg(design: &Design, chart: &Chart) -> String {
     let mut picture = Picture::default();
     picture.text("title", "start", [12.0, 28.0], &design.title);
     let mut y = 32.0;
@@ -89,7 +89,7 @@ pub(super) fn svg(design: &Design, chart: &Chart) -> String {
     for &tick in &chart.axis.ticks {
         let x = x_of(chart, Value::Is(tick));
         picture.path("grid", &format!("M{x:.1} {top}V{bottom}"));
-        picture.text("dim", "middle", [x, bottom + 16.0], &chart.quantity.number(tick));
+        picture.text("dim", "middle", [x, bottom + 16.0], &chart.number(Value::Is(tick)));
     }
     if chart.has_never() {
         let (x, y, height) = (NEVER - 34.0, top - 32.0, bottom - top + 32.0);
@@ -124,7 +124,7 @@ fn x_of(chart: &Chart, value: Value) -> f32 {
 fn dots(picture: &mut Picture, chart: &Chart, row: &Row, base: f32) {
     picture.path("grid", &format!("M{LEFT} {base}H{RIGHT}"));
     let stacks = row.stacks(&chart.axis, STACKS);
-    picture.path("dots", &super::Stack::path(&stacks, [LEFT, RIGHT], [base - 3.0, base - STACK]));
+    picture.path("dots", &crate::Stack::path(&stacks, [LEFT, RIGHT], [base - 3.0, base - STACK]));
     for (value, _) in row.dots.iter().filter(|dot| row.violated.binary_search(&dot.1).is_ok()).take(500) {
         picture.path("bad", &format!("M{:.1} {}l8 8m0 -8l-8 8", x_of(chart, *value) - 4.0, base - 8.0));
     }

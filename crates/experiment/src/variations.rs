@@ -4,18 +4,17 @@ use std::ops::Range;
 
 use recraft_protocol::settings::Delay;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_script::model::{Instruction, Order, Scenario};
+use recraft_script::source::{Outline, is_empty};
+use recraft_script::write::{self, quoted};
 use recraft_sim::command::Command;
 use recraft_sim::environment::{Change, Region};
 use recraft_telling::words::environment::span;
 use recraft_words::t;
 
-use crate::grammar::experiment::{Outline, is_empty};
-use crate::model::{Instruction, Order, Scenario};
-use crate::write::{self, quoted};
-
-use super::form::Lines;
-use super::sizes::{Sizes, sizes};
-use super::{Design, Offer};
+use crate::form::Lines;
+use crate::sizes::{Sizes, sizes};
+use crate::{Design, Offer};
 
 /// A block, and the lines that it replaces.
 struct Proposal {
@@ -43,7 +42,7 @@ fn times(title: &'static str, replaces: Range<usize>, words: &str, ranges: &[[u6
 }
 
 /// The offers that have at most `room` cases.
-pub(super) fn offers(lines: &Lines<'_>, scenario: &Scenario, design: &Design, room: usize) -> Vec<Offer> {
+pub(crate) fn offers(lines: &Lines<'_>, scenario: &Scenario, design: &Design, room: usize) -> Vec<Offer> {
     let reader = Reader { lines, scenario };
     let mut proposals: Vec<Proposal> =
         [reader.victim(), reader.region(), reader.moment()].into_iter().flatten().collect();
@@ -79,7 +78,7 @@ pub(super) fn offers(lines: &Lines<'_>, scenario: &Scenario, design: &Design, ro
 }
 
 /// What can happen after the last line.
-pub(super) fn faults(lines: &Lines<'_>, scenario: &Scenario) -> Vec<Offer> {
+pub(crate) fn faults(lines: &Lines<'_>, scenario: &Scenario) -> Vec<Offer> {
     let reader = Reader { lines, scenario };
     let (leader, end) = (reader.leader(), lines.all().len());
     let follower = reader.follower();
@@ -259,7 +258,7 @@ impl Reader<'_> {
             proposal(t!("Reads"), at(), &reads),
             Proposal { needs_us: 30_000_000, ..proposal(t!("Settings of real programs"), at(), &programs) },
         ];
-        let changes = |step: &crate::model::Step| {
+        let changes = |step: &recraft_script::model::Step| {
             matches!(step.instruction, Instruction::Do { order: Order::Change { learners: false, .. }, .. })
         };
         if self.scenario.steps.iter().any(changes) {
