@@ -72,7 +72,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         return Ok(Verdict::Held);
     }
     let quantity = options.measure.map_or(design.quantity, |measure| Quantity::ALL[measure as usize]);
-    if quantity == Quantity::TimeUntil && design.until.is_empty() {
+    if quantity == Quantity::TimeUntil && design.until.is_none() {
         return Err(
             "--measure time-until needs a line such as `measure time until c1 has a leader within 5s`".into(),
         );

@@ -226,7 +226,7 @@ fn json(design: &Design, results: &Results) -> String {
         ("title", string(&design.title)),
         ("varied", list(&mut design.varied.iter().map(|title| string(title)))),
         ("measure", string(design.quantity.key())),
-        ("until", if design.until.is_empty() { value(None) } else { string(&design.until) }),
+        ("until", design.until.as_ref().map_or_else(|| value(None), |until| string(&until.written))),
         ("within_us", design.within_us.to_string()),
         ("simulated", string(&design.simulated)),
         ("seeds", results.seeds().to_string()),

@@ -2,15 +2,34 @@
 //!
 //! The text stays the only state. A field is a part of it, and each offer is the whole text after its change. So the page
 //! can show a form without knowing the language.
+//!
+//! Nothing here looks for words in the text. The parser says what each line means and where its values are: see
+//! [`recraft_script::source`].
+
+mod faults;
+mod labels;
+mod sentences;
+mod sizes;
+mod story;
+mod variations;
 
 use std::ops::Range;
 
-use recraft_script::source::{Block, CASES_MAX, Outline, RUNS_MAX, is_empty};
+use recraft_protocol::settings::Delay;
+use recraft_script::model::Instruction;
+use recraft_script::source::{self, Block, CASES_MAX, Line, RUNS_MAX, Source, SpanKind, Statement};
 use recraft_script::write::{quoted, time};
 use recraft_sim::code_of_record;
+use recraft_telling::words::environment::span;
 use recraft_words::{t, tn};
 
-use crate::{Design, Experiment, variations};
+use crate::{Design, Experiment};
+
+use sentences::sentence;
+use story::Story;
+
+const USUAL_SEEDS: [u64; 5] = [20, 100, 200, 1_000, 4_000];
+const USUAL_WINDOWS_S: [u64; 6] = [1, 2, 5, 10, 30, 60];
 
 /// Stands for a field in the words of a [`Sentence`].
 pub const FIELD: char = '\u{fffc}';
@@ -27,6 +46,7 @@ pub struct Form {
     pub more: Vec<Offer>,
     /// What else can happen at the end.
     pub faults: Vec<Offer>,
+    /// Other numbers of seeds, and other times to measure. The present choice has the present text.
     pub seeds: Vec<Offer>,
     pub windows: Vec<Offer>,
 }
@@ -67,294 +87,166 @@ pub struct VariedCase {
     pub without: Option<String>,
 }
 
+/// A change that the user can choose, with the whole text after it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Offer {
     pub label: String,
     pub text: String,
 }
 
-/// The words for a line that begins like a pattern. Each `*` is a field. All languages keep the fields in this order.
-fn wordings() -> Vec<(&'static str, String)> {
-    let (a, b, c) = (FIELD, FIELD, FIELD);
-    vec![
-        ("nodes *", t!("The cluster has {a} nodes.", a)),
-        ("cluster * of * with *", t!("{a} has the nodes {b}, with {c}.", a, b, c)),
-        ("spares *", t!("Spare nodes: {a}.", a)),
-        ("data * bytes", t!("The data has {a} bytes.", a)),
-        ("region *", t!("Regions: {a}.", a)),
-        ("set election timeout * to *", t!("The election timeout is {a} to {b}.", a, b)),
-        ("set latency * to *", t!("Messages take {a} to {b}.", a, b)),
-        ("set links between regions latency * to *", t!("Between regions, messages take {a} to {b}.", a, b)),
-        ("set disk *", t!("A write to disk takes {a}.", a)),
-        ("set * disk *", t!("On {a}, a write to disk takes {b}.", a, b)),
-        ("set patience *", t!("Clients try again after {a}.", a)),
-        ("set clients in *", t!("The clients are in {a}.", a)),
-        ("set *", t!("Setting: {a}.", a)),
-        ("* times out", t!("{a} times out.", a)),
-        ("until * leads", t!("Wait until {a} leads.", a)),
-        ("until * has a leader", t!("Wait until {a} has a leader.", a)),
-        ("until *", t!("Wait until {a}.", a)),
-        ("load * clients, pausing *", t!("{a} clients read and write, with a pause of {b}.", a, b)),
-        ("after * to *", t!("Wait for {a} to {b}.", a, b)),
-        ("after *", t!("Wait for {a}.", a)),
-        ("wait *", t!("Wait for {a}.", a)),
-        ("let * be *", t!("{a} is {b}.", a, b)),
-        ("crash region *", t!("The region {a} fails.", a)),
-        ("crash *", t!("Crash {a}.", a)),
-        ("restart *", t!("Restart {a}.", a)),
-        ("pause *", t!("Pause {a}.", a)),
-        ("resume *", t!("Resume {a}.", a)),
-        ("cut off *", t!("Cut {a} off.", a)),
-        ("cut *", t!("Cut the link {a}.", a)),
-        ("partition *", t!("Partition the network: {a}.", a)),
-        ("heal", t!("Heal the network.").into()),
-        ("split * into *", t!("Split {a} into {b}.", a, b)),
-        ("merge * with *", t!("Merge {a} with {b}.", a, b)),
-        ("stop and split * into *", t!("The manager splits {a} into {b}.", a, b)),
-        ("stop and merge *", t!("The manager merges {a}.", a)),
-        ("change members of *: *", t!("Change the members of {a}: {b}.", a, b)),
-        ("add * to *", t!("Add {a} to {b}.", a, b)),
-        ("repeat * times", t!("Repeat {a} times:", a)),
-        ("end", t!("End of the repetition.").into()),
-        ("*", a.to_string()),
-    ]
-}
-
-/// The parts of a line that stand for the stars of a pattern.
-fn captures(line: &str, pattern: &str) -> Option<Vec<Range<usize>>> {
-    let mut parts = pattern.split('*').peekable();
-    let mut at = line.len() - line.strip_prefix(parts.next()?)?.len();
-    let mut found = Vec::new();
-    while let Some(part) = parts.next() {
-        let length = if parts.peek().is_some() {
-            line[at..].find(part)?
-        } else {
-            line[at..].strip_suffix(part)?.len()
-        };
-        found.push(at..at + length);
-        at += length + part.len();
-    }
-    // Several settings in one line are not one time.
-    let is_list = pattern.starts_with("set ") && pattern != "set *" && line.contains(',');
-    (at == line.len() && !is_list).then_some(found)
-}
-
-/// The lines of an experiment, for making other texts from them.
-pub(crate) struct Lines<'a> {
-    pub(crate) outline: &'a Outline,
-}
-
-impl Lines<'_> {
-    pub(crate) fn all(&self) -> &[String] {
-        &self.outline.lines
-    }
-
-    /// The text with other lines in the place of these.
-    pub(crate) fn with(&self, replaced: Range<usize>, new: &[String]) -> String {
-        let (before, after) = (&self.all()[..replaced.start], &self.all()[replaced.end..]);
-        let text: String =
-            before.iter().chain(new).chain(after).flat_map(|line| [line.as_str(), "\n"]).collect();
-        text.trim_end().to_owned() + "\n"
-    }
-
-    pub(crate) fn block_at(&self, place: usize) -> Option<&Block> {
-        self.outline.blocks.iter().find(|block| (block.start..=block.end).contains(&place))
-    }
-
-    /// The lines outside all blocks, with their places.
-    pub(crate) fn outside(&self) -> impl DoubleEndedIterator<Item = (usize, &str)> {
-        let lines = self.all().iter().map(|line| line.trim()).enumerate();
-        lines.filter(|(place, line)| !is_empty(line) && self.block_at(*place).is_none())
-    }
-
-    pub(crate) fn find(&self, beginning: &str) -> Option<(usize, &str)> {
-        self.outside().find(|(_, line)| line.starts_with(beginning))
-    }
-
-    fn start_of(&self, place: usize) -> usize {
-        self.all()[..place].iter().map(|line| line.len() + 1).sum()
-    }
-
-    /// The sentence for a line, without its first `skipped` bytes.
-    fn sentence(&self, place: usize, skipped: usize, wordings: &[(&str, String)]) -> Option<Sentence> {
-        let rest = &self.all()[place][skipped..];
-        let (line, from) =
-            (rest.trim(), self.start_of(place) + skipped + rest.len() - rest.trim_start().len());
-        match line.split(' ').next()? {
-            _ if is_empty(line) => None,
-            "recraft" | "title" | "about" | "seed" | "seeds" | "edition" | "published" => None,
-            "measure" => Some(Sentence {
-                words: t!("The measurement starts.").into(),
-                fields: Vec::new(),
-                without: None,
-            }),
-            first => {
-                let (words, found) =
-                    wordings.iter().find_map(|(pattern, words)| Some((words, captures(line, pattern)?)))?;
-                let fields = found
-                    .into_iter()
-                    .map(|part| Field { from: from + part.start, to: from + part.end })
-                    .collect();
-                let can_go = skipped == 0 && !["nodes", "cluster", "let", "repeat", "end"].contains(&first);
-                Some(Sentence {
-                    words: words.clone(),
-                    fields,
-                    without: can_go.then(|| self.with(place..place + 1, &[])),
-                })
-            }
-        }
-    }
-
-    fn variation(&self, block: &Block, room: usize, wordings: &[(&str, String)]) -> Variation {
-        let case = |case: &recraft_script::source::Case| {
-            let (head, start) = (&self.all()[case.lines.start][..case.head], self.start_of(case.lines.start));
-            let skipped = |place| if place == case.lines.start { case.head } else { 0 };
-            VariedCase {
-                label: Field {
-                    from: start + head.find('"').map_or(0, |at| at + 1),
-                    to: start + head.rfind('"').unwrap_or(0),
-                },
-                story: case
-                    .lines
-                    .clone()
-                    .filter_map(|place| self.sentence(place, skipped(place), wordings))
-                    .collect(),
-                without: (block.cases.len() > 1).then(|| self.with(case.lines.clone(), &[])),
-            }
-        };
-        let lines_of = |case: &recraft_script::source::Case, head: &str| {
-            let mut lines = self.all()[case.lines.clone()].to_vec();
-            lines[0].replace_range(..case.head, head);
-            lines.retain(|line| !line.trim().is_empty() && !line.trim().starts_with("published"));
-            lines
-        };
-        let (first, last) = (&block.cases[0], &block.cases[block.cases.len() - 1]);
-        let copy = lines_of(
-            last,
-            &format!("  case {} ", quoted(&t!("row {number}", number = block.cases.len() + 1))),
-        );
-        let has_room = self.outline.count() / block.cases.len() * (block.cases.len() + 1) <= room;
-        let kept: Vec<String> = lines_of(first, "").iter().map(|line| line.trim().to_owned()).collect();
-        Variation {
-            title: block.title.clone(),
-            cases: block.cases.iter().map(case).collect(),
-            without: self.with(block.start..block.end + 1, &kept),
-            longer: has_room.then(|| self.with(block.end..block.end, &copy)),
-        }
-    }
-
-    /// The text with another time to measure.
-    pub(crate) fn with_window(&self, us: u64) -> Option<String> {
-        let (place, line) = self.find("measure ")?;
-        Some(self.with(place..place + 1, &[format!("{}within {}", line.rsplit_once("within")?.0, time(us))]))
-    }
-
-    fn with_seeds(&self, seeds: u32) -> String {
-        let replaced = self.find("seeds ").map(|(place, _)| place..place + 1);
-        let second = self.outside().next().map_or(0, |(place, _)| place + 1);
-        self.with(replaced.unwrap_or(second..second), &[format!("seeds {seeds}")])
-    }
-}
-
-/// The usual choices, with the present one in its place among them.
-fn choices(usual: &[u64], present: u64) -> impl Iterator<Item = u64> {
-    let (lower, higher) =
-        (usual.iter().filter(move |&&one| one < present), usual.iter().filter(move |&&one| one > present));
-    lower.copied().chain([present]).chain(higher.copied())
-}
-
-/// The line of a case whose label is only a time or a number of nodes, with the value that it has now. Otherwise the row
-/// would keep a wrong name.
-fn relabelled(line: &str) -> Option<String> {
-    let (head, rest) = line.split_once('"')?;
-    let (label, rest) = rest.split_once('"')?;
-    if let Some(count) = rest.trim().strip_prefix("nodes ").and_then(|count| count.parse::<u64>().ok()) {
-        let label_for = |count: u64| tn!(count, "{count} node", "{count} nodes");
-        let old = label.split(' ').find_map(|word| word.parse().ok())?;
-        return if label == label_for(old) {
-            Some(format!("{head}\"{}\"{rest}", label_for(count)))
-        } else {
-            None
-        };
-    }
-    let is_time = |word: &&str| word.starts_with(|c: char| c.is_ascii_digit()) && word.ends_with('s');
-    let times: Vec<&str> = rest.split(',').next()?.split(' ').filter(is_time).collect();
-    let is_only_time = is_time(&label) && label.chars().all(|c| c.is_ascii_digit() || " –.,mµus".contains(c));
-    (is_only_time && !times.is_empty()).then(|| format!("{head}\"{}\"{rest}", times.join("–")))
-}
-
 impl Form {
     #[must_use]
     pub fn of(experiment: &Experiment) -> Self {
-        let (lines, design, wordings) =
-            (Lines { outline: &experiment.outline }, experiment.design(), wordings());
-        let text = lines.with(0..0, &[]);
-        let room = CASES_MAX.min((RUNS_MAX / design.seeds) as usize);
-        let sentence = |place: usize| match lines.block_at(place) {
-            Some(block) if block.start == place => Some(Sentence {
-                words: t!("This varies: {title}.", title = block.title),
-                fields: Vec::new(),
-                without: None,
-            }),
-            Some(_) => None,
-            None => lines.sentence(place, 0, &wordings),
-        };
-        let seeds = choices(&[20, 100, 200, 1_000, 4_000], design.seeds.into());
-        let seeds =
-            seeds.filter(|seeds| seeds * design.cases.len() as u64 <= RUNS_MAX.into()).map(|seeds| Offer {
-                label: tn!(seeds, "{count} run", "{count} runs"),
-                text: if seeds == design.seeds.into() {
-                    text.clone()
-                } else {
-                    lines.with_seeds(seeds as u32)
-                },
-            });
-        let window = |us: u64| {
-            let label = t!(
-                "for {time}",
-                time =
-                    recraft_telling::words::environment::span(recraft_protocol::settings::Delay::exactly(us))
-            );
-            Some(Offer {
-                label,
-                text: if us == design.within_us { text.clone() } else { lines.with_window(us)? },
-            })
+        let source = Source::of(&experiment.outline);
+        let design = experiment.design();
+        let story = Story { source: &source, scenario: &experiment.cases[0] };
+        // Each block multiplies the number of rows by the number of its cases.
+        let rows = design.cases.len();
+        let rows_max = CASES_MAX.min((RUNS_MAX / design.seeds) as usize);
+        let variation = |block: &Block| {
+            let has_room = rows / block.cases.len() * (block.cases.len() + 1) <= rows_max;
+            Variation::of(&source, block, has_room)
         };
         Self {
-            story: (0..lines.all().len()).filter_map(sentence).collect(),
-            variations: lines
-                .outline
-                .blocks
-                .iter()
-                .map(|block| lines.variation(block, room, &wordings))
-                .collect(),
-            more: variations::offers(&lines, &experiment.cases[0], &design, room / design.cases.len()),
-            faults: variations::faults(&lines, &experiment.cases[0]),
-            seeds: seeds.collect(),
-            windows: choices(&[1, 2, 5, 10, 30, 60].map(|seconds| seconds * 1_000_000), design.within_us)
-                .filter_map(window)
-                .collect(),
-            text,
+            text: source.text(),
+            story: common_sentences(&source),
+            variations: source.blocks.iter().map(variation).collect(),
+            more: variations::offers(&story, &design, rows_max / rows),
+            faults: faults::offers(&story),
+            seeds: seed_offers(&source, &design),
+            windows: window_offers(&source, &design),
             design,
         }
     }
 
-    /// The text with another value in a field.
+    /// The text with another value in a field. A row that is named after this value gets the new name.
     #[must_use]
-    pub fn with(&self, Field { from, to }: Field, value: &str) -> String {
-        let (before, after) =
-            (self.text.get(..from).unwrap_or_default(), self.text.get(to..).unwrap_or_default());
-        let (above, start) = before.split_at(before.rfind('\n').map_or(0, |end| end + 1));
-        let (end, below) = after.split_at(after.find('\n').unwrap_or(after.len()));
-        let line = format!("{start}{}{end}", value.trim());
-        let is_after_label = start.matches('"').count() == 2;
-        format!("{above}{}{below}", is_after_label.then(|| relabelled(&line)).flatten().unwrap_or(line))
+    pub fn with(&self, field: Field, value: &str) -> String {
+        let before = self.text.get(..field.from).unwrap_or_default();
+        let after = self.text.get(field.to..).unwrap_or_default();
+        let text = format!("{before}{}{after}", value.trim());
+        labels::relabelled(&text, field.from).unwrap_or(text)
     }
 
     #[must_use]
-    pub fn value(&self, Field { from, to }: Field) -> &str {
-        self.text.get(from..to).unwrap_or_default()
+    pub fn value(&self, field: Field) -> &str {
+        self.text.get(field.from..field.to).unwrap_or_default()
     }
+}
+
+impl Field {
+    /// The field for these bytes of the line that has this place.
+    fn of(source: &Source, place: usize, range: &Range<usize>) -> Self {
+        let start = source.start_of(place);
+        Self { from: start + range.start, to: start + range.end }
+    }
+}
+
+/// The sentences for what all cases have in common. A block is one sentence, which shows where it happens.
+fn common_sentences(source: &Source) -> Vec<Sentence> {
+    let mut sentences = Vec::new();
+    for place in 0..source.lines.len() {
+        match source.block_at(place) {
+            None => sentences.extend(sentence(source, place)),
+            Some(block) if block.start == place => {
+                sentences.push(Sentence::fixed(t!("This varies: {title}.", title = block.title)));
+            }
+            Some(_) => {}
+        }
+    }
+    sentences
+}
+
+impl Variation {
+    fn of(source: &Source, block: &Block, has_room: bool) -> Self {
+        let first = &block.cases[0];
+        let kept: Vec<String> =
+            copy_of(source, first, "").iter().map(|line| line.trim().to_owned()).collect();
+        let last = &block.cases[block.cases.len() - 1];
+        let label = t!("row {number}", number = block.cases.len() + 1);
+        let added = copy_of(source, last, &format!("  case {} ", quoted(&label)));
+        Self {
+            title: block.title.clone(),
+            cases: block.cases.iter().map(|case| VariedCase::of(source, block, case)).collect(),
+            without: source.text_with(block.start..block.end + 1, &kept),
+            longer: has_room.then(|| source.text_with(block.end..block.end, &added)),
+        }
+    }
+}
+
+impl VariedCase {
+    fn of(source: &Source, block: &Block, case: &source::Case) -> Self {
+        Self {
+            label: Field::of(source, case.lines.start, &case.label_range),
+            story: case.lines.clone().filter_map(|place| sentence(source, place)).collect(),
+            without: (block.cases.len() > 1).then(|| source.text_with(case.lines.clone(), &[])),
+        }
+    }
+}
+
+/// The lines of a case, with `head` in the place of `case "…"`. Published medians belong to the case, and are left out.
+fn copy_of(source: &Source, case: &source::Case, head: &str) -> Vec<String> {
+    let mut lines = Vec::new();
+    for place in case.lines.clone() {
+        let line = &source.lines[place];
+        let (head, from) = if place == case.lines.start { (head, case.head) } else { ("", 0) };
+        let is_published = matches!(line.statement, Some(Statement::Published(..)));
+        let copy = if is_published { head.to_owned() } else { format!("{head}{}", &line.text[from..]) };
+        if !copy.trim().is_empty() {
+            lines.push(copy);
+        }
+    }
+    lines
+}
+
+/// The usual choices, with the present one in its place among them.
+fn choices(usual: &[u64], present: u64) -> Vec<u64> {
+    let mut choices = usual.to_vec();
+    if let Err(place) = choices.binary_search(&present) {
+        choices.insert(place, present);
+    }
+    choices
+}
+
+fn seed_offers(source: &Source, design: &Design) -> Vec<Offer> {
+    let present = u64::from(design.seeds);
+    let mut offers = Vec::new();
+    for seeds in choices(&USUAL_SEEDS, present) {
+        if seeds * design.cases.len() as u64 <= RUNS_MAX.into() {
+            let text = if seeds == present { source.text() } else { with_seeds(source, seeds) };
+            offers.push(Offer { label: tn!(seeds, "{count} run", "{count} runs"), text });
+        }
+    }
+    offers
+}
+
+/// The text with another number of seeds. A new line `seeds` comes after the header.
+fn with_seeds(source: &Source, seeds: u64) -> String {
+    let present = source.common_lines().find(|(_, line)| matches!(line.statement, Some(Statement::Seeds(_))));
+    let after_header = source.common_lines().next().map_or(0, |(header, _)| header + 1);
+    let replaced = present.map_or(after_header..after_header, |(place, _)| place..place + 1);
+    source.text_with(replaced, &[format!("seeds {seeds}")])
+}
+
+fn window_offers(source: &Source, design: &Design) -> Vec<Offer> {
+    let offer = |us: u64| {
+        let text = if us == design.within_us { source.text() } else { with_window(source, us)? };
+        Some(Offer { label: t!("for {time}", time = span(Delay::exactly(us))), text })
+    };
+    let usual_us = USUAL_WINDOWS_S.map(|seconds| seconds * 1_000_000);
+    choices(&usual_us, design.within_us).into_iter().filter_map(offer).collect()
+}
+
+/// The text with another time to measure. `None` if each case has its own line `measure`.
+fn with_window(source: &Source, us: u64) -> Option<String> {
+    let (place, line) = measure_line(source)?;
+    let window = line.spans_of(&SpanKind::Time).next_back()?;
+    Some(source.text_with(place..place + 1, &[line.replaced(vec![(window, time(us))])]))
+}
+
+/// The line `measure` with its place, unless it is in a block.
+pub(crate) fn measure_line(source: &Source) -> Option<(usize, &Line)> {
+    source.common_lines().find(|(_, line)| matches!(line.instructions(), [.., Instruction::Measure { .. }]))
 }
 
 code_of_record!(Form { text, design, story, variations, more, faults, seeds, windows });

@@ -16,17 +16,15 @@ mod quantity;
 mod results;
 mod roles;
 mod run;
-mod sizes;
 mod svg;
 mod threads;
-mod variations;
 mod verdict;
 
 use recraft_history::Moment;
 use recraft_protocol::edition::Edition;
-use recraft_script::model::{Instruction, Scenario};
+use recraft_script::model::{ClusterFact, Condition, Instruction, Scenario};
 use recraft_script::player::Player;
-use recraft_script::source::{Outline, no_measure, too_many};
+use recraft_script::source::{Outline, Source, SpanKind, no_measure, too_many};
 use recraft_script::{ScenarioError, parse, whole_line};
 use recraft_sim::run::Run;
 use recraft_sim::{code_of_choice, code_of_record};
@@ -55,11 +53,48 @@ pub struct Design {
     pub seeds: u32,
     /// What is shown first.
     pub quantity: Quantity,
-    /// The condition of [`Quantity::TimeUntil`], as the scenario writes it. Empty if there is none.
-    pub until: String,
+    /// The condition of [`Quantity::TimeUntil`], if there is one.
+    pub until: Option<Until>,
     pub within_us: u64,
     /// The sentences that name an earlier edition of the protocol, latency, disks and patience.
     pub simulated: String,
+}
+
+/// The condition that ends the time of [`Quantity::TimeUntil`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Until {
+    /// In the scenario language.
+    pub written: String,
+    /// The name of the quantity, in the reader's language.
+    pub title: String,
+}
+
+impl Until {
+    /// `condition` is that of the line `measure`. Without one, a split or a merge gives a condition by itself.
+    fn of(scenario: &Scenario, condition: Option<&Condition>) -> Option<Self> {
+        let written = match condition {
+            Some(_) => written_condition(scenario)?,
+            None if scenario.makes_clusters() => "the new clusters serve".to_owned(),
+            None => return None,
+        };
+        let title = match condition {
+            Some(Condition::NewClustersServe) | None => t!("Until the new clusters serve").into(),
+            Some(Condition::Cluster { cluster, fact: ClusterFact::HasLeader }) => {
+                t!("Until {cluster} has a leader", cluster)
+            }
+            Some(_) => t!("Until “{condition}”", condition = written),
+        };
+        Some(Self { written, title })
+    }
+}
+
+/// The condition of the line `measure`, in the plain form of the language.
+fn written_condition(scenario: &Scenario) -> Option<String> {
+    let source = Source::read(&scenario.text).ok()?;
+    let (_, line) = form::measure_line(&source)?;
+    // The line can begin with a wait, which has a condition of its own.
+    let condition = line.spans_of(&SpanKind::Condition).next_back()?;
+    Some(line.text[condition].to_owned())
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -159,18 +194,11 @@ impl Experiment {
     #[must_use]
     pub fn design(&self) -> Design {
         let first = &self.cases[0];
-        let measure = first.steps.iter().find_map(|step| match &step.instruction {
-            Instruction::Measure { quantity, until, within_us } => {
-                Some((step.line, *quantity, until, *within_us))
+        let (quantity, until, within_us) = match Common::of(first).measure {
+            Some(Instruction::Measure { quantity, until, within_us }) => {
+                (*quantity, until.as_ref(), *within_us)
             }
-            _ => None,
-        });
-        let (line, quantity, until, within_us) = measure.unwrap_or((1, Quantity::LongestGap, &None, 0));
-        let written = || first.text.lines().nth(line - 1)?.split_once("until ")?.1.rsplit_once("within");
-        let until = match until {
-            Some(_) => written().map_or("…", |(condition, _)| condition.trim()),
-            None if self.cases.iter().any(Scenario::makes_clusters) => quantity::SERVE,
-            None => "",
+            _ => (Quantity::LongestGap, None, 0),
         };
         let case = |(nth, scenario): (usize, &Scenario)| Case {
             labels: self.outline.chosen(nth).iter().map(|case| case.label.clone()).collect(),
@@ -185,7 +213,7 @@ impl Experiment {
             first_seed: self.first_seed,
             seeds: self.seeds,
             quantity,
-            until: until.to_owned(),
+            until: Until::of(first, until),
             within_us,
             simulated: self.edition_note() + &Player::new(first).simulated(),
         }
@@ -318,6 +346,7 @@ code_of_record!(Design {
     within_us,
     simulated
 });
+code_of_record!(Until { written, title });
 code_of_record!(Case { labels, places, published });
 code_of_record!(Opened { run, at, problem });
 code_of_record!(Dot { case, nth, values, silent_wait_us, impossible, had_no_leader, is_violated, events });

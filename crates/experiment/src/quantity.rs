@@ -6,19 +6,12 @@ use recraft_words::{decimal_mark, t};
 
 use crate::Design;
 
-/// The condition that is measured by itself in a run with a split or a merge.
-pub(crate) const SERVE: &str = "the new clusters serve";
-
 impl Design {
     #[must_use]
     pub fn title_of(&self, quantity: Quantity) -> String {
         match quantity {
             Quantity::LongestGap => t!("Longest gap").into(),
-            Quantity::TimeUntil => match self.until.split_once(' ') {
-                _ if self.until == SERVE => t!("Until the new clusters serve").into(),
-                Some((cluster, "has a leader")) => t!("Until {cluster} has a leader", cluster),
-                _ => t!("Until “{condition}”", condition = self.until),
-            },
+            Quantity::TimeUntil => self.until.as_ref().map(|until| until.title.clone()).unwrap_or_default(),
             Quantity::WithoutLeader => t!("Without a leader").into(),
             Quantity::Elections => t!(in "measure": "Elections").into(),
             Quantity::Latency50 => t!("Median latency").into(),

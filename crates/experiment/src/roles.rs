@@ -11,6 +11,7 @@
 use recraft_protocol::config::Stage;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_script::model::Present;
+use recraft_script::source::{Line, SpanKind};
 use recraft_script::write::{self, time};
 use recraft_sim::command::{Command, CommandKind, TimedCommand};
 use recraft_sim::run::Run;
@@ -24,6 +25,8 @@ use recraft_words::t;
 const WARM_UP_US: u64 = 1_000_000;
 /// The shortest time to measure after the last command, in microseconds.
 const AFTER_US_MIN: u64 = 4_000_000;
+/// The names of victims are this word and a number.
+pub(crate) const VICTIM: &str = "victim";
 const LOAD: Command = Command::Load { clients: 3, pause_us: 30_000 };
 
 pub(crate) const fn reconfigures(command: &Command) -> bool {
@@ -235,36 +238,44 @@ impl Writer<'_> {
             _ if reconfigures(command) || matches!(command, Command::AddSpare { .. }) => {
                 self.lines.push(line);
             }
+            Command::CutLink { from, to } => self.link("cut", *from, *to),
+            Command::MendLink { from, to } => self.link("restore", *from, *to),
             _ => {
-                let names_node = |timed: &TimedCommand, node| {
-                    timed.command.nodes().contains(&node)
-                        || matches!(timed.command, Command::Partition { .. })
-                };
-                let mut words: Vec<String> = line.split(' ').map(str::to_owned).collect();
-                for node in command.nodes() {
-                    let is_last_use = matches!(command, Command::Crash { .. })
-                        && !later.iter().any(|timed| names_node(timed, node));
-                    let name = self.victim(node, is_last_use);
-                    words
-                        .iter_mut()
-                        .filter(|word| **word == node.to_string())
-                        .for_each(|word| word.clone_from(&name));
-                }
-                self.push(words.join(" "));
+                let line = self.with_roles(&Line::read(&line), command, later);
+                self.lines.push(line);
             }
         }
         self.world = played;
     }
 
-    /// Adds a line. The page cuts a link with one command for each direction, and these become one line.
-    fn push(&mut self, line: String) {
-        if let [verb @ ("cut" | "restore"), from, "->", to] = line.split(' ').collect::<Vec<_>>()[..]
-            && let Some(last) =
-                self.lines.last_mut().filter(|last| **last == format!("{verb} {to} -> {from}"))
-        {
-            *last = format!("{verb} {to} <-> {from}");
+    /// The line of a command, with roles and names in the place of the nodes that it hits.
+    fn with_roles(&mut self, line: &Line, command: &Command, later: &[TimedCommand]) -> String {
+        let mut changes = Vec::new();
+        for span in &line.spans {
+            if let SpanKind::Node(node) = span.kind
+                && command.nodes().contains(&node)
+            {
+                let is_named_later = later.iter().any(|timed| {
+                    timed.command.nodes().contains(&node)
+                        || matches!(timed.command, Command::Partition { .. })
+                });
+                let is_last_use = matches!(command, Command::Crash { .. }) && !is_named_later;
+                changes.push((span.range.clone(), self.victim(node, is_last_use)));
+            }
+        }
+        line.replaced(changes)
+    }
+
+    /// The page cuts or restores a link with one command for each direction. These become one line.
+    fn link(&mut self, verb: &str, from: NodeId, to: NodeId) {
+        let from = self.victim(from, false);
+        let to = self.victim(to, false);
+        let other_direction = format!("{verb} {to} -> {from}");
+        if self.lines.last() == Some(&other_direction) {
+            self.lines.pop();
+            self.lines.push(format!("{verb} {to} <-> {from}"));
         } else {
-            self.lines.push(line);
+            self.lines.push(format!("{verb} {from} -> {to}"));
         }
     }
 
@@ -297,7 +308,7 @@ impl Writer<'_> {
             return words;
         }
         if words != node.to_string() {
-            let name = format!("victim{}", self.victims.len() + 1);
+            let name = format!("{VICTIM}{}", self.victims.len() + 1);
             self.lines.push(format!("let {name} be {words}"));
             words = name;
         }

@@ -16,6 +16,7 @@ use winnow::token::{any, one_of, take_while};
 
 use crate::error::Problem;
 use crate::expected::{Expected, Kind};
+use crate::source::{Span, SpanKind};
 
 /// A line as it is being read.
 pub(crate) type Line<'a> = Stateful<LocatingSlice<&'a str>, &'a Notes>;
@@ -38,6 +39,8 @@ pub(crate) struct Notes {
     any_case: Cell<bool>,
     /// Words with other capitals than in the language: from, to (in bytes), and the right form.
     respelled: RefCell<Table<usize, (usize, String)>>,
+    /// Where the values of the line are, with the blanks after them. An attempt that fails leaves none: see [`maybe`].
+    pub(crate) spans: RefCell<Vec<Span>>,
 }
 
 impl Notes {
@@ -47,6 +50,7 @@ impl Notes {
         *self.wrong.borrow_mut() = None;
         self.any_case.set(any_case);
         self.respelled.borrow_mut().clear();
+        self.spans.borrow_mut().clear();
     }
 
     /// The line as it was read, with the capitals of the language.
@@ -160,7 +164,29 @@ pub(crate) fn blanks(line: &mut Line<'_>) -> Read<()> {
 
 /// Tries to read something. If it does not fit, the line stays unread.
 pub(crate) fn maybe<'a, T>(line: &mut Line<'a>, parser: impl FnMut(&mut Line<'a>) -> Read<T>) -> Option<T> {
-    opt(parser).parse_next(line).ok().flatten()
+    let spans_before = line.state.spans.borrow().len();
+    let read = opt(parser).parse_next(line).ok().flatten();
+    if read.is_none() {
+        line.state.spans.borrow_mut().truncate(spans_before);
+    }
+    read
+}
+
+/// Reads a value, and notes where it is.
+pub(crate) fn spanned<'a, T>(
+    line: &mut Line<'a>,
+    kind: SpanKind,
+    parser: impl FnOnce(&mut Line<'a>) -> Read<T>,
+) -> Read<T> {
+    let from = line.current_token_start();
+    let value = parser(line)?;
+    note_span(line, from, kind);
+    Ok(value)
+}
+
+/// Notes that the text from `from` to here is a value of this kind.
+pub(crate) fn note_span(line: &Line<'_>, from: usize, kind: SpanKind) {
+    line.state.spans.borrow_mut().push(Span { kind, range: from..line.previous_token_end() });
 }
 
 /// Reads the first of these choices that fits.
@@ -222,10 +248,15 @@ pub(crate) fn has_sign(line: &mut Line<'_>, expected: &str) -> bool {
 /// Reads a whole word, and turns it into a value with `pick`.
 pub(crate) fn word_as<T>(line: &mut Line<'_>, what: Kind, pick: impl Fn(&str) -> Option<T>) -> Read<T> {
     let (any_case, from, written) = (line.state.any_case.get(), line.current_token_start(), next_word(line));
-    let in_small_letters = || Some(written.to_lowercase()).filter(|_| any_case);
     let picked = |word: &str| {
-        let read = pick(word).map(|value| (value, word.to_owned()));
-        read.or_else(|| in_small_letters().and_then(|small| Some((pick(&small)?, small))))
+        if let Some(value) = pick(word) {
+            return Some((value, word.to_owned()));
+        }
+        if !any_case {
+            return None;
+        }
+        let in_small_letters = word.to_lowercase();
+        Some((pick(&in_small_letters)?, in_small_letters))
     };
     let word = take_while(1.., is_word_part).verify_map(picked);
     let (value, word) = piece(line, Expected::Kind(what), word)?;
@@ -246,7 +277,7 @@ pub(crate) fn one_word<T: Clone>(line: &mut Line<'_>, choices: &[(&str, T)]) -> 
 pub(crate) fn number<T: std::str::FromStr>(line: &mut Line<'_>, what: Kind) -> Read<T> {
     let from = line.current_token_start();
     let digits = |word: &str| word.bytes().all(|byte| byte.is_ascii_digit()).then(|| word.to_owned());
-    let word = word_as(line, what, digits)?;
+    let word = spanned(line, SpanKind::Number, |line| word_as(line, what, digits))?;
     match word.parse() {
         Ok(number) => Ok(number),
         Err(_) => wrong(line, from, t!("{word} is too large for {what}", word, what = what.name())),
@@ -265,7 +296,7 @@ pub(crate) fn digits(text: &str) -> Option<u32> {
 
 /// A duration in microseconds: `300ms`, `2s`, `1.5s`, `50us`, `1min`.
 pub(crate) fn time(line: &mut Line<'_>) -> Read<u64> {
-    word_as(line, Kind::Time, time_of)
+    spanned(line, SpanKind::Time, |line| word_as(line, Kind::Time, time_of))
 }
 
 fn time_of(word: &str) -> Option<u64> {

@@ -30,7 +30,7 @@ pub use settings::delay;
 #[must_use]
 pub fn write(run: &Run, until_us: u64) -> String {
     let mut text = format!("recraft scenario {VERSION}\n\n");
-    setup(&mut text, &run.setup);
+    setup(&mut text, &run.setup, Detail::Full);
     let mut world = World::new(run.setup.clone()).without_checks();
     let mut present = Present { settings: run.setup.settings, network: run.setup.network };
     let mut last_us = None;
@@ -68,27 +68,31 @@ pub fn command_lines(run: &Run) -> Vec<String> {
 #[must_use]
 pub fn short_setup(start: &Setup) -> Vec<String> {
     let mut text = String::new();
-    setup(&mut text, start);
-    let count = start.clusters.first().map_or(0, |cluster| cluster.members.len() as u32);
-    let is_plain = start.clusters == Setup::one_cluster(count, 0).clusters;
-    let shorter = |line: &str| match line.split(' ').next()? {
-        "seed" => None,
-        "cluster" if is_plain => Some(format!("nodes {count}")),
-        _ => Some(line.replace(", loss 0%", "").replace(", duplication 0%", "")),
-    };
-    text.lines().filter_map(shorter).collect()
+    setup(&mut text, start, Detail::Short);
+    text.lines().map(str::to_owned).collect()
 }
 
-fn setup(text: &mut String, setup: &Setup) {
-    let _ = writeln!(text, "edition {}\nseed {}", setup.edition, setup.seed);
+/// How much a written setup says.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Detail {
+    Full,
+    Short,
+}
+
+fn setup(text: &mut String, setup: &Setup, detail: Detail) {
+    let _ = writeln!(text, "edition {}", setup.edition);
+    if detail == Detail::Full {
+        let _ = writeln!(text, "seed {}", setup.seed);
+    }
     for cluster in &setup.clusters {
-        let _ = writeln!(
-            text,
-            "cluster {} of {} with {}",
-            cluster.cluster,
-            set(&cluster.members),
-            ranges(&cluster.ranges)
-        );
+        let size = cluster.members.len() as u32;
+        if detail == Detail::Short && setup.clusters == Setup::one_cluster(size, 0).clusters {
+            let _ = writeln!(text, "nodes {size}");
+        } else {
+            let members = set(&cluster.members);
+            let _ =
+                writeln!(text, "cluster {} of {members} with {}", cluster.cluster, ranges(&cluster.ranges));
+        }
     }
     if !setup.spares.is_empty() {
         let _ = writeln!(text, "spares {}", set(&setup.spares));
@@ -98,7 +102,7 @@ fn setup(text: &mut String, setup: &Setup) {
         let _ = writeln!(text, "set {setting}");
     }
     if setup.network != plain.network {
-        let _ = writeln!(text, "set {}", settings::network(&plain.network, &setup.network));
+        let _ = writeln!(text, "set {}", settings::network(&plain.network, &setup.network, detail));
     }
     if setup.manager != ManagerSetup::default() {
         let _ = writeln!(text, "manager starts nodes in {}", time(setup.manager.start_us));

@@ -56,7 +56,7 @@ fn findings(state: &WhatIf, played: &Played, on: &Callback<Msg>) -> Element {
     let (design, chart) = (&played.form.design, &played.chart);
     let quantities = Quantity::ALL
         .into_iter()
-        .filter(|&quantity| quantity != Quantity::TimeUntil || !design.until.is_empty());
+        .filter(|&quantity| quantity != Quantity::TimeUntil || design.until.is_some());
     let tab = |quantity: Quantity| {
         button("button quiet")
             .id(format!("measure-{}", quantity as usize))

@@ -100,7 +100,8 @@ impl Book {
                 self.origins.note_nodes(number, Some(cluster.cluster), &cluster.members);
                 setup.clusters.push(cluster);
             }
-            Statement::Nodes(least, most) => {
+            Statement::Nodes(size) => self.take(number, text, Statement::Cluster(first_cluster(size))),
+            Statement::NodesBetween(least, most) => {
                 let cluster = first_cluster(most.max(least));
                 self.origins.note_nodes(number, Some(cluster.cluster), &cluster.members);
                 setup.clusters.push(cluster);
@@ -144,7 +145,7 @@ impl Book {
             }
             Statement::Draw(Drawing::StretchTerms) => self.stretches_terms = true,
             // They only say which line comes next, or how it is read.
-            Statement::Draw(_) | Statement::Repeat(_) | Statement::End => {}
+            Statement::Header | Statement::Draw(_) | Statement::Repeat(_) | Statement::End => {}
             Statement::Task(line) => {
                 if let Err(what) = line.add_to(task, number) {
                     self.errors.push(whole_line(number, text, what));

@@ -2,12 +2,15 @@
 
 use recraft_protocol::rules::Rule;
 use recraft_sim::code::LASTS_US_MAX;
+use winnow::stream::Location;
 
 use crate::expected::Kind;
 use crate::lex::{
-    Line, Read, first_of, has, has_or_had, has_sign, maybe, number, one_word, sign, text, time, words,
+    Line, Read, first_of, has, has_or_had, has_sign, maybe, note_span, number, one_word, sign, spanned, text,
+    time, words,
 };
 use crate::model::{Amount, ClientFact, ClusterFact, Condition, End, EntryOf, IT, NodeFact, Pool, Who};
+use crate::source::SpanKind;
 
 use super::names::{message_kind, property, refusal, stage};
 use super::nodes::{
@@ -26,7 +29,9 @@ pub(super) fn lasting(line: &mut Line<'_>) -> Read<(Condition, u64)> {
 
 /// Conditions joined by `and` and `or`. As usual, `and` comes before `or`.
 pub(super) fn condition(line: &mut Line<'_>) -> Read<Condition> {
-    joined(line, "or", |line| joined(line, "and", single, Condition::All), Condition::Any)
+    spanned(line, SpanKind::Condition, |line| {
+        joined(line, "or", |line| joined(line, "and", single, Condition::All), Condition::Any)
+    })
 }
 
 fn joined(
@@ -248,8 +253,13 @@ fn of_several(line: &mut Line<'_>) -> Read<Condition> {
     } else if has(line, "any node of") {
         (false, Pool::NodesOf(cluster(line)?))
     } else {
+        let from = line.current_token_start();
         let every = one_word(line, &[("any of", false), ("each of", true)])?;
-        (every, Pool::These(subjects(line)?))
+        let among = subjects(line)?;
+        if !every {
+            note_span(line, from, SpanKind::SomeOf { count: 1, among: among.clone(), has_except: false });
+        }
+        (every, Pool::These(among))
     };
     Ok(Condition::Among { every, nodes, of_it: Box::new(of_it(line)?) })
 }
@@ -264,7 +274,7 @@ pub(super) fn of_it(line: &mut Line<'_>) -> Read<Condition> {
 }
 
 fn of_node(line: &mut Line<'_>) -> Read<Condition> {
-    let node = who(line)?;
+    let node = spanned(line, SpanKind::Nodes, who)?;
     of_this(line, node)
 }
 

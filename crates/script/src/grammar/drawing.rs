@@ -21,7 +21,7 @@ const DEPTH_MAX: usize = 8;
 pub(super) type Numbered<'a> = (&'a str, usize);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Drawing {
+pub enum Drawing {
     /// `one of`, up to `end`. `or` separates the parts.
     OneOf,
     Or,
@@ -45,7 +45,7 @@ pub(super) fn line(line: &mut Line<'_>) -> Read<Drawing> {
 }
 
 /// The lines that give a text its structure. All others are errors here, and are read later.
-fn structure(input: &mut Line<'_>) -> Read<Statement> {
+pub(super) fn structure(input: &mut Line<'_>) -> Read<Statement> {
     if has(input, "seed") {
         return number(input, Kind::Number).map(Statement::Seed);
     }

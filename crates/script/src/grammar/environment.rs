@@ -1,11 +1,13 @@
 //! Regions, single links, disks and clients.
 
+use recraft_protocol::settings::Delay;
 use recraft_sim::command::Command;
 use recraft_sim::environment::{Change, LinkSetup, Region};
 
 use crate::expected::Kind;
-use crate::lex::{Line, Read, has, has_sign, maybe, number, percent, sign, time, words};
+use crate::lex::{Line, Read, has, has_sign, maybe, number, percent, sign, spanned, time, words};
 use crate::model::{Order, Who};
+use crate::source::SpanKind;
 
 use super::nodes::{group, new_name, node_set, separated, who};
 use super::settings::{delay, on_off};
@@ -21,7 +23,7 @@ pub(super) fn setting(line: &mut Line<'_>) -> Read<Order> {
 
 fn general(line: &mut Line<'_>) -> Read<Change> {
     if has(line, "disk") {
-        let write = if has(line, "instant") { None } else { Some(delay(line)?) };
+        let write = write_time(line, "instant")?;
         return Ok(Change::Disk { node: None, write });
     }
     if has(line, "heartbeats skip the disk") {
@@ -70,7 +72,7 @@ fn link_setup(line: &mut Line<'_>) -> Read<LinkSetup> {
     }
     loop {
         if has(line, "latency") {
-            setup.latency = Some(delay(line)?);
+            setup.latency = Some(spanned(line, SpanKind::Latency, delay)?);
         } else if has(line, "loss") {
             setup.loss_ppm = Some(percent(line)?);
         } else {
@@ -88,8 +90,12 @@ fn link_setup(line: &mut Line<'_>) -> Read<LinkSetup> {
 fn own_disk(line: &mut Line<'_>) -> Read<Order> {
     let nodes = group(line)?;
     words(line, "disk")?;
-    let write = if has(line, "like the others") { None } else { Some(delay(line)?) };
-    Ok(Order::Disk { nodes, write })
+    Ok(Order::Disk { nodes, write: write_time(line, "like the others")? })
+}
+
+/// How long a write to disk takes. `None` for these words.
+fn write_time(line: &mut Line<'_>, none: &str) -> Read<Option<Delay>> {
+    spanned(line, SpanKind::WriteTime, |line| if has(line, none) { Ok(None) } else { delay(line).map(Some) })
 }
 
 /// `region east n1 n2 | west n3`, `regions off`
@@ -112,6 +118,7 @@ pub(super) fn of_region(line: &mut Line<'_>) -> Read<Order> {
     if has(line, "crash region") {
         return new_name(line).map(|region| Order::Plain(Command::CrashRegion { region }));
     }
-    words(line, "restart region")?;
-    new_name(line).map(|region| Order::Plain(Command::RestartRegion { region }))
+    words(line, "restart")?;
+    let region = spanned(line, SpanKind::Object, |line| words(line, "region").and_then(|()| new_name(line)))?;
+    Ok(Order::Plain(Command::RestartRegion { region }))
 }

@@ -70,8 +70,12 @@ pub(super) fn statement(line: &mut Line<'_>) -> Read<Statement> {
 /// What a line means for the blocks of a text.
 pub(crate) enum Shape {
     Vary(String),
-    /// Its label, and how many bytes follow it.
-    Case(String, usize),
+    Case {
+        label: String,
+        /// Where the label begins, with its quotation mark, and where the rest of the line begins. Both are in bytes.
+        label_from: usize,
+        rest_from: usize,
+    },
     Repeat,
     End,
 }
@@ -81,8 +85,11 @@ fn shape(line: &mut Line<'_>) -> Read<Shape> {
         return quoted(line).map(Shape::Vary);
     }
     if has(line, "case") {
+        let label_from = line.current_token_start();
         let label = quoted(line)?;
-        return Ok(Shape::Case(label, line.finish().len()));
+        let rest_from = line.current_token_start();
+        line.finish();
+        return Ok(Shape::Case { label, label_from, rest_from });
     }
     repeat(line).map(|said| if matches!(said, Statement::End) { Shape::End } else { Shape::Repeat })
 }

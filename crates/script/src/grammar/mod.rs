@@ -12,6 +12,7 @@ pub(crate) mod names;
 pub(crate) mod nodes;
 mod orders;
 mod settings;
+mod statement;
 mod task;
 mod telling;
 
@@ -19,7 +20,7 @@ use std::borrow::Cow;
 
 use recraft_protocol::edition::Edition;
 use recraft_protocol::keys::KeyRanges;
-use recraft_protocol::types::{ClusterId, NodeId, NodeSet, Term};
+use recraft_protocol::types::{ClusterId, NodeId, Term};
 use recraft_search::compare::DATA_MAX;
 use recraft_sim::baseline::ManagerSetup;
 use recraft_sim::code::LASTS_US_MAX;
@@ -32,15 +33,16 @@ use winnow::stream::{LocatingSlice, Location, Stateful};
 
 use self::book::Book;
 use self::drawing::{Chance, Drawing};
+pub use self::statement::Statement;
 use crate::error::{Problem, ScenarioError};
 use crate::expected::Kind;
 use crate::hint;
 use crate::lex::{
-    Line, Notes, Read, blanks, end, first_of, has, has_or_had, has_sign, maybe, number, quoted, time,
-    word_as, words, wrong,
+    Line, Notes, Read, blanks, end, first_of, has, has_or_had, has_sign, maybe, number, quoted, spanned,
+    time, word_as, words, wrong,
 };
 use crate::model::{Instruction, Order, Present, Says, Scenario};
-use crate::source::Outline;
+use crate::source::{Outline, Span, SpanKind};
 use crate::typed::{self, Plain, is_blank};
 
 pub const VERSION: u32 = 1;
@@ -56,41 +58,6 @@ const REPEATED_MAX: usize = 10_000;
 const TERMS_MAX: Term = 9;
 /// Reading stops after this many errors.
 const ERRORS_MAX: usize = 20;
-
-enum Statement {
-    Title(String),
-    About(String),
-    After(String),
-    Learned(String),
-    Seed(u64),
-    Edition(Edition),
-    ShowingTerms,
-    ShowLogs,
-    Cluster(ClusterSetup),
-    /// Cluster c1, with as many nodes as the seed chooses between these numbers.
-    Nodes(u32, u32),
-    /// All members start with logs that the seed chooses, after so many terms.
-    Plausible(Term, Term),
-    Spares(NodeSet),
-    Manager(ManagerSetup),
-    Stage {
-        node: NodeId,
-        stage: NodeStage,
-        names_term: bool,
-    },
-    /// Settings, and changes of the environment, before the first command.
-    Set(Present, Vec<Order>),
-    /// The clusters start with this many bytes of data.
-    Data(u64),
-    Seeds(u32),
-    Published(String, u64),
-    Story(Vec<Instruction>),
-    Task(task::Line),
-    /// Read the lines up to `end` this many times.
-    Repeat(u32),
-    Draw(Drawing),
-    End,
-}
 
 /// Reads a scenario. Of an experiment, it checks all cases, and returns the first.
 ///
@@ -196,6 +163,36 @@ pub(crate) fn parse_plain(text: &str, seed: Option<u64>) -> Result<Scenario, Vec
     book.finish(&lines)
 }
 
+/// Reads each line once, where it stands: nothing is repeated, and the seed chooses nothing.
+pub(crate) struct LineReader {
+    notes: Notes,
+    /// What a line means depends on the lines before it.
+    book: Book,
+}
+
+impl LineReader {
+    pub(crate) fn new() -> Self {
+        Self { notes: Notes::default(), book: Book::new() }
+    }
+
+    /// What the next line says, and where its values are. `None` if it has an error.
+    pub(crate) fn read(&mut self, text: &str) -> Option<(Statement, Vec<Span>)> {
+        let any_statement = |line: &mut Line<'_>| {
+            if maybe(line, header).is_some() {
+                return Ok(Statement::Header);
+            }
+            match maybe(line, |line| statement(line, &self.book)) {
+                Some(statement) => Ok(statement),
+                None => drawing::structure(line),
+            }
+        };
+        let (statement, _) =
+            read(0, text, &self.notes, |line| spanned(line, SpanKind::Statement, any_statement)).ok()?;
+        self.book.take(0, text, statement.clone());
+        Some((statement, self.notes.spans.take()))
+    }
+}
+
 /// Lines that are read several times.
 struct Repeat {
     /// The place of the first line.
@@ -212,7 +209,7 @@ pub fn whole_line(line: usize, text: &str, what: String) -> ScenarioError {
     ScenarioError { line, column: lead + 1, width, problem: Problem::Wrong(what), text: text.into() }
 }
 
-/// Reads one line by a rule. Returns what it says, and its plain form.
+/// Reads one line by a rule. Returns what it says, and its plain form. The spans in `notes` refer to `text`.
 ///
 /// First, the line is read as it is. Only if that is not possible, typographic characters and capitals count
 /// like plain ones. So they never change the meaning of a line that the grammar can read.
@@ -235,7 +232,12 @@ fn read<'a, T>(
     }
     let plain = Plain::of(text);
     match whole(&plain.text, true) {
-        Ok(said) => Ok((said, notes.spelled(&plain.text).into())),
+        Ok(said) => {
+            for Span { range, .. } in notes.spans.borrow_mut().iter_mut() {
+                *range = plain.place(range.start)..plain.place(range.end);
+            }
+            Ok((said, notes.spelled(&plain.text).into()))
+        }
         Err(EmptyError) => {
             let (at, width, problem) = notes.problem(&plain.text);
             let (from, to) = (plain.place(at), plain.place(at + width));
@@ -398,9 +400,9 @@ fn nodes(line: &mut Line<'_>) -> Read<Statement> {
     words(line, "nodes")?;
     let least = nodes::count(line)?;
     if has(line, "to") {
-        return Ok(Statement::Nodes(least, nodes::count(line)?));
+        return Ok(Statement::NodesBetween(least, nodes::count(line)?));
     }
-    Ok(Statement::Cluster(first_cluster(least)))
+    Ok(Statement::Nodes(least))
 }
 
 fn first_cluster(size: u32) -> ClusterSetup {

@@ -10,10 +10,11 @@ use winnow::stream::{Location, Stream};
 
 use crate::expected::{Expected, Kind};
 use crate::lex::{
-    Line, Read, digits, first_of, has, has_sign, maybe, missing, next_word, number, numbered, sign, text,
-    word_as, words, wrong,
+    Line, Read, digits, first_of, has, has_sign, maybe, missing, next_word, note_span, number, numbered,
+    sign, spanned, text, word_as, words, wrong,
 };
 use crate::model::{Group, Pattern, Pick, Pool, Says, Who};
+use crate::source::SpanKind;
 
 use super::conditions;
 
@@ -25,7 +26,10 @@ pub(super) fn node_id(line: &mut Line<'_>) -> Read<NodeId> {
 }
 
 fn written_id(line: &mut Line<'_>) -> Read<NodeId> {
-    numbered(line, "n", Kind::Node).map(NodeId)
+    let from = line.current_token_start();
+    let node = NodeId(numbered(line, "n", Kind::Node)?);
+    note_span(line, from, SpanKind::Node(node));
+    Ok(node)
 }
 
 /// The node that a name means after `mix names`.
@@ -34,7 +38,7 @@ fn meant(line: &Line<'_>, node: NodeId) -> NodeId {
 }
 
 pub(super) fn cluster(line: &mut Line<'_>) -> Read<ClusterId> {
-    numbered(line, "c", Kind::Cluster).map(ClusterId)
+    spanned(line, SpanKind::Cluster, |line| numbered(line, "c", Kind::Cluster)).map(ClusterId)
 }
 
 pub(super) fn client(line: &mut Line<'_>) -> Read<ClientId> {
@@ -81,6 +85,7 @@ pub(super) fn chosen(line: &mut Line<'_>) -> Read<Who> {
 
 /// `any node of c1`, `2 to 3 nodes of c1 except n1`, `any of n1 to n3`, `every node of c1 that can win`
 pub(super) fn pick(line: &mut Line<'_>) -> Read<Pick> {
+    let from = line.current_token_start();
     let count = if has(line, "any") {
         Some((1, 1))
     } else if has(line, "every") {
@@ -94,7 +99,13 @@ pub(super) fn pick(line: &mut Line<'_>) -> Read<Pick> {
     } else {
         words(line, "of").and_then(|()| subjects(line)).map(Pool::These)?
     };
-    let except = if has(line, "except") { subjects(line)? } else { Group::new() };
+    let has_except = has(line, "except");
+    if let (Some((least, most)), Pool::These(among)) = (count, &of)
+        && least == most
+    {
+        note_span(line, from, SpanKind::SomeOf { count: least, among: among.clone(), has_except });
+    }
+    let except = if has_except { subjects(line)? } else { Group::new() };
     let that = if has(line, "that") { Some(Box::new(conditions::of_it(line)?)) } else { None };
     Ok(Pick { count, of, neighbours, except, that })
 }
@@ -107,20 +118,24 @@ fn between(line: &mut Line<'_>) -> Read<(u32, u32)> {
 
 /// Any number of nodes: `n1 n2 n3`, `n1, n2 and n3`, `n1 to n3`, `nobody`.
 pub(super) fn group(line: &mut Line<'_>) -> Read<Group> {
-    if has(line, "nobody") {
-        return Ok(Group::new());
-    }
     let item = |line: &mut Line<'_>| {
         first_of(line, &[stretch, |line| pick(line).map(|pick| vec![Who::Picked(pick)])])
     };
-    list(line, item).map(|stretches| stretches.into_iter().flatten().collect())
+    spanned(line, SpanKind::Nodes, |line| {
+        if has(line, "nobody") {
+            return Ok(Group::new());
+        }
+        list(line, item).map(|stretches| stretches.into_iter().flatten().collect())
+    })
 }
 
 pub(super) fn node_set(line: &mut Line<'_>) -> Read<NodeSet> {
-    if has(line, "nobody") {
-        return Ok(NodeSet::new());
-    }
-    list(line, numbers).map(|stretches| stretches.into_iter().flatten().collect())
+    spanned(line, SpanKind::Nodes, |line| {
+        if has(line, "nobody") {
+            return Ok(NodeSet::new());
+        }
+        list(line, numbers).map(|stretches| stretches.into_iter().flatten().collect())
+    })
 }
 
 pub(super) fn stretch(line: &mut Line<'_>) -> Read<Group> {
@@ -222,6 +237,10 @@ pub(super) fn separated<T>(
 
 /// Keys: `all keys`, `no keys`, `keys up to h`, `keys from h to p`, `keys from p`, joined by `and`.
 pub(super) fn ranges(line: &mut Line<'_>) -> Read<KeyRanges> {
+    spanned(line, SpanKind::Keys, keys)
+}
+
+fn keys(line: &mut Line<'_>) -> Read<KeyRanges> {
     if has(line, "all keys") {
         return Ok(KeyRanges::everything());
     }
@@ -339,7 +358,7 @@ pub(super) fn new_name(line: &mut Line<'_>) -> Read<String> {
         let first = word.chars().next().is_some_and(char::is_alphabetic);
         (first && word.chars().all(char::is_alphanumeric)).then(|| word.to_owned())
     };
-    let name = word_as(line, Kind::NewName, letters)?;
+    let name = spanned(line, SpanKind::Name, |line| word_as(line, Kind::NewName, letters))?;
     let is_taken =
         |letter: &str| name.strip_prefix(letter).is_some_and(|rest| rest.chars().all(|c| c.is_ascii_digit()));
     if RESERVED.contains(&name.as_str()) || ["n", "c", "k", "m", "tx"].into_iter().any(is_taken) {

@@ -11,10 +11,11 @@ use winnow::stream::Location;
 
 use crate::expected::Kind;
 use crate::lex::{
-    Line, Read, first_of, has, has_or_had, has_sign, maybe, number, numbered, one_word, percent, quoted,
-    sign, time, words, wrong,
+    Line, Read, first_of, has, has_or_had, has_sign, maybe, note_span, number, numbered, one_word, percent,
+    quoted, sign, spanned, time, words, wrong,
 };
 use crate::model::{Group, Handling, Link, Order, Place, Which};
+use crate::source::SpanKind;
 
 use super::environment;
 use super::names::message_kind;
@@ -62,9 +63,9 @@ pub(super) fn order(line: &mut Line<'_>) -> Read<Order> {
 }
 
 fn manager(line: &mut Line<'_>) -> Read<Order> {
-    let commands =
-        [("crash the manager", Command::CrashManager), ("restart the manager", Command::RestartManager)];
-    one_word(line, &commands).map(Order::Plain)
+    let command = one_word(line, &[("crash", Command::CrashManager), ("restart", Command::RestartManager)])?;
+    spanned(line, SpanKind::Object, |line| words(line, "the manager"))?;
+    Ok(Order::Plain(command))
 }
 
 /// `rules "function vote(me, candidate) { return true; }"`, `rules of the papers`
@@ -107,10 +108,14 @@ fn partition(line: &mut Line<'_>) -> Read<Order> {
         return Ok(Order::Plain(Command::Heal));
     }
     words(line, "partition")?;
-    if has(line, "nothing") {
-        return Ok(Order::Partition(Vec::new()));
-    }
-    separated(line, "|", group).map(Order::Partition)
+    sides(line, group).map(Order::Partition)
+}
+
+/// The sides of a partition or of a split: `nothing`, or items with `|` between them.
+fn sides<T>(line: &mut Line<'_>, side: fn(&mut Line<'_>) -> Read<T>) -> Read<Vec<T>> {
+    spanned(line, SpanKind::Object, |line| {
+        if has(line, "nothing") { Ok(Vec::new()) } else { separated(line, "|", side) }
+    })
 }
 
 /// `cut off n1`, `reconnect n1`
@@ -124,10 +129,12 @@ fn link(line: &mut Line<'_>) -> Read<Order> {
     if !cut && !has_or_had(line, "restore", "mend") {
         return nothing();
     }
+    let from = line.current_token_start();
     let mut links = vec![links_of(line)?];
     while has_sign(line, ",") | has(line, "and") {
         links.push(links_of(line)?);
     }
+    note_span(line, from, SpanKind::Object);
     Ok(Order::Links { cut, links })
 }
 
@@ -288,16 +295,20 @@ fn change(line: &mut Line<'_>) -> Read<Order> {
     words(line, "of")?;
     let cluster = cluster(line)?;
     sign(line, ":")?;
+    let from = line.current_token_start();
     let add = if has(line, "add") { group(line)? } else { Vec::new() };
     let _ = has_sign(line, ",");
     let remove = if has(line, "remove") { group(line)? } else { Vec::new() };
+    note_span(line, from, SpanKind::Changes);
     Ok(Order::Change { cluster, add, remove, learners })
 }
 
 fn add_or_remove(line: &mut Line<'_>) -> Read<Order> {
     let adding = one_word(line, &[("add", true), ("remove", false)])?;
+    let from = line.current_token_start();
     let learners = has(line, "learners") || has(line, "learner");
     let nodes = group(line)?;
+    note_span(line, from, SpanKind::Object);
     words(line, if adding { "to" } else { "from" })?;
     let cluster = cluster(line)?;
     let (add, remove) = if adding { (nodes, Vec::new()) } else { (Vec::new(), nodes) };
@@ -341,7 +352,7 @@ fn split(line: &mut Line<'_>) -> Read<Order> {
 
 fn parts(line: &mut Line<'_>) -> Read<Vec<Part>> {
     words(line, "into")?;
-    if has(line, "nothing") { Ok(Vec::new()) } else { separated(line, "|", part) }
+    sides(line, part)
 }
 
 fn part(line: &mut Line<'_>) -> Read<Part> {
@@ -382,7 +393,7 @@ fn talk(line: &mut Line<'_>) -> Read<Order> {
 
 /// `n1 times out`, `n1 starts an election, reaching n2`, `n1 replicates to n2`.
 fn of_node(line: &mut Line<'_>) -> Read<Order> {
-    let node = chosen(line)?;
+    let node = spanned(line, SpanKind::Nodes, chosen)?;
     if has(line, "times out") {
         return Ok(Order::TimeOut(vec![node]));
     }

@@ -4,10 +4,14 @@ use recraft_protocol::mistakes::{Mistake, Mistakes};
 use recraft_protocol::settings::{Delay, Extensions, MembershipScheme, Reads, Timing};
 use recraft_sim::like::Like;
 use recraft_sim::setup::NetworkSetup;
+use winnow::stream::Location;
 
 use crate::expected::Kind;
-use crate::lex::{Line, Read, has, has_or_had, has_sign, maybe, number, one_word, percent, time, words};
+use crate::lex::{
+    Line, Read, has, has_or_had, has_sign, maybe, note_span, number, one_word, percent, spanned, time, words,
+};
 use crate::model::{Order, Present};
+use crate::source::SpanKind;
 
 use super::environment;
 use super::names::named;
@@ -26,6 +30,7 @@ pub(super) fn set(line: &mut Line<'_>, present: &mut Present) -> Read<Named> {
     let Present { settings, network } = present;
     let mut named = Named::default();
     loop {
+        let from = line.current_token_start();
         if maybe(line, |line| timing(line, &mut settings.timing)).is_some() {
             named.of_nodes = true;
         } else if maybe(line, |line| self::network(line, network)).is_some() {
@@ -40,6 +45,7 @@ pub(super) fn set(line: &mut Line<'_>, present: &mut Present) -> Read<Named> {
             }
             named.of_nodes = true;
         }
+        note_span(line, from, SpanKind::Setting);
         if !has_sign(line, ",") {
             return Ok(named);
         }
@@ -62,7 +68,7 @@ fn limit(line: &mut Line<'_>, what: Kind) -> Read<Option<u32>> {
 
 fn timing(line: &mut Line<'_>, timing: &mut Timing) -> Read<()> {
     if has(line, "election timeout") {
-        timing.election = delay(line)?;
+        timing.election = spanned(line, SpanKind::ElectionTimeout, delay)?;
     } else if has(line, "heartbeat") {
         timing.heartbeat_us = time(line)?;
     } else {
@@ -74,7 +80,7 @@ fn timing(line: &mut Line<'_>, timing: &mut Timing) -> Read<()> {
 
 fn network(line: &mut Line<'_>, network: &mut NetworkSetup) -> Read<()> {
     if has(line, "latency") {
-        network.latency = delay(line)?;
+        network.latency = spanned(line, SpanKind::Latency, delay)?;
     } else if has(line, "loss") {
         network.loss_ppm = percent(line)?;
     } else if has(line, "bandwidth") {

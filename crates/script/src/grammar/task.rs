@@ -10,7 +10,7 @@ use crate::task::{ActionKind, GOALS_MAX, Goal, Task};
 use super::{conditions, nodes};
 
 #[derive(Clone, Debug)]
-pub(super) enum Line {
+pub enum Line {
     Task(String),
     Allow(Vec<ActionKind>),
     Actions(u32),

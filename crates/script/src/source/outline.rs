@@ -3,6 +3,8 @@
 //! The cases are found before anything else is read. Each combination of them is a plain scenario, in which the lines of
 //! the other cases are empty. So all errors keep their places.
 
+use std::ops::Range;
+
 use recraft_words::t;
 
 use crate::error::ScenarioError;
@@ -24,10 +26,20 @@ pub struct Block {
     pub cases: Vec<Case>,
 }
 
+impl Block {
+    /// Whether this line belongs to it. The lines `vary` and `end` do.
+    #[must_use]
+    pub fn contains(&self, place: usize) -> bool {
+        (self.start..=self.end).contains(&place)
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Case {
     pub label: String,
-    pub lines: std::ops::Range<usize>,
+    /// Where the label is in its first line, in bytes and without the quotation marks.
+    pub label_range: Range<usize>,
+    pub lines: Range<usize>,
     /// How many bytes of its first line are `case "label"`.
     pub head: usize,
 }
@@ -57,11 +69,13 @@ impl Outline {
                     outline.lines[place] = plain;
                     open = Some(Block { title, start: place, end: place, cases: Vec::new() });
                 }
-                (Some((Shape::Case(label, rest), plain)), Some(block)) if depth == 0 => {
-                    let head = plain.len() - rest;
+                (Some((Shape::Case { label, label_from, rest_from: head }, plain)), Some(block))
+                    if depth == 0 =>
+                {
+                    let label_range = label_from + 1..plain[..head].trim_end().len() - 1;
                     depth += usize::from(matches!(shape_of(&plain[head..]), Some((Shape::Repeat, _))));
                     outline.lines[place] = plain;
-                    block.cases.push(Case { label, lines: place..place + 1, head });
+                    block.cases.push(Case { label, label_range, lines: place..place + 1, head });
                 }
                 (Some((Shape::End, _)), Some(block)) if depth == 0 => {
                     if block.cases.is_empty() {
@@ -78,7 +92,7 @@ impl Outline {
                     }
                     match block.as_mut().map(|block| block.cases.last_mut()) {
                         Some(Some(case)) => case.lines.end = place + 1,
-                        Some(None) if !is_empty(&line) => {
+                        Some(None) if !is_blank(&line) => {
                             return error(t!("`vary` needs at least one line such as `case \"label\"`"));
                         }
                         _ => {}
@@ -159,20 +173,29 @@ impl Outline {
         parse_plain(&self.text(nth), seed)
     }
 
-    /// The text of this combination, without blocks.
-    fn text(&self, nth: usize) -> String {
-        let mut lines = self.lines.clone();
+    /// For each line: where its statement begins, in bytes. `None` if the line is no part of this combination.
+    pub(super) fn statement_starts(&self, nth: usize) -> Vec<Option<usize>> {
+        let mut starts = vec![Some(0); self.lines.len()];
         for (block, case) in self.blocks.iter().zip(self.chosen(nth)) {
-            let others = (block.start..=block.end).filter(|place| !case.lines.contains(place));
-            others.for_each(|place| lines[place].clear());
-            let first = &mut lines[case.lines.start];
-            first.replace_range(..case.head, &" ".repeat(first[..case.head].chars().count()));
+            starts[block.start..=block.end].fill(None);
+            starts[case.lines.clone()].fill(Some(0));
+            starts[case.lines.start] = Some(case.head);
         }
-        lines.join("\n")
+        starts
+    }
+
+    /// The text of this combination, without blocks. Each word keeps its line and its column.
+    fn text(&self, nth: usize) -> String {
+        let plain = |(line, start): (&String, Option<usize>)| match start {
+            Some(from) => " ".repeat(line[..from].chars().count()) + &line[from..],
+            None => String::new(),
+        };
+        self.lines.iter().zip(self.statement_starts(nth)).map(plain).collect::<Vec<_>>().join("\n")
     }
 }
 
-pub fn is_empty(line: &str) -> bool {
+/// Whether a line has only blanks or a comment.
+pub(super) fn is_blank(line: &str) -> bool {
     let line = line.trim_start_matches(typed::is_blank);
     line.is_empty() || line.starts_with('#')
 }

@@ -8,7 +8,7 @@ use recraft_sim::turn::Answer;
 use crate::model::Present;
 
 use super::pieces::{list, operation, quoted, ranges, set, time};
-use super::settings;
+use super::{Detail, settings};
 
 /// A command as a line of a scenario. `present` has the settings before the command.
 pub fn command(command: &Command, present: &mut Present) -> String {
@@ -32,7 +32,9 @@ pub fn command(command: &Command, present: &mut Present) -> String {
         Command::Duplicate { flight } => format!("duplicate {flight}"),
         Command::Catch { flight } => format!("hold {flight}"),
         Command::Arrive { flight } => format!("deliver {flight} now"),
-        Command::SetNetwork { network } => format!("set {}", settings::network(&before.network, network)),
+        Command::SetNetwork { network } => {
+            format!("set {}", settings::network(&before.network, network, Detail::Full))
+        }
         Command::Hold => "hold everything".into(),
         Command::Release => "release everything".into(),
         Command::Deliver { flight, up_to: None } => format!("deliver {flight}"),

@@ -3,21 +3,23 @@
 use recraft_protocol::settings::{Delay, MembershipScheme, Reads, Settings};
 use recraft_sim::setup::NetworkSetup;
 
+use super::Detail;
 use super::pieces::{decimal, time};
 
-/// All settings of the network.
-pub(super) fn network(from: &NetworkSetup, network: &NetworkSetup) -> String {
-    let bandwidth = match network.bytes_per_second {
-        rate if rate == from.bytes_per_second => String::new(),
-        None => ", bandwidth unlimited".into(),
-        Some(rate) => format!(", bandwidth {rate} bytes per second"),
-    };
-    format!(
-        "latency {}, loss {}%, duplication {}%{bandwidth}",
-        delay(network.latency),
-        percentage(network.loss_ppm),
-        percentage(network.duplication_ppm)
-    )
+/// The settings of the network. The short form leaves out shares of 0 %.
+pub(super) fn network(from: &NetworkSetup, network: &NetworkSetup, detail: Detail) -> String {
+    let mut said = vec![format!("latency {}", delay(network.latency))];
+    for (name, ppm) in [("loss", network.loss_ppm), ("duplication", network.duplication_ppm)] {
+        if detail == Detail::Full || ppm > 0 {
+            said.push(format!("{name} {}%", percentage(ppm)));
+        }
+    }
+    match network.bytes_per_second {
+        rate if rate == from.bytes_per_second => {}
+        None => said.push("bandwidth unlimited".into()),
+        Some(rate) => said.push(format!("bandwidth {rate} bytes per second")),
+    }
+    said.join(", ")
 }
 
 /// Millionths as a percentage, without the sign.

@@ -1,0 +1,28 @@
+//! What can happen after the last line. Each offer adds one line.
+
+use recraft_sim::environment::Region;
+use recraft_words::t;
+
+use super::Offer;
+use super::story::Story;
+
+pub(super) fn offers(story: &Story<'_>) -> Vec<Offer> {
+    let text = story.source.text();
+    let offer = |label: &str, line: &str| Offer { label: label.to_owned(), text: format!("{text}{line}\n") };
+    let leader = story.leader();
+    let follower = story.follower();
+    let mut offers = vec![
+        offer(t!("The leader crashes"), &format!("crash {leader}")),
+        offer(t!("A follower crashes"), &format!("crash {follower}")),
+        offer(t!("The leader is cut off"), &format!("cut off {leader}")),
+        offer(t!("The leader's disk becomes slow"), &format!("set {leader} disk 200ms")),
+        offer(t!("A follower's disk becomes slow"), &format!("set {follower} disk 200ms")),
+        offer(t!("One link of the leader fails"), &format!("cut {follower} <-> {leader}")),
+        offer(t!("Time passes"), "after 100ms to 200ms"),
+        offer(t!("The network heals"), "heal"),
+    ];
+    for Region { name, .. } in story.regions() {
+        offers.push(offer(&t!("The region {name} fails", name), &format!("crash region {name}")));
+    }
+    offers
+}

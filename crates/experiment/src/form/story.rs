@@ -1,0 +1,112 @@
+//! What the offers need to know about an experiment: its nodes, its leader, and where its parts begin.
+
+use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_script::model::{Condition, Instruction, NodeFact, Order, Scenario, Who};
+use recraft_script::source::{Line, Source, Statement};
+use recraft_script::write;
+use recraft_sim::command::Command;
+use recraft_sim::environment::{Change, Region};
+
+use super::measure_line;
+
+/// An experiment, as it is written and as it is read.
+pub(super) struct Story<'a> {
+    pub(super) source: &'a Source,
+    /// The first case. It stands for all of them.
+    pub(super) scenario: &'a Scenario,
+}
+
+impl Story<'_> {
+    pub(super) fn orders(&self) -> impl Iterator<Item = &Order> {
+        self.scenario.steps.iter().filter_map(|step| match &step.instruction {
+            Instruction::Do { order, .. } => Some(order),
+            _ => None,
+        })
+    }
+
+    /// The regions after the last line. A later region replaces one with the same name.
+    pub(super) fn regions(&self) -> Vec<&Region> {
+        let mut all: Vec<&Region> = Vec::new();
+        for regions in self.orders().filter_map(regions_of) {
+            if regions.is_empty() {
+                all.clear();
+            }
+            all.retain(|old| regions.iter().all(|new| new.name != old.name));
+            all.extend(regions);
+        }
+        all
+    }
+
+    pub(super) fn members(&self) -> NodeSet {
+        self.scenario.setup.clusters.iter().fold(NodeSet::new(), |all, cluster| all.union(&cluster.members))
+    }
+
+    /// The only cluster, if it keeps its name and its nodes. Words that name it fit each number of nodes.
+    pub(super) fn only_cluster(&self) -> Option<ClusterId> {
+        let setup = &self.scenario.setup;
+        match &setup.clusters[..] {
+            [only] if setup.spares.is_empty() && !self.scenario.makes_clusters() => Some(only.cluster),
+            _ => None,
+        }
+    }
+
+    /// The leader that a line such as `until n1 leads` has fixed for all seeds.
+    pub(super) fn first_leader(&self) -> Option<NodeId> {
+        self.source.common_lines().find_map(|(_, line)| match line.instructions() {
+            [
+                Instruction::Until {
+                    condition: Condition::Node { node: Who::Node(node), fact: NodeFact::Leads },
+                    ..
+                },
+            ] => Some(*node),
+            _ => None,
+        })
+    }
+
+    /// The words for the leader. Across a split or a merge, its cluster has no lasting name.
+    pub(super) fn leader(&self) -> String {
+        if self.scenario.makes_clusters()
+            && let Some(leader) = self.first_leader()
+        {
+            return leader.to_string();
+        }
+        match self.scenario.setup.clusters.first() {
+            Some(cluster) => format!("the leader of {}", cluster.cluster),
+            None => "n1".into(),
+        }
+    }
+
+    /// The words for any follower.
+    pub(super) fn follower(&self) -> String {
+        match self.only_cluster() {
+            Some(cluster) => format!("any node of {cluster} except {}", self.leader()),
+            None => self.follower_among(&self.members()),
+        }
+    }
+
+    pub(super) fn follower_among(&self, nodes: &NodeSet) -> String {
+        format!("any of {} except {}", write::set(nodes), self.leader())
+    }
+
+    /// The lines after `measure` that all cases have, with their places.
+    pub(super) fn measured(&self) -> impl DoubleEndedIterator<Item = (usize, &Line)> {
+        let measure = measure_line(self.source).map_or(usize::MAX, |(place, _)| place);
+        self.source.common_lines().filter(move |(place, _)| *place > measure)
+    }
+
+    /// The place after the last line of the setup, outside all blocks. Settings there replace those before them.
+    pub(super) fn after_setup(&self) -> usize {
+        use Statement::{Draw, Repeat, Story};
+        let is_step = |line: &Line| matches!(line.statement, Some(Story(_) | Repeat(_) | Draw(_)));
+        let place = self.source.lines.iter().position(is_step).unwrap_or(0);
+        self.source.block_at(place).map_or(place, |block| block.start)
+    }
+}
+
+/// The regions of a line `region`. They are empty for `regions off`.
+pub(super) fn regions_of(order: &Order) -> Option<&[Region]> {
+    match order {
+        Order::Plain(Command::SetEnvironment { change: Change::Regions { regions } }) => Some(regions),
+        _ => None,
+    }
+}

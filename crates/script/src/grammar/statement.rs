@@ -1,0 +1,55 @@
+//! What a single line says, before it becomes a part of a scenario.
+
+use recraft_protocol::edition::Edition;
+use recraft_protocol::types::{NodeId, NodeSet, Term};
+use recraft_sim::baseline::ManagerSetup;
+use recraft_sim::setup::ClusterSetup;
+use recraft_sim::stage::NodeStage;
+
+use crate::model::{Instruction, Order, Present};
+
+use super::drawing::Drawing;
+use super::task;
+
+/// What one line says.
+#[derive(Clone, Debug)]
+pub enum Statement {
+    /// The first line, with the version of the language.
+    Header,
+    Title(String),
+    About(String),
+    After(String),
+    Learned(String),
+    Seed(u64),
+    Edition(Edition),
+    ShowingTerms,
+    ShowLogs,
+    Cluster(ClusterSetup),
+    /// Cluster c1, with so many nodes.
+    Nodes(u32),
+    /// Cluster c1, with as many nodes as the seed chooses between these numbers.
+    NodesBetween(u32, u32),
+    /// All members start with logs that the seed chooses, after so many terms.
+    Plausible(Term, Term),
+    Spares(NodeSet),
+    Manager(ManagerSetup),
+    Stage {
+        node: NodeId,
+        stage: NodeStage,
+        names_term: bool,
+    },
+    /// Settings, and changes of the environment, before the first command.
+    Set(Present, Vec<Order>),
+    /// The clusters start with this many bytes of data.
+    Data(u64),
+    Seeds(u32),
+    Published(String, u64),
+    /// Steps. A line such as `after 1s: crash n1` has several.
+    Story(Vec<Instruction>),
+    Task(task::Line),
+    /// Read the lines up to `end` this many times.
+    Repeat(u32),
+    /// A line that leaves something to the seed, such as `one of`.
+    Draw(Drawing),
+    End,
+}
