@@ -1,4 +1,4 @@
-//! Sums up the results for one measure: the figures of each case, where its dots are, and what they prove.
+//! Sums up the results for one measure: the figures of each case, the axis, and what they prove.
 //!
 //! Quantiles are nearest ranks. There are no means, because one run that does not recover has no place in a mean.
 
@@ -42,8 +42,8 @@ pub struct Chart {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
     pub label: String,
-    /// The values with the places of their seeds, the best first.
-    pub dots: Vec<(Value, u32)>,
+    /// The best first.
+    pub dots: Vec<Sample>,
     /// How many of them have no value within the limit.
     pub never: usize,
     /// The runs that do not recover, even if the measure of the chart does not show it. `None` if all recover.
@@ -59,6 +59,14 @@ pub struct Row {
     pub violated: Vec<u32>,
     pub figures: Option<Figures>,
     pub published: Vec<(String, u64)>,
+}
+
+/// The value of one run, in the measure of a chart. Samples are ordered by their values.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Sample {
+    pub value: Value,
+    /// The place of its seed.
+    pub nth: u32,
 }
 
 /// The runs of a row that do not recover, by the measure that shows the most of them.
@@ -103,17 +111,17 @@ pub struct Figures {
 }
 
 impl Figures {
-    fn of(dots: &[(Value, u32)]) -> Option<Self> {
-        let (count, worst) = (dots.len(), dots.last()?.0);
+    fn of(dots: &[Sample]) -> Option<Self> {
+        let (count, worst) = (dots.len(), dots.last()?.value);
         // The ranks n/2 ± 0.98 √n, counted from 1 and rounded outwards.
         let reach = 0.98 * (count as f64).sqrt();
-        let at = |rank: f64| dots[(rank as usize).clamp(1, count) - 1].0;
+        let at = |rank: f64| dots[(rank as usize).clamp(1, count) - 1].value;
         let half = count as f64 / 2.0;
         Some(Self {
-            median: dots[rank(count, 50)].0,
+            median: dots[rank(count, 50)].value,
             interval: (count >= RUNS_FOR_INTERVAL)
                 .then(|| [at((half - reach).floor()), at((half + reach).ceil() + 1.0)]),
-            p95: (count >= RUNS_FOR_95).then(|| dots[rank(count, 95)].0),
+            p95: (count >= RUNS_FOR_95).then(|| dots[rank(count, 95)].value),
             worst,
         })
     }
@@ -131,7 +139,7 @@ impl Axis {
         let amount = |value: Value| if let Value::Is(amount) = value { Some(amount) } else { None };
         let published = rows.iter().flat_map(|row| &row.published).map(|(_, us)| *us);
         let beside = published.chain(rows.iter().filter_map(|row| row.without_leader_us));
-        let all = rows.iter().flat_map(|row| &row.dots).filter_map(|dot| amount(dot.0)).chain(beside);
+        let all = rows.iter().flat_map(|row| &row.dots).filter_map(|dot| amount(dot.value)).chain(beside);
         let medians = rows.iter().filter_map(|row| amount(row.figures?.median));
         let unit = if quantity == Quantity::Elections { 1 } else { 1_000 };
         let (least, most) = (all.clone().min().unwrap_or(0), all.max().unwrap_or(0).max(unit));
@@ -159,56 +167,7 @@ impl Axis {
     }
 }
 
-/// Dots with nearly the same value, on top of each other.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Stack {
-    /// See [`Axis::share`].
-    pub share: f32,
-    /// Their places in [`Row::dots`].
-    pub dots: std::ops::Range<usize>,
-}
-
-impl Stack {
-    /// An SVG path for a line with round ends, which draws each dot of these stacks. They are between the two `sides`, and
-    /// grow from the first of the `ends` towards the second. The dots overlap if they need more room.
-    #[must_use]
-    pub fn path(stacks: &[Self], sides: [f32; 2], ends: [f32; 2]) -> String {
-        let pitch = Self::pitch(stacks, ends[0] - ends[1]);
-        let mut path = String::new();
-        for stack in stacks {
-            let x = sides[0] + (sides[1] - sides[0]) * stack.share;
-            let y = |nth: usize| ends[0] - pitch * nth as f32;
-            if pitch < 1.0 {
-                path += &format!("M{x:.1} {:.1}V{:.1}", y(0), y(stack.dots.len() - 1));
-            } else {
-                path.extend((0..stack.dots.len()).map(|nth| format!("M{x:.1} {:.1}v.01", y(nth))));
-            }
-        }
-        path
-    }
-
-    /// The distance between two dots, so that the highest stack has room.
-    #[must_use]
-    pub fn pitch(stacks: &[Self], room: f32) -> f32 {
-        (room / stacks.iter().map(|stack| stack.dots.len()).max().unwrap_or(1) as f32).min(4.0)
-    }
-}
-
 impl Row {
-    /// The dots that have a number, in at most `columns` + 1 stacks.
-    #[must_use]
-    pub fn stacks(&self, axis: &Axis, columns: u16) -> Vec<Stack> {
-        let mut stacks: Vec<Stack> = Vec::new();
-        for (place, dot) in self.dots[..self.dots.len() - self.never].iter().enumerate() {
-            let share = (axis.share(dot.0) * f32::from(columns)).round() / f32::from(columns);
-            match stacks.last_mut().filter(|stack| stack.share >= share) {
-                Some(stack) => stack.dots.end = place + 1,
-                None => stacks.push(Stack { share, dots: place..place + 1 }),
-            }
-        }
-        stacks
-    }
-
     #[must_use]
     pub fn unapplied_words(&self) -> Option<String> {
         let count = self.unapplied.len();
@@ -239,7 +198,7 @@ impl Row {
         let of_patience = own().filter(|dot| is_gap_of_patience(dot)).count();
         Self {
             label: case.label(),
-            never: dots.iter().filter(|dot| dot.0 == Value::Never).count(),
+            never: dots.iter().filter(|dot| dot.value == Value::Never).count(),
             unrecovered: Unrecovered::of(place, design, results, quantity),
             had_no_leader: own().filter(|dot| dot.had_no_leader).count(),
             is_patience: quantity == Quantity::LongestGap
@@ -255,11 +214,11 @@ impl Row {
     }
 }
 
-/// The values of a case with the places of their seeds, the best first.
-fn ranked(results: &Results, case: usize, quantity: Quantity) -> Vec<(Value, u32)> {
+/// The runs of a case that have this measure, the best first.
+fn ranked(results: &Results, case: usize, quantity: Quantity) -> Vec<Sample> {
     let own = results.dots().filter(|dot| dot.case == case);
-    let measured = own.filter_map(|dot| Some((dot.value(quantity)?, dot.nth)));
-    let mut dots: Vec<(Value, u32)> = measured.filter(|dot| dot.0 != Value::Missing).collect();
+    let measured = own.filter_map(|dot| Some(Sample { value: dot.value(quantity)?, nth: dot.nth }));
+    let mut dots: Vec<Sample> = measured.filter(|dot| dot.value != Value::Missing).collect();
     dots.sort_unstable();
     dots
 }

@@ -10,6 +10,7 @@
 
 mod chart;
 mod comparison;
+pub mod drawing;
 pub mod export;
 mod form;
 mod quantity;
@@ -31,7 +32,7 @@ use recraft_sim::{code_of_choice, code_of_record};
 use recraft_telling::words::violations;
 use recraft_words::t;
 
-pub use chart::{Axis, Chart, Figures, Row, Stack, Unrecovered};
+pub use chart::{Axis, Chart, Figures, Row, Sample, Unrecovered};
 pub use form::{FIELD, Field, Form, Offer, Sentence, Variation, VariedCase};
 pub use recraft_script::model::Quantity;
 pub use results::{Dot, Impossible, Results, Value};

@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 
 use recraft_words::{t, tn};
 
+use crate::drawing::{Frame, Mark, Position, Strip};
 use crate::export::heading;
 use crate::{Chart, Design, Row, Value};
 
@@ -18,7 +19,6 @@ const COLUMNS: [f32; 3] = [748.0, 819.0, 890.0];
 /// The room for the dots of a row, and the height of the whole row.
 const STACK: f32 = 46.0;
 const ROW: f32 = 72.0;
-const STACKS: u16 = 98;
 
 const STYLE: &str = "svg{--back:#fff;--text:#1b1f2a;--dim:#565d6d;--line:#d9dce3;--dot:#0b6fc2;--bad:#b80d1c}\
 @media(prefers-color-scheme:dark){svg{--back:#14171f;--text:#e9ebf1;--dim:#a5abba;--line:#363b49;--dot:#62b0f5;--bad:#ff8a8f}}\
@@ -87,7 +87,7 @@ pub(crate) fn svg(design: &Design, chart: &Chart) -> String {
         picture.paragraph("dim", y, &heading(design, chart)) + if chart.has_never() { 40.0 } else { 26.0 };
     let bottom = top + ROW * chart.rows.len() as f32;
     for &tick in &chart.axis.ticks {
-        let x = x_of(chart, Value::Is(tick));
+        let x = frame(top).x(chart.axis.share(Value::Is(tick)));
         picture.path("grid", &format!("M{x:.1} {top}V{bottom}"));
         picture.text("dim", "middle", [x, bottom + 16.0], &chart.number(Value::Is(tick)));
     }
@@ -117,37 +117,35 @@ pub(crate) fn svg(design: &Design, chart: &Chart) -> String {
     )
 }
 
-fn x_of(chart: &Chart, value: Value) -> f32 {
-    if value == Value::Never { NEVER } else { LEFT + (RIGHT - LEFT) * chart.axis.share(value) }
+/// The room for the dots that stand on this line.
+fn frame(base: f32) -> Frame {
+    Frame { left: LEFT, right: RIGHT, bottom: base - 3.0, top: base - STACK, steps: 98, crosses_max: 500 }
 }
 
 fn dots(picture: &mut Picture, chart: &Chart, row: &Row, base: f32) {
+    let frame = frame(base);
+    let strip = Strip::of(chart, row, frame);
     picture.path("grid", &format!("M{LEFT} {base}H{RIGHT}"));
-    let stacks = row.stacks(&chart.axis, STACKS);
-    picture.path("dots", &crate::Stack::path(&stacks, [LEFT, RIGHT], [base - 3.0, base - STACK]));
-    for (value, _) in row.dots.iter().filter(|dot| row.violated.binary_search(&dot.1).is_ok()).take(500) {
-        picture.path("bad", &format!("M{:.1} {}l8 8m0 -8l-8 8", x_of(chart, *value) - 4.0, base - 8.0));
-    }
+    picture.path("dots", &strip.dots_path());
     if row.never > 0 {
         picture.text("bad", "middle", [NEVER, base], &tn!(row.never, "{count} run", "{count} runs"));
     }
+    let x = |position| match position {
+        Position::OnAxis(share) => frame.x(share),
+        Position::Never => NEVER,
+    };
+    // A cross is among the dots. All other marks are below them.
     let y = base + 9.0;
-    for (_, us) in &row.published {
-        picture.path(
-            "mark",
-            &format!("M{:.1} {y}a4 4 0 1 0 8 0a4 4 0 1 0 -8 0", x_of(chart, Value::Is(*us)) - 4.0),
-        );
-    }
-    if let Some(us) = row.without_leader_us {
-        picture.path("mark", &format!("M{:.1} {}l4.5 8h-9z", x_of(chart, Value::Is(us)), y - 4.0));
-    }
-    let Some(figures) = row.figures else { return };
-    if let Some([low, high]) = figures.interval.map(|ends| ends.map(|end| x_of(chart, end))) {
-        picture.path("mark", &format!("M{low:.1} {y}H{high:.1}"));
-    }
-    picture.path("median", &format!("M{:.1} {y}l5 -5l5 5l-5 5z", x_of(chart, figures.median) - 5.0));
-    if let Some(p95 @ Value::Is(_)) = figures.p95 {
-        picture.path("mark", &format!("M{:.1} {}v10", x_of(chart, p95), y - 5.0));
+    for mark in strip.marks {
+        let (class, path) = match mark {
+            Mark::Cross(at) => ("bad", format!("M{:.1} {}l8 8m0 -8l-8 8", x(at) - 4.0, base - 8.0)),
+            Mark::Published(at) => ("mark", format!("M{:.1} {y}a4 4 0 1 0 8 0a4 4 0 1 0 -8 0", x(at) - 4.0)),
+            Mark::WithoutLeader(at) => ("mark", format!("M{:.1} {}l4.5 8h-9z", x(at), y - 4.0)),
+            Mark::Interval { low, high } => ("mark", format!("M{:.1} {y}H{:.1}", x(low), x(high))),
+            Mark::Median(at) => ("median", format!("M{:.1} {y}l5 -5l5 5l-5 5z", x(at) - 5.0)),
+            Mark::P95(at) => ("mark", format!("M{:.1} {}v10", x(at), y - 5.0)),
+        };
+        picture.path(class, &path);
     }
 }
 

@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use recraft_experiment::{Chart, Row, Stack, Value};
+use recraft_experiment::drawing::{Frame, Mark, Position, Strip};
+use recraft_experiment::{Chart, Row, Value};
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
@@ -17,9 +18,8 @@ use super::model::{beside, nearest, place_in};
 /// The size of a row's picture in its own units. The height is also that in pixels.
 const WIDE: f32 = 1_000.0;
 const HIGH: f32 = 52.0;
-const STACKS: u16 = 110;
-/// A row shows at most this many crosses. Its note has their number.
-const CROSSES_MAX: usize = 50;
+const FRAME: Frame =
+    Frame { left: 0.0, right: WIDE, bottom: HIGH - 3.0, top: 3.0, steps: 110, crosses_max: 50 };
 
 pub struct Props {
     pub chart: Rc<Chart>,
@@ -90,7 +90,7 @@ fn row(props: &Props, case: usize, row: &Row) -> Element {
         })
     };
     let violations = tn!(row.violated.len(), "{count} violation", "{count} violations");
-    let first_never = row.dots.get(row.dots.len() - row.never).map(|dot| dot.1);
+    let first_never = row.dots.get(row.dots.len() - row.never).map(|dot| dot.nth);
     let never = watch("link", first_never, tn!(row.never, "{count} run", "{count} runs"));
     let figure = |name: &'static str, value: Option<Value>| {
         el("span").class_if("bad", value == Some(Value::Never)).child(span("name").child(name).child(" "))
@@ -98,7 +98,7 @@ fn row(props: &Props, case: usize, row: &Row) -> Element {
     let number = |value: Option<Value>| in_column(chart, value.unwrap_or(Value::Missing));
     let [median, p95, worst] =
         row.figures.map_or([None; 3], |figures| [Some(figures.median), figures.p95, Some(figures.worst)]);
-    let open_worst = watch("link", worst.and(row.dots.last()).map(|dot| dot.1), number(worst));
+    let open_worst = watch("link", worst.and(row.dots.last()).map(|dot| dot.nth), number(worst));
     div("dots-row")
         .role("group")
         .label(row.label.clone())
@@ -136,27 +136,16 @@ fn row(props: &Props, case: usize, row: &Row) -> Element {
 
 fn strip(props: &Props, case: usize, row: &Row) -> Element {
     let (chart, selected) = (&props.chart, props.selected);
-    let stacks = row.stacks(&chart.axis, STACKS);
-    let mark = |class: &'static str, value: Value| {
-        (value != Value::Never).then(|| el("i").class(class).style(at(chart.axis.share(value))))
-    };
+    let strip = Strip::of(chart, row, FRAME);
     let place = place_in(chart, case, selected);
-    let ring = place.and_then(|place| {
-        let stack = stacks.iter().find(|stack| stack.dots.contains(&place))?;
-        let above = 3.0 + Stack::pitch(&stacks, HIGH - 6.0) * (place - stack.dots.start) as f32;
-        Some(el("i").class("ring").style(format!("{};--above:{:.3}", at(stack.share), above / HIGH)))
+    let ring = place.and_then(|place| strip.dot(place)).map(|(x, y)| {
+        el("i").class("ring").style(format!("{};--above:{:.3}", at(x / WIDE), (HIGH - y) / HIGH))
     });
-    let interval = row.figures.and_then(|figures| figures.interval).map(|ends| {
-        let [low, high] = ends.map(|end| chart.axis.share(end));
-        el("i").class("interval").style(format!("{};width:{:.2}%", at(low), 100.0 * (high - low)))
-    });
-    let crosses = row.dots.iter().filter(|dot| row.violated.binary_search(&dot.1).is_ok()).take(CROSSES_MAX);
     let shown = place.unwrap_or(row.dots.len().saturating_sub(1) / 2);
-    let dots = el("path").attr("d", Stack::path(&stacks, [0.0, WIDE], [HIGH - 3.0, 3.0]));
     let picture = el("svg")
         .attr("viewBox", format!("0 0 {WIDE} {HIGH}"))
         .attr("preserveAspectRatio", "none")
-        .child(dots);
+        .child(el("path").attr("d", strip.dots_path()));
     listening(div("strip-of-dots"), props, case)
         .id(strip_id(case))
         .role("slider")
@@ -165,15 +154,37 @@ fn strip(props: &Props, case: usize, row: &Row) -> Element {
         .attr("aria-valuemin", "0")
         .attr("aria-valuemax", row.dots.len().saturating_sub(1))
         .attr("aria-valuenow", shown)
-        .attr("aria-valuetext", chart.words(row.dots.get(shown).map_or(Value::Missing, |dot| dot.0)))
+        .attr("aria-valuetext", chart.words(row.dots.get(shown).map_or(Value::Missing, |dot| dot.value)))
         .child(picture)
-        .child(interval)
-        .child(row.figures.and_then(|figures| mark("median", figures.median)))
-        .child(row.figures.and_then(|figures| mark("p95", figures.p95?)))
-        .children(row.published.iter().map(|(_, us)| mark("published", Value::Is(*us))))
-        .child(row.without_leader_us.and_then(|us| mark("leaderless", Value::Is(us))))
-        .children(crosses.map(|dot| mark("cross", dot.0)))
+        .children(strip.marks.into_iter().map(mark))
         .child(ring)
+}
+
+/// The picture of the dots is stretched to the width of the page. A mark is an element of its own, and so keeps its shape.
+fn mark(mark: Mark) -> Option<Element> {
+    let (class, position) = match mark {
+        Mark::Cross(position) => ("cross", position),
+        Mark::Published(position) => ("published", position),
+        Mark::WithoutLeader(position) => ("leaderless", position),
+        Mark::Median(position) => ("median", position),
+        Mark::P95(position) => ("p95", position),
+        Mark::Interval { low, high } => {
+            let [low, high] = [low, high].map(|end| match end {
+                Position::OnAxis(share) => share,
+                Position::Never => 1.0,
+            });
+            return Some(el("i").class("interval").style(format!(
+                "{};width:{:.2}%",
+                at(low),
+                100.0 * (high - low)
+            )));
+        }
+    };
+    match position {
+        Position::OnAxis(share) => Some(el("i").class(class).style(at(share))),
+        // The red column beside the strip shows these runs.
+        Position::Never => None,
+    }
 }
 
 /// A mouse selects the dot that it points at, and a click opens it. A finger only selects, because it covers many dots.

@@ -120,7 +120,7 @@ impl Played {
 /// The place of the selected run among the dots of this row.
 pub fn place_in(chart: &Chart, case: usize, selected: Option<RunOfCase>) -> Option<usize> {
     let selected = selected.filter(|selected| selected.case == case)?;
-    chart.rows[case].dots.iter().position(|dot| dot.1 == selected.nth)
+    chart.rows[case].dots.iter().position(|dot| dot.nth == selected.nth)
 }
 
 /// The run of a row that is so many places after the selected one. Without a selection, it is the median.
@@ -129,14 +129,14 @@ pub fn beside(chart: &Chart, case: usize, selected: Option<RunOfCase>, steps: is
     let last = dots.len().checked_sub(1)?;
     let from = place_in(chart, case, selected);
     let steps = if from.is_none() && steps.abs() <= 1 { 0 } else { steps };
-    Some(RunOfCase { case, nth: dots[from.unwrap_or(last / 2).saturating_add_signed(steps).min(last)].1 })
+    Some(RunOfCase { case, nth: dots[from.unwrap_or(last / 2).saturating_add_signed(steps).min(last)].nth })
 }
 
 /// The run of a row whose dot is nearest to this part of the axis.
 pub fn nearest(chart: &Chart, case: usize, share: f32) -> Option<RunOfCase> {
-    let dots = chart.rows[case].dots.iter().filter(|dot| dot.0 != Value::Never);
-    let nearest = dots.min_by_key(|dot| ((chart.axis.share(dot.0) - share).abs() * 1e6) as u32)?;
-    Some(RunOfCase { case, nth: nearest.1 })
+    let dots = chart.rows[case].dots.iter().filter(|dot| dot.value != Value::Never);
+    let nearest = dots.min_by_key(|dot| ((chart.axis.share(dot.value) - share).abs() * 1e6) as u32)?;
+    Some(RunOfCase { case, nth: nearest.nth })
 }
 
 #[cfg(test)]
@@ -155,12 +155,12 @@ mod tests {
         let median = beside(chart, 0, None, 1);
         assert_eq!(place_in(chart, 0, median), Some(4));
         assert_eq!(place_in(chart, 0, beside(chart, 0, median, -1)), Some(3));
-        let worst = RunOfCase { case: 0, nth: dots[8].1 };
+        let worst = RunOfCase { case: 0, nth: dots[8].nth };
         assert_eq!(
             (beside(chart, 0, median, isize::MAX), nearest(chart, 0, 1.0)),
             (Some(worst), Some(worst))
         );
-        let value = chart.words(dots[8].0);
+        let value = chart.words(dots[8].value);
         assert_eq!(played.words_of(worst), format!("Seed {}. Until c1 has a leader: {value}", worst.nth + 1));
     }
 

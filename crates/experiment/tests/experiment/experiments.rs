@@ -227,7 +227,7 @@ fn the_ready_experiments_show_what_they_say() {
         Chart::of(&design, &results, Quantity::Elections).rows[3]
             .dots
             .iter()
-            .all(|dot| dot.0 == Value::Is(0))
+            .all(|dot| dot.value == Value::Is(0))
     );
 }
 
@@ -280,7 +280,7 @@ fn the_lab_is_near_the_measured_medians_of_etcd() {
         if (nodes, pre_vote) == ("3", "false") {
             assert_eq!((own.filter(|trial| trial[5] != "1").count(), times_ms.len()), (18, 100));
             // A second term needs two timeouts, which start at most one heartbeat before the crash.
-            assert!(row.dots.iter().filter(|dot| dot.0 >= Value::Is(1_900_000)).count() < 12);
+            assert!(row.dots.iter().filter(|dot| dot.value >= Value::Is(1_900_000)).count() < 12);
         }
     }
 }
