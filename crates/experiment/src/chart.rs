@@ -90,7 +90,7 @@ impl Unrecovered {
         }
         let mut most: Option<Self> = None;
         for quantity in quantities {
-            let own = results.dots().filter(|dot| dot.case == case);
+            let own = results.dots_of(case);
             let values = own.filter_map(|dot| dot.value(quantity)).filter(|value| *value != Value::Missing);
             let count = values.clone().filter(|value| *value == Value::Never).count();
             if count > most.map_or(0, |most| most.count) {
@@ -190,9 +190,9 @@ impl Row {
     /// The row of the case that has this place.
     fn of(place: usize, design: &Design, results: &Results, quantity: Quantity) -> Self {
         let case = &design.cases[place];
-        let own = || results.dots().filter(move |dot| dot.case == place);
+        let own = || results.dots_of(place);
         let dots = ranked(results, place, quantity);
-        let unapplied: Vec<u32> = own().filter(|dot| dot.values.is_empty()).map(|dot| dot.nth).collect();
+        let unapplied: Vec<u32> = own().filter(|dot| !dot.has_applied()).map(|dot| dot.nth).collect();
         let is_fair = unapplied.len() * 100 <= results.seeds() as usize * UNAPPLIED_PERCENT_MAX;
         let figures = if is_fair { Figures::of(&dots) } else { None };
         let of_patience = own().filter(|dot| is_gap_of_patience(dot)).count();
@@ -216,7 +216,7 @@ impl Row {
 
 /// The runs of a case that have this measure, the best first.
 fn ranked(results: &Results, case: usize, quantity: Quantity) -> Vec<Sample> {
-    let own = results.dots().filter(|dot| dot.case == case);
+    let own = results.dots_of(case);
     let measured = own.filter_map(|dot| Some(Sample { value: dot.value(quantity)?, nth: dot.nth }));
     let mut dots: Vec<Sample> = measured.filter(|dot| dot.value != Value::Missing).collect();
     dots.sort_unstable();

@@ -17,7 +17,6 @@ mod quantity;
 mod results;
 mod roles;
 mod run;
-mod svg;
 mod threads;
 mod verdict;
 

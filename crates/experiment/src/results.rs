@@ -53,6 +53,12 @@ impl Impossible {
 }
 
 impl Dot {
+    /// Whether all lines were possible in this run.
+    #[must_use]
+    pub const fn has_applied(&self) -> bool {
+        !self.values.is_empty()
+    }
+
     /// `None` if the run did not apply.
     #[must_use]
     pub fn value(&self, quantity: Quantity) -> Option<Value> {
@@ -99,6 +105,11 @@ impl Results {
     /// The dots of these seeds.
     pub fn dots(&self) -> impl Iterator<Item = &Dot> + Clone {
         self.dots[..self.seeds() as usize * self.cases].iter().flatten()
+    }
+
+    /// The dots of these seeds in one case.
+    pub fn dots_of(&self, case: usize) -> impl Iterator<Item = &Dot> + Clone {
+        self.dots().filter(move |dot| dot.case == case)
     }
 
     #[must_use]

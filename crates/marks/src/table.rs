@@ -262,13 +262,12 @@ pub fn csv(course: &Course, marks: &Marks, points: Points, separator: char) -> S
     text
 }
 
-/// One line of CSV (RFC 4180). Spreadsheets calculate cells that begin like a formula, so these get an apostrophe.
+/// One line of CSV.
 fn line(cells: &[String], separator: char) -> String {
     let quoted = |cell: &String| {
         // Answers can have several lines.
         let cell = cell.split('\n').map(|line| one_line(line, usize::MAX)).collect::<Vec<_>>().join("\n");
-        let is_formula = cell.trim_start().starts_with(['=', '+', '-', '@']);
-        format!("\"{}{}\"", if is_formula { "'" } else { "" }, cell.replace('"', "\"\""))
+        recraft_telling::csv::quoted(&cell)
     };
     cells.iter().map(quoted).collect::<Vec<_>>().join(&separator.to_string()) + "\r\n"
 }

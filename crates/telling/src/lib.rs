@@ -19,6 +19,7 @@
 
 pub mod chances;
 pub mod committed;
+pub mod csv;
 pub mod data;
 mod digest;
 pub mod doing;

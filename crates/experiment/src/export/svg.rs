@@ -2,11 +2,13 @@
 
 use std::fmt::Write as _;
 
+use recraft_scene::svg::escape;
 use recraft_words::{t, tn};
 
 use crate::drawing::{Frame, Mark, Position, Strip};
-use crate::export::heading;
 use crate::{Chart, Design, Row, Value};
+
+use super::heading;
 
 const WIDTH: f32 = 900.0;
 /// The left and the right end of the axis.
@@ -26,10 +28,6 @@ text{fill:#1b1f2a;fill:var(--text);font:13px system-ui,sans-serif}.title{font-si
 .dim{fill:var(--dim);font-size:12px}text.bad,rect.bad{fill:#b80d1c;fill:var(--bad)}.back{fill:#fff;fill:var(--back)}\
 path{fill:none;stroke-linecap:round}.grid{stroke:#d9dce3;stroke:var(--line)}.dots{stroke:#0b6fc2;stroke:var(--dot);stroke-width:3.6}\
 .mark{stroke:#1b1f2a;stroke:var(--text);stroke-width:1.6}.median{fill:#1b1f2a;fill:var(--text)}path.bad{stroke:#b80d1c;stroke:var(--bad);stroke-width:2}";
-
-fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace(char::is_control, " ")
-}
 
 /// Breaks a text into lines of about this many characters.
 fn wrap(text: &str, width: usize) -> Vec<String> {
@@ -76,7 +74,7 @@ impl Picture {
     }
 }
 
-pub(crate) fn svg(design: &Design, chart: &Chart) -> String {
+pub(super) fn svg(design: &Design, chart: &Chart) -> String {
     let mut picture = Picture::default();
     picture.text("title", "start", [12.0, 28.0], &design.title);
     let mut y = 32.0;
