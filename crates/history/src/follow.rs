@@ -5,20 +5,17 @@
 
 use recraft_sim::world::World;
 
-use crate::measure::{Measure, Meter};
+use crate::measure::{Meter, Series};
 
 use super::cursor::Cursor;
 use super::{BranchId, History};
 
-/// The measure reads the world after this many steps. The record still has all of their events then.
-const READ_EVERY: u64 = 256;
-
-/// Replays a branch and measures it. It runs without checks, because checks do not change the run.
+/// Replays a branch and measures it. It runs without checks and without a record of events, because neither changes the run.
 #[derive(Clone, Debug)]
 pub struct Follower {
     branch: BranchId,
     cursor: Cursor,
-    measure: Measure,
+    series: Series,
     meter: Meter,
 }
 
@@ -26,11 +23,11 @@ impl Follower {
     /// Starts at the beginning of the present branch, and measures in intervals of `bucket_us` microseconds.
     #[must_use]
     pub fn new(history: &History, bucket_us: u64) -> Self {
-        let world = World::new(history.setup.clone()).without_checks();
+        let world = World::new(history.setup.clone()).without_checks().without_record();
         Self {
             branch: history.branch().id(),
             cursor: Cursor::new(world),
-            measure: Measure::new(bucket_us),
+            series: Series::new(bucket_us),
             meter: Meter::default(),
         }
     }
@@ -41,8 +38,8 @@ impl Follower {
     }
 
     #[must_use]
-    pub const fn measure(&self) -> &Measure {
-        &self.measure
+    pub const fn series(&self) -> &Series {
+        &self.series
     }
 
     #[must_use]
@@ -67,7 +64,6 @@ impl Follower {
     pub fn follow(&mut self, history: &History, happenings_max: u64) -> bool {
         let Some(branch) = history.branches().find(|branch| branch.id() == self.branch) else { return true };
         let end = self.cursor.happenings().saturating_add(happenings_max);
-        let mut read_at = self.cursor.happenings() + READ_EVERY;
         let mut arrived = false;
         while !arrived && self.cursor.happenings() < end {
             arrived = self.cursor.step(&branch.commands, branch.head).is_none();
@@ -75,12 +71,8 @@ impl Follower {
                 self.cursor.world.run_until(branch.head.at_us);
             }
             self.meter.look(&self.cursor.world);
-            if arrived || self.cursor.happenings() >= read_at.min(end) {
-                read_at = self.cursor.happenings() + READ_EVERY;
-                self.measure.read(&self.cursor.world);
-                self.cursor.world.forget_record(0);
-            }
         }
+        self.series.read(&self.meter, self.cursor.world.lineage());
         arrived
     }
 }

@@ -10,8 +10,7 @@
 //!
 //! Both transfer data with the same bandwidth. The manager also needs time to start nodes ([`ManagerSetup`]).
 
-use recraft_history::measure::{Gap, Measure, Summary};
-use recraft_protocol::io::ClientResult;
+use recraft_history::measure::{Meter, Series, Silence, Summary};
 use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::table::Table;
@@ -19,7 +18,6 @@ use recraft_protocol::text::Text;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::baseline::ManagerSetup;
 use recraft_sim::command::{Command, Part, TimedCommand};
-use recraft_sim::event::What;
 use recraft_sim::run::Run;
 use recraft_sim::setup::{ClusterSetup, NetworkSetup, Setup};
 use recraft_sim::stage::{NodeStage, STAGED_ENTRIES_MAX, StagedEntry};
@@ -38,7 +36,7 @@ const PHASE_US: u64 = 3_000_000;
 /// How long the phase of the change itself is, in microseconds.
 const DURING_US: u64 = 2_000_000;
 /// How often the trial checks whether the change is complete, in microseconds.
-const LOOK_EVERY_US: u64 = 5_000;
+const LOOK_EVERY_US: usize = 5_000;
 /// The size of each value in the initial data, in bytes.
 const VALUE_BYTES: u64 = 10_000;
 /// The maximum amount of initial data, in bytes.
@@ -107,7 +105,7 @@ pub struct Outcome {
     /// if this did not happen.
     pub took_us: Option<u64>,
     /// The longest time without any response after the request for the change, for each half of the keys.
-    pub gaps: Vec<Gap>,
+    pub gaps: Vec<Silence>,
     /// Throughput and latency in the last three seconds before the change.
     pub before: Summary,
     /// Throughput and latency in the first two seconds after the request for the change.
@@ -176,64 +174,31 @@ impl Trial {
     pub fn play(&self, means: Means) -> Outcome {
         let run = self.run(means);
         let mut world = World::new(run.setup.clone());
-        let mut measure = Measure::new(BUCKET_US);
-        let mut answered_us = [Vec::new(), Vec::new()];
-        let mut done = run.play_on(&mut world, 0, CHANGE_US - 1);
-
-        measure.read(&world);
-        let before: Vec<ClusterId> = world.lineage().live().map(|record| record.cluster).collect();
-        let mut took_us = None;
+        let mut meter = Meter::default();
+        for timed in &run.commands {
+            meter.play_command(&mut world, timed);
+        }
         let end_us = CHANGE_US + AFTER_US;
-        while world.now_us() < end_us {
-            let next_us = (world.now_us() / LOOK_EVERY_US + 1) * LOOK_EVERY_US;
-            done = run.play_on(&mut world, done, next_us.min(end_us));
-            note_answers(&world, measure.seq(), &mut answered_us);
-            measure.read(&world);
-            if took_us.is_none() && serves_anew(&world, &before) {
-                took_us = Some(world.now_us() - CHANGE_US);
+        let mut took_us = None;
+        for at_us in (CHANGE_US..=end_us).step_by(LOOK_EVERY_US) {
+            meter.play_until(&mut world, at_us);
+            if took_us.is_none() && world.new_clusters_serve() {
+                took_us = Some(at_us - CHANGE_US);
             }
         }
+        let mut series = Series::new(BUCKET_US);
+        series.read(&meter, world.lineage());
         Outcome {
             means,
             seed: self.seed,
             took_us,
-            gaps: answered_us.iter().map(|times| longest_gap(times, end_us)).collect(),
-            before: measure.between(CHANGE_US - PHASE_US, CHANGE_US),
-            during: measure.between(CHANGE_US, CHANGE_US + DURING_US),
-            after: measure.between(end_us - PHASE_US, end_us),
+            gaps: halves().iter().map(|keys| meter.longest_silence(keys, CHANGE_US)).collect(),
+            before: series.between(CHANGE_US - PHASE_US, CHANGE_US),
+            during: series.between(CHANGE_US, CHANGE_US + DURING_US),
+            after: series.between(end_us - PHASE_US, end_us),
             violations: world.checks().violations().count() as u64,
         }
     }
-}
-
-/// Notes when requests got a response after the event with the number `seq`, for each half of the keys.
-fn note_answers(world: &World, seq: u64, answered_us: &mut [Vec<u64>; 2]) {
-    for event in world.events_since(seq) {
-        if let What::ClientAnswered { operation, result: ClientResult::Applied { .. }, .. } = &event.what {
-            answered_us[usize::from(operation.key().as_str() >= BORDER)].push(event.at_us);
-        }
-    }
-}
-
-fn longest_gap(answered_us: &[u64], until_us: u64) -> Gap {
-    let mut longest = Gap { from_us: CHANGE_US, us: 0 };
-    let mut last_us = CHANGE_US;
-    for &at_us in answered_us.iter().filter(|&&at_us| at_us > CHANGE_US).chain([&until_us]) {
-        if at_us - last_us > longest.us {
-            longest = Gap { from_us: last_us, us: at_us - last_us };
-        }
-        last_us = at_us;
-    }
-    longest
-}
-
-/// Whether new clusters have replaced all old ones, and each of them has committed an entry.
-fn serves_anew(world: &World, before: &[ClusterId]) -> bool {
-    let serves = |cluster: ClusterId| {
-        let leader = world.cluster(cluster).and_then(|view| world.server(view.leader?)?.node());
-        leader.is_some_and(|node| node.log().id(node.commit()).is_some_and(|id| id.at == node.at()))
-    };
-    world.lineage().live().all(|record| !before.contains(&record.cluster) && serves(record.cluster))
 }
 
 /// Logs with this much data, spread over the keys.
@@ -302,15 +267,6 @@ mod tests {
             let (little, much) = (gap(means, 0), gap(means, 8_000_000));
             assert!(much > little + 200_000, "{means:?}: {little} and {much}");
         }
-    }
-
-    #[test]
-    fn a_gap_is_measured_even_before_it_ends() {
-        let after = |us: u64| CHANGE_US + us;
-        let answered_us = [1_000, after(100), after(400), after(500)];
-        assert_eq!(longest_gap(&answered_us, after(600)), Gap { from_us: after(100), us: 300 });
-        assert_eq!(longest_gap(&answered_us, after(900)), Gap { from_us: after(500), us: 400 });
-        assert_eq!(longest_gap(&[], after(900)), Gap { from_us: CHANGE_US, us: 900 });
     }
 
     #[test]

@@ -2,7 +2,7 @@
 //! in each frame. This happens only while the charts are open.
 
 use recraft_checks::lineage::Lineage;
-use recraft_history::measure::{AfterFault, Bucket, Column, Figures, Latencies, Measure};
+use recraft_history::measure::{AfterFault, Bucket, Column, Figures, Latencies, Series};
 use recraft_protocol::types::ClusterId;
 use recraft_telling::words::environment::simulated;
 use recraft_telling::words::outside::command_words;
@@ -65,12 +65,12 @@ impl Charts {
         let history = session.history();
         let span_us = span(history.branch().head().at_us.max(history.moment().at_us));
         let Some(follower) = session.follower() else { return Self { span_us, ..Self::default() } };
-        let (measure, lineage) = (follower.measure(), follower.world().lineage());
-        let group = group(measure.bucket_us(), span_us);
-        let column_us = measure.bucket_us() * group;
-        let over = (measure.now_us() / column_us) as usize;
-        let asked = asked(measure, lineage);
-        let buckets = measure.buckets().chunks(group as usize).take(over);
+        let (series, lineage) = (follower.series(), follower.world().lineage());
+        let group = group(series.bucket_us(), span_us);
+        let column_us = series.bucket_us() * group;
+        let over = (series.now_us() / column_us) as usize;
+        let asked = asked(series, lineage);
+        let buckets = series.buckets().chunks(group as usize).take(over);
         let columns: Vec<Column> = buckets.map(|buckets| column(buckets, &asked, column_us)).collect();
         let place = (history.moment().at_us / column_us) as usize;
         let (meter, commands) = (follower.meter(), history.run().commands);
@@ -84,13 +84,13 @@ impl Charts {
             faults: meter.after_faults(commands.iter(), FAULTS_MAX).into_iter().map(fault).collect(),
             range: meter.so_far(from_us, until_us),
             simulated: simulated(session.world()),
-            read: measure.now_us() * 100 / history.branch().head().at_us.max(1),
+            read: series.now_us() * 100 / history.branch().head().at_us.max(1),
             span_us,
             column_us,
             now: columns.len().checked_sub(1).map(|last| place.min(last)),
             columns,
-            clusters: asked.iter().map(|&cluster| served(cluster, measure, lineage, session)).collect(),
-            answered: measure.buckets().iter().map(|bucket| u64::from(bucket.done())).sum(),
+            clusters: asked.iter().map(|&cluster| served(cluster, series, lineage, session)).collect(),
+            answered: series.buckets().iter().map(|bucket| u64::from(bucket.done())).sum(),
         }
     }
 }
@@ -101,11 +101,11 @@ fn group(bucket_us: u64, span_us: u64) -> u64 {
 }
 
 /// The clusters that got requests.
-fn asked(measure: &Measure, lineage: &Lineage) -> Vec<ClusterId> {
+fn asked(series: &Series, lineage: &Lineage) -> Vec<ClusterId> {
     let was_asked = |cluster: &ClusterId| {
         let in_bucket =
             |bucket: &Bucket| bucket.answered.contains_key(cluster) || bucket.starved.contains(cluster);
-        measure.buckets().iter().any(in_bucket)
+        series.buckets().iter().any(in_bucket)
     };
     lineage.iter().map(|record| record.cluster).filter(was_asked).collect()
 }
@@ -123,13 +123,13 @@ fn column(buckets: &[Bucket], clusters: &[ClusterId], column_us: u64) -> Column 
     }
 }
 
-fn served(cluster: ClusterId, measure: &Measure, lineage: &Lineage, session: &Session) -> Served {
-    let bucket_us = measure.bucket_us();
+fn served(cluster: ClusterId, series: &Series, lineage: &Lineage, session: &Session) -> Served {
+    let bucket_us = series.bucket_us();
     let (born_us, ended_us) =
         lineage.get(cluster).map_or((0, None), |record| (record.born_us, record.ended_us));
-    let until_us = ended_us.unwrap_or(u64::MAX).min(measure.now_us());
+    let until_us = ended_us.unwrap_or(u64::MAX).min(series.now_us());
     let mut stretches: Vec<(u64, u64, Service)> = Vec::new();
-    for (place, bucket) in measure.buckets().iter().enumerate() {
+    for (place, bucket) in series.buckets().iter().enumerate() {
         let from_us = (place as u64 * bucket_us).max(born_us);
         let to_us = ((place as u64 + 1) * bucket_us).min(until_us);
         let service = match (bucket.answered.contains_key(&cluster), bucket.starved.contains(&cluster)) {

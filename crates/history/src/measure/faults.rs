@@ -14,25 +14,21 @@ pub struct AfterFault {
     pub figures: Figures,
 }
 
+struct Fault {
+    at_us: u64,
+    commands: Vec<usize>,
+}
+
 impl Meter {
     /// Plays a run up to this time, and measures it.
     #[must_use]
     pub fn of(run: &Run, until_us: u64) -> Self {
-        let (mut world, mut meter) =
-            (World::new(run.setup.clone()).without_checks().without_record(), Self::default());
-        let commands = run.commands.iter().filter(|timed| timed.at_us <= until_us);
-        for (at_us, command) in
-            commands.map(|timed| (timed.at_us, Some(&timed.command))).chain([(until_us, None)])
-        {
-            while world.next_event_us().is_some_and(|due_us| due_us <= at_us) {
-                world.step();
-                meter.look(&world);
-            }
-            world.run_until(at_us);
-            // A command that fails changes nothing.
-            command.into_iter().for_each(|command| _ = world.command(command.clone()));
-            meter.look(&world);
+        let mut world = World::new(run.setup.clone()).without_checks().without_record();
+        let mut meter = Self::default();
+        for timed in run.commands.iter().filter(|timed| timed.at_us <= until_us) {
+            meter.play_command(&mut world, timed);
         }
+        meter.play_until(&mut world, until_us);
         meter
     }
 
@@ -42,17 +38,22 @@ impl Meter {
         commands: impl Iterator<Item = &'a TimedCommand>,
         most: usize,
     ) -> Vec<AfterFault> {
-        let mut faults: Vec<(u64, Vec<usize>)> = Vec::new();
+        let mut faults: Vec<Fault> = Vec::new();
         for (place, timed) in commands.enumerate() {
+            if !timed.command.disturbs() || timed.at_us >= self.now_us() {
+                continue;
+            }
             match faults.last_mut() {
-                _ if !timed.command.disturbs() || timed.at_us >= self.now_us() => {}
-                Some((at_us, places)) if *at_us == timed.at_us => places.push(place),
-                _ => faults.push((timed.at_us, vec![place])),
+                Some(fault) if fault.at_us == timed.at_us => fault.commands.push(place),
+                _ => faults.push(Fault { at_us: timed.at_us, commands: vec![place] }),
             }
         }
         let after = |nth: usize| {
-            let until_us = faults.get(nth + 1).map_or(self.now_us(), |next| next.0);
-            AfterFault { commands: faults[nth].1.clone(), figures: self.so_far(faults[nth].0, until_us) }
+            let until_us = faults.get(nth + 1).map_or(self.now_us(), |next| next.at_us);
+            AfterFault {
+                commands: faults[nth].commands.clone(),
+                figures: self.so_far(faults[nth].at_us, until_us),
+            }
         };
         (faults.len().saturating_sub(most)..faults.len()).map(after).collect()
     }

@@ -18,7 +18,8 @@ fn place_of(us: u64) -> u16 {
 
 /// The latency in the middle of a place.
 const fn middle_of(place: u16) -> u64 {
-    let (octave, within) = (place >> 4, (place & 15) as u64);
+    let octave = place >> 4;
+    let within = (place & 15) as u64;
     let step = 1u64 << (octave - 4);
     (16 + within) * step + step / 2
 }

@@ -12,11 +12,14 @@
 //!
 //! A [`Meter`] looks at the state of the world after each step. So it needs no record of events.
 
-use recraft_protocol::keys::Key;
+use recraft_protocol::keys::{Key, KeyRanges};
 use recraft_protocol::types::{ClientId, ClusterId};
+use recraft_sim::command::TimedCommand;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use serde::Serialize;
+
+use super::stretches::{Stretch, Stretches};
 
 /// A duration that may not be over.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -48,32 +51,12 @@ pub const fn rank(count: usize, percent: usize) -> usize {
     (count * percent).div_ceil(100).saturating_sub(1)
 }
 
-#[derive(Clone, Copy, Debug)]
-struct Stretch {
-    from_us: u64,
-    until_us: u64,
-}
-
-/// Stretches of time, in the order in which they have ended.
-#[derive(Clone, Debug, Default)]
-struct Stretches {
-    all: Vec<Stretch>,
-    longest_us: u64,
-}
-
-impl Stretches {
-    fn push(&mut self, from_us: u64, until_us: u64) {
-        self.longest_us = self.longest_us.max(until_us - from_us);
-        self.all.push(Stretch { from_us, until_us });
-    }
-
-    /// Those that end after `from_us` and begin before `until_us`.
-    fn touching(&self, from_us: u64, until_us: u64) -> impl Iterator<Item = &Stretch> {
-        let first = self.all.partition_point(|stretch| stretch.until_us <= from_us);
-        let last_us = until_us.saturating_add(self.longest_us);
-        let near = self.all[first..].iter().take_while(move |stretch| stretch.until_us <= last_us);
-        near.filter(move |stretch| stretch.from_us < until_us)
-    }
+/// The longest time without any response, whether clients have waited or not.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct Silence {
+    /// When it started, in simulated microseconds.
+    pub from_us: u64,
+    pub us: u64,
 }
 
 /// The keys from one border to the next.
@@ -91,10 +74,16 @@ struct Client {
     id: ClientId,
     asked: u64,
     answered: u64,
-    /// The key of its open request, and when it began.
-    waits: Option<(Key, u64)>,
+    waits: Option<OpenRequest>,
 }
 
+#[derive(Clone, Debug)]
+struct OpenRequest {
+    key: Key,
+    since_us: u64,
+}
+
+/// Watches one run, and notes its requests, gaps, elections and times without a leader.
 #[derive(Clone, Debug)]
 pub struct Meter {
     now_us: u64,
@@ -105,7 +94,8 @@ pub struct Meter {
     clients: Vec<Client>,
     pieces: Vec<Piece>,
     gaps: Stretches,
-    requests: Stretches,
+    /// Those that have a response, each with its key.
+    requests: Stretches<Key>,
     leaderless: Stretches,
     leaderless_since_us: Option<u64>,
     has_had_leaders: bool,
@@ -121,9 +111,9 @@ impl Default for Meter {
             disturbed_us: None,
             clients: Vec::new(),
             pieces: vec![Piece::default()],
-            gaps: Stretches::default(),
-            requests: Stretches::default(),
-            leaderless: Stretches::default(),
+            gaps: Stretches::new(),
+            requests: Stretches::new(),
+            leaderless: Stretches::new(),
             leaderless_since_us: Some(0),
             has_had_leaders: false,
             elections_us: Vec::new(),
@@ -140,9 +130,27 @@ impl Meter {
             self.look_at_clusters(world);
         }
         let counted = world.statistics().client_requests + world.statistics().client_answers;
-        if std::mem::replace(&mut self.requests_and_answers, counted) != counted {
+        if self.requests_and_answers != counted {
+            self.requests_and_answers = counted;
             self.look_at_clients(world);
         }
+    }
+
+    /// Lets the world run up to this time, and looks after each step.
+    pub fn play_until(&mut self, world: &mut World, until_us: u64) {
+        while world.next_event_us().is_some_and(|due_us| due_us <= until_us) {
+            world.step();
+            self.look(world);
+        }
+        world.run_until(until_us);
+        self.look(world);
+    }
+
+    /// Lets the world run up to the time of a command, and gives it. A command that fails changes nothing.
+    pub fn play_command(&mut self, world: &mut World, timed: &TimedCommand) {
+        self.play_until(world, timed.at_us);
+        let _ = world.command(timed.command.clone());
+        self.look(world);
     }
 
     #[must_use]
@@ -157,19 +165,20 @@ impl Meter {
     }
 
     fn look_at_clusters(&mut self, world: &World) {
-        (self.changes, self.disturbed_us) = (Some(world.changes()), world.first_disturbed_us());
+        self.changes = Some(world.changes());
+        self.disturbed_us = world.first_disturbed_us();
         self.elections_us.resize(world.statistics().elections as usize, self.now_us);
         for range in world.lineage().live().flat_map(|record| record.ranges.ranges()) {
-            [Some(&range.start), range.end.as_ref()]
-                .into_iter()
-                .flatten()
-                .for_each(|border| self.cut_at(border));
+            self.cut_at(&range.start);
+            if let Some(end) = &range.end {
+                self.cut_at(end);
+            }
         }
         if !world.lineage().live().all(|record| has_working_leader(world, record.cluster)) {
             self.leaderless_since_us.get_or_insert(self.now_us);
         } else if let Some(since_us) = self.leaderless_since_us.take() {
             if let Some(from_us) = self.after_start(since_us, self.has_had_leaders) {
-                self.leaderless.push(from_us, self.now_us);
+                self.leaderless.push(from_us, self.now_us, ());
             }
             self.has_had_leaders = true;
         }
@@ -191,89 +200,116 @@ impl Meter {
             return;
         }
         self.pieces.insert(place + 1, Piece { start: border.to_owned(), ..whole.clone() });
+        // Each part keeps its own requests. Its gap begins with the first of them, but not before that of the whole.
         for part in [place, place + 1] {
-            let waits = self.clients.iter().filter_map(|client| client.waits.as_ref());
-            let asked = waits.filter(|(key, _)| self.piece_of(key) == part).map(|&(_, since_us)| since_us);
-            let (waiting, first_us) = (asked.clone().count() as u32, asked.min());
+            let own = self.open_requests().filter(|request| self.piece_of(&request.key) == part);
+            let asked_us: Vec<u64> = own.map(|request| request.since_us).collect();
             let piece = &mut self.pieces[part];
-            (piece.waiting, piece.since_us) = (waiting, first_us.and(first_us.max(piece.since_us)));
+            let whole_since_us = piece.since_us.unwrap_or(0);
+            piece.waiting = asked_us.len() as u32;
+            piece.since_us = asked_us.iter().min().map(|&first_us| first_us.max(whole_since_us));
         }
     }
 
+    /// Compares the counters of each client with those at the last look. The world lists its clients in a fixed order.
     fn look_at_clients(&mut self, world: &World) {
         for (place, view) in world.clients().enumerate() {
             if self.clients.get(place).is_none_or(|known| known.id != view.client) {
                 self.clients.insert(place, Client { id: view.client, asked: 0, answered: 0, waits: None });
             }
             let known = &mut self.clients[place];
-            let has_asked = std::mem::replace(&mut known.asked, view.asked) != view.asked;
-            if std::mem::replace(&mut known.answered, view.answered) != view.answered
-                && let Some((key, since_us)) = known.waits.take()
-            {
-                self.answered(&key, since_us);
+            let has_asked = known.asked != view.asked;
+            let is_answered = known.answered != view.answered;
+            known.asked = view.asked;
+            known.answered = view.answered;
+            if is_answered && let Some(request) = known.waits.take() {
+                self.note_response(request);
             }
-            if let Some(request) = view.outstanding.as_ref().filter(|_| has_asked) {
-                let (key, piece) = (request.operation.key(), self.piece_of(request.operation.key()));
-                self.clients[place].waits = Some((key.clone(), request.since_us));
+            if has_asked && let Some(request) = &view.outstanding {
+                let key = request.operation.key().clone();
+                let piece = self.piece_of(&key);
                 self.pieces[piece].waiting += 1;
                 self.pieces[piece].since_us.get_or_insert(request.since_us);
+                self.clients[place].waits = Some(OpenRequest { key, since_us: request.since_us });
             }
         }
     }
 
-    fn answered(&mut self, key: &str, asked_us: u64) {
-        self.requests.push(asked_us, self.now_us);
-        let place = self.piece_of(key);
+    /// A response ends the gap of its piece. If other requests still wait there, the next gap begins at once.
+    fn note_response(&mut self, request: OpenRequest) {
+        let place = self.piece_of(&request.key);
+        self.requests.push(request.since_us, self.now_us, request.key);
         let Piece { since_us, has_served, .. } = self.pieces[place];
         if let Some(from_us) = since_us.and_then(|since_us| self.after_start(since_us, has_served)) {
-            self.gaps.push(from_us, self.now_us);
+            self.gaps.push(from_us, self.now_us, ());
         }
         let piece = &mut self.pieces[place];
         piece.waiting -= 1;
-        (piece.since_us, piece.has_served) = ((piece.waiting > 0).then_some(self.now_us), true);
+        piece.since_us = if piece.waiting > 0 { Some(self.now_us) } else { None };
+        piece.has_served = true;
     }
 
-    fn asked_us(&self) -> impl Iterator<Item = u64> {
-        self.clients.iter().filter_map(|client| Some(client.waits.as_ref()?.1))
+    fn open_requests(&self) -> impl Iterator<Item = &OpenRequest> {
+        self.clients.iter().filter_map(|client| client.waits.as_ref())
+    }
+
+    /// The requests that have a response, in the order of their responses.
+    pub(super) fn answered_requests(&self) -> &[Stretch<Key>] {
+        self.requests.all()
+    }
+
+    /// The keys of the requests that were open just before this time.
+    pub(super) fn keys_awaited_before(&self, at_us: u64) -> impl Iterator<Item = &Key> {
+        let answered_since = self.requests.touching(at_us.saturating_sub(1), at_us);
+        let still_open = self.open_requests().filter(move |request| request.since_us < at_us);
+        answered_since.map(|request| &request.about).chain(still_open.map(|request| &request.key))
+    }
+
+    /// The requests that began in this time, and have a response.
+    fn answered_between(&self, from_us: u64, until_us: u64) -> impl Iterator<Item = &Stretch<Key>> {
+        self.requests.touching(from_us, until_us).filter(move |request| request.from_us >= from_us)
     }
 
     /// Whether a request, a gap or a time without a leader has begun before this time, and is not over yet.
     #[must_use]
     pub fn is_open_before(&self, until_us: u64) -> bool {
-        self.asked_us().chain(self.leaderless_since_us).any(|since_us| since_us < until_us)
+        let asked_us = self.open_requests().map(|request| request.since_us);
+        asked_us.chain(self.leaderless_since_us).any(|since_us| since_us < until_us)
     }
 
     /// The figures from one time up to another, as far as they are known.
     #[must_use]
     pub fn between(&self, from_us: u64, until_us: u64) -> Figures {
-        let over = |stretch: &Stretch| Lasted {
-            is_open: false,
-            us: stretch.until_us - stretch.from_us.max(from_us),
-        };
+        let over = |us: u64| Lasted { is_open: false, us };
         let open =
             |since_us: u64| Lasted { is_open: true, us: self.now_us.saturating_sub(since_us.max(from_us)) };
+
+        let gaps = self.gaps.touching(from_us, until_us).map(|gap| over(gap.us_after(from_us)));
         let open_gaps = self.pieces.iter().filter_map(|piece| piece.since_us).filter(|&us| us < until_us);
-        let longest_gap = self.gaps.touching(from_us, until_us).map(over).chain(open_gaps.map(open)).max();
-        let open_leaderless = self.leaderless_since_us.filter(|&us| us < until_us).map(open);
-        let leaderless = self.leaderless.touching(from_us, until_us).map(over).chain(open_leaderless);
-        let answered = self.requests.touching(from_us, until_us).filter(|request| request.from_us >= from_us);
-        let waiting = self.asked_us().filter(|us| (from_us..until_us).contains(us));
-        let mut latencies: Vec<Lasted> = answered.map(over).chain(waiting.map(open)).collect();
-        let count = latencies.len();
-        let mut latency =
-            |percent| (count > 0).then(|| *latencies.select_nth_unstable(rank(count, percent)).1);
+        let longest_gap = gaps.chain(open_gaps.map(open)).max();
+
+        let mut without_leader = match self.leaderless_since_us {
+            Some(since_us) if since_us < until_us => open(since_us),
+            _ => over(0),
+        };
+        for stretch in self.leaderless.touching(from_us, until_us) {
+            without_leader.us += stretch.us_after(from_us);
+        }
+
+        let answered = self.answered_between(from_us, until_us).map(|request| over(request.us()));
+        let asked_us = self.open_requests().map(|request| request.since_us);
+        let waiting = asked_us.filter(|us| (from_us..until_us).contains(us)).map(open);
+        let mut latencies: Vec<Lasted> = answered.chain(waiting).collect();
+
         Figures {
             from_us,
             until_us,
             longest_gap,
-            without_leader: Lasted {
-                is_open: open_leaderless.is_some(),
-                us: leaderless.map(|one| one.us).sum(),
-            },
+            without_leader,
             elections: self.elections_us.iter().filter(|&&us| us > from_us && us <= until_us).count() as u64,
-            requests: count as u64,
-            latency_50: latency(50),
-            latency_99: latency(99),
+            requests: latencies.len() as u64,
+            latency_50: quantile(&mut latencies, 50),
+            latency_99: quantile(&mut latencies, 99),
         }
     }
 
@@ -281,22 +317,70 @@ impl Meter {
     /// only if it is already longer than those that are over.
     #[must_use]
     pub fn so_far(&self, from_us: u64, until_us: u64) -> Figures {
-        let mut figures = self.between(from_us, until_us);
-        let gaps = self.gaps.touching(from_us, until_us).map(|gap| gap.until_us - gap.from_us.max(from_us));
-        let answered = self.requests.touching(from_us, until_us).filter(|request| request.from_us >= from_us);
-        let settle = |figure: &mut Option<Lasted>, longest_us: Option<u64>| {
-            if let (Some(open @ Lasted { is_open: true, .. }), Some(us)) = (*figure, longest_us) {
-                *figure = Some(if open.us > us { open } else { Lasted { is_open: false, us } });
-            }
+        let settled = |figure: Option<Lasted>, longest_us: Option<u64>| match (figure, longest_us) {
+            (Some(wait), Some(us)) if wait.is_open && wait.us <= us => Some(Lasted { is_open: false, us }),
+            _ => figure,
         };
-        settle(&mut figures.longest_gap, gaps.max());
-        settle(&mut figures.latency_99, answered.map(|request| request.until_us - request.from_us).max());
-        figures
+        let figures = self.between(from_us, until_us);
+        let longest_gap_us = self.gaps.touching(from_us, until_us).map(|gap| gap.us_after(from_us)).max();
+        let longest_latency_us = self.answered_between(from_us, until_us).map(Stretch::us).max();
+        Figures {
+            longest_gap: settled(figures.longest_gap, longest_gap_us),
+            latency_99: settled(figures.latency_99, longest_latency_us),
+            ..figures
+        }
     }
+
+    /// The longest time without a response for these keys, from a time up to the present. Unlike a gap, it includes the
+    /// time in which no client asks for them.
+    #[must_use]
+    pub fn longest_silence(&self, keys: &KeyRanges, from_us: u64) -> Silence {
+        let requests =
+            self.requests.touching(from_us, u64::MAX).filter(|request| keys.contains(&request.about));
+        let mut longest = Silence { from_us, us: 0 };
+        let mut last_us = from_us;
+        for at_us in requests.map(|request| request.until_us).chain([self.now_us.max(from_us)]) {
+            if at_us - last_us > longest.us {
+                longest = Silence { from_us: last_us, us: at_us - last_us };
+            }
+            last_us = at_us;
+        }
+        longest
+    }
+}
+
+/// `None` without values. This changes their order.
+fn quantile(values: &mut [Lasted], percent: usize) -> Option<Lasted> {
+    if values.is_empty() {
+        return None;
+    }
+    let (_, value, _) = values.select_nth_unstable(rank(values.len(), percent));
+    Some(*value)
 }
 
 /// Whether a leader of this cluster reaches a quorum of running nodes that would accept its entries.
 fn has_working_leader(world: &World, cluster: ClusterId) -> bool {
     let mut nodes = world.servers().filter_map(Server::node);
     nodes.any(|node| node.is_leader() && node.cluster() == Some(cluster) && world.can_commit(node.id()))
+}
+
+#[cfg(test)]
+mod tests {
+    use recraft_protocol::keys::KeyRange;
+
+    use super::*;
+
+    #[test]
+    fn a_silence_is_measured_even_before_it_ends() {
+        let mut meter = Meter::default();
+        for (at_us, key) in [(10, "a"), (1_100, "a"), (1_200, "z"), (1_400, "b"), (1_500, "a")] {
+            meter.requests.push(at_us - 5, at_us, key.into());
+        }
+        let keys = |start, end| KeyRanges::of([KeyRange::new(start, end)]);
+        meter.now_us = 1_600;
+        assert_eq!(meter.longest_silence(&keys("", "i"), 1_000), Silence { from_us: 1_100, us: 300 });
+        meter.now_us = 1_900;
+        assert_eq!(meter.longest_silence(&keys("", "i"), 1_000), Silence { from_us: 1_500, us: 400 });
+        assert_eq!(meter.longest_silence(&keys("i", "k"), 1_000), Silence { from_us: 1_000, us: 900 });
+    }
 }
