@@ -43,6 +43,7 @@ impl App {
             self.start_logs.close(page);
             self.hands = Default::default();
             self.reader.begin_again(page);
+            self.what_if.hear_opened(page);
         }
         self.you.hear(event, page);
         self.hand_in.hear(event, page);
@@ -53,6 +54,7 @@ impl App {
 
     fn hear_dialog(&mut self, event: DialogEvent) {
         self.sharing.stop_recording(&mut self.page);
+        self.what_if.hear_dialog(event, &mut self.page);
         let DialogEvent::Opened(dialog) = event else { return };
         match dialog {
             Dialog::Share | Dialog::Code | Dialog::Worksheet => self.sharing.begin(&mut self.page),

@@ -20,7 +20,6 @@ impl App {
     pub fn refresh(&mut self) -> bool {
         self.hear_end_of_link();
         self.hear_events();
-        self.what_if.follow(&mut self.page);
         let draft = self.start_logs.draft();
         self.stage.preview =
             draft.map(|draft| Preview { world: draft.world.clone(), crowning: draft.crowning() });

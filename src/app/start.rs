@@ -102,7 +102,7 @@ pub fn app(on: &Callback<Msg>) -> App {
             // The address has had its effect before the reload. Its clients must not make a second run.
             app.page.session = app.page.session.blank();
             app.page.activities.await_arrival(Arrival::default());
-            app.what_if.restore(&app.page);
+            app.what_if.restore(&app.page, visit);
             app.go_back(visit);
             app.refresh();
         }

@@ -28,6 +28,7 @@ use crate::browser;
 use crate::features::sharing::model::NewLink;
 use crate::msg::{Dialog, Msg, Pane, WhatIfMsg};
 use crate::page::Page;
+use crate::page::places::DialogEvent;
 use crate::ui::words::file_part;
 use crate::work::{Job, News};
 
@@ -61,7 +62,7 @@ pub struct WhatIf {
     /// Opens a run, or writes a file.
     errand: Option<Job>,
     saves: Option<Format>,
-    reload: reload::Reload,
+    restored: reload::Restored,
 }
 
 /// A run of the experiment that was opened on the stage.
@@ -87,10 +88,16 @@ fn message(msg: WhatIfMsg) -> Msg {
 
 impl WhatIf {
     pub fn update(&mut self, msg: WhatIfMsg, page: &mut Page) {
-        if !matches!(msg, WhatIfMsg::Answered(_) | WhatIfMsg::Select(_)) {
-            self.said = "";
-            self.reload.has_changed = true;
+        // These come many times in a second, and a reload brings back neither dots nor the selection.
+        if matches!(msg, WhatIfMsg::Answered(_) | WhatIfMsg::Select(_)) {
+            return self.handle(msg, page);
         }
+        self.said = "";
+        self.handle(msg, page);
+        self.store(page);
+    }
+
+    fn handle(&mut self, msg: WhatIfMsg, page: &mut Page) {
         match msg {
             WhatIfMsg::OfRun => self.ask_about_run(page),
             WhatIfMsg::Open(text) => {
@@ -156,7 +163,7 @@ impl WhatIf {
         let mut hasher = StableHasher::default();
         run.hash(&mut hasher);
         let source = Some(hasher.finish());
-        let has_experiment = self.played.is_some() || self.reload.is_waiting;
+        let has_experiment = self.played.is_some() || self.restored.is_unplayed;
         if self.source != source || !has_experiment {
             self.begin_another(source);
             self.start(Ask::FromRun(run), page);
@@ -167,7 +174,7 @@ impl WhatIf {
         self.source = source;
         self.pane = Pane::Sentences;
         self.played = None;
-        self.reload.quantity = None;
+        self.restored.quantity = None;
     }
 
     fn change(&mut self, text: String, page: &Page) {
@@ -190,7 +197,7 @@ impl WhatIf {
 
     fn start(&mut self, ask: Ask, page: &Page) {
         self.problems.clear();
-        self.reload.is_waiting = false;
+        self.restored.is_unplayed = false;
         page.start_job(&mut self.job, &Request::WhatIf(ask), |sent| message(WhatIfMsg::Answered(sent)));
     }
 
@@ -220,16 +227,16 @@ impl WhatIf {
         }
     }
 
-    fn play(&mut self, form: Form, page: &Page) {
+    fn play(&mut self, form: Form, page: &mut Page) {
         self.texts.respell(&form.text);
         self.keep(form.text.clone(), page);
         self.start(Ask::Play { text: form.text.clone(), shard: Shard::WHOLE }, page);
         let mut played = Played::new(Rc::new(form), self.played.as_ref(), self.mistakes);
-        if let Some(quantity) = self.reload.quantity.take() {
+        if let Some(quantity) = self.restored.quantity.take() {
             played.measure(quantity);
         }
         self.played = Some(played);
-        self.reload.has_changed = true;
+        self.store(page);
     }
 
     fn watch(&mut self, Opened { run, at, problem }: Opened, page: &mut Page) {
@@ -261,25 +268,32 @@ impl WhatIf {
         }
     }
 
-    /// Call this after each change of the page.
-    pub fn follow(&mut self, page: &mut Page) {
-        // After a reload, the run on the stage comes back first. That closes all dialogs.
-        if !page.awaits_run {
-            self.notice_return(page);
-            self.outlast_reload(page);
+    /// Another activity is on the stage. This has closed all dialogs, so the sheet may have to open again.
+    pub fn hear_opened(&mut self, page: &mut Page) {
+        let visit = page.activities.now().number;
+        if self.restored.reopens_in.take() == Some(visit) {
+            show(page);
+        }
+        if let Some(watched) = &mut self.watched {
+            // The user can also come back with the browser's Back button.
+            let has_come_back = watched.is_away && visit == watched.from;
+            watched.is_away = visit == watched.visit;
+            if has_come_back {
+                show(page);
+                if let Some(run) = self.played.as_ref().and_then(|played| played.selected) {
+                    page.places.focus(chart::strip_id(run.case));
+                }
+            }
+            self.store(page);
         }
     }
 
-    /// Shows the experiment again when the user comes back from one of its runs, also with the browser's Back button.
-    fn notice_return(&mut self, page: &mut Page) {
-        let (Some(watched), now) = (&mut self.watched, page.activities.now().number) else { return };
-        if std::mem::replace(&mut watched.is_away, now == watched.visit) && now == watched.from {
-            show(page);
-            self.played
-                .iter()
-                .filter_map(|played| played.selected)
-                .for_each(|run| page.places.focus(chart::strip_id(run.case)));
+    /// A dialog has opened or closed. After a reload, the runs are played only when the user looks at them.
+    pub fn hear_dialog(&mut self, event: DialogEvent, page: &mut Page) {
+        if event == DialogEvent::Opened(Dialog::WhatIf) && self.restored.is_unplayed {
+            self.read(page);
         }
+        self.store(page);
     }
 
     fn open_pane(&mut self, pane: Pane, page: &mut Page) {

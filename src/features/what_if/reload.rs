@@ -8,7 +8,7 @@ use recraft_sim::{code, code_of_record};
 use crate::msg::Dialog;
 use crate::page::Page;
 
-use super::{Watched, WhatIf, show};
+use super::{Watched, WhatIf};
 
 /// Its name in the tab's storage. The number must go up with each change of [`Stored`].
 const NAME: &str = "what-if-1";
@@ -37,59 +37,47 @@ impl Stored {
     }
 }
 
-/// How far the experiment has come back, and what is stored of it.
+/// What has come back after a reload, and is still waiting.
 #[derive(Default)]
-pub(super) struct Reload {
-    /// Whether the sheet opens as soon as the run is back on the stage.
-    reopens: bool,
-    /// Whether the text has come back, but has not been played yet.
-    pub(super) is_waiting: bool,
+pub(super) struct Restored {
+    /// The sheet opens when this visit is back on the stage.
+    pub(super) reopens_in: Option<u32>,
+    /// Whether the text has not been played yet.
+    pub(super) is_unplayed: bool,
     /// The measure that was shown before the reload.
     pub(super) quantity: Option<Quantity>,
-    /// Whether the stored state may be old.
-    pub(super) has_changed: bool,
-    was_open: bool,
 }
 
 impl WhatIf {
-    /// Call this after a reload.
-    pub fn restore(&mut self, page: &Page) {
+    /// Call this after a reload. `visit` is the one that comes back to the stage.
+    pub fn restore(&mut self, page: &Page, visit: u32) {
         let Some(stored) = page.recall_beside(NAME).and_then(|text| Stored::read(&text)) else { return };
         self.texts.put(stored.text);
         self.source = stored.source;
         self.watched = stored.watched;
-        self.reload = Reload {
-            reopens: stored.is_open,
-            is_waiting: true,
+        self.restored = Restored {
+            reopens_in: if stored.is_open { Some(visit) } else { None },
+            is_unplayed: true,
             quantity: stored.quantity,
-            has_changed: false,
-            was_open: stored.is_open,
         };
     }
 
-    /// Plays the restored experiment when its sheet opens, and stores each change.
-    pub(super) fn outlast_reload(&mut self, page: &mut Page) {
-        if std::mem::take(&mut self.reload.reopens) {
-            show(page);
+    /// Call this after each change of something that [`Stored`] has.
+    pub(super) fn store(&self, page: &mut Page) {
+        // While the run is coming back, the sheet is still closed. A second reload must open it all the same.
+        if page.awaits_run || self.texts.present().is_empty() {
+            return;
         }
-        let is_open = page.places.dialog == Some(Dialog::WhatIf);
-        if is_open && self.reload.is_waiting {
-            self.read(page);
-        }
-        let was_open = std::mem::replace(&mut self.reload.was_open, is_open);
-        let has_changed = std::mem::take(&mut self.reload.has_changed) || was_open != is_open;
-        if has_changed && !self.texts.present().is_empty() {
-            // While a worker turns a run into an experiment, the text is still that of the one before.
-            let has_its_text = self.played.is_some() || self.job.is_none();
-            let stored = Stored {
-                text: with_edition(self.texts.present(), Edition::LATEST),
-                is_open,
-                quantity: self.played.as_ref().map(|played| played.chart.quantity).or(self.reload.quantity),
-                source: if has_its_text { self.source } else { None },
-                watched: self.watched.clone(),
-            };
-            page.remember_beside(NAME, &stored.text());
-        }
+        // While a worker turns a run into an experiment, the text is still that of the one before.
+        let has_its_text = self.played.is_some() || self.job.is_none();
+        let stored = Stored {
+            text: with_edition(self.texts.present(), Edition::LATEST),
+            is_open: page.places.dialog == Some(Dialog::WhatIf),
+            quantity: self.played.as_ref().map(|played| played.chart.quantity).or(self.restored.quantity),
+            source: if has_its_text { self.source } else { None },
+            watched: self.watched.clone(),
+        };
+        page.remember_beside(NAME, &stored.text());
     }
 }
 
