@@ -1,6 +1,6 @@
 //! An experiment beside the random search. Both play many short runs with all checks, on one thread.
 
-use recraft_experiment::{Experiment, Host};
+use recraft_experiment::{Experiment, PlayOptions};
 use recraft_search::explore::Campaign;
 
 /// Plays the three cases of `what-if.scenario` with this many seeds, and returns the number of events.
@@ -10,7 +10,8 @@ pub fn experiment(seeds: u32) -> u64 {
     if experiment.set_seeds(seeds).is_err() {
         return 0;
     }
-    let results = experiment.play_all(&experiment.design(), Host { threads: 1, ..Host::default() });
+    let results =
+        experiment.play_all(&experiment.design(), PlayOptions { threads: 1, ..PlayOptions::default() });
     results.dots().map(|dot| dot.events).sum()
 }
 

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 use recraft_experiment::export::{self, Format};
-use recraft_experiment::{Experiment, Host, Quantity};
+use recraft_experiment::{Experiment, PlayOptions, Quantity};
 
 use crate::files::{Bad, complain, load, print};
 use crate::interrupt;
@@ -58,17 +58,19 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         Ok(experiment) => experiment,
         Err(bad) => return Ok(complain(&options.file, &bad)),
     };
-    options.seeds.map_or(Ok(()), |seeds| experiment.set_seeds(seeds))?;
+    if let Some(seeds) = options.seeds {
+        experiment.set_seeds(seeds).map_err(|too_many| too_many.to_string())?;
+    }
     let design = experiment.design();
     if let [row, seed] = options.run[..] {
         let nth = u32::try_from(seed.wrapping_sub(design.first_seed))
             .map_err(|_| format!("--run: the first seed is {}", design.first_seed))?;
-        let opened = usize::try_from(row.wrapping_sub(1)).ok().and_then(|case| experiment.open(case, nth));
-        let opened = opened.ok_or_else(|| format!("--run: the rows are 1 to {}", design.cases.len()))?;
-        if !opened.problem.is_empty() {
-            eprintln!("recraft: {}", opened.problem);
+        let replay = usize::try_from(row.wrapping_sub(1)).ok().and_then(|case| experiment.replay(case, nth));
+        let replay = replay.ok_or_else(|| format!("--run: the rows are 1 to {}", design.cases.len()))?;
+        if !replay.problem.is_empty() {
+            eprintln!("recraft: {}", replay.problem);
         }
-        print(&recraft_script::write(&opened.run, opened.at.at_us + 2 * design.within_us));
+        print(&recraft_script::write(&replay.run, replay.at.at_us + 2 * design.within_us));
         return Ok(Verdict::Held);
     }
     let quantity = options.measure.map_or(design.quantity, |measure| Quantity::ALL[measure as usize]);
@@ -78,8 +80,9 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         );
     }
     interrupt::listen();
-    let threads = options.jobs.map_or(Host::default().threads, usize::from);
-    let results = experiment.play_all(&design, Host { threads, stops: interrupt::asked, tells: progress });
+    let threads = options.jobs.map_or(PlayOptions::default().threads, usize::from);
+    let results = experiment
+        .play_all(&design, PlayOptions { threads, should_stop: interrupt::asked, on_progress: progress });
     let formats = [(options.csv, Format::Csv), (options.json, Format::Json), (options.svg, Format::Svg)];
     let format = formats.into_iter().find(|(is, _)| *is).map_or(Format::Table, |(_, format)| format);
     print(&export::write(&design, &results, quantity, format));

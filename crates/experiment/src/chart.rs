@@ -57,7 +57,7 @@ pub struct Row {
     /// The median time without a leader, if the chart shows it beside the gap.
     pub without_leader_us: Option<u64>,
     pub violated: Vec<u32>,
-    pub figures: Option<Figures>,
+    pub figures: Option<Quantiles>,
     pub published: Vec<(String, u64)>,
 }
 
@@ -102,7 +102,7 @@ impl Unrecovered {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Figures {
+pub struct Quantiles {
     pub median: Value,
     /// The true median is between these with 95 % confidence.
     pub interval: Option<[Value; 2]>,
@@ -110,7 +110,7 @@ pub struct Figures {
     pub worst: Value,
 }
 
-impl Figures {
+impl Quantiles {
     fn of(dots: &[Sample]) -> Option<Self> {
         let (count, worst) = (dots.len(), dots.last()?.value);
         // The ranks n/2 ± 0.98 √n, counted from 1 and rounded outwards.
@@ -194,7 +194,7 @@ impl Row {
         let dots = ranked(results, place, quantity);
         let unapplied: Vec<u32> = own().filter(|dot| !dot.has_applied()).map(|dot| dot.nth).collect();
         let is_fair = unapplied.len() * 100 <= results.seeds() as usize * UNAPPLIED_PERCENT_MAX;
-        let figures = if is_fair { Figures::of(&dots) } else { None };
+        let figures = if is_fair { Quantiles::of(&dots) } else { None };
         let of_patience = own().filter(|dot| is_gap_of_patience(dot)).count();
         Self {
             label: case.label(),
@@ -237,8 +237,8 @@ impl Chart {
             (0..design.cases.len()).map(|place| Row::of(place, design, results, quantity)).collect();
         if rows.iter().any(|row| row.is_patience) {
             for (place, row) in rows.iter_mut().enumerate().filter(|(_, row)| row.figures.is_some()) {
-                let figures = Figures::of(&ranked(results, place, Quantity::WithoutLeader));
-                if let Some(Figures { median: Value::Is(us), .. }) = figures {
+                let figures = Quantiles::of(&ranked(results, place, Quantity::WithoutLeader));
+                if let Some(Quantiles { median: Value::Is(us), .. }) = figures {
                     row.without_leader_us = Some(us);
                 }
             }

@@ -1,6 +1,7 @@
 //! The results of the runs.
 
 use recraft_script::model::Quantity;
+use recraft_sim::{code_of_choice, code_of_record};
 use recraft_words::t;
 
 use crate::Design;
@@ -117,3 +118,7 @@ impl Results {
         self.dots.get(nth as usize * self.cases + case)?.as_ref()
     }
 }
+
+code_of_record!(Dot { case, nth, values, silent_wait_us, impossible, had_no_leader, is_violated, events });
+code_of_record!(Impossible { line, text, why });
+code_of_choice!(Value { 0 => Is(amount), 1 => Never, 2 => Missing });

@@ -1,26 +1,95 @@
-//! Plays one run of an experiment, and turns it into a [`Dot`].
+//! Plays one run of an experiment: for its [`Dot`], or so that the user can watch it.
 
+use recraft_history::Moment;
 use recraft_history::measure::Lasted;
 use recraft_script::model::Instruction;
 use recraft_script::player::{Player, Report, Until};
+use recraft_sim::code_of_record;
+use recraft_sim::run::Run;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
+use recraft_telling::words::violations;
 use recraft_words::t;
 
-use crate::{Dot, Impossible, Quantity, Value};
+use crate::roles::reconfigures;
+use crate::{Dot, Experiment, Impossible, Quantity, Value};
 
-pub(crate) struct Played {
-    pub(crate) report: Report,
-    /// The first line that was impossible, and why. The run ends there.
-    impossible: Option<(usize, String)>,
+/// One run of an experiment, to be watched.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Replay {
+    pub run: Run,
+    /// The moment just before its fault.
+    pub at: Moment,
+    /// Why it did not apply, or the property that it violates. Empty otherwise.
+    pub problem: String,
+}
+
+code_of_record!(Replay { run, at, problem });
+
+impl Experiment {
+    /// Plays the run of a case with the seed that has this place. Returns `None` if `stop` has ended it.
+    pub fn play(&mut self, case: usize, nth: u32, stop: fn() -> bool) -> Option<Dot> {
+        let scenario = self.scenario(case, nth);
+        let player = Player::new(scenario).stopped_by(stop);
+        // A record of events costs much time, and few scenarios need it.
+        let mut played = play(if scenario.reads_events() { player } else { player.without_record() });
+        if played.was_refused {
+            // Only the record has the reason.
+            played = play(Player::new(scenario).stopped_by(stop));
+        }
+        if stop() {
+            return None;
+        }
+        Some(played.into_dot(case, nth, &scenario.text))
+    }
+
+    /// The same run, with everything that is needed to watch it. `None` if there is no such case.
+    pub fn replay(&mut self, case: usize, nth: u32) -> Option<Replay> {
+        if case >= self.case_count() {
+            return None;
+        }
+        let report = play(Player::new(self.scenario(case, nth))).report;
+        let failure = first_failure(&report);
+        let problem = match (report.unforeseen().next(), &failure) {
+            (Some(violation), _) => violations::with_name(violation),
+            (None, Some(Failure { line, why, .. })) => t!("line {line}: {why}", line, why),
+            (None, None) => String::new(),
+        };
+        let window = report.measured.map_or(Moment::default(), |measured| measured.from);
+        let at = fault_after(&report.run, window).or(failure.map(|failure| failure.at)).unwrap_or(window);
+        Some(Replay { run: report.run, at, problem })
+    }
+}
+
+/// The moment just before the first fault. After a reconfiguration, the reader wants to see the fault that strikes it.
+fn fault_after(run: &Run, from: Moment) -> Option<Moment> {
+    let commands = run.commands.iter().enumerate().skip(from.given);
+    let mut faults = commands.filter(|(_, timed)| timed.command.disturbs());
+    let striking = faults.clone().find(|(_, timed)| !reconfigures(&timed.command));
+    let (given, timed) = striking.or_else(|| faults.next())?;
+    Some(Moment { at_us: timed.at_us, given })
+}
+
+/// A run that has ended.
+struct Played {
+    report: Report,
+    /// The first line that was impossible. The run ends there.
+    impossible: Option<Failure>,
     /// Whether a leader has refused this line, in a run without a record of events.
-    pub(crate) was_refused: bool,
+    was_refused: bool,
     /// See [`Dot::had_no_leader`].
     had_no_leader: bool,
 }
 
-/// Plays a run up to its first impossible line.
-pub(crate) fn play(mut player: Player<'_>) -> Played {
+struct Failure {
+    line: usize,
+    at: Moment,
+    why: String,
+}
+
+/// Plays a run up to its first impossible line. On the way, it notes whether a cluster had no leader even before the first
+/// fault. Then the settings explain a bad result, and not the fault.
+fn play(mut player: Player<'_>) -> Played {
     let mut is_before_fault = true;
     let mut had_no_leader = false;
     while let Some(step) = player.next_step() {
@@ -36,8 +105,9 @@ pub(crate) fn play(mut player: Player<'_>) -> Played {
             && world.events().next().is_none();
         if is_refused || player.told().iter().any(|told| told.failure().is_some()) {
             had_no_leader |= is_before_fault && could_have_leader(world) && lacks_leader(world);
+            let at = Moment { at_us: world.now_us(), given };
             let report = player.give_up();
-            let refusal = || (step.line, t!("the leader refused this").to_owned());
+            let refusal = || Failure { line: step.line, at, why: t!("the leader refused this").to_owned() };
             let impossible = Some(first_failure(&report).unwrap_or_else(refusal));
             return Played { report, impossible, was_refused: is_refused, had_no_leader };
         }
@@ -52,8 +122,11 @@ pub(crate) fn play(mut player: Player<'_>) -> Played {
     Played { impossible: first_failure(&report), report, was_refused: false, had_no_leader }
 }
 
-fn first_failure(report: &Report) -> Option<(usize, String)> {
-    report.told.iter().find_map(|told| Some((told.line, told.failure()?.to_owned())))
+fn first_failure(report: &Report) -> Option<Failure> {
+    report
+        .told
+        .iter()
+        .find_map(|told| Some(Failure { line: told.line, at: told.at, why: told.failure()?.to_owned() }))
 }
 
 fn lacks_leader(world: &World) -> bool {
@@ -77,7 +150,7 @@ fn could_have_leader(world: &World) -> bool {
 
 impl Played {
     /// `text` is the plain scenario of the run.
-    pub(crate) fn into_dot(self, case: usize, nth: u32, text: &str) -> Dot {
+    fn into_dot(self, case: usize, nth: u32, text: &str) -> Dot {
         let mut dot = Dot {
             case,
             nth,
@@ -86,7 +159,7 @@ impl Played {
             events: self.report.world.statistics().events,
             ..Dot::default()
         };
-        if let Some((line, why)) = self.impossible {
+        if let Some(Failure { line, why, .. }) = self.impossible {
             let text = text.lines().nth(line - 1).unwrap_or_default().trim().to_owned();
             dot.impossible = Some(Impossible { line, text, why });
         } else if let Some(measured) = self.report.measured {

@@ -5,48 +5,55 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use crate::{Design, Experiment, Results};
 
-/// How to play an experiment.
 #[derive(Clone, Copy)]
-pub struct Host {
+pub struct PlayOptions {
     pub threads: usize,
     /// Whether to end early. The runs that are finished stay.
-    pub stops: fn() -> bool,
+    pub should_stop: fn() -> bool,
     /// Hears how many runs have begun, and of how many.
-    pub tells: fn(usize, usize),
+    pub on_progress: fn(usize, usize),
 }
 
-impl Default for Host {
+impl Default for PlayOptions {
     /// All cores, to the end, in silence.
     fn default() -> Self {
         Self {
             threads: std::thread::available_parallelism().map_or(1, usize::from),
-            stops: || false,
-            tells: |_, _| (),
+            should_stop: || false,
+            on_progress: |_, _| (),
         }
     }
 }
 
 impl Experiment {
-    /// Plays all runs, seed after seed. `design` must be its own.
+    /// Plays all runs. `design` must be its own.
     #[must_use]
-    pub fn play_all(&self, design: &Design, host: Host) -> Results {
-        let (next, results) = (AtomicUsize::new(0), Mutex::new(Results::new(design)));
-        let (cases, runs) = (self.case_count(), self.case_count() * self.seeds as usize);
+    pub fn play_all(&self, design: &Design, options: PlayOptions) -> Results {
+        let cases = self.case_count();
+        let runs = cases * self.seeds as usize;
+        let next_run = AtomicUsize::new(0);
+        let results = Mutex::new(Results::new(design));
+        // Each thread takes the next run. All cases of a seed come before the next seed, so an early end leaves whole seeds.
+        let work = || {
+            let mut experiment = self.clone();
+            loop {
+                let run = next_run.fetch_add(1, Ordering::Relaxed);
+                if run >= runs {
+                    return;
+                }
+                (options.on_progress)(run, runs);
+                let Some(dot) = experiment.play(run % cases, (run / cases) as u32, options.should_stop)
+                else {
+                    return;
+                };
+                if let Ok(mut results) = results.lock() {
+                    results.add(dot);
+                }
+            }
+        };
         std::thread::scope(|scope| {
-            for _ in 0..host.threads.clamp(1, runs) {
-                scope.spawn(|| {
-                    let mut own = self.clone();
-                    while let Some(run) = Some(next.fetch_add(1, Ordering::Relaxed)).filter(|&run| run < runs)
-                    {
-                        (host.tells)(run, runs);
-                        let Some(dot) = own.play(run % cases, (run / cases) as u32, host.stops) else {
-                            return;
-                        };
-                        if let Ok(mut results) = results.lock() {
-                            results.add(dot);
-                        }
-                    }
-                });
+            for _ in 0..options.threads.clamp(1, runs) {
+                scope.spawn(work);
             }
         });
         results.into_inner().unwrap_or_default()

@@ -15,7 +15,7 @@ mod stage;
 mod strip;
 mod time;
 
-use recraft_experiment::{Experiment, Host, export};
+use recraft_experiment::{Experiment, PlayOptions, export};
 use recraft_history::lesson::Layout;
 use recraft_scene::animate::Animation;
 use recraft_scene::board::leader_among;
@@ -81,7 +81,7 @@ pub fn experiment(scenario: &Scenario) -> Result<Option<String>, String> {
     let experiment = Experiment::read(&scenario.text)
         .map_err(|errors| errors.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n"))?;
     let design = experiment.design();
-    let results = experiment.play_all(&design, Host::default());
+    let results = experiment.play_all(&design, PlayOptions::default());
     Ok(Some(export::write(&design, &results, design.quantity, export::Format::Svg)))
 }
 

@@ -1,7 +1,7 @@
 //! Reads and plays [experiments](recraft_experiment).
 
 use recraft_experiment::export::{self, Format};
-use recraft_experiment::{Design, Dot, Experiment, Form, Opened, Quantity, Results, from_run};
+use recraft_experiment::{Design, Dot, Experiment, Form, Quantity, Replay, Results, from_run};
 use recraft_search::explore::Shard;
 use recraft_sim::code_of_choice;
 use recraft_sim::run::Run;
@@ -18,7 +18,7 @@ pub enum WhatIf {
     Read { text: String },
     /// Play this part of its runs: [`Finding::Dots`].
     Play { text: String, shard: Shard },
-    /// Play one run, so that the user can watch it: [`Finding::Opened`].
+    /// Play one run, so that the user can watch it: [`Finding::Replay`].
     Open { text: String, case: usize, nth: u32 },
     /// Write these results as a file: [`Answer::Written`].
     Export { design: Design, dots: Vec<Dot>, quantity: Quantity, format: Format },
@@ -32,7 +32,7 @@ pub enum Finding {
         dots: Vec<Dot>,
         last: bool,
     },
-    Opened(Opened),
+    Replay(Replay),
 }
 
 code_of_choice!(WhatIf {
@@ -42,7 +42,7 @@ code_of_choice!(WhatIf {
     3 => Open { text, case, nth },
     4 => Export { design, dots, quantity, format },
 });
-code_of_choice!(Finding { 0 => Form(form), 1 => Dots { dots, last }, 2 => Opened(opened) });
+code_of_choice!(Finding { 0 => Form(form), 1 => Dots { dots, last }, 2 => Replay(replay) });
 
 pub(crate) fn serve(request: WhatIf, now_ms: &dyn Fn() -> f64, answer: &mut dyn FnMut(Answer)) {
     let last = match request {
@@ -55,8 +55,8 @@ pub(crate) fn serve(request: WhatIf, now_ms: &dyn Fn() -> f64, answer: &mut dyn 
         }
         WhatIf::Open { text, case, nth } => Experiment::read(&text).map(|mut experiment| {
             experiment
-                .open(case, nth)
-                .map_or(Answer::Misunderstood, |opened| Answer::WhatIf(Finding::Opened(opened)))
+                .replay(case, nth)
+                .map_or(Answer::Misunderstood, |replay| Answer::WhatIf(Finding::Replay(replay)))
         }),
         WhatIf::Export { design, dots, quantity, format } => {
             let mut results = Results::new(&design);
@@ -87,7 +87,7 @@ fn play(
 
 #[cfg(test)]
 mod tests {
-    use recraft_experiment::Host;
+    use recraft_experiment::PlayOptions;
     use recraft_sim::code;
 
     use super::*;
@@ -100,7 +100,7 @@ mod tests {
     fn any_number_of_workers_gets_the_results_of_the_threads() {
         let experiment = Experiment::read(TEXT).unwrap();
         let design = experiment.design();
-        let native = experiment.play_all(&design, Host::default());
+        let native = experiment.play_all(&design, PlayOptions::default());
         assert!(native.is_complete() && native.dots().count() == 14);
         for workers in [1, 3, 8] {
             let request = Request::WhatIf(WhatIf::Play { text: TEXT.into(), shard: Shard::WHOLE });

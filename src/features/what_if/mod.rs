@@ -13,7 +13,7 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use recraft_experiment::export::Format;
-use recraft_experiment::{Form, Opened};
+use recraft_experiment::{Form, Replay};
 use recraft_protocol::edition::Edition;
 use recraft_script::library::{Entry, experiments};
 use recraft_script::with_edition;
@@ -213,7 +213,7 @@ impl WhatIf {
                     played.add(dots);
                 }
             }
-            Ok(Answer::WhatIf(Finding::Opened(opened))) => self.watch(opened, page),
+            Ok(Answer::WhatIf(Finding::Replay(replay))) => self.watch(replay, page),
             Ok(Answer::Written(file)) => self.write(self.saves, &file),
             Ok(Answer::Checked(flaws)) => {
                 self.problems = flaws.iter().map(|flaw| self.texts.problem(flaw)).collect();
@@ -239,7 +239,7 @@ impl WhatIf {
         self.store(page);
     }
 
-    fn watch(&mut self, Opened { run, at, problem }: Opened, page: &mut Page) {
+    fn watch(&mut self, Replay { run, at, problem }: Replay, page: &mut Page) {
         let Some((played, selected)) =
             self.played.as_ref().and_then(|played| Some((played, played.selected?)))
         else {

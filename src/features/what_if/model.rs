@@ -141,7 +141,7 @@ pub fn nearest(chart: &Chart, case: usize, share: f32) -> Option<RunOfCase> {
 
 #[cfg(test)]
 mod tests {
-    use recraft_experiment::{Experiment, Host};
+    use recraft_experiment::{Experiment, PlayOptions};
 
     use super::*;
 
@@ -150,7 +150,8 @@ mod tests {
         let text = "recraft scenario 1\nnodes 3\nseeds 9\nuntil c1 has a leader\nmeasure time until c1 has a leader within 5s\ncrash the leader of c1\n";
         let experiment = Experiment::read(text).unwrap();
         let mut played = Played::new(Rc::new(Form::of(&experiment)), None, 0);
-        played.add(experiment.play_all(&played.form.design, Host::default()).dots().cloned().collect());
+        played
+            .add(experiment.play_all(&played.form.design, PlayOptions::default()).dots().cloned().collect());
         let (chart, dots) = (&played.chart, &played.chart.rows[0].dots);
         let median = beside(chart, 0, None, 1);
         assert_eq!(place_in(chart, 0, median), Some(4));

@@ -12,7 +12,7 @@ fn each_case_of_a_saved_experiment_keeps_its_edition() {
                 until c1 has a leader\nmeasure longest gap within 1s\n";
     let saved = parse_as_of(text, Edition::RECOVERY).expect("it can be read");
     let mut experiment = Experiment::read(&saved.text).expect("it is an experiment");
-    let editions = [0, 1].map(|case| experiment.open(case, 0).expect("a case").run.setup.edition);
+    let editions = [0, 1].map(|case| experiment.replay(case, 0).expect("a case").run.setup.edition);
     assert_eq!(editions, [Edition::PROGRESS, Edition::RECOVERY]);
 }
 

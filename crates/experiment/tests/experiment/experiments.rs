@@ -2,7 +2,8 @@
 
 use recraft_experiment::export::{Format, write};
 use recraft_experiment::{
-    Case, Chart, Design, Dot, Experiment, Form, Host, Offer, Opened, Quantity, Results, Row, Value, from_run,
+    Case, Chart, Design, Dot, Experiment, Form, Offer, PlayOptions, Quantity, Replay, Results, Row, Value,
+    from_run,
 };
 use recraft_history::measure::{Meter, rank};
 use recraft_protocol::types::NodeSet;
@@ -35,7 +36,7 @@ pub(crate) fn played(text: &str, seeds: u32) -> (Design, Results) {
     let mut experiment = read(text);
     experiment.set_seeds(seeds).unwrap();
     let design = experiment.design();
-    let results = experiment.play_all(&design, Host { threads: 2, ..Host::default() });
+    let results = experiment.play_all(&design, PlayOptions { threads: 2, ..PlayOptions::default() });
     (design, results)
 }
 
@@ -73,10 +74,10 @@ fn crashes_in_a_split_cost_what_another_program_has_measured() {
 fn an_opened_run_has_the_value_of_its_dot() {
     let mut experiment = read(SPLIT);
     for nth in 0..4 {
-        let (dot, opened) = (experiment.play(1, nth, || false).unwrap(), experiment.open(1, nth).unwrap());
-        assert!(matches!(opened.run.commands[opened.at.given].command, Command::Crash { .. }));
-        let from_us = opened.run.commands[opened.at.given - 1].at_us;
-        let figures = Meter::of(&opened.run, from_us + 4_000_000).between(from_us, from_us + 2_000_000);
+        let (dot, replay) = (experiment.play(1, nth, || false).unwrap(), experiment.replay(1, nth).unwrap());
+        assert!(matches!(replay.run.commands[replay.at.given].command, Command::Crash { .. }));
+        let from_us = replay.run.commands[replay.at.given - 1].at_us;
+        let figures = Meter::of(&replay.run, from_us + 4_000_000).between(from_us, from_us + 2_000_000);
         assert_eq!(dot.value(Quantity::LongestGap), Some(Value::Is(figures.longest_gap.unwrap().us)));
         assert_eq!(dot.value(Quantity::WithoutLeader), Some(Value::Is(figures.without_leader.us)));
     }
@@ -129,7 +130,7 @@ fn impossible_runs_are_counted_and_violations_are_marked() {
         chart.reasons.iter().any(|why| why.contains("“add n1 to c1”: the leader refused this: ")),
         "{chart:?}"
     );
-    assert!(read(text).open(1, 0).unwrap().problem.starts_with("line 8: the leader refused this"));
+    assert!(read(text).replay(1, 0).unwrap().problem.starts_with("line 8: the leader refused this"));
     let stale = "recraft scenario 1\nnodes 3\nset mistake read-from-deposed-leader\nn1 times out\nuntil n1 leads\nwait 200ms\n\
         measure elections within 1s\ncut off n1\nuntil c1 has a leader other than n1\nk1 puts x = 1 at the leader of c1\nwait 1s\nk2 gets x at n1\nwait 100ms";
     assert!(self::chart(stale, 3).verdict.starts_with("3 runs violate a safety property."));
@@ -175,7 +176,7 @@ fn figures_are_nearest_ranks_of_the_seeds_that_all_rows_have() {
 fn a_setup_that_the_seed_chooses_differs_from_run_to_run() {
     let mut experiment = read("recraft scenario 1\nnodes 3 to 7\nmeasure elections within 1s");
     let sizes: Vec<usize> =
-        (0..8).map(|nth| experiment.open(0, nth).unwrap().run.setup.clusters[0].members.len()).collect();
+        (0..8).map(|nth| experiment.replay(0, nth).unwrap().run.setup.clusters[0].members.len()).collect();
     assert!(sizes.iter().any(|size| *size != sizes[0]), "{sizes:?}");
 }
 
@@ -233,7 +234,7 @@ fn the_ready_experiments_show_what_they_say() {
 
 /// The nodes that crash in a run, and whether it recovers.
 fn crashes(experiment: &mut Experiment, case: usize, nth: u32) -> (Vec<u32>, bool) {
-    let run = experiment.open(case, nth).unwrap().run;
+    let run = experiment.replay(case, nth).unwrap().run;
     let victim = |command: &Command| if let Command::Crash { node } = command { Some(node.0) } else { None };
     let gap = experiment.play(case, nth, || false).unwrap().value(Quantity::LongestGap);
     (run.commands.iter().filter_map(|timed| victim(&timed.command)).collect(), gap != Some(Value::Never))
@@ -248,7 +249,7 @@ fn two_crashes_stop_what_the_ready_experiments_say() {
     }
     // Early in the split, n4, n5 and n6 cannot elect a leader without the other half.
     let early = SPLIT.replace("after 0ms to 100ms", "after 25ms").replace("crash n1\n", "crash n1 n2\n");
-    let world = read(&early).open(1, 0).unwrap().run.play(5_000_000);
+    let world = read(&early).replay(1, 0).unwrap().run.play(5_000_000);
     assert!(world.clusters().iter().all(|view| view.leader.is_none()));
 
     let mut growth = read(&EXPERIMENTS[7].1.replace("after 0ms to 50ms", "after 0ms to 10ms"));
@@ -298,7 +299,7 @@ fn recorded_crashes_of_leaders_hit_leaders_with_every_seed() {
     );
     let mut experiment = read(&text);
     for nth in 0..10 {
-        let run = experiment.open(0, nth).unwrap().run;
+        let run = experiment.replay(0, nth).unwrap().run;
         let mut crashed = Vec::new();
         for (given, timed) in run.commands.iter().enumerate() {
             let world = run.world_at(recraft_history::Moment { at_us: timed.at_us, given });
@@ -378,7 +379,7 @@ fn offered(offers: &[Offer], label: &str) -> String {
 
 /// The world of a run just before its last command, and this command.
 fn last_command(experiment: &mut Experiment, case: usize, nth: u32) -> (World, Command) {
-    let Opened { run, problem, .. } = experiment.open(case, nth).unwrap();
+    let Replay { run, problem, .. } = experiment.replay(case, nth).unwrap();
     assert_eq!(problem, "");
     let (given, timed) = run.commands.iter().enumerate().next_back().unwrap();
     (run.world_at(recraft_history::Moment { at_us: timed.at_us, given }), timed.command.clone())

@@ -1,6 +1,6 @@
 //! What clients see after a crash must not depend on the name of the leader.
 
-use recraft_experiment::{Chart, Experiment, Host, Value};
+use recraft_experiment::{Chart, Experiment, PlayOptions, Value};
 
 /// The 95 % interval of the median gap after the crash of each of five leaders.
 fn intervals(settings: &str) -> Vec<[u64; 2]> {
@@ -12,7 +12,7 @@ fn intervals(settings: &str) -> Vec<[u64; 2]> {
     );
     let experiment = Experiment::read(&text).unwrap_or_else(|errors| panic!("{}", errors[0]));
     let design = experiment.design();
-    let results = experiment.play_all(&design, Host { threads: 2, ..Host::default() });
+    let results = experiment.play_all(&design, PlayOptions { threads: 2, ..PlayOptions::default() });
     let chart = Chart::of(&design, &results, design.quantity);
     let intervals = chart.rows.iter().map(|row| match row.figures.and_then(|figures| figures.interval) {
         Some([Value::Is(from), Value::Is(to)]) => [from, to],

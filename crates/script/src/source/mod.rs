@@ -24,7 +24,7 @@ use crate::grammar::LineReader;
 
 pub use crate::grammar::Statement;
 pub use line::{Line, Span, SpanKind};
-pub use outline::{Block, CASES_MAX, Case, Outline, RUNS_MAX, no_measure, too_many};
+pub use outline::{Block, CASES_MAX, Case, Outline, RUNS_MAX, TooManyRuns, check_runs, no_measure};
 
 /// The lines of a text, each with what it says. The place of a line is counted from 0.
 #[derive(Clone, Debug)]

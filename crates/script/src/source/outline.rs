@@ -3,6 +3,7 @@
 //! The cases are found before anything else is read. Each combination of them is a plain scenario, in which the lines of
 //! the other cases are empty. So all errors keep their places.
 
+use std::fmt;
 use std::ops::Range;
 
 use recraft_words::t;
@@ -57,64 +58,69 @@ impl Outline {
         text.as_bytes().windows(4).any(|word| word.eq_ignore_ascii_case(b"vary"))
     }
 
+    /// Finds the blocks of a text. The lines `vary` and `case` get their plain form.
+    ///
+    /// # Errors
+    /// If a block has no end or no case, or if there are too many combinations.
     pub fn of(text: &str) -> Result<Self, ScenarioError> {
-        let mut outline =
-            Self { lines: typed::lines(text).into_iter().map(str::to_owned).collect(), blocks: Vec::new() };
-        let (mut open, mut depth) = (None::<Block>, 0usize);
+        let lines = typed::lines(text).into_iter().map(str::to_owned).collect();
+        let mut outline = Self { lines, blocks: Vec::new() };
+        let no_case = || t!("`vary` needs at least one line such as `case \"label\"`").to_owned();
+        let mut open: Option<Block> = None;
+        // Inside a `repeat`, an `end` does not end the block, and `vary` and `case` are errors that the grammar finds.
+        let mut open_repeats = 0usize;
         for place in 0..outline.lines.len() {
-            let line = outline.lines[place].clone();
-            let error = |what: &str| Err(whole_line(place + 1, &line, what.into()));
-            match (shape_of(&line), &mut open) {
-                (Some((Shape::Vary(title), plain)), None) if depth == 0 => {
+            match (shape_of(&outline.lines[place]), &mut open) {
+                (Some((Shape::Vary(title), plain)), None) if open_repeats == 0 => {
                     outline.lines[place] = plain;
                     open = Some(Block { title, start: place, end: place, cases: Vec::new() });
                 }
                 (Some((Shape::Case { label, label_from, rest_from: head }, plain)), Some(block))
-                    if depth == 0 =>
+                    if open_repeats == 0 =>
                 {
+                    if matches!(shape_of(&plain[head..]), Some((Shape::Repeat, _))) {
+                        open_repeats += 1;
+                    }
                     let label_range = label_from + 1..plain[..head].trim_end().len() - 1;
-                    depth += usize::from(matches!(shape_of(&plain[head..]), Some((Shape::Repeat, _))));
-                    outline.lines[place] = plain;
                     block.cases.push(Case { label, label_range, lines: place..place + 1, head });
+                    outline.lines[place] = plain;
                 }
-                (Some((Shape::End, _)), Some(block)) if depth == 0 => {
+                (Some((Shape::End, _)), Some(block)) if open_repeats == 0 => {
                     if block.cases.is_empty() {
-                        return error(t!("`vary` needs at least one line such as `case \"label\"`"));
+                        return Err(outline.error_at(place, no_case()));
                     }
                     block.end = place;
                     outline.blocks.extend(open.take());
                 }
                 (shape, block) => {
                     match shape {
-                        Some((Shape::Repeat, _)) => depth += 1,
-                        Some((Shape::End, _)) => depth = depth.saturating_sub(1),
+                        Some((Shape::Repeat, _)) => open_repeats += 1,
+                        Some((Shape::End, _)) => open_repeats = open_repeats.saturating_sub(1),
                         _ => {}
                     }
-                    match block.as_mut().map(|block| block.cases.last_mut()) {
-                        Some(Some(case)) => case.lines.end = place + 1,
-                        Some(None) if !is_blank(&line) => {
-                            return error(t!("`vary` needs at least one line such as `case \"label\"`"));
-                        }
-                        _ => {}
+                    let Some(block) = block else { continue };
+                    if let Some(case) = block.cases.last_mut() {
+                        case.lines.end = place + 1;
+                    } else if !is_blank(&outline.lines[place]) {
+                        return Err(outline.error_at(place, no_case()));
                     }
                 }
             }
         }
-        let at = |block: &Block, what| whole_line(block.start + 1, &outline.lines[block.start], what);
-        if let Some(block) = &open {
-            return Err(at(block, t!("this `vary` has no `end`").into()));
+        if let Some(block) = open {
+            return Err(outline.error_at(block.start, t!("this `vary` has no `end`").into()));
         }
-        match (outline.blocks.last(), outline.count()) {
-            (Some(block), count) if count > CASES_MAX => Err(at(
-                block,
-                t!(
-                    "an experiment can have at most {limit} cases, and this one has {count}; remove some",
-                    limit = CASES_MAX,
-                    count
-                ),
-            )),
-            _ => Ok(outline),
+        if let Some(block) = outline.blocks.last()
+            && outline.count() > CASES_MAX
+        {
+            let what = t!(
+                "an experiment can have at most {limit} cases, and this one has {count}; remove some",
+                limit = CASES_MAX,
+                count = outline.count()
+            );
+            return Err(outline.error_at(block.start, what));
         }
+        Ok(outline)
     }
 
     /// The number of combinations of cases.
@@ -137,32 +143,47 @@ impl Outline {
         self.blocks.iter().zip(self.places(nth)).map(|(block, place)| &block.cases[place]).collect()
     }
 
-    /// Reads each case. Lines outside the blocks are in all cases, but their errors are told only once.
+    /// The scenario of each combination.
+    ///
+    /// # Errors
+    /// Returns the first error of each line. Lines outside the blocks are in all cases, but their errors are told only once.
     pub fn scenarios(&self) -> Result<Vec<Scenario>, Vec<ScenarioError>> {
-        let (mut cases, mut errors) = (Vec::new(), Vec::<ScenarioError>::new());
-        let at = |line: usize, what| whole_line(line, &self.lines[line - 1], what);
+        let mut scenarios = Vec::new();
+        let mut errors = Vec::new();
         for nth in 0..self.count() {
-            let found = match (self.scenario(nth, None), self.blocks.first()) {
-                (Err(found), _) => found,
-                (Ok(scenario), Some(block)) if !scenario.is_experiment() => {
-                    vec![at(block.start + 1, no_measure())]
+            match self.scenario(nth, None) {
+                Ok(scenario) => {
+                    errors.extend(self.error_of_whole(&scenario));
+                    scenarios.push(scenario);
                 }
-                (Ok(scenario), _) => {
-                    let too_many = scenario
-                        .seeds
-                        .and_then(|(line, seeds)| Some(at(line, too_many(self.count(), seeds)?)));
-                    cases.push(scenario);
-                    too_many.into_iter().collect()
-                }
-            };
-            for mut error in found {
-                if let Err(place) = errors.binary_search_by_key(&error.line, |known| known.line) {
-                    error.text = self.lines.get(error.line - 1).cloned().unwrap_or(error.text);
-                    errors.insert(place, error);
-                }
+                Err(found) => errors.extend(found),
             }
         }
-        if errors.is_empty() { Ok(cases) } else { Err(errors) }
+        errors.sort_by_key(|error| error.line);
+        errors.dedup_by_key(|error| error.line);
+        // The reader must see the line as it is written, with `case "…"`.
+        for error in &mut errors {
+            if let Some(written) = self.lines.get(error.line - 1) {
+                error.text.clone_from(written);
+            }
+        }
+        if errors.is_empty() { Ok(scenarios) } else { Err(errors) }
+    }
+
+    /// What is wrong with a case that is a good scenario by itself.
+    fn error_of_whole(&self, scenario: &Scenario) -> Option<ScenarioError> {
+        if let Some(block) = self.blocks.first()
+            && !scenario.is_experiment()
+        {
+            return Some(self.error_at(block.start, no_measure()));
+        }
+        let (line, seeds) = scenario.seeds?;
+        let too_many = check_runs(self.count(), seeds).err()?;
+        Some(self.error_at(line - 1, too_many.to_string()))
+    }
+
+    fn error_at(&self, place: usize, what: String) -> ScenarioError {
+        whole_line(place + 1, &self.lines[place], what)
     }
 
     /// The scenario of this combination. `seed` replaces the one in the text.
@@ -200,18 +221,37 @@ pub(super) fn is_blank(line: &str) -> bool {
     line.is_empty() || line.starts_with('#')
 }
 
+/// The error for a text that is no experiment, but should be one.
+#[must_use]
 pub fn no_measure() -> String {
     t!("an experiment must measure something; add a line such as `measure longest gap within 2s` before the fault").into()
 }
 
-pub fn too_many(cases: usize, seeds: u32) -> Option<String> {
-    let (runs, most) = (cases as u64 * u64::from(seeds), RUNS_MAX / cases as u32);
-    (runs > RUNS_MAX.into()).then(|| {
-        t!(
+/// An experiment with so many cases and seeds has more than [`RUNS_MAX`] runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TooManyRuns {
+    cases: usize,
+    seeds: u32,
+}
+
+impl fmt::Display for TooManyRuns {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&t!(
             "an experiment can have at most {limit} runs, and this one has {runs}; use at most {most} seeds",
             limit = RUNS_MAX,
-            runs,
-            most
-        )
-    })
+            runs = self.cases as u64 * u64::from(self.seeds),
+            most = RUNS_MAX / self.cases as u32
+        ))
+    }
+}
+
+impl std::error::Error for TooManyRuns {}
+
+/// # Errors
+/// If there would be too many runs.
+pub fn check_runs(cases: usize, seeds: u32) -> Result<(), TooManyRuns> {
+    if cases as u64 * u64::from(seeds) > RUNS_MAX.into() {
+        return Err(TooManyRuns { cases, seeds });
+    }
+    Ok(())
 }

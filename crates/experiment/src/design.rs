@@ -1,0 +1,160 @@
+//! What an experiment compares and measures.
+
+use recraft_protocol::edition::Edition;
+use recraft_script::model::{ClusterFact, Condition, Instruction, Quantity, Scenario};
+use recraft_script::player::Player;
+use recraft_script::source::{Source, SpanKind};
+use recraft_sim::code_of_record;
+use recraft_words::t;
+
+use crate::experiment::measure_of;
+use crate::{Experiment, form};
+
+/// All that a [`Chart`](crate::Chart) needs besides the results.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Design {
+    pub title: String,
+    pub about: Vec<String>,
+    /// The title of each block `vary`.
+    pub varied: Vec<String>,
+    pub cases: Vec<Case>,
+    pub first_seed: u64,
+    pub seeds: u32,
+    /// What is shown first.
+    pub quantity: Quantity,
+    /// The condition of [`Quantity::TimeUntil`], if there is one.
+    pub until: Option<Until>,
+    /// The length of the window.
+    pub within_us: u64,
+    /// The sentences that name an earlier edition of the protocol, latency, disks and patience.
+    pub simulated: String,
+}
+
+/// The condition that ends the time of [`Quantity::TimeUntil`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Until {
+    /// In the scenario language.
+    pub written: String,
+    /// The name of the quantity, in the reader's language.
+    pub title: String,
+}
+
+impl Until {
+    /// `condition` is that of the line `measure`. Without one, a split or a merge gives a condition by itself.
+    fn of(scenario: &Scenario, condition: Option<&Condition>) -> Option<Self> {
+        let written = match condition {
+            Some(_) => written_condition(scenario)?,
+            None if scenario.makes_clusters() => "the new clusters serve".to_owned(),
+            None => return None,
+        };
+        let title = match condition {
+            Some(Condition::NewClustersServe) | None => t!("Until the new clusters serve").into(),
+            Some(Condition::Cluster { cluster, fact: ClusterFact::HasLeader }) => {
+                t!("Until {cluster} has a leader", cluster)
+            }
+            Some(_) => t!("Until “{condition}”", condition = written),
+        };
+        Some(Self { written, title })
+    }
+}
+
+/// The condition of the line `measure`, in the plain form of the language.
+fn written_condition(scenario: &Scenario) -> Option<String> {
+    let source = Source::read(&scenario.text).ok()?;
+    let (_, line) = form::measure_line(&source)?;
+    // The line can begin with a wait, which has a condition of its own.
+    let condition = line.spans_of(&SpanKind::Condition).next_back()?;
+    Some(line.text[condition].to_owned())
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Case {
+    /// One for each block `vary`.
+    pub labels: Vec<String>,
+    /// For each block: the place of its case. Labels can repeat, so they do not tell cases apart.
+    pub places: Vec<usize>,
+    /// Medians that others have published: who, and the time in microseconds.
+    pub published: Vec<(String, u64)>,
+}
+
+impl Case {
+    #[must_use]
+    pub fn label(&self) -> String {
+        if self.labels.is_empty() { t!("all runs").into() } else { self.labels.join(" · ") }
+    }
+}
+
+impl Design {
+    #[must_use]
+    pub const fn seed(&self, nth: u32) -> u64 {
+        self.first_seed.wrapping_add(nth as u64)
+    }
+
+    /// How long a run has to recover, from the start of the measurement. What is open at the end of the window gets one
+    /// more window, but a condition does not.
+    #[must_use]
+    pub const fn limit_us(&self, quantity: Quantity) -> u64 {
+        if matches!(quantity, Quantity::TimeUntil) { self.within_us } else { 2 * self.within_us }
+    }
+}
+
+impl Experiment {
+    #[must_use]
+    pub fn design(&self) -> Design {
+        let first = &self.cases[0];
+        let (quantity, until, within_us) = match measure_of(first) {
+            Some(Instruction::Measure { quantity, until, within_us }) => {
+                (*quantity, until.as_ref(), *within_us)
+            }
+            // `read` has refused such a text.
+            _ => (Quantity::LongestGap, None, 0),
+        };
+        let case = |(nth, scenario): (usize, &Scenario)| Case {
+            labels: self.outline.chosen(nth).iter().map(|case| case.label.clone()).collect(),
+            places: self.outline.places(nth),
+            published: scenario.published.clone(),
+        };
+        Design {
+            title: first.title.clone().unwrap_or_else(|| t!("What if?").into()),
+            about: first.about.clone(),
+            varied: self.outline.blocks.iter().map(|block| block.title.clone()).collect(),
+            cases: self.cases.iter().enumerate().map(case).collect(),
+            first_seed: self.first_seed,
+            seeds: self.seeds,
+            quantity,
+            until: Until::of(first, until),
+            within_us,
+            simulated: self.edition_note() + &Player::new(first).simulated(),
+        }
+    }
+
+    /// The sentences of an experiment do not show its edition, but its results depend on it. Empty for the latest edition,
+    /// and if the cases compare editions.
+    fn edition_note(&self) -> String {
+        let edition = self.cases[0].setup.edition;
+        if edition == Edition::LATEST || self.cases.iter().any(|case| case.setup.edition != edition) {
+            return String::new();
+        }
+        let note = t!(
+            "This experiment uses edition {edition} of the protocol. The latest edition is {latest}.",
+            edition,
+            latest = Edition::LATEST
+        );
+        note + " "
+    }
+}
+
+code_of_record!(Design {
+    title,
+    about,
+    varied,
+    cases,
+    first_seed,
+    seeds,
+    quantity,
+    until,
+    within_us,
+    simulated
+});
+code_of_record!(Until { written, title });
+code_of_record!(Case { labels, places, published });
