@@ -7,7 +7,7 @@ use clap::{Args, ValueEnum};
 use recraft_history::measure::Summary;
 use recraft_protocol::settings::Delay;
 use recraft_script::time_text;
-use recraft_search::compare::{AFTER_US, CHANGE_US, Change, DATA_MAX, Means, Outcome, Trial, rounded_ms};
+use recraft_search::compare::{AFTER_US, CHANGE_US, Change, DATA_MAX, Means, Measurement, Trial, rounded_ms};
 use recraft_sim::baseline::ManagerSetup;
 use recraft_sim::setup::NetworkSetup;
 use serde::Serialize;
@@ -73,7 +73,7 @@ struct Document<'a> {
     trial: &'a Trial,
     change_at_us: u64,
     ended_us: u64,
-    runs: &'a [Outcome],
+    runs: &'a [Measurement],
 }
 
 pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
@@ -90,18 +90,24 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     let mut verdict = Verdict::Held;
     for &change in changes {
         let trial = trial(options, change, Delay { min_us, max_us });
-        let mut outcomes = Vec::new();
+        let mut measurements = Vec::new();
         for seed in (0..options.seeds).map(|nth| options.seed.wrapping_add(nth)) {
             for means in Means::ALL {
                 if interrupt::asked() {
                     return Ok(verdict.max(Verdict::Interrupted));
                 }
-                outcomes.push(Trial { seed, ..trial }.play(means));
+                measurements.push(Trial { seed, ..trial }.play(means));
             }
         }
-        let sound = outcomes.iter().all(|outcome| outcome.violations == 0 && outcome.took_us.is_some());
+        let sound = measurements
+            .iter()
+            .all(|measurement| measurement.violations == 0 && measurement.took_us.is_some());
         verdict = verdict.max(if sound { Verdict::Held } else { Verdict::Failed });
-        print(&if options.json { json(&trial, &outcomes) } else { table(&trial, options.seeds, &outcomes) });
+        print(&if options.json {
+            json(&trial, &measurements)
+        } else {
+            table(&trial, options.seeds, &measurements)
+        });
     }
     Ok(verdict)
 }
@@ -120,10 +126,15 @@ fn trial(options: &Options, change: Change, latency: Delay) -> Trial {
     }
 }
 
-fn json(trial: &Trial, runs: &[Outcome]) -> String {
-    let ended_us = CHANGE_US + AFTER_US;
-    let (format, version, change_at_us) = (FORMAT, VERSION, CHANGE_US);
-    let document = Document { format, version, trial, change_at_us, ended_us, runs };
+fn json(trial: &Trial, runs: &[Measurement]) -> String {
+    let document = Document {
+        format: FORMAT,
+        version: VERSION,
+        trial,
+        change_at_us: CHANGE_US,
+        ended_us: CHANGE_US + AFTER_US,
+        runs,
+    };
     serde_json::to_string(&document).unwrap_or_default() + "\n"
 }
 
@@ -138,14 +149,14 @@ fn spread(mut values: Vec<u64>, show: impl Fn(u64) -> String) -> String {
 }
 
 /// One of the measured phases of a change.
-type Phase = fn(&Outcome) -> &Summary;
+type Phase = fn(&Measurement) -> &Summary;
 
 /// Microseconds as milliseconds, rounded.
 fn ms(us: u64) -> String {
     format!("{} ms", rounded_ms(us))
 }
 
-fn table(trial: &Trial, seeds: u64, outcomes: &[Outcome]) -> String {
+fn table(trial: &Trial, seeds: u64, measurements: &[Measurement]) -> String {
     let what = match trial.change {
         Change::Split => format!("One cluster of {} nodes is split into two", trial.nodes),
         Change::Merge => format!("Two clusters with {} nodes in total are merged", trial.nodes),
@@ -165,31 +176,31 @@ fn table(trial: &Trial, seeds: u64, outcomes: &[Outcome]) -> String {
         if seeds == 1 { "seed" } else { "seeds: median (minimum – maximum)" },
     );
     let _ = writeln!(text, "{:<34}{:>32}{:>32}", "", "ReCraft", "stop-and-coordinate");
-    let mut row = |name: &str, value: &dyn Fn(&Outcome) -> Option<u64>, show: &dyn Fn(u64) -> String| {
+    let mut row = |name: &str, value: &dyn Fn(&Measurement) -> Option<u64>, show: &dyn Fn(u64) -> String| {
         let cell = |means| {
-            let of = outcomes.iter().filter(|outcome| outcome.means == means);
+            let of = measurements.iter().filter(|measurement| measurement.means == means);
             spread(of.filter_map(value).collect(), show)
         };
         let _ =
             writeln!(text, "{name:<34}{:>32}{:>32}", cell(Means::Recraft), cell(Means::StopAndCoordinate));
     };
-    row("until the new clusters serve", &|outcome| outcome.took_us, &ms);
+    row("until the new clusters serve", &|measurement| measurement.took_us, &ms);
     for (place, keys) in ["longest gap, keys before i", "longest gap, keys from i on"].iter().enumerate() {
-        row(keys, &|outcome| outcome.gaps.get(place).map(|gap| gap.us), &ms);
+        row(keys, &|measurement| measurement.gaps.get(place).map(|gap| gap.us), &ms);
     }
     let phases: [(&str, Phase); 3] = [
-        ("before (3 s)", |outcome| &outcome.before),
-        ("first 2 s", |outcome| &outcome.during),
-        ("after (3 s)", |outcome| &outcome.after),
+        ("before (3 s)", |measurement| &measurement.before),
+        ("first 2 s", |measurement| &measurement.during),
+        ("after (3 s)", |measurement| &measurement.after),
     ];
     for (name, of) in phases {
-        let rate = |outcome: &Outcome| Some(of(outcome).per_second.round() as u64);
+        let rate = |measurement: &Measurement| Some(of(measurement).per_second.round() as u64);
         row(&format!("responses per second, {name}"), &rate, &|rate| rate.to_string());
-        row(&format!("median latency, {name}"), &|outcome| of(outcome).median_us, &ms);
-        row(&format!("99th percentile, {name}"), &|outcome| of(outcome).p99_us, &ms);
+        row(&format!("median latency, {name}"), &|measurement| of(measurement).median_us, &ms);
+        row(&format!("99th percentile, {name}"), &|measurement| of(measurement).p99_us, &ms);
     }
-    let violations: u64 = outcomes.iter().map(|outcome| outcome.violations).sum();
-    let unfinished = outcomes.iter().filter(|outcome| outcome.took_us.is_none()).count();
+    let violations: u64 = measurements.iter().map(|measurement| measurement.violations).sum();
+    let unfinished = measurements.iter().filter(|measurement| measurement.took_us.is_none()).count();
     let _ = writeln!(text, "\nviolations: {violations}; changes that did not finish: {unfinished}\n");
     text
 }

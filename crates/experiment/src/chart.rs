@@ -21,6 +21,8 @@ const RUNS_FOR_INTERVAL: usize = 6;
 const PATIENCE_PERCENT_MIN: u64 = 25;
 /// The axis is logarithmic if one median is this many times as large as another.
 const LOGARITHMIC_FROM: u64 = 25;
+/// A linear axis has at most this many steps.
+const STEPS_MAX: u64 = 6;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chart {
@@ -112,8 +114,10 @@ pub struct Quantiles {
 
 impl Quantiles {
     fn of(dots: &[Sample]) -> Option<Self> {
-        let (count, worst) = (dots.len(), dots.last()?.value);
-        // The ranks n/2 ± 0.98 √n, counted from 1 and rounded outwards.
+        let count = dots.len();
+        let worst = dots.last()?.value;
+        // How many runs are below the true median is like tossing a coin for each. This gives the interval without any
+        // assumption about the values: the ranks n/2 ± 0.98 √n, counted from 1 and rounded outwards.
         let reach = 0.98 * (count as f64).sqrt();
         let at = |rank: f64| dots[(rank as usize).clamp(1, count) - 1].value;
         let half = count as f64 / 2.0;
@@ -135,24 +139,33 @@ pub struct Axis {
 }
 
 impl Axis {
+    /// The axis has room for all dots and marks. It is logarithmic only if the smallest median would be lost on a linear one.
     fn of(rows: &[Row], quantity: Quantity) -> Self {
-        let amount = |value: Value| if let Value::Is(amount) = value { Some(amount) } else { None };
-        let published = rows.iter().flat_map(|row| &row.published).map(|(_, us)| *us);
-        let beside = published.chain(rows.iter().filter_map(|row| row.without_leader_us));
-        let all = rows.iter().flat_map(|row| &row.dots).filter_map(|dot| amount(dot.value)).chain(beside);
-        let medians = rows.iter().filter_map(|row| amount(row.figures?.median));
-        let unit = if quantity == Quantity::Elections { 1 } else { 1_000 };
-        let (least, most) = (all.clone().min().unwrap_or(0), all.max().unwrap_or(0).max(unit));
-        let (low, high) = (medians.clone().min().unwrap_or(0), medians.max().unwrap_or(0));
-        if unit > 1 && low > 0 && high >= LOGARITHMIC_FROM * low {
-            let powers = least.max(unit).ilog10()..=(most - 1).ilog10() + 1;
+        let mut amounts: Vec<u64> = Vec::new();
+        for row in rows {
+            amounts.extend(row.dots.iter().filter_map(|dot| dot.value.amount()));
+            amounts.extend(row.published.iter().map(|(_, us)| *us));
+            amounts.extend(row.without_leader_us);
+        }
+        // No tick is between two counts, or two milliseconds.
+        let is_time = Unit::of(quantity) == Unit::Milliseconds;
+        let finest = if is_time { 1_000 } else { 1 };
+        let least = amounts.iter().copied().min().unwrap_or(0).max(finest);
+        let most = amounts.iter().copied().max().unwrap_or(0).max(finest);
+
+        let medians = rows.iter().filter_map(|row| row.figures?.median.amount());
+        let lowest_median = medians.clone().min().unwrap_or(0);
+        let highest_median = medians.max().unwrap_or(0);
+        if is_time && lowest_median > 0 && highest_median >= LOGARITHMIC_FROM * lowest_median {
+            let powers = least.ilog10()..=(most - 1).ilog10() + 1;
             let ticks: Vec<u64> = powers.map(|power| 10u64.pow(power)).collect();
             if ticks.len() > 1 {
                 return Self { is_logarithmic: true, ticks };
             }
         }
-        let steps = (0..).flat_map(|power| [1, 2, 5].map(|digit| digit * unit * 10u64.pow(power)));
-        let step = steps.into_iter().find(|step| most <= 6 * step).unwrap_or(most);
+        let mut round_steps =
+            (0..).flat_map(|power| [1, 2, 5].map(|digit| digit * finest * 10u64.pow(power)));
+        let step = round_steps.find(|step| most <= STEPS_MAX * step).unwrap_or(most);
         Self { is_logarithmic: false, ticks: (0..=most.div_ceil(step)).map(|nth| nth * step).collect() }
     }
 
@@ -162,7 +175,8 @@ impl Axis {
         let Value::Is(amount) = value else { return 1.0 };
         let scaled =
             |amount: u64| if self.is_logarithmic { (amount.max(1) as f64).log2() } else { amount as f64 };
-        let (low, high) = (scaled(self.ticks[0]), scaled(self.ticks[self.ticks.len() - 1]));
+        let low = scaled(self.ticks[0]);
+        let high = scaled(self.ticks[self.ticks.len() - 1]);
         ((scaled(amount) - low) / (high - low)).clamp(0.0, 1.0) as f32
     }
 }
@@ -235,6 +249,7 @@ impl Chart {
     pub fn of(design: &Design, results: &Results, quantity: Quantity) -> Self {
         let mut rows: Vec<Row> =
             (0..design.cases.len()).map(|place| Row::of(place, design, results, quantity)).collect();
+        // If the clients make the gap, the time without a leader shows what the protocol itself needs.
         if rows.iter().any(|row| row.is_patience) {
             for (place, row) in rows.iter_mut().enumerate().filter(|(_, row)| row.figures.is_some()) {
                 let figures = Quantiles::of(&ranked(results, place, Quantity::WithoutLeader));
@@ -312,14 +327,18 @@ impl Chart {
         let mut said = vec![t!(
             "Each dot is one run. ◆ is the median, on a line that shows how sure it is. | marks 95 %."
         )];
-        said.extend(
-            self.rows.iter().any(|row| !row.published.is_empty()).then(|| t!("○ is a published median.")),
-        );
+        if self.rows.iter().any(|row| !row.published.is_empty()) {
+            said.push(t!("○ is a published median."));
+        }
         if self.rows.iter().any(|row| row.without_leader_us.is_some()) {
             said.push(t!("△ is the median time without a leader."));
         }
-        said.extend((self.violations() > 0).then(|| t!("× is a run that violates a safety property.")));
-        said.extend(self.axis.is_logarithmic.then(|| t!("The axis is logarithmic.")));
+        if self.violations() > 0 {
+            said.push(t!("× is a run that violates a safety property."));
+        }
+        if self.axis.is_logarithmic {
+            said.push(t!("The axis is logarithmic."));
+        }
         said.join(" ")
     }
 

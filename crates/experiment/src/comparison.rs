@@ -57,14 +57,15 @@ impl<'a> Factor<'a> {
         if repeats_label {
             return None;
         }
-        let (mut heads, mut tails) = (Vec::new(), Vec::new());
+        let mut heads = Vec::new();
+        let mut tails = Vec::new();
         for &value in &self.of_row {
             let (head, tail) = self.values[value].split_once(", ")?;
             heads.push(head);
             tails.push(tail);
         }
         let parts = [Self::of_labels(self.title, &heads), Self::of_labels(self.title, &tails)];
-        let [heads, tails] = [parts[0].values.len(), parts[1].values.len()];
+        let [heads, tails] = parts.each_ref().map(|part| part.values.len());
         if heads > 1 && tails > 1 && heads * tails == self.values.len() { Some(parts) } else { None }
     }
 }
@@ -103,6 +104,7 @@ struct Comparison<'a> {
     factor: &'a Factor<'a>,
     /// Whether other factors vary, too.
     has_pairs: bool,
+    /// `scores[one][other]`, by the places of the values.
     scores: Vec<Vec<Score>>,
 }
 
@@ -186,9 +188,11 @@ impl<'a> Comparison<'a> {
         }
     }
 
+    /// First the best value against the others, then the others among themselves, and last those without a difference.
     fn sentences(&self) -> Vec<String> {
         let ranking = self.ranking();
-        let (best, others) = (ranking[0], &ranking[1..]);
+        let best = ranking[0];
+        let others = &ranking[1..];
         let mut said = Vec::new();
         self.say_lower(best, others, &mut said);
         for &value in others {
@@ -204,7 +208,8 @@ impl<'a> Comparison<'a> {
             };
             let equals: Vec<String> = others.iter().filter(is_equal).map(|&other| self.name(other)).collect();
             if !equals.is_empty() {
-                let (one, other) = (self.name(best), any_of(equals));
+                let one = self.name(best);
+                let other = any_of(equals);
                 said.push(t!(
                     "These runs do not show a difference between the medians of {one} and {other}.",
                     one,

@@ -17,6 +17,16 @@ pub enum Value {
     Missing,
 }
 
+impl Value {
+    #[must_use]
+    pub const fn amount(self) -> Option<u64> {
+        match self {
+            Self::Is(amount) => Some(amount),
+            Self::Never | Self::Missing => None,
+        }
+    }
+}
+
 /// The result of one run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Dot {
@@ -116,6 +126,14 @@ impl Results {
     #[must_use]
     pub fn get(&self, case: usize, nth: u32) -> Option<&Dot> {
         self.dots.get(nth as usize * self.cases + case)?.as_ref()
+    }
+}
+
+impl Extend<Dot> for Results {
+    fn extend<T: IntoIterator<Item = Dot>>(&mut self, dots: T) {
+        for dot in dots {
+            self.add(dot);
+        }
     }
 }
 

@@ -96,18 +96,17 @@ pub fn from_run(run: &Run) -> String {
     }
     let present = Present { settings: *world.settings(), network: world.network() };
     // Without a fault, the run may not even have begun.
-    world.run_until(
-        after
-            .first()
-            .map_or(world.now_us() + 10 * present.settings.timing.election.max_us, |timed| timed.at_us),
-    );
+    let settled_us = world.now_us() + 10 * present.settings.timing.election.max_us;
+    world.run_until(after.first().map_or(settled_us, |fault| fault.at_us));
     let mut writer =
         Writer { run, lines: Vec::new(), victims: Vec::new(), fixed: NodeSet::new(), present, world };
     writer.beginning(before, run.commands.iter().filter(|timed| is_by_hand(&timed.command)).count());
     let lasts_us = run.last_command_us().saturating_sub(writer.world.now_us());
     let within_us = lasts_us + AFTER_US_MIN.max(5 * present.settings.timing.election.max_us);
     writer.lines.push(format!("measure longest gap within {}s", within_us.div_ceil(1_000_000).min(3_600)));
-    if let Some(cluster) = run.setup.clusters.first().filter(|_| after.is_empty()) {
+    if after.is_empty()
+        && let Some(cluster) = run.setup.clusters.first()
+    {
         writer.lines.push(format!("crash the leader of {}", cluster.cluster));
     }
     for (place, timed) in after.iter().enumerate() {
@@ -117,6 +116,7 @@ pub fn from_run(run: &Run) -> String {
     writer.lines.join("\n") + "\n"
 }
 
+/// Plays the recorded run again, and writes a line for each of its commands. The world says what the command meant.
 struct Writer<'a> {
     run: &'a Run,
     world: World,
@@ -128,7 +128,16 @@ struct Writer<'a> {
     fixed: NodeSet,
 }
 
+/// Two followers are alike if they are in the same region, and each reconfiguration of the run treats them alike.
+#[derive(PartialEq, Eq)]
+struct Traits<'a> {
+    region: Option<&'a str>,
+    /// For each set of nodes in a reconfiguration: whether the node is in it.
+    is_named: Vec<bool>,
+}
+
 impl Writer<'_> {
+    /// Writes everything up to the first fault. `before` has the commands of that time. `by_hand` counts those that are left out.
     fn beginning(&mut self, before: &[TimedCommand], by_hand: usize) {
         self.lines.push(format!("recraft scenario {}", recraft_script::VERSION));
         if by_hand > 0 {
@@ -169,29 +178,33 @@ impl Writer<'_> {
         ));
     }
 
-    /// Plays up to the next command, and writes what the run has waited for.
+    /// Plays up to the next command, and writes what the run has waited for: the last milestone, and the time since then.
     fn wait_until(&mut self, at_us: u64) {
-        let (start, mut since_us, mut milestone) = (self.world.clusters(), self.world.now_us(), None);
-        let (mut views, mut changes) = (start.clone(), self.world.changes());
+        let start = self.world.clusters();
+        let mut since_us = self.world.now_us();
+        let mut milestone = None;
+        let mut views = start.clone();
+        let mut changes = self.world.changes();
         while self.world.next_event_us().is_some_and(|due_us| due_us <= at_us) {
             self.world.step();
-            if std::mem::replace(&mut changes, self.world.changes()) != changes {
+            if changes != self.world.changes() {
+                changes = self.world.changes();
                 let before = std::mem::replace(&mut views, self.world.clusters());
                 if let Some(reached) = views.iter().find_map(|view| self.milestone(view, &before, &start)) {
-                    (milestone, since_us) = (Some(reached), self.world.now_us());
+                    milestone = Some(reached);
+                    since_us = self.world.now_us();
                 }
             }
         }
         self.world.run_until(at_us);
+        // After a leader has been replaced, its number no longer stands for its role.
         self.fixed =
             self.fixed.iter().filter(|&node| views.iter().any(|view| view.leader == Some(node))).collect();
         self.lines.extend(milestone.map(|reached| format!("until {reached}")));
         let waits_us = at_us - since_us;
         if waits_us > 0 {
-            self.lines.push(format!(
-                "after {}",
-                time(if waits_us < 1_000 { waits_us } else { (waits_us + 500) / 1_000 * 1_000 })
-            ));
+            let rounded_us = if waits_us < 1_000 { waits_us } else { (waits_us + 500) / 1_000 * 1_000 };
+            self.lines.push(format!("after {}", time(rounded_us)));
         }
     }
 
@@ -202,7 +215,8 @@ impl Writer<'_> {
             [before, start].map(|views| views.iter().find(|other| other.cluster == cluster));
         let old_leader = start.and_then(|start| start.leader);
         if view.ended {
-            return before.filter(|before| !before.ended).map(|_| format!("{cluster} has ended"));
+            let has_just_ended = before.is_some_and(|before| !before.ended);
+            return has_just_ended.then(|| format!("{cluster} has ended"));
         }
         if view.leader.is_some()
             && view.leader != old_leader
@@ -324,7 +338,8 @@ impl Writer<'_> {
             let is_safe = *view.stage() == Stage::Stable || !self.fixed.contains(node);
             return is_safe.then(|| format!("the leader of {}", view.cluster));
         }
-        let is_equal = |&other: &NodeId| self.kind(other) == self.kind(node) && !self.fixed.contains(other);
+        let is_equal =
+            |&other: &NodeId| self.traits(other) == self.traits(node) && !self.fixed.contains(other);
         let equals: NodeSet = view.nodes.iter().filter(is_equal).collect();
         let mut except: Vec<String> = self.victims.iter().map(|(_, name)| name.clone()).collect();
         if view.leader.is_some_and(|leader| !self.fixed.contains(leader)) {
@@ -339,8 +354,7 @@ impl Writer<'_> {
         self.world.server(node)?.node_or_disk().cluster()
     }
 
-    /// Two followers are alike if they are in the same region, and each reconfiguration of the run treats them alike.
-    fn kind(&self, node: NodeId) -> (Option<&str>, Vec<bool>) {
+    fn traits(&self, node: NodeId) -> Traits<'_> {
         let is_in = |timed: &TimedCommand| match &timed.command {
             Command::Split { into, .. } | Command::ManagedSplit { into, .. } => {
                 into.iter().map(|part| part.members.contains(node)).collect()
@@ -353,6 +367,6 @@ impl Writer<'_> {
             _ => Vec::new(),
         };
         let region = self.world.environment().region_of(node).map(|region| region.name.as_str());
-        (region, self.run.commands.iter().flat_map(is_in).collect())
+        Traits { region, is_named: self.run.commands.iter().flat_map(is_in).collect() }
     }
 }

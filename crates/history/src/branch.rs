@@ -97,7 +97,7 @@ impl Branch {
 
     /// The command with this number, if it was already carried out.
     pub(super) fn done(&self, given: usize) -> Option<&TimedCommand> {
-        self.commands.get(given).filter(|_| given < self.head.given)
+        if given < self.head.given { self.commands.get(given) } else { None }
     }
 
     /// How far the branch has been played.

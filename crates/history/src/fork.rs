@@ -170,7 +170,10 @@ impl History {
     /// parent. If the cursor is on this branch, it moves to the parent first. The last branch cannot be
     /// deleted.
     pub fn remove(&mut self, id: BranchId) -> bool {
-        let Some(place) = self.place_of(id).filter(|_| self.branches.len() > 1) else { return false };
+        if self.branches.len() < 2 {
+            return false;
+        }
+        let Some(place) = self.place_of(id) else { return false };
         let (fork, began) = (self.branches[place].fork.clone(), self.branches[place].happenings.0);
         if place == self.current {
             let parent = fork.as_ref().map(|fork| fork.parent).filter(|&parent| self.get(parent).is_some());

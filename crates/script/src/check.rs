@@ -288,7 +288,9 @@ fn the_node(world: &World, names: Scope<'_>, who: &Who) -> Result<NodeId, String
     match who {
         Who::Node(node) => Ok(*node),
         Who::Named(name) => {
-            if let Some(it) = names.it.filter(|_| name == IT) {
+            if name == IT
+                && let Some(it) = names.it
+            {
                 return Ok(it);
             }
             let nodes = names.names.get(name).ok_or_else(|| t!("no node is called {name} yet", name))?;

@@ -58,7 +58,8 @@ pub fn complete(before: &str) -> Completion {
 
 /// Whether the end of a line is inside quotation marks or a comment.
 fn is_in_text(line: &str) -> bool {
-    let (mut quoted, mut escaped) = (false, false);
+    let mut quoted = false;
+    let mut escaped = false;
     for c in line.chars() {
         match c {
             '#' if !quoted => return true,

@@ -107,7 +107,8 @@ fn shows_a_violation_on_purpose(scenario: &Scenario, report: &Report) -> bool {
 /// The sentence that tells people that an earlier edition was played, if one was.
 #[must_use]
 pub fn edition_note(scenario: &Scenario, report: &Report) -> Option<String> {
-    let (edition, latest) = (report.run.setup.edition, Edition::LATEST);
+    let edition = report.run.setup.edition;
+    let latest = Edition::LATEST;
     if edition == latest {
         return None;
     }

@@ -132,7 +132,8 @@ pub(crate) fn meant(line: &str, can_be_read: impl Fn(&str) -> bool) -> Option<St
     if line.len() > LINE_MAX {
         return None;
     }
-    let (written, mut lines) = (words(line), Vec::new());
+    let written = words(line);
+    let mut lines = Vec::new();
     let lower: Vec<String> = written
         .iter()
         .map(|word| if word.starts_with('"') { word.clone() } else { word.to_ascii_lowercase() })
@@ -152,14 +153,19 @@ pub(crate) fn meant(line: &str, can_be_read: impl Fn(&str) -> bool) -> Option<St
 /// The words and symbols of a line. A quoted text is one word.
 fn words(line: &str) -> Vec<String> {
     let mut words: Vec<String> = Vec::new();
-    let (mut quoted, mut open) = (false, false);
+    let mut quoted = false;
+    let mut open = false;
     for c in line.chars() {
         let is_part = quoted || c == '"' || !(c.is_whitespace() || matches!(c, ',' | ':' | '=' | '|' | '#'));
-        match words.last_mut().filter(|_| open && is_part) {
-            Some(word) => word.push(c),
-            None if c == '#' => break,
-            None if !c.is_whitespace() => words.push(c.into()),
-            None => {}
+        if open
+            && is_part
+            && let Some(word) = words.last_mut()
+        {
+            word.push(c);
+        } else if c == '#' {
+            break;
+        } else if !c.is_whitespace() {
+            words.push(c.into());
         }
         open = is_part;
         quoted ^= c == '"';

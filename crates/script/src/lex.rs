@@ -55,7 +55,8 @@ impl Notes {
 
     /// The line as it was read, with the capitals of the language.
     pub(crate) fn spelled(&self, line: &str) -> String {
-        let (mut out, mut done) = (String::with_capacity(line.len()), 0);
+        let mut out = String::with_capacity(line.len());
+        let mut done = 0;
         for (&from, (to, word)) in self.respelled.borrow().iter() {
             out += &line[done..from];
             out += word;
@@ -202,7 +203,8 @@ pub(crate) fn end(line: &mut Line<'_>) -> Read<()> {
 /// Reads these words, one after the other.
 pub(crate) fn words(line: &mut Line<'_>, words: &str) -> Read<()> {
     words.split(' ').try_for_each(|expected| {
-        let (notes, from) = (line.state, line.current_token_start());
+        let notes = line.state;
+        let from = line.current_token_start();
         // Most words are looked for in vain.
         if !notes.any_case.get() && !line.starts_with(expected) {
             return Err(EmptyError);
@@ -247,7 +249,9 @@ pub(crate) fn has_sign(line: &mut Line<'_>, expected: &str) -> bool {
 
 /// Reads a whole word, and turns it into a value with `pick`.
 pub(crate) fn word_as<T>(line: &mut Line<'_>, what: Kind, pick: impl Fn(&str) -> Option<T>) -> Read<T> {
-    let (any_case, from, written) = (line.state.any_case.get(), line.current_token_start(), next_word(line));
+    let any_case = line.state.any_case.get();
+    let from = line.current_token_start();
+    let written = next_word(line);
     let picked = |word: &str| {
         if let Some(value) = pick(word) {
             return Some((value, word.to_owned()));

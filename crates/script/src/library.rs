@@ -167,7 +167,10 @@ impl Entry {
     /// The game that a level makes with this seed. `None` if it is no level.
     #[must_use]
     pub fn game(&self, seed: u64) -> Option<Self> {
-        let (header, rest) = self.text.split_once('\n').filter(|_| self.part() == Some(Part::Levels))?;
+        if self.part() != Some(Part::Levels) {
+            return None;
+        }
+        let (header, rest) = self.text.split_once('\n')?;
         Some(Self::new(&self.path, &format!("{header}\nseed {seed}\n{rest}")))
     }
 

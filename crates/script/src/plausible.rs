@@ -54,7 +54,11 @@ impl History {
         };
         let able: Vec<usize> = (0..self.logs.len()).filter(is_able).collect();
         let has_winner = !rng.percent(15);
-        let Some(&leader) = rng.pick(&able).filter(|_| has_winner) else { return };
+        // This draws a number even without a winner. Saved runs depend on the order of the numbers.
+        let Some(&leader) = rng.pick(&able) else { return };
+        if !has_winner {
+            return;
+        }
         let more = rng.between(1, 2) as usize;
         self.logs[leader].extend(std::iter::repeat_n(term, more));
         let log = self.logs[leader].clone();

@@ -311,7 +311,8 @@ impl<'a> Player<'a> {
                 let showing = caption.showing.iter().filter_map(|shown| self.target(shown));
                 let showing = showing.collect::<Result<_, _>>()?;
                 let terms = self.scenario.shows_terms || caption.showing.contains(&Shown::Terms);
-                let (text, see) = (self.with_names(&caption.text), caption.see.clone());
+                let text = self.with_names(&caption.text);
+                let see = caption.see.clone();
                 let named =
                     |shown: &Shown| if let Shown::Layout(layout) = shown { Some(*layout) } else { None };
                 let layout = caption.showing.iter().find_map(named).unwrap_or(self.scenario.layout);
@@ -354,10 +355,10 @@ impl<'a> Player<'a> {
     /// Fails if the leader has refused the last command, unless the scenario checks that itself.
     fn check_accepted(&self, given: usize) -> Result<(), String> {
         let asked = self.run.commands[given..].last().is_some_and(|timed| is_request(&timed.command));
-        let Some((name, reason)) = last_refusal(&self.world).filter(|_| asked && !self.looks_at_request())
-        else {
+        if !asked || self.looks_at_request() {
             return Ok(());
-        };
+        }
+        let Some((name, reason)) = last_refusal(&self.world) else { return Ok(()) };
         Err(t!(
             "the leader refused this: {reason}; if you expect that, add `expect refused {name}`",
             reason,
@@ -388,7 +389,7 @@ impl<'a> Player<'a> {
         loop {
             let now_us = self.world.now_us();
             let is_met = self.check(condition).is_ok();
-            since_us = since_us.filter(|_| is_met).or(is_met.then_some(now_us));
+            since_us = if is_met { since_us.or(Some(now_us)) } else { None };
             if since_us.is_some_and(|since_us| now_us - since_us >= for_us) {
                 return Ok(true);
             }
@@ -408,7 +409,7 @@ impl<'a> Player<'a> {
                 |since_us: Option<u64>| since_us.is_some_and(|since_us| now_us - since_us >= never.for_us);
             let has_lasted = lasts(never.since_us);
             let is_met = self.check(never.condition).is_ok();
-            never.since_us = never.since_us.filter(|_| is_met).or(is_met.then_some(now_us));
+            never.since_us = if is_met { never.since_us.or(Some(now_us)) } else { None };
             if has_lasted || lasts(never.since_us) {
                 let time = crate::write::time(now_us);
                 self.tell(never.line, Telling::Expected(Err(t!("this happened at {time}", time))));
@@ -430,15 +431,16 @@ impl<'a> Player<'a> {
                 let _ = self.try_to(timed.command);
                 continue;
             }
-            if due_us.is_none() {
+            let Some(due_us) = due_us else {
                 self.world.run_until(until_us);
                 self.measure();
                 self.look_for_never();
                 return Ok(false);
-            }
-            match due_us.filter(|_| self.you.is_some()) {
-                Some(due_us) => self.step_with_turns(due_us),
-                None => _ = self.world.step(),
+            };
+            if self.you.is_some() {
+                self.step_with_turns(due_us);
+            } else {
+                self.world.step();
             }
             self.measure();
             if !self.dropping.is_empty() || !self.never.is_empty() {

@@ -92,16 +92,18 @@ fn hash(run: &Run, more: &[u8]) -> u64 {
 #[must_use]
 pub fn question(template: &str, seed: u64) -> Option<Question> {
     let mut sketch = Sketch::of(template)?;
-    let mut luck = seed.wrapping_mul(GOLDEN);
+    // A fraction from 0 to 1, in units of 2⁻⁶⁴.
+    let mut fraction = seed.wrapping_mul(GOLDEN);
     let mut one_of = |answers: &[usize]| {
-        let scaled = u128::from(luck) * answers.len() as u128;
+        let scaled = u128::from(fraction) * answers.len() as u128;
         // What is left over is spread as evenly as the whole was.
-        luck = scaled as u64;
+        fraction = scaled as u64;
         answers.get((scaled >> 64) as usize).copied()
     };
     let mut sequence = Rng::new(seed).next_u64();
     // The other answers, with the seeds of their states.
-    let (mut others, mut wanted) = (Vec::new(), None);
+    let mut others = Vec::new();
+    let mut wanted = None;
     for _ in 0..TRIES_MAX {
         let state = split_mix(&mut sequence) >> 32;
         let Some((answer, mut kinds)) = sketch.answer(state) else { continue };
@@ -209,7 +211,8 @@ fn asked(scenario: &Scenario, report: &Report) -> Option<Asked> {
     })?;
     let kind = |choice: &Choice| written.choices.iter().position(|one| one.when == choice.when).unwrap_or(0);
     let kinds = asked.choices.iter().map(kind).collect();
-    let (asks, choices) = (asked.text.clone(), asked.choices.iter().map(|choice| choice.text.clone()));
+    let asks = asked.text.clone();
+    let choices = asked.choices.iter().map(|choice| choice.text.clone());
     let choices: Vec<String> = choices.collect();
     let answer = told().find_map(|what| match what {
         Telling::Revealed { answer, .. } => Some(answer.clone()),

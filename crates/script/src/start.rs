@@ -13,7 +13,9 @@ pub(crate) fn elect_leaders(setup: &mut Setup, with_term: &NodeSet) {
         let staged = || cluster.members.iter().filter_map(|node| Some((node, setup.stage.get(&node)?)));
         let Some((leader, own)) = staged().find(|(_, node)| node.leads) else { continue };
         let term = least_term(&staged().map(|(_, node)| node).collect::<Vec<_>>(), Some(own));
-        if let Some(own) = setup.stage.get_mut(&leader).filter(|_| !with_term.contains(leader)) {
+        if !with_term.contains(leader)
+            && let Some(own) = setup.stage.get_mut(&leader)
+        {
             own.term = term;
         }
         elect(leader, &cluster.members, with_term, &mut setup.stage);

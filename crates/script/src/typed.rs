@@ -12,9 +12,12 @@
 /// The number of the first line that is neither.
 pub fn decode(bytes: Vec<u8>) -> Result<String, usize> {
     let wide = |unit: fn([u8; 2]) -> u16| {
+        if !bytes.len().is_multiple_of(2) {
+            return Err(1);
+        }
         let units = bytes.chunks_exact(2).map(|pair| unit([pair[0], pair[1]]));
         let read: Result<String, _> = char::decode_utf16(units).collect();
-        read.ok().filter(|_| bytes.len().is_multiple_of(2)).ok_or(1)
+        read.map_err(|_| 1)
     };
     match bytes[..] {
         [0xff, 0xfe, ..] | [_, 0, ..] => wide(u16::from_le_bytes),
@@ -29,8 +32,10 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, usize> {
 /// The lines of a text. Slides and word processors also end lines with a vertical tab or with a separator of
 /// Unicode. Inside quotation marks, these characters belong to the text.
 pub(crate) fn lines(text: &str) -> Vec<&str> {
-    let (mut lines, mut start) = (Vec::new(), 0);
-    let (mut quoted, mut escaped) = (false, false);
+    let mut lines = Vec::new();
+    let mut start = 0;
+    let mut quoted = false;
+    let mut escaped = false;
     for (at, c) in text.char_indices() {
         let ends = match c {
             '\n' => true,
@@ -61,7 +66,8 @@ pub(crate) struct Plain {
 
 impl Plain {
     pub(crate) fn of(line: &str) -> Self {
-        let (mut plain, mut at) = (Self::default(), 0);
+        let mut plain = Self::default();
+        let mut at = 0;
         while let Some(c) = line[at..].chars().next() {
             let next = at + c.len_utf8();
             if c == '#' {
@@ -178,8 +184,10 @@ const fn closes(open: char) -> &'static [char] {
 /// If no mark fits, any mark closes the text: people mix them, and programs sometimes turn them the wrong
 /// way.
 fn end_of_text(open: char, rest: &str) -> Option<(usize, char)> {
-    let (mut depth, mut escaped) = (0, false);
-    let (closing, mut any) = (closes(open), None);
+    let mut depth = 0;
+    let mut escaped = false;
+    let closing = closes(open);
+    let mut any = None;
     for (at, c) in rest.char_indices() {
         if !escaped && closing.contains(&c) {
             if depth == 0 {

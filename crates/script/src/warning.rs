@@ -14,7 +14,8 @@ pub struct Warning {
 
 /// The names in braces that no earlier line gives. Readers would see them as they are.
 pub(crate) fn of_names(steps: &[Step]) -> Vec<Warning> {
-    let (mut given, mut warnings) = (Vec::new(), Vec::new());
+    let mut given = Vec::new();
+    let mut warnings = Vec::new();
     for Step { line, instruction } in steps {
         let texts: Vec<&String> = match instruction {
             Instruction::Name { name, .. } => {

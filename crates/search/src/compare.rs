@@ -98,7 +98,7 @@ impl Default for Trial {
 
 /// The results of one run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Outcome {
+pub struct Measurement {
     pub means: Means,
     pub seed: u64,
     /// How long it took until every new cluster had a leader with a committed entry, in microseconds. `None`
@@ -171,7 +171,7 @@ impl Trial {
     }
 
     #[must_use]
-    pub fn play(&self, means: Means) -> Outcome {
+    pub fn play(&self, means: Means) -> Measurement {
         let run = self.run(means);
         let mut world = World::new(run.setup.clone());
         let mut meter = Meter::default();
@@ -188,7 +188,7 @@ impl Trial {
         }
         let mut series = Series::new(BUCKET_US);
         series.read(&meter, world.lineage());
-        Outcome {
+        Measurement {
             means,
             seed: self.seed,
             took_us,
@@ -232,8 +232,8 @@ pub fn data(clusters: &[ClusterSetup], bytes: u64) -> Table<NodeId, NodeStage> {
 mod tests {
     use super::*;
 
-    fn longest_gap_us(outcome: &Outcome) -> u64 {
-        outcome.gaps.iter().map(|gap| gap.us).max().unwrap_or(0)
+    fn longest_gap_us(measurement: &Measurement) -> u64 {
+        measurement.gaps.iter().map(|gap| gap.us).max().unwrap_or(0)
     }
 
     fn trial(change: Change) -> Trial {
@@ -242,26 +242,30 @@ mod tests {
 
     #[test]
     fn recraft_answers_more_requests_during_a_split_than_the_baseline() {
-        let outcomes = Means::ALL.map(|means| trial(Change::Split).play(means));
-        let [recraft, manager] = &outcomes;
-        assert!(outcomes.iter().all(|outcome| outcome.violations == 0 && outcome.took_us.is_some()));
-        assert!(longest_gap_us(recraft) < longest_gap_us(manager), "{outcomes:?}");
-        assert!(recraft.during.answered > manager.during.answered, "{outcomes:?}");
+        let measurements = Means::ALL.map(|means| trial(Change::Split).play(means));
+        let [recraft, manager] = &measurements;
+        assert!(
+            measurements
+                .iter()
+                .all(|measurement| measurement.violations == 0 && measurement.took_us.is_some())
+        );
+        assert!(longest_gap_us(recraft) < longest_gap_us(manager), "{measurements:?}");
+        assert!(recraft.during.answered > manager.during.answered, "{measurements:?}");
         // Up to the change, both runs are the same.
         assert_eq!(recraft.before, manager.before);
-        assert!(recraft.before.answered > 500, "{outcomes:?}");
+        assert!(recraft.before.answered > 500, "{measurements:?}");
         // After the change, both clusters serve as many requests as before.
-        for outcome in &outcomes {
-            assert!(outcome.after.per_second > 0.8 * outcome.before.per_second, "{outcome:?}");
+        for measurement in &measurements {
+            assert!(measurement.after.per_second > 0.8 * measurement.before.per_second, "{measurement:?}");
         }
     }
 
     #[test]
     fn a_merge_with_more_data_has_a_longer_gap() {
         let gap = |means, data_bytes| {
-            let outcome = Trial { data_bytes, ..trial(Change::Merge) }.play(means);
-            assert_eq!((outcome.violations, outcome.took_us.is_some()), (0, true), "{outcome:?}");
-            longest_gap_us(&outcome)
+            let measurement = Trial { data_bytes, ..trial(Change::Merge) }.play(means);
+            assert_eq!((measurement.violations, measurement.took_us.is_some()), (0, true), "{measurement:?}");
+            longest_gap_us(&measurement)
         };
         for means in Means::ALL {
             let (little, much) = (gap(means, 0), gap(means, 8_000_000));
@@ -270,7 +274,7 @@ mod tests {
     }
 
     #[test]
-    fn the_same_trial_has_the_same_outcome() {
+    fn the_same_trial_has_the_same_measurement() {
         for means in Means::ALL {
             let play = || trial(Change::Merge).play(means);
             assert_eq!(play(), play());

@@ -60,7 +60,7 @@ pub(crate) fn serve(request: WhatIf, now_ms: &dyn Fn() -> f64, answer: &mut dyn 
         }),
         WhatIf::Export { design, dots, quantity, format } => {
             let mut results = Results::new(&design);
-            dots.into_iter().for_each(|dot| results.add(dot));
+            results.extend(dots);
             Ok(Answer::Written(export::write(&design, &results, quantity, format)))
         }
     };
@@ -74,7 +74,8 @@ fn play(
     now_ms: &dyn Fn() -> f64,
     answer: &mut dyn FnMut(Answer),
 ) -> Finding {
-    let (mut dots, mut said_ms) = (Vec::new(), f64::NEG_INFINITY);
+    let mut dots = Vec::new();
+    let mut said_ms = f64::NEG_INFINITY;
     for nth in (0..experiment.seeds()).filter(|&nth| u64::from(nth) % shard.of.max(1) == shard.index) {
         dots.extend((0..experiment.case_count()).filter_map(|case| experiment.play(case, nth, || false)));
         if now_ms() - said_ms >= EVERY_MS {
@@ -105,7 +106,8 @@ mod tests {
         for workers in [1, 3, 8] {
             let request = Request::WhatIf(WhatIf::Play { text: TEXT.into(), shard: Shard::WHOLE });
             let (mut team, parts) = Team::divide(&request, workers);
-            let (mut results, mut lasts) = (Results::new(&design), Vec::new());
+            let mut results = Results::new(&design);
+            let mut lasts = Vec::new();
             for (place, part) in parts.iter().enumerate().rev() {
                 crate::serve_many_runs(&code::write(part), &|| 0.0, &mut |bytes| {
                     let Some(Answer::WhatIf(Finding::Dots { dots, last })) =
@@ -113,7 +115,7 @@ mod tests {
                     else {
                         panic!("not dots");
                     };
-                    dots.into_iter().for_each(|dot| results.add(dot));
+                    results.extend(dots);
                     lasts.push(last);
                 });
             }

@@ -135,7 +135,8 @@ fn row(props: &Props, case: usize, row: &Row) -> Element {
 }
 
 fn strip(props: &Props, case: usize, row: &Row) -> Element {
-    let (chart, selected) = (&props.chart, props.selected);
+    let chart = &props.chart;
+    let selected = props.selected;
     let strip = Strip::of(chart, row, FRAME);
     let place = place_in(chart, case, selected);
     let ring = place.and_then(|place| strip.dot(place)).map(|(x, y)| {
@@ -189,7 +190,8 @@ fn mark(mark: Mark) -> Option<Element> {
 
 /// A mouse selects the dot that it points at, and a click opens it. A finger only selects, because it covers many dots.
 fn listening(strip: Element, props: &Props, case: usize) -> Element {
-    let (chart, selected) = (props.chart.clone(), props.selected);
+    let chart = props.chart.clone();
+    let selected = props.selected;
     let pointing = |is_pressed: bool| {
         let chart = chart.clone();
         send(&props.on, move |event: PointerEvent| {

@@ -17,8 +17,8 @@ use super::message;
 
 pub struct Props {
     pub form: Rc<Form>,
-    /// See [`super::WhatIf::mistakes`].
-    pub mistakes: u32,
+    /// See [`super::WhatIf::refused_texts`].
+    pub refused_texts: u32,
     pub on: Callback<Msg>,
 }
 
@@ -33,7 +33,8 @@ fn change(text: &str) -> Msg {
 }
 
 pub fn form(props: &Props) -> Html {
-    let (form, on) = (&*props.form, &props.on);
+    let form = &*props.form;
+    let on = &props.on;
     let choices = |id, offers: &[Offer]| {
         let choice = |offer: &Offer| (offer.label.clone(), offer.text == form.text, change(&offer.text));
         menu(id, on, vec![("", offers.iter().map(choice).collect())])
@@ -119,7 +120,8 @@ fn sentence(props: &Props, sentence: &Sentence) -> Element {
 
 /// A part of the text that the user can change.
 fn field(props: &Props, field: Field, label: &str, is_quoted: bool) -> Element {
-    let (form, value) = (props.form.clone(), props.form.value(field).to_owned());
+    let form = props.form.clone();
+    let value = props.form.value(field).to_owned();
     let changed = send(&props.on, move |event: Event| {
         let typed = value_of(&event);
         Some(change(&form.with(field, &if is_quoted { typed.replace(['"', '\\'], "") } else { typed })))
@@ -128,7 +130,7 @@ fn field(props: &Props, field: Field, label: &str, is_quoted: bool) -> Element {
         .class("part")
         .id(format!("part-{}", field.from))
         // What the user types stays while the page is rendered, but only as long as the text has this value.
-        .key(format!("{} {value}", props.mistakes))
+        .key(format!("{} {value}", props.refused_texts))
         .label(label.to_owned())
         .attr("size", value.chars().count().max(1))
         .attr("spellcheck", "false")

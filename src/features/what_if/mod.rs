@@ -47,7 +47,7 @@ pub struct WhatIf {
     /// What is wrong with the text, or what has failed.
     problems: Vec<String>,
     /// How many texts had errors. A field that shows such a text is made again when this number changes.
-    mistakes: u32,
+    refused_texts: u32,
     /// What the last button has done, if that cannot be seen.
     said: &'static str,
     pane: Pane,
@@ -60,8 +60,9 @@ pub struct WhatIf {
     /// Reads the text, and then plays it.
     job: Option<Job>,
     /// Opens a run, or writes a file.
-    errand: Option<Job>,
-    saves: Option<Format>,
+    side_job: Option<Job>,
+    /// The format of the file that the worker writes.
+    saving: Option<Format>,
     restored: reload::Restored,
 }
 
@@ -113,20 +114,30 @@ impl WhatIf {
             WhatIfMsg::Play => self.read(page),
             WhatIfMsg::Stop => self.job = None,
             WhatIfMsg::Answered(sent) => {
-                sent.to(&mut self.job).into_iter().for_each(|news| self.hear(news, page));
+                if let Some(news) = sent.to(&mut self.job) {
+                    self.receive(news, page);
+                }
             }
             WhatIfMsg::Done(sent) => {
-                sent.to(&mut self.errand).into_iter().for_each(|news| self.hear(news, page));
+                if let Some(news) = sent.to(&mut self.side_job) {
+                    self.receive(news, page);
+                }
             }
             WhatIfMsg::Measure(quantity) => {
-                self.played.iter_mut().for_each(|played| played.measure(quantity));
+                if let Some(played) = &mut self.played {
+                    played.measure(quantity);
+                }
             }
-            WhatIfMsg::Select(run) => self.played.iter_mut().for_each(|played| played.selected = Some(run)),
+            WhatIfMsg::Select(run) => {
+                if let Some(played) = &mut self.played {
+                    played.selected = Some(run);
+                }
+            }
             WhatIfMsg::Watch(run) => {
                 let Some(played) = &mut self.played else { return };
                 played.selected = Some(run);
                 let ask = Ask::Open { text: played.form.text.clone(), case: run.case, nth: run.nth };
-                self.send(ask, page);
+                self.start_side_job(ask, page);
             }
             WhatIfMsg::Back => self.go_back(page),
             WhatIfMsg::Table(as_table) => self.as_table = as_table,
@@ -137,7 +148,8 @@ impl WhatIf {
             },
             WhatIfMsg::Save(format) => self.save(format, page),
             WhatIfMsg::Link => {
-                let (on, address) = (page.on.clone(), browser::address());
+                let on = page.on.clone();
+                let address = browser::address();
                 NewLink::scenario(self.texts.present(), Edition::LATEST).pack(move |link| {
                     browser::copy(&format!("{address}#{link}"), move |done| {
                         on.emit(message(WhatIfMsg::Linked(done)));
@@ -201,11 +213,12 @@ impl WhatIf {
         page.start_job(&mut self.job, &Request::WhatIf(ask), |sent| message(WhatIfMsg::Answered(sent)));
     }
 
-    fn send(&mut self, ask: Ask, page: &Page) {
-        page.start_job(&mut self.errand, &Request::WhatIf(ask), |sent| message(WhatIfMsg::Done(sent)));
+    fn start_side_job(&mut self, ask: Ask, page: &Page) {
+        page.start_job(&mut self.side_job, &Request::WhatIf(ask), |sent| message(WhatIfMsg::Done(sent)));
     }
 
-    fn hear(&mut self, news: News, page: &mut Page) {
+    /// Takes the answer of a worker.
+    fn receive(&mut self, news: News, page: &mut Page) {
         match news {
             Ok(Answer::WhatIf(Finding::Form(form))) => self.play(form, page),
             Ok(Answer::WhatIf(Finding::Dots { dots, .. })) => {
@@ -214,10 +227,10 @@ impl WhatIf {
                 }
             }
             Ok(Answer::WhatIf(Finding::Replay(replay))) => self.watch(replay, page),
-            Ok(Answer::Written(file)) => self.write(self.saves, &file),
+            Ok(Answer::Written(file)) => self.download(self.saving, &file),
             Ok(Answer::Checked(flaws)) => {
                 self.problems = flaws.iter().map(|flaw| self.texts.problem(flaw)).collect();
-                self.mistakes += 1;
+                self.refused_texts += 1;
                 if self.played.is_none() {
                     self.pane = Pane::Text;
                 }
@@ -227,11 +240,12 @@ impl WhatIf {
         }
     }
 
+    /// The text has been read. Now all workers play its runs.
     fn play(&mut self, form: Form, page: &mut Page) {
         self.texts.respell(&form.text);
         self.keep(form.text.clone(), page);
         self.start(Ask::Play { text: form.text.clone(), shard: Shard::WHOLE }, page);
-        let mut played = Played::new(Rc::new(form), self.played.as_ref(), self.mistakes);
+        let mut played = Played::new(Rc::new(form), self.played.as_ref(), self.refused_texts);
         if let Some(quantity) = self.restored.quantity.take() {
             played.measure(quantity);
         }
@@ -240,16 +254,14 @@ impl WhatIf {
     }
 
     fn watch(&mut self, Replay { run, at, problem }: Replay, page: &mut Page) {
-        let Some((played, selected)) =
-            self.played.as_ref().and_then(|played| Some((played, played.selected?)))
-        else {
-            return;
-        };
+        let Some(played) = &self.played else { return };
+        let Some(selected) = played.selected else { return };
         let words = played.words_of(selected);
         let words = if problem.is_empty() { words } else { format!("{words} ({problem})") };
         // From one run of the experiment to the next, the way back stays the same.
         let from = self.watched(page).map_or(page.activities.now().number, |watched| watched.from);
-        let (title, at_us) = (t!("A run of the experiment"), at.at_us.saturating_sub(BEFORE_US));
+        let title = t!("A run of the experiment");
+        let at_us = at.at_us.saturating_sub(BEFORE_US);
         page.open(Opening::Example { title, run: Box::new(run), at_us, selection: None });
         page.places.open(None);
         page.places.focus("play");
@@ -312,14 +324,15 @@ impl WhatIf {
     fn save(&mut self, format: Option<Format>, page: &Page) {
         let (Some(format), Some(played)) = (format, &self.played) else {
             let text = with_edition(self.texts.present(), Edition::LATEST);
-            return self.write(None, &text);
+            return self.download(None, &text);
         };
-        self.saves = Some(format);
-        let (design, dots) = (played.form.design.clone(), played.results.dots().cloned().collect());
-        self.send(Ask::Export { design, dots, quantity: played.chart.quantity, format }, page);
+        self.saving = Some(format);
+        let design = played.form.design.clone();
+        let dots = played.results.dots().cloned().collect();
+        self.start_side_job(Ask::Export { design, dots, quantity: played.chart.quantity, format }, page);
     }
 
-    fn write(&mut self, format: Option<Format>, file: &str) {
+    fn download(&mut self, format: Option<Format>, file: &str) {
         let (ending, kind) = match format {
             Some(Format::Csv) => ("csv", "text/csv"),
             Some(Format::Json) => ("json", "application/json"),

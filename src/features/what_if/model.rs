@@ -65,16 +65,16 @@ pub struct Played {
     pub results: Results,
     pub chart: Rc<Chart>,
     pub selected: Option<RunOfCase>,
-    /// How many texts had errors before this one.
-    pub mistakes: u32,
+    /// How many texts the worker had refused before this one.
+    pub refused_texts: u32,
 }
 
 impl Played {
     /// The measure that the user has chosen for the experiment `before` stays, unless the text names another one now.
-    pub fn new(form: Rc<Form>, before: Option<&Self>, mistakes: u32) -> Self {
+    pub fn new(form: Rc<Form>, before: Option<&Self>, refused_texts: u32) -> Self {
         let design = &form.design;
         let is_same = |before: &&Self| {
-            (before.form.design.quantity, &before.form.design.until) == (design.quantity, &design.until)
+            before.form.design.quantity == design.quantity && before.form.design.until == design.until
         };
         let quantity = before.filter(is_same).map_or(design.quantity, |before| before.chart.quantity);
         let results = Results::new(design);
@@ -83,12 +83,12 @@ impl Played {
             form,
             results,
             selected: None,
-            mistakes,
+            refused_texts,
         }
     }
 
     pub fn add(&mut self, dots: Vec<Dot>) {
-        dots.into_iter().for_each(|dot| self.results.add(dot));
+        self.results.extend(dots);
         if self.results.seeds() != self.chart.seeds {
             self.measure(self.chart.quantity);
         }
@@ -100,7 +100,8 @@ impl Played {
 
     /// The row, the seed and the value of a run.
     pub fn words_of(&self, RunOfCase { case, nth }: RunOfCase) -> String {
-        let (design, quantity) = (&self.form.design, self.chart.quantity);
+        let design = &self.form.design;
+        let quantity = self.chart.quantity;
         let value = match self.results.get(case, nth).and_then(|dot| dot.value(quantity)) {
             Some(value) => format!("{}: {}", design.title_of(quantity), self.chart.words(value)),
             None => t!("It did not apply").into(),
@@ -128,6 +129,7 @@ pub fn beside(chart: &Chart, case: usize, selected: Option<RunOfCase>, steps: is
     let dots = &chart.rows[case].dots;
     let last = dots.len().checked_sub(1)?;
     let from = place_in(chart, case, selected);
+    // The first press of an arrow key selects the median itself.
     let steps = if from.is_none() && steps.abs() <= 1 { 0 } else { steps };
     Some(RunOfCase { case, nth: dots[from.unwrap_or(last / 2).saturating_add_signed(steps).min(last)].nth })
 }
@@ -152,7 +154,8 @@ mod tests {
         let mut played = Played::new(Rc::new(Form::of(&experiment)), None, 0);
         played
             .add(experiment.play_all(&played.form.design, PlayOptions::default()).dots().cloned().collect());
-        let (chart, dots) = (&played.chart, &played.chart.rows[0].dots);
+        let chart = &played.chart;
+        let dots = &played.chart.rows[0].dots;
         let median = beside(chart, 0, None, 1);
         assert_eq!(place_in(chart, 0, median), Some(4));
         assert_eq!(place_in(chart, 0, beside(chart, 0, median, -1)), Some(3));

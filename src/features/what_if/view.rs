@@ -53,7 +53,8 @@ pub fn watched(state: &WhatIf, page: &Page) -> Option<Element> {
 }
 
 fn findings(state: &WhatIf, played: &Played, on: &Callback<Msg>) -> Element {
-    let (design, chart) = (&played.form.design, &played.chart);
+    let design = &played.form.design;
+    let chart = &played.chart;
     let quantities = Quantity::ALL
         .into_iter()
         .filter(|&quantity| quantity != Quantity::TimeUntil || design.until.is_some());
@@ -144,7 +145,8 @@ fn selection(played: &Played, on: &Callback<Msg>) -> Element {
 }
 
 fn controls(state: &WhatIf, played: &Played, on: &Callback<Msg>) -> Element {
-    let (done, all) = (played.chart.seeds, played.form.design.seeds);
+    let done = played.chart.seeds;
+    let all = played.form.design.seeds;
     let files = [
         (None, t!("The experiment")),
         (Some(Format::Svg), "SVG"),
@@ -203,7 +205,7 @@ fn side(state: &WhatIf, on: &Callback<Msg>) -> Element {
     let content = match (state.pane, &state.played) {
         (Pane::Sentences, Some(played)) => memo(
             form::form,
-            form::Props { form: played.form.clone(), mistakes: played.mistakes, on: on.clone() },
+            form::Props { form: played.form.clone(), refused_texts: played.refused_texts, on: on.clone() },
         ),
         (Pane::Sentences, None) => Html::default(),
         (Pane::Text, _) => memo(text, TextProps { text: state.texts.present().to_owned(), on: on.clone() }),

@@ -41,11 +41,23 @@ fn wrap(text: &str, width: usize) -> Vec<String> {
     lines
 }
 
+#[derive(Clone, Copy)]
+struct Point {
+    x: f32,
+    y: f32,
+}
+
+const fn point(x: f32, y: f32) -> Point {
+    Point { x, y }
+}
+
+/// The elements of the file so far.
 #[derive(Default)]
 struct Picture(String);
 
 impl Picture {
-    fn text(&mut self, class: &str, anchor: &str, [x, y]: [f32; 2], text: &str) {
+    fn text(&mut self, class: &str, anchor: &str, at: Point, text: &str) {
+        let Point { x, y } = at;
         let _ = write!(
             self.0,
             r#"<text class="{class}" text-anchor="{anchor}" x="{x:.0}" y="{y:.0}">{}</text>"#,
@@ -57,10 +69,10 @@ impl Picture {
         let _ = write!(self.0, r#"<path class="{class}" d="{path}"/>"#);
     }
 
-    /// Writes "not within 30 s" in a narrow column. The last line is at `y`.
-    fn never(&mut self, anchor: &str, [x, y]: [f32; 2], chart: &Chart) {
+    /// Writes "not within 30 s" in a narrow column. The last line is at this point.
+    fn never(&mut self, anchor: &str, at: Point, chart: &Chart) {
         for (above, line) in wrap(&chart.number(Value::Never), 11).iter().rev().enumerate() {
-            self.text("dim bad", anchor, [x, y - 13.0 * above as f32], line);
+            self.text("dim bad", anchor, point(at.x, at.y - 13.0 * above as f32), line);
         }
     }
 
@@ -68,7 +80,7 @@ impl Picture {
     fn paragraph(&mut self, class: &str, mut y: f32, text: &str) -> f32 {
         for line in wrap(text, if class == "dim" { 132 } else { 120 }) {
             y += 18.0;
-            self.text(class, "start", [12.0, y], &line);
+            self.text(class, "start", point(12.0, y), &line);
         }
         y
     }
@@ -76,7 +88,7 @@ impl Picture {
 
 pub(super) fn svg(design: &Design, chart: &Chart) -> String {
     let mut picture = Picture::default();
-    picture.text("title", "start", [12.0, 28.0], &design.title);
+    picture.text("title", "start", point(12.0, 28.0), &design.title);
     let mut y = 32.0;
     for line in chart.verdict.lines().chain(chart.reasons.iter().map(String::as_str)) {
         y = picture.paragraph("", y, line);
@@ -87,18 +99,20 @@ pub(super) fn svg(design: &Design, chart: &Chart) -> String {
     for &tick in &chart.axis.ticks {
         let x = frame(top).x(chart.axis.share(Value::Is(tick)));
         picture.path("grid", &format!("M{x:.1} {top}V{bottom}"));
-        picture.text("dim", "middle", [x, bottom + 16.0], &chart.number(Value::Is(tick)));
+        picture.text("dim", "middle", point(x, bottom + 16.0), &chart.number(Value::Is(tick)));
     }
     if chart.has_never() {
-        let (x, y, height) = (NEVER - 34.0, top - 32.0, bottom - top + 32.0);
+        let x = NEVER - 34.0;
+        let y = top - 32.0;
+        let height = bottom - top + 32.0;
         let _ = write!(
             picture.0,
             r#"<rect class="bad" opacity=".1" x="{x}" y="{y}" width="68" height="{height}" rx="5"/>"#
         );
-        picture.never("middle", [NEVER, top - 4.0], chart);
+        picture.never("middle", point(NEVER, top - 4.0), chart);
     }
     for (x, name) in COLUMNS.into_iter().zip([t!("median"), t!("95 %"), t!("worst")]) {
-        picture.text("dim", "end", [x, top - 4.0], name);
+        picture.text("dim", "end", point(x, top - 4.0), name);
     }
     for (place, row) in chart.rows.iter().enumerate() {
         let base = top + ROW * place as f32 + STACK + 6.0;
@@ -126,7 +140,7 @@ fn dots(picture: &mut Picture, chart: &Chart, row: &Row, base: f32) {
     picture.path("grid", &format!("M{LEFT} {base}H{RIGHT}"));
     picture.path("dots", &strip.dots_path());
     if row.never > 0 {
-        picture.text("bad", "middle", [NEVER, base], &tn!(row.never, "{count} run", "{count} runs"));
+        picture.text("bad", "middle", point(NEVER, base), &tn!(row.never, "{count} run", "{count} runs"));
     }
     let x = |position| match position {
         Position::OnAxis(share) => frame.x(share),
@@ -150,20 +164,20 @@ fn dots(picture: &mut Picture, chart: &Chart, row: &Row, base: f32) {
 fn figures(picture: &mut Picture, chart: &Chart, row: &Row, base: f32) {
     let lines = wrap(&row.label, 26);
     for (place, line) in lines.iter().take(3).rev().enumerate() {
-        picture.text("", "start", [12.0, base - 15.0 * place as f32], line);
+        picture.text("", "start", point(12.0, base - 15.0 * place as f32), line);
     }
     let mut notes = vec![row.published_words(chart.quantity)];
     notes.extend(row.without_leader_words());
     notes.extend(row.unapplied_words());
     notes.retain(|note| !note.is_empty());
-    picture.text("dim", "start", [12.0, base + 15.0], &notes.join(", "));
+    picture.text("dim", "start", point(12.0, base + 15.0), &notes.join(", "));
     let Some(figures) = row.figures else { return };
     for (place, value) in [Some(figures.median), figures.p95, Some(figures.worst)].into_iter().enumerate() {
-        let at = [COLUMNS[place], base];
+        let at = point(COLUMNS[place], base);
         match value.unwrap_or(Value::Missing) {
             Value::Never => picture.never("end", at, chart),
             value => picture.text(if place == 0 { "bold" } else { "" }, "end", at, &chart.number(value)),
         }
     }
-    picture.text("dim", "end", [COLUMNS[0], base + 15.0], &chart.interval_words(row));
+    picture.text("dim", "end", point(COLUMNS[0], base + 15.0), &chart.interval_words(row));
 }

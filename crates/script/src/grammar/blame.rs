@@ -29,7 +29,8 @@ impl Origins {
     }
 
     pub(super) fn note_settings(&mut self, line: usize, before: &Present, after: &Present) {
-        let (old, new) = (before.settings.timing, after.settings.timing);
+        let old = before.settings.timing;
+        let new = after.settings.timing;
         let changes = [
             (TimeSetting::Latency, before.network.latency != after.network.latency),
             (TimeSetting::ElectionTimeout, old.election != new.election),

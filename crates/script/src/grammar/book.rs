@@ -159,9 +159,12 @@ impl Book {
         let setup = &mut self.scenario.setup;
         let mut rng = Rng::new(setup.seed);
         let mut between = |(least, most): (u32, u32)| rng.between(least.into(), most.into()) as u32;
-        let (size, terms) = (self.size.map(&mut between), self.terms.map(&mut between));
+        let size = self.size.map(&mut between);
+        let terms = self.terms.map(&mut between);
         for cluster in &mut setup.clusters {
-            if let Some(size) = size.filter(|_| cluster.cluster == ClusterId(1)) {
+            if cluster.cluster == ClusterId(1)
+                && let Some(size) = size
+            {
                 *cluster = first_cluster(size);
             }
             for (node, stage) in
@@ -177,7 +180,9 @@ impl Book {
     pub(super) fn finish(mut self, lines: &[&str]) -> Result<Scenario, Vec<ScenarioError>> {
         self.choose();
         start::elect_leaders(&mut self.scenario.setup, &self.with_term);
-        if let Some(chance) = self.chance.as_mut().filter(|_| self.stretches_terms) {
+        if self.stretches_terms
+            && let Some(chance) = &mut self.chance
+        {
             chance.stretch_terms(&mut self.scenario.setup);
         }
         let data_warning = self.add_data();

@@ -93,7 +93,9 @@ impl Chance {
         depth: usize,
     ) -> Result<Vec<Vec<Numbered<'a>>>, ScenarioError> {
         let wrong = |(line, number): Numbered<'_>, what: String| Err(whole_line(number, line, what));
-        let (mut parts, mut part, mut repeats) = (Vec::new(), Vec::new(), 0);
+        let mut parts = Vec::new();
+        let mut part = Vec::new();
+        let mut repeats = 0;
         while let Some((line, kind)) = lines.next() {
             match kind {
                 Some(Statement::Draw(Drawing::OneOf | Drawing::AnyOrder)) if depth == DEPTH_MAX => {

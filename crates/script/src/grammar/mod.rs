@@ -107,7 +107,9 @@ pub(crate) fn parse_plain(text: &str, seed: Option<u64>) -> Result<Scenario, Vec
     let mut book = Book::new();
     let mut numbered: Vec<(&str, usize)> = numbered.map(|(line, number)| (*line, number)).collect();
     book.chance = Chance::choose(&mut numbered, seed).map_err(|error| vec![error])?;
-    let (mut next, mut repeats, mut repeated) = (0, Vec::new(), 0);
+    let mut next = 0;
+    let mut repeats = Vec::new();
+    let mut repeated = 0;
     while let Some(&(line, number)) = numbered.get(next) {
         next += 1;
         match read(number, line, &notes, |input| statement(input, &book)) {
@@ -154,7 +156,9 @@ pub(crate) fn parse_plain(text: &str, seed: Option<u64>) -> Result<Scenario, Vec
             break;
         }
     }
-    if let Some(repeat) = repeats.last().filter(|_| book.errors.is_empty()) {
+    if book.errors.is_empty()
+        && let Some(repeat) = repeats.last()
+    {
         let (line, number) = numbered[repeat.from - 1];
         book.errors.push(whole_line(number, line, t!("this `repeat` has no `end`").into()));
     }
@@ -240,7 +244,8 @@ fn read<'a, T>(
         }
         Err(EmptyError) => {
             let (at, width, problem) = notes.problem(&plain.text);
-            let (from, to) = (plain.place(at), plain.place(at + width));
+            let from = plain.place(at);
+            let to = plain.place(at + width);
             let column = text[..from].chars().count() + 1;
             let width = text[from..to].chars().count().max(1);
             Err(ScenarioError { line: number, column, width, problem, text: text.into() })
@@ -422,7 +427,8 @@ fn stage(line: &mut Line<'_>) -> Read<Statement> {
     } else {
         return nodes::nothing();
     };
-    let (mut stage, mut term) = (NodeStage { leads, ..NodeStage::default() }, None);
+    let mut stage = NodeStage { leads, ..NodeStage::default() };
+    let mut term = None;
     while goes_on {
         if has(line, "term") {
             term = Some(number(line, Kind::Term)?);

@@ -67,7 +67,9 @@ fn by_role(line: &mut Line<'_>) -> Read<Who> {
 }
 
 fn by_name(line: &mut Line<'_>) -> Read<Who> {
-    let (notes, from, written) = (line.state, line.current_token_start(), next_word(line));
+    let notes = line.state;
+    let from = line.current_token_start();
+    let written = next_word(line);
     let names = notes.names.borrow();
     let known = |word: &str| {
         let similar = || names.iter().find(|name| notes.is_same(word, name));

@@ -10,10 +10,13 @@ use super::{Player, Telling};
 impl Player<'_> {
     /// Takes the next step of the world, which is due at this time. Before it, asks what the reader decides there.
     pub(super) fn step_with_turns(&mut self, due_us: u64) {
-        let (line, mut answer) = (self.scenario.steps[..self.next].last().map_or(0, |step| step.line), None);
+        let line = self.scenario.steps[..self.next].last().map_or(0, |step| step.line);
+        let mut answer = None;
         self.world.run_until(due_us.saturating_sub(1));
         while let Some(turn) = self.you.and_then(|you| self.world.next_turn(you)) {
-            answer.take().into_iter().for_each(|answer| self.tell(line, answer));
+            if let Some(answer) = answer.take() {
+                self.tell(line, answer);
+            }
             let offer = |answer| Choice { text: choice(answer), when: None, among: None };
             let asked = Question {
                 text: format!("{} {}", situation(&turn), question(&turn)),
@@ -29,6 +32,8 @@ impl Player<'_> {
             answer = Some(Telling::Revealed { answer: choice(turn.right), because, whys: Vec::new() });
         }
         self.world.step();
-        answer.into_iter().for_each(|answer| self.tell(line, answer));
+        if let Some(answer) = answer {
+            self.tell(line, answer);
+        }
     }
 }

@@ -77,7 +77,8 @@ impl Judge {
     /// The watcher for a history that is made in another way.
     #[must_use]
     pub fn watcher(&self) -> Box<dyn Watch> {
-        let (never, rules) = (self.task().never.len(), self.rules.clone());
+        let never = self.task().never.len();
+        let rules = self.rules.clone();
         Box::new(Progress {
             rules,
             given: 0,
@@ -193,10 +194,11 @@ impl Watch for Progress {
             After::Command(given, command) => {
                 self.given = given;
                 // If a command was not possible, nothing has changed.
-                if !self.has_begun || command.is_none() {
+                let Some(command) = command else { return false };
+                if !self.has_begun {
                     return false;
                 }
-                command.into_iter().for_each(|command| self.count(command, world.now_us()));
+                self.count(command, world.now_us());
             }
         }
         if !self.has_begun || self.is_over() {
@@ -226,7 +228,8 @@ impl Progress {
         if self.is_over() {
             return;
         }
-        let (task, kind) = (&self.rules.task, ActionKind::of(command));
+        let task = &self.rules.task;
+        let kind = ActionKind::of(command);
         let Verdict { actions, faults, .. } = &mut self.verdict;
         *actions += 1;
         if !task.allows(kind) {
@@ -238,7 +241,8 @@ impl Progress {
     }
 
     fn look_at_conditions(&mut self, world: &World) {
-        let (now_us, rules) = (world.now_us(), self.rules.clone());
+        let now_us = world.now_us();
+        let rules = self.rules.clone();
         let is_true = |goal: &Goal, since_us: &mut Option<u64>| {
             if check_goal(world, &rules.names, &goal.condition).is_err() {
                 *since_us = None;
@@ -271,12 +275,16 @@ impl Progress {
         {
             faults.push(Fault::TooLate { limit_us });
         }
-        let goal = task.goals.get(self.verdict.reached.len()).filter(|_| !self.is_over());
+        if self.is_over() {
+            self.next_us = None;
+            return;
+        }
+        let goal = task.goals.get(self.verdict.reached.len());
         let conditions =
             task.never.iter().zip(&self.never_since_us).chain(goal.map(|goal| (goal, &self.goal_since_us)));
         let due_us = conditions.filter_map(|(goal, since_us)| Some((*since_us)? + goal.for_us));
         let due_us = due_us.chain(end_us.map(|(end_us, _)| end_us)).filter(|due_us| *due_us > now_us);
-        self.next_us = due_us.min().filter(|_| !self.is_over());
+        self.next_us = due_us.min();
     }
 }
 
@@ -295,13 +303,14 @@ pub fn needs_no_action(scenario: &Scenario) -> Option<Warning> {
             history.play_to(judge.begins().at_us + second * 1_000_000);
         }
     }
-    let (verdict, task) = (judge.verdict(&history), judge.task());
+    let verdict = judge.verdict(&history);
+    let task = judge.task();
     let (line, what) = if verdict.is_solved() {
         (task.line, t!("this task solves itself: the run reaches all goals without any action"))
+    } else if !verdict.reached.is_empty() && verdict.faults.is_empty() {
+        (task.goals.first()?.line, t!("the run reaches this goal without any action"))
     } else {
-        let first =
-            task.goals.first().filter(|_| !verdict.reached.is_empty() && verdict.faults.is_empty())?;
-        (first.line, t!("the run reaches this goal without any action"))
+        return None;
     };
     Some(Warning { line, what: what.to_owned() })
 }

@@ -72,7 +72,7 @@ impl Verdict {
     /// When the last goal was reached, in microseconds of simulated time, if the task is solved.
     #[must_use]
     pub fn solved_us(&self) -> Option<u64> {
-        self.reached.last().copied().filter(|_| self.is_solved())
+        if self.is_solved() { self.reached.last().copied() } else { None }
     }
 
     /// A verdict on a run that does not begin as the task does.
