@@ -1,6 +1,8 @@
 //! Tests of experiments.
 
+mod drawing;
 mod editions;
 mod experiments;
+mod forms;
 mod leader_names;
 mod verdicts;

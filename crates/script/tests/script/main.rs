@@ -22,6 +22,7 @@ mod run_rules;
 mod setups;
 mod short_ways;
 mod slides;
+mod source;
 mod stories;
 mod tasks;
 mod typed;

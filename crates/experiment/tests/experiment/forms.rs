@@ -1,0 +1,113 @@
+//! The sentences and the offers of a form follow the meaning of a line, and not its words.
+
+use recraft_experiment::{FIELD, Form};
+
+use crate::experiments::read;
+
+/// Each line with its sentence. A field is in brackets.
+const SENTENCES: &str = "
+cluster c1 of n1 to n5 with all keys => [c1] has the nodes [n1 to n5], with [all keys].
+spares n6 n7 => Spare nodes: [n6 n7].
+data 20000 bytes => The data has [20000] bytes.
+region east n1 n2 | west n3 => Regions: [east n1 n2 | west n3].
+set election timeout 200ms to 400ms => The election timeout is [200ms] to [400ms].
+set latency 1ms to 2ms => Messages take [1ms] to [2ms].
+set latency 3ms => Setting: [latency 3ms].
+set latency 1ms to 2ms, loss 1% => Setting: [latency 1ms to 2ms, loss 1%].
+set links between regions latency 30ms to 40ms => Between regions, messages take [30ms] to [40ms].
+set link east <-> west latency 5ms to 6ms => Setting: [link east <-> west latency 5ms to 6ms].
+set disk 1ms to 2ms => A write to disk takes [1ms to 2ms].
+set n1 n2 disk 3ms => On [n1 n2], a write to disk takes [3ms].
+set heartbeats skip the disk on => Setting: [heartbeats skip the disk on].
+set patience 300ms => Clients try again after [300ms].
+set clients in west => The clients are in [west].
+n1 times out # first => [n1] times out.
+Until the leader of c1 leads => Wait until [the leader of c1] leads.
+until c1 has a leader => Wait until [c1] has a leader.
+until n1 leads and n2 leads => Wait until [n1 leads and n2 leads].
+until n1 leads within 5s => Wait until [n1 leads within 5s].
+load 3 clients, pausing 10ms => [3] clients read and write, with a pause of [10ms].
+load 3 clients in west, pausing 10ms => [load 3 clients in west, pausing 10ms]
+wait 1s to 2s => Wait for [1s] to [2s].
+after 1s crash n5 => Wait for [1s crash n5].
+measure elections within 1s => The measurement starts.
+let old be the leader of c1 => [old] is [the leader of c1].
+crash old => Crash [old].
+try crash old => [try crash old]
+crash the manager => Crash [the manager].
+crash region east => The region [east] fails.
+restart region east => Restart [region east].
+restart old => Restart [old].
+pause n1 n2 => Pause [n1 n2].
+resume n1 => Resume [n1].
+cut off n1 => Cut [n1] off.
+cut n1 <-> n2 => Cut the link [n1 <-> n2].
+partition n1 n2 | n3 => Partition the network: [n1 n2 | n3].
+heal => Heal the network.
+set latency 2ms to 3ms => Messages take [2ms] to [3ms].
+set n2 election timeout 1s to 2s => Setting: [n2 election timeout 1s to 2s].
+change members of c1: add n6, remove n5 => Change the members of [c1]: [add n6, remove n5].
+add n6 to n7 to c1 => Add [n6 to n7] to [c1].
+promote n7 in c1 => [promote n7 in c1]
+split c1 into n1 with keys up to i | n2 with keys from i => Split [c1] into [n1 with keys up to i | n2 with keys from i].
+stop and split c1 into n1 with all keys => The manager splits [c1] into [n1 with all keys].
+merge c1 with c2 keeping n1 => Merge [c1] with [c2 keeping n1].
+stop and merge c1 and c2 => The manager merges [c1 and c2].
+repeat 3 times => Repeat [3] times:
+end => End of the repetition.";
+
+fn form(lines: &str) -> Form {
+    Form::of(&read(&format!("recraft scenario 1\n{lines}\n")))
+}
+
+/// The text after the offer with this label.
+fn varied(lines: &str, label: &str) -> String {
+    let offer = form(lines).more.into_iter().find(|offer| offer.label == label);
+    offer.unwrap_or_else(|| panic!("{label} is not offered")).text
+}
+
+#[test]
+fn each_kind_of_line_has_its_sentence() {
+    let (lines, expected): (Vec<&str>, Vec<&str>) =
+        SENTENCES.lines().filter_map(|example| example.split_once(" => ")).unzip();
+    let form = form(&lines.join("\n"));
+    assert_eq!(form.story.len(), expected.len());
+    for (sentence, expected) in form.story.iter().zip(expected) {
+        let mut shown = sentence.words.clone();
+        for &field in &sentence.fields {
+            shown = shown.replacen(FIELD, &format!("[{}]", form.value(field)), 1);
+        }
+        assert_eq!(shown, expected);
+    }
+}
+
+#[test]
+fn varied_settings_come_after_the_whole_setup() {
+    let text = varied("learned \"x\"\nNodes 3\nset loss 1%\nmeasure elections within 1s", "Message loss");
+    assert!(text.contains("set loss 1%\nvary \"Message loss\""), "{text}");
+}
+
+#[test]
+fn the_line_that_chooses_a_victim_varies() {
+    let lines = "nodes 3\nmeasure elections within 1s\nlet victim1 be n2\npause victim1\nlet n1 n3 talk";
+    let text = varied(lines, "Which node fails");
+    assert!(text.contains("case \"the leader\" let victim1 be the leader of c1\n"), "{text}");
+    assert!(text.ends_with("end\npause victim1\nlet n1 n3 talk\n"), "{text}");
+}
+
+#[test]
+fn a_varied_moment_deletes_no_command() {
+    let lines = "nodes 3\nmeasure elections within 1s\ncrash n1\nafter 1s crash n2\nrestart n1";
+    let text = varied(lines, "When the second command comes");
+    assert!(text.contains("crash n2"), "{text}");
+}
+
+#[test]
+fn a_choice_among_all_followers_fits_each_number_of_nodes() {
+    let lines = "nodes 4\nn2 times out\nuntil n2 leads\nmeasure elections within 1s\n\
+        let x be any of n1 n3 n4\ncrash 2 of n1 n3 n4 except x\npause any of n1 to n4 except n2";
+    let text = varied(lines, "Number of nodes");
+    let renamed = "n1 times out\nuntil n1 leads\nmeasure elections within 1s\n\
+        let x be any node of c1 except n1\ncrash 2 nodes of c1 except n1, x\npause any node of c1 except n1\n";
+    assert!(text.ends_with(renamed), "{text}");
+}
