@@ -71,6 +71,12 @@ fn a_ready_experiment_can_be_stopped_changed_and_brought_back() {
         page.wait_for_text("“nodes many”: found `many`")?;
         page.find("#what-if-undo")?.click()?;
         page.wait_until("the error to go", || Ok(page.all("#what-if-problems p")?.is_empty()))?;
+        // Until the text has been read again, the page still shows the complete results from before the error.
+        page.wait_until("the field to come back", || {
+            let value: String =
+                page.script("return document.querySelector('#what-if-story .part').value;")?;
+            Ok(value == "3")
+        })?;
         assert_eq!(verdict(page, 2)?, said);
 
         page.find("#what-if-edit")?.click()?;
