@@ -6,8 +6,7 @@ use recraft_checks::lineage::{ClusterRecord, Lineage};
 use recraft_protocol::config::{SplitPlan, Stage};
 use recraft_protocol::keys::Key;
 use recraft_protocol::table::Table;
-use recraft_protocol::types::{ClusterId, NodeSet, Term};
-use recraft_sim::environment::Environment;
+use recraft_protocol::types::{ClusterId, Term};
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_telling::facts as truth;
@@ -18,9 +17,6 @@ use crate::kin::{Ancestry, Kin, hue_of_first, kinship};
 use crate::palette::{Ink, Tone, step_of_term};
 use crate::proposal::Proposal;
 
-/// At most this many rules that are off are named.
-pub(crate) const RULES_MAX: usize = 3;
-
 #[derive(Clone, Debug)]
 pub struct Facts<'a> {
     truth: truth::Facts<'a>,
@@ -28,13 +24,8 @@ pub struct Facts<'a> {
     pub kin: Table<ClusterId, Kin>,
     /// The keys that clients asked for, the latest first.
     pub asked: Vec<&'a Key>,
-    pub(crate) environment: &'a Environment,
     /// What the user is planning.
     pub(crate) proposal: Option<&'a Proposal>,
-    /// Whether the reader must find out which nodes have a quorum.
-    pub(crate) asks: bool,
-    /// The number of lines that name rules which are off or changed.
-    pub(crate) notes: usize,
 }
 
 impl<'a> Deref for Facts<'a> {
@@ -58,17 +49,7 @@ impl<'a> Facts<'a> {
         let mut ancestries = ancestries(world.lineage());
         ancestries.extend(planned(world, proposal));
         let truth = truth::Facts::of(world);
-        let notes = world.settings().mistakes.iter().take(RULES_MAX).count()
-            + usize::from(world.changed_rules().is_some());
-        Self {
-            asked: truth.asked_keys(),
-            truth,
-            kin: kinship(&ancestries),
-            environment: world.environment(),
-            proposal,
-            asks: false,
-            notes,
-        }
+        Self { asked: truth.asked_keys(), truth, kin: kinship(&ancestries), proposal }
     }
 
     /// Shows this key before those that clients asked for, if a node has it.
@@ -81,9 +62,9 @@ impl<'a> Facts<'a> {
         }
     }
 
-    /// The sides of a cluster that have no quorum, as far as the picture may show them.
-    pub(crate) fn without_quorum(&self, cluster: ClusterId) -> Vec<NodeSet> {
-        if self.asks { Vec::new() } else { self.truth.without_quorum(cluster) }
+    /// Whether some clients send requests all the time.
+    pub(crate) fn is_under_load(&self) -> bool {
+        self.clients.iter().any(|client| client.under_load)
     }
 
     /// The colour of a cluster, as a hue in degrees. An unknown cluster gets the first colour.

@@ -5,17 +5,19 @@
 //! at it and export it. The browser's canvas is only one of several renderers. The sentences about a run are in
 //! `recraft-telling`.
 //!
-//! # From the world to the screen
+//! # From a run or a log to the screen
 //!
 //! ```text
-//! World ──► Facts ──► Plan ──► Places ──► Motion ──► Scene ──► Brush: canvas, SVG
-//!           what is   what is  where it  where it  what is   how it
-//!           true      drawn    belongs   is now    on the    looks
-//!                     together                     stage
+//! World ──► Facts ──┐
+//!                   ├─► Subject ──► Plan ──► Places ──► Motion ──► Scene ──► Brush: canvas, SVG
+//! Trace ────────────┘   what is     what is  where it   where it   what is   how it
+//!                       known       drawn    belongs    is now     on the    looks
+//!                                   together                       stage
 //! ```
 //!
-//! - [`facts`] adds colours to the facts about the world. They are computed once for each frame. Only this step
-//!   reads the world.
+//! - The `subject` is plain data: what is known about nodes, clusters, clients and messages at one moment. A run fills
+//!   it for each frame, from its [`facts`]. The log of another cluster fills it, too, and leaves out what it does not
+//!   prove. No later step knows which of them it draws, so a change of the picture is made once.
 //! - [`kin`] gives each cluster its colour, which depends only on its lineage.
 //! - [`layout`] computes where everything *belongs*. The same structure always has the same places.
 //! - [`motion`] computes where everything *is* now. Only this part has a state, and it uses real time
@@ -35,13 +37,13 @@
 //!
 //! # Rules
 //!
-//! There is no browser, no clock and nothing random: the same world, view and motion give the same scene.
+//! There is no browser, no clock and nothing random: the same subject, view and motion give the same scene.
 //! Every mark has a meaning, which is explained in [`recraft_telling::words::legend`].
 //!
 //! # Examples
 //!
-//! `posters` writes the first picture of each scenario as an SVG file. `steps` draws each step of each lesson.
-//! `pace` measures the time for a frame.
+//! `posters` writes the first picture of each scenario as an SVG file. `steps` draws each step of each lesson,
+//! and `logs` draws logs at several moments. `pace` measures the time for a frame.
 
 pub mod animate;
 pub mod board;
@@ -66,6 +68,7 @@ mod sample;
 pub mod scene;
 pub mod spacetime;
 pub mod spring;
+mod subject;
 pub mod svg;
 pub mod text;
 pub mod thing;

@@ -8,23 +8,21 @@
 //! draw another frame. With reduced motion, everything arrives immediately, and the old picture fades out
 //! ([`Motion::fade`]).
 
-use std::mem::{Discriminant, discriminant};
-
 use recraft_protocol::table::Table;
-use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, NodeId};
-use recraft_sim::flight::{Fate, Flight, FlightId, Loss};
+use recraft_protocol::types::{ClientId, ClusterId, Epoch, NodeId};
+use recraft_sim::flight::FlightId;
 use recraft_sim::world::World;
 
-use crate::board::Board;
 use crate::board::grid::Seating;
 use crate::camera::Camera;
 use crate::changes::Changes;
 use crate::contour::Contour;
-use crate::facts::{Facts, Standing};
 use crate::geometry::{Point, Rect, pt};
 use crate::layout::{Guest, Home, NodeGroup, Places, Plan, Reach, Spot, place, plan};
 use crate::scene::Scene;
 use crate::spring::Spring;
+use crate::subject::of_run::RunSource;
+use crate::subject::{Node, Role, Subject, Transit};
 use crate::travel::Travel;
 use crate::view::{Covered, Grip, View};
 
@@ -46,10 +44,27 @@ struct Glide {
     way: Travel<3>,
     /// Whether the user drags it now.
     carried: bool,
-    /// Its role, time and cluster in the previous frame.
-    was: (Discriminant<Standing>, EpochTerm, Option<ClusterId>),
+    /// Its state in the previous frame.
+    was: NodeState,
     /// How long it has been leader, in seconds of real time.
     crowned_s: f32,
+}
+
+/// If one of these changes, a node looks so different that the old picture fades out.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct NodeState {
+    /// Without its fields, so that a new vote does not count.
+    role: std::mem::Discriminant<Role>,
+    epoch: Epoch,
+    term: Option<u64>,
+    cluster: Option<ClusterId>,
+}
+
+impl NodeState {
+    const fn of(node: &Node) -> Self {
+        let role = std::mem::discriminant(&node.role);
+        Self { role, epoch: node.epoch, term: node.term, cluster: node.cluster }
+    }
 }
 
 impl Glide {
@@ -135,9 +150,7 @@ impl Motion {
 
     /// Lets `dt_s` seconds of real time pass, and moves everything towards its new place.
     pub(crate) fn advance(&mut self, world: &World, view: &View, dt_s: f32) {
-        let facts = Facts::of(world);
-        let seating = view.board.map(|_| Seating::of(&Board::of_run(world, &facts, view), view));
-        self.advance_to(&facts, seating, view, dt_s);
+        self.advance_to(&RunSource::new(world, None, None, view).subject(), view, dt_s);
     }
 
     /// Moves everything to its place immediately. Use this for still pictures, and after a jump in time.
@@ -159,12 +172,15 @@ impl Motion {
         self.fade.value()
     }
 
-    pub(crate) fn advance_to(&mut self, facts: &Facts, seating: Option<Seating>, view: &View, dt_s: f32) {
+    pub(crate) fn advance_to(&mut self, subject: &Subject, view: &View, dt_s: f32) {
         // While the user changes the size of the stage, everything must follow immediately.
         let resized = self.size != (view.width, view.height);
         let fades = view.reduced_motion && self.begun && !resized;
         let real = dt_s.clamp(0.0, LONGEST_STEP);
-        let plan = self.plan_of(facts, view, real);
+        // A cluster that has split keeps its outline for a moment, so that you see which nodes have left it.
+        self.parting_s = if subject.parted_groups.is_some() { self.parting_s + real } else { 0.0 };
+        let plan = plan(subject, view.captions, self.have_parted());
+        let seating = subject.board.as_ref().map(|board| Seating::of(board, view));
         let replaced = resized || self.covered != view.covered || plan != self.plan || !self.begun;
         let replaced = replaced || seating != self.seating;
         if replaced {
@@ -183,14 +199,14 @@ impl Motion {
         }
         self.carry(view.grip);
         let dt_place = if resized { f32::INFINITY } else { dt };
-        self.move_nodes(facts, dt_place, dt);
+        self.move_nodes(subject, dt_place, dt);
         let is_home =
             |spot: &Spot| self.nodes.get(&spot.node).is_some_and(|it| (it.at().0.x - spot.at.x).abs() < 1.0);
         self.has_rows = self.seating.is_some() && (self.has_rows || self.places.spots.iter().all(is_home));
         self.move_hulls(dt_place);
-        self.scroll_logs(facts, dt);
+        self.scroll_logs(subject, dt);
         self.move_clients(dt_place);
-        self.let_losses_fade(facts, if self.begun { real } else { 0.0 });
+        self.let_losses_fade(subject, if self.begun { real } else { 0.0 });
         self.begun = true;
         self.let_fade(fades && before == self.eye.camera(), real);
     }
@@ -211,17 +227,9 @@ impl Motion {
         self.unsettled |= self.changes.show(now_us, view, dt_s.clamp(0.0, LONGEST_STEP), scene);
     }
 
-    /// What is on the stage now. A cluster that has split keeps its outline for a moment, so that you see which
-    /// nodes have left it.
-    fn plan_of(&mut self, facts: &Facts, view: &View, dt: f32) -> Plan {
-        let together = plan(facts, view.captions, false);
-        let is_parting = |group: &NodeGroup| group.shell != group.cluster && facts.has_heirs(group.shell);
-        if !together.groups.iter().any(is_parting) {
-            self.parting_s = 0.0;
-            return together;
-        }
-        self.parting_s += dt;
-        if self.parting_s < PARTING_S { together } else { plan(facts, view.captions, true) }
+    /// Whether the user has seen the subclusters of a split long enough in their old outline.
+    pub(crate) fn have_parted(&self) -> bool {
+        self.parting_s >= PARTING_S
     }
 
     /// Lets the old picture fade out after a jump.
@@ -279,12 +287,12 @@ impl Motion {
         (!places.is_empty()).then(|| Contour::plate(Rect::around(&places).grown(pad), pad, [1.0; 4]))
     }
 
-    fn move_nodes(&mut self, facts: &Facts, dt_place: f32, dt: f32) {
+    fn move_nodes(&mut self, subject: &Subject, dt_place: f32, dt: f32) {
         self.nodes.retain(|id, _| self.places.spot(*id).is_some());
-        for node in &facts.nodes {
+        for node in &subject.nodes {
             let Some(&spot) = self.places.spot(node.id) else { continue };
             let aim = [spot.at.x, spot.at.y, spot.radius];
-            let is = (discriminant(&node.standing), node.at, node.cluster);
+            let is = NodeState::of(node);
             let glide = self.nodes.or_insert_with(node.id, || Glide {
                 way: Travel::at(aim),
                 carried: false,
@@ -297,7 +305,7 @@ impl Motion {
             }
             self.leapt |= glide.was != is;
             glide.was = is;
-            if node.standing == Standing::Leader {
+            if node.role == Role::Leader {
                 glide.crowned_s = (glide.crowned_s + dt).min(CROWNING_S);
                 self.unsettled |= glide.crowned_s < CROWNING_S;
             } else {
@@ -321,11 +329,11 @@ impl Motion {
         }
     }
 
-    fn scroll_logs(&mut self, facts: &Facts, dt: f32) {
-        self.log_ends.retain(|&id, _| facts.cluster(id).is_some());
-        for cluster in &facts.clusters {
-            let nodes = cluster.nodes.iter().filter_map(|node| facts.node(node));
-            let log_end = nodes.map(|node| node.log.last().index).max().unwrap_or(0) as f32;
+    fn scroll_logs(&mut self, subject: &Subject, dt: f32) {
+        self.log_ends.retain(|&id, _| subject.cluster(id).is_some_and(|cluster| cluster.log_end.is_some()));
+        for cluster in &subject.clusters {
+            let Some(log_end) = cluster.log_end else { continue };
+            let log_end = log_end as f32;
             let spring = self.log_ends.or_insert_with(cluster.id, || Spring::at(log_end));
             if (spring.value() - log_end).abs() > 3.0 * STRIP_CELLS as f32 {
                 spring.jump(log_end);
@@ -344,12 +352,14 @@ impl Motion {
     }
 
     /// Lost messages fade out in real time, even if simulated time is very slow.
-    fn let_losses_fade(&mut self, facts: &Facts, dt: f32) {
+    fn let_losses_fade(&mut self, subject: &Subject, dt: f32) {
         let mut lost: Table<FlightId, f32> = Table::new();
-        for flight in facts.flights.iter().filter(|flight| is_lost(flight, facts.now_us)) {
-            let passed = self.lost.get(&flight.id).map_or(0.0, |passed| (passed + dt).min(LOSS_S));
+        for message in
+            subject.messages.iter().filter(|message| matches!(message.transit, Transit::Lost { .. }))
+        {
+            let passed = self.lost.get(&message.id).map_or(0.0, |passed| (passed + dt).min(LOSS_S));
             self.unsettled |= passed < LOSS_S;
-            lost.insert(flight.id, passed);
+            lost.insert(message.id, passed);
         }
         self.lost = lost;
     }
@@ -450,11 +460,6 @@ impl Motion {
     }
 }
 
-/// Whether a message has been lost. Messages that a command has dropped do not count.
-fn is_lost(flight: &Flight, now_us: u64) -> bool {
-    matches!(flight.fate, Fate::Lost { at_us, why } if now_us >= at_us && why != Loss::Dropped)
-}
-
 /// The radius on the screen for this radius in the layout. If you zoom in, nodes grow, but only up to a
 /// limit. If there are many nodes, they grow more slowly, so that there is room for their logs.
 fn grown(radius: f32, camera: Camera, crowded: bool, size: (f32, f32)) -> f32 {
@@ -479,7 +484,7 @@ fn seen_rect(rect: Rect, camera: Camera, size: (f32, f32)) -> Rect {
 }
 
 /// All places as the camera shows them. Texts grow much less than nodes.
-pub(crate) fn seen(places: &Places, camera: Camera, size: (f32, f32)) -> Places {
+fn seen(places: &Places, camera: Camera, size: (f32, f32)) -> Places {
     let mut seen = places.clone();
     if camera.is_whole() {
         return seen;

@@ -3,6 +3,8 @@
 use recraft_protocol::config::SplitPlan;
 use recraft_protocol::types::ClusterId;
 
+use crate::subject::ProposedPart;
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Proposal {
     Split(SplitPlan),
@@ -19,10 +21,10 @@ impl Proposal {
         }
     }
 
-    /// The number of a future cluster among the parts of the split, and how many nodes it gets.
-    pub(crate) fn part(&self, cluster: ClusterId) -> Option<(usize, usize)> {
+    /// What the split makes of a future cluster.
+    pub(crate) fn part(&self, cluster: ClusterId) -> Option<ProposedPart> {
         let Self::Split(plan) = self else { return None };
-        let place = plan.subs.iter().position(|sub| sub.cluster == cluster)?;
-        Some((place, plan.subs[place].members.len()))
+        let number = plan.subs.iter().position(|sub| sub.cluster == cluster)?;
+        Some(ProposedPart { number, members: plan.subs[number].members.len() })
     }
 }

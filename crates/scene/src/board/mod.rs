@@ -1,7 +1,7 @@
 //! The board: a second layout of the stage, with the logs as rows below each other, as in the Raft paper.
 //!
 //! ```text
-//! Facts ──► Board ──► Seating ──► Places, Grid ──► Columns ──► marks
+//! Source ─► Board ──► Seating ──► Places, Grid ──► Columns ──► marks
 //!           rows and  who stands  where the rows   which indexes
 //!           bands     where       belong           have room
 //! ```
@@ -48,6 +48,8 @@ pub(crate) struct Board<'a> {
     pub hidden: Vec<Name>,
     /// The sides of a partition. Empty if there is none.
     pub sides: Vec<NodeSet>,
+    /// The links that are cut apart from the partition.
+    pub cut_links: Vec<(NodeId, NodeId)>,
     pub check: Option<ConsistencyCheck>,
     /// The name of the leader with which entries after the band are compared.
     pub leader: Option<String>,

@@ -1,58 +1,33 @@
 //! Fills the board with what the log of another cluster shows. What it does not show is a question mark, or is left out.
 
 use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet};
+use recraft_trace::ClusterState;
 use recraft_trace::event::{Node, Role, Vote};
 use recraft_trace::state::NodeState;
-use recraft_trace::{ClusterState, Trace};
 use recraft_words::t;
 
 use crate::kin::hue_of_first;
 use crate::palette::{Ink, Tone, step_of_term};
+use crate::subject::of_log::{LogSource, log_end};
 use crate::view::{Target, View};
 
 use super::{Board, Committed, Content, Entry, Group, Name, Row};
 
 impl<'a> Board<'a> {
-    /// `homes` has the cluster of each node, and `names` its short name.
-    pub(crate) fn of_log(
-        (trace, state): (&Trace, &'a ClusterState),
-        homes: &[Option<ClusterId>],
-        names: &[String],
-        view: &View,
-    ) -> Self {
-        let mut board = Self { sides: sides(state), index_shift: trace.index_shift, ..Self::default() };
-        let nodes = || (0..).map(NodeId).zip(homes.iter().zip(&state.nodes));
-        for (id, (home, node)) in nodes() {
+    pub(crate) fn of_log(source: &'a LogSource<'_>, view: &View) -> Self {
+        let LogSource { moment, state, homes, .. } = source;
+        let mut board =
+            Self { sides: sides(state), index_shift: moment.trace.index_shift, ..Self::default() };
+        for (id, (home, node)) in (0..).map(NodeId).zip(homes.iter().zip(&state.nodes)) {
             let Some(cluster) = *home else {
                 board.spares.push(id);
                 continue;
             };
-            let members = || nodes().filter(|(_, (other, _))| *other == home).map(|(_, (_, node))| node);
-            let latest = members().map(|node| node.term).max().flatten();
-            let leader = members().find(|node| node.role == Some(Role::Leader) && node.term == latest);
-            let hue = hue_of_first(cluster.0 as usize);
-            let row = row((id, node), leader, hue, names);
-            if let Some(group) = board.groups.iter_mut().find(|group| group.name.cluster == cluster) {
-                group.rows.push(row);
-                continue;
+            let row = row(source, id, node, cluster);
+            match board.groups.iter_mut().find(|group| group.name.cluster == cluster) {
+                Some(group) => group.rows.push(row),
+                None => board.groups.push(Group { rows: vec![row], ..empty_group(source, cluster) }),
             }
-            let is_named = trace.clusters().len() > 1;
-            let text = trace.clusters().get(cluster.0 as usize).filter(|_| is_named).map(ToString::to_string);
-            let last = members().filter_map(|node| node.commit).max().unwrap_or(0);
-            let band = Committed {
-                cluster,
-                first: 1,
-                last,
-                hue,
-                labels: vec![t!("committed").into()],
-                ends_epoch: false,
-            };
-            let name = Name { cluster, text: text.unwrap_or_default(), hue };
-            board.groups.push(Group {
-                name,
-                bands: (last > 0).then_some(band).into_iter().collect(),
-                rows: vec![row],
-            });
         }
         board.narrow_to(match view.selection {
             Some(Target::Node(node)) => homes.get(node.0 as usize).copied().flatten(),
@@ -61,6 +36,23 @@ impl<'a> Board<'a> {
         });
         board
     }
+}
+
+/// The name and the band of a cluster.
+fn empty_group<'a>(source: &LogSource<'_>, cluster: ClusterId) -> Group<'a> {
+    let hue = hue_of_first(cluster.0 as usize);
+    let names = source.moment.trace.clusters();
+    let text = match names.get(cluster.0 as usize) {
+        Some(name) if names.len() > 1 => name.to_string(),
+        _ => String::new(),
+    };
+    let mut bands = Vec::new();
+    let last = source.members(Some(cluster)).filter_map(|node| node.commit).max().unwrap_or(0);
+    if last > 0 {
+        let labels = vec![t!("committed").into()];
+        bands.push(Committed { cluster, first: 1, last, hue, labels, ends_epoch: false });
+    }
+    Group { name: Name { cluster, text, hue }, bands, rows: Vec::new() }
 }
 
 /// The groups of nodes that reach each other. There are none if the network is whole.
@@ -86,13 +78,12 @@ fn sides(state: &ClusterState) -> Vec<NodeSet> {
     sides.into_iter().map(|side| side.into_iter().map(NodeId).collect()).collect()
 }
 
-fn row<'a>(
-    (id, node): (NodeId, &'a NodeState),
-    leader: Option<&'a NodeState>,
-    hue: u16,
-    names: &[String],
-) -> Row<'a> {
-    let end = |node: &NodeState| node.log.last().or(node.log.entries().next_back().map(|entry| entry.index));
+fn row<'a>(source: &'a LogSource<'_>, id: NodeId, node: &'a NodeState, cluster: ClusterId) -> Row<'a> {
+    let hue = hue_of_first(cluster.0 as usize);
+    // Only a leader of the latest term has the log with which the others must agree.
+    let latest = source.members(Some(cluster)).map(|node| node.term).max().flatten();
+    let leader =
+        source.members(Some(cluster)).find(|node| node.role == Some(Role::Leader) && node.term == latest);
     let entry = move |index: Index| {
         let own = node.log.term(index);
         let term = own.and_then(|own| own.term.try_into().ok());
@@ -114,15 +105,15 @@ fn row<'a>(
         node: id,
         term: node.term.map_or_else(|| "?".into(), |term| term.term.to_string()),
         vote: match node.vote {
-            Some(Vote::For(other)) => names.get(other.place()).cloned().unwrap_or_default(),
+            Some(Vote::For(other)) => source.names.get(other.place()).cloned().unwrap_or_default(),
             Some(Vote::NotYet) => "–".into(),
             None => "?".into(),
         },
         merged: Vec::new(),
         snapshot: node.log.start(),
-        last: end(node).unwrap_or(0),
+        last: log_end(node).unwrap_or(0),
         commit: node.commit.unwrap_or(0),
-        compared: leader.and_then(end).unwrap_or(0),
+        compared: leader.and_then(log_end).unwrap_or(0),
         entry: Box::new(entry),
         parts_here: false,
         believed: None,

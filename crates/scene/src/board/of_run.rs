@@ -13,8 +13,8 @@ use recraft_telling::order::Order as _;
 use recraft_words::t;
 
 use crate::facts::{Facts, NodeFacts, Standing};
-use crate::layout::split_plan;
 use crate::palette::{Ink, Tone};
+use crate::subject::of_run::split_plan;
 use crate::view::{Target, View};
 
 use super::{Believed, Board, Committed, ConsistencyCheck, Content, Entry, Group, Name, Row, Votes};
@@ -35,6 +35,7 @@ impl<'a> Board<'a> {
     pub(crate) fn of_run(world: &World, facts: &'a Facts<'a>, view: &View) -> Self {
         let mut board = Self {
             sides: facts.partition.map(<[_]>::to_vec).unwrap_or_default(),
+            cut_links: facts.cut_links.clone(),
             check: selected_flight(facts, view).and_then(check_of),
             has_footnote: world.changed_rules().is_some()
                 || world.settings().mistakes.iter().next().is_some(),

@@ -5,7 +5,6 @@ use recraft_protocol::types::Index;
 use recraft_telling::node_log::brief_content;
 use recraft_words::t;
 
-use crate::compose::logs::sign;
 use crate::geometry::{Rect, pt};
 use crate::layout::LEAST_LETTERS;
 use crate::palette::{Ink, Tone};
@@ -13,6 +12,7 @@ use crate::scene::{
     Align, BOLD, BoardCell, BoardMark, CellKind, CheckMark, Crown, Mark, RowMark, Scene, Values, VotesMark,
     Words,
 };
+use crate::subject::of_run::sign;
 use crate::text::{clip, width};
 
 use super::columns::{Column, room_to_write};

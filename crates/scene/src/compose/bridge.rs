@@ -1,43 +1,29 @@
 //! Draws a bridge between clusters that merge. It shows the question of the coordinator, the answer of the other
-//! cluster, and the decision. It comes from the configurations, which survive crashes. So it stays until there is
-//! a decision, whichever node crashes.
+//! cluster, and the decision.
 
-use recraft_protocol::config::Stage;
-use recraft_protocol::types::ClusterId;
 use recraft_words::t;
 
-use crate::facts::Facts;
 use crate::geometry::{Point, Rect, pt};
 use crate::layout::{Home, LEAST_LETTERS, Reach};
 use crate::motion::Motion;
-use crate::proposal::Proposal;
 use crate::scene::{Bridge, ClientMark, KeyThing, Mark, Scene, Voice};
+use crate::subject::{Merge, MergePhase, Subject};
 use crate::text::width;
-use recraft_telling::doing::has_promised;
-use recraft_telling::waiting::yes_votes;
-
-/// How far a merge is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Phase {
-    /// The user is still planning it, or the coordinator has not committed its plan.
-    Planned,
-    Asked,
-    Agreed,
-    Decided,
-}
 
 /// The number of places that are tried along a border.
 const PLACES: u32 = 40;
 
-pub(super) fn bridges(facts: &Facts, motion: &Motion, scene: &mut Scene) {
-    for ((coordinator, other), phase) in merges(facts) {
+pub(super) fn bridges(subject: &Subject, motion: &Motion, scene: &mut Scene) {
+    for &Merge { coordinator, other, phase } in &subject.merges {
         let places = motion.seen();
         let (Some(one), Some(two)) = (places.home(coordinator), places.home(other)) else { continue };
         let (text, detail) = match phase {
-            Phase::Planned => (t!("Merge?"), String::new()),
-            Phase::Asked => (t!("Merge?"), t!("{coordinator} asks {cluster}", coordinator, cluster = other)),
-            Phase::Agreed => (t!("Yes … ?"), t!("not decided yet").to_owned()),
-            Phase::Decided => (t!("Merge!"), t!("decided by {coordinator}", coordinator)),
+            MergePhase::Planned => (t!("Merge?"), String::new()),
+            MergePhase::Asked => {
+                (t!("Merge?"), t!("{coordinator} asks {cluster}", coordinator, cluster = other))
+            }
+            MergePhase::Agreed => (t!("Yes … ?"), t!("not decided yet").to_owned()),
+            MergePhase::Decided => (t!("Merge!"), t!("decided by {coordinator}", coordinator)),
         };
         // Without names, a label between clusters that are not neighbours would seem to be about the one in the middle.
         let beside = next_to(one, two, &places.homes);
@@ -70,7 +56,7 @@ pub(super) fn bridges(facts: &Facts, motion: &Motion, scene: &mut Scene) {
             frame,
             text,
             detail: if is_full { detail } else { String::new() },
-            decided: phase == Phase::Decided,
+            decided: phase == MergePhase::Decided,
             size,
         }));
     }
@@ -108,44 +94,6 @@ fn next_to<'a>(one: &Home, two: &'a Home, homes: &'a [Home]) -> &'a Home {
     };
     let between = homes.iter().filter(is_between);
     between.min_by(|a, b| middle(a).distance(from).total_cmp(&middle(b).distance(from))).unwrap_or(two)
-}
-
-/// The merges that are not complete: the coordinator, another cluster, and how far they are.
-fn merges(facts: &Facts) -> Vec<((ClusterId, ClusterId), Phase)> {
-    let mut merges: Vec<((ClusterId, ClusterId), Phase)> = Vec::new();
-    let mut add = |ends: (ClusterId, ClusterId), phase: Phase| match merges
-        .iter_mut()
-        .find(|(known, _)| *known == ends)
-    {
-        Some((_, known)) => *known = phase.max(*known),
-        None => merges.push((ends, phase)),
-    };
-    if let Some(Proposal::Merge(coordinator, others)) = facts.proposal {
-        others.iter().for_each(|other| add((*coordinator, *other), Phase::Planned));
-    }
-    for cluster in &facts.clusters {
-        match &cluster.configuration.stage {
-            Stage::MergePrepared(plan) if plan.coordinator == cluster.id => {
-                let leader = cluster.leader.and_then(|leader| facts.node(leader)?.node);
-                let yes = leader.map(yes_votes).unwrap_or_default();
-                let open = if has_promised(facts, cluster) { Phase::Asked } else { Phase::Planned };
-                for part in plan.participants.iter().filter(|part| part.cluster != cluster.id) {
-                    let phase = if yes.contains(&part.cluster) { Phase::Agreed } else { open };
-                    add((cluster.id, part.cluster), phase);
-                }
-            }
-            Stage::MergePrepared(plan) => {
-                let phase = if has_promised(facts, cluster) { Phase::Agreed } else { Phase::Asked };
-                add((plan.coordinator, cluster.id), phase);
-            }
-            Stage::MergeLeaving(decision) => {
-                let Some((first, others)) = decision.participants.split_first() else { continue };
-                others.iter().for_each(|other| add((first.cluster, other.cluster), Phase::Decided));
-            }
-            _ => {}
-        }
-    }
-    merges
 }
 
 /// The place for a box between two hulls that covers the nodes least, and the area that it covers.

@@ -1,10 +1,9 @@
 //! Draws a key with two values in the middle of the cut, between the two leaders.
 
-use crate::facts::Facts;
 use crate::geometry::{Point, Rect};
 use crate::motion::Motion;
 use crate::scene::{Broken, Mark, Scene};
-use crate::thing::{Presence, Thing};
+use crate::subject::Subject;
 
 use super::bridge::common;
 
@@ -13,20 +12,16 @@ const SIZE: f32 = 1.85;
 /// How many places are tried along the cut.
 const PLACES: u32 = 24;
 
-pub(super) fn broken(facts: &Facts, motion: &Motion, scene: &mut Scene) {
-    let Some((key, mut values)) = facts.torn(&facts.asked) else { return };
-    let place = |id| motion.at(id).map_or_else(Point::default, |(at, _)| at);
-    if place(values[0].0).x > place(values[1].0).x {
-        values.swap(0, 1);
+pub(super) fn broken(subject: &Subject, motion: &Motion, scene: &mut Scene) {
+    let Some(conflict) = subject.conflict.clone() else { return };
+    let place = |leader| motion.at(leader).map_or_else(Point::default, |(at, _)| at);
+    let mut leaders = conflict.map(|(leader, value)| (place(leader), value));
+    if leaders[0].0.x > leaders[1].0.x {
+        leaders.swap(0, 1);
     }
     let size = SIZE * scene.unit;
-    let values_of = values.map(|(_, value)| Thing::of_value(facts.requests, key, value, Presence::Kept));
-    scene.marks.push(Mark::Broken(Broken {
-        at: middle(scene, size, values.map(|(id, _)| place(id))),
-        size,
-        values: values_of,
-        parted: 1.0,
-    }));
+    let at = middle(scene, size, leaders.each_ref().map(|(at, _)| *at));
+    scene.marks.push(Mark::Broken(Broken { at, size, values: leaders.map(|(_, value)| value), parted: 1.0 }));
 }
 
 /// A place on the cut that covers as little as possible. Without a cut, it is between the leaders.

@@ -3,26 +3,26 @@
 
 use recraft_protocol::types::ClusterId;
 
-use crate::facts::Facts;
 use crate::geometry::{Point, Rect, pt};
-use crate::layout::resident;
 use crate::motion::Motion;
 use crate::palette::Ink;
 use crate::scene::{Align, Mark, Pip, Pips, Scene, Words};
+use crate::subject::Subject;
 use crate::text::{width, wrap};
 use crate::view::View;
-use recraft_telling::waiting::{Tally, Waiting, waiting_for};
+use recraft_telling::waiting::{Tally, Waiting};
 
-pub(super) fn captions(facts: &Facts, view: &View, motion: &Motion, scene: &mut Scene) {
+pub(super) fn captions(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
     if !view.captions {
         return;
     }
     // Groups that are still in the same cluster have one caption.
     let mut rooms: Vec<(ClusterId, Rect)> = Vec::new();
-    for (group, home) in motion.groups().iter().zip(&motion.seen().homes) {
-        let (cluster, frame) = (resident(facts, group), home.contour.frame);
+    for (group, home) in subject.groups(motion.have_parted()).iter().zip(&motion.seen().homes) {
+        let cluster = group.resident;
+        let frame = home.contour.frame;
         let room = Rect::new(home.cell.x.min(frame.x), frame.y, home.cell.w.max(frame.w), frame.h);
-        let are_bands = !facts.environment.regions.is_empty();
+        let are_bands = subject.with_regions().is_some();
         match rooms.last_mut().filter(|(last, before)| *last == cluster && (are_bands || before.y == room.y))
         {
             Some((_, before)) => *before = before.joined(&room),
@@ -30,21 +30,22 @@ pub(super) fn captions(facts: &Facts, view: &View, motion: &Motion, scene: &mut 
         }
     }
     for (cluster, room) in rooms {
-        if let Some(waiting) = waiting_for(facts, cluster) {
-            below(facts, (cluster, room), &waiting, (view, motion.seen().word_size), scene);
+        if let Some(waiting) = subject.cluster(cluster).and_then(|cluster| cluster.waiting.as_ref()) {
+            below(subject, cluster, room, waiting, motion.seen().word_size, scene);
         }
     }
 }
 
 /// The text and the votes of a caption. They are in one line if there is enough room.
 fn below(
-    facts: &Facts,
-    (cluster, hull): (ClusterId, Rect),
+    subject: &Subject,
+    cluster: ClusterId,
+    hull: Rect,
     Waiting { text, tallies }: &Waiting,
-    (view, size): (&View, f32),
+    size: f32,
     scene: &mut Scene,
 ) {
-    let room = hull.w.min(view.width) - 8.0;
+    let room = hull.w.min(scene.width) - 8.0;
     let mut y = hull.bottom() + 1.1 * size;
     let (radius, row) = row_of(tallies, size, room);
     let lines = wrap(text, size, room, if row > 0.0 { 1 } else { 2 });
@@ -52,10 +53,11 @@ fn below(
     let beside = row > 0.0 && row + widest + 2.0 * size <= room;
     let total = if beside { row + size + widest } else { row.max(widest) };
     let half = total / 2.0 + 4.0;
-    let middle = hull.centre().x.clamp(half.min(view.width / 2.0), (view.width - half).max(view.width / 2.0));
+    let middle =
+        hull.centre().x.clamp(half.min(scene.width / 2.0), (scene.width - half).max(scene.width / 2.0));
     let from = middle - if beside { total } else { row } / 2.0;
     if row > 0.0 {
-        scene.marks.push(Mark::Pips(pips(facts, cluster, tallies, pt(from, y), radius)));
+        scene.marks.push(Mark::Pips(pips(subject, cluster, tallies, pt(from, y), radius)));
     }
     let (x, align) = if beside { (from + row + size, Align::Start) } else { (middle, Align::Middle) };
     if row > 0.0 && !beside {
@@ -86,14 +88,14 @@ fn row_of(tallies: &[Tally], size: f32, room: f32) -> (f32, f32) {
 
 /// The votes for each majority that is needed. The votes already given come first, and a bar marks how many
 /// are needed.
-fn pips(facts: &Facts, cluster: ClusterId, tallies: &[Tally], from: Point, radius: f32) -> Pips {
+fn pips(subject: &Subject, cluster: ClusterId, tallies: &[Tally], from: Point, radius: f32) -> Pips {
     let mut row = Pips { cluster, pips: Vec::new(), bars: Vec::new(), radius };
     let mut x = from.x + radius * PIP_PITCH / 2.0;
     for tally in tallies {
         let missing = tally.of.without(&tally.have);
         for (place, node) in tally.have.iter().chain(missing.iter()).enumerate() {
             let given = tally.have.contains(node);
-            let hue = facts.hue(facts.node(node).and_then(|node| node.cluster).unwrap_or(cluster));
+            let hue = subject.hue(subject.node(node).and_then(|node| node.cluster).unwrap_or(cluster));
             row.pips.push(Pip { node, at: pt(x, from.y), given, hue });
             if place + 1 == tally.need {
                 row.bars.push(pt(x + radius * PIP_PITCH / 2.0, from.y));

@@ -3,19 +3,14 @@
 //! messages are still drawn separately. So are those for configuration changes, elections, splits, merges and
 //! pulls.
 
-use recraft_sim::flight::{Endpoint, Flight};
+use recraft_sim::flight::Endpoint;
+use recraft_telling::glyph::Glyph;
 use recraft_telling::order::Order as _;
 
-use crate::facts::Facts;
 use crate::geometry::{Bow, Point};
-use crate::motion::Motion;
 use crate::palette::Ink;
-use crate::scene::{Fare, Mark, Scene, Speck, Swarm, Words};
-use crate::view::{Grip, Target, View};
-use recraft_telling::glyph::Glyph;
-use recraft_telling::words::messages::carried_change;
-
-use super::flights::{ink, progress};
+use crate::scene::{Mark, Scene, Speck, Swarm, Words};
+use crate::subject::Message;
 
 /// If a node has sent at least this many messages at once, their number is written.
 const FAN: usize = 8;
@@ -25,65 +20,49 @@ const TRAIL: f32 = 0.08;
 
 /// Entries that a node has sent to many nodes at once.
 struct Fan {
-    /// The node and the time.
-    sent: (Endpoint, u64),
+    sender: Endpoint,
+    sent_us: u64,
     from: Point,
-    middle: Point,
+    /// The sum of the places of its messages.
+    sum: Point,
     count: usize,
     ink: Ink,
 }
 
 /// Messages that are drawn together.
-#[derive(Default)]
 pub(super) struct Crowd {
+    /// Half of the size of a single message.
+    size: f32,
     swarms: Vec<Swarm>,
     fans: Vec<Fan>,
 }
 
 impl Crowd {
-    /// Adds a message if it can be drawn together with others. Returns whether it was added.
-    pub(super) fn takes(
-        &mut self,
-        facts: &Facts,
-        (view, motion): (&View, &Motion),
-        flight: &Flight,
-        path: &Bow,
-        size: f32,
-    ) -> bool {
-        let glyph = Glyph::of(&flight.cargo);
-        let usual =
-            matches!(glyph, Glyph::Append | Glyph::Heartbeat | Glyph::Ack | Glyph::Request | Glyph::Reply);
-        let own = Some(Target::Flight(flight.id));
-        let carried = matches!(view.grip, Grip::Flight(held, _) if held == flight.id);
-        let looked_at = view.selection == own || view.hover == own || carried;
-        let (share, fare) = progress(flight, facts.now_us, motion);
-        if !usual
-            || looked_at
-            || fare != Fare::Flying
-            || flight.is_held()
-            || carried_change(&flight.cargo).is_some()
-        {
-            return false;
-        }
-        let share = if view.reduced_motion { 0.5 } else { share };
-        let (ink, at) = (ink(facts, &flight.cargo), path.at(share));
-        let tail = if glyph == Glyph::Heartbeat { at } else { path.at((share - TRAIL).max(0.0)) };
-        let alike = self.swarms.iter().position(|swarm| (swarm.glyph, swarm.ink) == (glyph, ink));
-        let place = alike.unwrap_or_else(|| {
-            self.swarms.push(Swarm { glyph, ink, size: size * 0.8, specks: Vec::new() });
-            self.swarms.len() - 1
-        });
-        self.swarms[place].specks.push(Speck { id: flight.id, at, tail });
-        if glyph == Glyph::Append {
-            self.count((flight.from, flight.sent_us), (path.from, at), ink);
-        }
-        true
+    pub(super) const fn new(size: f32) -> Self {
+        Self { size, swarms: Vec::new(), fans: Vec::new() }
     }
 
-    fn count(&mut self, sent: (Endpoint, u64), (from, at): (Point, Point), ink: Ink) {
-        match self.fans.iter_mut().rev().find(|fan| fan.sent == sent) {
-            Some(fan) => (fan.middle, fan.count) = (fan.middle.plus(at), fan.count + 1),
-            None => self.fans.push(Fan { sent, from, middle: at, count: 1, ink }),
+    /// Adds a message that has come this share of its path.
+    pub(super) fn add(&mut self, message: &Message, path: &Bow, share: f32, ink: Ink) {
+        let glyph = message.glyph;
+        let at = path.at(share);
+        let tail = if glyph == Glyph::Heartbeat { at } else { path.at((share - TRAIL).max(0.0)) };
+        let speck = Speck { id: message.id, at, tail };
+        match self.swarms.iter_mut().find(|swarm| swarm.glyph == glyph && swarm.ink == ink) {
+            Some(swarm) => swarm.specks.push(speck),
+            None => self.swarms.push(Swarm { glyph, ink, size: self.size * 0.8, specks: vec![speck] }),
+        }
+        if glyph == Glyph::Append
+            && let Some(sent_us) = message.sent_us
+        {
+            let sender = message.from;
+            match self.fans.iter_mut().rev().find(|fan| fan.sender == sender && fan.sent_us == sent_us) {
+                Some(fan) => {
+                    fan.sum = fan.sum.plus(at);
+                    fan.count += 1;
+                }
+                None => self.fans.push(Fan { sender, sent_us, from: path.from, sum: at, count: 1, ink }),
+            }
         }
     }
 
@@ -98,7 +77,7 @@ impl Crowd {
         // number.
         let mut written: Vec<Point> = Vec::new();
         for fan in self.fans.into_iter().rev().filter(|fan| fan.count >= FAN) {
-            let at = fan.middle.times(1.0 / fan.count as f32);
+            let at = fan.sum.times(1.0 / fan.count as f32);
             let clear = written.iter().all(|other| other.distance(at) > 4.0 * word);
             if written.len() == FANS_MOST || !clear || fan.from.distance(at) < 4.0 * scene.unit {
                 continue;

@@ -3,10 +3,10 @@
 
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 
-use crate::facts::Facts;
 use crate::geometry::{Point, Rect, pt};
 use crate::motion::Motion;
 use crate::scene::{Cut, CutRing, Mark, Scene};
+use crate::subject::Subject;
 
 use super::parting::{Line, Parting, Site, outside};
 
@@ -27,10 +27,10 @@ pub(super) struct Division {
 
 impl Division {
     /// The partition of the network, if there is one.
-    pub(super) fn of(facts: &Facts, motion: &Motion, unit: f32) -> Option<Self> {
-        facts.partition?;
-        let all: NodeSet = facts.nodes.iter().map(|node| node.id).collect();
-        let sides = facts.sides(&all);
+    pub(super) fn of(subject: &Subject, motion: &Motion, unit: f32) -> Option<Self> {
+        subject.partition?;
+        let all: NodeSet = subject.nodes.iter().map(|node| node.id).collect();
+        let sides = subject.sides(&all);
         // If every node is alone, rings would not help.
         let rings = sides.iter().any(|side| side.len() > 1);
         let is_alone = |side: &&NodeSet| rings && side.len() == 1;
@@ -62,12 +62,12 @@ impl Division {
 
 /// The parts of a cluster's hull that have no quorum.
 pub(super) fn idle(
-    facts: &Facts,
+    subject: &Subject,
     cluster: ClusterId,
     outline: &[Point],
     division: Option<&Division>,
 ) -> Vec<Vec<Point>> {
-    let sides = facts.without_quorum(cluster);
+    let sides = subject.without_quorum(cluster);
     match division {
         None if sides.is_empty() => Vec::new(),
         None => vec![outline.to_vec()],
@@ -75,12 +75,12 @@ pub(super) fn idle(
     }
 }
 
-pub(super) fn cut(facts: &Facts, motion: &Motion, division: Option<&Division>, scene: &mut Scene) {
+pub(super) fn cut(subject: &Subject, motion: &Motion, division: Option<&Division>, scene: &mut Scene) {
     let Some(division) = division else { return };
     let ring = |node: NodeId| {
         let (at, radius) = motion.at(node)?;
-        let cluster = facts.seat(facts.node(node)?)?;
-        let idle = facts.without_quorum(cluster).iter().any(|side| side.contains(node));
+        let cluster = subject.node(node)?.member_of?;
+        let idle = subject.without_quorum(cluster).iter().any(|side| side.contains(node));
         // At the upper edge of the stage, the ring moves down a little, so that it is not cut off.
         let hidden = (RING - 0.1) * radius + RING_MARGIN - at.y;
         let down = 0.1 * radius + hidden.clamp(0.0, 0.4 * radius);

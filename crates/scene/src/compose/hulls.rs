@@ -1,54 +1,51 @@
 //! Draws the hulls of clusters, and the seams of clusters that will split.
 
-use recraft_protocol::config::Stage;
 use recraft_protocol::types::ClusterId;
 
 use crate::contour::Contour;
-use crate::facts::{ClusterFacts, Facts};
 use crate::geometry::{Point, Rect, pt};
-use crate::layout::{Home, resident};
+use crate::layout::Home;
 use crate::motion::Motion;
 use crate::scene::{Hull, Mark, Scene, Seam};
+use crate::subject::Subject;
 use crate::view::{Target, View};
 
 use super::cut::{Division, idle};
 
 pub(super) fn hulls(
-    facts: &Facts,
+    subject: &Subject,
     view: &View,
     motion: &Motion,
     division: Option<&Division>,
     scene: &mut Scene,
 ) {
-    for (id, contour) in connected(facts, motion) {
+    for (id, contour) in connected(subject, motion) {
         let outline = contour.outline();
         if !scene.frame().overlaps(&Rect::around(&outline)) {
             continue;
         }
-        let cluster = facts.cluster(id);
-        let is_leaving =
-            |cluster: &ClusterFacts| matches!(cluster.configuration.stage, Stage::MergeLeaving(_));
+        let cluster = subject.cluster(id);
         scene.marks.push(Mark::Hull(Hull {
             cluster: id,
-            idle: idle(facts, id, &outline, division),
+            idle: idle(subject, id, &outline, division),
             outline,
-            hue: facts.hue(id),
+            hue: subject.hue(id),
             selected: view.selection == Some(Target::Cluster(id)),
             hovered: view.hover == Some(Target::Cluster(id)),
-            sealed: cluster.is_some_and(is_leaving),
-            gathering: cluster.is_some_and(|cluster| cluster.gathering.is_some()),
+            sealed: cluster.is_some_and(|cluster| cluster.is_sealed),
+            gathering: cluster.is_some_and(|cluster| cluster.is_gathering),
         }));
     }
-    seams(facts, motion, scene);
+    seams(subject, motion, scene);
 }
 
 /// The hulls, each with the cluster in which most of its nodes are. Neighbours that touch and belong to the same
 /// cluster are one hull.
-fn connected(facts: &Facts, motion: &Motion) -> Vec<(ClusterId, Contour)> {
+fn connected(subject: &Subject, motion: &Motion) -> Vec<(ClusterId, Contour)> {
     let mut all: Vec<(ClusterId, Contour)> = Vec::new();
-    for group in motion.groups() {
-        let own = resident(facts, group);
-        for (_, contour) in motion.hulls().filter(|(id, _)| *id == group.cluster) {
+    for group in subject.groups(motion.have_parted()) {
+        let own = group.resident;
+        for (_, contour) in motion.hulls().filter(|(id, _)| *id == group.nodes.cluster) {
             match all.last_mut().filter(|(last, before)| *last == own && touch(&before.frame, &contour.frame))
             {
                 Some((_, before)) => {
@@ -70,7 +67,7 @@ fn touch(left: &Rect, right: &Rect) -> bool {
 }
 
 /// The seams of all clusters that split. They are between groups with a common outline.
-fn seams(facts: &Facts, motion: &Motion, scene: &mut Scene) {
+fn seams(subject: &Subject, motion: &Motion, scene: &mut Scene) {
     let mut seams: Vec<Seam> = Vec::new();
     // First the nodes sort themselves. Only then, the lines appear between them.
     let has_arrived = |home: &&Home| {
@@ -85,7 +82,7 @@ fn seams(facts: &Facts, motion: &Motion, scene: &mut Scene) {
         match seams.iter_mut().find(|seam| seam.cluster == home.shell) {
             Some(seam) => seam.lines.extend(lines),
             None => {
-                let agreed = is_agreed(facts, home.shell);
+                let agreed = !subject.cluster(home.shell).is_some_and(|old| old.can_forget_split);
                 seams.push(Seam { cluster: home.shell, lines: lines.collect(), agreed });
             }
         }
@@ -102,19 +99,4 @@ fn border(home: &Home) -> impl Iterator<Item = (Point, Point)> {
         .into_iter()
         .filter(|(joins, _)| *joins)
         .map(|one| one.1)
-}
-
-/// Whether the split of a cluster is certain: `C_joint` is committed. Without a leader, any node counts.
-fn is_agreed(facts: &Facts, cluster: ClusterId) -> bool {
-    let committed = |id| {
-        let node = facts.node(id)?.node?;
-        Some(matches!(node.committed_configuration().stage, Stage::SplitEntering(_) | Stage::SplitLeaving(_)))
-    };
-    let Some(cluster) = facts.cluster(cluster).filter(|one| !facts.has_heirs(one.id)) else { return true };
-    let leaves = matches!(cluster.configuration.stage, Stage::SplitLeaving(_));
-    leaves
-        || match cluster.leader {
-            Some(leader) => committed(leader).unwrap_or(false),
-            None => cluster.nodes.iter().any(|node| committed(node).unwrap_or(false)),
-        }
 }

@@ -1,14 +1,13 @@
 //! Draws the joint phase of a split as one badge across two subclusters: “2 of these AND 2 of those”.
 
-use recraft_telling::doing::Joint;
 use recraft_telling::waiting::Tally;
 use recraft_words::t;
 
-use crate::facts::Facts;
 use crate::geometry::{Point, Rect, pt};
 use crate::layout::{Home, LEAST_LETTERS, NodeGroup};
 use crate::motion::Motion;
 use crate::scene::{BOLD, JointMark, Mark, Mood, Scene, State};
+use crate::subject::Subject;
 use crate::text::width;
 
 use super::bridge::{common, words_of};
@@ -16,12 +15,10 @@ use super::bridge::{common, words_of};
 /// The number of places that are tried along a border.
 const PLACES: u32 = 24;
 
-pub(super) fn joints(facts: &Facts, motion: &Motion, scene: &mut Scene) {
-    if facts.asks {
-        return;
-    }
+pub(super) fn joints(subject: &Subject, motion: &Motion, scene: &mut Scene) {
     let places = motion.seen();
-    for (cluster, joint) in facts.clusters.iter().filter_map(|it| Some((it.id, Joint::of(facts, it)?))) {
+    for cluster in &subject.clusters {
+        let Some(joint) = &cluster.joint else { continue };
         let tally = |group: &NodeGroup| {
             joint.tallies.iter().find(|tally| group.nodes().all(|node| tally.of.contains(node)))
         };
@@ -46,7 +43,7 @@ pub(super) fn joints(facts: &Facts, motion: &Motion, scene: &mut Scene) {
                 mood: Mood::Plans,
             };
             let whole = JointMark {
-                cluster,
+                cluster: cluster.id,
                 frame: Rect::default(),
                 head: match joint.candidate {
                     Some(node) => t!("{node} needs", node),

@@ -1,17 +1,15 @@
 //! Draws the logs below the nodes, as in the Raft paper: one cell for each entry, with its term.
 
-use recraft_protocol::config::ConfigEntry;
-use recraft_protocol::log::Payload;
-use recraft_protocol::types::{ClusterId, Index, NodeId};
-use recraft_telling::data::written;
+use std::ops::Range;
 
-use crate::facts::{ClusterFacts, Facts, NodeFacts, Standing};
+use recraft_protocol::types::Index;
+
 use crate::geometry::{Point, Rect};
 use crate::layout::LEAST_LETTERS;
 use crate::motion::{Motion, STRIP_CELLS};
 use crate::palette::{Ink, Tone};
 use crate::scene::{Cell, CellThing, Look, Mark, Scene, Strip};
-use crate::thing::{Presence, Thing};
+use crate::subject::{Entry, Log, Node, Role, Subject};
 use crate::view::{Target, View};
 
 /// The distance from the middle of a node to its log, in radii. The ring around a selected node fits between
@@ -34,41 +32,38 @@ const WHOLE_WIDTH: f32 = 3.2;
 /// Smaller cells have no room for data.
 const LEAST_CELL: f32 = 16.0;
 
-pub(super) fn logs(facts: &Facts, view: &View, motion: &Motion, scene: &mut Scene) {
+pub(super) fn logs(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
     if motion.seen().crowded {
         return;
     }
-    let newest: Vec<(ClusterId, Index)> = facts.clusters.iter().map(|one| newest(facts, one)).collect();
-    let places = facts.nodes.iter().filter_map(|node| motion.at(node.id));
-    let places: Vec<(Point, f32)> = places.collect();
-    let room = if facts.clusters.len() == 1 {
-        room(&places)
-    } else {
-        room(&places).min(room_in_hulls(&places, scene))
-    };
-    let strips: Vec<Strip> = facts
-        .nodes
-        .iter()
-        .filter_map(|node| strip(facts, node, (&newest, room), (view, motion, scene)))
-        .collect();
-    // Membership changes are marked only for the selected node.
-    let calm = |mut strip: Strip| {
-        if view.selection != Some(Target::Node(strip.node)) {
-            strip.cells.iter_mut().for_each(|cell| cell.config = cell.sign.is_some());
+    let places: Vec<(Point, f32)> = subject.nodes.iter().filter_map(|node| motion.at(node.id)).collect();
+    let mut room = room(&places);
+    if subject.clusters.iter().filter(|cluster| cluster.log_end.is_some()).count() != 1 {
+        room = room.min(room_in_hulls(&places, scene));
+    }
+    for node in &subject.nodes {
+        let Some((at, radius)) = motion.at(node.id) else { continue };
+        if scene.frame().overlaps(&Rect::square(at, 2.5 * radius)) {
+            let strip = strip(subject, node, Site { at, radius, room }, view, motion);
+            scene.marks.extend(strip.map(Mark::Strip));
         }
-        if view.terms {
-            strip.things.clear();
-        }
-        Mark::Strip(strip)
-    };
-    scene.marks.extend(strips.into_iter().map(calm));
+    }
+}
+
+/// The place of a node, and how wide its log can be.
+#[derive(Clone, Copy)]
+struct Site {
+    at: Point,
+    radius: f32,
+    room: f32,
 }
 
 /// How wide a log can be, so that it touches neither another log nor another node. These are the places and
 /// radii of the nodes.
-pub(super) fn room(places: &[(Point, f32)]) -> f32 {
-    let between = |(one, radius): &(Point, f32), (other, wide): &(Point, f32)| {
-        let (radius, across, down) = (radius.max(*wide), (one.x - other.x).abs(), (one.y - other.y).abs());
+fn room(places: &[(Point, f32)]) -> f32 {
+    let between = |(one, radius): &(Point, f32), (other, other_radius): &(Point, f32)| {
+        let radius = radius.max(*other_radius);
+        let (across, down) = ((one.x - other.x).abs(), (one.y - other.y).abs());
         match down / radius {
             // The two logs are side by side.
             ..0.7 => across,
@@ -93,94 +88,111 @@ fn room_in_hulls(places: &[(Point, f32)], scene: &Scene) -> f32 {
     room
 }
 
-/// The highest index in the logs of a cluster's nodes.
-fn newest(facts: &Facts, cluster: &ClusterFacts) -> (ClusterId, Index) {
-    let lasts = cluster.nodes.iter().filter_map(|id| facts.node(id)).map(|node| node.log.last().index);
-    (cluster.id, lasts.max().unwrap_or(0))
-}
-
 /// The last cells of a node's log. Equal indexes are in the same column for all nodes of the cluster.
-fn strip(
-    facts: &Facts,
-    node: &NodeFacts,
-    (newest, room): (&[(ClusterId, Index)], f32),
-    (view, motion, scene): (&View, &Motion, &Scene),
-) -> Option<Strip> {
-    let (at, radius) = motion.at(node.id)?;
-    let cluster = facts.seat(node)?;
-    if !scene.frame().overlaps(&Rect::square(at, 2.5 * radius)) {
-        return None;
-    }
-    let newest = newest.iter().find(|(id, _)| *id == cluster).map_or(node.log.last().index, |found| found.1);
-    let cell = |index, x, w| cell(facts, node, cluster, index, x, w);
+fn strip(subject: &Subject, node: &Node, site: Site, view: &View, motion: &Motion) -> Option<Strip> {
+    let log = node.log.as_ref()?;
+    let cluster = subject.cluster(node.member_of?)?;
+    let newest = cluster.log_end.unwrap_or(log.last);
     let is_whole = (view.asks || view.terms) && newest <= WHOLE_MAX;
-    let cells = if is_whole { newest.max(STRIP_CELLS) } else { STRIP_CELLS };
-    let strip = row(node.id, (at, radius, room), (motion.log_end(cluster), newest, cells), cell);
-    let band = (facts.committed_up_to(cluster), Ink::cluster(facts.hue(cluster), 0, Tone::Solid));
-    Some(Strip { things: things(facts, node, &strip), band: Some(band), ..strip })
-}
-
-/// What the entries write to the keys that clients asked for. All nodes show the same, so that equal logs look equal.
-fn things(facts: &Facts, node: &NodeFacts, strip: &Strip) -> Vec<(u64, CellThing)> {
-    if facts.asked.is_empty() || strip.h < LEAST_CELL {
-        return Vec::new();
-    }
-    let thing = |cell: &Cell| {
-        let entry = facts.entry(node, cell.index).filter(|_| cell.term.is_some())?;
-        let Payload::Command(command) = &entry.payload else { return None };
-        let key = command.operation.key();
-        let value = written(&command.operation).filter(|_| facts.asked.contains(&key))?;
-        let presence = if cell.look == Look::Open { Presence::Open } else { Presence::Kept };
-        let thing = Thing::new(facts.requests, key, value, presence);
-        // A digit in a cell would look like a term, so the cell names the key instead.
-        let is_digit = thing.is_written() && thing.value.starts_with(|first: char| first.is_ascii_digit());
-        let is_foreign = node.node.is_some_and(|node| !node.machine().ranges.contains(key));
-        let thing = if is_digit { Thing { value: thing.key?.to_string(), ..thing } } else { thing };
-        Some((cell.index, CellThing { thing, is_foreign }))
+    let row = Row::of(
+        site,
+        motion.log_end(cluster.id),
+        if is_whole { newest.max(STRIP_CELLS) } else { STRIP_CELLS },
+    );
+    let mut strip = Strip {
+        node: node.id,
+        y: site.at.y + TOP * site.radius,
+        h: row.pitch - row.gap,
+        cells: Vec::new(),
+        things: Vec::new(),
+        band: cluster.committed.map(|last| (last, Ink::cluster(cluster.hue, 0, Tone::Solid))),
     };
-    strip.cells.iter().filter_map(thing).collect()
+    let shows_data = !view.terms && strip.h >= LEAST_CELL;
+    for index in row.first()..=newest.min(row.last()) {
+        let Some(place) = row.place(index) else { continue };
+        let entry = (log.entry)(index);
+        let mut cell = blank(index, place);
+        // What is left of a former membership does not count.
+        if node.cluster.is_some() {
+            fill(&mut cell, subject, log, entry.as_ref());
+        }
+        if node.role == Role::Down && cell.look != Look::Missing {
+            cell.ink = Ink::Down;
+        }
+        // Membership changes are marked only for the selected node.
+        if view.selection != Some(Target::Node(node.id)) {
+            cell.config = cell.sign.is_some();
+        }
+        strip.cells.push(cell);
+        if shows_data && let Some(write) = entry.and_then(|entry| entry.write).and_then(unlike_a_term) {
+            strip.things.push((index, write));
+        }
+    }
+    Some(strip)
 }
 
-/// The cells below a node, up to index `log_end`. While the row moves, `log_end` is between two indexes. There are
-/// no cells after `newest`, and at most `most` cells. `room` is how wide the row can be. `cell` makes a cell from its index, left edge and
-/// width.
-pub(super) fn row(
-    node: NodeId,
-    (at, radius, room): (Point, f32, f32),
-    (log_end, newest, most): (f32, Index, u64),
-    cell: impl Fn(Index, f32, f32) -> Cell,
-) -> Strip {
-    // Some room stays free between two logs.
-    let alone = (0.95 * room / STRIP_CELLS as f32).min(WIDEST_PITCH_ALONE * radius);
-    let legible =
-        if LEGIBLE_PITCH <= WIDEST_PITCH * radius { LEGIBLE_PITCH } else { LEGIBLE_PITCH.min(alone) };
-    let pitch = (PITCH * radius).max(legible).max(alone.min(PITCH_ALONE * radius));
-    let whole = (STRIP_CELLS as f32 * pitch).max((0.95 * room).min(WHOLE_WIDTH * radius));
-    let pitch = pitch.min(whole / most as f32);
-    let width = pitch * log_end.min(most as f32);
-    // A long log has dots before it. Without room beside the row, its first cell gives way, so that neighbours do not touch.
-    let is_tight = room < (most + 1) as f32 * pitch;
-    let dots = if is_tight { (log_end - most as f32).clamp(0.0, 1.0) * pitch } else { 0.0 };
-    let (left, right) = (at.x - width / 2.0 + dots, at.x + width / 2.0);
-    let gap = (pitch * 0.07).max(1.0);
-    let first = (log_end - most as f32).floor().max(0.0) as u64 + 1;
-    let last = newest.min(log_end.ceil() as u64);
-    let place = |index: u64| right - (log_end - index as f32 + 1.0) * pitch + gap / 2.0;
-    let cells: Vec<Cell> = (first..=last)
-        .filter_map(|index| {
-            let (from, to) = (place(index).max(left), (place(index) + pitch - gap).min(right));
-            (to - from > 0.5).then(|| cell(index, from, to - from))
-        })
-        .collect();
-    Strip { node, y: at.y + TOP * radius, h: pitch - gap, cells, things: Vec::new(), band: None }
+/// A digit in a cell would look like a term, so the cell names the key instead. `None` if the key is too long for that.
+fn unlike_a_term(mut write: CellThing) -> Option<CellThing> {
+    let thing = &mut write.thing;
+    if thing.is_written() && thing.value.starts_with(|first: char| first.is_ascii_digit()) {
+        thing.value = thing.key?.to_string();
+    }
+    Some(write)
 }
 
-fn cell(facts: &Facts, node: &NodeFacts, cluster: ClusterId, index: u64, x: f32, w: f32) -> Cell {
-    let grey = node.standing == Standing::Down;
-    let blank = Cell {
+/// The places of the cells below a node.
+struct Row {
+    /// The index at the right end. While the row moves, it is between two indexes.
+    end: f32,
+    /// The largest number of cells.
+    most: u64,
+    left: f32,
+    right: f32,
+    /// The distance between the left edges of two cells, and the room between them.
+    pitch: f32,
+    gap: f32,
+}
+
+impl Row {
+    fn of(Site { at, radius, room }: Site, end: f32, most: u64) -> Self {
+        // Some room stays free between two logs.
+        let alone = (0.95 * room / STRIP_CELLS as f32).min(WIDEST_PITCH_ALONE * radius);
+        let legible =
+            if LEGIBLE_PITCH <= WIDEST_PITCH * radius { LEGIBLE_PITCH } else { LEGIBLE_PITCH.min(alone) };
+        let pitch = (PITCH * radius).max(legible).max(alone.min(PITCH_ALONE * radius));
+        // A row with more cells than usual may grow up to this width. Then its cells shrink.
+        let whole = (STRIP_CELLS as f32 * pitch).max((0.95 * room).min(WHOLE_WIDTH * radius));
+        let pitch = pitch.min(whole / most as f32);
+        let width = pitch * end.min(most as f32);
+        // A long log has dots before it. Without room beside the row, its first cell gives way, so that neighbours do not
+        // touch.
+        let is_tight = room < (most + 1) as f32 * pitch;
+        let dots = if is_tight { (end - most as f32).clamp(0.0, 1.0) * pitch } else { 0.0 };
+        let (left, right) = (at.x - width / 2.0 + dots, at.x + width / 2.0);
+        Self { end, most, left, right, pitch, gap: (pitch * 0.07).max(1.0) }
+    }
+
+    fn first(&self) -> Index {
+        (self.end - self.most as f32).floor().max(0.0) as Index + 1
+    }
+
+    fn last(&self) -> Index {
+        self.end.ceil() as Index
+    }
+
+    /// The left and right edges of a cell, as far as it is inside the row.
+    fn place(&self, index: Index) -> Option<Range<f32>> {
+        let x = self.right - (self.end - index as f32 + 1.0) * self.pitch + self.gap / 2.0;
+        let (from, to) = (x.max(self.left), (x + self.pitch - self.gap).min(self.right));
+        (to - from > 0.5).then_some(from..to)
+    }
+}
+
+fn blank(index: Index, place: Range<f32>) -> Cell {
+    Cell {
         index,
-        x,
-        w,
+        x: place.start,
+        w: place.end - place.start,
         look: Look::Missing,
         ink: Ink::Muted,
         term: None,
@@ -188,36 +200,22 @@ fn cell(facts: &Facts, node: &NodeFacts, cluster: ClusterId, index: u64, x: f32,
         boundary: false,
         sign: None,
         is_outvoted: false,
-    };
-    // What is left of a former membership does not count.
-    if node.cluster.is_none() {
-        return blank;
-    }
-    let compacted = Cell { look: Look::Compacted, ink: if grey { Ink::Down } else { Ink::Muted }, ..blank };
-    let before = index <= node.log.base().index;
-    let Some(entry) = facts.entry(node, index) else { return if before { compacted } else { blank } };
-    let is_outvoted = facts.is_outvoted(cluster, entry.id);
-    let cluster = facts.owner(cluster, entry.id.at.epoch);
-    let ink = facts.ink(cluster, entry.id.at.term, Tone::Solid);
-    Cell {
-        look: if index <= node.commit { Look::Committed } else { Look::Open },
-        ink: if grey { Ink::Down } else { ink },
-        term: Some(entry.id.at.term),
-        config: entry.config().is_some(),
-        boundary: entry.ends_epoch(),
-        sign: entry.config().and_then(sign),
-        is_outvoted,
-        ..blank
     }
 }
 
-/// The letter for a step of a split or a merge. The legend explains them.
-pub(crate) const fn sign(entry: &ConfigEntry) -> Option<char> {
-    match entry {
-        ConfigEntry::SplitJoint(_) => Some('J'),
-        ConfigEntry::SplitNew(_) | ConfigEntry::MergeNew(_) => Some('N'),
-        ConfigEntry::MergePrepare(_) => Some('P'),
-        ConfigEntry::MergeAbort { .. } => Some('A'),
-        _ => None,
-    }
+/// Gives a blank cell the look of what a log has at its index.
+fn fill(cell: &mut Cell, subject: &Subject, log: &Log, entry: Option<&Entry>) {
+    let Some(entry) = entry else {
+        if cell.index <= log.snapshot {
+            cell.look = Look::Compacted;
+        }
+        return;
+    };
+    cell.look = if cell.index <= log.commit { Look::Committed } else { Look::Open };
+    cell.ink = subject.ink(entry.origin, Tone::Solid);
+    cell.term = entry.origin.map(|origin| origin.term);
+    cell.config = entry.is_config;
+    cell.boundary = entry.ends_epoch;
+    cell.sign = entry.sign;
+    cell.is_outvoted = entry.is_outvoted;
 }

@@ -1,7 +1,7 @@
-//! Turns the state of the world into a picture: [`frame`].
+//! Turns a subject into a picture. [`frame`] takes the subject from a run, and [`logged`] from a log.
 //!
-//! The marks are in drawing order, from the back to the front: hulls, lines and cuts, messages, nodes and logs,
-//! clients, bridges, words. Each file makes one kind of mark.
+//! Only this file knows these two sources. The others read the subject, and each makes one kind of mark. The marks are in
+//! drawing order, from the back to the front: hulls, lines and cuts, messages, nodes and logs, clients, bridges, words.
 
 mod alone;
 mod bridge;
@@ -17,9 +17,7 @@ mod hulls;
 mod joint;
 mod labels;
 mod lines;
-mod logged;
-mod logged_clients;
-pub(crate) mod logs;
+mod logs;
 mod lost;
 mod nodes;
 mod parting;
@@ -28,17 +26,17 @@ mod remnants;
 mod traces;
 mod ways;
 
-pub(crate) use logged::glyph as glyph_of;
-pub use logged::{Logged, logged};
 use recraft_sim::world::World;
 
-use crate::board::grid::Seating;
-use crate::board::{Board, Knowledge};
-use crate::facts::Facts;
+use crate::board::Board;
 use crate::motion::Motion;
 use crate::proposal::Proposal;
 use crate::scene::Scene;
-use crate::view::View;
+use crate::subject::Subject;
+use crate::subject::of_log::LogSource;
+pub use crate::subject::of_log::Logged;
+use crate::subject::of_run::RunSource;
+use crate::view::{Grip, View};
 
 /// Draws `world` with everything where it belongs.
 #[must_use]
@@ -62,62 +60,75 @@ pub fn frame_with(
     motion: &mut Motion,
     dt_s: f32,
 ) -> Scene {
-    let mut facts = Facts::with(world, proposal);
-    facts.asks = view.asks;
-    motion.chosen_key().into_iter().for_each(|key| facts.show_key(key));
-    if let Some(known) = Knowledge::of(world, view) {
-        return alone::as_one_node_knows_it(&known, &facts, view, motion, dt_s);
+    let source = RunSource::new(world, proposal, motion.chosen_key(), view);
+    compose(&source.subject(), view, motion, dt_s)
+}
+
+/// Draws a moment of a log, with everything where it belongs.
+#[must_use]
+pub fn logged(moment: &Logged<'_>, view: &View) -> Scene {
+    // A log has no captions and no lesson, and no gesture can change it.
+    let view = View { captions: false, terms: false, tidy: false, grip: Grip::Free, ..*view };
+    let source = LogSource::new(*moment);
+    compose(&source.subject(&view), &view, &mut Motion::new(), 0.0)
+}
+
+fn compose(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> Scene {
+    motion.advance_to(subject, view, dt_s);
+    match (&subject.board, &subject.viewpoint) {
+        (Some(board), Some(viewpoint)) => {
+            alone::as_one_node_knows_it(subject, board, viewpoint, view, motion)
+        }
+        (Some(board), None) => on_board(subject, board, view, motion),
+        (None, _) => in_rings(subject, view, motion, dt_s),
     }
-    let facts = &facts;
-    if view.board.is_some() {
-        return on_board(world, facts, view, motion, dt_s);
-    }
-    motion.advance_to(facts, None, view, dt_s);
+}
+
+fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> Scene {
     let mut scene = Scene::new(view, motion.seen().radius);
-    let division = cut::Division::of(facts, motion, scene.unit);
-    hulls::hulls(facts, view, motion, division.as_ref(), &mut scene);
-    remnants::remnants(facts, motion, &mut scene);
-    regions::columns(facts, motion, &mut scene);
-    cut::cut(facts, motion, division.as_ref(), &mut scene);
-    lines::lines(facts, motion, &mut scene);
-    clients::answers(facts, motion, &mut scene);
-    nodes::nodes(facts, view, motion, &mut scene);
+    let division = cut::Division::of(subject, motion, scene.unit);
+    hulls::hulls(subject, view, motion, division.as_ref(), &mut scene);
+    remnants::remnants(subject, motion, &mut scene);
+    regions::columns(subject, motion, &mut scene);
+    cut::cut(subject, motion, division.as_ref(), &mut scene);
+    lines::follows(subject, motion, &mut scene);
+    lines::cut_links(&subject.cut_links, motion, &mut scene);
+    clients::answers(subject, motion, &mut scene);
+    nodes::nodes(subject, view, motion, &mut scene);
     // Draw logs after the nodes, so that no ring covers their cells.
-    logs::logs(facts, view, motion, &mut scene);
-    clients::clients(facts, view, motion, &mut scene);
-    flights::flights(facts, view, motion, &mut scene);
+    logs::logs(subject, view, motion, &mut scene);
+    clients::clients(subject, view, motion, &mut scene);
+    flights::flights(subject, view, motion, &mut scene);
     labels::labels(view, &mut scene);
     scene.sink_messages();
-    headers::key_lines_and_titles(facts, view, motion, &mut scene);
+    headers::key_lines_and_titles(subject, view, motion, &mut scene);
     // In columns, a bridge stands between the titles. In rows, it stands on the key line of the lower cluster.
-    bridge::bridges(facts, motion, &mut scene);
-    joint::joints(facts, motion, &mut scene);
-    headers::title_of_spares(facts, view, motion, &mut scene);
-    regions::names(facts, motion, &mut scene);
-    broken::broken(facts, motion, &mut scene);
-    lost::lost(facts, &mut scene);
-    motion.show_changes(facts.now_us, view, dt_s, &mut scene);
-    captions::captions(facts, view, motion, &mut scene);
+    bridge::bridges(subject, motion, &mut scene);
+    joint::joints(subject, motion, &mut scene);
+    headers::title_of_spares(subject, view, motion, &mut scene);
+    regions::names(subject, motion, &mut scene);
+    broken::broken(subject, motion, &mut scene);
+    lost::lost(subject, &mut scene);
+    motion.show_changes(subject.now_us, view, dt_s, &mut scene);
+    captions::captions(subject, view, motion, &mut scene);
     cut::avoid_words(&mut scene);
-    traces::traces(facts, view, motion, &mut scene);
-    changed::changed_rules(world, view, &mut scene);
+    traces::traces(subject, view, motion, &mut scene);
+    changed::changed_rules(subject, view, &mut scene);
     scene
 }
 
 /// The picture with the logs as rows.
-fn on_board(world: &World, facts: &Facts, view: &View, motion: &mut Motion, dt_s: f32) -> Scene {
-    let board = Board::of_run(world, facts, view);
-    motion.advance_to(facts, Some(Seating::of(&board, view)), view, dt_s);
+fn on_board(subject: &Subject, board: &Board, view: &View, motion: &Motion) -> Scene {
     let mut scene = Scene::new(view, motion.seen().radius);
     board.draw(motion.seen(), view, &|node| motion.row_of(node), &mut scene);
-    lines::cut_links(facts, motion, &mut scene);
-    nodes::nodes(facts, view, motion, &mut scene);
+    lines::cut_links(&board.cut_links, motion, &mut scene);
+    nodes::nodes(subject, view, motion, &mut scene);
     scene.leave_only_names(motion.seen());
-    clients::clients(facts, view, motion, &mut scene);
-    flights::flights(facts, view, motion, &mut scene);
+    clients::clients(subject, view, motion, &mut scene);
+    flights::flights(subject, view, motion, &mut scene);
     labels::labels(view, &mut scene);
     scene.sink_messages();
-    traces::traces(facts, view, motion, &mut scene);
-    changed::changed_rules(world, view, &mut scene);
+    traces::traces(subject, view, motion, &mut scene);
+    changed::changed_rules(subject, view, &mut scene);
     scene
 }

@@ -5,25 +5,26 @@ use recraft_sim::environment::{Environment, Region, Site};
 use recraft_telling::words::environment::span;
 use recraft_words::t;
 
-use crate::facts::{Facts, Standing};
 use crate::geometry::{Rect, pt};
 use crate::layout::regions::{self, FOOT};
 use crate::motion::Motion;
 use crate::palette::Ink;
 use crate::scene::{Mark, Scene, Words};
+use crate::subject::{Role, Subject};
 use crate::text::{clip, width};
 
 /// The distance between two columns.
 const APART: f32 = 8.0;
 
-fn is_down(facts: &Facts, nodes: &NodeSet) -> bool {
+fn is_down(subject: &Subject, nodes: &NodeSet) -> bool {
     !nodes.is_empty()
-        && nodes.iter().all(|node| facts.node(node).is_none_or(|node| node.standing == Standing::Down))
+        && nodes.iter().all(|node| subject.node(node).is_none_or(|node| node.role == Role::Down))
 }
 
 /// The frame of each region.
-fn frames<'a>(facts: &'a Facts, motion: &Motion) -> impl Iterator<Item = (&'a Region, Rect)> {
-    let (places, count) = (motion.seen(), regions::of(facts, motion.groups()).len());
+fn frames<'a>(around: &'a Environment, motion: &Motion) -> impl Iterator<Item = (&'a Region, Rect)> {
+    let places = motion.seen();
+    let count = regions::of(around, motion.groups()).len();
     let all = places.homes.iter().map(|home| Rect {
         y: home.cell.y + places.head.total(),
         h: home.cell.h - places.head.total(),
@@ -31,17 +32,18 @@ fn frames<'a>(facts: &'a Facts, motion: &Motion) -> impl Iterator<Item = (&'a Re
     });
     let all = all.reduce(|one, other| one.joined(&other)).unwrap_or_default();
     let all = Rect { y: all.y - 4.0, h: all.h + 4.0 + FOOT * places.word_size, ..all };
-    facts.environment.regions.iter().enumerate().map(move |(place, region)| {
+    around.regions.iter().enumerate().map(move |(place, region)| {
         let frame = regions::column(all, place, count);
         (region, Rect { x: frame.x + APART / 2.0, w: (frame.w - APART).max(0.0), ..frame })
     })
 }
 
 /// The outlines. They are behind the nodes.
-pub(super) fn columns(facts: &Facts, motion: &Motion, scene: &mut Scene) {
-    if !facts.environment.regions.is_empty() {
+pub(super) fn columns(subject: &Subject, motion: &Motion, scene: &mut Scene) {
+    if let Some(around) = subject.with_regions() {
         scene.marks.extend(
-            frames(facts, motion).map(|(region, frame)| Mark::Region(frame, is_down(facts, &region.nodes))),
+            frames(around, motion)
+                .map(|(region, frame)| Mark::Region(frame, is_down(subject, &region.nodes))),
         );
     }
 }
@@ -66,8 +68,9 @@ fn distances(around: &Environment, region: &Region) -> Vec<String> {
     }
 }
 
-pub(super) fn names(facts: &Facts, motion: &Motion, scene: &mut Scene) {
-    let (around, size) = (facts.environment, motion.seen().word_size);
+pub(super) fn names(subject: &Subject, motion: &Motion, scene: &mut Scene) {
+    let Some(around) = subject.environment else { return };
+    let size = motion.seen().word_size;
     for (&node, write) in around.disks.iter() {
         if let Some((at, radius)) = motion.at(node) {
             let words = Words::new(
@@ -82,12 +85,16 @@ pub(super) fn names(facts: &Facts, motion: &Motion, scene: &mut Scene) {
     if around.regions.is_empty() {
         return;
     }
-    for (region, frame) in frames(facts, motion) {
-        let (name, is_down, room) = (&region.name, is_down(facts, &region.nodes), frame.w - 6.0);
-        let full = match () {
-            () if is_down => t!("{name} is down", name),
-            () if around.clients.as_ref() == Some(name) => t!("{name}, with the clients", name),
-            () => name.clone(),
+    for (region, frame) in frames(around, motion) {
+        let name = &region.name;
+        let is_down = is_down(subject, &region.nodes);
+        let room = frame.w - 6.0;
+        let full = if is_down {
+            t!("{name} is down", name)
+        } else if around.clients.as_ref() == Some(name) {
+            t!("{name}, with the clients", name)
+        } else {
+            name.clone()
         };
         let title = if 1.1 * width(&full, size) <= room { full } else { clip(name, size, room) };
         let at = |lines: f32| pt(frame.centre().x, frame.bottom() - lines * size);

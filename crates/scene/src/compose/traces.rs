@@ -5,26 +5,26 @@ use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_words::t;
 
 use crate::cutting::Landing;
-use crate::facts::Facts;
 use crate::geometry::{Point, pt};
 use crate::hand::{Pull, pulled};
 use crate::hit::{cluster_at, hit};
 use crate::motion::Motion;
 use crate::palette::Ink;
 use crate::scene::{Mark, Scene, Trace, Words};
+use crate::subject::Subject;
 use crate::view::{Grip, Target, View};
 use recraft_telling::words::lists::duration;
 
-pub(super) fn traces(facts: &Facts, view: &View, motion: &Motion, scene: &mut Scene) {
+pub(super) fn traces(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
     let (text, at) = match view.grip {
         Grip::Free | Grip::Camera | Grip::Border(..) => return,
         Grip::Title(cluster, at) => (merge(cluster, at, scene), at),
-        Grip::Node(node, at) => (node_text(facts, motion, (node, at), scene), at),
-        Grip::Line(from, to) => (line(facts, motion, (from, to), scene), to),
-        Grip::Link(from, to) => (link(facts, motion, (from, to), scene), to),
+        Grip::Node(node, at) => (node_text(subject, motion, node, at, scene), at),
+        Grip::Line(from, to) => (line(subject, motion, from, to, scene), to),
+        Grip::Link(from, to) => (link(subject, motion, from, to, scene), to),
         Grip::Flight(flight, at) => {
-            let way_us =
-                facts.flights.iter().find(|other| other.id == flight).map_or(0, |other| other.way_us());
+            let message = subject.messages.iter().find(|message| message.id == flight);
+            let way_us = message.and_then(|message| message.way_us).unwrap_or(0);
             (flight_text(pulled(scene, flight, at), way_us), at)
         }
     };
@@ -56,12 +56,12 @@ fn merge(dragged: ClusterId, at: Point, scene: &mut Scene) -> String {
     t!("merge {cluster} and {other}", cluster = dragged, other)
 }
 
-fn node_text(facts: &Facts, motion: &Motion, (node, at): (NodeId, Point), scene: &mut Scene) -> String {
+fn node_text(subject: &Subject, motion: &Motion, node: NodeId, at: Point, scene: &mut Scene) -> String {
     let (Some(home), Some((_, radius))) = (motion.home_of(node), motion.at(node)) else {
         return String::new();
     };
     scene.marks.push(Mark::Trace(Trace::Gap { at: home, radius }));
-    match motion.dropped(facts.partition, node, at) {
+    match motion.dropped(subject.partition, node, at) {
         (Landing::With(other), Some(_)) => t!("put {node} on {other}\u{2019}s side", node, other),
         (Landing::Alone, Some(_)) => t!("isolate {node}", node),
         (Landing::With(other), None) => t!("{node} can already reach {other}", node, other),
@@ -70,12 +70,12 @@ fn node_text(facts: &Facts, motion: &Motion, (node, at): (NodeId, Point), scene:
     }
 }
 
-fn line(facts: &Facts, motion: &Motion, (from, to): (Point, Point), scene: &mut Scene) -> String {
+fn line(subject: &Subject, motion: &Motion, from: Point, to: Point, scene: &mut Scene) -> String {
     // The whole line goes from one edge of the stage to the other.
     let along = to.minus(from).direction().times(scene.width + scene.height);
     let whole = (from.minus(along), from.plus(along));
     scene.marks.push(Mark::Trace(Trace::Line { whole, drawn: (from, to) }));
-    match motion.divided(facts.partition, (from, to)) {
+    match motion.divided(subject.partition, (from, to)) {
         Some(parts) if parts.len() <= 4 => {
             let counts: Vec<String> = parts.iter().map(|part| part.len().to_string()).collect();
             t!("cut: {sizes}", sizes = counts.join(" | "))
@@ -85,13 +85,13 @@ fn line(facts: &Facts, motion: &Motion, (from, to): (Point, Point), scene: &mut 
     }
 }
 
-fn link(facts: &Facts, motion: &Motion, (from, to): (NodeId, Point), scene: &mut Scene) -> String {
+fn link(subject: &Subject, motion: &Motion, from: NodeId, to: Point, scene: &mut Scene) -> String {
     let Some((start, radius)) = motion.at(from) else { return String::new() };
     let start = start.plus(to.minus(start).direction().times(1.3 * radius));
     scene.marks.push(Mark::Trace(Trace::Link { from: start, to }));
     match hit(scene, to.x, to.y) {
         Some(Target::Node(node)) if node != from => {
-            let cut = facts.cut_links.contains(&(from, node));
+            let cut = subject.cut_links.contains(&(from, node));
             if cut {
                 t!("restore {from} → {node}", from, node)
             } else {

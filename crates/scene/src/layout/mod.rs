@@ -1,4 +1,4 @@
-//! Computes the places of everything on the stage. They depend only on the facts and on the size of the
+//! Computes the places of everything on the stage. They depend only on the subject and on the size of the
 //! stage.
 //!
 //! All sizes are relative to the stage, so a phone and a projector show the same picture. The unit is the
@@ -18,24 +18,19 @@ mod ring;
 mod row;
 mod sides;
 
-use std::cmp::Reverse;
-
-use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_telling::order::Order as _;
 
 use crate::board::grid::Grid;
 use crate::contour::Contour;
-use crate::facts::Facts;
 use crate::geometry::{Point, Rect, pt};
+use crate::subject::{Client, Group, Subject};
 use crate::view::{Covered, View};
 
 use columns::Columns;
 pub use doors::{Guest, Seat};
 
-use groups::groups;
 pub use groups::{Block, NodeGroup};
-pub(crate) use groups::{ranges, resident, split_plan};
 pub(crate) use row::seats_in_row;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -262,47 +257,37 @@ impl Plan {
     fn is_ring(&self) -> bool {
         self.regions.is_empty() && matches!(&self.groups[..], [group] if group.blocks.len() == 1)
     }
-
-    /// Clusters, and nodes that do not belong to any cluster.
-    pub(crate) fn of(groups: Vec<NodeGroup>, spares: Vec<NodeId>) -> Self {
-        let headed = groups.len() > 1;
-        Self { groups, spares, headed, ..Self::default() }
-    }
 }
 
 /// Everything that needs a place. `parted` means that the user has seen a split cluster long enough.
-pub(crate) fn plan(facts: &Facts, captions: bool, parted: bool) -> Plan {
-    let groups = groups(facts, parted);
-    // Spare nodes, and nodes that a merge has left out.
-    let is_alone = |node: &NodeId| !groups.iter().any(|group| group.nodes().any(|other| other == *node));
-    let spares = facts.nodes.iter().map(|node| node.id).filter(is_alone).collect();
-    let owned: Vec<KeyRanges> = groups.iter().map(|group| ranges(facts, group)).collect();
-    let mut requests: Vec<_> = facts.requests.iter().collect();
-    requests.order_by_key(|(_, request)| Reverse(request.since_us));
-    let door = |key: &str| owned.iter().position(|ranges| ranges.contains(key)).unwrap_or(0);
-    let waiting =
-        requests.iter().filter(|(_, request)| request.answer.is_none()).map(|(id, _)| *id).collect();
-    let clients = requests.into_iter().map(|(client, request)| (client, door(request.operation.key())));
-    let (clients, loaded) = (clients.collect(), facts.clients.iter().any(|client| client.under_load));
-    let titled = facts.is_titled() || groups.len() > 1;
-    let named = facts.requests.iter().filter_map(|(client, request)| Some((client, request.to?))).collect();
-    let mut sides = facts.sides(&groups.iter().flat_map(NodeGroup::nodes).collect());
+pub(crate) fn plan(subject: &Subject, captions: bool, parted: bool) -> Plan {
+    let shown = subject.groups(parted);
+    let groups: Vec<NodeGroup> = shown.iter().map(|group| group.nodes.clone()).collect();
+    let members: NodeSet = groups.iter().flat_map(NodeGroup::nodes).collect();
+    let mut sides = subject.sides(&members);
     sides.retain(|side| side.len() > 1);
-    let (sides, notes) = (sides.try_into().ok(), facts.notes);
+    let clients = || subject.clients.iter();
     Plan {
-        regions: regions::of(facts, &groups),
-        groups,
-        spares,
-        clients,
-        waiting,
-        named,
-        sides,
-        notes,
-        loaded,
-        headed: true,
-        titled,
+        // Spare nodes, and nodes that a merge has left out.
+        spares: subject.nodes.iter().map(|node| node.id).filter(|node| !members.contains(*node)).collect(),
+        regions: subject.environment.map(|around| regions::of(around, &groups)).unwrap_or_default(),
+        clients: clients().map(|client| (client.id, door(client, shown))).collect(),
+        waiting: clients().filter(|client| client.is_waiting).map(|client| client.id).collect(),
+        named: clients().filter_map(|client| Some((client.id, client.chosen_node?))).collect(),
+        sides: sides.try_into().ok(),
+        notes: subject.rule_notes(),
+        loaded: subject.is_under_load,
+        headed: subject.knows_keys || groups.len() > 1 || !subject.clients.is_empty(),
+        titled: subject.is_titled || groups.len() > 1,
         captions,
+        groups,
     }
+}
+
+/// The number of the group that owns the key of a client. If this is unknown, the client stands at the first one.
+fn door(client: &Client, groups: &[Group]) -> usize {
+    let Some(key) = client.key else { return 0 };
+    groups.iter().position(|group| group.keys.as_ref().is_some_and(|keys| keys.contains(key))).unwrap_or(0)
 }
 
 /// The places of everything on a stage.

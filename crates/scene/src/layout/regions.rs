@@ -1,9 +1,9 @@
 //! Places the nodes by their regions. Each region is a column, and each cluster is a band across all of them.
 
 use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_sim::environment::Environment;
 
 use crate::contour::Contour;
-use crate::facts::Facts;
 use crate::geometry::{Rect, pt};
 
 use super::groups::NodeGroup;
@@ -15,11 +15,10 @@ pub(crate) const FOOT: f32 = 3.2;
 const GAP: f32 = 8.0;
 
 /// The nodes of each column: those of each region, and then the members that are in none. Empty without regions.
-pub(crate) fn of(facts: &Facts, groups: &[NodeGroup]) -> Vec<NodeSet> {
-    let mut columns: Vec<NodeSet> =
-        facts.environment.regions.iter().map(|region| region.nodes.clone()).collect();
+pub(crate) fn of(environment: &Environment, groups: &[NodeGroup]) -> Vec<NodeSet> {
+    let mut columns: Vec<NodeSet> = environment.regions.iter().map(|region| region.nodes.clone()).collect();
     let members = groups.iter().flat_map(NodeGroup::nodes);
-    let rest: NodeSet = members.filter(|&node| facts.environment.region_of(node).is_none()).collect();
+    let rest: NodeSet = members.filter(|&node| environment.region_of(node).is_none()).collect();
     if !columns.is_empty() && !rest.is_empty() {
         columns.push(rest);
     }

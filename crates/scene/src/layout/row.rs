@@ -1,19 +1,11 @@
 //! Places all clients in one row, above the board.
 
-use recraft_protocol::types::ClientId;
-
 use crate::contour::Contour;
 use crate::geometry::Rect;
 
 use super::{Head, Home, Joins, Places, Plan, doors};
 
 impl Plan {
-    /// With these clients at the first cluster, the latest first.
-    pub(crate) fn with_clients(self, clients: &[ClientId]) -> Self {
-        let headed = self.headed || !clients.is_empty();
-        Self { clients: clients.iter().map(|client| (*client, 0)).collect(), headed, ..self }
-    }
-
     pub(crate) const fn has_clients(&self) -> bool {
         self.loaded || !self.clients.is_empty()
     }

@@ -11,10 +11,10 @@ use recraft_trace::short;
 use recraft_trace::state::NodeState;
 use recraft_words::t;
 
-use crate::compose::{Logged, glyph_of};
 use crate::geometry::{Point, pt};
 use crate::kin::hue_of_first;
 use crate::palette::step_of_term;
+use crate::subject::of_log::{Logged, glyph as glyph_of};
 use crate::view::Target;
 
 use super::diagram::{AXIS, Band, Diagram, Lane, Line, Look, NAMES, SignMark, Tick, weight};

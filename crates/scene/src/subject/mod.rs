@@ -1,0 +1,463 @@
+//! The subject of a picture: what is known about nodes, clusters, clients and messages at one moment.
+//!
+//! A [`Subject`] is plain data. A run ([`of_run`]) and the log of another cluster ([`of_log`]) can both fill it. They
+//! decide what is *true*. Layout, motion and [`crate::compose`] read nothing else, and decide how it is *shown*.
+//!
+//! - What a source does not know is `None` or empty, and the picture leaves it out. A source never guesses.
+//! - What the reader must find out in a question is left out in the same way.
+//! - A subject is filled for each frame. So what is costly, and is needed for only a few of many items, is a function:
+//!   the entries of a log, and the contents of a message.
+
+pub(crate) mod of_log;
+pub(crate) mod of_run;
+
+use recraft_protocol::keys::{Key, KeyRanges};
+use recraft_protocol::types::{ClientId, ClusterId, Epoch, Index, NodeId, NodeSet, Term};
+use recraft_sim::environment::Environment;
+use recraft_sim::flight::{Endpoint, FlightId};
+use recraft_telling::doing::{Doing, Joint};
+use recraft_telling::glyph::Glyph;
+use recraft_telling::waiting::Waiting;
+
+use crate::board::Board;
+use crate::kin::hue_of_first;
+use crate::layout::NodeGroup;
+use crate::palette::{Ink, Tone, step_of_term};
+use crate::scene::{CellThing, Part};
+use crate::thing::Thing;
+
+#[derive(Default)]
+pub(crate) struct Subject<'a> {
+    /// The simulated time. A log has none, and leaves it at 0.
+    pub now_us: u64,
+    /// In the order of their ids.
+    pub nodes: Vec<Node<'a>>,
+    /// First those that have nodes, in the order of their keys. Then those that have ended, or are only planned.
+    pub clusters: Vec<Cluster>,
+    /// The nodes that stand together, in the order of the stage. Nodes without a cluster are in no group.
+    pub groups: Vec<Group<'a>>,
+    /// If the subclusters of a split still share the outline of the old cluster: the groups after they have parted.
+    pub parted_groups: Option<Vec<Group<'a>>>,
+    /// Whether there are, or have been, several clusters. Plain Raft with one cluster needs no titles.
+    pub is_titled: bool,
+    /// Whether the source can say which keys each cluster owns.
+    pub knows_keys: bool,
+    /// Whether the reader follows the values of some keys.
+    pub shows_data: bool,
+    /// The clients that the reader follows, the latest request first.
+    pub clients: Vec<Client<'a>>,
+    /// All clients, also those that only make load.
+    pub all_clients: Vec<AnyClient<'a>>,
+    /// Whether some clients send requests all the time.
+    pub is_under_load: bool,
+    pub messages: Vec<Message<'a>>,
+    /// The sides of a partition. Each node is on one of them.
+    pub partition: Option<&'a [NodeSet]>,
+    /// Messages from the first node to the second are lost.
+    pub cut_links: Vec<(NodeId, NodeId)>,
+    /// The merges that are not complete.
+    pub merges: Vec<Merge>,
+    /// Two leaders with different values of one key.
+    pub conflict: Option<[(NodeId, Thing); 2]>,
+    /// Regions and disks.
+    pub environment: Option<&'a Environment>,
+    /// The names of the rules that the user has rewritten. `None` if the protocol has its own rules.
+    pub changed_rules: Option<Vec<&'static str>>,
+    /// The names of the first rules that a deliberate mistake switches off.
+    pub missing_rules: Vec<&'static str>,
+    /// The logs as rows, if the view asks for them.
+    pub board: Option<Board<'a>>,
+    /// The node that the reader is, if the picture shows only what it knows.
+    pub viewpoint: Option<Viewpoint>,
+}
+
+pub(crate) struct Node<'a> {
+    pub id: NodeId,
+    pub name: String,
+    pub role: Role,
+    /// The cluster that it has entered.
+    pub cluster: Option<ClusterId>,
+    /// The cluster in which it counts for the quorum. A new member counts before it has entered the cluster.
+    pub member_of: Option<ClusterId>,
+    pub epoch: Epoch,
+    /// The terms of other programs can be larger than a [`Term`].
+    pub term: Option<u64>,
+    /// The leader that it follows, as long as nothing shows that this node no longer leads.
+    pub follows: Option<NodeId>,
+    pub log: Option<Log<'a>>,
+    /// What it has of the keys that the reader follows.
+    pub things: Vec<Thing>,
+    /// The number of values that are not among them.
+    pub more_things: usize,
+    /// The remaining part of its election timer, from 1 to 0.
+    pub timer: Option<f32>,
+    /// While it collects the data of merged clusters: each of them, and whether it has its data.
+    pub parts: Vec<(ClusterId, bool)>,
+    pub has_lease: bool,
+    pub is_pulling: bool,
+    pub is_paused: bool,
+    /// Whether it is involved in a violation.
+    pub is_alarmed: bool,
+    /// Whether the picture is about an event of this node.
+    pub is_in_focus: bool,
+}
+
+impl Node<'_> {
+    /// A node of which only the name is known.
+    pub(crate) const fn named(id: NodeId, name: String) -> Self {
+        Self {
+            id,
+            name,
+            role: Role::Unknown,
+            cluster: None,
+            member_of: None,
+            epoch: 0,
+            term: None,
+            follows: None,
+            log: None,
+            things: Vec::new(),
+            more_things: 0,
+            timer: None,
+            parts: Vec::new(),
+            has_lease: false,
+            is_pulling: false,
+            is_paused: false,
+            is_alarmed: false,
+            is_in_focus: false,
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Role {
+    Unknown,
+    Follower,
+    Learner,
+    Candidate {
+        /// Whether it only asks whether it could win.
+        is_pre_vote: bool,
+        given: usize,
+        needed: usize,
+    },
+    Leader,
+    /// It has not entered any cluster.
+    Spare,
+    Down,
+}
+
+pub(crate) struct Log<'a> {
+    /// The highest index. It is 0 for an empty log, and for one whose end is unknown.
+    pub last: Index,
+    /// Up to this index, a snapshot has replaced the entries that the node lacks.
+    pub snapshot: Index,
+    /// The highest index that the node knows to be committed.
+    pub commit: Index,
+    /// The entry at an index, if the node has one.
+    pub entry: Box<dyn Fn(Index) -> Option<Entry> + 'a>,
+    /// The writes that a client was told are saved, and that this log has lost, each with its former index.
+    pub lost: Vec<(Index, Thing)>,
+}
+
+#[derive(Default)]
+pub(crate) struct Entry {
+    pub origin: Option<Origin>,
+    pub is_config: bool,
+    pub ends_epoch: bool,
+    /// The letter for a step of a split or a merge.
+    pub sign: Option<char>,
+    /// Whether another entry is committed at its index.
+    pub is_outvoted: bool,
+    /// What it writes to a key that the reader follows.
+    pub write: Option<CellThing>,
+}
+
+/// The cluster and the term in which an entry was made, or a message was sent. Together they decide about its colour.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Origin {
+    pub cluster: ClusterId,
+    pub term: Term,
+}
+
+pub(crate) struct Cluster {
+    pub id: ClusterId,
+    pub name: String,
+    pub hue: u16,
+    pub epoch: Option<Epoch>,
+    /// The highest index in the logs of its nodes. `None` if it has no nodes.
+    pub log_end: Option<Index>,
+    /// The highest index that one of its nodes has ever committed.
+    pub committed: Option<Index>,
+    /// Whether it is known to have no leader.
+    pub lacks_leader: bool,
+    /// The sides whose nodes can neither elect a leader nor commit an entry.
+    pub without_quorum: Vec<NodeSet>,
+    /// Whether its data does not change any more, because it merges.
+    pub is_sealed: bool,
+    /// Whether its nodes still collect the data of the clusters that have merged.
+    pub is_gathering: bool,
+    /// Whether a split of this cluster, if there is one, could still be forgotten.
+    pub can_forget_split: bool,
+    pub joint: Option<Joint>,
+    /// What it waits for, if the view asks for captions.
+    pub waiting: Option<Waiting>,
+}
+
+impl Cluster {
+    /// A cluster of which only the name and the colour are known.
+    pub(crate) const fn named(id: ClusterId, name: String, hue: u16) -> Self {
+        Self {
+            id,
+            name,
+            hue,
+            epoch: None,
+            log_end: None,
+            committed: None,
+            lacks_leader: false,
+            without_quorum: Vec::new(),
+            is_sealed: false,
+            is_gathering: false,
+            can_forget_split: false,
+            joint: None,
+            waiting: None,
+        }
+    }
+}
+
+/// Nodes that stand together: a cluster, or a future one.
+pub(crate) struct Group<'a> {
+    pub nodes: NodeGroup,
+    /// The cluster in which most of these nodes are now.
+    pub resident: ClusterId,
+    /// Whether they are still in the cluster that will split.
+    pub is_future: bool,
+    /// What they become in the split that the user is planning.
+    pub proposed: Option<ProposedPart>,
+    pub keys: Option<KeyRanges>,
+    /// `None` also if no key line would show it.
+    pub service: Option<Service<'a>>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ProposedPart {
+    /// Its number among the parts of the split, counted from 0.
+    pub number: usize,
+    pub members: usize,
+}
+
+/// What a group means for the clients of its keys.
+pub(crate) struct Service<'a> {
+    /// The cluster that `doing` is about.
+    pub cluster: ClusterId,
+    pub doing: Doing,
+    /// Whether the group answers requests now.
+    pub is_served: bool,
+    /// Some of its keys. Those that the reader follows come first.
+    pub values: Vec<KeyValue<'a>>,
+    /// The number of all its keys with a value. Under load, they are not counted.
+    pub stored: usize,
+}
+
+pub(crate) struct KeyValue<'a> {
+    pub key: &'a Key,
+    pub has_value: bool,
+    /// Its committed value, if all leaders agree on it.
+    pub value: Option<Thing>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Merge {
+    pub coordinator: ClusterId,
+    pub other: ClusterId,
+    pub phase: MergePhase,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum MergePhase {
+    /// The user is still planning it, or the coordinator has not committed its plan.
+    Planned,
+    Asked,
+    Agreed,
+    Decided,
+}
+
+/// A client with its latest request.
+pub(crate) struct Client<'a> {
+    pub id: ClientId,
+    pub name: String,
+    pub key: Option<&'a str>,
+    /// The node that the user has chosen for the request.
+    pub chosen_node: Option<NodeId>,
+    /// The node with which it talks because of this choice, until a write is done.
+    pub partner: Option<NodeId>,
+    /// Whether it is known to have no answer yet.
+    pub is_waiting: bool,
+    /// `None` for a client that comes later, and only needs its place.
+    pub speech: Option<Speech>,
+}
+
+#[derive(Default)]
+pub(crate) struct Speech {
+    /// The request, and then the answer.
+    pub parts: Vec<Part>,
+    /// How long it has waited. `None` as long as nobody waits long.
+    pub waited_us: Option<u64>,
+    /// Whether it still waits, and has done so for a long time.
+    pub is_late: bool,
+    /// Whether the answer breaks a rule.
+    pub is_wrong: bool,
+    /// What is wrong about it, in one word.
+    pub fault: Option<&'static str>,
+}
+
+pub(crate) struct AnyClient<'a> {
+    pub id: ClientId,
+    pub open_request: Option<OpenRequest<'a>>,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct OpenRequest<'a> {
+    pub key: &'a str,
+    pub since_us: u64,
+}
+
+pub(crate) struct Message<'a> {
+    pub id: FlightId,
+    pub from: Endpoint,
+    pub to: Endpoint,
+    pub glyph: Glyph,
+    pub origin: Option<Origin>,
+    pub sent_us: Option<u64>,
+    /// The time for its whole way.
+    pub way_us: Option<u64>,
+    /// How much of its way it has come, from 0 to 1.
+    pub share: f32,
+    pub transit: Transit,
+    pub is_held: bool,
+    pub is_copy: bool,
+    /// Whether it is a heartbeat, or a response that changes nothing.
+    pub is_idle: bool,
+    /// Whether the picture is about an event of this message.
+    pub is_in_focus: bool,
+    /// The configuration change among its entries.
+    pub change: Option<&'static str>,
+    /// What is unusual about it.
+    pub remark: Option<String>,
+    /// Why it belongs to the proof of a violation.
+    pub alarm: Option<&'static str>,
+    /// Its kind and its fields in a few words.
+    pub text: Box<dyn Fn() -> String + 'a>,
+    pub contents: Box<dyn Fn() -> Contents + 'a>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Transit {
+    Flying,
+    /// It arrives in this very moment.
+    Arriving,
+    /// It was lost. `opacity` is `None` if it fades out in real time.
+    Lost {
+        opacity: Option<f32>,
+    },
+}
+
+/// What a message carries.
+#[derive(Default)]
+pub(crate) struct Contents {
+    /// The values of keys that the reader follows.
+    pub things: Vec<Thing>,
+    /// The origins of its first [`Contents::ENTRIES_MAX`] entries.
+    pub first_entries: Vec<Option<Origin>>,
+    pub entry_count: usize,
+}
+
+impl Contents {
+    pub(crate) const ENTRIES_MAX: usize = 4;
+}
+
+/// What one node can know of the others.
+pub(crate) struct Viewpoint {
+    pub node: NodeId,
+    pub cluster: Option<ClusterId>,
+    /// The messages that it sees.
+    pub messages: Vec<FlightId>,
+    /// The message about which it must decide.
+    pub turn: Option<Turn>,
+}
+
+/// A message, and what it says about its sender.
+#[derive(Clone, Copy)]
+pub(crate) struct Turn {
+    pub message: FlightId,
+    pub sender: NodeId,
+    pub role: Role,
+    pub term: u64,
+}
+
+impl<'a> Subject<'a> {
+    pub(crate) fn node(&self, id: NodeId) -> Option<&Node<'a>> {
+        let place = self.nodes.binary_search_by_key(&id, |node| node.id).ok()?;
+        self.nodes.get(place)
+    }
+
+    pub(crate) fn is_down(&self, node: NodeId) -> bool {
+        self.node(node).is_some_and(|node| node.role == Role::Down)
+    }
+
+    pub(crate) fn cluster(&self, id: ClusterId) -> Option<&Cluster> {
+        self.clusters.iter().find(|cluster| cluster.id == id)
+    }
+
+    /// The groups before or after the subclusters of a split have parted.
+    pub(crate) fn groups(&self, have_parted: bool) -> &[Group<'a>] {
+        match &self.parted_groups {
+            Some(parted) if have_parted => parted,
+            _ => &self.groups,
+        }
+    }
+
+    pub(crate) fn name(&self, cluster: ClusterId) -> String {
+        self.cluster(cluster).map_or_else(|| cluster.to_string(), |cluster| cluster.name.clone())
+    }
+
+    pub(crate) fn epoch(&self, cluster: ClusterId) -> Option<Epoch> {
+        self.cluster(cluster)?.epoch
+    }
+
+    /// The colour of a cluster, as a hue in degrees. An unknown cluster gets the first colour.
+    pub(crate) fn hue(&self, cluster: ClusterId) -> u16 {
+        self.cluster(cluster).map_or_else(|| hue_of_first(0), |cluster| cluster.hue)
+    }
+
+    /// The colour of a cluster in the shade of a term, or grey if they are unknown.
+    pub(crate) fn ink(&self, origin: Option<Origin>, tone: Tone) -> Ink {
+        match origin {
+            Some(origin) => Ink::cluster(self.hue(origin.cluster), step_of_term(origin.term), tone),
+            None => Ink::Muted,
+        }
+    }
+
+    pub(crate) fn without_quorum(&self, cluster: ClusterId) -> &[NodeSet] {
+        self.cluster(cluster).map_or(&[], |cluster| &cluster.without_quorum)
+    }
+
+    /// Divides these nodes into the sides of the partition.
+    pub(crate) fn sides(&self, nodes: &NodeSet) -> Vec<NodeSet> {
+        let Some(sides) = self.partition else { return vec![nodes.clone()] };
+        sides.iter().map(|side| side.intersection(nodes)).filter(|side| !side.is_empty()).collect()
+    }
+
+    /// The regions and disks, if there are regions.
+    pub(crate) fn with_regions(&self) -> Option<&'a Environment> {
+        self.environment.filter(|environment| !environment.regions.is_empty())
+    }
+
+    /// The number of lines that name rules which are off or changed.
+    pub(crate) fn rule_notes(&self) -> usize {
+        self.missing_rules.len() + usize::from(self.changed_rules.is_some())
+    }
+
+    /// Whether the rings have a key line. A single cluster gets one as soon as the reader follows a key.
+    pub(crate) fn has_key_line(&self) -> bool {
+        self.groups.len() != 1 || self.is_titled || self.shows_data
+    }
+}

@@ -1,0 +1,101 @@
+//! Tests pictures of logs.
+
+use recraft_trace::{Source, open};
+
+use crate::compose::{Logged, logged};
+use crate::scene::{Face, Link, LinkKind, Look, Mark, Scene};
+use crate::view::View;
+
+const LOG: &str = r#"{"raft-trace":1,"nodes":["alpha","beta","gamma"],"unit":"us"}
+{"t":0,"node":"alpha","event":"state","role":"leader","term":7,"log":[{"index":1,"term":7}],"commit":1}
+{"t":1,"node":"alpha","event":"send","id":1,"to":"beta","type":"append","term":7,"entries":[{"index":2,"term":7}]}
+{"t":2,"node":"gamma","event":"crash"}
+{"t":3,"node":"beta","event":"receive","id":1}
+"#;
+
+fn scene_at(event: usize, share: f32) -> Scene {
+    let trace = open(&[Source { name: "log", text: LOG }]).unwrap();
+    let moment = Logged { trace: &trace, event, share, selected: None, broken: None };
+    logged(&moment, &View::sized(900.0, 500.0))
+}
+
+#[test]
+fn nodes_show_their_own_names_and_unknown_terms() {
+    let scene = scene_at(2, 0.0);
+    let nodes = scene.nodes().map(|node| (node.name.as_str(), node.below.as_str(), node.face));
+    assert_eq!(
+        nodes.collect::<Vec<_>>(),
+        [
+            ("alpha", "term 7", Face::Leader { crowned: 1.0, term: Some(7) }),
+            ("beta", "term ?", Face::Spare),
+            ("gamma", "", Face::Down)
+        ]
+    );
+}
+
+#[test]
+fn a_message_travels_between_its_send_and_receive_events() {
+    let share = |event, part| scene_at(event, part).flights().next().map(|flight| flight.share);
+    let (sent, later, arrived) = (share(1, 0.0).unwrap(), share(1, 0.5).unwrap(), share(3, 0.0).unwrap());
+    assert!(sent < later && later < share(2, 0.0).unwrap() && arrived > 0.9, "{sent} {later} {arrived}");
+    assert!(share(0, 0.0).is_none());
+}
+
+#[test]
+fn a_recording_shows_its_partition_its_client_and_its_late_message() {
+    let text = include_str!("../../../../../docs/sample-recording.jsonl");
+    let trace = open(&[Source { name: "log", text }]).unwrap();
+    let findings = recraft_trace::rules::check(&trace);
+    let broken = recraft_trace::rules::broken(&findings).next();
+    let moment =
+        Logged { trace: &trace, event: broken.unwrap().events[1], share: 0.0, selected: None, broken };
+    for board in [None, Some(crate::view::BoardView::default())] {
+        let scene = logged(&moment, &View { board, ..View::sized(900.0, 500.0) });
+        let has = |fits: fn(&Mark) -> bool| scene.marks.iter().any(fits);
+        assert!(has(|mark| matches!(mark, Mark::Cut(_) | Mark::Link(Link { kind: LinkKind::Severed, .. }))));
+        assert!(has(
+            |mark| matches!(mark, Mark::Client(client) if client.name == "c3" && client.says.len() == 2)
+        ));
+        assert!(scene.flights().any(|flight| flight.label.as_deref() == Some("late message")));
+    }
+}
+
+#[test]
+fn the_last_entries_are_drawn_below_each_node() {
+    let scene = scene_at(1, 0.0);
+    let strips =
+        scene.marks.iter().filter_map(|mark| if let Mark::Strip(strip) = mark { Some(strip) } else { None });
+    let looks: Vec<Vec<Look>> =
+        strips.map(|strip| strip.cells.iter().map(|cell| cell.look).collect()).collect();
+    assert_eq!(looks[0], [Look::Committed, Look::Open]);
+    assert_eq!(looks[1], [Look::Missing, Look::Missing]);
+}
+
+/// The picture of the last event of a log with these lines after its head.
+fn scene_of(nodes: &str, lines: &str) -> Scene {
+    let text = format!("{{\"raft-trace\":1,\"nodes\":[{nodes}],\"unit\":\"us\"}}\n{lines}");
+    let trace = open(&[Source { name: "log", text: &text }]).unwrap();
+    let event = trace.events().len() - 1;
+    logged(
+        &Logged { trace: &trace, event, share: 0.0, selected: None, broken: None },
+        &View::sized(900.0, 500.0),
+    )
+}
+
+#[test]
+fn clusters_have_their_names_but_nothing_that_the_log_does_not_prove() {
+    let scene = scene_of(
+        r#""a","b","c""#,
+        r#"{"t":0,"node":"a","event":"state","cluster":"east","role":"leader","term":"1.2","commit":1}
+{"t":1,"node":"b","event":"state","cluster":"west","role":"follower","term":"1.3"}
+"#,
+    );
+    let [east, west] = scene.keys().collect::<Vec<_>>()[..] else { panic!("two names") };
+    assert_eq!([east.name.as_str(), west.name.as_str()], ["east", "west"]);
+    assert!(east.frame.right() + 1.0 < west.frame.x, "their keys need not be neighbours");
+    assert_eq!(scene.nodes().next().unwrap().below, "term 1.2", "no title tells the epoch");
+    assert_eq!(scene.titles().count() + scene.words().count(), 0, "c need not be a spare node");
+    assert!(
+        scene.hulls().all(|hull| hull.idle.is_empty()) && scene.strips().all(|strip| strip.band.is_none())
+    );
+}

@@ -1,0 +1,96 @@
+//! The clients of a run, with what they want and what they got.
+
+use std::cmp::Reverse;
+
+use recraft_protocol::machine::{Operation, Response};
+use recraft_protocol::types::NodeId;
+use recraft_sim::client::ClientView;
+use recraft_telling::data::{Fault, Says, written};
+use recraft_words::t;
+
+use crate::facts::Facts;
+use crate::scene::Part;
+use crate::subject::{AnyClient, Client, OpenRequest, Speech};
+use crate::thing::{Presence, Thing};
+
+/// The user's clients, the latest request first.
+pub(super) fn followed<'a>(facts: &Facts<'a>) -> Vec<Client<'a>> {
+    let mut all = facts.says();
+    all.sort_by_key(|says| Reverse(says.request.since_us));
+    all.iter().map(|says| client(facts, says)).collect()
+}
+
+pub(super) fn all<'a>(facts: &Facts<'a>) -> Vec<AnyClient<'a>> {
+    let any = |client: &&'a ClientView| {
+        let open = client.outstanding.as_ref();
+        let open_request =
+            open.map(|open| OpenRequest { key: open.operation.key(), since_us: open.since_us });
+        AnyClient { id: client.client, open_request }
+    };
+    facts.clients.iter().map(any).collect()
+}
+
+fn client<'a>(facts: &Facts, says: &Says<'a>) -> Client<'a> {
+    let request = says.request;
+    let partner = partner(facts, says);
+    let is_write_done = request.operation.is_write() && request.answer.is_some();
+    let mut parts = question(facts, &request.operation, partner);
+    if let Some(answer) = &request.answer {
+        parts.extend(response(facts, &request.operation, &answer.response));
+    }
+    Client {
+        id: says.client,
+        name: says.client.to_string(),
+        key: Some(request.operation.key()),
+        chosen_node: request.to,
+        partner: if is_write_done { None } else { partner },
+        is_waiting: request.answer.is_none(),
+        speech: Some(Speech {
+            parts,
+            waited_us: says.waited_us,
+            is_late: says.is_late,
+            is_wrong: says.fault.is_some(),
+            fault: says.fault.map(Fault::word),
+        }),
+    }
+}
+
+/// If the user has chosen the node for a request: the node that has answered, or that the client asks now.
+fn partner(facts: &Facts, says: &Says) -> Option<NodeId> {
+    says.request.to?;
+    if let Some(answer) = &says.request.answer {
+        return Some(answer.from);
+    }
+    let client = facts.clients.iter().find(|client| client.client == says.client)?;
+    Some(client.outstanding.as_ref()?.node)
+}
+
+fn question(facts: &Facts, operation: &Operation, partner: Option<NodeId>) -> Vec<Part> {
+    let key = operation.key();
+    let value = written(operation).map(|value| Thing::new(facts.requests, key, value, Presence::Kept));
+    // A fruit shows its key, but a label does not.
+    let shows_key = value.as_ref().is_some_and(|value| value.fruit.is_some());
+    let words = match (operation, partner) {
+        (Operation::Get { .. }, Some(node)) => t!("{node}, {key}?", node, key),
+        (Operation::Get { .. }, None) => t!("{key}?", key),
+        (Operation::Delete { .. }, _) => t!("delete {key}", key),
+        (Operation::Append { .. }, _) => t!("{key}: add", key),
+        _ if shows_key => t!("write").to_owned(),
+        _ => t!("write {key}", key),
+    };
+    let mut parts = vec![Part::Word(words)];
+    parts.extend(value.map(Part::Thing));
+    parts
+}
+
+fn response(facts: &Facts, operation: &Operation, response: &Response) -> Vec<Part> {
+    match response {
+        Response::Done => vec![Part::Word("\u{2713}".to_owned())],
+        Response::Value(Some(value)) | Response::Unchanged(Some(value)) => {
+            let got = Part::Thing(Thing::of_value(facts.requests, operation.key(), value, Presence::Kept));
+            if operation.is_write() { vec![Part::Word(t!("no:").to_owned()), got] } else { vec![got] }
+        }
+        Response::Value(None) | Response::Unchanged(None) => vec![Part::Word(format!("({})", t!("none")))],
+        Response::WrongShard | Response::Superseded => vec![Part::Word(t!("not done").to_owned())],
+    }
+}

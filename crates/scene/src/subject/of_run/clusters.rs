@@ -1,0 +1,103 @@
+//! The clusters of a run, and the merges between them.
+
+use recraft_protocol::config::Stage;
+use recraft_protocol::types::ClusterId;
+use recraft_telling::doing::{Joint, has_promised};
+use recraft_telling::waiting::{waiting_for, yes_votes};
+
+use crate::facts::{ClusterFacts, Facts};
+use crate::proposal::Proposal;
+use crate::subject::{Cluster, Merge, MergePhase};
+use crate::view::View;
+
+pub(super) fn all(facts: &Facts, view: &View) -> Vec<Cluster> {
+    let present = facts.clusters.iter().map(|cluster| with_nodes(facts, cluster, view));
+    let others = facts.kin.keys().filter(|id| facts.cluster(**id).is_none());
+    present.chain(others.map(|id| named(facts, *id))).collect()
+}
+
+/// What is known of any cluster, even before it exists and after it has ended.
+fn named(facts: &Facts, id: ClusterId) -> Cluster {
+    Cluster {
+        epoch: facts.lineage.get(id).map(|record| record.epoch),
+        ..Cluster::named(id, id.to_string(), facts.hue(id))
+    }
+}
+
+fn with_nodes(facts: &Facts, cluster: &ClusterFacts, view: &View) -> Cluster {
+    let id = cluster.id;
+    let lasts = cluster.nodes.iter().filter_map(|node| facts.node(node)).map(|node| node.log.last().index);
+    // The board has no place for the joint phase and for captions.
+    let has_rings = view.board.is_none();
+    Cluster {
+        log_end: Some(lasts.max().unwrap_or(0)),
+        committed: Some(facts.committed_up_to(id)),
+        lacks_leader: cluster.leader.is_none(),
+        without_quorum: if view.asks { Vec::new() } else { facts.without_quorum(id) },
+        is_sealed: matches!(cluster.configuration.stage, Stage::MergeLeaving(_)),
+        is_gathering: cluster.gathering.is_some(),
+        can_forget_split: !has_agreed_to_split(facts, cluster),
+        joint: if has_rings && !view.asks { Joint::of(facts, cluster) } else { None },
+        waiting: if has_rings && view.captions { waiting_for(facts, id) } else { None },
+        ..named(facts, id)
+    }
+}
+
+/// Whether the split of a cluster is certain: `C_joint` is committed. Without a leader, any node counts.
+fn has_agreed_to_split(facts: &Facts, cluster: &ClusterFacts) -> bool {
+    if facts.has_heirs(cluster.id) || matches!(cluster.configuration.stage, Stage::SplitLeaving(_)) {
+        return true;
+    }
+    let has_committed = |id| {
+        let Some(node) = facts.node(id).and_then(|node| node.node) else { return false };
+        matches!(node.committed_configuration().stage, Stage::SplitEntering(_) | Stage::SplitLeaving(_))
+    };
+    match cluster.leader {
+        Some(leader) => has_committed(leader),
+        None => cluster.nodes.iter().any(has_committed),
+    }
+}
+
+/// The merges that are not complete. They come from the configurations, which survive crashes. So a merge stays until there
+/// is a decision, whichever node crashes.
+pub(super) fn merges(facts: &Facts) -> Vec<Merge> {
+    let mut merges: Vec<Merge> = Vec::new();
+    // Both clusters can know of a merge. The one that is further counts.
+    let mut add = |coordinator: ClusterId, other: ClusterId, phase: MergePhase| match merges
+        .iter_mut()
+        .find(|known| known.coordinator == coordinator && known.other == other)
+    {
+        Some(known) => known.phase = known.phase.max(phase),
+        None => merges.push(Merge { coordinator, other, phase }),
+    };
+    if let Some(Proposal::Merge(coordinator, others)) = facts.proposal {
+        for other in others {
+            add(*coordinator, *other, MergePhase::Planned);
+        }
+    }
+    for cluster in &facts.clusters {
+        match &cluster.configuration.stage {
+            Stage::MergePrepared(plan) if plan.coordinator == cluster.id => {
+                let leader = cluster.leader.and_then(|leader| facts.node(leader)?.node);
+                let yes = leader.map(yes_votes).unwrap_or_default();
+                let open = if has_promised(facts, cluster) { MergePhase::Asked } else { MergePhase::Planned };
+                for part in plan.participants.iter().filter(|part| part.cluster != cluster.id) {
+                    let phase = if yes.contains(&part.cluster) { MergePhase::Agreed } else { open };
+                    add(cluster.id, part.cluster, phase);
+                }
+            }
+            Stage::MergePrepared(plan) => {
+                let phase = if has_promised(facts, cluster) { MergePhase::Agreed } else { MergePhase::Asked };
+                add(plan.coordinator, cluster.id, phase);
+            }
+            Stage::MergeLeaving(decision) => {
+                let Some((first, others)) = decision.participants.split_first() else { continue };
+                for other in others {
+                    add(first.cluster, other.cluster, MergePhase::Decided);
+                }
+            }
+            _ => {}
+        }
+    }
+    merges
+}

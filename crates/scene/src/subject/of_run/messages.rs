@@ -1,0 +1,126 @@
+//! The messages of a run that are in flight, or have just been lost.
+
+use std::sync::Arc;
+
+use recraft_protocol::io::{ClientReply, ClientResult};
+use recraft_protocol::keys::Key;
+use recraft_protocol::log::{Entry, Payload};
+use recraft_protocol::machine::{Command, Response};
+use recraft_protocol::message::Body;
+use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight, Loss};
+use recraft_telling::data::written;
+use recraft_telling::glyph::Glyph;
+use recraft_telling::words::messages::{carried_change, label, remark};
+
+use crate::facts::Facts;
+use crate::subject::{Contents, Message, Origin, Transit};
+use crate::thing::{Presence, Thing};
+
+/// A message carries at most this many things.
+const THINGS_MAX: usize = 3;
+
+pub(super) fn all<'a>(facts: &'a Facts<'a>) -> Vec<Message<'a>> {
+    // Scenarios drop messages to prepare a situation, so these messages are not shown.
+    let is_dropped = |flight: &Flight| matches!(flight.fate, Fate::Lost { why: Loss::Dropped, .. });
+    facts.flights.iter().filter(|flight| !is_dropped(flight)).map(|flight| message(facts, flight)).collect()
+}
+
+fn message<'a>(facts: &'a Facts<'a>, flight: &'a Flight) -> Message<'a> {
+    // The time in which a message was held does not count.
+    let share_at = |us: u64| (flight.travelled_us(us) as f32 / flight.way_us().max(1) as f32).clamp(0.0, 1.0);
+    let (transit, share) = match flight.fate {
+        Fate::Lost { at_us, .. } if at_us <= facts.now_us => {
+            (Transit::Lost { opacity: None }, share_at(at_us))
+        }
+        Fate::Arrives if flight.due_us <= facts.now_us => (Transit::Arriving, share_at(facts.now_us)),
+        _ => (Transit::Flying, share_at(facts.now_us)),
+    };
+    Message {
+        id: flight.id,
+        from: flight.from,
+        to: flight.to,
+        glyph: Glyph::of(&flight.cargo),
+        origin: origin(&flight.cargo),
+        sent_us: Some(flight.sent_us),
+        way_us: Some(flight.way_us()),
+        share,
+        transit,
+        is_held: flight.is_held(),
+        is_copy: flight.is_copy,
+        is_idle: is_idle(facts, flight),
+        is_in_focus: false,
+        change: carried_change(&flight.cargo),
+        remark: remark(flight),
+        alarm: None,
+        text: Box::new(|| label(&flight.cargo)),
+        contents: Box::new(|| contents(facts, &flight.cargo)),
+    }
+}
+
+fn origin(cargo: &Cargo) -> Option<Origin> {
+    let Cargo::Message(message) = cargo else { return None };
+    Some(Origin { cluster: message.cluster?, term: message.at.term })
+}
+
+fn is_idle(facts: &Facts, flight: &Flight) -> bool {
+    let (Cargo::Message(message), Endpoint::Node(to)) = (&flight.cargo, flight.to) else { return false };
+    match message.body {
+        // A response that can commit an entry is news.
+        Body::AppendAccepted { matched, .. } => facts.node(to).is_none_or(|leader| matched <= leader.commit),
+        ref body => body.is_heartbeat(),
+    }
+}
+
+fn contents(facts: &Facts, cargo: &Cargo) -> Contents {
+    let mut contents = Contents { things: things(facts, cargo), ..Contents::default() };
+    if let Cargo::Message(message) = cargo
+        && let Some(cluster) = message.cluster
+        && let Body::Append { entries, .. } | Body::PulledLog { entries, .. } = &message.body
+    {
+        let origin = |entry: &Arc<Entry>| {
+            Some(Origin { cluster: facts.owner(cluster, entry.id.at.epoch), term: entry.id.at.term })
+        };
+        contents.first_entries = entries.iter().take(Contents::ENTRIES_MAX).map(origin).collect();
+        contents.entry_count = entries.len();
+    }
+    contents
+}
+
+/// The data in a message, as far as clients asked for it.
+fn things(facts: &Facts, cargo: &Cargo) -> Vec<Thing> {
+    let is_asked = |key: &Key| facts.asked.contains(&key);
+    let write = |command: &Command| {
+        let key = command.operation.key();
+        if !is_asked(key) {
+            return None;
+        }
+        Some(Thing::new(facts.requests, key, written(&command.operation)?, Presence::Open))
+    };
+    let entry = |entry: &Arc<Entry>| match &entry.payload {
+        Payload::Command(command) => write(command),
+        _ => None,
+    };
+    match cargo {
+        Cargo::Request(command) => write(command).into_iter().collect(),
+        Cargo::Reply(ClientReply { result: ClientResult::Applied { response, .. }, client, .. }) => {
+            let Response::Value(Some(value)) = response else { return Vec::new() };
+            let key = facts.requests.of(*client).map(|request| request.operation.key());
+            key.map(|key| Thing::of_value(facts.requests, key, value, Presence::Kept)).into_iter().collect()
+        }
+        Cargo::Message(message) => match &message.body {
+            Body::Append { entries, .. } | Body::PulledLog { entries, .. } => {
+                entries.iter().filter_map(entry).take(THINGS_MAX).collect()
+            }
+            Body::InstallSnapshot { snapshot, .. }
+            | Body::PulledSnapshot { snapshot }
+            | Body::PartSnapshot { snapshot, .. } => {
+                let data = snapshot.machine.data.iter().filter(|(key, _)| is_asked(key)).take(THINGS_MAX);
+                let thing =
+                    |(key, value): (&Key, _)| Thing::of_value(facts.requests, key, value, Presence::Kept);
+                data.map(thing).collect()
+            }
+            _ => Vec::new(),
+        },
+        _ => Vec::new(),
+    }
+}

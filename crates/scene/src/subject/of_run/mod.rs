@@ -1,0 +1,124 @@
+//! Fills the subject with the state of a run.
+
+mod clients;
+mod clusters;
+mod groups;
+mod messages;
+mod nodes;
+mod service;
+
+use recraft_protocol::rules::Rule;
+use recraft_protocol::types::NodeId;
+use recraft_sim::turn::Answer;
+use recraft_sim::world::World;
+use recraft_telling::words::settings::missing_rule;
+
+use crate::board::{Board, Knowledge};
+use crate::facts::Facts;
+use crate::proposal::Proposal;
+use crate::thing::{Presence, Thing};
+use crate::view::View;
+
+use super::{Role, Subject, Turn, Viewpoint};
+
+pub(crate) use groups::split_plan;
+pub(crate) use nodes::sign;
+
+/// At most this many rules that are off are named.
+const RULES_MAX: usize = 3;
+
+/// A run at one moment. It keeps what the subject refers to.
+pub(crate) struct RunSource<'a> {
+    world: &'a World,
+    view: &'a View,
+    facts: Facts<'a>,
+    /// `None` unless the picture shows only what one node knows.
+    knowledge: Option<Knowledge<'a>>,
+}
+
+impl<'a> RunSource<'a> {
+    /// `chosen_key` is a key that the reader follows, although no client has asked for it.
+    pub(crate) fn new(
+        world: &'a World,
+        proposal: Option<&'a Proposal>,
+        chosen_key: Option<&str>,
+        view: &'a View,
+    ) -> Self {
+        let mut facts = Facts::with(world, proposal);
+        if let Some(key) = chosen_key {
+            facts.show_key(key);
+        }
+        Self { world, view, facts, knowledge: Knowledge::of(world, view) }
+    }
+
+    pub(crate) fn subject(&self) -> Subject<'_> {
+        let Self { world, view, facts, knowledge } = self;
+        let mut subject = Subject {
+            now_us: facts.now_us,
+            nodes: nodes::all(facts),
+            clusters: clusters::all(facts, view),
+            groups: groups::all(facts, false),
+            parted_groups: None,
+            is_titled: facts.is_titled(),
+            knows_keys: true,
+            shows_data: !facts.asked.is_empty(),
+            clients: clients::followed(facts),
+            all_clients: clients::all(facts),
+            is_under_load: facts.is_under_load(),
+            messages: messages::all(facts),
+            partition: facts.partition,
+            cut_links: facts.cut_links.clone(),
+            merges: clusters::merges(facts),
+            conflict: conflict(facts),
+            environment: Some(world.environment()),
+            changed_rules: world.changed_rules().map(|rules| rules.rules().map(Rule::name).collect()),
+            missing_rules: world.settings().mistakes.iter().take(RULES_MAX).map(missing_rule).collect(),
+            board: self.board(),
+            viewpoint: knowledge.as_ref().map(|knowledge| viewpoint(knowledge, facts)),
+        };
+        if subject.groups.iter().any(|group| groups::is_parting(facts, &group.nodes)) {
+            subject.parted_groups = Some(groups::all(facts, true));
+        }
+        // To find out what a group does takes long, and only the key line of the rings shows it.
+        if subject.board.is_none() && subject.has_key_line() {
+            service::add_to(&mut subject.groups, facts, view);
+            if let Some(groups) = &mut subject.parted_groups {
+                service::add_to(groups, facts, view);
+            }
+        }
+        subject
+    }
+
+    fn board(&self) -> Option<Board<'_>> {
+        self.view.board?;
+        Some(match &self.knowledge {
+            Some(knowledge) => knowledge.board(&self.facts),
+            None => Board::of_run(self.world, &self.facts, self.view),
+        })
+    }
+}
+
+fn conflict(facts: &Facts) -> Option<[(NodeId, Thing); 2]> {
+    let (key, values) = facts.torn(&facts.asked)?;
+    Some(values.map(|(leader, value)| (leader, Thing::of_value(facts.requests, key, value, Presence::Kept))))
+}
+
+fn viewpoint(knowledge: &Knowledge<'_>, facts: &Facts) -> Viewpoint {
+    let turn = knowledge.turn.as_ref().map(|turn| Turn {
+        message: turn.flight,
+        sender: turn.message.from,
+        role: match turn.right {
+            Answer::Vote(_) => Role::Candidate { is_pre_vote: false, given: 0, needed: 0 },
+            Answer::Accept(_) | Answer::Keep(_) => Role::Leader,
+            _ => Role::Follower,
+        },
+        term: turn.message.at.term.into(),
+    });
+    let seen = facts.flights.iter().filter(|flight| knowledge.has(flight));
+    Viewpoint {
+        node: knowledge.me().id(),
+        cluster: knowledge.me().cluster(),
+        messages: seen.map(|flight| flight.id).collect(),
+        turn,
+    }
+}

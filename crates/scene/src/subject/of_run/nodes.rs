@@ -1,0 +1,139 @@
+//! The nodes of a run, with their data and their logs.
+
+use recraft_protocol::config::ConfigEntry;
+use recraft_protocol::keys::Key;
+use recraft_protocol::log::Payload;
+use recraft_protocol::node as protocol;
+use recraft_protocol::settings::Reads;
+use recraft_protocol::types::{ClusterId, Index, NodeId};
+use recraft_telling::data::{Held, written};
+use recraft_telling::words::lists::missing;
+
+use crate::facts::{Facts, NodeFacts, Standing};
+use crate::scene::CellThing;
+use crate::subject::{Entry, Log, Node, Origin, Role};
+use crate::thing::{Presence, Thing};
+
+pub(super) fn all<'a>(facts: &'a Facts<'a>) -> Vec<Node<'a>> {
+    facts.nodes.iter().map(|one| node(facts, one)).collect()
+}
+
+fn node<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>) -> Node<'a> {
+    let held = facts.held(node, &facts.asked);
+    let can_time_out = matches!(node.standing, Standing::Follower { .. } | Standing::Candidate { .. });
+    let has_lease =
+        |node: &protocol::Node| node.settings().extensions.reads == Reads::Lease && node.has_lease();
+    Node {
+        id: node.id,
+        name: node.id.to_string(),
+        role: role(node),
+        cluster: node.cluster,
+        member_of: facts.seat(node),
+        epoch: node.at.epoch,
+        term: Some(node.at.term.into()),
+        follows: follows(facts, node),
+        log: Some(log(facts, node)),
+        things: held.iter().map(|(key, held)| Thing::held(facts.requests, key, held)).collect(),
+        more_things: facts.held_besides(node, &facts.asked, &held),
+        timer: if can_time_out { node.timer } else { None },
+        parts: parts(facts, node, &held),
+        has_lease: node.node.is_some_and(has_lease),
+        is_pulling: node.pulling,
+        is_paused: node.paused,
+        is_alarmed: facts.alarmed.contains(node.id),
+        is_in_focus: false,
+    }
+}
+
+fn role(node: &NodeFacts) -> Role {
+    match &node.standing {
+        Standing::Follower { .. } => Role::Follower,
+        Standing::Leader => Role::Leader,
+        Standing::Down => Role::Down,
+        Standing::Spare => Role::Spare,
+        Standing::Candidate { votes, quorum } => {
+            let own = node.node.map(protocol::Node::role);
+            let is_pre_vote = matches!(own, Some(protocol::Role::PreCandidate { .. }));
+            let needed: usize = quorum.0.iter().map(|count| count.need).sum();
+            Role::Candidate { is_pre_vote, given: needed - missing(quorum, votes), needed }
+        }
+    }
+}
+
+fn follows(facts: &Facts, node: &NodeFacts) -> Option<NodeId> {
+    let Standing::Follower { leader: Some(leader) } = node.standing else { return None };
+    let leader = facts.node(leader)?;
+    let leads_it = leader.standing == Standing::Leader && leader.cluster == Some(node.cluster?);
+    leads_it.then_some(leader.id)
+}
+
+/// The clusters whose data a node collects after a merge, each with whether the node has its data. They say nothing new if
+/// the node shows a key of each.
+fn parts(facts: &Facts, node: &NodeFacts, held: &[(&Key, Held)]) -> Vec<(ClusterId, bool)> {
+    let Some(decision) = &node.disk.exchange else { return Vec::new() };
+    let collects = node.parts.is_some_and(|(held, of)| held < of);
+    let is_shown =
+        |id| facts.lineage.get(id).is_some_and(|old| held.iter().any(|(key, _)| old.ranges.contains(key)));
+    if !collects || decision.participants.iter().all(|part| is_shown(part.cluster)) {
+        return Vec::new();
+    }
+    let has = |id| {
+        let own = node.disk.passed.get(&id).is_some_and(|passed| !passed.released);
+        own || node.disk.parts.contains_key(&id)
+    };
+    decision.participants.iter().map(|part| (part.cluster, has(part.cluster))).collect()
+}
+
+fn log<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>) -> Log<'a> {
+    let mut lost = Vec::new();
+    for (operation, entry) in facts.lost_writes(node) {
+        if let Some(value) = written(operation) {
+            lost.push((entry.index, Thing::new(facts.requests, operation.key(), value, Presence::Lost)));
+        }
+    }
+    Log {
+        last: node.log.last().index,
+        snapshot: node.log.base().index,
+        commit: node.commit,
+        entry: Box::new(move |index| entry(facts, node, index)),
+        lost,
+    }
+}
+
+fn entry<'a>(facts: &Facts<'a>, node: &NodeFacts<'a>, index: Index) -> Option<Entry> {
+    let cluster = node.cluster?;
+    let entry = facts.entry(node, index)?;
+    let presence = if index <= node.commit { Presence::Kept } else { Presence::Open };
+    Some(Entry {
+        origin: Some(Origin { cluster: facts.owner(cluster, entry.id.at.epoch), term: entry.id.at.term }),
+        is_config: entry.config().is_some(),
+        ends_epoch: entry.ends_epoch(),
+        sign: entry.config().and_then(sign),
+        is_outvoted: facts.is_outvoted(cluster, entry.id),
+        write: write(facts, node, &entry.payload, presence),
+    })
+}
+
+/// What an entry writes to a key that clients asked for. All nodes have the same, so that equal logs look equal.
+fn write(facts: &Facts, node: &NodeFacts, payload: &Payload, presence: Presence) -> Option<CellThing> {
+    let Payload::Command(command) = payload else { return None };
+    let key = command.operation.key();
+    if !facts.asked.contains(&key) {
+        return None;
+    }
+    Some(CellThing {
+        thing: Thing::new(facts.requests, key, written(&command.operation)?, presence),
+        is_foreign: node.node.is_some_and(|node| !node.machine().ranges.contains(key)),
+    })
+}
+
+/// The letter for a step of a split or a merge. The legend explains them.
+pub(crate) const fn sign(entry: &ConfigEntry) -> Option<char> {
+    match entry {
+        ConfigEntry::SplitJoint(_) => Some('J'),
+        ConfigEntry::SplitNew(_) | ConfigEntry::MergeNew(_) => Some('N'),
+        ConfigEntry::MergePrepare(_) => Some('P'),
+        ConfigEntry::MergeAbort { .. } => Some('A'),
+        _ => None,
+    }
+}
