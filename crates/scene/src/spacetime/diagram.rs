@@ -2,20 +2,17 @@
 
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeId};
-use recraft_sim::flight::{Endpoint, Fate, Flight, FlightId};
-use recraft_sim::traffic::{End, Sent};
-use recraft_sim::world::World;
-use recraft_telling::order::Order as _;
+use recraft_sim::flight::{Endpoint, FlightId};
 use recraft_words::t;
 
 use crate::geometry::{Point, pt};
-use crate::kin::Kin;
 use crate::palette::{Theme, step_of_term};
 use crate::view::Target;
 use recraft_telling::glyph::Glyph;
 
+use super::chronicle::{Axis, Chronicle, Colour, Period, Waypoint};
 use super::cone::Cone;
-use super::lives::{Lives, Sign, State, Stretch};
+use super::lives::Sign;
 
 /// The settings of a diagram.
 #[derive(Clone)]
@@ -40,6 +37,10 @@ pub const NAMES: f32 = 58.0;
 pub const AXIS: f32 = 20.0;
 /// The largest number of messages that are drawn.
 pub const LINES_MAX: usize = 1_200;
+/// The smallest distance between the labels of two terms.
+const TERM_PX: f32 = 64.0;
+/// The smallest distance between two symbols on the same lane.
+const SIGN_PX: f32 = 4.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lane {
@@ -137,75 +138,68 @@ pub struct Diagram {
 }
 
 impl Diagram {
-    #[must_use]
-    pub fn of(world: &World, lives: &Lives, look: &Look) -> Self {
-        let plan = Plan::new(world, lives, look);
-        let mut diagram = Self {
+    /// Gives everything in a chronicle its place, and leaves out what has no room.
+    pub(super) fn draw(chronicle: &Chronicle<'_>, look: &Look<'_>) -> Self {
+        let plan = Plan::new(chronicle, look);
+        let now_x = plan.x(chronicle.now_us);
+        let lines = plan.lines();
+        Self {
             width: look.width,
             height: look.height,
             theme: look.theme,
             ticks: plan.ticks(),
             lanes: plan.lanes(),
-            ..Self::default()
-        };
-        let now_x = plan.x(world.now_us());
-        diagram.now_x = (now_x <= look.width).then_some(now_x);
-        diagram.bands = plan.order.iter().flat_map(|&node| plan.bands(node)).collect();
-        plan.messages(&mut diagram);
-        diagram.signs = plan.signs();
-        diagram
+            bands: plan.bands(),
+            left_out: chronicle.messages.len().saturating_sub(lines.len()),
+            lines,
+            signs: plan.signs(),
+            now_x: (now_x <= look.width).then_some(now_x),
+        }
     }
 }
 
-/// The order of the lanes. Nodes are sorted by their present cluster. Spare nodes are last.
-fn order(world: &World) -> Vec<NodeId> {
-    let mut nodes: Vec<(Option<ClusterId>, NodeId)> =
-        world.servers().map(|server| (server.node_or_disk().cluster(), server.id())).collect();
-    nodes.order_by_key(|&(cluster, node)| (cluster.is_none(), cluster, node));
-    nodes.into_iter().map(|(_, node)| node).collect()
+/// The hue and the shade.
+fn hue(colour: Option<Colour>) -> Option<(u16, u8)> {
+    colour.map(|colour| (colour.hue, step_of_term(colour.term)))
 }
 
 struct Plan<'a> {
-    world: &'a World,
-    lives: &'a Lives,
+    chronicle: &'a Chronicle<'a>,
     look: &'a Look<'a>,
-    kin: Table<ClusterId, Kin>,
-    order: Vec<NodeId>,
-    heights: Table<Endpoint, f32>,
+    /// The middle of the lane of each node.
+    heights: Table<NodeId, f32>,
     clients_y: Option<f32>,
+    /// The pixels for one microsecond.
     scale: f64,
 }
 
 impl<'a> Plan<'a> {
-    fn new(world: &'a World, lives: &'a Lives, look: &'a Look<'a>) -> Self {
-        let order = order(world);
-        let clients = world.clients().next().is_some();
-        let count = (order.len() + usize::from(clients)).max(1);
+    fn new(chronicle: &'a Chronicle<'a>, look: &'a Look<'a>) -> Self {
+        let nodes = &chronicle.nodes;
+        let count = (nodes.len() + usize::from(chronicle.has_clients)).max(1);
         let step = (look.height - AXIS) / count as f32;
         let y = |place: usize| (place as f32 + 0.5) * step;
-        let heights =
-            order.iter().enumerate().map(|(place, &node)| (Endpoint::Node(node), y(place))).collect();
-        let clients_y = clients.then(|| y(order.len()));
-        let scale = f64::from(look.width - NAMES) / look.span_us.max(1.0);
-        Self { world, lives, look, kin: Kin::of_all(world.lineage()), order, heights, clients_y, scale }
+        Self {
+            chronicle,
+            look,
+            heights: nodes.iter().enumerate().map(|(place, life)| (life.node, y(place))).collect(),
+            clients_y: chronicle.has_clients.then(|| y(nodes.len())),
+            scale: f64::from(look.width - NAMES) / look.span_us.max(1.0),
+        }
     }
 
-    fn x(&self, us: u64) -> f32 {
-        let x = (us as f64 - self.look.from_us) * self.scale;
+    fn x(&self, us: f64) -> f32 {
+        let x = (us - self.look.from_us) * self.scale;
         // Limit places far outside the diagram, but keep the direction of lines.
         NAMES + x.clamp(-1e6, 1e6) as f32
     }
 
     fn y(&self, end: Endpoint) -> Option<f32> {
         match end {
-            Endpoint::Node(_) => self.heights.get(&end).copied(),
+            Endpoint::Node(node) => self.heights.get(&node).copied(),
             Endpoint::Client(_) => self.clients_y,
             Endpoint::Manager => None,
         }
-    }
-
-    fn hue(&self, state: State) -> Option<(u16, u8)> {
-        Some((self.kin.get(&state.cluster?)?.hue(), step_of_term(state.at.term)))
     }
 
     fn is_chosen(&self, target: Target) -> bool {
@@ -213,6 +207,18 @@ impl<'a> Plan<'a> {
     }
 
     fn ticks(&self) -> Vec<Tick> {
+        let Axis::Terms(terms) = &self.chronicle.axis else { return self.ticks_of_time() };
+        let mut ticks: Vec<Tick> = Vec::new();
+        for (us, term) in terms {
+            let x = self.x(*us);
+            if ticks.last().is_none_or(|last| x - last.x >= TERM_PX) {
+                ticks.push(Tick { x, label: t!("term {term}", term) });
+            }
+        }
+        ticks
+    }
+
+    fn ticks_of_time(&self) -> Vec<Tick> {
         let room = f64::from((self.look.width - NAMES).max(1.0));
         let step_us = step(self.look.span_us * 90.0 / room);
         let first = (self.look.from_us.max(0.0) / step_us).ceil() as u64;
@@ -220,192 +226,124 @@ impl<'a> Plan<'a> {
         (first..=last.min(first + 60))
             .map(|tick| {
                 let us = tick as f64 * step_us;
-                Tick { x: self.x(us as u64), label: time(us, step_us) }
+                Tick { x: self.x(us), label: time(us, step_us) }
             })
             .collect()
     }
 
     fn lanes(&self) -> Vec<Lane> {
-        let end_us = (self.look.from_us + self.look.span_us).clamp(0.0, self.world.now_us() as f64) as u64;
-        let mut group = None;
-        let mut lane = |&node: &NodeId| {
-            let state = self.lives.state(node, end_us);
-            let cluster = self.world.server(node).and_then(|server| server.node_or_disk().cluster());
-            let begins = cluster.filter(|_| group != cluster);
-            group = cluster;
-            Lane {
-                node: Some(node),
-                name: node.to_string(),
-                y: self.heights.get(&Endpoint::Node(node)).copied().unwrap_or_default(),
-                selected: self.is_chosen(Target::Node(node))
-                    || cluster.is_some_and(|cluster| self.is_chosen(Target::Cluster(cluster))),
-                hue: state.and_then(|state| self.hue(state)),
-                group: begins,
-            }
-        };
-        let mut lanes: Vec<Lane> = self.order.iter().map(&mut lane).collect();
-        lanes.extend(self.clients_y.map(|y| Lane {
-            node: None,
-            name: t!("clients").into(),
-            y,
-            selected: false,
-            hue: None,
-            group: None,
-        }));
+        let mut lanes = Vec::new();
+        let mut cluster_above = None;
+        for life in &self.chronicle.nodes {
+            lanes.push(Lane {
+                node: Some(life.node),
+                name: life.name.clone(),
+                y: self.heights[&life.node],
+                selected: self.is_chosen(Target::Node(life.node))
+                    || life.cluster.is_some_and(|cluster| self.is_chosen(Target::Cluster(cluster))),
+                hue: hue(life.colour),
+                group: if life.cluster == cluster_above { None } else { life.cluster },
+            });
+            cluster_above = life.cluster;
+        }
+        if let Some(y) = self.clients_y {
+            lanes.push(Lane {
+                node: None,
+                name: t!("clients").into(),
+                y,
+                selected: false,
+                hue: None,
+                group: None,
+            });
+        }
         lanes
     }
 
-    fn bands(&self, node: NodeId) -> Vec<Band> {
-        let place = Endpoint::Node(node);
-        let Some(y) = self.y(place) else { return Vec::new() };
-        let life: Vec<&Stretch> = self.lives.of(node).collect();
-        let end_us = self.look.from_us + self.look.span_us;
+    fn bands(&self) -> Vec<Band> {
         let mut bands = Vec::new();
-        for (nth, stretch) in life.iter().enumerate() {
-            let until_us = life.get(nth + 1).map_or(self.world.now_us(), |next| next.from_us);
-            if (until_us as f64) < self.look.from_us || stretch.from_us as f64 > end_us {
-                continue;
-            }
-            let band = |from_us: u64, to_us: u64, dim| Band {
-                from: pt(self.x(from_us).max(NAMES), y),
-                to: self.x(to_us).min(self.look.width),
-                hue: self.hue(stretch.state),
-                leads: stretch.state.leads,
-                up: stretch.state.up,
-                dim,
+        for life in &self.chronicle.nodes {
+            let band = |period: &Period| Band {
+                from: pt(self.x(period.from_us).max(NAMES), self.heights[&life.node]),
+                to: self.x(period.to_us).min(self.look.width),
+                hue: hue(period.state.colour),
+                leads: period.state.leads,
+                up: period.state.is_up,
+                dim: period.is_outside_cone,
             };
-            let whole = (stretch.from_us, until_us);
-            match self.look.cone {
-                None => bands.push(band(whole.0, whole.1, false)),
-                Some(cone) => {
-                    let (past, future) = cone.at(place);
-                    let lit = (past.unwrap_or(0), future.unwrap_or(u64::MAX));
-                    bands.extend(in_cone(whole, lit).map(|(from, to, dim)| band(from, to, dim)));
-                }
-            }
+            bands.extend(life.periods.iter().map(band));
         }
         bands
     }
 
-    fn messages(&self, diagram: &mut Diagram) {
-        let traffic = self.world.traffic();
-        let (from_us, to_us) =
-            (self.look.from_us.max(0.0) as u64, (self.look.from_us + self.look.span_us) as u64);
-        let shown = || {
-            let near = traffic.since(from_us.saturating_sub(traffic.longest_us()));
-            near.take_while(move |sent| sent.at.us <= to_us).filter(move |sent| ended_us(sent) >= from_us)
-        };
-        let mut counts = [0_usize; 3];
-        for sent in shown() {
-            counts[weight(Glyph::of(&sent.cargo)) as usize] += 1;
+    /// If there are too many messages, first leaves out routine messages, then entries. If there are still too many, draws
+    /// only every second one, every third one, and so on. A chosen message always stays.
+    fn lines(&self) -> Vec<Line> {
+        let messages = &self.chronicle.messages;
+        let count_from = |least: Weight| messages.iter().filter(|(_, glyph)| weight(*glyph) >= least).count();
+        let fits = |least: &Weight| count_from(*least) <= LINES_MAX;
+        let least = [Weight::Routine, Weight::Entries].into_iter().find(fits).unwrap_or(Weight::Story);
+        let every = count_from(least).div_ceil(LINES_MAX).max(1);
+        let is_chosen = |id: FlightId| self.is_chosen(Target::Flight(id));
+        let mut lines = Vec::new();
+        let important = messages.iter().filter(|(id, glyph)| weight(*glyph) >= least || is_chosen(*id));
+        for (nth, &(id, glyph)) in important.enumerate() {
+            if nth % every == 0 || is_chosen(id) {
+                lines.extend(self.line(id, glyph));
+            }
         }
-        // If there are too many messages, first leave out routine messages, then entries. If there are still
-        // too many, draw only every second one, every third one, and so on.
-        let all: usize = counts.iter().sum();
-        let (least, count) = if all <= LINES_MAX {
-            (Weight::Routine, all)
-        } else if counts[1] + counts[2] <= LINES_MAX {
-            (Weight::Entries, counts[1] + counts[2])
-        } else {
-            (Weight::Story, counts[2])
-        };
-        let every = count.div_ceil(LINES_MAX).max(1);
-        let kept = shown().filter(|sent| {
-            weight(Glyph::of(&sent.cargo)) >= least || self.is_chosen(Target::Flight(sent.id))
-        });
-        let kept = kept
-            .enumerate()
-            .filter(|(nth, sent)| nth % every == 0 || self.is_chosen(Target::Flight(sent.id)));
-        diagram.lines.extend(kept.filter_map(|(_, sent)| self.line(sent)));
-        diagram.left_out = all.saturating_sub(diagram.lines.len());
         // Sort lines by their look, so that similar ones are drawn together. The selected line is on top.
-        diagram.lines.order_by_key(|line| (line.chosen, !line.dim, line.weight, line.hue, line.id));
+        lines.sort_by_key(|line| (line.chosen, !line.dim, line.weight, line.hue, line.id));
+        lines
     }
 
-    fn line(&self, sent: &Sent) -> Option<Line> {
-        let (from_y, to_y) = (self.y(sent.from)?, self.y(sent.to)?);
-        let from = pt(self.x(sent.at.us), from_y);
-        let way = |us: u64, share: f32| pt(self.x(us), from_y + (to_y - from_y) * share);
-        let (to, onward, lost) = match sent.end {
-            Some(End::Arrived(at)) => (way(at.us, 1.0), None, false),
-            Some(End::Lost { at, way_permille, .. }) => {
-                (way(at.us, f32::from(way_permille) / 1000.0), None, true)
-            }
-            None => match self.world.flight(sent.id) {
-                Some(flight) => self.aloft(flight, &way),
-                None => (from, None, false),
-            },
-        };
-        let glyph = Glyph::of(&sent.cargo);
-        let state = match sent.from {
-            Endpoint::Node(node) => self.lives.state(node, sent.at.us),
-            Endpoint::Client(_) | Endpoint::Manager => None,
-        };
-        let chosen = self.is_chosen(Target::Flight(sent.id));
+    fn line(&self, id: FlightId, glyph: Glyph) -> Option<Line> {
+        let way = (self.chronicle.way)(id)?;
+        let (from_y, to_y) = (self.y(way.from)?, self.y(way.to)?);
+        let place = |point: Waypoint| pt(self.x(point.at_us), from_y + (to_y - from_y) * point.share);
+        let chosen = self.is_chosen(Target::Flight(id));
         Some(Line {
-            id: sent.id,
+            id,
             glyph,
-            from,
-            to,
-            onward,
-            lost,
-            hue: state.and_then(|state| self.hue(state)),
+            from: pt(self.x(way.sent_us), from_y),
+            to: place(way.reached),
+            onward: way.onward.map(place),
+            lost: way.is_lost,
+            hue: hue(way.colour),
             weight: weight(glyph),
             chosen,
-            dim: !chosen && self.look.cone.is_some_and(|cone| !cone.carries(sent)),
+            dim: way.is_outside_cone && !chosen,
         })
     }
 
-    /// A message in flight: its present place, and the place at which it will arrive.
-    fn aloft(&self, flight: &Flight, way: &impl Fn(u64, f32) -> Point) -> (Point, Option<Point>, bool) {
-        let now_us = self.world.now_us();
-        let share = flight.travelled_us(now_us) as f32 / flight.way_us().max(1) as f32;
-        let lost = matches!(flight.fate, Fate::Lost { at_us, .. } if at_us <= now_us);
-        let onward = (!lost && !flight.is_held()).then(|| way(flight.due_us, 1.0));
-        (way(now_us, share), onward, lost)
-    }
-
+    /// If two symbols would cover each other, only the first is drawn. A plain dot gives way to any symbol, and the others only
+    /// to the same symbol.
     fn signs(&self) -> Vec<SignMark> {
-        let from_us = self.look.from_us.max(0.0) as u64;
-        let to_us = (self.look.from_us + self.look.span_us) as u64;
-        let mut last: Table<(NodeId, u8), f32> = Table::new();
+        let mut last_of_its_kind: Table<(NodeId, u8), f32> = Table::new();
+        let mut last_drawn: Table<NodeId, f32> = Table::new();
         let mut marks = Vec::new();
-        for happening in self.lives.signs(from_us, to_us) {
-            let place = Endpoint::Node(happening.node);
-            let Some(y) = self.y(place) else { continue };
-            let x = self.x(happening.at.us);
-            let chosen = self.is_chosen(Target::Event(happening.at.seq));
-            // If two symbols would cover each other, draw only one.
-            let before = last.insert((happening.node, happening.sign as u8), x);
-            if !chosen && before.is_some_and(|before| x - before < 4.0) {
+        for event in &self.chronicle.events {
+            let Some(y) = self.y(Endpoint::Node(event.node)) else { continue };
+            let x = self.x(event.at_us);
+            let chosen = event.is_in_focus || self.is_chosen(Target::Event(event.seq));
+            let before = match event.sign {
+                Sign::Noted => last_drawn.get(&event.node).copied(),
+                sign => last_of_its_kind.insert((event.node, sign as u8), x),
+            };
+            if !chosen && before.is_some_and(|before| x - before < SIGN_PX) {
                 continue;
             }
+            last_drawn.insert(event.node, x);
             marks.push(SignMark {
-                seq: happening.at.seq,
+                seq: event.seq,
                 at: pt(x, y),
-                sign: happening.sign,
-                hue: self.lives.state(happening.node, happening.at.us).and_then(|state| self.hue(state)),
+                sign: event.sign,
+                hue: hue(event.colour),
                 chosen,
-                dim: self.look.cone.is_some_and(|cone| !cone.has(place, happening.at)),
+                dim: event.is_outside_cone,
             });
         }
         marks
     }
-}
-
-/// The time at which a message arrived or was lost. A message in flight has no end yet.
-fn ended_us(sent: &Sent) -> u64 {
-    match sent.end {
-        Some(End::Arrived(at) | End::Lost { at, .. }) => at.us,
-        None => u64::MAX,
-    }
-}
-
-/// Divides a time at the end of the past and at the beginning of the future. For each part, the result says
-/// whether it is between them, which means outside the cone.
-fn in_cone((from, to): (u64, u64), (past, future): (u64, u64)) -> impl Iterator<Item = (u64, u64, bool)> {
-    let (past, future) = (past.clamp(from, to), future.clamp(from, to).max(past.clamp(from, to)));
-    [(from, past, false), (past, future, true), (future, to, false)].into_iter().filter(|(a, b, _)| a < b)
 }
 
 /// The importance of a message with this symbol.

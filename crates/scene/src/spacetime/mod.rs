@@ -2,29 +2,49 @@
 //! sender to its receiver.
 //!
 //! ```text
-//! World ──► Lives ──┐
-//!           Traffic ┼─► Diagram ──► Brush: canvas, SVG
-//!           Cone ───┘   what is where
+//! World ──► Lives, Cone ──┐
+//!                         ├─► Chronicle ──► Diagram ──► Brush: canvas, SVG
+//! Trace ──────────────────┘   what          what is
+//!                             happened      where
 //! ```
 //!
-//! [`lives`] has the history of each node. [`cone`] computes causes and effects. [`diagram`] computes the
-//! places of everything, and [`paint`] draws it with any brush. [`hit`] finds the item under the pointer.
-//!
-//! The log of another Raft cluster has the same diagram: [`Diagram::of_log`].
+//! [`lives`] has the history of each node in a run, and [`cone`] computes causes and effects. A run and the log of
+//! another Raft cluster both fill the `chronicle`, which is plain data. [`diagram`] computes the places of everything
+//! in it, and [`paint`] draws it with any brush. [`hit`] finds the item under the pointer.
 //!
 //! The colour of a lane shows the cluster, and its shade shows the term. So you see a change of colour when
 //! an epoch ends. The lane is thick while the node is leader, and missing while it is down. If messages are
 //! left out, the diagram says how many.
 
+mod chronicle;
 pub mod cone;
 pub mod diagram;
 pub mod hit;
 pub mod lives;
-mod logged;
+mod of_log;
+mod of_run;
 mod paint;
+
+use recraft_sim::world::World;
+
+use crate::compose::Logged;
 
 pub use cone::{Cone, Focus};
 pub use diagram::{Diagram, Look};
 pub use hit::hit;
 pub use lives::{Lives, Sign};
 pub use paint::{paint, svg};
+
+impl Diagram {
+    /// Draws a part of the past of a run.
+    #[must_use]
+    pub fn of(world: &World, lives: &Lives, look: &Look) -> Self {
+        Self::draw(&of_run::chronicle(world, lives, look), look)
+    }
+
+    /// Draws a part of a log, as if each event took `event_us` microseconds. Events are numbered as in the trace.
+    #[must_use]
+    pub fn of_log(log: &Logged<'_>, event_us: f64, look: &Look<'_>) -> Self {
+        Self::draw(&of_log::chronicle(log, event_us, look), look)
+    }
+}

@@ -2,8 +2,9 @@
 
 use recraft_sim::command::Command;
 use recraft_sim::presets::Preset;
+use recraft_sim::world::World;
 
-use crate::spacetime::{Focus, hit};
+use crate::spacetime::{Focus, Lives, hit};
 
 use super::*;
 
