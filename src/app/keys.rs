@@ -82,7 +82,6 @@ impl App {
                 let closes = self.page.places.dialog.is_some();
                 self.page.places.open((!closes).then_some(Dialog::Help));
             }
-            "o" if self.page.log().is_some() => _ = focus("outline-n0"),
             "o" => {
                 if let Some(stop) = first_stop(&self.panels.outline, self.page.session.selection()) {
                     focus(&stop);

@@ -34,7 +34,7 @@ use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
 use crate::page::device::Width;
 use crate::page::embed::Embed;
 use crate::page::lesson_closed;
-use crate::session::{TaskCard, YouCard};
+use crate::session::{Selection, TaskCard, YouCard};
 use crate::ui::element::{Element, button, component, div, el, fragment, p, section, text};
 use crate::ui::memo::memo;
 use crate::ui::notice::notice;
@@ -205,22 +205,22 @@ impl App {
             .child((self.page.places.presenting && !has_card).then(|| leave_presenter_view(&self.page.on)))
     }
 
+    pub fn outline(&self, selection: Option<Selection>) -> Html {
+        let props = outline::Props {
+            outline: self.panels.outline.clone(),
+            selection,
+            now_us: self.panels.timeline.now_us,
+            playing: self.panels.playback.is_playing(),
+            on: self.page.on.clone(),
+        };
+        memo(outline::outline, props)
+    }
+
     pub fn stage(&self) -> Html {
         let panels = &self.panels;
-        let above = fragment()
-            .child(memo(
-                outline::outline,
-                outline::Props {
-                    outline: panels.outline.clone(),
-                    selection: self.page.session.selection(),
-                    now_us: panels.timeline.now_us,
-                    playing: panels.playback.is_playing(),
-                    on: self.page.on.clone(),
-                },
-            ))
-            .child(
-                self.page.notice.as_ref().map(|text| notice(text, text == lesson_closed(), &self.page.on)),
-            );
+        let above = fragment().child(self.outline(self.page.session.selection())).child(
+            self.page.notice.as_ref().map(|text| notice(text, text == lesson_closed(), &self.page.on)),
+        );
         // Both are in the same place.
         let later = if self.page.notice.is_none() { panels.timeline.later.as_ref() } else { None };
         stage(

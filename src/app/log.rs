@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::app::embedding::bar::embed_bar;
 use crate::browser::whole_lab;
 use crate::features::log_reader::view;
-use crate::features::outline::log::outline;
+use crate::features::outline::model::Outline;
 use crate::features::space_time;
 use crate::features::space_time::model::SpaceTime;
 use crate::features::stage::view::stage;
@@ -22,12 +22,18 @@ use crate::ui::notice::notice;
 use super::{App, header};
 
 impl App {
-    /// Updates the timeline. Returns whether it has changed.
+    /// Updates the timeline and the outline. Returns whether they have changed.
     pub fn refresh_log(&mut self) -> bool {
         let Some(shown) = self.page.log() else { return false };
-        let (timeline, playback) = (Rc::new(Timeline::of_log(shown)), shown.playback().clone());
-        let changed = self.panels.timeline != timeline || self.panels.playback != playback;
-        (self.panels.timeline, self.panels.playback, self.panels.lesson) = (timeline, playback, None);
+        let timeline = Rc::new(Timeline::of_log(shown));
+        let outline = Rc::new(Outline::of_log(shown));
+        let changed = self.panels.timeline != timeline
+            || self.panels.outline != outline
+            || self.panels.playback != *shown.playback();
+        self.panels.timeline = timeline;
+        self.panels.outline = outline;
+        self.panels.playback = shown.playback().clone();
+        self.panels.lesson = None;
         self.panels.you = None;
         self.timeline.place_thumb(&self.page);
         self.embedding.report(&mut self.page);
@@ -61,7 +67,7 @@ impl App {
     fn log_content(&self, shown: &LogSession) -> Element {
         let (on, is_embedded) = (&self.page.on, self.page.embedded.is_some());
         let above = fragment()
-            .child(outline(shown, on))
+            .child(self.outline(shown.selection()))
             .child(self.page.notice.as_ref().map(|text| notice(text, false, on)));
         let stage = section("trace-stage")
             .label(t!("The cluster at this moment"))

@@ -167,7 +167,8 @@ fn suggestions_split_and_merge_a_cluster_as_in_figure_3() {
     assert_eq!(lines.len(), 2, "{lines:?}");
     for cluster in &outline.clusters {
         assert!(cluster.view.leader.is_some() && !cluster.view.ended, "{lines:?}");
-        let logs: Vec<&str> = cluster.nodes.iter().map(|node| node.log.as_str()).collect();
+        let logs: Vec<&str> =
+            cluster.nodes.iter().map(|node| node.disk.as_ref().unwrap().log.as_str()).collect();
         assert!(logs.iter().all(|log| *log == logs[0]), "{lines:?}: {logs:?}");
     }
     assert!(panels_of(&mut session, Tab::Data).violations == 0);

@@ -14,6 +14,8 @@
 //! - a `<button data-message="m17">` for each message in flight while time is paused; `data-flights` on the
 //!   outline always has their number;
 //! - on the outline itself (`#outline`) also `data-now-us` (the simulated time) and `data-playing`.
+//!
+//! What the outline does not know has no element and no attribute. So a log has only the buttons of its nodes, and texts.
 
 use std::rc::Rc;
 
@@ -23,11 +25,11 @@ use yew::prelude::*;
 use crate::browser::{focus, focused_id};
 use crate::msg::Msg;
 use crate::session::{Action, Selection};
-use crate::ui::element::{Element, div, el, p};
+use crate::ui::element::{Element, div, el, fragment, p};
 use crate::ui::press::act;
 use crate::ui::words::target;
 
-use super::model::{ClusterItem, NodeItem, Outline};
+use super::model::{ClientItem, ClusterItem, NodeItem, Outline};
 
 #[derive(PartialEq)]
 pub struct Props {
@@ -47,16 +49,16 @@ pub fn outline(props: &Props) -> Html {
         .id("outline")
         .role("region")
         .label(t!("Outline of the stage"))
-        .attr("data-flights", outline.flights.to_string())
+        .attr("data-flights", outline.flights.map(|count| count.to_string()))
         .attr("data-now-us", props.now_us.to_string())
         .attr("data-playing", props.playing.to_string())
         .on_key_down(onkeydown)
         .child(el("h2").child(t!("On the stage")))
-        .child(
+        .child(outline.has_inspector.then(|| {
             p("dim small").child(t!(
                 "Use the arrow keys to move and Enter to select. The inspector then shows what you can do with the selected item."
-            )),
-        )
+            ))
+        }))
         .children(outline.clusters.iter().map(|cluster| cluster_section(cluster, &stop, props)))
         .child((!outline.spares.is_empty()).then(|| {
             el("section")
@@ -65,19 +67,30 @@ pub fn outline(props: &Props) -> Html {
                 .child(el("h3").child(t!("Spare nodes")))
                 .children(outline.spares.iter().map(|node| node_button(node, &stop, props)))
         }))
-        .child((!outline.clients.is_empty()).then(|| {
-            el("section").label(t!("Clients")).child(el("h3").child(t!("Clients"))).children(
-                outline.clients.iter().map(|(client, text)| {
-                    item(Selection::Client(*client), text.clone(), &stop, props)
-                        .key(client.0)
-                        .attr("data-client", client.to_string())
-                }),
-            )
-        }))
+        .children(outline.others.iter().map(|node| node_button(node, &stop, props)))
+        .child(clients(&outline.clients, &stop, props))
         .child(match &outline.alone {
-            Some((node, known)) => item(Selection::Node(*node), known.clone(), &stop, props).into(),
-            None => messages(outline, &stop, props),
+            Some((node, known)) => Some(item(Selection::Node(*node), known.clone(), &stop, props).into()),
+            None => outline.flights.map(|count| messages(count, outline, &stop, props)),
         })
+        .into()
+}
+
+/// Clients that can be selected are a section. The others are only sentences.
+fn clients(clients: &[ClientItem], stop: &str, props: &Props) -> Html {
+    let client = |ClientItem { id, text }: &ClientItem| match *id {
+        Some(id) => item(Selection::Client(id), text.clone(), stop, props)
+            .key(id.0)
+            .attr("data-client", id.to_string()),
+        None => el("p").child(text),
+    };
+    if clients.iter().all(|client| client.id.is_none()) {
+        return fragment().children(clients.iter().map(client)).into();
+    }
+    el("section")
+        .label(t!("Clients"))
+        .child(el("h3").child(t!("Clients")))
+        .children(clients.iter().map(client))
         .into()
 }
 
@@ -99,20 +112,22 @@ fn cluster_section(cluster: &ClusterItem, stop: &str, props: &Props) -> Html {
 }
 
 fn node_button(node: &NodeItem, stop: &str, props: &Props) -> Element {
-    item(Selection::Node(node.id), node.line(), stop, props)
+    let button = item(Selection::Node(node.id), node.line(), stop, props)
         .key(node.id.0)
-        .attr("data-node", node.id.to_string())
+        .attr("data-node", node.name.clone())
         .attr("data-role", node.role)
-        .attr("data-cluster", node.cluster.map_or_else(String::new, |cluster| cluster.to_string()))
-        .attr("data-epoch", node.at.epoch.to_string())
-        .attr("data-term", node.at.term.to_string())
-        .attr("data-commit", node.commit.to_string())
-        .attr("data-log", node.log.clone())
+        .attr("data-term", node.term.clone());
+    let Some(disk) = &node.disk else { return button };
+    button
+        .attr("data-cluster", disk.cluster.map_or_else(String::new, |cluster| cluster.to_string()))
+        .attr("data-epoch", disk.epoch.to_string())
+        .attr("data-commit", disk.commit.to_string())
+        .attr("data-log", disk.log.clone())
 }
 
-fn messages(outline: &Outline, stop: &str, props: &Props) -> Html {
+fn messages(flights: usize, outline: &Outline, stop: &str, props: &Props) -> Html {
     if outline.messages.is_empty() {
-        let text = match outline.flights {
+        let text = match flights {
             0 => t!("No messages in flight.").to_string(),
             count => t!("Messages in flight: {count}. Pause to see them one by one.", count),
         };
@@ -143,7 +158,7 @@ fn item(target: Selection, text: String, stop: &str, props: &Props) -> Element {
         .child(text)
 }
 
-pub(super) fn id_of(item: Selection) -> String {
+fn id_of(item: Selection) -> String {
     format!("outline-{}", target(&item))
 }
 
@@ -153,14 +168,14 @@ fn ids(outline: &Outline) -> Vec<String> {
         let nodes = cluster.nodes.iter().map(|node| id_of(Selection::Node(node.id)));
         std::iter::once(id_of(Selection::Cluster(cluster.view.cluster))).chain(nodes)
     });
-    let spares = outline.spares.iter().map(|node| id_of(Selection::Node(node.id)));
+    let nodes = outline.spares.iter().chain(&outline.others).map(|node| id_of(Selection::Node(node.id)));
     let messages = outline.messages.iter().map(|(flight, _)| id_of(Selection::Flight(*flight)));
-    let clients = outline.clients.iter().map(|(client, _)| id_of(Selection::Client(*client)));
+    let clients = outline.clients.iter().filter_map(|client| Some(id_of(Selection::Client(client.id?))));
     let alone = outline.alone.iter().map(|(node, _)| id_of(Selection::Node(*node)));
-    clusters.chain(spares).chain(clients).chain(messages).chain(alone).collect()
+    clusters.chain(nodes).chain(clients).chain(messages).chain(alone).collect()
 }
 
-pub(super) fn walk(event: &KeyboardEvent, order: &[String]) {
+fn walk(event: &KeyboardEvent, order: &[String]) {
     let Some(place) = focused_id().and_then(|id| order.iter().position(|other| *other == id)) else { return };
     let next = match event.key().as_str() {
         "ArrowDown" | "ArrowRight" => (place + 1).min(order.len() - 1),

@@ -22,6 +22,8 @@ use super::past::{LookAt, TimeWindow};
 use super::playback::Playback;
 use super::speed::Speed;
 
+#[cfg(test)]
+pub use content::log_of;
 pub use content::{Log, role_words};
 pub use marks::Stretch;
 
@@ -241,7 +243,7 @@ mod tests {
 "#;
 
     fn session() -> LogSession {
-        let mut session = LogSession::new(content::log_of(&[("run.jsonl", LOG)]));
+        let mut session = LogSession::new(log_of(&[("run.jsonl", LOG)]));
         session.act(&Action::Travel(Travel::Start));
         session
     }

@@ -1,0 +1,215 @@
+//! Fills the outline with the state of a run.
+
+use recraft_protocol::keys::Key;
+use recraft_protocol::log::Entry;
+use recraft_protocol::settings::Reads;
+use recraft_protocol::types::{Index, NodeId};
+use recraft_sim::flight::{Cargo, Flight};
+use recraft_sim::hash::stable_hash;
+use recraft_sim::view::ClusterView;
+use recraft_sim::world::World;
+use recraft_telling::data::Says;
+use recraft_telling::facts::{Facts, NodeFacts, Standing};
+use recraft_telling::node_log::NodeLog;
+use recraft_telling::words::environment::span;
+use recraft_telling::words::lists::{all_of, duration, missing};
+use recraft_telling::words::reconfiguration::config_short;
+use recraft_telling::words::turn::knowledge;
+use recraft_telling::words::{messages, roles};
+use recraft_words::{t, tn};
+
+use crate::session::Session;
+
+use super::model::{ClientItem, ClusterItem, Disk, NodeItem, Outline};
+
+/// More entries would take too long to read out. The stage shows fewer.
+const ENTRIES_MAX: Index = 12;
+
+impl Outline {
+    pub fn of(session: &Session) -> Self {
+        let world = session.world();
+        if session.is_alone()
+            && let Some(server) = session.you().and_then(|you| world.server(you))
+        {
+            let turn = world.next_turn(server.id());
+            let me = turn.as_ref().map_or(server.node_or_disk(), |turn| &turn.me);
+            let alone = Some((server.id(), knowledge(me, turn.as_ref()).join(" ")));
+            return Self { alone, flights: Some(0), has_inspector: true, ..Self::default() };
+        }
+        let facts = Facts::of(world);
+        let asked = facts.asked_keys();
+        let is_moving = session.playback().is_moving();
+        let item = |id: NodeId| node(world, &facts, &asked, facts.node(id)?, is_moving);
+        let client = |mut says: Says| {
+            if is_moving {
+                // A counter would change too fast to read.
+                says.waited_us = None;
+            }
+            ClientItem { id: Some(says.client), text: says.words() }
+        };
+        let cluster = |view: ClusterView| {
+            let nodes = view.nodes.iter().filter_map(item).collect();
+            ClusterItem { view, nodes }
+        };
+        let messages = world.flights().map(|flight| (flight.id, message(flight)));
+        Self {
+            clusters: world.clusters().into_iter().map(cluster).collect(),
+            spares: session.spares().iter().filter_map(item).collect(),
+            others: Vec::new(),
+            clients: facts.says().into_iter().map(client).collect(),
+            flights: Some(world.flights().count()),
+            messages: if is_moving { Vec::new() } else { messages.collect() },
+            alone: None,
+            has_inspector: true,
+        }
+    }
+}
+
+fn node<'a>(
+    world: &World,
+    facts: &Facts<'a>,
+    asked: &[&'a Key],
+    node: &NodeFacts<'a>,
+    is_moving: bool,
+) -> Option<NodeItem> {
+    let mut details = data(facts, asked, node);
+    details.extend(connections(facts, node));
+    if let Some(region) = world.environment().region_of(node.id) {
+        details.push(t!("in the region {name}", name = region.name));
+    }
+    if let Some(write) = world.environment().disks.get(&node.id) {
+        details.push(t!("disk: {time}", time = span(*write)));
+    }
+    details.extend(waits(facts, node, is_moving));
+    // Under load, logs change too fast to read.
+    if !is_moving || world.load().clients == 0 {
+        details.extend(log(facts, node));
+        details.extend(commits(facts, node));
+    }
+    Some(NodeItem {
+        id: node.id,
+        name: node.id.to_string(),
+        role: roles::title_of(world.server(node.id)?, world),
+        term: Some(node.at.term.to_string()),
+        details,
+        disk: Some(Disk {
+            cluster: node.cluster,
+            epoch: node.at.epoch,
+            commit: node.commit,
+            log: fingerprint(&NodeLog::of(node.disk)),
+        }),
+    })
+}
+
+/// What a node has, lacks and has lost of the keys that clients asked for.
+fn data<'a>(facts: &Facts<'a>, asked: &[&'a Key], node: &NodeFacts<'a>) -> Vec<String> {
+    let held = facts.held(node, asked);
+    let mut details: Vec<String> = held.iter().map(|(key, held)| held.words(key)).collect();
+    let more = facts.held_besides(node, asked, &held);
+    if more > 0 {
+        details.push(tn!(more, "{count} more value", "{count} more values"));
+    }
+    if node.cluster.is_none()
+        && let Some(cluster) = facts.seat(node)
+    {
+        details.push(t!("counts as a member of {cluster}, but has no data", cluster));
+    }
+    for (operation, _) in facts.lost_writes(node) {
+        details.push(t!("its log no longer has “{operation}”", operation));
+    }
+    details
+}
+
+/// What is committed, and how much of this a node knows.
+fn commits(facts: &Facts, node: &NodeFacts) -> Vec<String> {
+    let mut details = Vec::new();
+    let index = node.cluster.map_or(0, |cluster| facts.committed_up_to(cluster));
+    if index > node.commit {
+        details.push(t!("the committed entries end at {index}", index));
+    }
+    details.push(match node.standing {
+        Standing::Down => t!("commit index unknown while it is down").into(),
+        _ => t!("committed up to {commit}", commit = node.commit),
+    });
+    details
+}
+
+fn message(flight: &Flight) -> String {
+    let Flight { id, from, to, cargo, .. } = flight;
+    let content = messages::content(cargo, *from, *to);
+    let text = match cargo {
+        Cargo::Message(_) => {
+            t!("{from} to {to}: {content}", from = messages::end(*from), to = messages::end(*to), content)
+        }
+        _ => content,
+    };
+    let text = if flight.is_copy { t!("{text} (a copy)", text) } else { text };
+    if flight.is_held() { t!("{id}, held: {text}", id, text) } else { format!("{id}: {text}") }
+}
+
+/// The leader that a node follows or the votes that it has, and the nodes that its messages do not reach.
+fn connections(facts: &Facts, node: &NodeFacts) -> impl Iterator<Item = String> {
+    let role = match &node.standing {
+        Standing::Follower { leader: Some(leader) } => Some(t!("follows {leader}", leader)),
+        Standing::Candidate { votes, quorum } if quorum.0.len() > 1 => Some(t!(
+            "has votes from {votes}, and needs {quorum}",
+            votes = all_of(votes.iter()),
+            quorum = recraft_telling::words::lists::quorum(quorum)
+        )),
+        Standing::Candidate { votes, quorum } => Some(t!(
+            "has votes from {votes}, and needs {more} more",
+            votes = all_of(votes.iter()),
+            more = missing(quorum, votes)
+        )),
+        _ => None,
+    };
+    let others = facts.nodes.iter().map(|other| other.id);
+    let (both, one): (Vec<NodeId>, Vec<NodeId>) = others
+        .filter(|&other| !facts.reaches(node.id, other))
+        .partition(|&other| !facts.reaches(other, node.id));
+    let both = (!both.is_empty()).then(|| t!("cut off from {nodes}", nodes = all_of(both)));
+    let one = (!one.is_empty()).then(|| t!("its messages do not reach {nodes}", nodes = all_of(one)));
+    [role, both, one].into_iter().flatten()
+}
+
+fn waits(facts: &Facts, node: &NodeFacts, is_moving: bool) -> impl Iterator<Item = String> {
+    let alarm = facts.alarmed.contains(node.id).then(|| t!("involved in a violation").to_owned());
+    let pull = node.pulling.then(|| t!("pulls the entries that it missed").to_owned());
+    let parts = node.parts.map(|(held, of)| t!("has {held} of {of} merge snapshots", held, of));
+    let left = || duration(node.due_us.saturating_sub(facts.now_us));
+    let timer = (node.timer.is_some() && !is_moving)
+        .then(|| t!("its election timer runs out in {time}", time = left()));
+    let has_lease =
+        node.node.is_some_and(|node| node.settings().extensions.reads == Reads::Lease && node.has_lease());
+    [alarm, pull, parts, has_lease.then(|| t!("has a lease").to_owned()), timer].into_iter().flatten()
+}
+
+/// The end of a log: the term of each entry, and the name of each configuration.
+fn log(facts: &Facts, node: &NodeFacts) -> impl Iterator<Item = String> {
+    let last = node.log.last().index;
+    let indexes = last.saturating_sub(ENTRIES_MAX) + 1..=last;
+    let entries: Vec<&Entry> = indexes.filter_map(|index| facts.entry(node, index)).collect();
+    let first = entries.first().map_or(last + 1, |entry| entry.id.index);
+    let is_compacted = first > 1 && facts.entry(node, first - 1).is_none();
+    let snapshot = is_compacted.then(|| t!("snapshot up to entry {index}", index = first - 1));
+    let term = |entry: &&Entry| match entry.config() {
+        Some(config) => format!("{} ({})", entry.id.at.term, config_short(config)),
+        None => entry.id.at.term.to_string(),
+    };
+    let terms = entries.iter().map(term).collect::<Vec<_>>().join(" ");
+    let terms = match entries.len() {
+        0 => (!is_compacted).then(|| t!("empty log").to_owned()),
+        1 => Some(t!("term of entry {index}: {terms}", index = last, terms)),
+        _ => Some(t!("terms of entries {first} to {last}: {terms}", first, last, terms)),
+    };
+    [snapshot, terms].into_iter().flatten()
+}
+
+/// Equal for equal logs, and almost certainly different for different ones. It covers only the last entries. The Log
+/// Matching Property makes this enough, unless a deliberate mistake breaks it.
+fn fingerprint(log: &NodeLog<'_>) -> String {
+    const COVERED: Index = 32;
+    let indexes = log.first().max((log.last() + 1).saturating_sub(COVERED))..=log.last();
+    let entries: Vec<_> = indexes.filter_map(|index| Some(log.at(index)?.entry)).collect();
+    format!("{}:{:016x}", log.last(), stable_hash(&entries))
+}
