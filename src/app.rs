@@ -150,9 +150,11 @@ impl App {
             self.timeline = Scrubbing::default();
             self.timeline.place_thumb(&self.page);
         }
-        let has_diagram = match self.page.log() {
-            Some(_) => self.page.embedded.is_none(),
-            None => self.open_tab() == Tab::SpaceTime,
+        // A run has its diagram in a view, and a log has it on its page.
+        let has_diagram = if self.page.has_run() {
+            self.open_tab() == Tab::SpaceTime
+        } else {
+            self.page.embedded.is_none()
         };
         self.diagram.connect(has_diagram, &self.page);
         self.stage.pin(&self.page);

@@ -12,6 +12,7 @@ pub mod library;
 pub mod narrator;
 pub mod opening;
 pub mod places;
+mod watched;
 
 use recraft_history::lesson::Layout;
 use recraft_worker::{Flaw, Request};
@@ -20,7 +21,7 @@ use yew::prelude::*;
 use crate::activity::{Activities, Activity, Setting};
 use crate::browser::FrameLoop;
 use crate::msg::{Msg, Tab};
-use crate::session::{Action, LogSession, Playback, Session};
+use crate::session::{Action, Session};
 use crate::work::{Job, Jobs, Sent};
 
 use browser_tab::BrowserTab;
@@ -86,20 +87,11 @@ impl Page {
         &self.activities.now().activity
     }
 
-    /// The log of another cluster, if it is on the stage.
-    pub fn log(&self) -> Option<&LogSession> {
-        self.activity().log()
-    }
-
-    /// The player of what is on the stage.
-    pub fn playback(&self) -> &Playback {
-        self.log().map_or_else(|| self.session.playback(), LogSession::playback)
-    }
-
     /// Carries out an action of the user on what is on the stage: the log, or else the run. If it fails, a notice
     /// says why.
     pub fn act(&mut self, action: Action) {
-        let (is_run, layout) = (self.log().is_none(), self.layout());
+        let is_run = self.has_run();
+        let layout = self.layout();
         let selects = is_run && matches!(action, Action::Select(Some(_)) | Action::Edit(Some(_)));
         self.has_travelled |= is_run && matches!(action, Action::NextEvent | Action::Travel(_));
         let side = self.session.side_road_of(&action).and_then(|name| library::scenario(&name));
@@ -118,11 +110,6 @@ impl Page {
             self.places.tab = Tab::Inspector;
         }
         self.frames.request();
-    }
-
-    /// Why the last action failed, if it did.
-    pub fn complaint(&self) -> Option<&str> {
-        self.log().map_or_else(|| self.session.complaint(), LogSession::complaint)
     }
 
     pub fn pass_on_complaint(&mut self) {

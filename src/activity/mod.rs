@@ -201,6 +201,11 @@ impl Activity {
         if let Self::Log(log) = self { Some(log) } else { None }
     }
 
+    /// Whether it is a simulated run. Otherwise it is a log, which can only be watched, and is not stored.
+    pub const fn has_run(&self) -> bool {
+        !matches!(self, Self::Log(_))
+    }
+
     /// Whether it needs the lessons, tasks and questions, which the page loads on request.
     pub const fn needs_course(&self) -> bool {
         matches!(self, Self::Course(_) | Self::Practice(_) | Self::Work { .. })

@@ -109,9 +109,9 @@ impl Activities {
     /// Puts a visit with its session on the stage, and the present one on the stack.
     pub(super) fn exchange(&mut self, mut visit: Visit, next: Session, session: &mut Session) {
         self.keep_displaced(session);
-        if visit.activity.log().is_some() {
-            visit.from =
-                if self.now.activity.log().is_some() { self.now.from } else { Some(self.now.number) };
+        if !visit.activity.has_run() {
+            // The way back from a log leads to the last run, past any other logs.
+            visit.from = if self.now.activity.has_run() { Some(self.now.number) } else { self.now.from };
         }
         let left = std::mem::replace(&mut self.now, visit);
         self.kept.push(Kept::new(left, &std::mem::replace(session, next)));

@@ -26,7 +26,7 @@ impl Activities {
             write_number(VERSION, &mut bytes);
             self.visits.write(&mut bytes);
             for (visit, has_work, run) in all.chain([(&self.now, has_work, &run)]) {
-                if visit.activity.log().is_none() {
+                if visit.activity.has_run() {
                     visit.write(&mut bytes);
                     has_work.write(&mut bytes);
                     run.write(&mut bytes);

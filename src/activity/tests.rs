@@ -179,7 +179,7 @@ impl Lab {
     }
 
     fn pass(&mut self, us: u64) {
-        if self.activity().log().is_none() {
+        if self.activity().has_run() {
             self.session.reach(self.session.world().now_us() + us);
         }
     }

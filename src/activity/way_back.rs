@@ -115,7 +115,7 @@ impl Activities {
     }
 
     pub fn last_log(&self) -> Option<&Kept> {
-        self.kept.iter().rfind(|kept| kept.visit.activity.log().is_some())
+        self.kept.iter().rfind(|kept| !kept.visit.activity.has_run())
     }
 
     /// Begins to bring a kept visit back. [`Self::go_on`] does the rest. Does nothing if there is no such visit.
@@ -172,7 +172,7 @@ impl Activities {
     /// Forgets what takes much memory, and what nothing leads back to. A log is in the user's own file.
     pub(super) fn tidy_up(&mut self) {
         let last_log = self.last_log().map(|kept| kept.visit.number);
-        self.kept.retain(|kept| kept.visit.activity.log().is_none() || Some(kept.visit.number) == last_log);
+        self.kept.retain(|kept| kept.visit.activity.has_run() || Some(kept.visit.number) == last_log);
         // An embedding page can open any number of runs, and has no Back button for them.
         if self.setting != Setting::Page {
             let road = std::iter::successors(self.came_from(), |kept| self.kept(kept.visit.from?));

@@ -49,7 +49,7 @@ impl App {
         let recorded = recording && !self.sharing.is_busy();
         let moving = self.page.playback().is_moving();
         let unmeasured =
-            self.page.log().is_none() && self.open_tab() == Tab::Charts && !self.page.session.is_measured();
+            self.page.has_run() && self.open_tab() == Tab::Charts && !self.page.session.is_measured();
         let measuring = unmeasured && self.page.session.measure_on();
         if moving || measuring || self.sharing.is_busy() || !self.stage.is_settled() {
             self.clock.frame_at_ms = Some(time_ms);

@@ -52,7 +52,7 @@ impl App {
         if self.page.places.dialog.is_none() && self.press_in_lesson(&key) {
             return;
         }
-        if self.page.log().is_some() && !is_for_logs(&key) {
+        if !self.page.has_run() && !is_for_logs(&key) {
             return;
         }
         if self.page.places.presenting && handle_remote_key(&key) {
@@ -83,7 +83,7 @@ impl App {
                 self.page.places.open((!closes).then_some(Dialog::Help));
             }
             "o" => {
-                if let Some(stop) = first_stop(&self.panels.outline, self.page.session.selection()) {
+                if let Some(stop) = first_stop(&self.panels.outline, self.page.watched().selection) {
                     focus(&stop);
                 }
             }

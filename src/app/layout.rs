@@ -34,7 +34,7 @@ use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
 use crate::page::device::Width;
 use crate::page::embed::Embed;
 use crate::page::lesson_closed;
-use crate::session::{Selection, TaskCard, YouCard};
+use crate::session::{TaskCard, YouCard};
 use crate::ui::element::{Element, button, component, div, el, fragment, p, section, text};
 use crate::ui::memo::memo;
 use crate::ui::notice::notice;
@@ -161,7 +161,7 @@ impl App {
             theme: self.page.device.theme,
             dark: self.page.device.is_dark(),
             panels: self.page.places.panels,
-            log: self.page.log().is_some(),
+            log: !self.page.has_run(),
             on: self.page.on.clone(),
         }
     }
@@ -195,7 +195,7 @@ impl App {
     pub fn app(&self) -> Element {
         let lesson = self.panels.lesson.as_ref();
         // The card of a lesson or task has its own button for the presenter view.
-        let has_card = self.page.log().is_none() && (self.is_telling() || self.panels.task.is_some());
+        let has_card = self.page.has_run() && (self.is_telling() || self.panels.task.is_some());
         div("app")
             .class_if("presenting", self.page.places.presenting)
             .class_if("telling", self.is_telling())
@@ -205,10 +205,10 @@ impl App {
             .child((self.page.places.presenting && !has_card).then(|| leave_presenter_view(&self.page.on)))
     }
 
-    pub fn outline(&self, selection: Option<Selection>) -> Html {
+    pub fn outline(&self) -> Html {
         let props = outline::Props {
             outline: self.panels.outline.clone(),
-            selection,
+            selection: self.page.watched().selection,
             now_us: self.panels.timeline.now_us,
             playing: self.panels.playback.is_playing(),
             on: self.page.on.clone(),
@@ -218,7 +218,7 @@ impl App {
 
     pub fn stage(&self) -> Html {
         let panels = &self.panels;
-        let above = fragment().child(self.outline(self.page.session.selection())).child(
+        let above = fragment().child(self.outline()).child(
             self.page.notice.as_ref().map(|text| notice(text, text == lesson_closed(), &self.page.on)),
         );
         // Both are in the same place.
@@ -325,23 +325,23 @@ impl App {
         Some(p("empty small").child(hint).into())
     }
 
-    pub fn transport(&self) -> Html {
-        let panels = &self.panels;
-        memo(
-            transport::transport,
-            transport::Props {
-                playback: panels.playback.clone(),
-                full: self.page.places.panels
-                    || (self.page.log().is_some() && self.page.embedded.is_none())
-                    || self.page.embedded.as_ref().is_some_and(|options| !options.bare),
-                lab: self.link_in_row(),
-                logs: self.page.layout() != Layout::Ring,
-                open: self.shows_views(self.page.device.width()).then_some(self.page.places.tab),
-                timeline: panels.timeline.clone(),
-                theme: self.page.device.palette(),
-                on: self.page.on.clone(),
-            },
-        )
+    fn transport(&self) -> Html {
+        memo(transport::transport, self.transport_props())
+    }
+
+    pub fn transport_props(&self) -> transport::Props {
+        let is_bare = self.page.embedded.as_ref().is_some_and(|options| options.bare);
+        transport::Props {
+            playback: self.panels.playback.clone(),
+            full: self.page.places.panels || (self.page.embedded.is_some() && !is_bare),
+            // A bare lab has no bar, so its link to the whole lab is in this row.
+            lab: is_bare.then(|| self.embedding.whole.clone()),
+            logs: self.page.layout() != Layout::Ring,
+            open: self.shows_views(self.page.device.width()).then_some(self.page.places.tab),
+            timeline: self.panels.timeline.clone(),
+            theme: self.page.device.palette(),
+            on: self.page.on.clone(),
+        }
     }
 
     fn inspector(&self) -> Html {
@@ -466,13 +466,6 @@ impl App {
     fn explained(&self) -> Option<Html> {
         let (theme, on) = (self.page.device.palette(), self.page.on.clone());
         self.legend.seen.clone().map(|seen| memo(legend::legend, legend::Props { seen, theme, on }))
-    }
-
-    /// The address of the whole lab, if the link to it is in the row of controls.
-    fn link_in_row(&self) -> Option<AttrValue> {
-        let is_bare = self.page.embedded.as_ref().is_some_and(|options| options.bare);
-        let exists = self.page.log().is_none() || self.whole_link_of_log().is_some();
-        (is_bare && exists).then(|| self.whole_link())
     }
 
     pub fn shows_views(&self, width: Width) -> bool {

@@ -11,8 +11,9 @@ use crate::features::log_reader::view;
 use crate::features::outline::model::Outline;
 use crate::features::space_time;
 use crate::features::space_time::model::SpaceTime;
-use crate::features::stage::view::stage;
+use crate::features::stage::view::stage_to_watch;
 use crate::features::timeline::model::Timeline;
+use crate::features::timeline::transport;
 use crate::page::embed::Embed;
 use crate::session::LogSession;
 use crate::ui::element::{Element, div, el, fragment, section};
@@ -67,12 +68,12 @@ impl App {
     fn log_content(&self, shown: &LogSession) -> Element {
         let (on, is_embedded) = (&self.page.on, self.page.embedded.is_some());
         let above = fragment()
-            .child(self.outline(shown.selection()))
+            .child(self.outline())
             .child(self.page.notice.as_ref().map(|text| notice(text, false, on)));
         let stage = section("trace-stage")
             .label(t!("The cluster at this moment"))
-            .child(div("stage-area").child(stage(&self.stage, &self.page, above.into())))
-            .child(self.transport());
+            .child(div("stage-area").child(stage_to_watch(&self.stage, &self.page, above.into())))
+            .child(self.log_transport());
         let diagram = self.log_diagram(shown);
         el("main").class("main log-main").child(view::log(
             shown,
@@ -82,6 +83,16 @@ impl App {
             diagram,
             on,
         ))
+    }
+
+    fn log_transport(&self) -> Html {
+        let mut props = self.transport_props();
+        // The page of a log has no panels to open, so it always has all controls.
+        props.full |= self.page.embedded.is_none();
+        if props.lab.is_some() {
+            props.lab = self.whole_link_of_log();
+        }
+        memo(transport::transport, props)
     }
 
     fn log_diagram(&self, shown: &LogSession) -> Html {
@@ -99,12 +110,12 @@ impl App {
 
     /// The address of the whole lab with what is on the stage.
     pub fn whole_link(&self) -> AttrValue {
-        let of_log = self.page.log().and_then(|_| self.whole_link_of_log());
+        let of_log = if self.page.has_run() { None } else { self.whole_link_of_log() };
         of_log.unwrap_or_else(|| self.embedding.whole.clone())
     }
 
     /// The address of the whole lab with the log, if the log is short enough for a link.
-    pub fn whole_link_of_log(&self) -> Option<AttrValue> {
+    fn whole_link_of_log(&self) -> Option<AttrValue> {
         let (_, log) = self.reader.link.as_ref()?.split_once('#')?;
         Some(format!("{}#{log}", whole_lab()).into())
     }

@@ -23,7 +23,7 @@ impl App {
         let draft = self.start_logs.draft();
         self.stage.preview =
             draft.map(|draft| Preview { world: draft.world.clone(), crowning: draft.crowning() });
-        if self.page.log().is_some() {
+        if !self.page.has_run() {
             return self.refresh_log();
         }
         self.stage.reconsider_line(&mut self.page);

@@ -56,7 +56,7 @@ impl App {
         entries.extend(Tab::ALL.iter().skip(1).map(|&tab| named(tab.name(), t!("View"), Msg::Show(tab))));
         // A log has its own link.
         let is_of_run = |dialog| matches!(dialog, Dialog::Share | Dialog::Code | Dialog::Worksheet);
-        let dialogs = DIALOGS.into_iter().filter(|&dialog| !is_of_run(dialog) || self.page.log().is_none());
+        let dialogs = DIALOGS.into_iter().filter(|&dialog| !is_of_run(dialog) || self.page.has_run());
         entries.extend(dialogs.map(|dialog| named(dialog.title(), t!("Page"), Msg::Open(Some(dialog)))));
         entries.push(Entry {
             about: t!("Links for students, a quiz, the student number, an exam to print, grades and marks")

@@ -104,7 +104,8 @@ impl Page {
 
     /// Continues to bring a visit back. Returns whether it has arrived.
     pub fn come_back(&mut self) -> bool {
-        let (closes_log, starts) = (self.log().is_some(), self.awaits_run);
+        let closes_log = !self.has_run();
+        let starts = self.awaits_run;
         match self.activities.go_on(&mut self.session) {
             None => return false,
             Some(Returned::Partly(share)) => {
@@ -119,7 +120,7 @@ impl Page {
         }
         self.begin_again();
         self.enter_address(false);
-        let says = if self.log().is_some() || self.session.has_lesson() || self.session.has_task() {
+        let says = if !self.has_run() || self.session.has_lesson() || self.session.has_task() {
             None
         } else if closes_log {
             Some(t!("The log is closed. The run is as you left it."))

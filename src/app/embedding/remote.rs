@@ -23,7 +23,7 @@ impl App {
     /// Called just before the reader opens the whole lab. Adds this run and this moment to the link, which
     /// does not need them before.
     pub fn update_whole_link(&mut self) {
-        if self.page.log().is_some() {
+        if !self.page.has_run() {
             return;
         }
         let Ok(sent) = NewLink::of(&self.page.session, false, self.page.places.tab) else { return };
@@ -136,7 +136,7 @@ impl App {
             Asked::Load { what, at_us, play } => {
                 return self.load(what, Waits { then: (at_us, play), ..waits.clone() });
             }
-            Asked::Command(text) if self.page.log().is_some() => self.command_log(&text)?,
+            Asked::Command(text) if !self.page.has_run() => self.command_log(&text)?,
             Asked::Command(text) => {
                 let history = self.page.session.history();
                 let (run, at) = (history.run(), history.moment());
@@ -148,7 +148,7 @@ impl App {
             }
             Asked::Pause => self.play(false)?,
             Asked::Seek(us) => self.seek(us)?,
-            Asked::Act(Action::Lesson(_)) if self.page.log().is_some() => {
+            Asked::Act(Action::Lesson(_)) if !self.page.has_run() => {
                 return Err(Refusal::impossible(t!("A log has no captions.")));
             }
             Asked::Act(Action::Lesson(_)) if !self.page.session.has_lesson() => {
@@ -222,15 +222,16 @@ impl App {
     }
 
     fn seek(&mut self, us: u64) -> Result<(), Refusal> {
-        if let Some(shown) = self.page.log() {
-            let end_us = shown.end_us();
+        let watched = self.page.watched();
+        let end_us = watched.head_us;
+        if watched.is_complete {
             if us > end_us {
                 let text = t!("That is too far. This log ends at {ms} ms.", ms = end_us / 1000);
                 return Err(Refusal::new("too-far", text));
             }
             return self.attempt(Action::Travel(Travel::To(us)));
         }
-        reachable(us, self.page.session.history().branch().head().at_us)?;
+        reachable(us, end_us)?;
         self.go_to(us);
         Ok(())
     }

@@ -65,10 +65,7 @@ impl Canvas {
         self.waited_ms = 0.0;
         let (width, height) = stage.size();
         let size = (width as f32, height as f32);
-        self.diagram = match page.log() {
-            Some(log) => log.diagram(size, theme, self.hover),
-            None => page.session.diagram(size, theme, self.hover),
-        };
+        self.diagram = page.diagram(size, theme, self.hover);
         stage.draw_diagram(&self.diagram);
     }
 

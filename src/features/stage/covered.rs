@@ -84,7 +84,7 @@ fn toolbar(width: f32, height: f32, sizes: &Sizes, page: &Page) -> (f32, f32) {
     if editor_shows_plan || is_left_out || page.places.presenting {
         return HIDDEN;
     }
-    if page.log().is_some() {
+    if !page.has_run() {
         return if page.embedded.is_some() { HIDDEN } else { (sizes.toolbar_across, sizes.few_buttons) };
     }
     let is_column = is_wide((width, height));

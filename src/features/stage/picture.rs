@@ -12,7 +12,7 @@ use crate::activity::Activity;
 use crate::browser;
 use crate::features::introductions::shows_waits;
 use crate::page::Page;
-use crate::session::{LessonCard, LogSession, Session};
+use crate::session::{LessonCard, Session};
 
 use super::Stage;
 use super::bars::Bars;
@@ -68,7 +68,7 @@ impl Stage {
             width: width as f32,
             height: height as f32,
             theme: page.device.palette(),
-            selection: selected(page),
+            selection: page.watched().marked,
             hover: self.hand.hover,
             slow: !playback.is_playing() || playback.speed.factor() < SLOW,
             labels: Labels::Auto,
@@ -164,11 +164,6 @@ pub fn still(activity: &Activity, session: &Session, view: &View) -> Scene {
         Some(mut bars) => bars.draw(f64::INFINITY, view),
         None => scene_of(session, view, &mut Motion::new(), 0.0),
     }
-}
-
-/// The selected item on the stage.
-pub(super) fn selected(page: &Page) -> Option<Target> {
-    page.log().map_or_else(|| page.session.selected_on_stage(), LogSession::selection)
 }
 
 const fn seconds(ms: f64) -> f32 {

@@ -49,7 +49,7 @@ impl Stage {
             self.unfolded = Some(unfolds);
             return Change::View;
         }
-        if page.log().is_some() || self.preview.is_some() {
+        if !page.has_run() || self.preview.is_some() {
             // In a log and in the editor of logs, nothing can be moved or cut.
             return match gesture {
                 Gesture::Select(Some(Target::Node(node))) if self.preview.is_some() => {

@@ -14,7 +14,7 @@ use super::Stage;
 impl Stage {
     /// Explains the badge under the pointer, unless the user is dragging.
     pub fn tip(&self, page: &Page) -> Option<String> {
-        if page.log().is_some() || self.preview.is_some() || self.hand.is_pressed() {
+        if !page.has_run() || self.preview.is_some() || self.hand.is_pressed() {
             return None;
         }
         let Some(Target::Node(node)) = self.hand.hover else { return None };

@@ -7,7 +7,6 @@ use crate::msg::StageMsg;
 use crate::page::Page;
 
 use super::Stage;
-use super::picture::selected;
 
 /// How much a key or button zooms in.
 const STEP: f32 = 1.5;
@@ -37,7 +36,7 @@ impl Stage {
                 self.unfolded = None;
                 self.hand.fit(None, &self.scene);
             }
-            StageMsg::Fit => self.hand.fit(selected(page), &self.scene),
+            StageMsg::Fit => self.hand.fit(page.watched().marked, &self.scene),
             StageMsg::Scissors => {
                 self.hand.cutting = !self.hand.cutting;
                 self.forget_line();

@@ -25,21 +25,20 @@ use super::Stage;
 use super::message_tools::message_tools;
 use super::pointer::within_reach;
 
-/// `above` is shown on top of the canvas.
+/// A stage on which nothing can be changed. It is on a page that scrolls. `above` is shown on top of the canvas.
+pub fn stage_to_watch(stage: &Stage, page: &Page, above: Html) -> Html {
+    let tools = toolbar(t!("Zoom"), &stage.hand, &page.on).children(zoom_buttons(&stage.hand, &page.on));
+    div("stage").id("stage").child(picture(stage, page, true)).child(above).child(tools).into()
+}
+
+/// The stage of a run. `above` is shown on top of the canvas.
 pub fn stage(stage: &Stage, page: &Page, above: Html) -> Html {
-    let (on, session) = (&page.on, &page.session);
-    if page.log().is_some() {
-        return div("stage")
-            .id("stage")
-            .child(picture(stage, page))
-            .child(above)
-            .child(tools(&stage.hand, page))
-            .into();
-    }
+    let Page { on, session, .. } = page;
+    let scrolls = page.embedded.is_some();
     if stage.preview.is_some() {
         return div("stage")
             .id("stage")
-            .child(picture(stage, page))
+            .child(picture(stage, page, scrolls))
             .child(board_in_words(stage, page))
             .into();
     }
@@ -50,7 +49,7 @@ pub fn stage(stage: &Stage, page: &Page, above: Html) -> Html {
     div("stage")
         .id("stage")
         .class_if("rows", words.is_some())
-        .child(picture(stage, page))
+        .child(picture(stage, page, scrolls))
         .child(words)
         .child(if asks {
             Some(planned(session.draft_by_hand(), only_cuts, session, on))
@@ -83,15 +82,14 @@ fn board_in_words(stage: &Stage, page: &Page) -> Option<Element> {
     Some(list.children(lines.into_iter().map(|line| el("li").child(line))))
 }
 
-fn picture(stage: &Stage, page: &Page) -> Element {
+/// If the page `scrolls`, the wheel zooms only with Ctrl.
+fn picture(stage: &Stage, page: &Page, scrolls: bool) -> Element {
     let (on, hand) = (&page.on, &stage.hand);
     let point = |phase: Phase| on.reform(move |event: PointerEvent| Msg::Point(phase, pressed(&event)));
     let onpointerdown = send(on, |event: PointerEvent| {
         capture(&event);
         (event.button() == 0).then(|| Msg::Point(Phase::Down, pressed(&event)))
     });
-    // In an embedded lab and beside a log, the wheel scrolls the page, and zooms only with Ctrl.
-    let scrolls = page.embedded.is_some() || page.log().is_some();
     let turn = send(on, move |event: WheelEvent| {
         if scrolls && !event.ctrl_key() {
             return None;
@@ -253,16 +251,16 @@ fn planned(draft: Option<&Draft>, only_cuts: Option<&str>, session: &Session, on
         .into()
 }
 
+fn toolbar(label: &'static str, hand: &Hand, on: &Callback<Msg>) -> Element {
+    div("tools view-tools").role("group").label(label).on_key_down(zoom_keys(hand, on))
+}
+
 fn tools(hand: &Hand, page: &Page) -> Html {
-    let (on, whole, is_run) = (&page.on, hand.camera.is_whole(), page.log().is_none());
-    let look = |look: StageMsg| press(on, Msg::Stage(look));
-    let heal = (is_run && page.session.is_cut()).then(|| page.session.act_on(None, "heal")).flatten();
-    div("tools view-tools")
-        .role("group")
-        .label(if is_run { t!("Zoom and network tools") } else { t!("Zoom") })
-        .on_key_down(zoom_keys(hand, on))
+    let on = &page.on;
+    let heal = if page.session.is_cut() { page.session.act_on(None, "heal") } else { None };
+    toolbar(t!("Zoom and network tools"), hand, on)
         .child(heal.map(|heal| acting(button("button quiet").id("stage-heal").child(&heal.name), &heal, on)))
-        .child(is_run.then(|| {
+        .child(
             word_button(
                 "button quiet icon",
                 Icon::Scissors,
@@ -272,31 +270,33 @@ fn tools(hand: &Hand, page: &Page) -> Html {
             .id("scissors")
             .class_if("taken", hand.cutting)
             .truth("aria-pressed", hand.cutting)
-            .on_click(look(StageMsg::Scissors))
-        }))
-        .child((is_run && page.embedded.is_none()).then(|| {
+            .on_click(press(on, Msg::Stage(StageMsg::Scissors))),
+        )
+        .child(page.embedded.is_none().then(|| {
             word_button("button quiet icon", Icon::Legend, t!("Legend"), t!("What am I looking at? (K)"))
                 .id("legend-button")
                 .on_click(press(on, Msg::Legend))
         }))
-        .child(
-            icon_button(Icon::Plus, t!("Zoom in"), t!("Zoom in (+)"))
-                .id("zoom-in")
-                .class("zoom")
-                .on_click(look(StageMsg::Closer(true))),
-        )
-        .child(
-            icon_button(Icon::Minus, t!("Zoom out"), t!("Zoom out (−)"))
-                .id("zoom-out")
-                .class("zoom")
-                .attr("disabled", whole)
-                .on_click(look(StageMsg::Closer(false))),
-        )
-        .child(
-            icon_button(Icon::Whole, t!("Fit to screen"), t!("Fit to screen (0)"))
-                .id("fit-all")
-                .attr("disabled", whole)
-                .on_click(look(StageMsg::Whole)),
-        )
+        .children(zoom_buttons(hand, on))
         .into()
+}
+
+fn zoom_buttons(hand: &Hand, on: &Callback<Msg>) -> [Element; 3] {
+    let whole = hand.camera.is_whole();
+    let look = |look: StageMsg| press(on, Msg::Stage(look));
+    [
+        icon_button(Icon::Plus, t!("Zoom in"), t!("Zoom in (+)"))
+            .id("zoom-in")
+            .class("zoom")
+            .on_click(look(StageMsg::Closer(true))),
+        icon_button(Icon::Minus, t!("Zoom out"), t!("Zoom out (−)"))
+            .id("zoom-out")
+            .class("zoom")
+            .attr("disabled", whole)
+            .on_click(look(StageMsg::Closer(false))),
+        icon_button(Icon::Whole, t!("Fit to screen"), t!("Fit to screen (0)"))
+            .id("fit-all")
+            .attr("disabled", whole)
+            .on_click(look(StageMsg::Whole)),
+    ]
 }

@@ -52,7 +52,7 @@ impl StartLogs {
     }
 
     fn open(&mut self, page: &mut Page) {
-        if page.log().is_some() {
+        if !page.has_run() {
             return page.complain(t!("Close the log first. Then you can start from logs of your own."));
         }
         page.session.pause();

@@ -44,14 +44,14 @@ impl Scrubbing {
 
     /// Moves the thumb to the present moment.
     pub fn place_thumb(&mut self, page: &Page) {
-        let (now_us, span_us) = if let Some(log) = page.log() {
-            (log.now_us(), log.end_us().max(1))
+        let watched = page.watched();
+        // The timeline of a run leaves room for what comes next.
+        let span_us = if watched.is_complete {
+            watched.head_us.max(1)
         } else {
-            let history = page.session.history();
-            let now_us = history.moment().at_us;
-            (now_us, span(history.branch().head().at_us.max(now_us)))
+            span(watched.head_us.max(watched.now_us))
         };
-        let part = now_us as f64 * 100.0 / span_us as f64;
+        let part = watched.now_us as f64 * 100.0 / span_us as f64;
         if self.shown != Some(part) {
             self.shown = Some(part);
             set_variable("thumb", "--at", &format!("{part:.3}%"));

@@ -41,23 +41,19 @@ fn of_run(session: &Session) -> Vec<(&'static str, Value)> {
 
 /// The clock: the present time, the end of the played part, and the speed.
 pub fn clock(page: &Page) -> Value {
-    let (session, playback) = (&page.session, page.playback());
-    let (now_us, head_us) = page.log().map_or_else(
-        || (session.world().now_us(), session.history().branch().head().at_us),
-        |shown| (shown.now_us(), shown.end_us()),
-    );
+    let watched = page.watched();
     Value::Record(vec![
-        ("ms", Value::ms(now_us)),
-        ("headMs", Value::ms(head_us)),
-        ("playing", Value::Flag(playback.is_playing())),
-        ("held", Value::Flag(page.log().is_none() && session.world().is_held())),
-        ("speed", Value::Number(playback.speed.factor())),
+        ("ms", Value::ms(watched.now_us)),
+        ("headMs", Value::ms(watched.head_us)),
+        ("playing", Value::Flag(watched.playback.is_playing())),
+        ("held", Value::Flag(watched.is_held)),
+        ("speed", Value::Number(watched.playback.speed.factor())),
     ])
 }
 
 /// The number of the last event that has happened.
 pub fn last_seq(page: &Page) -> u64 {
-    page.log().map_or_else(|| page.session.world().last_seq(), |shown| shown.event() as u64 + 1)
+    page.watched().last_seq
 }
 
 /// The events of this level after the event number `after`, oldest first.
