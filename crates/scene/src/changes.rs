@@ -144,7 +144,9 @@ impl Changes {
                 }
             }
         }
-        self.strips.extend((!strip.things.is_empty()).then(|| strip.clone()));
+        if !strip.things.is_empty() {
+            self.strips.push(strip.clone());
+        }
     }
 
     /// Lets the keys of a piece of the key line slide from their earlier places.

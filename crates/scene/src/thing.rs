@@ -70,7 +70,10 @@ pub struct Thing {
 
 fn letter(key: &str) -> Option<char> {
     let mut letters = key.chars();
-    letters.next().filter(|_| letters.next().is_none())
+    match (letters.next(), letters.next()) {
+        (Some(only), None) => Some(only),
+        _ => None,
+    }
 }
 
 impl Thing {
@@ -80,7 +83,8 @@ impl Thing {
         let colour = Colour::named(value);
         let short: String = value.chars().take(LETTERS).collect();
         let short = if short.len() < value.len() { format!("{}…", short.trim_end()) } else { short };
-        let fruit = Fruit::of(key).filter(|_| colour.is_some() || value.chars().count() <= ON_FRUIT);
+        let fits_on_fruit = colour.is_some() || value.chars().count() <= ON_FRUIT;
+        let fruit = if fits_on_fruit { Fruit::of(key) } else { None };
         Self {
             fruit,
             colour,

@@ -160,7 +160,9 @@ impl Slide {
             return Err(sentence(why));
         }
         if let Some(leader) = self.leader() {
-            setup.stage.get_mut(&leader).into_iter().for_each(|stage| stage.leads = true);
+            if let Some(stage) = setup.stage.get_mut(&leader) {
+                stage.leads = true;
+            }
             let everyone: NodeSet = setup.stage.keys().copied().collect();
             start::elect_leaders(&mut setup, &everyone);
             check(&setup)?;
@@ -234,23 +236,35 @@ impl Row {
 /// The lines for these nodes. `None` if a log has a snapshot, a later epoch, a change of members, or too many entries.
 #[must_use]
 pub fn text_of(nodes: &[&Node], leader: Option<NodeId>) -> Option<String> {
-    let line = |node: &&Node| {
-        let is_plain = node.log().base().index == 0 && node.at().epoch == 0;
-        (is_plain && node.log().iter().len() <= STAGED_ENTRIES_MAX).then_some(())?;
-        let log = node.log().iter().map(|entry| {
-            let operation = match &entry.payload {
-                Payload::Noop => None,
-                Payload::Command(command) => Some(command.operation.clone()),
-                Payload::Config(_) => return None,
-            };
-            Some(StagedEntry { term: entry.id.at.term, operation })
-        });
-        let (log, leads) = (log.collect::<Option<_>>()?, leader == Some(node.id()));
-        Some(line_of(&NodeStage { log, commit: node.commit(), leads, ..NodeStage::default() }))
-    };
-    let lines: Vec<String> = nodes.iter().map(line).collect::<Option<_>>()?;
-    let numbered = lines.iter().zip((1..).map(NodeId)).map(|(line, node)| format!("{node}: {line}"));
-    (lines.len() <= NODES_MAX).then(|| numbered.collect::<Vec<_>>().join("\n"))
+    if nodes.len() > NODES_MAX {
+        return None;
+    }
+    let mut lines = Vec::new();
+    for (node, name) in nodes.iter().zip((1..).map(NodeId)) {
+        let log = staged_log(node)?;
+        let leads = leader == Some(node.id());
+        let stage = NodeStage { log, commit: node.commit(), leads, ..NodeStage::default() };
+        lines.push(format!("{name}: {}", line_of(&stage)));
+    }
+    Some(lines.join("\n"))
+}
+
+/// The entries of a node, if a line can say them all.
+fn staged_log(node: &Node) -> Option<Vec<StagedEntry>> {
+    let is_plain = node.log().base().index == 0 && node.at().epoch == 0;
+    if !is_plain || node.log().iter().len() > STAGED_ENTRIES_MAX {
+        return None;
+    }
+    let mut log = Vec::new();
+    for entry in node.log().iter() {
+        let operation = match &entry.payload {
+            Payload::Noop => None,
+            Payload::Command(command) => Some(command.operation.clone()),
+            Payload::Config(_) => return None,
+        };
+        log.push(StagedEntry { term: entry.id.at.term, operation });
+    }
+    Some(log)
 }
 
 /// Only the values that a line can say stay in it.
@@ -263,10 +277,16 @@ fn line_of(stage: &NodeStage) -> String {
             }
             _ => entry.term.to_string(),
         });
-        words.extend((index == stage.commit).then(|| "|".to_owned()));
+        if index == stage.commit {
+            words.push("|".to_owned());
+        }
     }
-    words.extend(stage.log.is_empty().then(|| "empty".to_owned()));
-    words.extend(stage.leads.then(|| LEADER.to_owned()));
+    if stage.log.is_empty() {
+        words.push("empty".to_owned());
+    }
+    if stage.leads {
+        words.push(LEADER.to_owned());
+    }
     words.join(" ")
 }
 
@@ -292,10 +312,17 @@ fn words(mut line: &str) -> Vec<Word<'_>> {
         }
         let end = line.find(|c| parts(c) || c == '|').unwrap_or(line.len()).max(1);
         let (text, rest) = line.split_at(end);
-        let inside = rest.trim_start().strip_prefix('(').filter(|_| is_number(text));
-        let inside = inside.filter(|inside| !inside.to_lowercase().starts_with(LEADER));
-        let brackets = inside.map(|inside| inside.find(')').map_or(inside, |close| &inside[..=close]));
-        line = inside.zip(brackets).map_or(rest, |(inside, brackets)| &inside[brackets.len()..]);
+        let mut brackets = None;
+        line = rest;
+        // Brackets after a term have what its entry writes, unless they say “(leader)”.
+        if is_number(text)
+            && let Some(inside) = rest.trim_start().strip_prefix('(')
+            && !inside.to_lowercase().starts_with(LEADER)
+        {
+            let length = inside.find(')').map_or(inside.len(), |close| close + 1);
+            brackets = Some(&inside[..length]);
+            line = &inside[length..];
+        }
         words.push(Word { text, brackets });
     }
 }

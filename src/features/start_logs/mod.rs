@@ -42,10 +42,9 @@ impl StartLogs {
             (StartLogsMsg::Term(term), Some(draft)) => draft.set_term(term),
             (StartLogsMsg::Play, Some(draft)) => {
                 // The editor stays until the run is there, so that the old run does not appear between them.
-                draft
-                    .scenario()
-                    .into_iter()
-                    .for_each(|text| page.on.emit(Msg::Sharing(SharingMsg::Play(text))));
+                if let Some(text) = draft.scenario() {
+                    page.on.emit(Msg::Sharing(SharingMsg::Play(text)));
+                }
             }
             (_, None) => {}
         }
@@ -53,12 +52,16 @@ impl StartLogs {
 
     fn open(&mut self, page: &mut Page) {
         if !page.has_run() {
-            return page.complain(t!("Close the log first. Then you can start from logs of your own."));
+            page.complain(t!("Close the log first. Then you can start from logs of your own."));
+            return;
         }
         page.session.pause();
         page.places.open(None);
         let fresh = Draft::of(&page.session);
-        self.draft = self.draft.take().filter(|kept| kept.began_like(&fresh)).or(Some(fresh));
+        // What the user has typed stays, unless the logs of the run have changed since then.
+        if !self.draft.as_ref().is_some_and(|kept| kept.began_like(&fresh)) {
+            self.draft = Some(fresh);
+        }
         (self.is_open, self.is_new) = (true, true);
         page.places.focus(FIELD);
     }

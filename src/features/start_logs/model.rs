@@ -96,9 +96,18 @@ impl Draft {
     }
 
     fn build_world(&mut self) {
-        let setup = self.slide.setup(self.term());
-        self.problem = setup.as_ref().err().cloned().map(Problem::Impossible);
-        self.world = Rc::new(World::new(setup.unwrap_or_else(|_| self.slide.before_election(self.term()))));
+        let setup = match self.slide.setup(self.term()) {
+            Ok(setup) => {
+                self.problem = None;
+                setup
+            }
+            Err(why) => {
+                // The board shows the logs anyway, so that the user can see what is wrong.
+                self.problem = Some(Problem::Impossible(why));
+                self.slide.before_election(self.term())
+            }
+        };
+        self.world = Rc::new(World::new(setup));
     }
 
     pub fn crowning(&self) -> Crowning {

@@ -170,8 +170,12 @@ fn important(board: &Board<'_>, end: Index) -> Vec<Index> {
 /// Two logs that differ at an index differ at all later ones, so a search can halve the log.
 pub(super) fn first_difference(row: &Row<'_>) -> Option<Index> {
     let differs = |index| (row.entry)(index).is_some_and(|entry| entry.differs);
-    let (mut same, mut other) =
-        (row.snapshot, Some(row.last.min(row.compared)).filter(|&last| differs(last))?);
+    // The logs agree up to `same`, and differ at `other`.
+    let mut same = row.snapshot;
+    let mut other = row.last.min(row.compared);
+    if !differs(other) {
+        return None;
+    }
     while same + 1 < other {
         let middle = same.midpoint(other);
         if differs(middle) { other = middle } else { same = middle }

@@ -109,13 +109,13 @@ impl Table<'_> {
             })
             .collect();
         let (left, right) = (grid.left + 0.5 * grid.letters, grid.logs.0 - 0.3 * grid.letters);
-        let fits = |text: &&str| BOLD * width(text, grid.letters) <= right - left;
+        let fits = |text: &str| BOLD * width(text, grid.letters) <= right - left;
         if name.text.is_empty() {
-            let title = Some(t!("index")).filter(fits);
-            texts.extend(title.map(|title| self.words(title, (right, y), Align::End, Ink::Muted)));
+            if fits(t!("index")) {
+                texts.push(self.words(t!("index"), (right, y), Align::End, Ink::Muted));
+            }
         } else {
-            let title =
-                Some(name.text.as_str()).filter(fits).map_or_else(|| name.cluster.to_string(), str::to_owned);
+            let title = if fits(&name.text) { name.text.clone() } else { name.cluster.to_string() };
             let ink = Ink::cluster(name.hue, 2, Tone::Word);
             texts.push(Words { bold: true, ..self.words(title, (right, y), Align::End, ink) });
         }
@@ -178,11 +178,13 @@ impl Table<'_> {
             (None, _) => {}
         }
         let believed = || self.board.rows().filter_map(|row| row.believed);
-        if let Some(leader) = self.board.believer.filter(|_| believed().next().is_some()) {
+        if let Some(leader) = self.board.believer
+            && believed().next().is_some()
+        {
             key.push((Symbol::NextIndex, t!("nextIndex of {leader}", leader)));
-            key.extend(
-                believed().any(|it| it.matched > 0).then(|| (Symbol::MatchIndex, "matchIndex".into())),
-            );
+            if believed().any(|it| it.matched > 0) {
+                key.push((Symbol::MatchIndex, "matchIndex".into()));
+            }
         }
         key
     }
@@ -213,9 +215,9 @@ impl Table<'_> {
         if borders().count() < sides.count() {
             let line = |y: f32| (pt(grid.left, y), pt(grid.right, y));
             let lines: Vec<_> = borders().map(|pair| line(pair[0].1 + grid.pitch / 2.0)).collect();
-            scene
-                .marks
-                .extend((!lines.is_empty()).then(|| Mark::Cut(Cut { lines, rings: Vec::new(), width })));
+            if !lines.is_empty() {
+                scene.marks.push(Mark::Cut(Cut { lines, rings: Vec::new(), width }));
+            }
             return;
         }
         for (side, y) in rows.iter().filter_map(|&(side, y)| Some((side?, y))) {

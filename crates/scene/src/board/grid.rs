@@ -79,7 +79,7 @@ impl Seating {
     pub(crate) fn of(board: &Board<'_>, view: &View) -> Self {
         let longest = |text: fn(&super::Row<'_>) -> usize| board.rows().map(text).max().unwrap_or(0).max(2);
         let voters = board.groups.iter().map(|group| group.rows.len()).max();
-        let asked = view.board.is_some_and(|board| board.chances) && !view.asks;
+        let shows_chances = view.board.is_some_and(|board| board.chances) && !view.asks;
         let counted = board.rows().filter_map(|row| row.chance).map(|votes| votes.of).max();
         Self {
             groups: board
@@ -89,7 +89,7 @@ impl Seating {
                 .collect(),
             spares: board.spares.clone(),
             hides_clusters: !board.hidden.is_empty(),
-            voters: voters.max(counted).filter(|_| asked),
+            voters: if shows_chances { voters.max(counted) } else { None },
             longest: [longest(|row| row.term.len()), longest(|row| row.vote.chars().count()).max(3)],
             has_footnote: board.has_footnote,
             has_crowns: view.board.is_some_and(|board| board.crowning.is_some()),

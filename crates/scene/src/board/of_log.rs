@@ -64,17 +64,20 @@ fn sides(state: &ClusterState) -> Vec<NodeSet> {
     let is_up = |node: u32| state.nodes[node as usize].up != Some(false);
     let (mut sides, mut down) = (Vec::<Vec<u32>>::new(), Vec::new());
     for node in 0..state.nodes.len() as u32 {
-        match sides
-            .iter_mut()
-            .find(|side| side.iter().any(|other| reaches(node, *other) && reaches(*other, node)))
-        {
-            _ if !is_up(node) => down.push(node),
+        if !is_up(node) {
+            down.push(node);
+            continue;
+        }
+        let is_connected = |other: &u32| reaches(node, *other) && reaches(*other, node);
+        match sides.iter_mut().find(|side| side.iter().any(is_connected)) {
             Some(side) => side.push(node),
             None => sides.push(vec![node]),
         }
     }
     // A node that is down has no links. It stands with the most others, so that no line is drawn for it.
-    sides.iter_mut().max_by_key(|side| side.len()).into_iter().for_each(|side| side.append(&mut down));
+    if let Some(largest) = sides.iter_mut().max_by_key(|side| side.len()) {
+        largest.append(&mut down);
+    }
     sides.into_iter().map(|side| side.into_iter().map(NodeId).collect()).collect()
 }
 

@@ -145,11 +145,14 @@ impl Table<'_> {
             }
             let Some(veil) = self.board.veil(row.node) else { continue };
             let is_shown = veil.first <= row.last;
-            let before = is_shown.then(|| (self.columns.after(0), self.columns.after(veil.first - 1)));
-            let after =
-                veil.goes_on.then(|| (self.columns.after(if is_shown { row.last } else { 0 }), grid.logs.1));
-            for (left, right) in before.into_iter().chain(after).filter(|(left, right)| right - left > thick)
-            {
+            let mut unknown = Vec::new();
+            if is_shown {
+                unknown.push((self.columns.after(0), self.columns.after(veil.first - 1)));
+            }
+            if veil.goes_on {
+                unknown.push((self.columns.after(if is_shown { row.last } else { 0 }), grid.logs.1));
+            }
+            for (left, right) in unknown.into_iter().filter(|(left, right)| right - left > thick) {
                 let frame = Rect::new(left + gap, y - thick / 2.0, right - left - 2.0 * gap, thick);
                 scene.marks.push(Mark::Board(BoardMark::Veil(frame)));
             }

@@ -28,7 +28,10 @@ pub fn leader_among(world: &World, targets: &[Target]) -> Option<NodeId> {
         .iter()
         .filter_map(|target| if let Target::Node(node) = target { Some(*node) } else { None })
         .filter(leads);
-    leaders.next().filter(|_| leaders.next().is_none())
+    match (leaders.next(), leaders.next()) {
+        (Some(only), None) => Some(only),
+        _ => None,
+    }
 }
 
 impl<'a> Board<'a> {
@@ -136,7 +139,10 @@ fn row<'a>(facts: &'a Facts<'a>, view: &View, node: &'a NodeFacts<'a>, cluster: 
     let leader = facts.cluster(cluster).and_then(|cluster| facts.node(cluster.leader?));
     let committed = line_of(facts, cluster).map(|record| facts.checks.ever_committed(record.cluster)).max();
     let entry = move |index: Index| {
-        let page = log.at(index).filter(|_| index <= last)?;
+        if index > last {
+            return None;
+        }
+        let page = log.at(index)?;
         let id = page.entry.id;
         let of_leader = || leader.filter(|leader| leader.at >= id.at)?.log.id(index);
         let right = facts.checks.committed_entry(page.cluster, index).or_else(of_leader);
@@ -148,7 +154,8 @@ fn row<'a>(facts: &'a Facts<'a>, view: &View, node: &'a NodeFacts<'a>, cluster: 
             target: Some(Target::Entry(page.cluster, id)),
         })
     };
-    let chance = view.board.filter(|board| board.chances && !asks).and_then(|_| facts.chance(node.id));
+    let shows_chances = view.board.is_some_and(|board| board.chances) && !asks;
+    let chance = if shows_chances { facts.chance(node.id) } else { None };
     Row {
         node: node.id,
         term: node.at.term.to_string(),
@@ -205,8 +212,11 @@ fn selected_nodes(facts: &Facts, view: &View) -> Vec<NodeId> {
 
 /// The leader whose `nextIndex` and `matchIndex` the board shows.
 fn believer<'a>(facts: &'a Facts<'a>, view: &View) -> Option<&'a NodeFacts<'a>> {
+    if view.asks {
+        return None;
+    }
     let nodes = selected_nodes(facts, view).into_iter().chain(view.board.and_then(|board| board.captioned));
-    nodes.filter_map(|node| facts.node(node)).find(|node| node.standing == Standing::Leader && !view.asks)
+    nodes.filter_map(|node| facts.node(node)).find(|node| node.standing == Standing::Leader)
 }
 
 fn believed(leader: &NodeFacts, follower: &NodeFacts) -> Option<Believed> {

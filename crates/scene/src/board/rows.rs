@@ -34,7 +34,9 @@ impl Table<'_> {
         let mut cells = rows.iter().flat_map(|row| &row.cells);
         if !cells.any(|cell| !cell.value.is_empty() && cell.kind == CellKind::Entry && !cell.is_noop) {
             // The logs of a slide have only terms, and their entries are not meant as no-op entries.
-            rows.iter_mut().for_each(|row| row.values = Values::None);
+            for row in &mut rows {
+                row.values = Values::None;
+            }
         }
         let check = self.board.check.and_then(|check| self.check(check));
         scene.marks.extend(check.iter().map(|check| Mark::Board(BoardMark::Line(check.line))));
@@ -163,10 +165,10 @@ impl Table<'_> {
             ..cell
         };
         if column.is_fold() {
-            let text = Some(self.board.span(first, last))
-                .filter(|text| first < last && width(text, letters) < cell.w);
+            let span = self.board.span(first, last);
+            let text = if first < last && width(&span, letters) < cell.w { span } else { "…".into() };
             let kind = CellKind::Fold { unfolds: self.columns.unfolds(column) };
-            return Some(BoardCell { kind, text: text.unwrap_or_else(|| "…".into()), ..cell });
+            return Some(BoardCell { kind, text, ..cell });
         }
         let text = entry.term.map_or_else(|| "?".into(), |term| term.to_string());
         let joins =
@@ -230,7 +232,7 @@ impl Table<'_> {
         // The leader may have lost the entry since it sent the message.
         let has_it = term_of(sender, index) == Some(term);
         let (x, from) = (column.x + column.w / 2.0, if has_it { from } else { to });
-        let frames = [has_it.then(|| frame(from)), Some(frame(to))].into_iter().flatten().collect();
+        let frames = if has_it { vec![frame(from), frame(to)] } else { vec![frame(to)] };
         let edge = if index > row.last { (h / 2.0).copysign(from - to) } else { 0.0 };
         Some(CheckMark { frames, line: (pt(x, from), pt(x, to + edge)), note })
     }

@@ -53,7 +53,9 @@ pub(super) fn labels(view: &View, scene: &mut Scene) {
         };
         let clear = |frame: &Rect| open(frame) && !nodes.iter().any(|node| node.overlaps(frame));
         let free = frames.iter().find(|(_, frame)| clear(frame));
-        match free.or(frames.first().filter(|_| wanted)) {
+        // A label that the user wants is shown even if it covers something.
+        let place = if wanted { free.or(frames.first()) } else { free };
+        match place {
             Some(&(at, frame)) => {
                 taken.push(frame);
                 shown.push(text);

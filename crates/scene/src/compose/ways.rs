@@ -13,9 +13,10 @@ const BENDS: [f32; 13] = [0.0, 0.4, -0.4, 0.8, -0.8, 1.2, -1.2, 1.6, -1.6, 2.0, 
 
 /// The bow nearest to `wished` with which the way between two points touches none of the other nodes.
 pub(super) fn clear_bow(from: Point, to: Point, wished: f32, nodes: &[Spot]) -> f32 {
-    let Some(radius) = nodes.first().map(|node| node.radius).filter(|_| nodes.len() <= NODES_MAX) else {
+    if nodes.is_empty() || nodes.len() > NODES_MAX {
         return wished;
-    };
+    }
+    let radius = nodes[0].radius;
     let (along, length) = (to.minus(from).direction(), from.distance(to).max(1.0));
     let is_clear = |bow: &f32| {
         nodes.iter().all(|node| {

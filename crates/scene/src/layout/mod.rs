@@ -313,7 +313,9 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
             let room = pack::Room { most, reach, above, below, is_low: size.1 < LOW };
             let mut places = whole(pack::pack(&plan.groups[0], (area, size), &room));
             let voice = places.voice();
-            places.homes.iter_mut().for_each(|home| home.cell = doors::above_oval(home, voice));
+            for home in &mut places.homes {
+                home.cell = doors::above_oval(home, voice);
+            }
             places
         };
         // Clients cost no height if there is room for them in the corners above the oval.
@@ -330,7 +332,9 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
         whole(columns.places(&plan.groups))
     };
     // A node stays in the column of its region.
-    if let Some(sides) = plan.sides.as_ref().filter(|_| plan.regions.is_empty()) {
+    if let Some(sides) = &plan.sides
+        && plan.regions.is_empty()
+    {
         sides::sort(&mut places.spots, &plan.groups, sides);
     }
     let length = if beside.h > beside.w { beside.h - 3.2 * scale.word } else { beside.w };

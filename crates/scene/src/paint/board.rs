@@ -32,8 +32,12 @@ pub(super) fn mark(mark: &BoardMark, brush: &mut dyn Brush) {
             brush.stroke(Stroke::new(Ink::Accent, 3.5));
         }
         BoardMark::Check(check) => {
-            check.frames.iter().for_each(|frame| accent(*frame, brush));
-            check.note.iter().for_each(|note| words(note, brush));
+            for frame in &check.frames {
+                accent(*frame, brush);
+            }
+            if let Some(note) = &check.note {
+                words(note, brush);
+            }
         }
         BoardMark::Side(letter) => words(letter, brush),
         &BoardMark::Hidden { cluster, frame, hue, size } => {
@@ -119,13 +123,23 @@ fn hatch(frame: Rect, ink: Ink, brush: &mut dyn Brush) {
 }
 
 fn row(row: &RowMark, brush: &mut dyn Brush) {
-    row.cells.chunk_by(|_, next| next.joins).for_each(|cells| term(row, cells, brush));
+    for cells in row.cells.chunk_by(|_, next| next.joins) {
+        term(row, cells, brush);
+    }
     if row.letters >= READABLE {
-        row.texts.iter().for_each(|text| words(text, brush));
+        for text in &row.texts {
+            words(text, brush);
+        }
         // A change of font takes longer than a text, so all terms come first.
-        row.cells.iter().for_each(|cell| title(row, cell, brush));
-        row.cells.iter().for_each(|cell| value(row, cell, brush));
-        row.votes.iter().for_each(|own| votes(row, own, brush));
+        for cell in &row.cells {
+            title(row, cell, brush);
+        }
+        for cell in &row.cells {
+            value(row, cell, brush);
+        }
+        if let Some(own) = &row.votes {
+            votes(row, own, brush);
+        }
     }
     let (bottom, room) = (row.frame.bottom(), row.below);
     for cell in &row.cells {
@@ -139,10 +153,12 @@ fn row(row: &RowMark, brush: &mut dyn Brush) {
             accent(row.frame_of(cell).grown(1.5), brush);
         }
     }
-    row.matched
-        .into_iter()
-        .for_each(|ends| bar(ends, bottom + 0.33 * room, (0.22 * room).clamp(1.5, 4.5), brush));
-    row.next.into_iter().for_each(|x| triangle(pt(x, bottom), (0.85 * room).min(0.7 * row.letters), brush));
+    if let Some(ends) = row.matched {
+        bar(ends, bottom + 0.33 * room, (0.22 * room).clamp(1.5, 4.5), brush);
+    }
+    if let Some(x) = row.next {
+        triangle(pt(x, bottom), (0.85 * room).min(0.7 * row.letters), brush);
+    }
 }
 
 /// The boxes of cells that touch.
@@ -154,12 +170,15 @@ fn term(row: &RowMark, cells: &[BoardCell], brush: &mut dyn Brush) {
     if cells[0].kind == CellKind::Missing {
         brush.begin();
         brush.pill(frame, corner);
-        return brush.stroke(Stroke::new(ink, 1.5).dashed(2.0, 4.0));
+        brush.stroke(Stroke::new(ink, 1.5).dashed(2.0, 4.0));
+        return;
     }
     let known = cells.iter().take_while(|cell| cell.is_known).count();
     brush.plate(frame, corner, if known == cells.len() { ink } else { Ink::OnSolid }, 1.0);
     brush.stroke(Stroke::new(ink, line));
-    if let Some(filled) = around(&cells[..known]).filter(|_| known < cells.len()) {
+    if known < cells.len()
+        && let Some(filled) = around(&cells[..known])
+    {
         brush.plate(filled, corner, ink, 1.0);
     }
     let (filled, open) = cells.split_at(known);
@@ -226,7 +245,8 @@ fn votes(row: &RowMark, &VotesMark { votes, x, has_pips }: &VotesMark, brush: &m
     let face = Face { align: Align::Start, bold: votes.wins, ..Face::middle(ink, size) };
     if !has_pips {
         let text = format!("{}/{}{}", votes.given, votes.of, if votes.wins { " ✓" } else { "" });
-        return brush.text(&text, pt(x, y), Face { bold: false, ..face });
+        brush.text(&text, pt(x, y), Face { bold: false, ..face });
+        return;
     }
     let (pitch, needed) = (PIP_PITCH * size, votes.needed.unwrap_or(votes.of));
     for nth in 0..votes.of {

@@ -106,7 +106,10 @@ fn terms(strip: &Strip, brush: &mut dyn Brush) {
         return;
     }
     for cell in &strip.cells {
-        let Some(term) = cell.term.filter(|_| cell.w > 0.7 * strip.h) else { continue };
+        let Some(term) = cell.term else { continue };
+        if cell.w <= 0.7 * strip.h {
+            continue;
+        }
         let middle = pt(cell.x + cell.w / 2.0, strip.y + strip.h / 2.0);
         let own = strip.things.iter().find(|(index, _)| *index == cell.index).map(|(_, own)| own);
         if let Some(own) = own.filter(|own| own.thing.fruit.is_some()) {

@@ -42,7 +42,9 @@ pub(super) fn nodes(marks: &[Mark], brush: &mut dyn Brush) {
     for follower in followers {
         letters(follower, name_ink(follower), brush);
     }
-    others.into_iter().for_each(|other| node(other, brush));
+    for other in others {
+        node(other, brush);
+    }
 }
 
 /// Draws what changes on nodes all the time, or covers it: election timers, the text on the rim, and marks for missing data.
@@ -223,7 +225,7 @@ fn letters(node: &NodeMark, ink: Ink, brush: &mut dyn Brush) {
         (true, false) => (0.38, 0.44),
         (false, _) => (0.56, 0.2),
     };
-    let last = inner_line(node).filter(|_| on_rim(node).is_none());
+    let last = if on_rim(node).is_none() { inner_line(node) } else { None };
     let (text, size) = name(node, name_size * r);
     if width(&text, size) <= 2.0 * r {
         let up = if has_data || last.is_some() { up * r } else { 0.0 };
@@ -331,7 +333,9 @@ fn crown(foot: Point, half: f32, term: Option<u64>, is_hollow: bool, brush: &mut
     let (inside, around) = if is_hollow { (Ink::OnSolid, Ink::Text) } else { (Ink::Text, Ink::OnSolid) };
     brush.stroke(Stroke::new(around, half * 0.16));
     brush.fill(inside, 1.0);
-    if let Some(term) = term.filter(|_| half >= LEAST_CROWN) {
+    if let Some(term) = term
+        && half >= LEAST_CROWN
+    {
         let text = term.to_string();
         let size = (0.58 * half).max(LEAST_LETTERS).min(1.7 * half / width(&text, 1.0));
         brush.text(&text, p(0.0, -0.3), Lettering::middle(around, size).bold());

@@ -182,7 +182,9 @@ impl BoardMark {
     pub(super) fn hush(&mut self) -> bool {
         match self {
             Self::Row(row) => {
-                row.cells.iter_mut().for_each(|cell| cell.differs = false);
+                for cell in &mut row.cells {
+                    cell.differs = false;
+                }
                 row.votes = None;
             }
             Self::Check(check) => check.note = None,
@@ -256,7 +258,8 @@ impl Scene {
         for mark in &mut self.marks {
             if let Mark::Node(node) = mark {
                 (node.name_size, node.things, node.parts) = (Some(grid.letters), Vec::new(), Vec::new());
-                (node.below, node.brief) = Default::default();
+                node.below.clear();
+                node.brief.clear();
             }
         }
     }

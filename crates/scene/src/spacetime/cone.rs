@@ -58,7 +58,9 @@ impl Cone {
         }
         let since_us = focus.future.map_or(u64::MAX, |(_, at)| at.us);
         for sent in traffic.since(since_us) {
-            if let Some(at) = sent.arrived().filter(|_| cone.could_be_touched(sent.from, sent.at)) {
+            if let Some(at) = sent.arrived()
+                && cone.could_be_touched(sent.from, sent.at)
+            {
                 let first = cone.future.or_insert_with(sent.to, || at);
                 *first = at.min(*first);
             }
