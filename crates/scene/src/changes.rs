@@ -62,7 +62,9 @@ impl Changes {
         if last.is_none_or(|(last_us, terms)| now_us < last_us || terms != view.terms) {
             *self = Self { last: self.last, broken_s: f32::INFINITY, ..Self::default() };
         }
-        let (mut more, mut moves, mut is_broken) = (Vec::new(), false, false);
+        let mut more = Vec::new();
+        let mut moves = false;
+        let mut is_broken = false;
         let strips = std::mem::take(&mut self.strips);
         let seen = (view.width, view.height, view.camera);
         let (keys, seen_before) = std::mem::replace(&mut self.keys, (Table::new(), seen));
@@ -93,13 +95,16 @@ impl Changes {
     }
 
     fn node(&mut self, node: &mut NodeMark, view: &View, dt: f32, more: &mut Vec<Mark>) -> bool {
-        let (before, hue, passed_s) = (Vec::new(), node.hue, f32::INFINITY);
+        let before = Vec::new();
+        let hue = node.hue;
+        let passed_s = f32::INFINITY;
         let at_rest = || Change { before, now: node.things.clone(), hue, has_moved: false, passed_s };
         let change = self.nodes.or_insert_with(node.id, at_rest);
         change.passed_s += dt;
         if change.now != node.things {
             change.before = std::mem::replace(&mut change.now, node.things.clone());
-            (change.has_moved, change.passed_s) = (change.hue != hue, 0.0);
+            change.has_moved = change.hue != hue;
+            change.passed_s = 0.0;
         }
         change.hue = hue;
         let Change { before, now, has_moved, passed_s, .. } = &*change;
@@ -153,7 +158,8 @@ impl Changes {
     fn keys(&mut self, piece: &mut Keys, before: Option<&Table<String, Travel<2>>>, dt: f32) -> bool {
         let mut moves = false;
         for place in 0..piece.things.len() {
-            let (aim, own) = (piece.room_of(place).centre().x, &mut piece.things[place]);
+            let aim = piece.room_of(place).centre().x;
+            let own = &mut piece.things[place];
             let aim = [aim, piece.frame.y];
             // Between two rows, there is no line on which a key could slide.
             let known = before

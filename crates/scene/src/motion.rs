@@ -187,7 +187,9 @@ impl Motion {
             self.places = seating.as_ref().map_or_else(|| place(&plan, view), |rows| rows.place(&plan, view));
             self.seating = seating;
             self.regroup(&plan);
-            (self.plan, self.size, self.covered) = (plan, (view.width, view.height), view.covered);
+            self.plan = plan;
+            self.size = (view.width, view.height);
+            self.covered = view.covered;
         }
         let dt = if !self.begun || view.reduced_motion { f32::INFINITY } else { real };
         let before = self.eye.camera();

@@ -31,7 +31,8 @@ struct Sampler {
 
 impl Sampler {
     fn marks(&self, sign: Sign) -> Vec<Mark> {
-        let (follower, hull) = (self.node(Face::Follower), self.hull());
+        let follower = self.node(Face::Follower);
+        let hull = self.hull();
         let mark = match sign {
             Sign::Follower => Mark::Node(follower),
             Sign::Leader => Mark::Node(self.node(Face::Leader { crowned: 1.0, term: Some(2) })),
@@ -141,7 +142,8 @@ impl Sampler {
     }
 
     fn board(&self, sign: Sign) -> Vec<Mark> {
-        let (size, ink) = (self.size, Ink::cluster(self.hue, 0, Tone::Solid));
+        let size = self.size;
+        let ink = Ink::cluster(self.hue, 0, Tone::Solid);
         let cell = |kind, (x, w): (f32, f32)| BoardCell::new(kind, (x * size, w * size), ink);
         let cells = match sign {
             Sign::Fold => {
@@ -197,7 +199,8 @@ impl Sampler {
     }
 
     fn keys(&self) -> Vec<Mark> {
-        let (half, height) = (self.size / 2.0, self.size * 0.42);
+        let half = self.size / 2.0;
+        let height = self.size * 0.42;
         let piece = |place: f32, hue, from: Option<&str>| {
             let frame = Rect::new(place * half, (self.size - height) / 2.0, half, height);
             Mark::Keys(Keys {
@@ -234,7 +237,8 @@ impl Sampler {
     }
 
     fn remnant(&self) -> Vec<Mark> {
-        let (frame, text_at) = (Rect::square(self.centre(), 0.42 * self.size), self.centre());
+        let frame = Rect::square(self.centre(), 0.42 * self.size);
+        let text_at = self.centre();
         let remnant = Remnant {
             node: NodeId(1),
             cluster: ClusterId(1),

@@ -161,14 +161,17 @@ impl Brush for SvgBrush {
     }
 
     fn fill(&mut self, ink: Ink, alpha: f32) {
-        let (d, fill, opacity) =
-            (self.path.trim_end().to_owned(), self.colour(ink), opacity("fill-opacity", alpha));
+        let d = self.path.trim_end().to_owned();
+        let fill = self.colour(ink);
+        let opacity = opacity("fill-opacity", alpha);
         let _ = write!(self.out, "<path d=\"{d}\" fill=\"{fill}\"{opacity}/>");
     }
 
     fn stroke(&mut self, stroke: Stroke) {
-        let (d, colour) = (self.path.trim_end().to_owned(), self.colour(stroke.ink));
-        let (width, opacity) = (number(stroke.width), opacity("stroke-opacity", stroke.alpha));
+        let d = self.path.trim_end().to_owned();
+        let colour = self.colour(stroke.ink);
+        let width = number(stroke.width);
+        let opacity = opacity("stroke-opacity", stroke.alpha);
         let dash = match stroke.dash {
             Dash::Solid => String::new(),
             Dash::Every(dash, gap) => format!(" stroke-dasharray=\"{} {}\"", number(dash), number(gap)),

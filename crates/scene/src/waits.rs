@@ -129,7 +129,8 @@ impl Waits {
             scene.marks.push(Mark::Words(Words { bold: true, ..name }));
             y += row;
             for Reader { client, thing, ms, hue } in readers {
-                let (middle, indent) = (y + 0.42 * row, 1.7 * row);
+                let middle = y + 0.42 * row;
+                let indent = 1.7 * row;
                 let ms = (*ms).min((grown * scale) as u64);
                 let (at, size) = (pt(left + 1.1 * row, middle), 0.75 * row);
                 scene.marks.extend([

@@ -333,10 +333,13 @@ fn is_number(text: &str) -> bool {
 
 /// Reads a line. An error has a sentence, and perhaps a line that can be read.
 fn read_row(words: &[Word<'_>]) -> Result<Row, (String, Option<String>)> {
-    let (mut row, mut problem) = (Row::default(), None);
-    let (mut words, mut is_empty) = (words.iter().peekable(), false);
+    let mut row = Row::default();
+    let mut problem = None;
+    let mut words = words.iter().peekable();
+    let mut is_empty = false;
     while let Some(&Word { text, brackets }) = words.next() {
-        let (lower, stage) = (text.to_lowercase(), &mut row.stage);
+        let lower = text.to_lowercase();
+        let stage = &mut row.stage;
         let fault = match lower.as_str() {
             "|" if stage.commit > 0 => Some(t!("A line can have only one bar.").into()),
             "|" => {

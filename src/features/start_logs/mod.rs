@@ -62,7 +62,8 @@ impl StartLogs {
         if !self.draft.as_ref().is_some_and(|kept| kept.began_like(&fresh)) {
             self.draft = Some(fresh);
         }
-        (self.is_open, self.is_new) = (true, true);
+        self.is_open = true;
+        self.is_new = true;
         page.places.focus(FIELD);
     }
 

@@ -39,7 +39,8 @@ pub enum Problem {
 impl Draft {
     /// Begins with the logs of the selected cluster, or of the first one.
     pub fn of(session: &Session) -> Self {
-        let (world, clusters) = (session.world(), session.world().clusters());
+        let world = session.world();
+        let clusters = session.world().clusters();
         let is_selected = |cluster| session.selection() == Some(Selection::Cluster(cluster));
         let present =
             clusters.iter().find(|view| is_selected(view.cluster)).or(clusters.first()).and_then(|view| {
@@ -47,8 +48,10 @@ impl Draft {
                     view.nodes.iter().filter_map(|id| Some(world.server(id)?.node_or_disk())).collect();
                 text_of(&nodes, view.leader)
             });
-        let (is_example, first) = (present.is_none(), present.unwrap_or_else(|| EXAMPLE.into()));
-        let (slide, world) = (Slide::default(), Rc::new(World::new(Setup::one_cluster(1, 1))));
+        let is_example = present.is_none();
+        let first = present.unwrap_or_else(|| EXAMPLE.into());
+        let slide = Slide::default();
+        let world = Rc::new(World::new(Setup::one_cluster(1, 1)));
         let mut draft =
             Self { text: String::new(), first, is_example, slide, problem: None, wished: 0, world };
         draft.set_text(draft.first.clone());

@@ -149,7 +149,8 @@ pub fn document((width, height): (f32, f32), title: &str, colours: &Colours, bod
 impl Actor {
     fn add(&mut self, frame: usize, anchor: Point, shapes: Vec<Shape>) {
         self.at.push((frame, anchor));
-        let (mut keys, mut place) = (Keys::default(), 0);
+        let mut keys = Keys::default();
+        let mut place = 0;
         for shape in shapes {
             let key = keys.next(shape.identity());
             place = place_of(

@@ -40,7 +40,8 @@ impl<'a> Writer<'a> {
 
     pub(super) fn actors(mut self, actors: &[Actor]) -> String {
         if self.times.len() > 1 {
-            let (id, length) = (self.clock(), seconds(self.length_ms));
+            let id = self.clock();
+            let length = seconds(self.length_ms);
             let _ = write!(
                 self.out,
                 "<g><set id=\"{id}\" attributeName=\"class\" to=\"{id}\" begin=\"0s;{id}.end\" dur=\"{length}\"/></g>"
@@ -336,7 +337,8 @@ fn joined(items: impl Iterator<Item = impl Display>) -> String {
 
 /// A path with its commands and the numbers of their points.
 fn path(commands: &str, numbers: &[f32], is_rounded: bool) -> String {
-    let (mut out, mut rest) = (String::new(), numbers);
+    let mut out = String::new();
+    let mut rest = numbers;
     for command in commands.chars() {
         out.push(command);
         let count = match command {

@@ -53,7 +53,8 @@ pub(super) struct Columns {
 
 impl Columns {
     pub(super) fn of(board: &Board<'_>, grid: &Grid, view: &View) -> Self {
-        let (letters, most) = (grid.letters, COLUMNS_MAX[usize::from(view.width < SMALL)]);
+        let letters = grid.letters;
+        let most = COLUMNS_MAX[usize::from(view.width < SMALL)];
         let bands = board.groups.iter().flat_map(|group| &group.bands).map(|band| band.last);
         let ends = board.rows().map(|row| row.last.max(row.believed.map_or(0, |believed| believed.next)));
         let end = ends.chain(bands).max().unwrap_or(0).max(1) + room_to_write(view);

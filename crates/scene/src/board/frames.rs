@@ -21,7 +21,8 @@ impl Table<'_> {
         let mut bands: Vec<Band> = Vec::new();
         let mut above = 0..0;
         for (nth, (group, frame)) in groups().enumerate() {
-            let (top, first) = (frame.y + self.above_indexes(nth), bands.len());
+            let top = frame.y + self.above_indexes(nth);
+            let first = bands.len();
             let mut joined = first;
             for band in group.bands.iter().map(|band| self.band(band, top, frame.bottom())) {
                 // The log before a split belongs to all its subclusters.
@@ -56,7 +57,8 @@ impl Table<'_> {
     }
 
     fn frame(&self, nth: usize) -> Rect {
-        let (grid, ys) = (self.grid, self.ys[nth].iter().copied());
+        let grid = self.grid;
+        let ys = self.ys[nth].iter().copied();
         let top = ys.clone().fold(f32::MAX, f32::min)
             - grid.pitch / 2.0
             - LINE * grid.letters
@@ -96,7 +98,8 @@ impl Table<'_> {
 
     /// The line above the rows of a group: its name, and the indexes.
     fn indexes(&self, group: &Group<'_>, y: f32) -> Vec<Words> {
-        let (grid, name) = (self.grid, &group.name);
+        let grid = self.grid;
+        let name = &group.name;
         let ends =
             group.rows.iter().map(|row| row.last.max(row.believed.map_or(0, |believed| believed.next)));
         let end = ends.chain(group.bands.iter().map(|band| band.last)).max().unwrap_or(0).max(1)
@@ -130,11 +133,13 @@ impl Table<'_> {
 
     /// The first line: the titles of the columns and of the bands, and as much of the key as has room.
     fn titles(&self, group: &Group<'_>, y: f32, scene: &mut Scene) -> Vec<Words> {
-        let (grid, letters) = (self.grid, self.grid.letters);
+        let grid = self.grid;
+        let letters = self.grid.letters;
         let term = grid.term.min(grid.logs.0 - width(t!("term"), letters) / 2.0 - 0.2 * letters);
         let mut texts = vec![self.words(t!("term"), (term, y), Align::Middle, Ink::Muted)];
         texts.extend(grid.vote.map(|x| self.words(t!("vote"), (x, y), Align::Middle, Ink::Muted)));
-        let (mut taken, key) = (grid.logs.0, self.key());
+        let mut taken = grid.logs.0;
+        let key = self.key();
         for (nth, band) in group.bands.iter().enumerate() {
             let (left, right) = self.ends(band);
             let limit = if nth + 1 == group.bands.len() { grid.right - 0.5 * letters } else { right };
@@ -207,7 +212,8 @@ impl Table<'_> {
 
     /// A zigzag between the sides of a partition. If a side is in several places, each node has the letter of its side.
     fn cut(&self, scene: &mut Scene) {
-        let (grid, width) = (self.grid, (0.09 * self.grid.letters).clamp(1.5, 2.5));
+        let grid = self.grid;
+        let width = (0.09 * self.grid.letters).clamp(1.5, 2.5);
         let rows: Vec<(Option<usize>, f32)> =
             self.placed().map(|(row, y)| (self.side_of(row.node), y)).collect();
         let borders = || rows.windows(2).filter(|pair| pair[0].0 != pair[1].0);
@@ -233,7 +239,8 @@ impl Table<'_> {
 
     /// The names of the clusters for which there is no room. A click on one shows its rows.
     fn hidden(&self, scene: &mut Scene) {
-        let (grid, names) = (self.grid, &self.board.hidden);
+        let grid = self.grid;
+        let names = &self.board.hidden;
         let left = if self.board.spares.is_empty() { grid.left } else { grid.foot.x };
         let step = (4.0 * grid.letters).min((grid.right - left) / names.len().max(1) as f32);
         let height = (0.9 * grid.pitch).min(1.8 * grid.letters);

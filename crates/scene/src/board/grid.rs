@@ -112,7 +112,8 @@ impl Seating {
 
     /// The places of everything. `plan` has the clients.
     pub(crate) fn place(&self, plan: &Plan, view: &View) -> Places {
-        let (area, is_narrow) = (self.area(view), view.width < SMALL);
+        let area = self.area(view);
+        let is_narrow = view.width < SMALL;
         let has_foot = self.hides_clusters || !self.spares.is_empty();
         let rows = (self.groups.iter().map(Vec::len).sum::<usize>() + usize::from(has_foot)).max(1) as f32;
         let clients = if plan.has_clients() { CLIENTS } else { 0.0 };

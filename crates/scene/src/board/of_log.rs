@@ -62,7 +62,8 @@ fn sides(state: &ClusterState) -> Vec<NodeSet> {
     }
     let reaches = |from: u32, to: u32| !state.nodes[from as usize].cut.contains(Node(to));
     let is_up = |node: u32| state.nodes[node as usize].up != Some(false);
-    let (mut sides, mut down) = (Vec::<Vec<u32>>::new(), Vec::new());
+    let mut sides = Vec::<Vec<u32>>::new();
+    let mut down = Vec::new();
     for node in 0..state.nodes.len() as u32 {
         if !is_up(node) {
             down.push(node);

@@ -50,7 +50,8 @@ impl<'a> Knowledge<'a> {
     }
 
     pub(crate) fn board<'b>(&'b self, facts: &'b Facts<'b>) -> Board<'b> {
-        let (me, mut board) = (self.me(), Board::default());
+        let me = self.me();
+        let mut board = Board::default();
         let first_key = |node| match &me.configuration().stage {
             Stage::SplitEntering(plan) | Stage::SplitLeaving(plan) => {
                 Some(plan.sub_of(node)?.ranges.ranges().first()?.start.as_str())
@@ -96,10 +97,11 @@ impl<'a> Knowledge<'a> {
             chance: None,
         };
         if node == me.id() {
-            (row.term, row.vote) =
-                (me.at().term.to_string(), me.voted_for().map_or_else(|| "–".into(), |it| it.to_string()));
-            (row.snapshot, row.last, row.commit) =
-                (me.log().base().index, me.log().last().index, me.commit());
+            row.term = me.at().term.to_string();
+            row.vote = me.voted_for().map_or_else(|| "–".into(), |it| it.to_string());
+            row.snapshot = me.log().base().index;
+            row.last = me.log().last().index;
+            row.commit = me.commit();
             return (row, None);
         }
         let mut veil = Veil { node, first: 1, goes_on: true };
@@ -109,10 +111,14 @@ impl<'a> Knowledge<'a> {
         }
         match turn.right {
             // The follower has said that its log is the same up to there.
-            Answer::Commit(_) => (row.last, veil.first) = (turn.matched(node), me.log().base().index + 1),
+            Answer::Commit(_) => {
+                row.last = turn.matched(node);
+                veil.first = me.log().base().index + 1;
+            }
             Answer::Lead(_) if turn.votes().contains(node) => row.vote = me.id().to_string(),
             Answer::Vote(_) | Answer::Accept(_) | Answer::Keep(_) if turn.message.from == node => {
-                (row.last, veil.first) = (turn.sent(), turn.entry.index.max(1));
+                row.last = turn.sent();
+                veil.first = turn.entry.index.max(1);
                 veil.goes_on = !matches!(turn.right, Answer::Vote(_));
                 row.entry = Box::new(move |index: Index| match &turn.message.body {
                     _ if index == turn.entry.index => Some(entry(turn.entry.at.term, Content::Unknown)),
@@ -131,11 +137,14 @@ impl<'a> Knowledge<'a> {
 impl Table<'_> {
     /// Marks the row of the reader, and what they do not know of the other rows.
     pub(super) fn you(&self, scene: &mut Scene) {
-        let (grid, you) = (self.grid, self.view.board.and_then(|board| board.you));
-        let (gap, thick) = (0.3 * grid.letters, 0.45 * grid.cell_height());
+        let grid = self.grid;
+        let you = self.view.board.and_then(|board| board.you);
+        let gap = 0.3 * grid.letters;
+        let thick = 0.45 * grid.cell_height();
         for (row, y) in self.placed() {
             if you.is_some_and(|you| you.node == row.node) {
-                let (left, high) = (grid.left + 3.0, grid.pitch - 2.0);
+                let left = grid.left + 3.0;
+                let high = grid.pitch - 2.0;
                 let frame = Rect::new(left, y - high / 2.0, grid.right - 3.0 - left, high);
                 let size = 0.8 * grid.letters;
                 // Cells would cover it further right, and titles above.

@@ -114,11 +114,11 @@ fn line_of<'a>(facts: &Facts<'a>, cluster: ClusterId) -> impl Iterator<Item = &'
 fn bands(facts: &Facts, cluster: ClusterId) -> Vec<Committed> {
     let mut bands: Vec<Committed> = Vec::new();
     for record in line_of(facts, cluster).collect::<Vec<_>>().into_iter().rev() {
-        let (cluster, ends_epoch) = (record.cluster, record.ended_us.is_some());
-        let (first, last) =
-            (bands.last().map_or(1, |band| band.last + 1), facts.checks.ever_committed(cluster));
+        let cluster = record.cluster;
+        let ends_epoch = record.ended_us.is_some();
+        let first = bands.last().map_or(1, |band| band.last + 1);
         // The first entry of a merged cluster is committed from the start, without any leader.
-        let last = last.max(Index::from(record.parents.len() > 1));
+        let last = facts.checks.ever_committed(cluster).max(Index::from(record.parents.len() > 1));
         let labels = if ends_epoch {
             let ended = t!("{cluster}, epoch {epoch}: committed, and ended", cluster, epoch = record.epoch);
             vec![ended, name(facts, cluster, true).text, cluster.to_string()]
@@ -133,7 +133,9 @@ fn bands(facts: &Facts, cluster: ClusterId) -> Vec<Committed> {
 }
 
 fn row<'a>(facts: &'a Facts<'a>, view: &View, node: &'a NodeFacts<'a>, cluster: ClusterId) -> Row<'a> {
-    let (log, is_down, asks) = (NodeLog::of(node.disk), node.standing == Standing::Down, view.asks);
+    let log = NodeLog::of(node.disk);
+    let is_down = node.standing == Standing::Down;
+    let asks = view.asks;
     // A spare node can still have the log of a cluster that it has left.
     let (snapshot, last) = if node.cluster.is_some() { (log.first() - 1, log.last()) } else { (0, 0) };
     let leader = facts.cluster(cluster).and_then(|cluster| facts.node(cluster.leader?));

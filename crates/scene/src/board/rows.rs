@@ -58,8 +58,8 @@ impl Table<'_> {
 
     /// Values are smaller than terms, as far as they can still be read.
     fn value_letters(&self) -> f32 {
-        let (letters, least) =
-            (self.grid.row_letters(), if self.view.large { HALL_LETTERS } else { LEAST_LETTERS });
+        let letters = self.grid.row_letters();
+        let least = if self.view.large { HALL_LETTERS } else { LEAST_LETTERS };
         (0.75 * letters).max(least).min(letters)
     }
 
@@ -75,7 +75,8 @@ impl Table<'_> {
     }
 
     fn row(&self, row: &Row<'_>, y: f32, values: Values) -> RowMark {
-        let (grid, h) = (self.grid, self.grid.cell_height());
+        let grid = self.grid;
+        let h = self.grid.cell_height();
         let words = |text: &str, x, ink| Words::new(text, pt(x, y), grid.row_letters(), ink);
         let mut texts = vec![words(&row.term, grid.term, Ink::Text)];
         texts.extend(grid.vote.map(|x| words(&row.vote, x, Ink::Muted)));
@@ -120,15 +121,18 @@ impl Table<'_> {
 
     /// The cells of the clusters that merged before index 1, and the snapshot.
     fn before_entries(&self, row: &Row<'_>) -> Vec<BoardCell> {
-        let (w, letters) = (self.columns.merged, self.grid.row_letters());
+        let w = self.columns.merged;
+        let letters = self.grid.row_letters();
         let merged = row.merged.iter().enumerate().map(|(nth, (name, is_held))| {
-            let (x, ink) = (self.grid.logs.0 + w * nth as f32, Ink::cluster(name.hue, 0, Tone::Solid));
+            let x = self.grid.logs.0 + w * nth as f32;
+            let ink = Ink::cluster(name.hue, 0, Tone::Solid);
             let kind = if *is_held { CellKind::Merged } else { CellKind::Missing };
             BoardCell { text: name.text.clone(), is_known: *is_held, ..BoardCell::new(kind, (x, w), ink) }
         });
         let mut cells: Vec<BoardCell> = merged.collect();
         if row.snapshot > 0 {
-            let (left, index) = (self.columns.after(0), row.snapshot);
+            let left = self.columns.after(0);
+            let index = row.snapshot;
             let w = self.columns.after(index) - left;
             let texts = [t!("snapshot up to {index}", index), t!("snapshot").into(), format!("≤{index}")];
             let text = texts.into_iter().find(|text| width(text, letters) + 2.0 * GAP * letters <= w);
@@ -213,7 +217,8 @@ impl Table<'_> {
         let column = self.columns.at(index).filter(|column| !column.is_fold())?;
         let find = |node| self.placed().find(|(row, _)| row.node == node);
         let ((sender, from), (row, to)) = (find(leader)?, find(follower)?);
-        let (h, letters) = (self.grid.cell_height(), self.grid.letters);
+        let h = self.grid.cell_height();
+        let letters = self.grid.letters;
         let frame = |y: f32| Rect::new(column.x, y - h / 2.0, column.w, h).grown(2.0);
         let term_of = |row: &Row<'_>, index: Index| (row.entry)(index).and_then(|entry| entry.term);
         let note = match term_of(row, index) {
@@ -231,7 +236,8 @@ impl Table<'_> {
         });
         // The leader may have lost the entry since it sent the message.
         let has_it = term_of(sender, index) == Some(term);
-        let (x, from) = (column.x + column.w / 2.0, if has_it { from } else { to });
+        let x = column.x + column.w / 2.0;
+        let from = if has_it { from } else { to };
         let frames = if has_it { vec![frame(from), frame(to)] } else { vec![frame(to)] };
         let edge = if index > row.last { (h / 2.0).copysign(from - to) } else { 0.0 };
         Some(CheckMark { frames, line: (pt(x, from), pt(x, to + edge)), note })

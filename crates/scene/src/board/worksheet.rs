@@ -33,7 +33,10 @@ pub fn worksheet(world: &World, view: &View) -> [Scene; 2] {
             true
         }
         Mark::Node(node) => {
-            (node.face, node.ring, node.idle, node.alarmed) = (Face::Follower, None, false, false);
+            node.face = Face::Follower;
+            node.ring = None;
+            node.idle = false;
+            node.alarmed = false;
             true
         }
         Mark::Hull(_) => true,

@@ -73,7 +73,8 @@ pub(super) fn words_of(mark: &Mark) -> Vec<Rect> {
         }
         Mark::Keys(keys) => {
             let area = |(place, key): (usize, &KeyThing)| {
-                let (room, w) = (keys.room_of(place), width(&key.key, keys.size) + 2.0 * keys.frame.h);
+                let room = keys.room_of(place);
+                let w = width(&key.key, keys.size) + 2.0 * keys.frame.h;
                 Rect { x: room.centre().x - w / 2.0, w, ..room }
             };
             keys.things.iter().enumerate().map(area).collect()

@@ -90,7 +90,8 @@ fn rank(flight: &FlightMark) -> u8 {
 /// Possible places for the middle of a label, the best first. The best place is on the side to which the path
 /// curves. Then come the other side, above and below.
 fn places(flight: &FlightMark) -> [Point; 4] {
-    let (size, side) = (flight.label_size(), flight.heading.left());
+    let size = flight.label_size();
+    let side = flight.heading.left();
     let half = flight.label.as_ref().map_or(0.0, |text| crate::text::width(text, size) / 2.0 + 0.3 * size);
     let (across, up) = (1.5 * flight.size, 1.5 * flight.size + 0.7 * size);
     let beside = |side: Point| {

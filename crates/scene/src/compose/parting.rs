@@ -53,7 +53,8 @@ impl Parting {
             Self::Straight(lines) => {
                 let Some(first) = group.first() else { return Vec::new() };
                 let clipped = lines.iter().fold(outline.to_vec(), |outline, line| {
-                    let (from, across) = (line.0, line.1.minus(line.0).left());
+                    let from = line.0;
+                    let across = line.1.minus(line.0).left();
                     let towards =
                         if first.at.minus(from).dot(across) > 0.0 { across } else { across.times(-1.0) };
                     clipped(&outline, from, towards)
@@ -97,7 +98,8 @@ fn within((from, to): Line, borders: impl IntoIterator<Item = (Point, Point)>) -
     let way = to.minus(from);
     let (mut low, mut high) = (0.0_f32, 1.0_f32);
     for (at, inwards) in borders {
-        let (here, by) = (from.minus(at).dot(inwards), way.dot(inwards));
+        let here = from.minus(at).dot(inwards);
+        let by = way.dot(inwards);
         if by.abs() < 1e-6 {
             if here < 0.0 {
                 return None;

@@ -17,7 +17,8 @@ pub(super) fn clear_bow(from: Point, to: Point, wished: f32, nodes: &[Spot]) -> 
         return wished;
     }
     let radius = nodes[0].radius;
-    let (along, length) = (to.minus(from).direction(), from.distance(to).max(1.0));
+    let along = to.minus(from).direction();
+    let length = from.distance(to).max(1.0);
     let is_clear = |bow: &f32| {
         nodes.iter().all(|node| {
             let is_end = node.at.distance(from).min(node.at.distance(to)) < node.radius;

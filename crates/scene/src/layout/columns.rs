@@ -83,7 +83,8 @@ impl Columns {
     fn cells(&self, groups: &[NodeGroup], rows: usize) -> Vec<Vec<Cell>> {
         let height = (self.area.h - self.gap * (rows as f32 - 1.0)) / rows as f32;
         let blocks: Vec<&Block> = groups.iter().flat_map(|group| &group.blocks).collect();
-        let (mut rest, mut cells) = (&blocks[..], Vec::with_capacity(blocks.len()));
+        let mut rest = &blocks[..];
+        let mut cells = Vec::with_capacity(blocks.len());
         for row in 0..rows {
             let (line, after) = rest.split_at(rest.len().div_ceil(rows - row));
             rest = after;
@@ -102,7 +103,8 @@ impl Columns {
 
     /// The area for the nodes of a cell.
     fn field(&self, cell: &Cell) -> Rect {
-        let (room, margin) = (cell.room, self.margin);
+        let room = cell.room;
+        let margin = self.margin;
         let high = room.h - self.head - self.foot - 2.0 * margin;
         Rect::new(
             room.x + margin,

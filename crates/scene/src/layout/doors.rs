@@ -36,7 +36,8 @@ const SPEAKERS_MAX: usize = 3;
 
 /// The places of all clients. If there are too many, those with the latest requests speak.
 pub(super) fn seats(plan: &Plan, places: &Places) -> Vec<Seat> {
-    let (head, voice) = (places.head, places.voice());
+    let head = places.head;
+    let voice = places.voice();
     let mut seats = Vec::new();
     for (group, home) in places.homes.iter().enumerate() {
         let row = home.cell;
@@ -99,14 +100,18 @@ fn corners(clients: &[ClientId], plan: &Plan, home: &Home, places: &Places) -> [
 
 /// Whether there is room for clients beside the top of an oval.
 pub(super) fn has_free_corners(home: &Home, places: &Places) -> bool {
-    let (row, outline, room) = (home.cell, home.contour.outline(), SPEECH * places.voice());
+    let row = home.cell;
+    let outline = home.contour.outline();
+    let room = SPEECH * places.voice();
     let bottom = row.y + places.head.total();
     ![row.x + room, row.right() - room].iter().any(|&x| inside(&outline, pt(x, bottom)))
 }
 
 /// The part of the stage for the key line and the clients of an oval. It reaches a little beyond the oval.
 pub(super) fn above_oval(home: &Home, voice: f32) -> crate::geometry::Rect {
-    let (area, hull, beyond) = (home.cell, home.contour.frame, 0.7 * SPEECH * voice);
+    let area = home.cell;
+    let hull = home.contour.frame;
+    let beyond = 0.7 * SPEECH * voice;
     let left = (hull.x - beyond).max(area.x);
     let right = (hull.right() + beyond).min(area.right());
     crate::geometry::Rect { x: left, w: right - left, ..area }

@@ -140,7 +140,9 @@ impl Reach {
     /// The area of a node with its decorations.
     #[must_use]
     pub fn footprint(&self, at: Point, radius: f32) -> Rect {
-        let (side, up, down) = (self.side * radius, self.up * radius, self.down * radius);
+        let side = self.side * radius;
+        let up = self.up * radius;
+        let down = self.down * radius;
         Rect::new(at.x - side, at.y - up, 2.0 * side, up + down)
     }
 
@@ -292,13 +294,15 @@ fn door(client: &Client, groups: &[Group]) -> usize {
 
 /// The places of everything on a stage.
 pub(crate) fn place(plan: &Plan, view: &View) -> Places {
-    let (spares, size) = (&plan.spares, (view.width, view.height));
+    let spares = &plan.spares;
+    let size = (view.width, view.height);
     let scale = Scale::of(size, plan);
     let (mut area, mut beside) = areas(size, view.covered, &scale, !spares.is_empty());
     if plan.notes > 0 && !spares.is_empty() && !is_wide(size) {
         // The notes are below the spare nodes, and may need one more line.
         let lift = NOTE * (plan.notes + 1) as f32;
-        (area.h, beside.y) = (area.h - lift, beside.y - lift);
+        area.h -= lift;
+        beside.y -= lift;
     }
     area.h = area.h.min(size.1 - NOTE * plan.notes as f32 - area.y);
     let count = plan.groups.iter().map(NodeGroup::len).sum::<usize>();

@@ -112,7 +112,8 @@ fn bar((from, to): (f32, f32), y: f32, width: f32, brush: &mut dyn Brush) {
 
 /// Diagonal lines in a box.
 fn hatch(frame: Rect, ink: Ink, brush: &mut dyn Brush) {
-    let (frame, step) = (frame.grown(-1.5), (0.24 * frame.h).clamp(5.0, 11.0));
+    let step = (0.24 * frame.h).clamp(5.0, 11.0);
+    let frame = frame.grown(-1.5);
     brush.begin();
     for nth in 1..((frame.w + frame.h) / step).ceil() as u32 {
         let way = step * nth as f32;
@@ -141,7 +142,8 @@ fn row(row: &RowMark, brush: &mut dyn Brush) {
             votes(row, own, brush);
         }
     }
-    let (bottom, room) = (row.frame.bottom(), row.below);
+    let bottom = row.frame.bottom();
+    let room = row.below;
     for cell in &row.cells {
         if cell.is_config && (cell.value.is_empty() || row.values == Values::None) {
             brush.begin();
@@ -166,7 +168,9 @@ fn term(row: &RowMark, cells: &[BoardCell], brush: &mut dyn Brush) {
     let around =
         |cells: &[BoardCell]| Some(row.frame_of(cells.first()?).joined(&row.frame_of(cells.last()?)));
     let Some(frame) = around(cells) else { return };
-    let (ink, corner, line) = (cells[0].ink, 0.12 * frame.h, (0.055 * frame.h).clamp(1.2, 2.5));
+    let ink = cells[0].ink;
+    let corner = 0.12 * frame.h;
+    let line = (0.055 * frame.h).clamp(1.2, 2.5);
     if cells[0].kind == CellKind::Missing {
         brush.begin();
         brush.pill(frame, corner);
@@ -211,7 +215,8 @@ fn write(cell: &BoardCell, text: &str, at: Point, face: Face, brush: &mut dyn Br
 }
 
 fn title(row: &RowMark, cell: &BoardCell, brush: &mut dyn Brush) {
-    let (middle, size) = (row.frame_of(cell).centre(), row.letters);
+    let middle = row.frame_of(cell).centre();
+    let size = row.letters;
     let at = match row.values {
         Values::Below if has_value(row, cell) => middle.minus(pt(0.0, 0.52 * row.value_letters)),
         Values::Beside if has_value(row, cell) => {
@@ -228,7 +233,8 @@ fn title(row: &RowMark, cell: &BoardCell, brush: &mut dyn Brush) {
 }
 
 fn value(row: &RowMark, cell: &BoardCell, brush: &mut dyn Brush) {
-    let (middle, size) = (row.frame_of(cell).centre(), row.letters);
+    let middle = row.frame_of(cell).centre();
+    let size = row.letters;
     let aside = match row.values {
         Values::Below => pt(0.0, 0.5 * size),
         _ => pt(0.25 * size + BOLD * width(&cell.text, size) / 2.0, 0.0),
@@ -240,7 +246,8 @@ fn value(row: &RowMark, cell: &BoardCell, brush: &mut dyn Brush) {
 }
 
 fn votes(row: &RowMark, &VotesMark { votes, x, has_pips }: &VotesMark, brush: &mut dyn Brush) {
-    let (y, size) = (row.frame.centre().y, row.letters);
+    let y = row.frame.centre().y;
+    let size = row.letters;
     let ink = if votes.wins { Ink::Text } else { Ink::Muted };
     let face = Face { align: Align::Start, bold: votes.wins, ..Face::middle(ink, size) };
     if !has_pips {
@@ -248,7 +255,8 @@ fn votes(row: &RowMark, &VotesMark { votes, x, has_pips }: &VotesMark, brush: &m
         brush.text(&text, pt(x, y), Face { bold: false, ..face });
         return;
     }
-    let (pitch, needed) = (PIP_PITCH * size, votes.needed.unwrap_or(votes.of));
+    let pitch = PIP_PITCH * size;
+    let needed = votes.needed.unwrap_or(votes.of);
     for nth in 0..votes.of {
         let at = pt(x + pitch * (nth as f32 + if nth < needed { 0.5 } else { 0.8 }), y);
         brush.disc(at, 0.36 * pitch, if nth < votes.given { ink } else { Ink::OnSolid }, 1.0);
@@ -266,7 +274,8 @@ fn votes(row: &RowMark, &VotesMark { votes, x, has_pips }: &VotesMark, brush: &m
 }
 
 fn crown(crown: &Crown, brush: &mut dyn Brush) {
-    let (middle, half) = (crown.frame.centre(), 0.3 * crown.frame.w);
+    let middle = crown.frame.centre();
+    let half = 0.3 * crown.frame.w;
     let ink = if crown.is_refused { Ink::Alarm } else { Ink::Text };
     brush.plate(crown.frame, 0.5 * half, Ink::OnSolid, 1.0);
     brush.stroke(if crown.is_chosen { Stroke::new(ink, 2.5) } else { Stroke::new(Ink::Down, 1.0) });

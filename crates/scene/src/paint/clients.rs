@@ -16,7 +16,8 @@ const LABEL: f32 = 2.2;
 const LABEL_MAX: f32 = 6.5;
 
 pub(super) fn client(client: &ClientMark, brush: &mut dyn Brush) {
-    let (at, full) = (client.at, client.size / 0.95);
+    let at = client.at;
+    let full = client.size / 0.95;
     person(client, brush);
     if client.says.is_empty() {
         return;
@@ -106,7 +107,9 @@ fn person(client: &ClientMark, brush: &mut dyn Brush) {
 
 /// A bubble whose tip is at the left, beside the person. `at` is the middle of its left side.
 fn bubble(at: Point, wide: f32, size: f32, voice: Voice, brush: &mut dyn Brush) {
-    let (half, corner, tip) = (0.92 * size, 0.45 * size, 0.5 * size);
+    let half = 0.92 * size;
+    let corner = 0.45 * size;
+    let tip = 0.5 * size;
     let p = |x: f32, y: f32| at.plus(pt(x, y));
     brush.begin();
     brush.move_to(p(corner, -half));

@@ -192,8 +192,10 @@ fn ballot(at: Point, heading: Point, s: f32, ink: Ink, brush: &mut dyn Brush) {
 
 /// Entries in a row, with the first one at the front.
 fn cells(flight: &FlightMark, brush: &mut dyn Brush) {
-    let (s, heading) = (flight.size, flight.heading);
-    let (side, pitch) = (s * 1.1, s * 1.3);
+    let s = flight.size;
+    let heading = flight.heading;
+    let side = s * 1.1;
+    let pitch = s * 1.3;
     let count = flight.cells.len();
     let front = pitch * (count as f32 - 1.0) / 2.0;
     let tip = flight.at.plus(heading.times(front + side * 0.66));
@@ -346,7 +348,8 @@ fn client_disc(glyph: Glyph, at: Point, s: f32, brush: &mut dyn Brush) {
 
 /// Draws similar messages together: one path for all trails, and one for all symbols.
 pub(super) fn swarm(swarm: &Swarm, brush: &mut dyn Brush) {
-    let (s, ink) = (swarm.size, swarm.ink);
+    let s = swarm.size;
+    let ink = swarm.ink;
     if swarm.glyph != Glyph::Heartbeat {
         brush.begin();
         for speck in &swarm.specks {

@@ -50,7 +50,8 @@ pub(super) fn keys(keys: &Keys, brush: &mut dyn Brush) {
 
 /// The keys with their values, at equal distances.
 fn data(keys: &Keys, ink: Ink, brush: &mut dyn Brush) {
-    let (size, more) = (keys.size, (keys.more > 0).then(|| format!("+ {}", keys.more)));
+    let size = keys.size;
+    let more = (keys.more > 0).then(|| format!("+ {}", keys.more));
     let texts = keys.things.iter().map(|own| (own.key.as_str(), own.thing.as_ref()));
     for (place, (text, own)) in texts.chain(more.iter().map(|more| (more.as_str(), None))).enumerate() {
         let room = keys.room_of(place);

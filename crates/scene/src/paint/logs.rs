@@ -62,7 +62,8 @@ fn band(strip: &Strip, brush: &mut dyn Brush) {
     let Some((committed, ink)) = strip.band else { return };
     let last = strip.cells.iter().rfind(|cell| cell.index <= committed);
     let (Some(first), Some(last)) = (strip.cells.first(), last) else { return };
-    let (aside, beyond) = (0.04 * strip.h, (0.2 * strip.h).max(3.0));
+    let aside = 0.04 * strip.h;
+    let beyond = (0.2 * strip.h).max(3.0);
     let wide = last.x + last.w - first.x + 2.0 * aside;
     brush.plate(Rect::new(first.x - aside, strip.y - beyond, wide, strip.h + 2.0 * beyond), 0.0, ink, 0.33);
 }

@@ -174,7 +174,8 @@ fn down(node: &NodeMark, brush: &mut dyn Brush) {
 
 /// The name of a node, and its text size. A small node shows only its number, or the beginning of its name.
 fn name(node: &NodeMark, wished: f32) -> (String, f32) {
-    let (text, room) = (&node.name, if node.name_size.is_some() { 1.6 } else { 1.5 } * node.radius);
+    let text = &node.name;
+    let room = if node.name_size.is_some() { 1.6 } else { 1.5 } * node.radius;
     let size = node.name_size.unwrap_or(wished).min(room / width(text, 1.0));
     let fits = |text: &str| width(text, LEAST_LETTERS) <= room;
     if size >= LEAST_LETTERS || fits(text) {
@@ -291,7 +292,8 @@ impl NodeMark {
 
     /// The middle, the size and the room of one of these things in the node.
     pub(crate) fn place_of(&self, things: &[Thing], nth: usize) -> (Point, f32, f32) {
-        let (r, is_roomy) = (self.radius, self.radius >= Self::ROOMY);
+        let r = self.radius;
+        let is_roomy = self.radius >= Self::ROOMY;
         let (size, pitch) = match things {
             [Thing { fruit: None, .. }] => (0.72 * r, 1.5 * r),
             [_] => (if is_roomy { 0.72 } else { 0.8 } * r, 1.5 * r),
@@ -366,7 +368,8 @@ fn votes(node: &NodeMark, (given, needed): (usize, usize), brush: &mut dyn Brush
 
 /// Temporary marks at a node: a violation, its merge snapshots, a pause, and a pull.
 fn extras(node: &NodeMark, brush: &mut dyn Brush) {
-    let (r, line) = (node.radius, line(node));
+    let r = node.radius;
+    let line = line(node);
     if node.alarmed {
         // Without colours, the red ring looks like any other ring.
         let (at, size) = (node.at.plus(pt(0.95, 0.4).times(r)), (0.36 * r).max(LEAST_LETTERS));

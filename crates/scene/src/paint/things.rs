@@ -170,7 +170,8 @@ fn pen(size: f32) -> f32 {
 
 fn draw_fruit(fruit: Fruit, thing: &Thing, place: Place, brush: &mut dyn Brush) {
     let (outline, lines) = curves(fruit);
-    let (pen, alpha) = (pen(place.size), place.alpha);
+    let pen = pen(place.size);
+    let alpha = place.alpha;
     brush.begin();
     trace(outline, place, brush);
     brush.close();
@@ -215,7 +216,9 @@ fn draw_fruit(fruit: Fruit, thing: &Thing, place: Place, brush: &mut dyn Brush) 
 
 /// A label with a value on it, like that of a suitcase.
 fn label(thing: &Thing, place: Place, brush: &mut dyn Brush) {
-    let (high, at, alpha) = (LABEL * place.size, place.at, place.alpha);
+    let high = LABEL * place.size;
+    let at = place.at;
+    let alpha = place.alpha;
     let room = place.room.max(1.15 * high);
     // A bare “1” could be a term or an index.
     let named = thing.key.map(|key| Thing { value: format!("{key}={}", thing.value), ..thing.clone() });
@@ -279,7 +282,8 @@ fn label(thing: &Thing, place: Place, brush: &mut dyn Brush) {
 /// A fruit that breaks, or two labels that do not fit together.
 pub(super) fn broken(broken: &Broken, brush: &mut dyn Brush) {
     let Broken { at, size, ref values, parted } = *broken;
-    let (pen, place) = (pen(size), Place::new(at, size, 1.3 * size));
+    let pen = pen(size);
+    let place = Place::new(at, size, 1.3 * size);
     if values[0].fruit != Some(Fruit::Apple) {
         for (side, value) in [(-1.0, &values[0]), (1.0, &values[1])] {
             let at = at.plus(pt(side * 0.22 * size, side * 0.17 * size));

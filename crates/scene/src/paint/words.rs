@@ -45,7 +45,8 @@ pub(super) fn words(words: &Words, brush: &mut dyn Brush) {
 
 /// A red switch that is off.
 pub(super) fn switch(at: Point, size: f32, brush: &mut dyn Brush) {
-    let (half, stroke) = (pt(1.1 * size, 0.6 * size), Stroke::new(Ink::Alarm, (0.14 * size).max(2.0)));
+    let half = pt(1.1 * size, 0.6 * size);
+    let stroke = Stroke::new(Ink::Alarm, (0.14 * size).max(2.0));
     let body = Rect::new(at.x - half.x, at.y - half.y, 2.0 * half.x, 2.0 * half.y);
     brush.plate(body, half.y, Ink::Stage, 1.0);
     brush.stroke(stroke);
@@ -54,8 +55,8 @@ pub(super) fn switch(at: Point, size: f32, brush: &mut dyn Brush) {
 
 /// A bar that is yellow while the client waits. The text is in the yellow part, if there is room.
 pub(super) fn wait(wait: &Wait, brush: &mut dyn Brush) {
-    let (waits, size) =
-        (Rect { w: wait.share * wait.frame.w, ..wait.frame }, (0.48 * wait.frame.h).max(13.0));
+    let waits = Rect { w: wait.share * wait.frame.w, ..wait.frame };
+    let size = (0.48 * wait.frame.h).max(13.0);
     brush.plate(wait.frame, 0.0, Ink::cluster(wait.hue, 0, Tone::Solid), 1.0);
     brush.plate(waits, 0.0, Ink::Patience, 1.0);
     brush.stroke(Stroke::new(Ink::PatienceLine, 2.0));

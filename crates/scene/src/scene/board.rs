@@ -257,7 +257,9 @@ impl Scene {
         let Some(grid) = places.grid else { return };
         for mark in &mut self.marks {
             if let Mark::Node(node) = mark {
-                (node.name_size, node.things, node.parts) = (Some(grid.letters), Vec::new(), Vec::new());
+                node.name_size = Some(grid.letters);
+                node.things = Vec::new();
+                node.parts = Vec::new();
                 node.below.clear();
                 node.brief.clear();
             }

@@ -179,7 +179,9 @@ fn observed(state: &mut State, observation: &Observation) {
         Observation::SteppedDown { .. } => state.leads = false,
         Observation::TermRaised { to, .. } => state.at = *to,
         Observation::EpochEntered { entered, at, .. } => {
-            (state.cluster, state.at, state.leads) = (*entered, *at, false);
+            state.cluster = *entered;
+            state.at = *at;
+            state.leads = false;
         }
         Observation::Joined { cluster, last, .. } => (state.cluster, state.at) = (Some(*cluster), last.at),
         Observation::BecameSpare { .. } => (state.cluster, state.leads) = (None, false),
@@ -203,8 +205,12 @@ const fn sign_of(observation: &Observation) -> Option<Sign> {
 /// The state of a node before the first stored event, as far as it is known. `None` if the node did not
 /// exist.
 fn at_first(server: &Server, world: &World) -> Option<State> {
-    let (id, node) = (server.id(), server.node_or_disk());
-    let (mut cluster, mut at, mut up, mut leads) = (None, None, None, None);
+    let id = server.id();
+    let node = server.node_or_disk();
+    let mut cluster = None;
+    let mut at = None;
+    let mut up = None;
+    let mut leads = None;
     for event in world.events() {
         match &event.what {
             What::Commanded { command: Command::AddSpare { node } } if *node == id => return None,
@@ -214,7 +220,8 @@ fn at_first(server: &Server, world: &World) -> Option<State> {
                 Observation::Joined { .. } => cluster = cluster.or(Some(None)),
                 Observation::BecameSpare { left } => cluster = cluster.or(Some(*left)),
                 Observation::Restarted { at: then, .. } => {
-                    (up, at) = (up.or(Some(false)), at.or(Some(*then)));
+                    up = up.or(Some(false));
+                    at = at.or(Some(*then));
                 }
                 Observation::StoodForElection { at: then, .. } | Observation::TermRaised { to: then, .. } => {
                     let before = EpochTerm::new(then.epoch, then.term.saturating_sub(1));

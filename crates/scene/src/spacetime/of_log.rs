@@ -54,7 +54,8 @@ pub(super) fn chronicle<'a>(log: &'a Logged<'a>, event_us: f64, look: &Look<'_>)
     for event in visible.clone() {
         let at_us = event as f64 * event_us;
         let node = trace.events()[event].node.place();
-        let (life, state) = (&mut nodes[node], &mut states[node]);
+        let life = &mut nodes[node];
+        let state = &mut states[node];
         let role_before = state.role;
         trace.apply(event, state);
         life.colour = standing(state).colour;

@@ -98,7 +98,8 @@ impl Past<'_> {
     fn events(&self) -> Vec<Event> {
         let mut events = Vec::new();
         for happening in self.lives.signs(self.first_us(), self.last_us()) {
-            let (node, at) = (happening.node, happening.at);
+            let node = happening.node;
+            let at = happening.at;
             events.push(Event {
                 seq: at.seq,
                 node,

@@ -45,7 +45,8 @@ pub fn paint(diagram: &Diagram, brush: &mut dyn Brush) {
 /// The diagram as an SVG document in the colours of this theme. `None` means light or dark, as the reader prefers.
 #[must_use]
 pub fn svg(diagram: &Diagram, theme: Option<Theme>) -> String {
-    let (size, draw) = ((diagram.width, diagram.height), |brush: &mut dyn Brush| paint(diagram, brush));
+    let size = (diagram.width, diagram.height);
+    let draw = |brush: &mut dyn Brush| paint(diagram, brush);
     match theme {
         Some(theme) => crate::svg::drawn(size, theme, draw),
         None => crate::svg::adaptive(size, draw),
@@ -127,7 +128,8 @@ fn arrow(line: &Line, brush: &mut dyn Brush) {
         return;
     }
     let along = way.direction();
-    let (back, side) = (line.to.minus(along.times(5.0)), along.left().times(2.4));
+    let back = line.to.minus(along.times(5.0));
+    let side = along.left().times(2.4);
     brush.move_to(back.plus(side));
     brush.line_to(line.to);
     brush.line_to(back.minus(side));
@@ -135,7 +137,8 @@ fn arrow(line: &Line, brush: &mut dyn Brush) {
 
 fn sign(mark: &SignMark, brush: &mut dyn Brush) {
     let alpha = if mark.dim && !mark.chosen { DIM } else { 1.0 };
-    let (solid, at) = (ink(mark.hue, Tone::Solid), mark.at);
+    let solid = ink(mark.hue, Tone::Solid);
+    let at = mark.at;
     let edge = Stroke::new(Ink::Stage, 1.2).alpha(alpha);
     let line = Stroke::new(ink(mark.hue, Tone::Line), 1.8).alpha(alpha);
     brush.begin();
@@ -146,7 +149,8 @@ fn sign(mark: &SignMark, brush: &mut dyn Brush) {
             brush.stroke(line);
         }
         Sign::Won => {
-            let (r, low) = (6.5, at.y + 4.5);
+            let r = 6.5;
+            let low = at.y + 4.5;
             brush.polygon(&[
                 pt(at.x - r, low),
                 pt(at.x - r, low - 8.0),
