@@ -144,7 +144,7 @@ impl Sampler {
     fn board(&self, sign: Sign) -> Vec<Mark> {
         let size = self.size;
         let ink = Ink::cluster(self.hue, 0, Tone::Solid);
-        let cell = |kind, (x, w): (f32, f32)| BoardCell::new(kind, (x * size, w * size), ink);
+        let cell = |kind, (x, w): (f32, f32)| BoardCell::new(kind, x * size, w * size, ink);
         let cells = match sign {
             Sign::Fold => {
                 vec![BoardCell { text: "1–9".into(), ..cell(CellKind::Fold { unfolds: 9 }, (0.08, 0.84)) }]

@@ -81,7 +81,7 @@ impl Slide {
             if words.is_empty() {
                 continue;
             }
-            let row = Row { line, ..read_row(&words).map_err(|(what, right)| refuse(what, right))? };
+            let row = Row { line, ..read_row(&words).map_err(|flaw| refuse(flaw.what, flaw.right))? };
             if row.stage.leads && slide.leader().is_some() {
                 let right = written.replace(LEADER, "").trim().to_owned();
                 return Err(refuse(t!("Only one node can start as leader.").into(), Some(right)));
@@ -331,8 +331,17 @@ fn is_number(text: &str) -> bool {
     text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// Reads a line. An error has a sentence, and perhaps a line that can be read.
-fn read_row(words: &[Word<'_>]) -> Result<Row, (String, Option<String>)> {
+/// What is wrong in a line.
+struct Flaw {
+    /// A whole sentence.
+    what: String,
+    /// A similar line that can be read.
+    right: Option<String>,
+}
+
+/// Reads a line. After a flaw it goes on with the nearest thing that is right, so that it can suggest a whole line. Only the
+/// first flaw is reported.
+fn read_row(words: &[Word<'_>]) -> Result<Row, Flaw> {
     let mut row = Row::default();
     let mut problem = None;
     let mut words = words.iter().peekable();
@@ -374,14 +383,15 @@ fn read_row(words: &[Word<'_>]) -> Result<Row, (String, Option<String>)> {
         };
         problem = problem.or(fault);
         if row.stage.log.len() > STAGED_ENTRIES_MAX {
-            return Err((t!("A log can have at most {limit} entries.", limit = STAGED_ENTRIES_MAX), None));
+            let what = t!("A log can have at most {limit} entries.", limit = STAGED_ENTRIES_MAX);
+            return Err(Flaw { what, right: None });
         }
     }
     if problem.is_none() && row.stage.log.is_empty() && !is_empty {
         problem = Some(t!("This line has no entries. If the log is empty, write “empty”.").into());
     }
     match problem {
-        Some(what) => Err((what, Some(line_of(&row.stage)))),
+        Some(what) => Err(Flaw { what, right: Some(line_of(&row.stage)) }),
         None => Ok(row),
     }
 }

@@ -10,7 +10,8 @@ use super::grid::Grid;
 use super::{Board, Content, Row};
 
 /// The largest number of columns, on a wide stage and on a narrow one.
-const COLUMNS_MAX: [usize; 2] = [16, 12];
+const COLUMNS_MAX: usize = 16;
+const COLUMNS_MAX_NARROW: usize = 12;
 /// Short logs leave room for this many columns, so that cells keep their size while the first entries come.
 const LEAST_COLUMNS: usize = 5;
 /// The largest width of a cell, relative to the text size.
@@ -54,14 +55,15 @@ pub(super) struct Columns {
 impl Columns {
     pub(super) fn of(board: &Board<'_>, grid: &Grid, view: &View) -> Self {
         let letters = grid.letters;
-        let most = COLUMNS_MAX[usize::from(view.width < SMALL)];
+        let most = if view.width < SMALL { COLUMNS_MAX_NARROW } else { COLUMNS_MAX };
         let bands = board.groups.iter().flat_map(|group| &group.bands).map(|band| band.last);
         let ends = board.rows().map(|row| row.last.max(row.believed.map_or(0, |believed| believed.next)));
         let end = ends.chain(bands).max().unwrap_or(0).max(1) + room_to_write(view);
         let names = board.rows().flat_map(|row| &row.merged).map(|(name, _)| width(&name.text, letters));
         let merged = names.reduce(f32::max).map_or(0.0, |name| name + 0.7 * letters);
-        let left = grid.logs.0 + merged * board.rows().map(|row| row.merged.len()).max().unwrap_or(0) as f32;
-        let room = (grid.logs.1 - left).max(1.0);
+        let left =
+            grid.logs_left + merged * board.rows().map(|row| row.merged.len()).max().unwrap_or(0) as f32;
+        let room = (grid.logs_right - left).max(1.0);
 
         let terms = board.rows().filter_map(|row| (row.entry)(row.last)?.term);
         let digits = terms.max().map_or(0.0, |term| 1.13 * width(&term.to_string(), letters));

@@ -4,7 +4,7 @@ use recraft_protocol::types::NodeId;
 use recraft_words::t;
 
 use crate::contour::Contour;
-use crate::geometry::{Rect, pt};
+use crate::geometry::{Point, Rect, pt};
 use crate::palette::{Ink, Tone};
 use crate::scene::{Align, BOLD, Band, BoardMark, Cut, Hull, Mark, Scene, Seam, Symbol, Words};
 use crate::text::width;
@@ -92,8 +92,8 @@ impl Table<'_> {
         Band { cluster: band.cluster, frame, hue: band.hue, ends_epoch: band.ends_epoch }
     }
 
-    fn words(&self, text: impl Into<String>, (x, y): (f32, f32), align: Align, ink: Ink) -> Words {
-        Words { align, ..Words::new(text, pt(x, y), self.grid.letters, ink) }
+    fn words(&self, text: impl Into<String>, at: Point, align: Align, ink: Ink) -> Words {
+        Words { align, ..Words::new(text, at, self.grid.letters, ink) }
     }
 
     /// The line above the rows of a group: its name, and the indexes.
@@ -108,25 +108,25 @@ impl Table<'_> {
         let mut texts: Vec<Words> = columns
             .map(|column| {
                 let text = self.board.span(column.first, column.last.min(end));
-                self.words(text, (column.x + column.w / 2.0, y), Align::Middle, Ink::Text)
+                self.words(text, pt(column.x + column.w / 2.0, y), Align::Middle, Ink::Text)
             })
             .collect();
-        let (left, right) = (grid.left + 0.5 * grid.letters, grid.logs.0 - 0.3 * grid.letters);
+        let (left, right) = (grid.left + 0.5 * grid.letters, grid.logs_left - 0.3 * grid.letters);
         let fits = |text: &str| BOLD * width(text, grid.letters) <= right - left;
         if name.text.is_empty() {
             if fits(t!("index")) {
-                texts.push(self.words(t!("index"), (right, y), Align::End, Ink::Muted));
+                texts.push(self.words(t!("index"), pt(right, y), Align::End, Ink::Muted));
             }
         } else {
             let title = if fits(&name.text) { name.text.clone() } else { name.cluster.to_string() };
             let ink = Ink::cluster(name.hue, 2, Tone::Word);
-            texts.push(Words { bold: true, ..self.words(title, (right, y), Align::End, ink) });
+            texts.push(Words { bold: true, ..self.words(title, pt(right, y), Align::End, ink) });
         }
         if group.rows.iter().any(|row| row.chance.is_some()) {
-            let left = grid.logs.1 + 0.5 * grid.letters;
+            let left = grid.logs_right + 0.5 * grid.letters;
             let titles = [t!("votes that it can get"), t!("votes")];
             let title = titles.into_iter().find(|title| left + width(title, grid.letters) < grid.right);
-            texts.extend(title.map(|title| self.words(title, (left, y), Align::Start, Ink::Muted)));
+            texts.extend(title.map(|title| self.words(title, pt(left, y), Align::Start, Ink::Muted)));
         }
         texts
     }
@@ -135,10 +135,10 @@ impl Table<'_> {
     fn titles(&self, group: &Group<'_>, y: f32, scene: &mut Scene) -> Vec<Words> {
         let grid = self.grid;
         let letters = self.grid.letters;
-        let term = grid.term.min(grid.logs.0 - width(t!("term"), letters) / 2.0 - 0.2 * letters);
-        let mut texts = vec![self.words(t!("term"), (term, y), Align::Middle, Ink::Muted)];
-        texts.extend(grid.vote.map(|x| self.words(t!("vote"), (x, y), Align::Middle, Ink::Muted)));
-        let mut taken = grid.logs.0;
+        let term = grid.term.min(grid.logs_left - width(t!("term"), letters) / 2.0 - 0.2 * letters);
+        let mut texts = vec![self.words(t!("term"), pt(term, y), Align::Middle, Ink::Muted)];
+        texts.extend(grid.vote.map(|x| self.words(t!("vote"), pt(x, y), Align::Middle, Ink::Muted)));
+        let mut taken = grid.logs_left;
         let key = self.key();
         for (nth, band) in group.bands.iter().enumerate() {
             let (left, right) = self.ends(band);
@@ -149,14 +149,14 @@ impl Table<'_> {
             let x =
                 if key.is_empty() { f32::midpoint(left, right) } else { left }.max(left + wide(label) / 2.0);
             let ink = Ink::cluster(band.hue, 2, Tone::Word);
-            texts.push(Words { bold: true, ..self.words(label, (x, y), Align::Middle, ink) });
+            texts.push(Words { bold: true, ..self.words(label, pt(x, y), Align::Middle, ink) });
             taken = x + wide(label) / 2.0;
         }
         let mut right = grid.right - 0.7 * letters;
         for (symbol, text) in key {
             let left = right - width(&text, letters);
             if left - 2.2 * letters > taken {
-                let words = self.words(text, (left, y), Align::Start, Ink::Text);
+                let words = self.words(text, pt(left, y), Align::Start, Ink::Text);
                 scene.marks.push(Mark::Board(BoardMark::Key(symbol, words)));
                 right = left - 2.4 * letters;
             }
@@ -228,7 +228,7 @@ impl Table<'_> {
         }
         for (side, y) in rows.iter().filter_map(|&(side, y)| Some((side?, y))) {
             let letter = char::from(b'A' + (side % 26) as u8);
-            let words = self.words(letter, (grid.left + 0.9 * grid.letters, y), Align::Middle, Ink::Alarm);
+            let words = self.words(letter, pt(grid.left + 0.9 * grid.letters, y), Align::Middle, Ink::Alarm);
             scene.marks.push(Mark::Board(BoardMark::Side(Words {
                 bold: true,
                 size: grid.row_letters(),

@@ -43,7 +43,8 @@ pub(crate) struct Seating {
     /// The largest number of voters, if the board shows who can win.
     voters: Option<usize>,
     /// The number of characters of the longest term, and of the longest vote.
-    longest: [usize; 2],
+    longest_term: usize,
+    longest_vote: usize,
     has_footnote: bool,
     /// Whether crowns stand in the place of the messages.
     has_crowns: bool,
@@ -64,7 +65,8 @@ pub struct Grid {
     pub(super) term: f32,
     pub(super) vote: Option<f32>,
     /// The left and right ends of the room for cells.
-    pub(super) logs: (f32, f32),
+    pub(super) logs_left: f32,
+    pub(super) logs_right: f32,
     /// Whether there is room for a row of votes after the logs.
     pub(super) has_pips: bool,
     /// The middle of the line with spare nodes and hidden clusters, and where the clusters begin.
@@ -90,7 +92,8 @@ impl Seating {
             spares: board.spares.clone(),
             hides_clusters: !board.hidden.is_empty(),
             voters: if shows_chances { voters.max(counted) } else { None },
-            longest: [longest(|row| row.term.len()), longest(|row| row.vote.chars().count()).max(3)],
+            longest_term: longest(|row| row.term.len()),
+            longest_vote: longest(|row| row.vote.chars().count()).max(3),
             has_footnote: board.has_footnote,
             has_crowns: view.board.is_some_and(|board| board.crowning.is_some()),
             has_you: view.board.is_some_and(|board| board.you.is_some()),
@@ -125,7 +128,7 @@ impl Seating {
         let letters = most.min(area.h / (others + rows * LEAST_PITCH)).max(LEAST_LETTERS).floor();
         let pitch = ((area.h - others * letters) / rows).clamp(2.0, MOST_PITCH * letters);
         let radius = (0.42 * pitch).min(if is_narrow { 1.1 } else { 1.4 } * letters);
-        let mut grid = self.across(area, (letters, radius), is_narrow);
+        let mut grid = self.across(area, letters, radius, is_narrow);
         grid.pitch = pitch;
 
         let top = area.y + (area.h - others * letters - rows * pitch).max(0.0) / 2.0;
@@ -151,7 +154,7 @@ impl Seating {
     }
 
     /// The grid from left to right.
-    fn across(&self, area: Rect, (letters, radius): (f32, f32), is_narrow: bool) -> Grid {
+    fn across(&self, area: Rect, letters: f32, radius: f32, is_narrow: bool) -> Grid {
         let nodes = area.x
             + if is_narrow {
                 2.0
@@ -169,8 +172,8 @@ impl Seating {
             x += wide;
             x - wide / 2.0
         };
-        let term = column(t!("term"), self.longest[0]);
-        let vote = has_votes.then(|| column(t!("vote"), self.longest[1]));
+        let term = column(t!("term"), self.longest_term);
+        let vote = has_votes.then(|| column(t!("vote"), self.longest_vote));
         let pips = |voters: usize| {
             (voters as f32 + 1.0) * PIP_PITCH * letters + 1.15 * width(t!("can win"), letters)
         };
@@ -181,14 +184,14 @@ impl Seating {
             None => 0.0,
         };
         let edge = if is_narrow { 0.25 } else { 0.6 } * letters;
-        let logs = (x + 0.5 * edge, area.right() - edge - chances);
         Grid {
             left: area.x,
             right: area.right(),
             nodes,
             term,
             vote,
-            logs,
+            logs_left: x + 0.5 * edge,
+            logs_right: area.right() - edge - chances,
             has_pips,
             letters,
             ..Grid::default()
@@ -206,7 +209,8 @@ impl Grid {
             nodes: x(self.nodes),
             term: x(self.term),
             vote: self.vote.map(x),
-            logs: (x(self.logs.0), x(self.logs.1)),
+            logs_left: x(self.logs_left),
+            logs_right: x(self.logs_right),
             foot: camera.seen(self.foot, size),
             pitch: self.pitch * camera.scale,
             letters: self.letters * camera.scale,
@@ -229,21 +233,24 @@ impl Grid {
         (0.4 * self.letters).max(5.5)
     }
 
-    /// The way between two places, each with a distance that it keeps: an arc on the left of the nodes. Longer ways go
-    /// further out, and ways upwards stay inside those downwards.
-    pub(crate) fn way(&self, (from, gap_from): (Point, f32), (to, gap_to): (Point, f32), lane: u32) -> Bow {
-        let (from, to) = (from.minus(pt(gap_from, 0.0)), to.minus(pt(gap_to, 0.0)));
+    /// The way between two places: an arc on the left of the nodes. Longer ways go further out, and ways upwards stay inside
+    /// those downwards.
+    pub(crate) fn way(&self, from: WayEnd, to: WayEnd, lane: u32) -> Bow {
+        let (from, to) = (from.at.minus(pt(from.gap, 0.0)), to.at.minus(pt(to.gap, 0.0)));
         let rows = (to.y - from.y).abs() / self.pitch;
+        // The share of the room on the left that the arc takes.
         let share = rows / (rows + 1.6) * if to.y < from.y { 0.8 } else { 1.15 } + 0.08 * lane as f32;
         let out = share.min(1.0) * (self.nodes - self.left - 1.5 * self.message_size());
-        let control = pt(from.x.min(to.x).min(self.nodes) - 2.0 * out, f32::midpoint(from.y, to.y));
-        Bow {
-            from,
-            control: pt(
-                control.x.max(2.0 * (self.left + 1.5 * self.message_size()) - f32::midpoint(from.x, to.x)),
-                control.y,
-            ),
-            to,
-        }
+        // An arc reaches half-way to its control point. Even so, the symbol of a message must stay inside the hull.
+        let wished = from.x.min(to.x).min(self.nodes) - 2.0 * out;
+        let leftmost = 2.0 * (self.left + 1.5 * self.message_size()) - f32::midpoint(from.x, to.x);
+        Bow { from, control: pt(wished.max(leftmost), f32::midpoint(from.y, to.y)), to }
     }
+}
+
+/// One end of a way, and the distance that the way keeps from it.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct WayEnd {
+    pub at: Point,
+    pub gap: f32,
 }

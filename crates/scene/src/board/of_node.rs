@@ -159,7 +159,7 @@ impl Table<'_> {
                 unknown.push((self.columns.after(0), self.columns.after(veil.first - 1)));
             }
             if veil.goes_on {
-                unknown.push((self.columns.after(if is_shown { row.last } else { 0 }), grid.logs.1));
+                unknown.push((self.columns.after(if is_shown { row.last } else { 0 }), grid.logs_right));
             }
             for (left, right) in unknown.into_iter().filter(|(left, right)| right - left > thick) {
                 let frame = Rect::new(left + gap, y - thick / 2.0, right - left - 2.0 * gap, thick);

@@ -96,7 +96,7 @@ impl Table<'_> {
         let is_awaited =
             |column: &&Column| room_to_write(self.view) > 0 || next.is_some_and(|(own, _)| own == *column);
         for column in self.columns.all.iter().filter(|column| column.first > row.last).filter(is_awaited) {
-            cells.push(BoardCell::new(CellKind::Missing, (column.x + gap / 2.0, column.w - gap), Ink::Muted));
+            cells.push(BoardCell::new(CellKind::Missing, column.x + gap / 2.0, column.w - gap, Ink::Muted));
         }
         let matched = row.believed.map(|believed| believed.matched).filter(|&matched| matched > 0);
         let left = grid.term - grid.letters;
@@ -113,7 +113,7 @@ impl Table<'_> {
             matched: matched.map(|matched| (self.columns.after(0) + gap, self.columns.after(matched) - gap)),
             votes: row.chance.map(|votes| VotesMark {
                 votes,
-                x: grid.logs.1 + 0.5 * grid.letters,
+                x: grid.logs_right + 0.5 * grid.letters,
                 has_pips: grid.has_pips,
             }),
         }
@@ -124,10 +124,10 @@ impl Table<'_> {
         let w = self.columns.merged;
         let letters = self.grid.row_letters();
         let merged = row.merged.iter().enumerate().map(|(nth, (name, is_held))| {
-            let x = self.grid.logs.0 + w * nth as f32;
+            let x = self.grid.logs_left + w * nth as f32;
             let ink = Ink::cluster(name.hue, 0, Tone::Solid);
             let kind = if *is_held { CellKind::Merged } else { CellKind::Missing };
-            BoardCell { text: name.text.clone(), is_known: *is_held, ..BoardCell::new(kind, (x, w), ink) }
+            BoardCell { text: name.text.clone(), is_known: *is_held, ..BoardCell::new(kind, x, w, ink) }
         });
         let mut cells: Vec<BoardCell> = merged.collect();
         if row.snapshot > 0 {
@@ -136,7 +136,7 @@ impl Table<'_> {
             let w = self.columns.after(index) - left;
             let texts = [t!("snapshot up to {index}", index), t!("snapshot").into(), format!("≤{index}")];
             let text = texts.into_iter().find(|text| width(text, letters) + 2.0 * GAP * letters <= w);
-            let cell = BoardCell::new(CellKind::Snapshot, (left, w), Ink::Down);
+            let cell = BoardCell::new(CellKind::Snapshot, left, w, Ink::Down);
             cells.push(BoardCell { text: text.unwrap_or_default(), is_known: true, ..cell });
         }
         cells
@@ -161,7 +161,7 @@ impl Table<'_> {
         // A short log can begin and end in the same fold.
         let right = if right > left { right } else { left + column.w / 4.0 };
         let letters = self.grid.row_letters();
-        let cell = BoardCell::new(CellKind::Entry, (left, right - left), entry.ink);
+        let cell = BoardCell::new(CellKind::Entry, left, right - left, entry.ink);
         let cell = BoardCell {
             indexes: (first, last),
             is_known: last <= row.commit,
@@ -228,7 +228,7 @@ impl Table<'_> {
         };
         let end = row.last.max(index).max(row.believed.map_or(0, |believed| believed.next));
         let left = self.columns.at(end).map_or(column.right(), Column::right) + 0.5 * letters;
-        let note = note.filter(|note| left + BOLD * width(note, letters) < self.grid.logs.1);
+        let note = note.filter(|note| left + BOLD * width(note, letters) < self.grid.logs_right);
         let note = note.map(|note| Words {
             bold: true,
             align: Align::Start,

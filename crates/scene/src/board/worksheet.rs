@@ -23,7 +23,7 @@ pub fn worksheet(world: &World, view: &View) -> [Scene; 2] {
         Mark::Board(BoardMark::Row(row)) => {
             row.texts.clear();
             for cell in &mut row.cells {
-                *cell = BoardCell::new(CellKind::Missing, (cell.x + 1.0, cell.w - 2.0), Ink::Muted);
+                *cell = BoardCell::new(CellKind::Missing, cell.x + 1.0, cell.w - 2.0, Ink::Muted);
             }
             true
         }

@@ -4,6 +4,7 @@ use recraft_protocol::table::{SmallSet, Table};
 use recraft_sim::flight::Endpoint;
 use recraft_telling::glyph::Glyph;
 
+use crate::board::grid::WayEnd;
 use crate::geometry::{Bow, Point, Rect, limited};
 use crate::motion::Motion;
 use crate::palette::Tone;
@@ -132,24 +133,28 @@ struct Traffic<'a> {
 
 impl Traffic<'_> {
     fn path(&self, message: &Message, lane: u32) -> Option<Bow> {
-        let (from, from_gap) = self.place(message.from, message.to)?;
-        let (to, to_gap) = self.place(message.to, message.from)?;
+        let from = self.place(message.from, message.to)?;
+        let to = self.place(message.to, message.from)?;
         let places = self.motion.seen();
         if let Some(grid) = places.grid {
-            return Some(grid.way((from, from_gap), (to, to_gap), lane));
+            return Some(grid.way(from, to, lane));
         }
-        let wished = limited(from.distance(to) * 0.07, 1.3 * self.size, 34.0) + lane as f32 * 2.4 * self.size;
-        Some(Bow::between(from, to, from_gap, to_gap, clear_bow(from, to, wished, &places.spots)))
+        let wished =
+            limited(from.at.distance(to.at) * 0.07, 1.3 * self.size, 34.0) + lane as f32 * 2.4 * self.size;
+        Some(Bow::between(from.at, to.at, from.gap, to.gap, clear_bow(from.at, to.at, wished, &places.spots)))
     }
 
-    /// The place of one end of a way, with the distance that a message keeps from it.
-    fn place(&self, end: Endpoint, other: Endpoint) -> Option<(Point, f32)> {
+    fn place(&self, end: Endpoint, other: Endpoint) -> Option<WayEnd> {
         match end {
-            Endpoint::Node(node) => self.motion.at(node).map(|(at, radius)| (at, radius * 1.06)),
+            Endpoint::Node(node) => {
+                self.motion.at(node).map(|(at, radius)| WayEnd { at, gap: radius * 1.06 })
+            }
             Endpoint::Manager => None,
             Endpoint::Client(client) => {
                 let node = if let Endpoint::Node(node) = other { Some(node) } else { None };
-                self.motion.client_at(client, node).map(|at| (at, 1.4 * self.motion.seen().voice()))
+                self.motion
+                    .client_at(client, node)
+                    .map(|at| WayEnd { at, gap: 1.4 * self.motion.seen().voice() })
             }
         }
     }

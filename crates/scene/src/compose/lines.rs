@@ -2,6 +2,7 @@
 
 use recraft_protocol::types::{ClusterId, NodeId};
 
+use crate::board::grid::WayEnd;
 use crate::geometry::Bow;
 use crate::motion::Motion;
 use crate::scene::{Link, LinkKind, Mark, Scene};
@@ -29,7 +30,7 @@ fn link(motion: &Motion, scene: &mut Scene, ends: (NodeId, NodeId), kind: LinkKi
     let Some((to, to_radius)) = motion.at(ends.1) else { return };
     let places = motion.seen();
     let path = match places.grid {
-        Some(grid) => grid.way((from, from_radius), (to, to_radius), 0),
+        Some(grid) => grid.way(WayEnd { at: from, gap: from_radius }, WayEnd { at: to, gap: to_radius }, 0),
         None => Bow::between(from, to, from_radius, to_radius, clear_bow(from, to, 0.0, &places.spots)),
     };
     scene.marks.push(Mark::Link(Link { ends, path, kind, hue }));

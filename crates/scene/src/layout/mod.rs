@@ -315,7 +315,7 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
     let mut places = if plan.is_ring() {
         let packed = |above: f32| {
             let room = pack::Room { most, reach, above, below, is_low: size.1 < LOW };
-            let mut places = whole(pack::pack(&plan.groups[0], (area, size), &room));
+            let mut places = whole(pack::pack(&plan.groups[0], area, size, &room));
             let voice = places.voice();
             for home in &mut places.homes {
                 home.cell = doors::above_oval(home, voice);

@@ -38,7 +38,7 @@ const fn pad(count: usize) -> f32 {
 }
 
 /// Places a cluster in the middle of the stage, if `area` allows it.
-pub(super) fn pack(group: &NodeGroup, (area, stage): (Rect, (f32, f32)), room: &Room) -> Places {
+pub(super) fn pack(group: &NodeGroup, area: Rect, stage: (f32, f32), room: &Room) -> Places {
     let nodes: Vec<_> = group.nodes().collect();
     let radius = largest(nodes.len(), area, room);
     let field = field(area, room, radius, nodes.len());

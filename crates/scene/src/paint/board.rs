@@ -94,7 +94,7 @@ fn symbol(symbol: Symbol, at: Point, size: f32, brush: &mut dyn Brush) {
             hatch(frame, Ink::Muted, brush);
         }
         Symbol::NextIndex => triangle(at.minus(pt(0.0, 0.3 * size)), 0.6 * size, brush),
-        Symbol::MatchIndex => bar((at.x - 0.7 * size, at.x + 0.6 * size), at.y, 0.18 * size, brush),
+        Symbol::MatchIndex => bar(at.x - 0.7 * size, at.x + 0.6 * size, at.y, 0.18 * size, brush),
     }
 }
 
@@ -104,7 +104,7 @@ fn triangle(tip: Point, height: f32, brush: &mut dyn Brush) {
     brush.fill(Ink::Text, 1.0);
 }
 
-fn bar((from, to): (f32, f32), y: f32, width: f32, brush: &mut dyn Brush) {
+fn bar(from: f32, to: f32, y: f32, width: f32, brush: &mut dyn Brush) {
     brush.begin();
     brush.line(pt(from, y), pt(to, y));
     brush.stroke(Stroke::new(Ink::Text, width));
@@ -155,8 +155,8 @@ fn row(row: &RowMark, brush: &mut dyn Brush) {
             accent(row.frame_of(cell).grown(1.5), brush);
         }
     }
-    if let Some(ends) = row.matched {
-        bar(ends, bottom + 0.33 * room, (0.22 * room).clamp(1.5, 4.5), brush);
+    if let Some((from, to)) = row.matched {
+        bar(from, to, bottom + 0.33 * room, (0.22 * room).clamp(1.5, 4.5), brush);
     }
     if let Some(x) = row.next {
         triangle(pt(x, bottom), (0.85 * room).min(0.7 * row.letters), brush);

@@ -96,7 +96,7 @@ fn node(node: &NodeMark, brush: &mut dyn Brush) {
         }
         Face::Candidate { given, needed } => {
             brush.disc(at, r, Ink::OnSolid, 1.0);
-            votes(node, (given, needed), brush);
+            votes(node, given, needed, brush);
             letters(node, name_ink(node), brush);
         }
     }
@@ -345,7 +345,7 @@ fn crown(foot: Point, half: f32, term: Option<u64>, is_hollow: bool, brush: &mut
 }
 
 /// A thick ring with one piece for each vote that is needed. The votes already given are filled.
-fn votes(node: &NodeMark, (given, needed): (usize, usize), brush: &mut dyn Brush) {
+fn votes(node: &NodeMark, given: usize, needed: usize, brush: &mut dyn Brush) {
     let (at, r) = (node.at, node.radius);
     let step = TAU / needed.max(1) as f32;
     let width = (r * VOTES).max(2.5);

@@ -122,7 +122,7 @@ pub struct BoardCell {
 }
 
 impl BoardCell {
-    pub(crate) const fn new(kind: CellKind, (x, w): (f32, f32), ink: Ink) -> Self {
+    pub(crate) const fn new(kind: CellKind, x: f32, w: f32, ink: Ink) -> Self {
         Self {
             kind,
             indexes: (0, 0),
