@@ -303,14 +303,14 @@ struct Word<'a> {
 }
 
 fn words(mut line: &str) -> Vec<Word<'_>> {
-    let parts = |c: char| c.is_whitespace() || ",;:[]{}()\"".contains(c);
+    let separates = |c: char| c.is_whitespace() || ",;:[]{}()\"".contains(c);
     let mut words = Vec::new();
     loop {
-        line = line.trim_start_matches(parts);
+        line = line.trim_start_matches(separates);
         if line.is_empty() {
             return words;
         }
-        let end = line.find(|c| parts(c) || c == '|').unwrap_or(line.len()).max(1);
+        let end = line.find(|c| separates(c) || c == '|').unwrap_or(line.len()).max(1);
         let (text, rest) = line.split_at(end);
         let mut brackets = None;
         line = rest;
@@ -343,13 +343,13 @@ struct Flaw {
 /// first flaw is reported.
 fn read_row(words: &[Word<'_>]) -> Result<Row, Flaw> {
     let mut row = Row::default();
-    let mut problem = None;
+    let mut first_flaw = None;
     let mut words = words.iter().peekable();
     let mut is_empty = false;
     while let Some(&Word { text, brackets }) = words.next() {
         let lower = text.to_lowercase();
         let stage = &mut row.stage;
-        let fault = match lower.as_str() {
+        let flaw = match lower.as_str() {
             "|" if stage.commit > 0 => Some(t!("A line can have only one bar.").into()),
             "|" => {
                 stage.commit = stage.log.len() as Index;
@@ -381,16 +381,16 @@ fn read_row(words: &[Word<'_>]) -> Result<Row, Flaw> {
             }
             _ => Some(t!("“{word}” is not a term. Write a number for each entry.", word = shortened(text))),
         };
-        problem = problem.or(fault);
+        first_flaw = first_flaw.or(flaw);
         if row.stage.log.len() > STAGED_ENTRIES_MAX {
             let what = t!("A log can have at most {limit} entries.", limit = STAGED_ENTRIES_MAX);
             return Err(Flaw { what, right: None });
         }
     }
-    if problem.is_none() && row.stage.log.is_empty() && !is_empty {
-        problem = Some(t!("This line has no entries. If the log is empty, write “empty”.").into());
+    if first_flaw.is_none() && row.stage.log.is_empty() && !is_empty {
+        first_flaw = Some(t!("This line has no entries. If the log is empty, write “empty”.").into());
     }
-    match problem {
+    match first_flaw {
         Some(what) => Err(Flaw { what, right: Some(line_of(&row.stage)) }),
         None => Ok(row),
     }
@@ -406,7 +406,7 @@ fn add_entry(stage: &mut NodeStage, text: &str, brackets: Option<&str>) -> Optio
         return Some(t!("Put a space between the terms.").into());
     }
     let term = text.parse().ok().filter(|term| *term <= TERM_MAX);
-    let operation = brackets.map(write_of);
+    let operation = brackets.map(read_write);
     let what = match (term, &operation) {
         (None, _) => Some(t!("A term can be at most {limit}.", limit = TERM_MAX)),
         (Some(0), _) => Some(t!("The first term is 1, not 0.").into()),
@@ -423,7 +423,7 @@ fn add_entry(stage: &mut NodeStage, text: &str, brackets: Option<&str>) -> Optio
 }
 
 /// `x←3)`, `x <- 3)`, `x = 3)`
-fn write_of(brackets: &str) -> Option<Operation> {
+fn read_write(brackets: &str) -> Option<Operation> {
     let inside = brackets.strip_suffix(')')?;
     // Slides from PowerPoint have the arrow of its own font.
     let arrows = ["←", "⟵", "\u{f0df}", "<-", ":=", "="];

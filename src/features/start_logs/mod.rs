@@ -21,7 +21,7 @@ pub struct StartLogs {
     draft: Option<Draft>,
     is_open: bool,
     /// Whether the text must be selected when the field is there, so that one paste replaces it.
-    is_new: bool,
+    must_select_text: bool,
 }
 
 impl StartLogs {
@@ -63,7 +63,7 @@ impl StartLogs {
             self.draft = Some(fresh);
         }
         self.is_open = true;
-        self.is_new = true;
+        self.must_select_text = true;
         page.places.focus(FIELD);
     }
 
@@ -76,7 +76,7 @@ impl StartLogs {
 
     /// Call this after a rendering.
     pub fn select_text(&mut self) {
-        if std::mem::take(&mut self.is_new) {
+        if std::mem::take(&mut self.must_select_text) {
             select_in(FIELD, 0, u32::MAX);
         }
     }

@@ -17,14 +17,14 @@ const EXAMPLE: &str = "n1: 1 1 2 2\nn2: 1 1 2\nn3: 1 1 1 1 1";
 pub struct Draft {
     pub text: String,
     /// The text with which it began.
-    first: String,
+    initial_text: String,
     /// Whether it began with an example instead of the logs of the run.
     pub is_example: bool,
     /// The last text that could be read.
     pub slide: Slide,
     pub problem: Option<Problem>,
     /// The term that the user has chosen, if it is higher than it must be.
-    wished: Term,
+    chosen_term: Term,
     /// What the board shows.
     pub world: Rc<World>,
 }
@@ -49,17 +49,24 @@ impl Draft {
                 text_of(&nodes, view.leader)
             });
         let is_example = present.is_none();
-        let first = present.unwrap_or_else(|| EXAMPLE.into());
+        let initial_text = present.unwrap_or_else(|| EXAMPLE.into());
         let slide = Slide::default();
         let world = Rc::new(World::new(Setup::one_cluster(1, 1)));
-        let mut draft =
-            Self { text: String::new(), first, is_example, slide, problem: None, wished: 0, world };
-        draft.set_text(draft.first.clone());
+        let mut draft = Self {
+            text: String::new(),
+            initial_text,
+            is_example,
+            slide,
+            problem: None,
+            chosen_term: 0,
+            world,
+        };
+        draft.set_text(draft.initial_text.clone());
         draft
     }
 
     pub fn began_like(&self, other: &Self) -> bool {
-        self.first == other.first
+        self.initial_text == other.initial_text
     }
 
     pub fn set_text(&mut self, text: String) {
@@ -84,11 +91,11 @@ impl Draft {
 
     /// The term in which all nodes start.
     pub fn term(&self) -> Term {
-        self.slide.least_term().max(self.wished)
+        self.slide.least_term().max(self.chosen_term)
     }
 
     pub fn set_term(&mut self, term: Term) {
-        self.wished = if term > self.slide.least_term() { term.min(TERM_MAX) } else { 0 };
+        self.chosen_term = if term > self.slide.least_term() { term.min(TERM_MAX) } else { 0 };
         if !self.is_unreadable() {
             self.build_world();
         }

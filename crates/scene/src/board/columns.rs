@@ -57,7 +57,7 @@ impl Columns {
         let letters = grid.letters;
         let most = if view.width < SMALL { COLUMNS_MAX_NARROW } else { COLUMNS_MAX };
         let bands = board.groups.iter().flat_map(|group| &group.bands).map(|band| band.last);
-        let ends = board.rows().map(|row| row.last.max(row.believed.map_or(0, |believed| believed.next)));
+        let ends = board.rows().map(|row| row.last.max(row.progress.map_or(0, |progress| progress.next)));
         let end = ends.chain(bands).max().unwrap_or(0).max(1) + room_to_write(view);
         let names = board.rows().flat_map(|row| &row.merged).map(|(name, _)| width(&name.text, letters));
         let merged = names.reduce(f32::max).map_or(0.0, |name| name + 0.7 * letters);
@@ -156,7 +156,7 @@ fn important(board: &Board<'_>, end: Index) -> Vec<Index> {
     all.extend(bands().map(|band| band.last));
     all.extend(board.rows().filter(|row| row.snapshot > 0).map(|row| row.snapshot + 1));
     all.extend(
-        board.rows().filter_map(|row| row.believed).flat_map(|believed| [believed.next, believed.matched]),
+        board.rows().filter_map(|row| row.progress).flat_map(|progress| [progress.next, progress.matched]),
     );
     // Under load, many entries come between C_joint and C_new.
     let ended = bands().filter(|band| band.ends_epoch).map(|band| band.last).next_back();

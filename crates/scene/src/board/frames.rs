@@ -12,9 +12,9 @@ use crate::view::Target;
 
 use super::columns::room_to_write;
 use super::grid::{LINE, PAD};
-use super::{Committed, Group, Table};
+use super::{CommittedRange, Group, PlacedBoard};
 
-impl Table<'_> {
+impl PlacedBoard<'_> {
     pub(super) fn frames(&self, scene: &mut Scene) {
         let groups = || self.board.groups.iter().enumerate().map(|(nth, group)| (group, self.frame(nth)));
         scene.marks.extend(groups().map(|(group, frame)| self.hull(group, frame)));
@@ -82,11 +82,11 @@ impl Table<'_> {
     }
 
     /// The left and right ends of a band.
-    fn ends(&self, band: &Committed) -> (f32, f32) {
+    fn ends(&self, band: &CommittedRange) -> (f32, f32) {
         (self.columns.after(band.first - 1), self.columns.after(band.last))
     }
 
-    fn band(&self, band: &Committed, top: f32, bottom: f32) -> Band {
+    fn band(&self, band: &CommittedRange, top: f32, bottom: f32) -> Band {
         let (left, right) = self.ends(band);
         let frame = Rect::new(left, top, right - left, bottom - top - 0.5 * PAD * self.grid.letters);
         Band { cluster: band.cluster, frame, hue: band.hue, ends_epoch: band.ends_epoch }
@@ -101,7 +101,7 @@ impl Table<'_> {
         let grid = self.grid;
         let name = &group.name;
         let ends =
-            group.rows.iter().map(|row| row.last.max(row.believed.map_or(0, |believed| believed.next)));
+            group.rows.iter().map(|row| row.last.max(row.progress.map_or(0, |progress| progress.next)));
         let end = ends.chain(group.bands.iter().map(|band| band.last)).max().unwrap_or(0).max(1)
             + room_to_write(self.view);
         let columns = self.columns.all.iter().filter(|column| column.first <= end);
@@ -131,7 +131,7 @@ impl Table<'_> {
         texts
     }
 
-    /// The first line: the titles of the columns and of the bands, and as much of the key as has room.
+    /// The first line: the titles of the columns and of the bands, and as much of the legend as has room.
     fn titles(&self, group: &Group<'_>, y: f32, scene: &mut Scene) -> Vec<Words> {
         let grid = self.grid;
         let letters = self.grid.letters;
@@ -139,21 +139,21 @@ impl Table<'_> {
         let mut texts = vec![self.words(t!("term"), pt(term, y), Align::Middle, Ink::Muted)];
         texts.extend(grid.vote.map(|x| self.words(t!("vote"), pt(x, y), Align::Middle, Ink::Muted)));
         let mut taken = grid.logs_left;
-        let key = self.key();
+        let legend = self.legend();
         for (nth, band) in group.bands.iter().enumerate() {
             let (left, right) = self.ends(band);
             let limit = if nth + 1 == group.bands.len() { grid.right - 0.5 * letters } else { right };
             let wide = |text: &str| BOLD * width(text, letters) + 0.5 * letters;
             let Some(label) = band.labels.iter().find(|label| left + wide(label) <= limit) else { continue };
-            // The key needs the room on the right.
-            let x =
-                if key.is_empty() { f32::midpoint(left, right) } else { left }.max(left + wide(label) / 2.0);
+            // The legend needs the room on the right.
+            let x = if legend.is_empty() { f32::midpoint(left, right) } else { left }
+                .max(left + wide(label) / 2.0);
             let ink = Ink::cluster(band.hue, 2, Tone::Word);
             texts.push(Words { bold: true, ..self.words(label, pt(x, y), Align::Middle, ink) });
             taken = x + wide(label) / 2.0;
         }
         let mut right = grid.right - 0.7 * letters;
-        for (symbol, text) in key {
+        for (symbol, text) in legend {
             let left = right - width(&text, letters);
             if left - 2.2 * letters > taken {
                 let words = self.words(text, pt(left, y), Align::Start, Ink::Text);
@@ -165,8 +165,8 @@ impl Table<'_> {
     }
 
     /// The symbols in the rows that need a name, from right to left.
-    fn key(&self) -> Vec<(Symbol, String)> {
-        let mut key = Vec::new();
+    fn legend(&self) -> Vec<(Symbol, String)> {
+        let mut legend = Vec::new();
         let differing = self.board.groups.iter().flat_map(|group| {
             let committed = group.bands.last().map_or(0, |band| band.last);
             let differs =
@@ -178,26 +178,28 @@ impl Table<'_> {
             })
         });
         match (differing.max(), &self.board.leader) {
-            (Some(false), Some(leader)) => key.push((Symbol::Differs, t!("differs from {leader}", leader))),
-            (Some(_), _) => key.push((Symbol::Differs, t!("differs").into())),
+            (Some(false), Some(leader)) => {
+                legend.push((Symbol::Differs, t!("differs from {leader}", leader)));
+            }
+            (Some(_), _) => legend.push((Symbol::Differs, t!("differs").into())),
             (None, _) => {}
         }
-        let believed = || self.board.rows().filter_map(|row| row.believed);
-        if let Some(leader) = self.board.believer
-            && believed().next().is_some()
+        let progress = || self.board.rows().filter_map(|row| row.progress);
+        if let Some(leader) = self.board.leader_of_progress
+            && progress().next().is_some()
         {
-            key.push((Symbol::NextIndex, t!("nextIndex of {leader}", leader)));
-            if believed().any(|it| it.matched > 0) {
-                key.push((Symbol::MatchIndex, "matchIndex".into()));
+            legend.push((Symbol::NextIndex, t!("nextIndex of {leader}", leader)));
+            if progress().any(|it| it.matched > 0) {
+                legend.push((Symbol::MatchIndex, "matchIndex".into()));
             }
         }
-        key
+        legend
     }
 
     /// The dashed lines between the subclusters of a planned split.
     fn seams(&self, scene: &mut Scene) {
         for (group, ys) in self.board.groups.iter().zip(&self.ys) {
-            let borders = group.rows.iter().zip(ys).filter(|(row, _)| row.parts_here);
+            let borders = group.rows.iter().zip(ys).filter(|(row, _)| row.begins_subcluster);
             let line = |y: f32| (pt(self.grid.left, y), pt(self.grid.right, y));
             let lines: Vec<_> = borders.map(|(_, y)| line(y - self.grid.pitch / 2.0)).collect();
             if !lines.is_empty() {

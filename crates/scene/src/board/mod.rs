@@ -45,7 +45,7 @@ pub(crate) struct Board<'a> {
     /// The nodes without a cluster.
     pub spares: Vec<NodeId>,
     /// The clusters for which there is no room.
-    pub hidden: Vec<Name>,
+    pub hidden: Vec<ClusterName>,
     /// The sides of a partition. Empty if there is none.
     pub sides: Vec<NodeSet>,
     /// The links that are cut apart from the partition.
@@ -54,7 +54,7 @@ pub(crate) struct Board<'a> {
     /// The name of the leader with which entries after the band are compared.
     pub leader: Option<String>,
     /// The leader whose `nextIndex` and `matchIndex` the rows have.
-    pub believer: Option<NodeId>,
+    pub leader_of_progress: Option<NodeId>,
     /// Whether the corner of the stage names changed rules.
     pub has_footnote: bool,
     /// What the program of a log adds to each index.
@@ -75,7 +75,7 @@ pub(crate) struct Veil {
 
 /// A cluster, as the board names it.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Name {
+pub(crate) struct ClusterName {
     pub cluster: ClusterId,
     /// Empty if there has always been only this cluster.
     pub text: String,
@@ -84,15 +84,15 @@ pub(crate) struct Name {
 
 /// Neighbouring rows of one cluster.
 pub(crate) struct Group<'a> {
-    pub name: Name,
+    pub name: ClusterName,
     /// In the order of their indexes.
-    pub bands: Vec<Committed>,
+    pub bands: Vec<CommittedRange>,
     pub rows: Vec<Row<'a>>,
 }
 
 /// The indexes that some node of a cluster has committed.
 #[derive(Clone, Debug)]
-pub(crate) struct Committed {
+pub(crate) struct CommittedRange {
     pub cluster: ClusterId,
     pub first: Index,
     pub last: Index,
@@ -107,7 +107,7 @@ pub(crate) struct Row<'a> {
     pub term: String,
     pub vote: String,
     /// The clusters that merged before index 1, each with whether the node has its data.
-    pub merged: Vec<(Name, bool)>,
+    pub merged: Vec<(ClusterName, bool)>,
     /// The last index that is only in a snapshot, or 0.
     pub snapshot: Index,
     pub last: Index,
@@ -118,8 +118,8 @@ pub(crate) struct Row<'a> {
     /// The entry at an index, if it is known.
     pub entry: Box<dyn Fn(Index) -> Option<Entry> + 'a>,
     /// Whether a planned split begins another subcluster with this row.
-    pub parts_here: bool,
-    pub believed: Option<Believed>,
+    pub begins_subcluster: bool,
+    pub progress: Option<Progress>,
     pub chance: Option<Votes>,
 }
 
@@ -141,7 +141,7 @@ pub(crate) enum Content {
 
 /// What a leader believes about the log of a follower.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Believed {
+pub(crate) struct Progress {
     pub next: Index,
     pub matched: Index,
 }
@@ -207,15 +207,15 @@ impl Board<'_> {
         let place =
             |group: &Group<'_>| group.rows.iter().map(|row| y_of(row.node)).collect::<Option<Vec<f32>>>();
         let Some(ys) = self.groups.iter().map(place).collect::<Option<Vec<_>>>() else { return };
-        let table = Table { board: self, grid, columns: Columns::of(self, grid, view), ys, view };
-        table.frames(scene);
-        table.you(scene);
-        table.rows(scene);
+        let placed = PlacedBoard { board: self, grid, columns: Columns::of(self, grid, view), ys, view };
+        placed.frames(scene);
+        placed.you(scene);
+        placed.rows(scene);
     }
 }
 
 /// A board with its geometry.
-struct Table<'a> {
+struct PlacedBoard<'a> {
     board: &'a Board<'a>,
     grid: &'a grid::Grid,
     columns: Columns,
@@ -224,7 +224,7 @@ struct Table<'a> {
     view: &'a View,
 }
 
-impl Table<'_> {
+impl PlacedBoard<'_> {
     /// All rows from top to bottom, each with its middle.
     fn placed(&self) -> impl Iterator<Item = (&Row<'_>, f32)> {
         self.board.rows().zip(self.ys.iter().flatten().copied())

@@ -11,7 +11,7 @@ use crate::palette::{Ink, Tone, step_of_term};
 use crate::subject::of_log::{LogSource, log_end};
 use crate::view::{Target, View};
 
-use super::{Board, Committed, Content, Entry, Group, Name, Row};
+use super::{Board, ClusterName, CommittedRange, Content, Entry, Group, Row};
 
 impl<'a> Board<'a> {
     pub(crate) fn of_log(source: &'a LogSource<'_>, view: &View) -> Self {
@@ -50,9 +50,9 @@ fn empty_group<'a>(source: &LogSource<'_>, cluster: ClusterId) -> Group<'a> {
     let last = source.members(Some(cluster)).filter_map(|node| node.commit).max().unwrap_or(0);
     if last > 0 {
         let labels = vec![t!("committed").into()];
-        bands.push(Committed { cluster, first: 1, last, hue, labels, ends_epoch: false });
+        bands.push(CommittedRange { cluster, first: 1, last, hue, labels, ends_epoch: false });
     }
-    Group { name: Name { cluster, text, hue }, bands, rows: Vec::new() }
+    Group { name: ClusterName { cluster, text, hue }, bands, rows: Vec::new() }
 }
 
 /// The groups of nodes that reach each other. There are none if the network is whole.
@@ -119,8 +119,8 @@ fn row<'a>(source: &'a LogSource<'_>, id: NodeId, node: &'a NodeState, cluster: 
         commit: node.commit.unwrap_or(0),
         compared: leader.and_then(log_end).unwrap_or(0),
         entry: Box::new(entry),
-        parts_here: false,
-        believed: None,
+        begins_subcluster: false,
+        progress: None,
         chance: None,
     }
 }

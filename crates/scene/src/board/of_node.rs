@@ -20,7 +20,7 @@ use crate::scene::{BoardMark, Mark, Scene, Words};
 use crate::view::View;
 
 use super::of_run::name;
-use super::{Board, Content, Entry, Group, Row, Table, Veil};
+use super::{Board, Content, Entry, Group, PlacedBoard, Row, Veil};
 
 /// The node that the reader is, while the board shows only what it knows.
 pub(crate) struct Knowledge<'a> {
@@ -65,7 +65,10 @@ impl<'a> Knowledge<'a> {
         let mut rows = Vec::new();
         for (nth, &node) in nodes.iter().enumerate() {
             let (row, veil) = self.row(facts, node);
-            rows.push(Row { parts_here: nth > 0 && first_key(nodes[nth - 1]) != first_key(node), ..row });
+            rows.push(Row {
+                begins_subcluster: nth > 0 && first_key(nodes[nth - 1]) != first_key(node),
+                ..row
+            });
             board.veils.extend(veil);
         }
         board.groups.push(Group { name: name(facts, self.cluster, true), bands: Vec::new(), rows });
@@ -92,8 +95,8 @@ impl<'a> Knowledge<'a> {
             commit: 0,
             compared: 0,
             entry: Box::new(move |index| me.log().get(index).map(whole)),
-            parts_here: false,
-            believed: None,
+            begins_subcluster: false,
+            progress: None,
             chance: None,
         };
         if node == me.id() {
@@ -134,7 +137,7 @@ impl<'a> Knowledge<'a> {
     }
 }
 
-impl Table<'_> {
+impl PlacedBoard<'_> {
     /// Marks the row of the reader, and what they do not know of the other rows.
     pub(super) fn you(&self, scene: &mut Scene) {
         let grid = self.grid;

@@ -17,7 +17,9 @@ use crate::palette::{Ink, Tone};
 use crate::subject::of_run::split_plan;
 use crate::view::{Target, View};
 
-use super::{Believed, Board, Committed, ConsistencyCheck, Content, Entry, Group, Name, Row, Votes};
+use super::{
+    Board, ClusterName, CommittedRange, ConsistencyCheck, Content, Entry, Group, Progress, Row, Votes,
+};
 
 /// The leader among these items. If there are several, the board could not say whose beliefs it shows.
 #[must_use]
@@ -52,14 +54,14 @@ impl<'a> Board<'a> {
             }
         }
         seated.order_by(|a, b| a.0.cmp(&b.0));
-        let believer = believer(facts, view);
-        board.believer = believer.map(|leader| leader.id);
+        let leader_of_progress = leader_of_progress(facts, view);
+        board.leader_of_progress = leader_of_progress.map(|leader| leader.id);
         for same in seated.chunk_by(|a, b| a.0.cluster == b.0.cluster) {
             let cluster = same[0].0.cluster;
             let bands = if view.asks { Vec::new() } else { bands(facts, cluster) };
             let rows = same.iter().enumerate().map(|(nth, (rank, node))| Row {
-                parts_here: nth > 0 && same[nth - 1].0.first_key != rank.first_key,
-                believed: believer.and_then(|leader| believed(leader, node)),
+                begins_subcluster: nth > 0 && same[nth - 1].0.first_key != rank.first_key,
+                progress: leader_of_progress.and_then(|leader| progress(leader, node)),
                 ..row(facts, view, node, cluster)
             });
             board.groups.push(Group { name: name(facts, cluster, true), rows: rows.collect(), bands });
@@ -93,17 +95,17 @@ fn rank<'a>(facts: &'a Facts<'a>, node: NodeId, cluster: ClusterId) -> Rank<'a> 
     Rank { first_key, epoch: Reverse(own.map_or(0, |own| own.epoch)), cluster, node }
 }
 
-pub(super) fn name(facts: &Facts, cluster: ClusterId, with_epoch: bool) -> Name {
+pub(super) fn name(facts: &Facts, cluster: ClusterId, with_epoch: bool) -> ClusterName {
     let text = match facts.lineage.get(cluster) {
         _ if !facts.is_titled() => String::new(),
         Some(record) if with_epoch => t!("{cluster}, epoch {epoch}", cluster, epoch = record.epoch),
         _ => cluster.to_string(),
     };
-    Name { cluster, text, hue: facts.hue(cluster) }
+    ClusterName { cluster, text, hue: facts.hue(cluster) }
 }
 
 /// A cluster and those that split before it, the latest first. They have one log.
-fn line_of<'a>(facts: &Facts<'a>, cluster: ClusterId) -> impl Iterator<Item = &'a ClusterRecord> + use<'a> {
+fn ancestors<'a>(facts: &Facts<'a>, cluster: ClusterId) -> impl Iterator<Item = &'a ClusterRecord> + use<'a> {
     let lineage = facts.lineage;
     std::iter::successors(lineage.get(cluster), |record| match record.parents[..] {
         [parent] => lineage.get(parent),
@@ -111,9 +113,9 @@ fn line_of<'a>(facts: &Facts<'a>, cluster: ClusterId) -> impl Iterator<Item = &'
     })
 }
 
-fn bands(facts: &Facts, cluster: ClusterId) -> Vec<Committed> {
-    let mut bands: Vec<Committed> = Vec::new();
-    for record in line_of(facts, cluster).collect::<Vec<_>>().into_iter().rev() {
+fn bands(facts: &Facts, cluster: ClusterId) -> Vec<CommittedRange> {
+    let mut bands: Vec<CommittedRange> = Vec::new();
+    for record in ancestors(facts, cluster).collect::<Vec<_>>().into_iter().rev() {
         let cluster = record.cluster;
         let ends_epoch = record.ended_us.is_some();
         let first = bands.last().map_or(1, |band| band.last + 1);
@@ -126,7 +128,7 @@ fn bands(facts: &Facts, cluster: ClusterId) -> Vec<Committed> {
             vec![t!("committed").into()]
         };
         if first <= last {
-            bands.push(Committed { cluster, first, last, hue: facts.hue(cluster), labels, ends_epoch });
+            bands.push(CommittedRange { cluster, first, last, hue: facts.hue(cluster), labels, ends_epoch });
         }
     }
     bands
@@ -139,7 +141,7 @@ fn row<'a>(facts: &'a Facts<'a>, view: &View, node: &'a NodeFacts<'a>, cluster: 
     // A spare node can still have the log of a cluster that it has left.
     let (snapshot, last) = if node.cluster.is_some() { (log.first() - 1, log.last()) } else { (0, 0) };
     let leader = facts.cluster(cluster).and_then(|cluster| facts.node(cluster.leader?));
-    let committed = line_of(facts, cluster).map(|record| facts.checks.ever_committed(record.cluster)).max();
+    let committed = ancestors(facts, cluster).map(|record| facts.checks.ever_committed(record.cluster)).max();
     let entry = move |index: Index| {
         if index > last {
             return None;
@@ -168,8 +170,8 @@ fn row<'a>(facts: &'a Facts<'a>, view: &View, node: &'a NodeFacts<'a>, cluster: 
         commit: node.commit,
         compared: leader.map_or(0, |leader| leader.log.last().index).max(committed.unwrap_or(0)),
         entry: Box::new(entry),
-        parts_here: false,
-        believed: None,
+        begins_subcluster: false,
+        progress: None,
         chance: chance.map(|chance| Votes {
             given: chance.counted(),
             of: chance.quorum.voters().len(),
@@ -180,8 +182,8 @@ fn row<'a>(facts: &'a Facts<'a>, view: &View, node: &'a NodeFacts<'a>, cluster: 
 }
 
 /// The clusters whose merge began this log, each with whether the node has its data.
-fn merged(facts: &Facts, node: &NodeFacts, cluster: ClusterId) -> Vec<(Name, bool)> {
-    let parents = line_of(facts, cluster).last().map_or(&[][..], |first| &first.parents);
+fn merged(facts: &Facts, node: &NodeFacts, cluster: ClusterId) -> Vec<(ClusterName, bool)> {
+    let parents = ancestors(facts, cluster).last().map_or(&[][..], |first| &first.parents);
     let has = |parent: ClusterId| {
         let is_own = node.disk.passed.get(&parent).is_some_and(|passed| !passed.released);
         node.cluster.is_some()
@@ -213,7 +215,7 @@ fn selected_nodes(facts: &Facts, view: &View) -> Vec<NodeId> {
 }
 
 /// The leader whose `nextIndex` and `matchIndex` the board shows.
-fn believer<'a>(facts: &'a Facts<'a>, view: &View) -> Option<&'a NodeFacts<'a>> {
+fn leader_of_progress<'a>(facts: &'a Facts<'a>, view: &View) -> Option<&'a NodeFacts<'a>> {
     if view.asks {
         return None;
     }
@@ -221,10 +223,10 @@ fn believer<'a>(facts: &'a Facts<'a>, view: &View) -> Option<&'a NodeFacts<'a>> 
     nodes.filter_map(|node| facts.node(node)).find(|node| node.standing == Standing::Leader)
 }
 
-fn believed(leader: &NodeFacts, follower: &NodeFacts) -> Option<Believed> {
+fn progress(leader: &NodeFacts, follower: &NodeFacts) -> Option<Progress> {
     let Role::Leader(leading) = leader.node?.role() else { return None };
-    let progress = leading.progress.get(&follower.id)?;
-    Some(Believed { next: progress.next, matched: progress.matched })
+    let known = leading.progress.get(&follower.id)?;
+    Some(Progress { next: known.next, matched: known.matched })
 }
 
 fn selected_cluster(facts: &Facts, view: &View) -> Option<ClusterId> {

@@ -16,7 +16,7 @@ use crate::subject::of_run::sign;
 use crate::text::{clip, width};
 
 use super::columns::{Column, room_to_write};
-use super::{ConsistencyCheck, Content, Entry, Row, Table};
+use super::{ConsistencyCheck, Content, Entry, PlacedBoard, Row};
 
 /// The room between the entries of two terms, relative to the text size.
 const GAP: f32 = 0.2;
@@ -27,7 +27,7 @@ const BELOW: f32 = 2.0;
 /// The smallest text that the last row of a room can read, in pixels.
 const HALL_LETTERS: f32 = 20.0;
 
-impl Table<'_> {
+impl PlacedBoard<'_> {
     pub(super) fn rows(&self, scene: &mut Scene) {
         let values = self.values();
         let mut rows: Vec<RowMark> = self.placed().map(|(row, y)| self.row(row, y, values)).collect();
@@ -92,13 +92,13 @@ impl Table<'_> {
             cells[nth].x += left;
             cells[nth].w = (cells[nth].w - left - right).max(1.0);
         }
-        let next = row.believed.and_then(|believed| self.columns.at(believed.next).zip(Some(believed.next)));
+        let next = row.progress.and_then(|progress| self.columns.at(progress.next).zip(Some(progress.next)));
         let is_awaited =
             |column: &&Column| room_to_write(self.view) > 0 || next.is_some_and(|(own, _)| own == *column);
         for column in self.columns.all.iter().filter(|column| column.first > row.last).filter(is_awaited) {
             cells.push(BoardCell::new(CellKind::Missing, column.x + gap / 2.0, column.w - gap, Ink::Muted));
         }
-        let matched = row.believed.map(|believed| believed.matched).filter(|&matched| matched > 0);
+        let matched = row.progress.map(|progress| progress.matched).filter(|&matched| matched > 0);
         let left = grid.term - grid.letters;
         RowMark {
             node: row.node,
@@ -127,7 +127,7 @@ impl Table<'_> {
             let x = self.grid.logs_left + w * nth as f32;
             let ink = Ink::cluster(name.hue, 0, Tone::Solid);
             let kind = if *is_held { CellKind::Merged } else { CellKind::Missing };
-            BoardCell { text: name.text.clone(), is_known: *is_held, ..BoardCell::new(kind, x, w, ink) }
+            BoardCell { text: name.text.clone(), is_filled: *is_held, ..BoardCell::new(kind, x, w, ink) }
         });
         let mut cells: Vec<BoardCell> = merged.collect();
         if row.snapshot > 0 {
@@ -137,7 +137,7 @@ impl Table<'_> {
             let texts = [t!("snapshot up to {index}", index), t!("snapshot").into(), format!("≤{index}")];
             let text = texts.into_iter().find(|text| width(text, letters) + 2.0 * GAP * letters <= w);
             let cell = BoardCell::new(CellKind::Snapshot, left, w, Ink::Down);
-            cells.push(BoardCell { text: text.unwrap_or_default(), is_known: true, ..cell });
+            cells.push(BoardCell { text: text.unwrap_or_default(), is_filled: true, ..cell });
         }
         cells
     }
@@ -164,7 +164,7 @@ impl Table<'_> {
         let cell = BoardCell::new(CellKind::Entry, left, right - left, entry.ink);
         let cell = BoardCell {
             indexes: (first, last),
-            is_known: last <= row.commit,
+            is_filled: last <= row.commit,
             differs: entry.differs,
             ..cell
         };
@@ -226,7 +226,7 @@ impl Table<'_> {
             Some(own) if own != term => Some(t!("term {own}, not {term}", own, term)),
             _ => None,
         };
-        let end = row.last.max(index).max(row.believed.map_or(0, |believed| believed.next));
+        let end = row.last.max(index).max(row.progress.map_or(0, |progress| progress.next));
         let left = self.columns.at(end).map_or(column.right(), Column::right) + 0.5 * letters;
         let note = note.filter(|note| left + BOLD * width(note, letters) < self.grid.logs_right);
         let note = note.map(|note| Words {

@@ -39,13 +39,13 @@ fn line(row: &Row<'_>) -> String {
     } else {
         t!("no vote").into()
     };
-    let believed =
-        row.believed.map(|believed| format!("nextIndex {}, matchIndex {}", believed.next, believed.matched));
+    let progress =
+        row.progress.map(|progress| format!("nextIndex {}, matchIndex {}", progress.next, progress.matched));
     let chance = row.chance.map(|votes| match votes.wins {
         true => t!("can win with {given} of {all} votes", given = votes.given, all = votes.of),
         false => t!("cannot win with {given} of {all} votes", given = votes.given, all = votes.of),
     });
     let differs = first_difference(row).map(|index| t!("differs from entry {index} on", index));
-    let parts = [Some(t!("last index {index}", index = row.last)), Some(vote), differs, believed, chance];
+    let parts = [Some(t!("last index {index}", index = row.last)), Some(vote), differs, progress, chance];
     format!("{}: {}", row.node, parts.into_iter().flatten().collect::<Vec<_>>().join("; "))
 }

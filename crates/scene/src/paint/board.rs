@@ -125,7 +125,7 @@ fn hatch(frame: Rect, ink: Ink, brush: &mut dyn Brush) {
 
 fn row(row: &RowMark, brush: &mut dyn Brush) {
     for cells in row.cells.chunk_by(|_, next| next.joins) {
-        term(row, cells, brush);
+        boxes(row, cells, brush);
     }
     if row.letters >= READABLE {
         for text in &row.texts {
@@ -133,7 +133,7 @@ fn row(row: &RowMark, brush: &mut dyn Brush) {
         }
         // A change of font takes longer than a text, so all terms come first.
         for cell in &row.cells {
-            title(row, cell, brush);
+            cell_text(row, cell, brush);
         }
         for cell in &row.cells {
             value(row, cell, brush);
@@ -164,7 +164,7 @@ fn row(row: &RowMark, brush: &mut dyn Brush) {
 }
 
 /// The boxes of cells that touch.
-fn term(row: &RowMark, cells: &[BoardCell], brush: &mut dyn Brush) {
+fn boxes(row: &RowMark, cells: &[BoardCell], brush: &mut dyn Brush) {
     let around =
         |cells: &[BoardCell]| Some(row.frame_of(cells.first()?).joined(&row.frame_of(cells.last()?)));
     let Some(frame) = around(cells) else { return };
@@ -177,18 +177,18 @@ fn term(row: &RowMark, cells: &[BoardCell], brush: &mut dyn Brush) {
         brush.stroke(Stroke::new(ink, 1.5).dashed(2.0, 4.0));
         return;
     }
-    let known = cells.iter().take_while(|cell| cell.is_known).count();
-    brush.plate(frame, corner, if known == cells.len() { ink } else { Ink::OnSolid }, 1.0);
+    let filled_count = cells.iter().take_while(|cell| cell.is_filled).count();
+    brush.plate(frame, corner, if filled_count == cells.len() { ink } else { Ink::OnSolid }, 1.0);
     brush.stroke(Stroke::new(ink, line));
-    if known < cells.len()
-        && let Some(filled) = around(&cells[..known])
+    if filled_count < cells.len()
+        && let Some(filled) = around(&cells[..filled_count])
     {
         brush.plate(filled, corner, ink, 1.0);
     }
-    let (filled, open) = cells.split_at(known);
+    let (filled, open) = cells.split_at(filled_count);
     for (cells, ink) in [(filled, Ink::OnSolid), (open, ink)] {
         for cell in cells.iter().filter(|cell| cell.differs) {
-            hatch(row.frame_of(cell), if cell.is_known { Ink::OnSolid } else { Ink::Muted }, brush);
+            hatch(row.frame_of(cell), if cell.is_filled { Ink::OnSolid } else { Ink::Muted }, brush);
         }
         if cells.iter().any(|cell| cell.joins) {
             brush.begin();
@@ -209,12 +209,12 @@ fn write(cell: &BoardCell, text: &str, at: Point, face: Face, brush: &mut dyn Br
     if cell.differs {
         let wide = (BOLD * width(text, face.size)).min(cell.w - 4.0);
         let ground = Rect::new(at.x - wide / 2.0, at.y - 0.48 * face.size, wide, 0.96 * face.size);
-        brush.plate(ground, 0.3 * face.size, if cell.is_known { cell.ink } else { Ink::OnSolid }, 1.0);
+        brush.plate(ground, 0.3 * face.size, if cell.is_filled { cell.ink } else { Ink::OnSolid }, 1.0);
     }
-    brush.text(text, at, Face { ink: if cell.is_known { Ink::OnSolid } else { face.ink }, ..face });
+    brush.text(text, at, Face { ink: if cell.is_filled { Ink::OnSolid } else { face.ink }, ..face });
 }
 
-fn title(row: &RowMark, cell: &BoardCell, brush: &mut dyn Brush) {
+fn cell_text(row: &RowMark, cell: &BoardCell, brush: &mut dyn Brush) {
     let middle = row.frame_of(cell).centre();
     let size = row.letters;
     let at = match row.values {

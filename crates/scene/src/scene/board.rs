@@ -109,8 +109,8 @@ pub struct BoardCell {
     pub value: String,
     /// Whether it touches the cell before it, because both have the same term.
     pub joins: bool,
-    /// Whether the node knows that it is committed. Then it is filled.
-    pub is_known: bool,
+    /// Whether the node knows that it is committed. The cell of a merged cluster is filled if the node has its data.
+    pub is_filled: bool,
     /// Whether it differs from the committed entry, or from that of the leader. Then it is hatched.
     pub differs: bool,
     pub is_noop: bool,
@@ -132,7 +132,7 @@ impl BoardCell {
             text: String::new(),
             value: String::new(),
             joins: false,
-            is_known: false,
+            is_filled: false,
             differs: false,
             is_noop: false,
             is_config: false,
@@ -199,7 +199,7 @@ impl BoardMark {
             let kind = match cell.kind {
                 CellKind::Fold { .. } | CellKind::Snapshot | CellKind::Merged => Sign::Fold,
                 CellKind::Missing => Sign::Believed,
-                CellKind::Entry if cell.is_known => Sign::Committed,
+                CellKind::Entry if cell.is_filled => Sign::Committed,
                 CellKind::Entry => Sign::Uncommitted,
             };
             [Some(kind), cell.differs.then_some(Sign::Outvoted)]

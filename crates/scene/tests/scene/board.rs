@@ -41,7 +41,7 @@ fn read(row: &RowMark) -> String {
             "{}{}{}",
             cell.text,
             if cell.differs { "*" } else { "" },
-            if cell.is_known { "+" } else { "" }
+            if cell.is_filled { "+" } else { "" }
         )
     };
     row.cells.iter().filter(|cell| cell.kind != CellKind::Missing).map(text).collect::<Vec<_>>().join(" ")
@@ -88,12 +88,12 @@ fn holds_the_logs(scene: &Scene, world: &World, what: &str) {
         for cell in row.cells.iter().filter(|cell| cell.indexes.0 > 0) {
             let (first, last) = cell.indexes;
             assert_eq!(first, next, "{what}: {}", row.node);
-            assert_eq!(cell.is_known, last <= node.commit(), "{what}: {} at {last}", row.node);
+            assert_eq!(cell.is_filled, last <= node.commit(), "{what}: {} at {last}", row.node);
             let is_in_band =
                 bands(scene).iter().any(|band| band.frame.grown(0.5).overlaps(&row.frame_of(cell)));
             let is_sound = world.checks().first_violation().is_none();
             assert!(
-                is_in_band || !cell.is_known || !is_sound,
+                is_in_band || !cell.is_filled || !is_sound,
                 "{what}: {} at {last} is outside the band",
                 row.node
             );
@@ -155,7 +155,7 @@ fn the_band_of_lesson_6_stays_through_crashes() {
         let inside = || scene.rows().flat_map(|row| &row.cells).filter(|cell| cell.x < end);
         let length = inside().map(|cell| cell.indexes.1).max().unwrap_or(0);
         assert!(length >= before, "step {place}: {length} after {before}");
-        unknown += inside().filter(|cell| !cell.is_known).count();
+        unknown += inside().filter(|cell| !cell.is_filled).count();
         before = length;
     }
     assert!(before > 1 && unknown > 0, "the band and the filled cells are two marks");

@@ -33,7 +33,7 @@ fn other_rows_have_only_what_the_message_says() {
                 let shown: Vec<_> =
                     row.cells.iter().map(|cell| (cell.indexes.0, Some(cell.text.clone()))).collect();
                 assert_eq!(shown, real, "{} in {}", row.node, game.name());
-                assert!(row.cells.iter().all(|cell| !cell.differs && (row.node == node || !cell.is_known)));
+                assert!(row.cells.iter().all(|cell| !cell.differs && (row.node == node || !cell.is_filled)));
             }
             let tells = |mark: &Mark| matches!(mark, Mark::Node(it) if ![node, turn.message.from].contains(&it.id) && it.face != Face::Follower);
             assert!(!scene.marks.iter().any(tells), "{}", game.name());
