@@ -53,6 +53,7 @@ pub(super) struct Columns {
 }
 
 impl Columns {
+    /// First finds the room and the least width of a column, then chooses the columns, and at last shares out what is left.
     pub(super) fn of(board: &Board<'_>, grid: &Grid, view: &View) -> Self {
         let letters = grid.letters;
         let most = if view.width < SMALL { COLUMNS_MAX_NARROW } else { COLUMNS_MAX };
@@ -67,6 +68,7 @@ impl Columns {
 
         let terms = board.rows().filter_map(|row| (row.entry)(row.last)?.term);
         let digits = terms.max().map_or(0.0, |term| 1.13 * width(&term.to_string(), letters));
+        // The least width of a column with one index.
         let single = digits.max(width(&end.to_string(), letters))
             + if view.width < SMALL { 0.15 } else { 0.3 } * letters;
         let need = |&(first, last): &(Index, Index)| {
@@ -79,6 +81,7 @@ impl Columns {
         let spans = if end <= most as Index && end as f32 * single <= room {
             (1..=end).map(|index| (index, index)).collect()
         } else {
+            // Not all indexes have room. The earlier a wish comes, the surer is its column.
             let open = unfolded.into_iter().flat_map(|last| (last.saturating_sub(window - 1)..=last).rev());
             let is_held =
                 |index: &Index| board.rows().any(|row| (row.snapshot + 1..=row.last).contains(index));
@@ -87,6 +90,7 @@ impl Columns {
         };
 
         let needed: f32 = spans.iter().map(need).sum();
+        // Columns that short logs do not need yet get their share, too.
         let slots = spans.len().max(LEAST_COLUMNS.min((room / single) as usize));
         let free = room - needed - single * (slots - spans.len()) as f32;
         let more = (free / slots as f32).min(WIDEST * letters - single);

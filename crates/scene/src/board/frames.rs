@@ -18,26 +18,8 @@ impl PlacedBoard<'_> {
     pub(super) fn frames(&self, scene: &mut Scene) {
         let groups = || self.board.groups.iter().enumerate().map(|(nth, group)| (group, self.frame(nth)));
         scene.marks.extend(groups().map(|(group, frame)| self.hull(group, frame)));
-        let mut bands: Vec<Band> = Vec::new();
-        let mut above = 0..0;
-        for (nth, (group, frame)) in groups().enumerate() {
-            let top = frame.y + self.above_indexes(nth);
-            let first = bands.len();
-            let mut joined = first;
-            for band in group.bands.iter().map(|band| self.band(band, top, frame.bottom())) {
-                // The log before a split belongs to all its subclusters.
-                match above.clone().find(|&place: &usize| bands[place].cluster == band.cluster) {
-                    Some(place) => {
-                        bands[place].frame = bands[place].frame.joined(&band.frame);
-                        joined = joined.min(place);
-                    }
-                    None => bands.push(band),
-                }
-            }
-            above = joined..bands.len();
-        }
         // Earlier bands are drawn later, so that nothing covers the bar at the end of an epoch.
-        scene.marks.extend(bands.into_iter().rev().map(|band| Mark::Board(BoardMark::Band(band))));
+        scene.marks.extend(self.bands().into_iter().rev().map(|band| Mark::Board(BoardMark::Band(band))));
         self.seams(scene);
         self.cut(scene);
         for (nth, (group, frame)) in groups().enumerate() {
@@ -49,6 +31,30 @@ impl PlacedBoard<'_> {
             scene.marks.push(Mark::Board(BoardMark::Head(group.name.cluster, texts)));
         }
         self.hidden(scene);
+    }
+
+    /// The bands of all groups. The log before a split belongs to all its subclusters, so its band goes on through their
+    /// hulls, as long as they are neighbours.
+    fn bands(&self) -> Vec<Band> {
+        let mut bands: Vec<Band> = Vec::new();
+        // The places of the bands that reach into the group above.
+        let mut above = 0..0;
+        for (nth, group) in self.board.groups.iter().enumerate() {
+            let frame = self.frame(nth);
+            let top = frame.y + self.above_indexes(nth);
+            let mut first_here = bands.len();
+            for band in group.bands.iter().map(|band| self.band(band, top, frame.bottom())) {
+                match above.clone().find(|&place: &usize| bands[place].cluster == band.cluster) {
+                    Some(place) => {
+                        bands[place].frame = bands[place].frame.joined(&band.frame);
+                        first_here = first_here.min(place);
+                    }
+                    None => bands.push(band),
+                }
+            }
+            above = first_here..bands.len();
+        }
+        bands
     }
 
     /// The height of a hull above its line of indexes. The first one also has the titles of the columns.
@@ -177,6 +183,7 @@ impl PlacedBoard<'_> {
                 shown.filter(move |&index| differs(row, index)).map(move |index| index <= committed)
             })
         });
+        // `true` is a difference inside a band. Only those after the bands are differences from the leader.
         match (differing.max(), &self.board.leader) {
             (Some(false), Some(leader)) => {
                 legend.push((Symbol::Differs, t!("differs from {leader}", leader)));
@@ -220,6 +227,7 @@ impl PlacedBoard<'_> {
             self.placed().map(|(row, y)| (self.side_of(row.node), y)).collect();
         let borders = || rows.windows(2).filter(|pair| pair[0].0 != pair[1].0);
         let sides = (0..self.board.sides.len()).filter(|&side| rows.iter().any(|row| row.0 == Some(side)));
+        // If each side stands together, there is one border less than there are sides.
         if borders().count() < sides.count() {
             let line = |y: f32| (pt(grid.left, y), pt(grid.right, y));
             let lines: Vec<_> = borders().map(|pair| line(pair[0].1 + grid.pitch / 2.0)).collect();

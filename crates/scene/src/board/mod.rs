@@ -36,6 +36,8 @@ pub use worksheet::worksheet;
 
 /// With more rows than this, the board shows only one cluster.
 const ROWS_MAX: usize = 9;
+/// What a row has in the place of a vote that its node has not given yet.
+const NO_VOTE: &str = "–";
 
 /// What the board shows.
 #[derive(Default)]

@@ -11,7 +11,7 @@ use crate::palette::{Ink, Tone, step_of_term};
 use crate::subject::of_log::{LogSource, log_end};
 use crate::view::{Target, View};
 
-use super::{Board, ClusterName, CommittedRange, Content, Entry, Group, Row};
+use super::{Board, ClusterName, CommittedRange, Content, Entry, Group, NO_VOTE, Row};
 
 impl<'a> Board<'a> {
     pub(crate) fn of_log(source: &'a LogSource<'_>, view: &View) -> Self {
@@ -110,7 +110,7 @@ fn row<'a>(source: &'a LogSource<'_>, id: NodeId, node: &'a NodeState, cluster: 
         term: node.term.map_or_else(|| "?".into(), |term| term.term.to_string()),
         vote: match node.vote {
             Some(Vote::For(other)) => source.names.get(other.place()).cloned().unwrap_or_default(),
-            Some(Vote::NotYet) => "–".into(),
+            Some(Vote::NotYet) => NO_VOTE.into(),
             None => "?".into(),
         },
         merged: Vec::new(),

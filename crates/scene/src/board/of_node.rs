@@ -20,7 +20,7 @@ use crate::scene::{BoardMark, Mark, Scene, Words};
 use crate::view::View;
 
 use super::of_run::name;
-use super::{Board, Content, Entry, Group, PlacedBoard, Row, Veil};
+use super::{Board, Content, Entry, Group, NO_VOTE, PlacedBoard, Row, Veil};
 
 /// The node that the reader is, while the board shows only what it knows.
 pub(crate) struct Knowledge<'a> {
@@ -101,7 +101,7 @@ impl<'a> Knowledge<'a> {
         };
         if node == me.id() {
             row.term = me.at().term.to_string();
-            row.vote = me.voted_for().map_or_else(|| "–".into(), |it| it.to_string());
+            row.vote = me.voted_for().map_or_else(|| NO_VOTE.into(), |it| it.to_string());
             row.snapshot = me.log().base().index;
             row.last = me.log().last().index;
             row.commit = me.commit();

@@ -18,7 +18,8 @@ use crate::subject::of_run::split_plan;
 use crate::view::{Target, View};
 
 use super::{
-    Board, ClusterName, CommittedRange, ConsistencyCheck, Content, Entry, Group, Progress, Row, Votes,
+    Board, ClusterName, CommittedRange, ConsistencyCheck, Content, Entry, Group, NO_VOTE, Progress, Row,
+    Votes,
 };
 
 /// The leader among these items. If there are several, the board could not say whose beliefs it shows.
@@ -148,6 +149,7 @@ fn row<'a>(facts: &'a Facts<'a>, view: &View, node: &'a NodeFacts<'a>, cluster: 
         }
         let page = log.at(index)?;
         let id = page.entry.id;
+        // A leader of an earlier term cannot know what is right.
         let of_leader = || leader.filter(|leader| leader.at >= id.at)?.log.id(index);
         let right = facts.checks.committed_entry(page.cluster, index).or_else(of_leader);
         Some(Entry {
@@ -163,7 +165,7 @@ fn row<'a>(facts: &'a Facts<'a>, view: &View, node: &'a NodeFacts<'a>, cluster: 
     Row {
         node: node.id,
         term: node.at.term.to_string(),
-        vote: node.disk.voted_for.map_or_else(|| "–".into(), |vote| vote.to_string()),
+        vote: node.disk.voted_for.map_or_else(|| NO_VOTE.into(), |vote| vote.to_string()),
         merged: merged(facts, node, cluster),
         snapshot,
         last,

@@ -86,6 +86,7 @@ impl PlacedBoard<'_> {
             cells.extend(next);
         }
         let gap = GAP * grid.letters;
+        // Cells of one term touch. All others give half of a gap on that side.
         for nth in 0..cells.len() {
             let left = if cells[nth].joins { 0.0 } else { gap / 2.0 };
             let right = if cells.get(nth + 1).is_some_and(|next| next.joins) { 0.0 } else { gap / 2.0 };
@@ -93,6 +94,7 @@ impl PlacedBoard<'_> {
             cells[nth].w = (cells[nth].w - left - right).max(1.0);
         }
         let next = row.progress.and_then(|progress| self.columns.at(progress.next).zip(Some(progress.next)));
+        // After the end of the log, a column has an empty cell only if something is expected there.
         let is_awaited =
             |column: &&Column| room_to_write(self.view) > 0 || next.is_some_and(|(own, _)| own == *column);
         for column in self.columns.all.iter().filter(|column| column.first > row.last).filter(is_awaited) {
@@ -191,6 +193,7 @@ impl PlacedBoard<'_> {
             _ => String::new(),
         };
         let value = fitted(value, self.value_letters(), room);
+        // The letter of a step stands in for its name, if the name has no room.
         let fits = |sign: &char| {
             (value.is_empty() || value.ends_with('…'))
                 && BOLD * width(&format!("{text}{sign}"), letters) < cell.w

@@ -9,7 +9,7 @@ use crate::facts::Facts;
 use crate::view::View;
 
 use super::columns::first_difference;
-use super::{Board, Knowledge, Row};
+use super::{Board, Knowledge, NO_VOTE, Row};
 
 /// One line for each band and each row. The outline has the terms of the entries, so they are not here.
 #[must_use]
@@ -34,11 +34,8 @@ pub fn in_words(world: &World, view: &View) -> Vec<String> {
 }
 
 fn line(row: &Row<'_>) -> String {
-    let vote = if row.vote.starts_with('n') {
-        t!("voted for {node}", node = &row.vote)
-    } else {
-        t!("no vote").into()
-    };
+    let vote =
+        if row.vote == NO_VOTE { t!("no vote").into() } else { t!("voted for {node}", node = &row.vote) };
     let progress =
         row.progress.map(|progress| format!("nextIndex {}, matchIndex {}", progress.next, progress.matched));
     let chance = row.chance.map(|votes| match votes.wins {
