@@ -32,6 +32,10 @@ const OF_EXCEL: [&Encoding; 15] = [
     encoding_rs::WINDOWS_1258,
     encoding_rs::WINDOWS_874,
 ];
+/// The letters outside ASCII of the languages of Windows-1250: Czech, Slovak, Polish, Hungarian, Croatian with Slovene, and
+/// Romanian.
+const CENTRAL_ALPHABETS: [&str; 6] =
+    ["áčďéěíňóřšťúůýž", "áäčďéíĺľňóôŕšťúýž", "ąćęłńóśźż", "áéíóöőúüű", "čćđšž", "ăâîşţ"];
 
 fn guess(bytes: &[u8]) -> &'static Encoding {
     // ASCII says nothing, except for the letters just before another one.
@@ -39,6 +43,34 @@ fn guess(bytes: &[u8]) -> &'static Encoding {
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
     detector.feed(&rest[..rest.len().min(DETECTED_BYTES)], rest.len() <= DETECTED_BYTES);
     detector.guess(None, Utf8Detection::Deny)
+}
+
+/// The detector expects a text in one language, but the names of a class come from many. A few names like `Šimon` make it
+/// take Windows-1252 for Windows-1250, although both have this letter, and then `Cœur` becomes `Cśur`. So if the letters are
+/// not those of one language, it is asked again, only about the words in which the two differ.
+fn guess_for_names(bytes: &[u8]) -> &'static Encoding {
+    let central = encoding_rs::WINDOWS_1250;
+    let western = encoding_rs::WINDOWS_1252;
+    let first = guess(bytes);
+    if first != central || has_one_central_alphabet(&central.decode_without_bom_handling(bytes).0) {
+        return first;
+    }
+    let words = bytes.split(|byte| byte.is_ascii() && !byte.is_ascii_alphabetic());
+    let differs =
+        |word: &&[u8]| central.decode_without_bom_handling(word) != western.decode_without_bom_handling(word);
+    // The detector also judges how a word ends, so the last one needs its space, too.
+    let disputed: Vec<u8> = words.filter(differs).flat_map(|word| [word, b" "].concat()).collect();
+    if guess(&disputed) == western { western } else { central }
+}
+
+/// Whether one language has nine of ten of the letters outside ASCII. A few students come from elsewhere.
+fn has_one_central_alphabet(text: &str) -> bool {
+    let letters: Vec<char> =
+        text.to_lowercase().chars().filter(|c| !c.is_ascii() && c.is_alphabetic()).collect();
+    CENTRAL_ALPHABETS.iter().any(|alphabet| {
+        let known = letters.iter().filter(|&&letter| alphabet.contains(letter)).count();
+        10 * known >= 9 * letters.len()
+    })
 }
 
 /// `None` if the bytes cannot be a text in this encoding.
@@ -77,7 +109,7 @@ pub(crate) fn readings(bytes: &[u8]) -> Result<Vec<Reading>, String> {
         Err(_) => {}
     }
     let mut readings: Vec<Reading> = Vec::new();
-    for encoding in [guess(bytes)].into_iter().chain(OF_EXCEL) {
+    for encoding in [guess_for_names(bytes)].into_iter().chain(OF_EXCEL) {
         let Some(text) = decode(bytes, encoding).map(|text| with_bom(&text)) else { continue };
         if readings.iter().all(|known| known.text != text) {
             readings.push(Reading { guessed_encoding: Some(encoding.name().to_owned()), text });
@@ -133,6 +165,10 @@ mod tests {
         for (encoding, names) in [
             (encoding_rs::WINDOWS_1252, "Zoë Müller\nJosé García\nSeán O’Brien\nFrançois Lefèvre"),
             (encoding_rs::WINDOWS_1250, "Łukasz Wróbel\nMałgorzata Dąbrowska\nPaweł Zając"),
+            (encoding_rs::WINDOWS_1252, "Šimon O’Brien\nŽofia Cœur"),
+            (encoding_rs::WINDOWS_1250, "Šimon Dvořák\nŽofie Černá"),
+            (encoding_rs::WINDOWS_1250, "Šimon Dvořák\nŽofie Němcová\nJörg Müller\nPaweł Zając"),
+            (encoding_rs::WINDOWS_1250, "Žiga Kovač\nŠpela Zupančič\nUroš Božič"),
             (encoding_rs::WINDOWS_1251, "Иван Петров\nМария Смирнова"),
             (encoding_rs::GBK, "王伟\n李娜\n张敏\n刘洋\n陈静"),
             (encoding_rs::SHIFT_JIS, "佐藤 さくら\n鈴木 一郎\n高橋 ケン"),

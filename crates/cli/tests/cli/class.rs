@@ -232,6 +232,7 @@ fn names_in_the_encodings_of_excel_come_back_whole() {
     let western = b"Name;Number\r\n\x8aimon O\x92Brien;1\r\n\x8eofia C\x9cur;2\r\n";
     let guessed = grade("class-encoding", &files, western, &["--gradebook"]);
     assert_eq!(with_point(&guessed), ["Šimon O’Brien"]);
+    assert!(out(&guessed).contains("Žofia Cœur"), "{}", out(&guessed));
     let said = err(&guessed);
     assert!(said.contains("encoding of the class list is unclear") && said.contains("--encoding"), "{said}");
     let named = grade("class-encoding", &files, western, &["--gradebook", "--encoding", "windows-1252"]);
