@@ -10,7 +10,8 @@ use clap::Args;
 use recraft_marks::containers::{self, Unpacker};
 use recraft_marks::table::{self, Points};
 use recraft_marks::{
-    Assignment, Class, ClassList, Course, Filling, Finder, Gradebook, Host, Marks, counting, tally,
+    Assignment, Class, ClassList, Course, Filling, Finder, Found, Gradebook, Host, Marks, Reading, counting,
+    tally,
 };
 
 use crate::files::{Bad, load, print, read};
@@ -79,8 +80,8 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     if places.is_empty() {
         return Err("name the hand-ins after the tasks: a folder, or files".into());
     }
-    let class =
-        options.class.as_deref().map(|path| class_list(path, options.encoding.as_deref())).transpose()?;
+    let readings =
+        options.class.as_deref().map(|path| class_readings(path, options.encoding.as_deref())).transpose()?;
     let mut finder = Finder::default();
     let mut folders = BTreeSet::new();
     let mut look_into = |piece| finder.look_into(piece);
@@ -88,17 +89,15 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     for place in &places {
         add_files(place, place, &mut folders, &mut unpacker);
     }
+    let found = finder.finish();
+    let class = readings.map(|readings| class_list(&readings, &found)).transpose()?;
     let host = Host {
         threads: std::thread::available_parallelism().map_or(1, usize::from),
         stops: interrupt::asked,
         tells: show_progress,
     };
-    let marks = recraft_marks::grade(
-        &course,
-        finder.finish(),
-        class.as_ref().map(|list| Class { list, chosen: &[] }),
-        host,
-    );
+    let marks =
+        recraft_marks::grade(&course, found, class.as_ref().map(|list| Class { list, chosen: &[] }), host);
     if course.is_empty() {
         return Err(no_task(&marks));
     }
@@ -177,23 +176,29 @@ fn show_progress(done: usize, all: usize) {
     }
 }
 
-/// Reads the class list. If its encoding is a guess, this says so.
-fn class_list(path: &Path, encoding: Option<&str>) -> Result<ClassList, String> {
+/// The texts that the class list can be. A file that is no list is refused now, before the teacher pastes any codes.
+fn class_readings(path: &Path, encoding: Option<&str>) -> Result<Vec<Reading>, String> {
     let in_file = |why: String| format!("{}: {why}", path.display());
     let bytes = read(path, containers::BYTES_MAX).map_err(|error| in_file(error.to_string()))?;
     let readings = containers::table_of(&bytes, encoding).map_err(in_file)?;
-    let likely = &readings[0];
-    let class = ClassList::read(&likely.text).map_err(in_file)?;
+    ClassList::read(&readings[0].text).map_err(in_file)?;
+    Ok(readings)
+}
+
+/// The class list in the reading that fits the hand-ins. If its encoding is a guess, this says so.
+fn class_list(readings: &[Reading], found: &[Found]) -> Result<ClassList, String> {
+    let likely = &readings[Reading::most_likely(readings, found)];
     if let Some(guess) = &likely.guessed_encoding {
-        eprintln!("The encoding of the class list is unclear. It was read as {guess}: {}", likely.sample());
+        let sample = likely.sample(readings);
+        eprintln!("The encoding of the class list is unclear. It was read as {guess}: {sample}");
         eprintln!("  If these letters are wrong, save the list as “CSV UTF-8”, or add `--encoding NAME`.");
-        let others: Vec<&str> =
-            readings[1..].iter().filter_map(|other| other.guessed_encoding.as_deref()).collect();
+        let encodings = readings.iter().filter_map(|reading| reading.guessed_encoding.as_deref());
+        let others: Vec<&str> = encodings.filter(|other| other != guess).collect();
         if !others.is_empty() {
             eprintln!("  It can also be {}.", others.join(", "));
         }
     }
-    Ok(class)
+    ClassList::read(&likely.text).map_err(|why| format!("the class list cannot be read: {why}"))
 }
 
 /// Separates the tasks and lessons from the places of the hand-ins. A scenario without a task and without questions can

@@ -3,7 +3,6 @@
 use std::ops::Deref;
 
 use csv_core::{ReadFieldResult, ReaderBuilder};
-use recraft_sim::code_of_record;
 use recraft_words::{t, tn};
 
 use crate::names::{likeness, sorted_words};
@@ -48,38 +47,6 @@ const TOTALS: [&str; 12] = [
     "promedio",
     "durchschnitt",
 ];
-
-/// The text of a class list in one encoding.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reading {
-    /// `None` if there is no doubt about the encoding.
-    pub guessed_encoding: Option<String>,
-    pub text: String,
-}
-
-code_of_record!(Reading { guessed_encoding, text });
-
-impl Reading {
-    pub(crate) const fn certain(text: String) -> Self {
-        Self { guessed_encoding: None, text }
-    }
-
-    /// A few cells in which the teacher sees whether the encoding is right. Each has a letter that the others lack.
-    #[must_use]
-    pub fn sample(&self) -> String {
-        let mut cells: Vec<String> = Vec::new();
-        for cell in self.text.split([',', ';', '\t', '"', '\r', '\n', BOM]) {
-            let cell = one_line(cell.trim(), 30);
-            if cell.chars().any(|c| !c.is_ascii() && !cells.iter().any(|shown| shown.contains(c))) {
-                cells.push(cell);
-            }
-            if cells.len() == 4 {
-                break;
-            }
-        }
-        cells.join(", ")
-    }
-}
 
 /// A line of a table. It stands for its cells without the spaces around them.
 #[derive(Clone, Debug, Default)]

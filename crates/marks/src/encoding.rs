@@ -8,7 +8,8 @@ use encoding_rs::Encoding;
 use recraft_share::hand_in::MARK;
 use recraft_words::t;
 
-use crate::class::{BOM, Reading};
+use crate::Reading;
+use crate::class::BOM;
 
 /// The detector is slow, and so many bytes are enough for it.
 const DETECTED_BYTES: usize = 64 * 1024;

@@ -23,12 +23,13 @@ mod json;
 mod judged;
 mod names;
 mod owner;
+mod reading;
 mod scale;
 mod students;
 pub mod table;
 pub mod tally;
 
-pub use class::{ClassList, Reading};
+pub use class::ClassList;
 pub use course::{Assignment, Course};
 pub use found::{Finder, Found, NoHandIn, Piece};
 pub use gradebook::{Filling, Gradebook, gradebook};
@@ -36,6 +37,7 @@ pub use gradebook::{Filling, Gradebook, gradebook};
 pub use json::{json, json_of_one};
 pub use judged::EVENTS_MAX;
 pub use owner::Unclear;
+pub use reading::Reading;
 pub use students::{EqualRuns, Mark, Marks, Student};
 
 /// How the host follows and stops the work.

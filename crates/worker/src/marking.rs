@@ -4,7 +4,7 @@ use recraft_marks::counting::{self, HandedIn};
 use recraft_marks::table::{self, Points};
 use recraft_marks::tally::{Tally, tallies};
 use recraft_marks::{
-    Assignment, Class, ClassList, Filling, Finder, Gradebook, Host, Piece, Unclear, grade, gradebook,
+    Assignment, Class, ClassList, Filling, Finder, Gradebook, Host, Piece, Reading, Unclear, grade, gradebook,
 };
 use recraft_protocol::edition::Edition;
 use recraft_script::parse;
@@ -16,8 +16,8 @@ pub struct Marking {
     /// The tasks, lessons and quizzes, each with its name in hand-ins.
     pub subjects: Vec<(String, Subject)>,
     pub pieces: Vec<Piece>,
-    /// The text of the class list.
-    pub class: Option<String>,
+    /// The readings of the class list. The one that fits the hand-ins is used. There are none without a list.
+    pub class: Vec<Reading>,
     /// What the teacher has chosen in each unclear case.
     pub chosen: Vec<Option<u32>>,
     /// The column of the class list for the points, if the teacher has chosen one.
@@ -60,11 +60,13 @@ pub struct Marked {
     pub excel: String,
     /// The class list with the points, if there is one.
     pub gradebook: Option<Gradebook>,
+    /// The place of the reading of the class list that was used.
+    pub reading: usize,
 }
 
 code_of_record!(Marking { subjects, pieces, class, chosen, column, thresholds, points });
 code_of_choice!(Subject { 0 => Scenario { text, edition, earlier }, 1 => Quiz { title, templates } });
-code_of_record!(Marked { rows, warnings, unclear, remarks, tallies, works, csv, excel, gradebook });
+code_of_record!(Marked { rows, warnings, unclear, remarks, tallies, works, csv, excel, gradebook, reading });
 
 pub(crate) fn mark(
     Marking { subjects, pieces, class, chosen, column, thresholds, points }: Marking,
@@ -81,16 +83,17 @@ pub(crate) fn mark(
             assignment.ok_or_else(|| t!("“{name}” has no task and no questions, or it has errors.", name))?,
         );
     }
-    let class = class.map(|text| ClassList::read(&text)).transpose();
-    let class = class.map_err(|why| t!("The class list cannot be read: {why}.", why))?;
     let mut finder = Finder::default();
     for piece in pieces {
         finder.look_into(piece);
     }
+    let found = finder.finish();
+    let reading = Reading::most_likely(&class, &found);
+    let class = class.get(reading).map(|reading| ClassList::read(&reading.text)).transpose();
+    let class = class.map_err(|why| t!("The class list cannot be read: {why}.", why))?;
     // The page stops a worker by ending it.
     let host = Host { threads: 1, stops: || false, tells: |_, _| () };
-    let marks =
-        grade(&course, finder.finish(), class.as_ref().map(|list| Class { list, chosen: &chosen }), host);
+    let marks = grade(&course, found, class.as_ref().map(|list| Class { list, chosen: &chosen }), host);
     let points = Points { task: points, answer: points };
     let filling = Filling { column: column.as_deref(), worth: points, thresholds: &thresholds };
     let remarks = [marks.summary(&course), counting::remark(&course, &marks, points)]
@@ -106,12 +109,13 @@ pub(crate) fn mark(
         gradebook: class.map(|class| gradebook(&course, &marks, &class, filling)),
         works: [counting::counted(&course, &marks), counting::not_counted(&marks)].concat(),
         unclear: marks.unclear,
+        reading,
     })
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Edition, Marked, Marking, Piece, Subject, mark};
+    use super::{Edition, Marked, Marking, Piece, Reading, Subject, mark};
 
     /// This level has five questions in edition 3, and six in edition 4.
     const LEVEL: &str = include_str!("../../cli/tests/saved/own-level.scenario");
@@ -121,7 +125,7 @@ mod tests {
         let marking = Marking {
             subjects: vec![("Votes by chance".into(), subject)],
             pieces: vec![piece],
-            class: Some("Name\nCy\n".into()),
+            class: vec![Reading { guessed_encoding: None, text: "Name\nCy\n".into() }],
             chosen: Vec::new(),
             column: None,
             thresholds: Vec::new(),

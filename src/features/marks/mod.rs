@@ -42,8 +42,20 @@ struct ClassFile {
     name: String,
     /// There are several if its encoding is unclear.
     readings: Vec<Reading>,
-    /// The place of the reading that is used.
-    chosen: usize,
+    /// The place of the reading that fits the hand-ins.
+    likely: usize,
+    /// The place of the reading that the teacher has chosen instead.
+    chosen: Option<usize>,
+}
+
+impl ClassFile {
+    /// The readings among which the worker chooses.
+    fn candidates(&self) -> Vec<Reading> {
+        match self.chosen {
+            Some(place) => vec![self.readings[place].clone()],
+            None => self.readings.clone(),
+        }
+    }
 }
 
 #[derive(Default)]
@@ -98,7 +110,7 @@ impl Marks {
             }
             MarksMsg::Class(pieces) => {
                 let Some(Piece::Table { place, readings }) = self.readable(pieces).pop() else { return };
-                self.class = Some(ClassFile { name: place, readings, chosen: 0 });
+                self.class = Some(ClassFile { name: place, readings, likely: 0, chosen: None });
                 self.chosen.clear();
                 self.column = None;
                 self.thresholds.clear();
@@ -106,7 +118,7 @@ impl Marks {
             }
             MarksMsg::Reading(place) => {
                 let Some(class) = &mut self.class else { return };
-                class.chosen = place.min(class.readings.len() - 1);
+                class.chosen = Some(place.min(class.readings.len() - 1));
                 // Other names give other unclear cases, and the heads of the columns change, too.
                 self.chosen.clear();
                 self.column = None;
@@ -225,6 +237,9 @@ impl Marks {
 
     /// Offers what else the hand-ins contain. There are no marks until it is clear what counts.
     fn take(&mut self, marked: Marked, page: &Page, lessons: &Lessons) {
+        if let Some(class) = &mut self.class {
+            class.likely = marked.reading;
+        }
         self.works.clone_from(&marked.works);
         for known in marked.works.iter().filter_map(|work| of_lab(&work.name, lessons)) {
             if self.assignments.iter().all(|other| other.name != known.name) {
@@ -257,7 +272,7 @@ impl Marks {
         let request = Request::Mark(Marking {
             subjects: self.counted().map(|one| (one.name.clone(), one.subject.clone())).collect(),
             pieces: self.pieces.clone(),
-            class: self.class.as_ref().map(|class| class.readings[class.chosen].text.clone()),
+            class: self.class.as_ref().map(ClassFile::candidates).unwrap_or_default(),
             chosen: self.chosen.clone(),
             column: self.column.clone(),
             thresholds: self.thresholds.iter().flatten().copied().collect(),

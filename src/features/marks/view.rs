@@ -118,8 +118,8 @@ fn encoding(class: &ClassFile, on: &Callback<Msg>) -> Option<Element> {
         on.reform(|event: Event| Msg::Marks(MarksMsg::Reading(value_of(&event).parse().unwrap_or(0)))),
     );
     for (place, reading) in class.readings.iter().enumerate() {
-        let words = format!("{} ({})", reading.sample(), reading.guessed_encoding.as_ref()?);
-        let is_chosen = place == class.chosen;
+        let words = format!("{} ({})", reading.sample(&class.readings), reading.guessed_encoding.as_ref()?);
+        let is_chosen = place == class.chosen.unwrap_or(class.likely);
         // An option that the user has touched ignores `selected`. Another list must show its own guess, so it gets a new one.
         let option = el("option").key(format!("{place} {is_chosen}")).value(place.to_string());
         select = select.child(option.attr("selected", is_chosen).child(words));

@@ -367,3 +367,23 @@ fn other_answers_under_the_same_name_get_a_remark() {
     };
     assert!(has_remark([0, 1]) && !has_remark([1, 1]));
 }
+
+#[test]
+fn the_names_in_the_hand_ins_decide_between_encodings() {
+    for (bytes, names) in [
+        (&b"Ana Pe\xf1a"[..], &["Ana Peña", "Ana Peńa"][..]),
+        (b"Eva Kova\xe8", &["Eva Kovač", "Eva Kovaè"]),
+        (b"\xcd\xf5\xce\xb0", &["王伟"]),
+    ] {
+        let class = [b"Name,Number\r\n", bytes, b",48001\r\n"].concat();
+        for &name in names {
+            let folder = format!("{name}_7_assignsubmission_file/a.txt");
+            for (file, typed) in [("a.txt", name), (&*folder, "")] {
+                let output =
+                    grade("class-evidence", &[(file, &solved(typed, "48001"))], &class, &["--gradebook"]);
+                assert_eq!(with_point(&output), [name], "{}", err(&output));
+                assert!(err(&output).contains("encoding of the class list is unclear"), "{}", err(&output));
+            }
+        }
+    }
+}

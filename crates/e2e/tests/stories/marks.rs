@@ -197,6 +197,9 @@ fn a_teacher_chooses_the_encoding_and_the_pass_mark_of_a_worksheet() {
         page.wait_for_text("This assignment has a scale: Fail, Pass.")?;
         assert!(page.script::<bool>("return document.querySelector('#marks-gradebook').disabled;")?);
         page.expect_accessible("an unclear encoding and a scale")?;
+        let likely: String =
+            page.script("return document.querySelector('#marks-encoding').selectedOptions[0].text;")?;
+        assert_eq!(likely, "Zoë Berg (macintosh)", "the hand-in has this name");
         page.script::<()>(
             "const [list, field] = document.querySelectorAll('#marks-encoding, #marks-threshold-0');
              list.value = [...list.options].find((option) => option.text.startsWith('Zoë Berg')).value;
