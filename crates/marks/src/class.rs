@@ -68,6 +68,8 @@ impl Deref for Row {
 #[derive(Clone, Debug)]
 pub struct ClassList {
     pub(crate) head: Vec<String>,
+    /// Whether the head has words that are known to stand above names or numbers.
+    pub(crate) has_known_head: bool,
     /// The lines of the students.
     pub(crate) rows: Vec<Row>,
     /// Canvas adds a line with the points that are possible.
@@ -118,6 +120,17 @@ fn head_of(rows: &[Row]) -> Option<usize> {
     // In a table without a head, a title or a student can have such a word.
     let is_head = head_cells(row) > 1
         || (head_cells(row) == 1 && fullest(rows) <= 2 * filled(row).count() && fullest(&rows[..place]) < 2);
+    is_head.then_some(place)
+}
+
+/// The place of a head whose words are in an unknown language: the line above the first student, if it has a word for each of
+/// the columns with names and numbers.
+fn unknown_head_of(rows: &[Row], columns: &Columns) -> Option<usize> {
+    let first_student = rows.iter().position(|row| is_student(row, &columns.names, &columns.ids))?;
+    let place = first_student.checked_sub(1)?;
+    let row = &rows[place];
+    let is_named = |&column: &usize| row.get(column).is_some_and(|cell| cell.contains(char::is_alphabetic));
+    let is_head = filled(row).count() > 1 && columns.names.iter().chain(&columns.ids).all(is_named);
     is_head.then_some(place)
 }
 
@@ -196,16 +209,22 @@ impl ClassList {
             text.strip_prefix("sep=").and_then(|rest| rest.split_once('\n')).map_or(text, |(_, rest)| rest);
         let mut rows = rows_with_best_separator(text);
         let mut above: Vec<_> = rows.drain(..head_of(&rows).map_or(0, |place| place + 1)).collect();
-        let head = above.pop().unwrap_or_default().cells;
+        let mut head = above.pop().unwrap_or_default().cells;
         let possible = rows.iter().position(|row| row.iter().any(|cell| cell == "Points Possible"));
         let possible = possible.map(|place| rows.remove(place).cells);
-        let Columns { names, ids } = Columns::of(&head, &rows);
+        let columns = Columns::of(&head, &rows);
+        let has_known_head = !head.is_empty();
+        if !has_known_head && let Some(place) = unknown_head_of(&rows, &columns) {
+            head = rows.remove(place).cells;
+        }
+        let Columns { names, ids } = columns;
         above.extend(rows.extract_if(.., |row| row.cells == head || !is_student(row, &names, &ids)));
         if rows.is_empty() {
             return Err(t!("there is no student in this table").into());
         }
         let left_out = above.iter().filter_map(|row| filled(row).next().cloned()).collect();
-        let mut class = Self { head, rows, possible, names, words: Vec::new(), left_out, has_bom };
+        let mut class =
+            Self { head, has_known_head, rows, possible, names, words: Vec::new(), left_out, has_bom };
         class.words = (0..class.rows.len()).map(|row| sorted_words(&class.name(row))).collect();
         Ok(class)
     }

@@ -257,7 +257,7 @@ fn best_sheet(bytes: &[u8]) -> Result<String, String> {
         let quoted = |cell: &calamine::Data| format!("\"{}\"", cell.to_string().replace('"', "\"\""));
         let text: String =
             cells.rows().map(|row| row.iter().map(quoted).collect::<Vec<_>>().join(",") + "\n").collect();
-        let fit = ClassList::read(&text).ok().map(|class| (!class.head.is_empty(), class.rows.len()));
+        let fit = ClassList::read(&text).ok().map(|class| (class.has_known_head, class.rows.len()));
         if fit > best_fit {
             best = text;
             best_fit = fit;

@@ -387,3 +387,14 @@ fn the_names_in_the_hand_ins_decide_between_encodings() {
         }
     }
 }
+
+#[test]
+fn a_head_in_another_language_comes_back() {
+    let files = [("a.txt", &*solved("Ada Quill", "48001"))];
+    for head in ["姓名,学号,成绩", "Jméno,Číslo,Body"] {
+        let class = format!("Raft:\r\n{head}\r\nAda Quill,48001,\r\nIda Yew,48002,\r\nJon Zed,48003,\r\n");
+        let column = head.rsplit(',').next().expect("a column");
+        let output = grade("class-head", &files, class.as_bytes(), &["--gradebook", "--column", column]);
+        assert_eq!(out(&output), class.replace("Raft:\r\n", "").replace("48001,", "48001,1"));
+    }
+}
