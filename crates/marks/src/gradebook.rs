@@ -272,10 +272,10 @@ impl Maximum {
 }
 
 /// Whether a spreadsheet would calculate this cell. Other signs than `=` count only in a name, because Moodle writes `-` into
-/// empty cells, and feedback can begin with it.
+/// empty cells, and feedback can begin with it. A sign alone is no formula, and can be a word of a scale.
 fn is_formula(cell: &str, is_name: bool) -> bool {
     let cell = cell.trim_start_matches(|c: char| c.is_whitespace() || c.is_control());
-    cell.starts_with('=') || (is_name && cell.len() > 1 && cell.starts_with(['+', '-', '@']))
+    cell.len() > 1 && (cell.starts_with('=') || (is_name && cell.starts_with(['+', '-', '@'])))
 }
 
 /// A cell of CSV, with quotation marks only where they are needed.

@@ -19,15 +19,12 @@ pub(crate) struct Scale {
 impl Scale {
     /// The scale of the grades in this column, if they have one.
     pub(crate) fn of(class: &ClassList, column: usize) -> Option<Self> {
-        if !class.is_worksheet() {
-            return None;
-        }
         let head = class.head.get(column + 1)?.to_lowercase();
         let cell = class.rows[0].get(column + 1)?;
         let words: Vec<String> =
             cell.lines().map(str::trim).filter(|word| !word.is_empty()).map(str::to_owned).collect();
-        // In any other language, it is the column in which all students have the same lines.
-        let is_scale = HEADS.contains(&&*head)
+        // In any other language, not even the worksheet is known. There, all students have the same lines in this column.
+        let is_scale = (class.is_worksheet() && HEADS.contains(&&*head))
             || (words.len() > 1 && class.rows.iter().all(|row| row.get(column + 1) == Some(cell)));
         (is_scale && !words.is_empty()).then_some(Self { words })
     }

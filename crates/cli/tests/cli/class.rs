@@ -398,3 +398,18 @@ fn a_head_in_another_language_comes_back() {
         assert_eq!(out(&output), class.replace("Raft:\r\n", "").replace("48001,", "48001,1"));
     }
 }
+
+#[test]
+fn a_scale_can_have_signs_as_words_and_a_worksheet_in_any_language() {
+    let files = [("a.txt", &*solved("Ada Quill", ""))];
+    let worksheet = |grade: &str| {
+        format!(
+            "Identyfikator,Pełna nazwa,Status,Ocena,Skala\r\n\
+             Uczestnik 1,Ada Quill,Oddane,{grade},\"-\n=\"\r\n\
+             Uczestnik 2,Ida Yew,Brak,,\"-\n=\"\r\n"
+        )
+    };
+    let options = ["--gradebook", "--column", "Ocena", "--scale", "50"];
+    let output = grade("class-signs", &files, worksheet("").as_bytes(), &options);
+    assert_eq!(out(&output), worksheet("="), "{}", err(&output));
+}
