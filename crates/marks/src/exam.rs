@@ -178,10 +178,15 @@ fn asked_at(question: &Question) -> Moment {
     asked.map_or(Moment::after(0), |told| told.at)
 }
 
+/// Whether its run has a split or a merge, or begins with several clusters.
+fn has_several_clusters(question: &Question) -> bool {
+    question.report.world.lineage().iter().count() > 1
+}
+
 /// The picture of a question. It does not show what follows from the state of the nodes.
 fn scene(question: &Question) -> Scene {
     // Clusters side by side have less room for their logs.
-    let high = if question.report.world.lineage().iter().count() > 1 { 430.0 } else { 330.0 };
+    let high = if has_several_clusters(question) { 430.0 } else { 330.0 };
     let at = asked_at(question);
     let report = &question.report;
     let layout = report.layout_at(at);
@@ -196,16 +201,36 @@ fn legend(items: &[Item]) -> String {
     for Item { question, .. } in items {
         signs.extend(scene(question).signs().iter().copied());
     }
+    let has_other_clusters = items.iter().any(|item| has_several_clusters(&item.question));
     let mut out = String::from("<dl class=\"legend\">");
     // The others explain themselves, or are about what you can do on a screen.
     let is_needed = |mark| signs.contains(&mark) && !matches!(mark, Mark::Badge | Mark::Keys | Mark::Hull);
     for item in legend::legend().into_iter().filter(|item| is_needed(item.mark)) {
         let picture = legend_mark(item.mark, hue_of_first(0), THEME, 48.0);
         let title = escape(item.title);
-        let meaning = escape(item.meaning);
+        let meaning = escape(&meaning_on_paper(item, has_other_clusters));
         let _ = write!(out, "<div><dt>{picture}</dt><dd><b>{title}.</b> {meaning}</dd></div>");
     }
     out + "</dl>"
+}
+
+/// On paper, nobody can click or select. And an exam about one cluster says nothing of merges.
+fn meaning_on_paper(item: legend::Item, has_other_clusters: bool) -> String {
+    match item.mark {
+        Mark::Fold => {
+            let fold = t!("“1–40” stands for these entries. A grey block is a snapshot.");
+            if has_other_clusters {
+                format!("{fold} {}", t!("A cluster’s name before index 1 is the data from a merge."))
+            } else {
+                fold.to_owned()
+            }
+        }
+        Mark::ConfigCell => t!(
+            "A cell with a diamond below it. J is C_joint, N is C_new, P is the promise to merge, C_TX, and A is C_abort."
+        )
+        .to_owned(),
+        _ => item.meaning.to_owned(),
+    }
 }
 
 fn write_item(out: &mut String, variant: char, Item { question, number }: &Item, addresses: Addresses<'_>) {

@@ -52,5 +52,13 @@ fn an_exam_can_ask_only_about_raft_and_has_a_field_for_the_student_number() {
         };
         assert!(has(&all) && !has(&raft), "{word}");
     }
+    let legend = |page: &str| between(page, "<dd>", "</dd>").concat();
+    assert!(legend(&raft).contains("A grey block is a snapshot."), "{}", legend(&raft));
+    for word in ["merge", "split", "epoch", "C_joint"] {
+        assert!(!legend(&raft).contains(word), "{word}");
+    }
+    for word in ["Click", "Press", "selected"] {
+        assert!(!legend(&all).contains(word) && !legend(&raft).contains(word), "{word}");
+    }
     assert_eq!(raft.matches("Student number: <span>").count(), 2, "on the variant, and on its sheet");
 }
