@@ -9,6 +9,9 @@
 //!
 //! One bad file never costs another student the mark: whatever cannot be read is a remark. Each run has a limit, which is
 //! a number of events and not a time, so all machines give the same marks.
+//!
+//! The tables of text encodings are large. Only [`containers`] may use the module `encoding` and its libraries, so that the
+//! tables stay in the unpacker, which the page loads on request. All other code gets text, or the [`Reading`]s of a class list.
 
 mod class;
 pub mod containers;
