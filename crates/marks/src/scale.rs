@@ -56,7 +56,7 @@ impl Scale {
     /// Why there is no gradebook yet.
     pub(crate) fn question(&self) -> String {
         t!(
-            "This assignment has a scale: {words}. Moodle takes only these words. Say from which share of the points a student gets each one: from 0 to 100 %, in rising order.",
+            "This assignment has a scale: {words}. Moodle takes only these words. Say from which share of the points a student gets each one: whole numbers from 0 to 100 %, in rising order.",
             words = one_line(&self.words.join(", "), 300)
         )
     }

@@ -305,6 +305,7 @@ fn a_scale_gets_its_words_from_the_thresholds_of_the_teacher() {
         assert!(
             err(&refused).contains("scale: Fail, Pass, Merit.") && err(&refused).contains("`--scale 50,75`")
         );
+        assert!(err(&refused).contains("whole numbers from 0 to 100"));
     }
     assert!(
         err(&filled(worksheet("Maximum Grade", "10", [""; 3]), &["--scale", "50"])).contains("has no scale")
