@@ -18,7 +18,7 @@ const ATTRIBUTES = [
   "sandbox",
 ];
 const FOR_PICTURES = ["animate", "from", "to"];
-const CONTROLS = ["title", "caption", "play", "step", "timeline", "speed", "clock", "tools"];
+const CONTROLS = ["title", "caption", "play", "step", "timeline", "speed", "clock", "tools", "none"];
 const NAMES = [...ATTRIBUTES, ...FOR_PICTURES, "text"];
 const FLAGS = ["autoplay", "play", "sandbox"];
 const OPTION = /([^\s,][^\s,=]*)(?:=(?:"([^"]*)"|'([^']*)'|([^\s,]*)))?/g;
@@ -26,7 +26,7 @@ const OPTION = /([^\s,][^\s,=]*)(?:=(?:"([^"]*)"|'([^']*)'|([^\s,]*)))?/g;
 /** Whether a word after a comma still belongs to the value of an option. @param {string} name @param {string} word */
 const continuesValue = (name, word) => {
   if (name === "controls") return CONTROLS.includes(word);
-  return name === "title" && !word.includes("=") && !NAMES.includes(word);
+  return name === "title" && !NAMES.includes(word.split("=")[0]);
 };
 
 /** The names and values in a text. Spaces and commas separate them. @param {string} info @returns {[string, string][]} */

@@ -14,7 +14,7 @@ BLOCK = re.compile(r"^( *)(`{3,}|~{3,})([^\n]*)\n(.*?)^\1\2[`~]*[ \t]*$", re.DOT
 # fence.js and crates/figure/src/options.rs read the same options. The examples in crates/figure/tests/options test all three.
 ATTRIBUTES = ["scenario", "size", "controls", "theme", "layout", "start", "autoplay", "speed", "play", "at", "step", "title", "lang", "keys", "sandbox"]
 FOR_PICTURES = ["animate", "from", "to"]
-CONTROLS = ["title", "caption", "play", "step", "timeline", "speed", "clock", "tools"]
+CONTROLS = ["title", "caption", "play", "step", "timeline", "speed", "clock", "tools", "none"]
 NAMES = [*ATTRIBUTES, *FOR_PICTURES, "text"]
 OPTION = re.compile(r"""([^\s,][^\s,=]*)(?:=(?:"([^"]*)"|'([^']*)'|([^\s,]*)))?""")
 
@@ -34,7 +34,7 @@ def continues_value(name, word):
     """Whether a word after a comma still belongs to the value of an option."""
     if name == "controls":
         return word in CONTROLS
-    return name == "title" and "=" not in word and word not in NAMES
+    return name == "title" and word.split("=")[0] not in NAMES
 
 
 def read_options(info):

@@ -14,8 +14,9 @@ const ATTRIBUTES: [&str; 15] = [
     "title", "lang", "keys", "sandbox",
 ];
 const FOR_PICTURES: [&str; 3] = ["animate", "from", "to"];
-/// The words in the value of `controls`.
-const CONTROLS: [&str; 8] = ["title", "caption", "play", "step", "timeline", "speed", "clock", "tools"];
+/// The words that can stand in a list of `controls`. There, `none` adds nothing.
+const CONTROLS: [&str; 9] =
+    ["title", "caption", "play", "step", "timeline", "speed", "clock", "tools", "none"];
 const SEPARATORS: [char; 3] = [' ', ',', '\t'];
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -107,7 +108,10 @@ fn split_value<'a>(name: &str, text: &'a str) -> (&'a str, &'a str) {
 fn continues_value(name: &str, word: &str) -> bool {
     match name {
         "controls" => CONTROLS.contains(&word),
-        "title" => !word.is_empty() && !word.contains('=') && !names().contains(&word),
+        "title" => {
+            let option = word.split('=').next().unwrap_or_default();
+            !word.is_empty() && !names().contains(&option)
+        }
         _ => false,
     }
 }
