@@ -1,7 +1,7 @@
 //! Passes what has happened to the features that listen, and leads back to what has left the stage.
 //!
 //! Events come from the activity and its session ([`Event`]), from the dialogs ([`DialogEvent`]), and from links that have been
-//! read ([`Outcome`]). Their sources lie below the features and cannot call them, so the events wait until the page takes them.
+//! read ([`Outcome`]). Their sources cannot call the listeners, so the events wait until the page takes them.
 
 use crate::activity::{Event, Shelves};
 use crate::features::sharing::Outcome;

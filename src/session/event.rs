@@ -1,4 +1,4 @@
-//! What has happened in a lesson or a task. Acts and passing time leave these events, and the page takes them.
+//! What has happened in a run, a lesson or a task. Acts and passing time leave these events, and the page takes them.
 
 use recraft_history::BranchId;
 
@@ -16,7 +16,7 @@ pub enum Event {
     Answered { chosen: Option<usize> },
     /// The user is a node, and has decided against the rules. A worker must look for the harm.
     AnsweredWrongly,
-    /// This search has its result, or nobody waits for it any more.
+    /// This search has its result, or was given up. If the user only goes to another moment, that is [`Event::Changed`].
     HarmSearchEnded,
     /// A task has begun, without an attempt.
     TaskBegun,

@@ -5,13 +5,18 @@
 //!
 //! # The way of an answer
 //!
-//! 1. `recraft_sim::turn` finds the question and its right answer. [`Session::you_card`] gives them to the page.
-//! 2. The user chooses: [`YouStep::Answer`] leads to `answer_turn`. In a level, the first choice counts for the score and the
-//!    hand-in, like that of any lesson. After a right one, the level goes on with its next beat.
-//! 3. Any other answer becomes [`Command::Decide`], and is kept as a [`Decision`].
-//! 4. A wrong answer leaves [`Event::AnsweredWrongly`]. `features::you` hears it, and gives [`Session::request_for_harm`] to a
-//!    worker, which runs [`recraft_script::harm::search`].
-//! 5. [`Session::show_harm`] adds the steps that the worker has found to the branch, and plays them.
+//! A *level* is a lesson whose questions are such turns. Its script has a *beat* for each question, and one for its right answer.
+//!
+//! 1. `recraft_sim::turn` finds the question and its right answer. [`Session::you_card`] gives them to the page, and
+//!    `features::you::card` draws a button for each answer.
+//! 2. A click or a key sends [`YouStep::Answer`], which [`Session::act`] passes on to `answer_turn`.
+//! 3. In a level, the first choice counts for the score and the hand-in, like that of any lesson (`lesson/reading.rs`). After a
+//!    right answer, the level only goes on with its next beat.
+//! 4. A wrong answer in a level, and each answer in another run, becomes [`Command::Decide`] and is kept as a [`Decision`].
+//!    When the message arrives, this command replaces one rule of the node (`world/turns.rs` in `recraft_sim`).
+//! 5. A wrong answer leaves [`Event::AnsweredWrongly`]. `app/events.rs` passes it to `features::you`, which gives
+//!    [`Session::request_for_harm`] to a worker. The worker runs [`recraft_script::harm::search`].
+//! 6. `features::you` gets the [`Finding`]. [`Session::show_harm`] adds its steps to the branch, and plays them.
 
 use std::rc::Rc;
 
