@@ -3,7 +3,7 @@
 //
 // Each build has its own cache, and a worker answers only from the cache of its own build. The browser starts the worker of a newer build
 // beside the old one. The new worker fetches all files, and then waits until no page of the old build is open. So an update is there at the next
-// start, and a page never gets files of two builds.
+// start, and a page never gets files of two builds. This needs so few lines that Workbox would save little.
 
 const OURS = `recraft-lab ${registration.scope} `;
 const CACHE = OURS + VERSION;

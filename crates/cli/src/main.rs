@@ -2,6 +2,8 @@
 //!
 //! Results go to the standard output, and the progress goes to the standard error. The exit status is the
 //! [`verdict`].
+//!
+//! [`student_raft`] is `recraft test`. It gets the messages of a student's Raft, from a tap in Go or from processes.
 
 mod check;
 mod combine;

@@ -1,4 +1,7 @@
 //! Reads a value in Go's format *gob*, which describes its own types. See the documentation of `encoding/gob`.
+//!
+//! Go itself decodes only into known types, and each student has others. So the tap writes the bytes as they are, which also lets
+//! the tests keep their timing.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
