@@ -237,6 +237,8 @@ impl Session {
         }
         let search = if is_right { HarmSearch::Needless } else { HarmSearch::Running };
         let answered = self.position();
+        // The user may have gone back in time while the search for an earlier answer was running.
+        self.forget_decision();
         self.you.latest = Some(Decision { turn: Rc::new(turn), answer, search, asked, answered });
         if !is_right {
             self.outbox.push(Event::AnsweredWrongly);

@@ -142,6 +142,18 @@ fn only_a_wrong_answer_asks_for_a_search_and_each_way_out_ends_it() {
 }
 
 #[test]
+fn a_new_answer_ends_the_search_for_an_earlier_one() {
+    let (mut session, turn) = being(2);
+    answer(&mut session, &turn, false);
+    session.act(Action::Travel(Travel::Undo));
+    session.take_events();
+    answer(&mut session, &turn, false);
+    let mut events = session.take_events();
+    events.retain(|event| *event != Event::Changed);
+    assert_eq!(events, [Event::HarmSearchEnded, Event::AnsweredWrongly]);
+}
+
+#[test]
 fn a_room_can_try_the_other_answer_and_return() {
     let mut session = game(&levels()[3], 2);
     let turn = next_turn(&mut session).expect("a turn");

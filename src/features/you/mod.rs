@@ -30,7 +30,7 @@ impl You {
             Event::HarmSearchEnded => self.search = None,
             // The user can go to a moment before the wrong answer, and come back. The search runs only while they are there.
             Event::Changed if !page.session.waits_for_harm() => self.search = None,
-            Event::Changed if self.search.is_none() => self.start_search(page),
+            Event::Changed => self.start_search(page),
             Event::BeatReached => self.keep_score(page),
             Event::Opened => {
                 self.search = None;
@@ -40,7 +40,11 @@ impl You {
         }
     }
 
+    /// One act can leave several events that ask for the search. To start it again would end its worker, and load another one.
     fn start_search(&mut self, page: &Page) {
+        if self.search.is_some() {
+            return;
+        }
         if let Some(request) = page.session.request_for_harm() {
             page.start_job(&mut self.search, &request, Msg::Harm);
         }
