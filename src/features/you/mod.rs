@@ -26,11 +26,10 @@ pub struct You {
 impl You {
     pub fn hear(&mut self, event: Event, page: &Page) {
         match event {
-            Event::AnsweredWrongly => self.start_search(page),
             Event::HarmSearchEnded => self.search = None,
             // The user can go to a moment before the wrong answer, and come back. The search runs only while they are there.
             Event::Changed if !page.session.waits_for_harm() => self.search = None,
-            Event::Changed => self.start_search(page),
+            Event::AnsweredWrongly | Event::Changed => self.start_search(page),
             Event::BeatReached => self.keep_score(page),
             Event::Opened => {
                 self.search = None;
