@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use recraft_telling::order::Order as _;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -176,7 +175,7 @@ fn found<'a>(entries: &'a [Entry], wanted: &str) -> Vec<&'a Entry> {
     let mut found: Vec<_> = entries.iter().map(|entry| (place(entry), entry)).collect();
     let least = found.iter().map(|((missing, _), _)| *missing).min().unwrap_or(0);
     found.retain(|((missing, _), _)| *missing == least && (least == 0 || least < words.len()));
-    found.order_by_key(|(place, _)| *place);
+    found.sort_by_key(|(place, _)| *place);
     found.into_iter().map(|(_, entry)| entry).take(SHOWN_MAX).collect()
 }
 

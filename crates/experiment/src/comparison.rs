@@ -5,7 +5,6 @@
 
 use std::cmp::Reverse;
 
-use recraft_telling::order::Order as _;
 use recraft_telling::words::lists::{all_of, any_of};
 use recraft_words::t;
 
@@ -151,7 +150,7 @@ impl<'a> Comparison<'a> {
     fn ranking(&self) -> Vec<usize> {
         let wins = |value: usize| self.scores[value].iter().map(|score| score.lower).sum::<usize>();
         let mut values: Vec<usize> = (0..self.factor.values.len()).collect();
-        values.order_by_key(|&value| (Reverse(wins(value)), self.median(value)));
+        values.sort_by_key(|&value| (Reverse(wins(value)), self.median(value)));
         values
     }
 

@@ -18,7 +18,6 @@ use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
-use recraft_telling::order::Order as _;
 use recraft_words::t;
 
 /// How long the clients work before the first fault, in microseconds.
@@ -296,7 +295,7 @@ impl Writer<'_> {
     /// Names the nodes of all sides except the largest one.
     fn partition(&mut self, played: &World) {
         let mut sides = played.partition().unwrap_or_default().to_vec();
-        sides.order_by_key(NodeSet::len);
+        sides.sort_by_key(NodeSet::len);
         sides.pop();
         let mut written = Vec::new();
         for side in sides {

@@ -11,7 +11,6 @@ use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_telling::facts as truth;
 pub use recraft_telling::facts::{ClusterFacts, NodeFacts, Standing, plain_raft};
-use recraft_telling::order::Order as _;
 
 use crate::kin::{Ancestry, Kin, hue_of_first, kinship};
 use crate::palette::{Ink, Tone, step_of_term};
@@ -97,7 +96,7 @@ fn ancestries(lineage: &Lineage) -> Vec<Ancestry> {
     };
     let mut records: Vec<&ClusterRecord> = lineage.iter().collect();
     // In this order, a new cluster does not change the colours of the others.
-    records.order_by_key(|record| (record.born_us, record.cluster));
+    records.sort_by_key(|record| (record.born_us, record.cluster));
     records.into_iter().map(ancestry).collect()
 }
 

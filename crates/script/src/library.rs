@@ -11,7 +11,6 @@ use recraft_protocol::edition::Edition;
 use recraft_protocol::mistakes::Mistake;
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
-use recraft_telling::order::Order as _;
 use recraft_telling::words::settings::{mistake_meaning, mistake_title};
 
 use crate::lesson::{beats, minutes, script};
@@ -100,7 +99,7 @@ pub struct Entry {
 #[must_use]
 pub fn library(mut entries: Vec<Entry>) -> Vec<Entry> {
     entries.retain(|entry| entry.shelf().is_some());
-    entries.order_by(|a, b| (a.shelf(), a.name()).cmp(&(b.shelf(), b.name())));
+    entries.sort_by(|a, b| (a.shelf(), a.name()).cmp(&(b.shelf(), b.name())));
     entries
 }
 

@@ -16,7 +16,6 @@ use recraft_sim::hash::StableHasher;
 use recraft_sim::rng::{Rng, split_mix};
 use recraft_sim::run::Run;
 use recraft_sim::setup::UNRECORDED_EDITION;
-use recraft_telling::order::Order as _;
 
 use crate::model::{Choice, Instruction, Scenario, Step};
 use crate::player::Telling;
@@ -120,7 +119,7 @@ pub fn question(template: &str, seed: u64) -> Option<Question> {
     }
     let answers: SmallSet<usize> = others.iter().map(|&(answer, _)| answer).collect();
     let wanted = one_of(&answers.into_vec());
-    others.order_by_key(|&(answer, _)| Some(answer) != wanted);
+    others.sort_by_key(|&(answer, _)| Some(answer) != wanted);
     others.into_iter().find_map(|(_, state)| with_seed(template, state))
 }
 

@@ -15,7 +15,6 @@ use recraft_sim::requests::Request;
 use recraft_words::t;
 
 use crate::facts::{Facts, NodeFacts, Standing};
-use crate::order::Order as _;
 use crate::words::lists::duration;
 
 /// A node shows at most this many keys.
@@ -67,7 +66,7 @@ impl<'a> Facts<'a> {
     #[must_use]
     pub fn asked_keys(&self) -> Vec<&'a Key> {
         let mut keys: Vec<(&Key, u64)> = self.requests.keys().collect();
-        keys.order_by_key(|(_, since_us)| Reverse(*since_us));
+        keys.sort_by_key(|(_, since_us)| Reverse(*since_us));
         keys.into_iter().map(|(key, _)| key).collect()
     }
 

@@ -14,7 +14,6 @@ use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
 
 use crate::facts::{ClusterFacts, Facts, NodeFacts, standing};
-use crate::order::Order as _;
 
 impl<'a> Facts<'a> {
     /// The facts about the present state of the world.
@@ -126,7 +125,7 @@ fn cluster_facts(world: &World) -> Vec<ClusterFacts<'_>> {
         })
     };
     let mut clusters: Vec<ClusterFacts> = world.clusters().into_iter().filter_map(facts).collect();
-    clusters.order_by(|a, b| a.configuration.ranges.cmp(&b.configuration.ranges).then(a.id.cmp(&b.id)));
+    clusters.sort_by(|a, b| a.configuration.ranges.cmp(&b.configuration.ranges).then(a.id.cmp(&b.id)));
     clusters
 }
 

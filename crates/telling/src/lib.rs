@@ -28,7 +28,6 @@ pub mod glyph;
 mod loyalty;
 pub mod node_log;
 pub mod now;
-pub mod order;
 pub mod reach;
 pub mod situation;
 pub mod target;

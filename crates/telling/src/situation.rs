@@ -11,7 +11,6 @@ use recraft_protocol::quorum::Quorum;
 use recraft_protocol::types::{EpochTerm, NodeId, NodeSet};
 
 use crate::facts::{ClusterFacts, Facts, NodeFacts, Standing};
-use crate::order::Order as _;
 use crate::reach::Obstacle;
 
 /// What a cluster does, or what it lacks. Clients get responses only in the last two situations.
@@ -133,7 +132,7 @@ pub(crate) fn candidates<'a>(facts: &Facts, members: &[&'a NodeFacts]) -> Vec<Ca
     let mut candidates: Vec<Candidate> = members.iter().filter_map(candidate).collect();
     let newest = candidates.iter().map(|candidate| candidate.at).max();
     candidates.retain(|candidate| Some(candidate.at) == newest);
-    candidates.order_by_key(|candidate| (Reverse(candidate.votes.len()), candidate.id));
+    candidates.sort_by_key(|candidate| (Reverse(candidate.votes.len()), candidate.id));
     candidates
 }
 

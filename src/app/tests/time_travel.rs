@@ -5,7 +5,6 @@ use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_search::explore::{explore, seed_of};
 use recraft_sim::command::Command;
 use recraft_sim::presets::figure_3_script;
-use recraft_telling::order::Order as _;
 use recraft_telling::words::{Importance, sentence};
 
 use super::panels_of;
@@ -29,7 +28,7 @@ fn figure_3_session(until_us: u64) -> Session {
     let mut run = figure_3_script(5);
     let load = Command::Load { clients: 3, pause_us: 20_000 };
     run.commands.push(recraft_sim::command::TimedCommand { at_us: 900_000, command: load });
-    run.commands.order_by_key(|timed| timed.at_us);
+    run.commands.sort_by_key(|timed| timed.at_us);
     let mut session = Session::new(Preset::Three, 1);
     session.load(run, until_us);
     session

@@ -7,7 +7,6 @@ use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
-use recraft_telling::order::Order as _;
 use recraft_telling::words::log::VALUE_SHOWN;
 
 use crate::session::Session;
@@ -61,7 +60,7 @@ impl Data {
         let views = session.world().clusters();
         let mut clusters: Vec<Holding> =
             views.iter().filter(|view| !view.ended).map(|view| holding(view, session)).collect();
-        clusters.order_by(|a, b| a.ranges.cmp(&b.ranges).then(a.id.cmp(&b.id)));
+        clusters.sort_by(|a, b| a.ranges.cmp(&b.ranges).then(a.id.cmp(&b.id)));
         let ranges = || clusters.iter().flat_map(|holding| holding.ranges.ranges());
         let starts = ranges().map(|range| &range.start).filter(|start| !start.is_empty());
         let borders: SmallSet<String> = starts.cloned().collect();

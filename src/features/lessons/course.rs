@@ -5,7 +5,6 @@ use std::rc::Rc;
 use recraft_history::lesson::Part;
 use recraft_protocol::table::Table;
 use recraft_script::library::Entry;
-use recraft_telling::order::Order as _;
 use recraft_words::t;
 
 /// The lessons and tasks of the course, then the scenarios with captions.
@@ -70,7 +69,7 @@ pub fn lessons_of(part: Part, lessons: &[Rc<Entry>]) -> Vec<&Rc<Entry>> {
     if part == Part::Tasks {
         let place =
             |task: &Entry| TASKS.iter().position(|(_, name)| *name == task.name()).unwrap_or(TASKS.len());
-        found.order_by_key(|lesson| place(lesson));
+        found.sort_by_key(|lesson| place(lesson));
     }
     found
 }

@@ -4,7 +4,6 @@ use recraft_checks::lineage::ClusterRecord;
 use recraft_history::{Mark, MarkKind};
 use recraft_protocol::types::{Epoch, NodeSet};
 use recraft_scene::kin::Kin;
-use recraft_telling::order::Order as _;
 use recraft_telling::words::lists::{all_of, ranges};
 use recraft_telling::words::sentence;
 use recraft_words::{t, tn};
@@ -62,7 +61,7 @@ impl Lineage {
             .iter()
             .map(|record| (record, kin.get(&record.cluster).map_or(0.5, |kin| kin.order)))
             .collect();
-        records.order_by(|a, b| {
+        records.sort_by(|a, b| {
             (a.0.epoch.cmp(&b.0.epoch)).then(a.1.total_cmp(&b.1)).then(a.0.cluster.cmp(&b.0.cluster))
         });
         let count = |epoch: Epoch| records.iter().filter(|(record, _)| record.epoch == epoch).count();

@@ -3,7 +3,6 @@
 use recraft_scene::spacetime::diagram::{Weight, weight};
 use recraft_sim::traffic::{End, Sent};
 use recraft_telling::glyph::Glyph;
-use recraft_telling::order::Order as _;
 use recraft_telling::words::lists::duration;
 use recraft_telling::words::{Importance, messages};
 use recraft_words::{t, tn};
@@ -92,7 +91,7 @@ impl Words {
             text: String::new(),
             target: Selection::Flight(sent.id),
         }));
-        lines.order_by_key(|line| (line.at_us, line.target));
+        lines.sort_by_key(|line| (line.at_us, line.target));
         let more = lines.len().saturating_sub(LINES_MAX);
         lines.drain(..more);
         for line in &mut lines {

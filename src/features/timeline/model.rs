@@ -6,7 +6,6 @@ use recraft_checks::lineage::ClusterRecord;
 use recraft_history::{Branch, Mark, MarkKind, Marks, Reign};
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_scene::kin::{Kin, hue_of_first};
-use recraft_telling::order::Order as _;
 use recraft_telling::words::outside::command_words;
 
 use crate::session::branches::{BranchItem, branches};
@@ -250,7 +249,7 @@ fn bands(branch: &Branch, head_us: u64, span_us: u64) -> Vec<Band> {
     if records.len() > CLUSTERS_MAX {
         return Vec::new();
     }
-    records.order_by_key(|record| (record.epoch, record.cluster));
+    records.sort_by_key(|record| (record.epoch, record.cluster));
     let mut bands = Vec::new();
     for record in records {
         let hue = kin.get(&record.cluster).map_or(250, Kin::hue);

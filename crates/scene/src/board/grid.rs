@@ -1,7 +1,6 @@
 //! Where the rows of the board belong. This depends only on who stands where, so no election and no entry moves a node.
 
 use recraft_protocol::types::NodeId;
-use recraft_telling::order::Order as _;
 use recraft_words::t;
 
 use crate::camera::Camera;
@@ -148,7 +147,7 @@ impl Seating {
             places.spots.push(Spot { node, at: grid.foot, radius: radius.min(step / 2.0) });
             grid.foot.x += step;
         }
-        places.spots.order_by_key(|spot| spot.node);
+        places.spots.sort_by_key(|spot| spot.node);
         seats_in_row(plan, Rect { y: top, h: CLIENTS * letters, ..area }, &mut places);
         Places { grid: Some(grid), ..places }
     }

@@ -10,7 +10,6 @@ use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_sim::flight::{Endpoint, Flight};
 use recraft_sim::turn::{Answer, Turn};
 use recraft_sim::world::World;
-use recraft_telling::order::Order as _;
 use recraft_words::t;
 
 use crate::facts::Facts;
@@ -61,7 +60,7 @@ impl<'a> Knowledge<'a> {
         let met = self.turn.iter().map(|turn| turn.message.from).chain([me.id()]);
         let known = me.configuration().everyone().union(&met.collect());
         let mut nodes: Vec<NodeId> = known.iter().collect();
-        nodes.order_by_key(|&node| first_key(node));
+        nodes.sort_by_key(|&node| first_key(node));
         let mut rows = Vec::new();
         for (nth, &node) in nodes.iter().enumerate() {
             let (row, veil) = self.row(facts, node);

@@ -9,7 +9,6 @@ use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_sim::flight::{Cargo, Endpoint, Flight};
 use recraft_sim::world::World;
 use recraft_telling::node_log::NodeLog;
-use recraft_telling::order::Order as _;
 use recraft_words::t;
 
 use crate::facts::{Facts, NodeFacts, Standing};
@@ -54,7 +53,7 @@ impl<'a> Board<'a> {
                 None => board.spares.push(node.id),
             }
         }
-        seated.order_by(|a, b| a.0.cmp(&b.0));
+        seated.sort_by(|a, b| a.0.cmp(&b.0));
         let leader_of_progress = leader_of_progress(facts, view);
         board.leader_of_progress = leader_of_progress.map(|leader| leader.id);
         for same in seated.chunk_by(|a, b| a.0.cluster == b.0.cluster) {

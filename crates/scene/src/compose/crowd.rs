@@ -5,7 +5,6 @@
 
 use recraft_sim::flight::Endpoint;
 use recraft_telling::glyph::Glyph;
-use recraft_telling::order::Order as _;
 
 use crate::geometry::{Bow, Point};
 use crate::palette::Ink;
@@ -69,7 +68,7 @@ impl Crowd {
     /// Adds the messages to the picture. Heartbeats are at the back. All messages are behind the nodes, so
     /// that they do not cover the names.
     pub(super) fn settle(mut self, scene: &mut Scene, word: f32) {
-        self.swarms.order_by_key(|swarm| swarm.glyph != Glyph::Heartbeat);
+        self.swarms.sort_by_key(|swarm| swarm.glyph != Glyph::Heartbeat);
         let nodes = scene.marks.iter().position(|mark| matches!(mark, Mark::Strip(_) | Mark::Node(_)));
         let nodes = nodes.unwrap_or(scene.marks.len());
         scene.marks.splice(nodes..nodes, self.swarms.into_iter().map(Mark::Swarm));

@@ -6,7 +6,6 @@ use crate::geometry::{Point, Rect, pt};
 use crate::scene::{BoardMark, Face, FlightMark, Mark, Scene, Strip};
 use crate::view::{Labels, View};
 use recraft_telling::glyph::Glyph;
-use recraft_telling::order::Order as _;
 
 /// Places each label, or removes it if there is no room.
 pub(super) fn labels(view: &View, scene: &mut Scene) {
@@ -30,7 +29,7 @@ pub(super) fn labels(view: &View, scene: &mut Scene) {
         .enumerate()
         .filter(|(_, flight)| flight.label.is_some())
         .collect();
-    flights.order_by_key(|(place, flight)| (rank(flight), *place));
+    flights.sort_by_key(|(place, flight)| (rank(flight), *place));
     let mut taken: Vec<Rect> = Vec::new();
     let mut shown = Vec::new();
     let all: Vec<String> = flights.iter().filter_map(|(_, flight)| flight.label.clone()).collect();

@@ -1,7 +1,6 @@
 //! Places clients at the door of the cluster that they ask: in a row above its hull.
 
 use recraft_protocol::types::ClientId;
-use recraft_telling::order::Order as _;
 
 use crate::geometry::{Point, pt};
 use crate::hit::inside;
@@ -65,7 +64,7 @@ pub(super) fn seats(plan: &Plan, places: &Places) -> Vec<Seat> {
         };
         let seat = |guest, x: f32, y, room| Seat { guest, group, at: pt(x + voice, y), room };
         let mut spoken: Vec<_> = here.iter().enumerate().collect();
-        spoken.order_by_key(|(_, client)| **client);
+        spoken.sort_by_key(|(_, client)| **client);
         seats.extend(spoken.into_iter().map(|(place, &client)| {
             let room = if is_oval { room } else { slot };
             seat(Guest::One(client), left(corners.map_or(place, |corners| corners[place])), y, room)

@@ -19,7 +19,6 @@ mod row;
 mod sides;
 
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
-use recraft_telling::order::Order as _;
 
 use crate::board::grid::Grid;
 use crate::contour::Contour;
@@ -348,7 +347,7 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
         let at = along(beside, number, spares.len(), spare_radius * 2.6, scale.word * 1.6);
         places.spots.push(Spot { node, at, radius: spare_radius });
     }
-    places.spots.order_by_key(|spot| spot.node);
+    places.spots.sort_by_key(|spot| spot.node);
     places.seats = doors::seats(plan, &places);
     places
 }

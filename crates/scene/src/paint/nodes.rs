@@ -2,7 +2,6 @@
 
 use std::f32::consts::{FRAC_PI_2, TAU};
 
-use recraft_telling::order::Order as _;
 use recraft_words::t;
 
 use crate::geometry::{Point, Rect, pt};
@@ -36,7 +35,7 @@ pub(super) fn nodes(marks: &[Mark], brush: &mut dyn Brush) {
     let all = marks.iter().filter_map(|mark| if let Mark::Node(node) = mark { Some(node) } else { None });
     let (mut followers, others): (Vec<&NodeMark>, Vec<&NodeMark>) =
         all.partition(|node| marks.len() > SEPARATE && node.face == Face::Follower);
-    followers.order_by_key(|node| style(node));
+    followers.sort_by_key(|node| style(node));
     followers.iter().for_each(|node| halo(node, brush));
     rings(&followers, brush);
     for follower in followers {

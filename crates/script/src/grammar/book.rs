@@ -4,7 +4,6 @@ use recraft_history::lesson::Layout;
 use recraft_protocol::types::{ClusterId, NodeSet, Term};
 use recraft_sim::rng::Rng;
 use recraft_sim::stage::STAGED_ENTRIES_MAX;
-use recraft_telling::order::Order as _;
 use recraft_words::t;
 
 use super::blame::Origins;
@@ -244,7 +243,7 @@ impl Book {
             start::impossible(&self.scenario.setup).into_iter().map(at_its_line).collect();
         warnings.extend(warning::of_names(&self.scenario.steps));
         warnings.extend(of_data);
-        warnings.order_by_key(|warning| warning.line);
+        warnings.sort_by_key(|warning| warning.line);
         warnings
     }
 }

@@ -8,7 +8,6 @@ use recraft_checks::lineage::ClusterRecord;
 use recraft_protocol::config::{Configuration, SplitPlan, Stage, SubCluster};
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
-use recraft_telling::order::Order as _;
 
 use crate::facts::{ClusterFacts, Facts, NodeFacts};
 use crate::layout::{Block, NodeGroup};
@@ -76,7 +75,7 @@ fn node_groups(facts: &Facts, parted: bool) -> Vec<NodeGroup> {
     }
     let mut groups: Vec<(Place, NodeGroup)> =
         all.into_iter().flat_map(|(cluster, nodes)| parts(facts, cluster, &nodes)).collect();
-    groups.order_by(|a, b| a.0.cmp(&b.0));
+    groups.sort_by(|a, b| a.0.cmp(&b.0));
     let mut groups: Vec<NodeGroup> = groups.into_iter().map(|(_, group)| group).collect();
     share_shells(facts, &mut groups, parted);
     groups
@@ -165,7 +164,7 @@ fn origins(facts: &Facts, cluster: ClusterId) -> Vec<(ClusterId, NodeSet)> {
     }
     let mut parents = record.parents.clone();
     let key = |id: &ClusterId| (facts.lineage.get(*id).and_then(|one| first_key(&one.ranges)), *id);
-    parents.order_by_key(key);
+    parents.sort_by_key(key);
     parents.into_iter().flat_map(|parent| origins(facts, parent)).collect()
 }
 
