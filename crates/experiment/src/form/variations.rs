@@ -5,7 +5,7 @@ use std::ops::Range;
 use recraft_protocol::settings::Delay;
 use recraft_protocol::types::NodeSet;
 use recraft_script::model::{Instruction, Order, Pool, Who};
-use recraft_script::source::{Line, Source, SpanKind, Statement};
+use recraft_script::source::{Line, Outline, Source, SpanKind, Statement};
 use recraft_script::write::{self, quoted};
 use recraft_sim::command::Command;
 use recraft_sim::environment::Region;
@@ -86,16 +86,19 @@ impl NewBlock {
         lines
     }
 
-    /// The offer to add it to this text.
-    fn offer(&self, source: &Source, design: &Design) -> Offer {
+    /// The offer to add it to this text. `None` if it would be inside a `repeat`, where `vary` is an error.
+    fn offer(&self, source: &Source, design: &Design) -> Option<Offer> {
         let mut text = source.text_with(self.replaces.clone(), &self.lines());
+        let outline = Outline::of(&text).ok()?;
+        if outline.blocks.len() == source.blocks.len() {
+            return None;
+        }
         if design.within_us < self.window_us_min
-            && let Ok(with_block) = Source::read(&text)
-            && let Some(longer) = with_window(&with_block, self.window_us_min)
+            && let Some(longer) = with_window(&Source::of(&outline), self.window_us_min)
         {
             text = longer;
         }
-        Offer { label: self.title.to_owned(), text }
+        Some(Offer { label: self.title.to_owned(), text })
     }
 }
 
@@ -109,7 +112,7 @@ pub(super) fn offers(story: &Story<'_>, design: &Design, cases_max: usize) -> Ve
     if let Some(AnySize { source, place, cases }) = AnySize::of(story) {
         let block = NewBlock::instead_of(place, t!("Number of nodes"), cases);
         if fits(&block) {
-            offers.push(block.offer(&source, design));
+            offers.extend(block.offer(&source, design));
         }
     }
     let mut blocks = Vec::new();
@@ -119,7 +122,7 @@ pub(super) fn offers(story: &Story<'_>, design: &Design, cases_max: usize) -> Ve
     blocks.extend(slow_disks(story));
     blocks.extend(manager(story));
     blocks.extend(settings(story));
-    offers.extend(blocks.into_iter().filter(fits).map(|block| block.offer(story.source, design)));
+    offers.extend(blocks.into_iter().filter(fits).filter_map(|block| block.offer(story.source, design)));
     offers
 }
 
@@ -271,6 +274,8 @@ fn failing_region(story: &Story<'_>) -> Option<NewBlock> {
 }
 
 /// How long after the first command the second one comes. The block replaces the waits between them.
+///
+/// `None` if the second command has its own wait, as in `after 1s crash n2`. The labels would name the wrong times.
 fn moment(story: &Story<'_>) -> Option<NewBlock> {
     use Instruction::{After, AfterBetween, Name, Until};
     let waits = |line: &Line| matches!(line.instructions(), [After(_) | AfterBetween(..) | Until { .. }]);
@@ -281,6 +286,9 @@ fn moment(story: &Story<'_>) -> Option<NewBlock> {
     let (first, _) = story.measured().find(|(_, line)| !waits(line) && !prepares(line))?;
     let lines = &story.source.lines;
     let second = (first + 1..lines.len()).find(|&place| !lines[place].is_blank() && !waits(&lines[place]))?;
+    if matches!(lines[second].instructions(), [After(_) | AfterBetween(..) | Until { .. }, _, ..]) {
+        return None;
+    }
     Some(NewBlock {
         title: t!("When the second command comes"),
         replaces: first + 1..second,

@@ -96,10 +96,23 @@ fn the_line_that_chooses_a_victim_varies() {
 }
 
 #[test]
-fn a_varied_moment_deletes_no_command() {
-    let lines = "nodes 3\nmeasure elections within 1s\ncrash n1\nafter 1s crash n2\nrestart n1";
-    let text = varied(lines, "When the second command comes");
-    assert!(text.contains("crash n2"), "{text}");
+fn a_moment_varies_only_if_its_wait_has_a_line_of_its_own() {
+    let label = "When the second command comes";
+    let lines = "nodes 3\nmeasure elections within 1s\ncrash n1\nafter 1s\ncrash n2\nrestart n1";
+    let text = varied(lines, label);
+    assert!(text.ends_with("end\ncrash n2\nrestart n1\n") && !text.contains("after 1s"), "{text}");
+    let joined = lines.replace("1s\ncrash n2", "1s crash n2");
+    assert!(form(&joined).more.iter().all(|offer| offer.label != label));
+}
+
+#[test]
+fn no_block_is_offered_inside_a_repetition() {
+    let lines = "nodes 3\nmeasure elections within 1s\nrepeat 2 times\ncrash n1\nafter 1s\nrestart n1\nend";
+    let offers = form(lines).more;
+    assert!(offers.iter().any(|offer| offer.label == "Latency"));
+    for offer in offers {
+        read(&offer.text);
+    }
 }
 
 #[test]
