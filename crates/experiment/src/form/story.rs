@@ -94,13 +94,31 @@ impl Story<'_> {
         self.source.common_lines().filter(move |(place, _)| *place > measure)
     }
 
-    /// The place after the last line of the setup, outside all blocks. Settings there replace those before them.
+    /// The place after the setup and the settings that follow it, outside all blocks. A varied setting must come there, or a
+    /// later line would replace it in each case.
     pub(super) fn after_setup(&self) -> usize {
-        use Statement::{Draw, Repeat, Story};
-        let is_step = |line: &Line| matches!(line.statement, Some(Story(_) | Repeat(_) | Draw(_)));
+        let is_step = |line: &Line| match &line.statement {
+            Some(Statement::Story(instructions)) => !instructions.iter().all(is_setting),
+            Some(Statement::Repeat(_) | Statement::Draw(_)) => true,
+            _ => false,
+        };
         let place = self.source.lines.iter().position(is_step).unwrap_or(0);
         self.source.block_at(place).map_or(place, |block| block.start)
     }
+}
+
+/// Whether it comes from a line `set` or `region`. For the grammar, these are steps as soon as one step has come before them.
+const fn is_setting(instruction: &Instruction) -> bool {
+    use Command::{SetEnvironment, SetNetwork, SetSettings};
+    let Instruction::Do { order, .. } = instruction else { return false };
+    matches!(
+        order,
+        Order::Plain(SetSettings { .. } | SetNetwork { .. } | SetEnvironment { .. })
+            | Order::Disk { .. }
+            | Order::SetLink { .. }
+            | Order::Clock { .. }
+            | Order::ElectionTimeout { .. }
+    )
 }
 
 /// The regions of a line `region`. They are empty for `regions off`.

@@ -88,6 +88,15 @@ fn varied_settings_come_after_the_whole_setup() {
 }
 
 #[test]
+fn no_later_setting_replaces_a_varied_one() {
+    let settings = "set n2 election timeout 1s to 2s\nset disk 3ms\nregion east n1 | west n2 n3\nset loss 1%";
+    let lines =
+        format!("nodes 3\n{settings}\nload 2 clients in west, pausing 30ms\nmeasure elections within 1s");
+    let text = varied(&lines, "All disks");
+    assert!(text.contains("set loss 1%\nvary \"All disks\"") && text.contains("end\nload"), "{text}");
+}
+
+#[test]
 fn the_line_that_chooses_a_victim_varies() {
     let lines = "nodes 3\nmeasure elections within 1s\nlet victim1 be n2\npause victim1\nlet n1 n3 talk";
     let text = varied(lines, "Which node fails");
