@@ -7,8 +7,8 @@ use recraft_script::source::{Source, SpanKind};
 use recraft_sim::code_of_record;
 use recraft_words::t;
 
+use crate::Experiment;
 use crate::experiment::measure_of;
-use crate::{Experiment, form};
 
 /// All that a [`Chart`](crate::Chart) needs besides the results.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,11 +40,11 @@ pub struct Until {
 }
 
 impl Until {
-    /// `condition` is that of the line `measure`. Without one, a split or a merge gives a condition by itself.
-    fn of(scenario: &Scenario, condition: Option<&Condition>) -> Option<Self> {
+    /// `condition` is that of the line `measure`. Without one, a split or a merge in any case gives a condition by itself.
+    fn of(cases: &[Scenario], condition: Option<&Condition>) -> Option<Self> {
         let written = match condition {
-            Some(_) => written_condition(scenario)?,
-            None if scenario.makes_clusters() => "the new clusters serve".to_owned(),
+            Some(_) => written_condition(&cases[0])?,
+            None if cases.iter().any(Scenario::makes_clusters) => "the new clusters serve".to_owned(),
             None => return None,
         };
         let title = match condition {
@@ -60,8 +60,10 @@ impl Until {
 
 /// The condition of the line `measure`, in the plain form of the language.
 fn written_condition(scenario: &Scenario) -> Option<String> {
+    // The text can have more such lines, in parts that the seed has not chosen.
+    let step = scenario.steps.iter().find(|step| matches!(step.instruction, Instruction::Measure { .. }))?;
     let source = Source::read(&scenario.text).ok()?;
-    let (_, line) = form::measure_line(&source)?;
+    let line = source.lines.get(step.line - 1)?;
     // The line can begin with a wait, which has a condition of its own.
     let condition = line.spans_of(&SpanKind::Condition).next_back()?;
     Some(line.text[condition].to_owned())
@@ -122,7 +124,7 @@ impl Experiment {
             first_seed: self.first_seed,
             seeds: self.seeds,
             quantity,
-            until: Until::of(first, until),
+            until: Until::of(&self.cases, until),
             within_us,
             simulated: self.edition_note() + &Player::new(first).simulated(),
         }

@@ -245,7 +245,7 @@ fn with_window(source: &Source, us: u64) -> Option<String> {
 }
 
 /// The line `measure` with its place, unless it is in a block.
-pub(crate) fn measure_line(source: &Source) -> Option<(usize, &Line)> {
+fn measure_line(source: &Source) -> Option<(usize, &Line)> {
     source.common_lines().find(|(_, line)| matches!(line.instructions(), [.., Instruction::Measure { .. }]))
 }
 

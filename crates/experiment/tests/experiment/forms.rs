@@ -97,6 +97,20 @@ fn no_later_setting_replaces_a_varied_one() {
 }
 
 #[test]
+fn a_split_in_any_case_gives_the_time_until_the_new_clusters_serve() {
+    let lines = "nodes 2\nmeasure elections within 1s\nvary \"Change\"\ncase \"none\"\n\
+        case \"split\" split c1 into n1 with keys up to i | n2 with keys from i\nend";
+    assert_eq!(form(lines).design.until.unwrap().written, "the new clusters serve");
+}
+
+#[test]
+fn the_condition_is_that_of_the_line_that_the_seed_has_chosen() {
+    let lines = "seed 4\nnodes 3\nuntil c1 has a leader\none of\nmeasure time until c1 has a leader within 1s\nor\n\
+        measure time until c1 has no leader within 1s\nend";
+    assert_eq!(form(lines).design.until.unwrap().written, "c1 has no leader");
+}
+
+#[test]
 fn the_line_that_chooses_a_victim_varies() {
     let lines = "nodes 3\nmeasure elections within 1s\nlet victim1 be n2\npause victim1\nlet n1 n3 talk";
     let text = varied(lines, "Which node fails");
