@@ -139,6 +139,25 @@ fn no_block_is_offered_inside_a_repetition() {
 }
 
 #[test]
+fn fields_keep_their_places_in_a_text_as_people_type_it() {
+    let lines = "title “¿Y si…?”\r\n\tNodes\u{a0}３ # ñ\r\nlet niño be n2\r\nvary «Caída»\r\n\
+        \tCase “10 ms”\tset niño disk\u{2003}10ms # é\r\n  case \"ñ\" # é\r\nend\r\n\
+        measure time until c1 has a leader within 1s # until, within\r\nrepeat 2 times\r\ncut niño\u{200b} → n1\r\nend\r";
+    let form = form(lines);
+    let fields = form.story.iter().flat_map(|sentence| &sentence.fields);
+    let values: Vec<&str> = fields.map(|&field| form.value(field)).collect();
+    assert_eq!(values, ["３", "niño", "n2", "2", "niño\u{200b} → n1"]);
+    let cases = &form.variations[0].cases;
+    assert_eq!([form.value(cases[0].label), form.value(cases[1].label)], ["10 ms", "ñ"]);
+    let slower = form.with(cases[0].story[0].fields[1], "1s");
+    assert!(slower.contains("case \"1s\" set niño disk 1s # é\r\n"), "{slower}");
+    assert_eq!(form.design.until.as_ref().unwrap().written, "c1 has a leader");
+    for offer in form.more.iter().chain(&form.faults).chain(&form.seeds).chain(&form.windows) {
+        read(&offer.text);
+    }
+}
+
+#[test]
 fn a_choice_among_all_followers_fits_each_number_of_nodes() {
     let lines = "nodes 4\nn2 times out\nuntil n2 leads\nmeasure elections within 1s\n\
         let x be any of n1 n3 n4\ncrash 2 of n1 n3 n4 except x\npause any of n1 to n4 except n2";
