@@ -61,11 +61,13 @@ impl Experiment {
     pub(crate) fn scenario(&mut self, case: usize, nth: u32) -> &Scenario {
         let seed = self.first_seed.wrapping_add(nth.into());
         let scenario = &mut self.cases[case];
-        // Only a setup that the seed chooses needs the text again. If that fails, the last setup stays.
-        if scenario.has_drawn_setup
-            && let Ok(drawn) = self.outline.scenario(case, Some(seed))
-        {
-            *scenario = drawn;
+        // Only a setup that the seed chooses needs the text again. If its choice does not fit the other lines, the run gets
+        // the setup of the first seed. That of the run before it would depend on the number of threads.
+        if scenario.has_drawn_setup {
+            let drawn = self.outline.scenario(case, Some(seed));
+            if let Ok(drawn) = drawn.or_else(|_| self.outline.scenario(case, None)) {
+                *scenario = drawn;
+            }
         }
         scenario.setup.seed = seed;
         scenario

@@ -453,3 +453,13 @@ fn a_row_that_is_named_after_its_time_follows_it() {
     assert!(form.with(case.story[0].fields[1], "1s").contains("  case \"10ms–1s\" after 10ms to 1s\n"));
     assert!(form.with(case.label, "5 ms").contains("  case \"5 ms\" after 10ms to 20ms\n"));
 }
+
+#[test]
+fn a_run_does_not_depend_on_the_run_before_it() {
+    // Some seeds choose a cluster without n5.
+    let text = "recraft scenario 1\nnodes 3 to 7\nn5 starts with term 2\nmeasure elections within 500ms\n";
+    let mut in_order = read(text);
+    for nth in 0..20 {
+        assert_eq!(in_order.play(0, nth, || false), read(text).play(0, nth, || false), "{nth}");
+    }
+}
