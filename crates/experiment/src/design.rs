@@ -111,9 +111,9 @@ impl Experiment {
             // `read` has refused such a text.
             _ => (Quantity::LongestGap, None, 0),
         };
-        let case = |(nth, scenario): (usize, &Scenario)| Case {
-            labels: self.outline.chosen(nth).iter().map(|case| case.label.clone()).collect(),
-            places: self.outline.places(nth),
+        let case = |(place, scenario): (usize, &Scenario)| Case {
+            labels: self.outline.chosen(place).iter().map(|case| case.label.clone()).collect(),
+            places: self.outline.places(place),
             published: scenario.published.clone(),
         };
         Design {

@@ -102,13 +102,13 @@ fn odd_case(outline: &Outline, cases: &[Scenario]) -> Option<ScenarioError> {
     if cases.iter().all(|case| case.setup.edition < Edition::PATIENCE) {
         return None;
     }
-    let (nth, word) = cases
+    let (odd, word) = cases
         .iter()
         .enumerate()
-        .find_map(|(nth, case)| Some((nth, forbidden_difference(&cases[0], case)?)))?;
+        .find_map(|(place, case)| Some((place, forbidden_difference(&cases[0], case)?)))?;
     // The error points at the first block in which the two have chosen differently.
     let (case, first) =
-        outline.chosen(nth).into_iter().zip(outline.chosen(0)).find(|(own, first)| own != first)?;
+        outline.chosen(odd).into_iter().zip(outline.chosen(0)).find(|(own, first)| own != first)?;
     let what = t!(
         "the cases “{first}” and “{case}” differ in `{word}`; write one such line for all cases, outside `vary`",
         first = first.label,

@@ -26,8 +26,9 @@
 //! | Word | Meaning |
 //! | --- | --- |
 //! | block | the lines from `vary` to `end` |
-//! | case | one choice from each block. It is a plain scenario, and one *row* of the chart |
-//! | `nth` | the place of a seed, counted from 0. All cases have the same seeds |
+//! | case | one line `case` from each block (for the grammar: a *combination*). It is a plain scenario, and one *row* of the chart |
+//! | place | a position in a list or among the lines, counted from 0 |
+//! | `nth` | the place of a seed. All cases have the same seeds |
 //! | run | one case, played with one seed |
 //! | [`Dot`] | what a run has measured: a [`Value`] for each [`Quantity`] |
 //! | window | the time that the line `measure` names. What is still open at its end gets one more window |
@@ -38,14 +39,14 @@
 //!
 //! 1. **Text.** The text is the only state. It is a file, or [`from_run`] writes it for the run on the stage. A link, undo and
 //!    a reload need nothing else.
-//! 2. **Worker.** The page (`src/features/what_if`) never plays a run itself. It sends the text to a worker
+//! 2. **Worker.** The page (`src/features/what_if`) neither reads nor measures an experiment. It sends the text to a worker
 //!    (`crates/worker/src/what_if.rs`), where [`Experiment::read`] turns each case into a scenario.
 //! 3. **Form.** The worker answers with a [`Form`]: the lines as sentences with fields, and offers such as "vary the
 //!    latency". Each change gives a whole new text, which starts again at step 1. The form also has the [`Design`], which
 //!    says what is compared and measured.
 //! 4. **Runs.** Now all workers get the text, and share the seeds. [`Experiment::play`] gives each run to the
 //!    [player](recraft_script::player) of the language, whose [meter](recraft_history::measure) takes the figures. The
-//!    command line begins here, with threads instead of workers: [`Experiment::play_all`].
+//!    command line has no form, and threads instead of workers: [`Experiment::play_all`].
 //! 5. **Dots.** Only the dot of a run is kept. To show a run, [`Experiment::replay`] plays it again.
 //! 6. **Results.** The dots arrive in any order, and [`Results`] puts them in their places.
 //! 7. **Chart.** A [`Chart`] sums up the results for one quantity: the [`Quantiles`] of each row, and a verdict in sentences

@@ -19,7 +19,7 @@ pub enum WhatIf {
     /// Play this part of its runs: [`Finding::Dots`].
     Play { text: String, shard: Shard },
     /// Play one run, so that the user can watch it: [`Finding::Replay`].
-    Open { text: String, case: usize, nth: u32 },
+    Replay { text: String, case: usize, nth: u32 },
     /// Write these results as a file: [`Answer::Written`].
     Export { design: Design, dots: Vec<Dot>, quantity: Quantity, format: Format },
 }
@@ -39,7 +39,7 @@ code_of_choice!(WhatIf {
     0 => FromRun(run),
     1 => Read { text },
     2 => Play { text, shard },
-    3 => Open { text, case, nth },
+    3 => Replay { text, case, nth },
     4 => Export { design, dots, quantity, format },
 });
 code_of_choice!(Finding { 0 => Form(form), 1 => Dots { dots, last }, 2 => Replay(replay) });
@@ -53,7 +53,7 @@ pub(crate) fn serve(request: WhatIf, now_ms: &dyn Fn() -> f64, answer: &mut dyn 
         WhatIf::Play { text, shard } => {
             Experiment::read(&text).map(|experiment| Answer::WhatIf(play(experiment, shard, now_ms, answer)))
         }
-        WhatIf::Open { text, case, nth } => Experiment::read(&text).map(|mut experiment| {
+        WhatIf::Replay { text, case, nth } => Experiment::read(&text).map(|mut experiment| {
             experiment
                 .replay(case, nth)
                 .map_or(Answer::Misunderstood, |replay| Answer::WhatIf(Finding::Replay(replay)))

@@ -54,7 +54,8 @@ pub struct WhatIf {
     as_table: bool,
     /// `None` until the ready experiments have been loaded.
     shelf: Option<Vec<Entry>>,
-    /// The hash of the run that the experiment was made from.
+    /// The hash of the run that the experiment was made from. If the user asks about the same run again, the changed
+    /// experiment stays.
     source: Option<u64>,
     watched: Option<Watched>,
     /// Reads the text, and then plays it.
@@ -69,8 +70,9 @@ pub struct WhatIf {
 /// A run of the experiment that was opened on the stage.
 #[derive(Clone, Debug, PartialEq)]
 struct Watched {
-    /// The visit that it has replaced, and its own.
+    /// The visit that it has replaced. "Back to the experiment" leads there.
     from: u32,
+    /// Its own visit.
     visit: u32,
     /// Its row, its seed and its value.
     words: String,
@@ -136,7 +138,7 @@ impl WhatIf {
             WhatIfMsg::Watch(run) => {
                 let Some(played) = &mut self.played else { return };
                 played.selected = Some(run);
-                let ask = Ask::Open { text: played.form.text.clone(), case: run.case, nth: run.nth };
+                let ask = Ask::Replay { text: played.form.text.clone(), case: run.case, nth: run.nth };
                 self.start_side_job(ask, page);
             }
             WhatIfMsg::Back => self.go_back(page),

@@ -47,9 +47,9 @@ impl Source {
     #[must_use]
     pub fn of(outline: &Outline) -> Self {
         let mut lines: Vec<Line> = outline.lines.iter().map(|text| Line::unread(text)).collect();
-        for nth in (0..outline.count()).rev() {
+        for combination in (0..outline.count()).rev() {
             let mut reader = LineReader::new();
-            for (place, start) in outline.statement_starts(nth).into_iter().enumerate() {
+            for (place, start) in outline.statement_starts(combination).into_iter().enumerate() {
                 if let Some(from) = start {
                     lines[place] = Line::read_with(&mut reader, &outline.lines[place], from);
                 }

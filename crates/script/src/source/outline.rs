@@ -1,7 +1,7 @@
 //! The blocks `vary` of a text, and its cases.
 //!
-//! The cases are found before anything else is read. Each combination of them is a plain scenario, in which the lines of
-//! the other cases are empty. So all errors keep their places.
+//! The cases are found before anything else is read. A *combination* has one case from each block, and is counted from 0.
+//! It is a plain scenario, in which the lines of the other cases are empty. So all errors keep their places.
 
 use std::fmt;
 use std::ops::Range;
@@ -14,6 +14,7 @@ use crate::grammar::{parse_plain, whole_line};
 use crate::model::Scenario;
 use crate::typed;
 
+/// The most combinations of cases.
 pub const CASES_MAX: usize = 24;
 /// The most runs of all cases together.
 pub const RUNS_MAX: u32 = 100_000;
@@ -35,6 +36,7 @@ impl Block {
     }
 }
 
+/// One choice of a block: its line `case`, and the lines up to the next one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Case {
     pub label: String,
@@ -129,18 +131,18 @@ impl Outline {
     }
 
     /// For each block: the place of its case in this combination. The last block changes fastest.
-    pub fn places(&self, mut nth: usize) -> Vec<usize> {
+    pub fn places(&self, mut combination: usize) -> Vec<usize> {
         let mut places = Vec::new();
         for block in self.blocks.iter().rev() {
-            places.insert(0, nth % block.cases.len());
-            nth /= block.cases.len();
+            places.insert(0, combination % block.cases.len());
+            combination /= block.cases.len();
         }
         places
     }
 
     /// The case of each block in this combination.
-    pub fn chosen(&self, nth: usize) -> Vec<&Case> {
-        self.blocks.iter().zip(self.places(nth)).map(|(block, place)| &block.cases[place]).collect()
+    pub fn chosen(&self, combination: usize) -> Vec<&Case> {
+        self.blocks.iter().zip(self.places(combination)).map(|(block, place)| &block.cases[place]).collect()
     }
 
     /// The scenario of each combination.
@@ -150,8 +152,8 @@ impl Outline {
     pub fn scenarios(&self) -> Result<Vec<Scenario>, Vec<ScenarioError>> {
         let mut scenarios = Vec::new();
         let mut errors = Vec::new();
-        for nth in 0..self.count() {
-            match self.scenario(nth, None) {
+        for combination in 0..self.count() {
+            match self.scenario(combination, None) {
                 Ok(scenario) => {
                     errors.extend(self.error_of_whole(&scenario));
                     scenarios.push(scenario);
@@ -170,7 +172,7 @@ impl Outline {
         if errors.is_empty() { Ok(scenarios) } else { Err(errors) }
     }
 
-    /// What is wrong with a case that is a good scenario by itself.
+    /// What is wrong with a combination that is a good scenario by itself.
     fn error_of_whole(&self, scenario: &Scenario) -> Option<ScenarioError> {
         if let Some(block) = self.blocks.first()
             && !scenario.is_experiment()
@@ -190,14 +192,14 @@ impl Outline {
     ///
     /// # Errors
     /// Returns its errors in the order of their lines.
-    pub fn scenario(&self, nth: usize, seed: Option<u64>) -> Result<Scenario, Vec<ScenarioError>> {
-        parse_plain(&self.text(nth), seed)
+    pub fn scenario(&self, combination: usize, seed: Option<u64>) -> Result<Scenario, Vec<ScenarioError>> {
+        parse_plain(&self.text(combination), seed)
     }
 
     /// For each line: where its statement begins, in bytes. `None` if the line is no part of this combination.
-    pub(super) fn statement_starts(&self, nth: usize) -> Vec<Option<usize>> {
+    pub(super) fn statement_starts(&self, combination: usize) -> Vec<Option<usize>> {
         let mut starts = vec![Some(0); self.lines.len()];
-        for (block, case) in self.blocks.iter().zip(self.chosen(nth)) {
+        for (block, case) in self.blocks.iter().zip(self.chosen(combination)) {
             starts[block.start..=block.end].fill(None);
             starts[case.lines.clone()].fill(Some(0));
             starts[case.lines.start] = Some(case.head);
@@ -206,12 +208,12 @@ impl Outline {
     }
 
     /// The text of this combination, without blocks. Each word keeps its line and its column.
-    fn text(&self, nth: usize) -> String {
+    fn text(&self, combination: usize) -> String {
         let plain = |(line, start): (&String, Option<usize>)| match start {
             Some(from) => " ".repeat(line[..from].chars().count()) + &line[from..],
             None => String::new(),
         };
-        self.lines.iter().zip(self.statement_starts(nth)).map(plain).collect::<Vec<_>>().join("\n")
+        self.lines.iter().zip(self.statement_starts(combination)).map(plain).collect::<Vec<_>>().join("\n")
     }
 }
 
