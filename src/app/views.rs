@@ -8,7 +8,7 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::features::charts::model::Charts;
-use crate::features::checks::model::{Verdict, verdicts};
+use crate::features::checks::model::{CheckedProperty, checked_properties};
 use crate::features::data::model::Data;
 use crate::features::lineage::model::Lineage;
 use crate::features::quorums::model::Quorums;
@@ -33,7 +33,7 @@ pub enum View {
     Quorums(Rc<Quorums>),
     Data(Rc<Data>),
     Charts(Rc<Charts>),
-    Checks(Rc<Vec<Verdict>>),
+    Checks(Rc<Vec<CheckedProperty>>),
 }
 
 impl View {
@@ -45,7 +45,7 @@ impl View {
             Tab::Quorums => Self::Quorums(Rc::new(Quorums::of(session))),
             Tab::Data => Self::Data(Rc::new(Data::of(session))),
             Tab::Charts => Self::Charts(Rc::new(Charts::of(session))),
-            Tab::Checks => Self::Checks(Rc::new(verdicts(session.world()))),
+            Tab::Checks => Self::Checks(Rc::new(checked_properties(session.world()))),
         }
     }
 }
@@ -67,7 +67,7 @@ impl App {
             View::Lineage(lineage) => self.memo_view(lineage::view::lineage, lineage),
             View::Quorums(quorums) => self.memo_view(quorums::view::quorums, quorums),
             View::Data(data) => self.memo_view(data::view::data, data),
-            View::Checks(verdicts) => self.memo_view(checks::view::checks, verdicts),
+            View::Checks(checked_properties) => self.memo_view(checks::view::checks, checked_properties),
         }
     }
 

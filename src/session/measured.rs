@@ -1,6 +1,6 @@
 //! Measures the run for the charts, a little in each frame.
 
-use recraft_history::Follower;
+use recraft_history::Measurement;
 
 use super::Session;
 
@@ -11,8 +11,11 @@ const BUCKET_US: u64 = 25_000;
 
 impl Session {
     /// The measurement of the current branch, as far as it has come.
-    pub fn follower(&self) -> Option<&Follower> {
-        self.record.follower.as_deref().filter(|follower| follower.branch() == self.history.branch().id())
+    pub fn measurement(&self) -> Option<&Measurement> {
+        self.record
+            .measurement
+            .as_deref()
+            .filter(|measurement| measurement.branch() == self.history.branch().id())
     }
 
     /// The start and the end of the range that the user has chosen in the charts, in microseconds.
@@ -22,17 +25,18 @@ impl Session {
 
     /// Whether the current branch has been measured completely.
     pub fn is_measured(&self) -> bool {
-        self.record.follower.as_ref().is_some_and(|follower| follower.has_arrived(&self.history))
+        self.record.measurement.as_ref().is_some_and(|measurement| measurement.has_arrived(&self.history))
     }
 
     /// Measures a little more of the current branch. Returns whether there is more to measure.
     pub fn measure_on(&mut self) -> bool {
         let history = &self.history;
-        let follows = |follower: &&mut Box<Follower>| follower.branch() == history.branch().id();
-        match self.record.follower.as_mut().filter(follows) {
-            Some(follower) => !follower.follow(history, HAPPENINGS_A_FRAME),
+        let is_of_branch =
+            |measurement: &&mut Box<Measurement>| measurement.branch() == history.branch().id();
+        match self.record.measurement.as_mut().filter(is_of_branch) {
+            Some(measurement) => !measurement.advance(history, HAPPENINGS_A_FRAME),
             None => {
-                self.record.follower = Some(Box::new(Follower::new(history, BUCKET_US)));
+                self.record.measurement = Some(Box::new(Measurement::new(history, BUCKET_US)));
                 true
             }
         }

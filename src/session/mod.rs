@@ -52,4 +52,4 @@ pub use saved::Saved;
 pub use selected::{selection_numbers, selection_of};
 pub use speed::Speed;
 pub use task::{Goal as TaskGoal, Solution, TaskCard, TaskPlayer};
-pub use you::{Decision, HarmSearch, YouCard};
+pub use you::{Choice, HarmSearch, YouCard};

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_history::{Follower, History, WINDOW};
+use recraft_history::{History, Measurement, WINDOW};
 use recraft_protocol::table::Table;
 use recraft_protocol::types::ClusterId;
 use recraft_scene::kin::Kin;
@@ -30,7 +30,7 @@ pub struct Record {
     /// What has become of the later commands that the user wanted to keep.
     pub kept: Option<Rc<Later>>,
     /// Measures the run for the charts. `None` until the user opens them.
-    pub follower: Option<Box<Follower>>,
+    pub measurement: Option<Box<Measurement>>,
 }
 
 impl Record {

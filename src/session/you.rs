@@ -12,7 +12,7 @@
 //! 2. A click or a key sends [`YouStep::Answer`], which [`Session::act`] passes on to `answer_turn`.
 //! 3. In a level, the first choice counts for the score and the hand-in, like that of any lesson (`lesson/reading.rs`). After a
 //!    right answer, the level only goes on with its next beat.
-//! 4. A wrong answer in a level, and each answer in another run, becomes [`Command::Decide`] and is kept as a [`Decision`].
+//! 4. A wrong answer in a level, and each answer in another run, becomes [`Command::Decide`] and is kept as a [`Choice`].
 //!    When the message arrives, this command replaces one rule of the node (`world/turns.rs` in `recraft_sim`).
 //! 5. A wrong answer leaves [`Event::AnsweredWrongly`]. `app/events.rs` passes it to `features::you`, which gives
 //!    [`Session::request_for_harm`] to a worker. The worker runs [`recraft_script::harm::search`].
@@ -38,23 +38,23 @@ const STEP_MS: f64 = 2_000.0;
 pub(super) struct You {
     /// The node that the user has chosen to be. In a level, the script says it.
     chosen: Option<NodeId>,
-    latest: Option<Decision>,
+    latest: Option<Choice>,
 }
 
 /// An answer of the user, and what follows from it. A level has beats for its right answers instead.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Decision {
+pub struct Choice {
     pub turn: Rc<Turn>,
     pub answer: Answer,
     pub search: HarmSearch,
     /// Where the question was asked.
-    asked: Position,
+    asked: BranchMoment,
     /// Where the message has arrived. A wrong answer has another branch than its question.
-    answered: Position,
+    answered: BranchMoment,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-struct Position {
+struct BranchMoment {
     branch: BranchId,
     moment: Moment,
 }
@@ -79,12 +79,12 @@ pub enum YouCard {
     Turn(Rc<Turn>),
     /// `steps` is how many steps of the harm have been played to their end.
     Decided {
-        decision: Decision,
+        choice: Choice,
         steps: usize,
     },
 }
 
-impl Decision {
+impl Choice {
     pub fn is_right(&self) -> bool {
         self.answer == self.turn.right
     }
@@ -114,8 +114,8 @@ impl Session {
         self.you.chosen.is_some()
     }
 
-    fn position(&self) -> Position {
-        Position { branch: self.history.branch().id(), moment: self.history.moment() }
+    fn branch_moment(&self) -> BranchMoment {
+        BranchMoment { branch: self.history.branch().id(), moment: self.history.moment() }
     }
 
     /// The beat of a level at this distance from the shown one, if it is a turn.
@@ -139,22 +139,22 @@ impl Session {
         self.world().next_turn(node)
     }
 
-    /// The latest decision, if the stage shows it. A right one is shown only at its moment. A wrong one stays while its harm
+    /// The latest choice, if the stage shows it. A right one is shown only at its moment. A wrong one stays while its harm
     /// plays.
-    fn shown_decision(&self) -> Option<&Decision> {
-        let decision = self.you.latest.as_ref()?;
-        let now = self.position();
-        let is_shown = if decision.is_right() {
-            now == decision.answered
+    fn shown_choice(&self) -> Option<&Choice> {
+        let choice = self.you.latest.as_ref()?;
+        let now = self.branch_moment();
+        let is_shown = if choice.is_right() {
+            now == choice.answered
         } else {
-            now.branch == decision.answered.branch && now.moment >= decision.answered.moment
+            now.branch == choice.answered.branch && now.moment >= choice.answered.moment
         };
-        is_shown.then_some(decision)
+        is_shown.then_some(choice)
     }
 
     /// Whether the page shows only what the user's node knows: at a turn, and in a level also on the way to it.
     pub fn is_alone(&self) -> bool {
-        if self.shown_decision().is_some() {
+        if self.shown_choice().is_some() {
             return false;
         }
         if self.turn().is_some() {
@@ -167,10 +167,10 @@ impl Session {
     }
 
     pub fn you_card(&self) -> Option<YouCard> {
-        if let Some(decision) = self.shown_decision() {
-            let all_steps = decision.harm().map_or(&[][..], |harm| &harm.steps);
+        if let Some(choice) = self.shown_choice() {
+            let all_steps = choice.harm().map_or(&[][..], |harm| &harm.steps);
             let steps = all_steps.iter().filter(|step| step.until_us <= self.world().now_us()).count();
-            return Some(YouCard::Decided { decision: decision.clone(), steps });
+            return Some(YouCard::Decided { choice: choice.clone(), steps });
         }
         if let Some(turn) = self.turn() {
             return Some(YouCard::Turn(Rc::new(turn)));
@@ -182,7 +182,7 @@ impl Session {
     pub(super) fn step_you(&mut self, step: YouStep) {
         match step {
             YouStep::Be(node) => {
-                self.forget_decision();
+                self.forget_choice();
                 self.you.chosen = Some(node);
                 self.select(None);
                 self.playback.play();
@@ -198,24 +198,24 @@ impl Session {
     }
 
     pub(super) fn stop_being_a_node(&mut self) {
-        self.forget_decision();
+        self.forget_choice();
         self.you.chosen = None;
     }
 
-    fn forget_decision(&mut self) {
+    fn forget_choice(&mut self) {
         self.end_search(HarmSearch::Stopped);
         self.you.latest = None;
     }
 
     /// `place` is the number of the answer among those of the turn.
     fn answer_turn(&mut self, place: usize) {
-        if self.shown_decision().is_some() {
+        if self.shown_choice().is_some() {
             return;
         }
         let Some(turn) = self.turn() else { return };
         let Some(&answer) = turn.answers().get(place) else { return };
         let is_right = answer == turn.right;
-        let asked = self.position();
+        let asked = self.branch_moment();
         let is_level = self.you.chosen.is_none();
         if is_level {
             self.commit_to_choice(place);
@@ -236,10 +236,10 @@ impl Session {
             self.history.play_to(asked.moment.at_us + 1);
         }
         let search = if is_right { HarmSearch::Needless } else { HarmSearch::Running };
-        let answered = self.position();
+        let answered = self.branch_moment();
         // The user may have gone back in time while the search for an earlier answer was running.
-        self.forget_decision();
-        self.you.latest = Some(Decision { turn: Rc::new(turn), answer, search, asked, answered });
+        self.forget_choice();
+        self.you.latest = Some(Choice { turn: Rc::new(turn), answer, search, asked, answered });
         if !is_right {
             self.outbox.push(Event::AnsweredWrongly);
         }
@@ -249,13 +249,13 @@ impl Session {
     /// Goes back to the latest question, and returns the answer that it had.
     fn ask_again(&mut self) -> Option<Answer> {
         self.playback.pause();
-        let Some(Decision { answer, asked, .. }) = self.shown_decision().cloned() else {
+        let Some(Choice { answer, asked, .. }) = self.shown_choice().cloned() else {
             // A level shows its right answer as the beat after the question.
             let question = self.player.as_ref()?.reading.place.checked_sub(1)?;
             self.go_to_place(question);
             return self.turn().map(|turn| turn.right);
         };
-        self.forget_decision();
+        self.forget_choice();
         let is_level = self.you.chosen.is_none();
         if is_level {
             self.come_back();
@@ -276,8 +276,8 @@ impl Session {
     }
 
     fn play_on_after_answer(&mut self) {
-        let has_harm = self.you.latest.as_ref().is_some_and(|decision| decision.harm().is_some());
-        self.forget_decision();
+        let has_harm = self.you.latest.as_ref().is_some_and(|choice| choice.harm().is_some());
+        self.forget_choice();
         if has_harm {
             // The steps of the harm were taken by hand, so all messages and timers are on hold.
             self.go_back(self.history.branch().head());
@@ -288,7 +288,7 @@ impl Session {
 
     /// Whether the stage shows a wrong answer whose harm is not known yet.
     pub fn waits_for_harm(&self) -> bool {
-        self.shown_decision().is_some_and(|decision| decision.search == HarmSearch::Running)
+        self.shown_choice().is_some_and(|choice| choice.search == HarmSearch::Running)
     }
 
     /// What a worker must do for such an answer.
@@ -296,18 +296,18 @@ impl Session {
         if !self.waits_for_harm() {
             return None;
         }
-        let decision = self.shown_decision()?;
+        let choice = self.shown_choice()?;
         let mut run = self.history.run();
         // The search takes the last command for the wrong answer.
-        run.commands.truncate(decision.answered.moment.given);
-        Some(Request::Harm { run, node: decision.turn.me.id(), right: decision.turn.right })
+        run.commands.truncate(choice.answered.moment.given);
+        Some(Request::Harm { run, node: choice.turn.me.id(), right: choice.turn.right })
     }
 
     fn end_search(&mut self, end: HarmSearch) {
-        if let Some(decision) = &mut self.you.latest
-            && decision.search == HarmSearch::Running
+        if let Some(choice) = &mut self.you.latest
+            && choice.search == HarmSearch::Running
         {
-            decision.search = end;
+            choice.search = end;
             self.outbox.push(Event::HarmSearchEnded);
         }
     }
@@ -316,7 +316,7 @@ impl Session {
     pub fn show_harm(&mut self, finding: Finding) {
         // If the user has gone on meanwhile, the steps no longer fit.
         let head = self.history.branch().head();
-        if self.shown_decision().is_none_or(|decision| decision.answered.moment != head) {
+        if self.shown_choice().is_none_or(|choice| choice.answered.moment != head) {
             return self.end_search(HarmSearch::Stopped);
         }
         if let Finding::Harm(harm) = &finding {
@@ -334,9 +334,9 @@ impl Session {
     }
 
     fn watch_harm(&mut self) {
-        let Some(decision) = self.shown_decision() else { return };
-        let Some(harm) = decision.harm() else { return };
-        let from = decision.answered.moment;
+        let Some(choice) = self.shown_choice() else { return };
+        let Some(harm) = choice.harm() else { return };
+        let from = choice.answered.moment;
         // The wrong answer can be a violation by itself. Then the harm has no steps.
         let to_us = harm.steps.last().map_or(from.at_us, |step| step.until_us);
         let real_ms = STEP_MS * harm.steps.len().max(1) as f64;
@@ -351,9 +351,9 @@ impl Session {
             return self.history.play(us, happenings_max, stop);
         };
         if self.playback.is_playing() {
-            self.forget_decision();
+            self.forget_choice();
         }
-        let watches_harm = self.shown_decision().is_some_and(|decision| decision.harm().is_some());
+        let watches_harm = self.shown_choice().is_some_and(|choice| choice.harm().is_some());
         if watches_harm {
             return self.history.play(us, happenings_max, stop);
         }

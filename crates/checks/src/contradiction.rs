@@ -6,7 +6,7 @@ use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, LogId, NodeId, NodeSet, TxId};
 use recraft_protocol::value::Value;
 
-use super::register::Answer;
+use super::register::Returned;
 
 /// The facts that contradict each other in a violation. In pairs, the first fact is the older one.
 #[derive(Debug, PartialEq, Eq)]
@@ -132,7 +132,7 @@ pub enum Contradiction {
     Unexplained {
         client: ClientId,
         operation: Operation,
-        answer: Answer,
+        answer: Returned,
         possible: Vec<Option<Value>>,
         others: usize,
     },

@@ -34,7 +34,7 @@ use recraft_protocol::table::{SmallSet, Table};
 use recraft_protocol::types::ClientId;
 
 use super::findings::{Findings, Witness};
-use super::register::{Answer, Value, carry_out};
+use super::register::{Returned, Value, carry_out};
 use super::{Contradiction, Property};
 
 /// How many configurations are followed for one key.
@@ -64,12 +64,12 @@ struct Pending {
 struct Configuration {
     value: Value,
     /// The pending operations that have already taken effect, ordered by client and number.
-    done: Vec<(Ask, Answer)>,
+    done: Vec<(Ask, Returned)>,
 }
 
 impl Configuration {
     /// The configuration after `pending` has taken effect.
-    fn after(&self, pending: &Pending) -> (Self, Answer) {
+    fn after(&self, pending: &Pending) -> (Self, Returned) {
         let mut next = self.clone();
         let answer = carry_out(&mut next.value, &pending.operation);
         let place = next.done.partition_point(|(ask, _)| *ask < pending.ask);
@@ -83,7 +83,7 @@ impl Configuration {
         self
     }
 
-    fn answer(&self, ask: Ask) -> Option<&Answer> {
+    fn answer(&self, ask: Ask) -> Option<&Returned> {
         self.done.iter().find(|(other, _)| *other == ask).map(|(_, answer)| answer)
     }
 }
@@ -106,8 +106,8 @@ impl Default for KeyHistory {
 
 /// Replaces a value by an equal copy from a response. The data of a long value is then shared with the
 /// cluster. So the next comparison only needs to look at the new part.
-fn adopt(value: &mut Value, answer: &Answer) {
-    if let Answer::Read(read) = answer {
+fn adopt(value: &mut Value, answer: &Returned) {
+    if let Returned::Read(read) = answer {
         value.clone_from(read);
     }
 }
@@ -121,7 +121,7 @@ impl KeyHistory {
 
     /// All configurations in which `asked` has taken effect with this response. `None` if too many are
     /// possible.
-    fn explain(&self, asked: &Pending, answer: &Answer) -> Option<Vec<Configuration>> {
+    fn explain(&self, asked: &Pending, answer: &Returned) -> Option<Vec<Configuration>> {
         if let ([now], [_]) = (&*self.possible, &*self.pending)
             && now.done.is_empty()
         {
@@ -164,14 +164,14 @@ impl KeyHistory {
     }
 
     /// Restarts a stopped check: an operation that was alone on the key shows its present value.
-    fn learn(&mut self, asked: &Pending, answer: &Answer) {
+    fn learn(&mut self, asked: &Pending, answer: &Returned) {
         let value = match (&asked.operation, answer) {
-            (_, Answer::Read(value) | Answer::Unchanged(value)) => value.clone(),
-            (Operation::Put { value, .. } | Operation::CompareAndSet { value, .. }, Answer::Done) => {
+            (_, Returned::Read(value) | Returned::Unchanged(value)) => value.clone(),
+            (Operation::Put { value, .. } | Operation::CompareAndSet { value, .. }, Returned::Done) => {
                 Some(value.into())
             }
-            (Operation::Delete { .. }, Answer::Done) => None,
-            (Operation::Append { .. } | Operation::Get { .. }, Answer::Done) => return,
+            (Operation::Delete { .. }, Returned::Done) => None,
+            (Operation::Append { .. } | Operation::Get { .. }, Returned::Done) => return,
         };
         self.possible = vec![Configuration { value, done: Vec::new() }];
     }
@@ -192,7 +192,7 @@ impl KeyHistory {
     }
 
     /// What is wrong with the answer, if nothing explains it.
-    fn unexplained(&self, asked: &Pending, answer: &Answer) -> Contradiction {
+    fn unexplained(&self, asked: &Pending, answer: &Returned) -> Contradiction {
         let mut possible: Vec<Value> = self.possible.iter().map(|state| state.value.clone()).collect();
         possible.dedup();
         possible.truncate(POSSIBLE_KEPT);
@@ -248,7 +248,7 @@ impl Histories {
         let Some(key) = self.of.get_mut(operation.key()) else { return };
         let key = Arc::make_mut(key);
         let (Some(place), Some(answer)) =
-            (key.pending.iter().position(|pending| pending.ask == ask), Answer::of(response))
+            (key.pending.iter().position(|pending| pending.ask == ask), Returned::of(response))
         else {
             return; // This response does not show whether the operation has taken effect.
         };

@@ -68,7 +68,7 @@ pub use findings::{Status, Violation};
 pub use history::CONFIGURATIONS_MAX;
 pub use node_view::NodeView;
 pub use property::Property;
-pub use register::Answer;
+pub use register::Returned;
 
 /// The state of a node at its last check.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

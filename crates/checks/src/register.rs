@@ -12,14 +12,14 @@ pub(super) type Value = Option<StoreValue>;
 
 /// The result of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Answer {
+pub enum Returned {
     Done,
     Read(Value),
     /// The compare-and-set found this other value and changed nothing.
     Unchanged(Value),
 }
 
-impl Answer {
+impl Returned {
     /// The result in a response, or `None` if the response does not show whether the operation has taken
     /// effect.
     pub(super) fn of(response: &Response) -> Option<Self> {
@@ -33,9 +33,9 @@ impl Answer {
 }
 
 /// Carries out `operation` on the value of its key.
-pub(super) fn carry_out(value: &mut Value, operation: &Operation) -> Answer {
+pub(super) fn carry_out(value: &mut Value, operation: &Operation) -> Returned {
     match operation {
-        Operation::Get { .. } => return Answer::Read(value.clone()),
+        Operation::Get { .. } => return Returned::Read(value.clone()),
         Operation::Put { value: new, .. } => *value = Some(new.into()),
         Operation::Append { value: more, .. } => match value {
             Some(value) => value.append(more),
@@ -44,12 +44,12 @@ pub(super) fn carry_out(value: &mut Value, operation: &Operation) -> Answer {
         Operation::Delete { .. } => *value = None,
         Operation::CompareAndSet { expected, value: new, .. } => {
             if !is(value.as_ref(), expected.as_ref()) {
-                return Answer::Unchanged(value.clone());
+                return Returned::Unchanged(value.clone());
             }
             *value = Some(new.into());
         }
     }
-    Answer::Done
+    Returned::Done
 }
 
 fn is(value: Option<&StoreValue>, expected: Option<&Text>) -> bool {
@@ -85,17 +85,17 @@ mod tests {
             expected: expected.map(Into::into),
             value: value.into(),
         };
-        assert_eq!(answer_to(Operation::Get { key: key() }), Answer::Read(None));
-        assert_eq!(answer_to(append("a")), Answer::Done);
-        assert_eq!(answer_to(append("b")), Answer::Done);
-        assert_eq!(answer_to(Operation::Get { key: key() }), Answer::Read(of("ab")));
-        assert_eq!(answer_to(swap(Some("x"), "y")), Answer::Unchanged(of("ab")));
-        assert_eq!(answer_to(swap(Some("ab"), "c")), Answer::Done);
-        assert_eq!(answer_to(Operation::Get { key: key() }), Answer::Read(of("c")));
-        assert_eq!(answer_to(Operation::Delete { key: key() }), Answer::Done);
-        assert_eq!(answer_to(swap(None, "d")), Answer::Done);
-        assert_eq!(answer_to(put("e")), Answer::Done);
-        assert_eq!(answer_to(Operation::Get { key: key() }), Answer::Read(of("e")));
+        assert_eq!(answer_to(Operation::Get { key: key() }), Returned::Read(None));
+        assert_eq!(answer_to(append("a")), Returned::Done);
+        assert_eq!(answer_to(append("b")), Returned::Done);
+        assert_eq!(answer_to(Operation::Get { key: key() }), Returned::Read(of("ab")));
+        assert_eq!(answer_to(swap(Some("x"), "y")), Returned::Unchanged(of("ab")));
+        assert_eq!(answer_to(swap(Some("ab"), "c")), Returned::Done);
+        assert_eq!(answer_to(Operation::Get { key: key() }), Returned::Read(of("c")));
+        assert_eq!(answer_to(Operation::Delete { key: key() }), Returned::Done);
+        assert_eq!(answer_to(swap(None, "d")), Returned::Done);
+        assert_eq!(answer_to(put("e")), Returned::Done);
+        assert_eq!(answer_to(Operation::Get { key: key() }), Returned::Read(of("e")));
     }
 
     #[test]

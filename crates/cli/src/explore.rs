@@ -14,7 +14,7 @@ use recraft_rules::{ChangedRules, Flaw};
 use recraft_search::explore::mistakes::{knobs_for, knobs_for_rules};
 use recraft_search::explore::shrink::{Limits, shrink};
 use recraft_search::explore::summary::Summary;
-use recraft_search::explore::{Campaign, Failure, Knobs, Outcome, Report, Shard};
+use recraft_search::explore::{Campaign, ExploredRun, Failure, Knobs, Report, Shard};
 use recraft_sim::event::{Event, What};
 use recraft_sim::run::Run;
 use recraft_sim::world::World;
@@ -222,7 +222,7 @@ fn series(options: &Options, campaign: &Campaign, jobs: u64) -> Summary {
     total.into_inner().unwrap_or_default()
 }
 
-fn tell(options: &Options, nth: u64, outcome: &Outcome) {
+fn tell(options: &Options, nth: u64, outcome: &ExploredRun) {
     let Some(what) = &outcome.failure else { return };
     let with = options.kind_of_runs();
     let mut text = format!("run {nth} (seed {}): {}\n", outcome.seed, failure_words(what));
@@ -293,7 +293,7 @@ fn save_run(directory: &Path, name: &str, run: &Run, ended_us: u64, failure: &Fa
 }
 
 /// Replays a run, and prints every event and message.
-fn replay(outcome: &Outcome) {
+fn replay(outcome: &ExploredRun) {
     let mut world = World::new(outcome.run.setup.clone());
     let mut commands = outcome.run.commands.iter().peekable();
     let mut seq = 0;

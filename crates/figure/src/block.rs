@@ -15,7 +15,7 @@ use crate::{Options, moment_at};
 
 /// A scenario that has been run and has passed.
 #[derive(Debug)]
-pub struct Told<'a> {
+pub struct Passed<'a> {
     pub options: Options<'a>,
     pub scenario: Scenario,
     pub report: Report,
@@ -23,7 +23,7 @@ pub struct Told<'a> {
     pub at: Option<Moment>,
 }
 
-impl Told<'_> {
+impl Passed<'_> {
     #[must_use]
     pub fn title(&self) -> &str {
         self.options.attribute("title").or(self.scenario.title.as_deref()).unwrap_or("A scenario")
@@ -37,7 +37,7 @@ impl Told<'_> {
 /// Returns all errors, each with line and column: `12:5: found …`.
 pub fn with_figures(
     text: &str,
-    mut figure: impl FnMut(&Block<'_>, &Told<'_>) -> Result<String, String>,
+    mut figure: impl FnMut(&Block<'_>, &Passed<'_>) -> Result<String, String>,
 ) -> Result<String, Vec<String>> {
     let mut out = String::with_capacity(text.len());
     let mut errors = Vec::new();
@@ -58,7 +58,7 @@ pub fn with_figures(
 }
 
 /// Reads and runs a block.
-fn told<'a>(block: &'a Block<'_>) -> Result<Told<'a>, Vec<String>> {
+fn told<'a>(block: &'a Block<'_>) -> Result<Passed<'a>, Vec<String>> {
     let in_options = |wrong: String| vec![format!("{}:1: {wrong}", block.line)];
     let options = Options::read(&block.options).map_err(in_options)?;
     let scenario = parse(&source(block, &options).map_err(in_options)?).map_err(|errors| {
@@ -86,7 +86,7 @@ fn told<'a>(block: &'a Block<'_>) -> Result<Told<'a>, Vec<String>> {
         .transpose()
         .map_err(in_options)?;
     let at = options.at_us.map(|us| moment_at(&report, us)).or(step);
-    Ok(Told { options, scenario, report, at })
+    Ok(Passed { options, scenario, report, at })
 }
 
 /// The text of a block, or of the library's scenario that it names.

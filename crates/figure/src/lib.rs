@@ -30,7 +30,7 @@ use recraft_sim::run::Moment;
 use recraft_sim::world::World;
 
 pub use address::{data_address, path_address};
-pub use block::{Told, fragment, html, link, with_figures};
+pub use block::{Passed, fragment, html, link, with_figures};
 pub use fences::Block;
 pub use film::film;
 pub use log::{log_diagram, log_film, log_picture};

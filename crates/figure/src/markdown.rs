@@ -2,7 +2,7 @@
 //! figure can be updated later.
 
 use crate::fences::{Block, END};
-use crate::{Style, Told, film, link, moment_at, moment_or_end, path_address, picture, with_figures};
+use crate::{Passed, Style, film, link, moment_at, moment_or_end, path_address, picture, with_figures};
 
 #[derive(Clone, Copy, Debug)]
 pub struct Settings<'a> {
@@ -35,7 +35,12 @@ impl Document {
     }
 
     /// Adds the picture of a scenario. Returns the text that shows it.
-    fn add(&mut self, block: &Block<'_>, told: &Told<'_>, settings: Settings<'_>) -> Result<String, String> {
+    fn add(
+        &mut self,
+        block: &Block<'_>,
+        told: &Passed<'_>,
+        settings: Settings<'_>,
+    ) -> Result<String, String> {
         let options = &told.options;
         let report = &told.report;
         if block.text.contains("-->") {

@@ -1,12 +1,12 @@
 //! Turns a block of the book into a lab. It contains a picture for print, and for browsers without scripts.
 
-use recraft_figure::{Style, Told, data_address, experiment, fragment, moment_at, scene};
+use recraft_figure::{Passed, Style, data_address, experiment, fragment, moment_at, scene};
 use recraft_scene::svg::{escape, svg};
 
 const PICTURE: (f32, f32) = (720.0, 340.0);
 
 /// The lab as an HTML element. Its link contains the run and the moment, unless the block names a scenario of the library.
-pub(crate) fn element(told: &Told<'_>) -> Result<String, String> {
+pub(crate) fn element(told: &Passed<'_>) -> Result<String, String> {
     let at = told.at.unwrap_or_else(|| moment_at(&told.report, 0));
     let is_named = told.options.attribute("scenario").is_some();
     let attributes: String = told

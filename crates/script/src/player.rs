@@ -27,7 +27,7 @@ use recraft_words::t;
 use crate::check::{check, is_request, last_refusal};
 use crate::model::{Condition, Instruction, Names, Question, Scenario, Shown, Step, Which, Who};
 use crate::words::line_error;
-use choosing::{Answer, Asked};
+use choosing::{Asked, RightAnswer};
 pub use measuring::{Measured, Until};
 
 /// A caption, a question or an answer, or the result of a step.
@@ -327,7 +327,7 @@ impl<'a> Player<'a> {
                 let Some(asked) = self.asked.take() else {
                     return Err(t!("there is no open question").into());
                 };
-                let Answer { text: answer, whys } = match asked.answer {
+                let RightAnswer { text: answer, whys } = match asked.answer {
                     Some(answer) => answer,
                     None => self.answer(&asked)?,
                 };

@@ -58,7 +58,7 @@ impl Shared {
     pub fn compared_with(self, history: &History, other: BranchId) -> Self {
         let mut saved = history.save_with(other);
         saved.at = self.at;
-        let ends = mark_of_ends(history, other).filter(|_| other != history.branch().id());
+        let ends = if other == history.branch().id() { None } else { mark_of_ends(history, other) };
         Self { compared: ends.map(|ends| TwoBranches { saved, other, ends }), ..self }
     }
 
@@ -128,7 +128,9 @@ impl Shared {
         let from = &mut Reader::new(&code[usize::from(form.is_some())..])?;
         let shared =
             if form == Some(COMPARED) { Self::read_branches(from)? } else { Self::read_run(from, library)? };
-        let mark = Some(read_mark(from)?).filter(|_| form.is_some());
+        // Codes of earlier releases have a mark, too, but it cannot be compared.
+        let written = read_mark(from)?;
+        let mark = form.is_some().then_some(written);
         let view = Code::read(from)?;
         from.end()?;
         Ok(Self { mark, view, ..shared })

@@ -15,11 +15,11 @@ pub struct Request {
     pub to: Option<NodeId>,
     pub since_us: u64,
     /// `None` while the client waits.
-    pub answer: Option<Answer>,
+    pub answer: Option<Reply>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Answer {
+pub struct Reply {
     pub response: Response,
     pub from: NodeId,
     pub at_us: u64,
@@ -53,7 +53,7 @@ impl Requests {
         self.named.insert(operation.key().clone(), since_us);
     }
 
-    pub(crate) fn answer(&mut self, client: ClientId, answer: Answer) {
+    pub(crate) fn answer(&mut self, client: ClientId, answer: Reply) {
         let Some(mut request) = self.latest.remove(&client) else { return };
         if let Operation::Put { key, value } | Operation::CompareAndSet { key, value, .. } =
             &request.operation
@@ -111,7 +111,7 @@ mod tests {
     fn write(requests: &mut Requests, value: &str) {
         let operation = Operation::Put { key: "door".into(), value: value.into() };
         requests.ask(K1, &operation, None, 0);
-        requests.answer(K1, Answer { response: Response::Done, from: NodeId(1), at_us: 5 });
+        requests.answer(K1, Reply { response: Response::Done, from: NodeId(1), at_us: 5 });
     }
 
     #[test]

@@ -160,7 +160,7 @@ fn a_room_can_try_the_other_answer_and_return() {
     answer(&mut session, &turn, true);
     session.act(Action::You(YouStep::Other));
     assert!(
-        matches!(session.you_card(), Some(YouCard::Decided { decision, .. }) if decision.answer == Answer::Commit(true))
+        matches!(session.you_card(), Some(YouCard::Decided { choice, .. }) if choice.answer == Answer::Commit(true))
     );
     session.act(Action::You(YouStep::StopSearch));
     assert!(!session.waits_for_harm());
@@ -201,7 +201,7 @@ fn in_any_run_right_answers_change_nothing_and_undo_asks_again() {
         assert_eq!(session.you_card(), Some(YouCard::Turn(turn.clone())), "the run waits for the answer");
         answer(&mut session, &turn, true);
         assert!(
-            matches!(session.you_card(), Some(YouCard::Decided { decision, .. }) if decision.search == HarmSearch::Needless)
+            matches!(session.you_card(), Some(YouCard::Decided { choice, .. }) if choice.search == HarmSearch::Needless)
         );
         session.act(Action::Travel(Travel::Undo));
         assert_eq!(session.you_card(), Some(YouCard::Turn(turn.clone())));

@@ -64,8 +64,8 @@ impl Charts {
     pub fn of(session: &Session) -> Self {
         let history = session.history();
         let span_us = span(history.branch().head().at_us.max(history.moment().at_us));
-        let Some(follower) = session.follower() else { return Self { span_us, ..Self::default() } };
-        let (series, lineage) = (follower.series(), follower.world().lineage());
+        let Some(measurement) = session.measurement() else { return Self { span_us, ..Self::default() } };
+        let (series, lineage) = (measurement.series(), measurement.world().lineage());
         let group = group(series.bucket_us(), span_us);
         let column_us = series.bucket_us() * group;
         let over = (series.now_us() / column_us) as usize;
@@ -73,7 +73,7 @@ impl Charts {
         let buckets = series.buckets().chunks(group as usize).take(over);
         let columns: Vec<Column> = buckets.map(|buckets| column(buckets, &asked, column_us)).collect();
         let place = (history.moment().at_us / column_us) as usize;
-        let (meter, commands) = (follower.meter(), history.run().commands);
+        let (meter, commands) = (measurement.meter(), history.run().commands);
         let fault = |fault: AfterFault| {
             let more = if fault.commands.len() > 1 { ", …" } else { "" };
             (command_words(&commands[fault.commands[0]].command) + more, fault.figures)
@@ -184,7 +184,7 @@ mod tests {
     #[test]
     fn charts_are_empty_until_measured_and_then_count_all_responses() {
         let mut session = session_under_load();
-        assert!(session.follower().is_none());
+        assert!(session.measurement().is_none());
         assert_eq!((Charts::of(&session).read, Charts::of(&session).columns.len()), (0, 0));
         let charts = measured(&mut session);
         assert_eq!(charts.read, 100);

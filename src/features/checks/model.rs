@@ -8,7 +8,7 @@ use crate::session::past::event;
 
 /// A safety property and its violations.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Verdict {
+pub struct CheckedProperty {
     pub property: Property,
     /// How often the property was checked.
     pub checked: u64,
@@ -27,12 +27,12 @@ pub struct Proof {
 /// How many violations of a property are shown with their evidence at most.
 const PROOFS_MAX: usize = 20;
 
-/// The verdict on every safety property.
-pub fn verdicts(world: &World) -> Vec<Verdict> {
+/// The state of every safety property.
+pub fn checked_properties(world: &World) -> Vec<CheckedProperty> {
     let of = |property: Property| {
         let status = world.checks().status(property);
         let violations = status.violations.iter().take(PROOFS_MAX);
-        Verdict {
+        CheckedProperty {
             property,
             checked: status.checked,
             violations: violations.map(|it| proof(it, world)).collect(),

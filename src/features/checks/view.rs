@@ -15,37 +15,37 @@ use crate::ui::icon::Icon;
 use crate::ui::press::node_link;
 use crate::ui::words::milliseconds;
 
-use super::model::{Proof, Verdict};
+use super::model::{CheckedProperty, Proof};
 
-pub fn checks(props: &ViewProps<Vec<Verdict>>) -> Html {
+pub fn checks(props: &ViewProps<Vec<CheckedProperty>>) -> Html {
     el("ul")
         .class("checks")
         .label(t!("Safety properties, checked after every event"))
-        .children(props.shown.iter().map(|verdict| check(verdict, props)))
+        .children(props.shown.iter().map(|check| row(check, props)))
         .into()
 }
 
-fn check(verdict: &Verdict, props: &ViewProps<Vec<Verdict>>) -> Html {
-    let (icon, class, word) = match (verdict.violations.is_empty(), verdict.checked) {
+fn row(check: &CheckedProperty, props: &ViewProps<Vec<CheckedProperty>>) -> Html {
+    let (icon, class, word) = match (check.violations.is_empty(), check.checked) {
         (true, 0) => (Icon::Check, "idle", t!("nothing to check yet")),
         (true, _) => (Icon::Check, "holds", t!("holds")),
         (false, _) => (Icon::Alarm, "violated", t!("violated")),
     };
     el("li")
         .class(class)
-        .attr("data-property", format!("{:?}", verdict.property))
+        .attr("data-property", format!("{:?}", check.property))
         .attr("data-state", if class == "violated" { "violated" } else { "holds" })
         .child(icon.draw())
         .child(
             el("div")
-                .child(el("h3").child(title(verdict.property)).child(span("state").child(word)))
-                .child(el("p").child(meaning(verdict.property)))
-                .children(verdict.violations.iter().map(|proof| violation(proof, props))),
+                .child(el("h3").child(title(check.property)).child(span("state").child(word)))
+                .child(el("p").child(meaning(check.property)))
+                .children(check.violations.iter().map(|proof| violation(proof, props))),
         )
         .into()
 }
 
-fn violation(proof: &Proof, props: &ViewProps<Vec<Verdict>>) -> Html {
+fn violation(proof: &Proof, props: &ViewProps<Vec<CheckedProperty>>) -> Html {
     let violation = &proof.violation;
     div("detail")
         .child(

@@ -16,7 +16,7 @@ use crate::page::opening::FORWARD;
 use crate::work::{Job, News};
 
 use crate::ui::place::{before, place_of};
-use model::{BYTES_MAX, Verdict, Writing, for_readers, with_captions};
+use model::{BYTES_MAX, Diagnosis, Writing, for_readers, with_captions};
 use view::WRITING;
 
 /// The storage key of the text, so that a reload does not lose it.
@@ -71,7 +71,7 @@ impl Editor {
                     "This file cannot be opened. It does not exist, it is not a text file, or it is larger than {limit} kB.",
                     limit = BYTES_MAX / 1000
                 );
-                self.writing.verdict = Verdict::Unseen(why);
+                self.writing.diagnosis = Diagnosis::Unseen(why);
             }
             EditorMsg::BringBack => {
                 self.writing.bring_back();
@@ -81,7 +81,7 @@ impl Editor {
             EditorMsg::Save => {
                 let writing = &self.writing;
                 if !browser::save(&writing.file_name(), "text/plain", &writing.text) {
-                    self.writing.verdict = Verdict::Unseen(
+                    self.writing.diagnosis = Diagnosis::Unseen(
                         t!("This browser does not allow the page to save files. Copy the text instead.")
                             .into(),
                     );
@@ -96,7 +96,7 @@ impl Editor {
             }
             EditorMsg::Linked(true) => self.writing.is_copied = true,
             EditorMsg::Linked(false) => {
-                self.writing.verdict = Verdict::Unseen(
+                self.writing.diagnosis = Diagnosis::Unseen(
                     t!("This browser does not allow the page to copy. Play the lesson, then choose “Share”.")
                         .into(),
                 );
@@ -143,8 +143,8 @@ impl Editor {
     fn fits(&mut self, text: &str) -> bool {
         let fits = text.len() <= BYTES_MAX;
         if !fits {
-            self.writing.verdict =
-                Verdict::Unseen(t!("A lesson can have at most {limit} kB.", limit = BYTES_MAX / 1000));
+            self.writing.diagnosis =
+                Diagnosis::Unseen(t!("A lesson can have at most {limit} kB.", limit = BYTES_MAX / 1000));
         }
         fits
     }
@@ -170,8 +170,8 @@ impl Editor {
             let text = self.writing.text.clone();
             self.ask(&Request::Check { text }, page);
         } else if self.plays {
-            self.writing.verdict =
-                Verdict::Unseen(t!("Playing the scenario… Change the text to stop.").into());
+            self.writing.diagnosis =
+                Diagnosis::Unseen(t!("Playing the scenario… Change the text to stop.").into());
         }
     }
 
@@ -183,10 +183,10 @@ impl Editor {
     fn handle_report(&mut self, news: News, page: &mut Page) {
         match news {
             Ok(answer @ (Answer::Checked(_) | Answer::Warned(_))) => {
-                self.writing.verdict = match answer {
-                    Answer::Warned(warnings) => Verdict::Warned(warnings),
-                    Answer::Checked(flaws) if !flaws.is_empty() => Verdict::Flawed(flaws),
-                    _ => Verdict::Fine,
+                self.writing.diagnosis = match answer {
+                    Answer::Warned(warnings) => Diagnosis::Warned(warnings),
+                    Answer::Checked(flaws) if !flaws.is_empty() => Diagnosis::Flawed(flaws),
+                    _ => Diagnosis::Fine,
                 };
                 if let Some((text, caret)) = browser::text_and_caret(WRITING) {
                     self.ask(&Request::Complete { before: before(&text, caret).to_owned() }, page);
@@ -201,16 +201,16 @@ impl Editor {
             // Also if the run did not go as the lesson expects.
             Ok(Answer::Played(played)) => {
                 self.pause = None;
-                self.writing.verdict = if played.failings.is_empty() {
-                    Verdict::Fine
+                self.writing.diagnosis = if played.failings.is_empty() {
+                    Diagnosis::Fine
                 } else {
-                    Verdict::Flawed(played.failings.clone())
+                    Diagnosis::Flawed(played.failings.clone())
                 };
                 page.open_scenario(played, Asker::Author, StartAt::Beginning);
                 page.places.focus(FORWARD);
             }
-            Ok(_) => self.writing.verdict = Verdict::Unseen(t!("The text could not be checked.").into()),
-            Err(failure) => self.writing.verdict = Verdict::Unseen(failure.words().into()),
+            Ok(_) => self.writing.diagnosis = Diagnosis::Unseen(t!("The text could not be checked.").into()),
+            Err(failure) => self.writing.diagnosis = Diagnosis::Unseen(failure.words().into()),
         }
         if self.stale {
             self.look_over(page);

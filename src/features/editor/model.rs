@@ -83,7 +83,7 @@ fn head() -> String {
 pub const BYTES_MAX: usize = 200_000;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Verdict {
+pub enum Diagnosis {
     #[default]
     Unknown,
     Fine,
@@ -103,7 +103,7 @@ pub struct Writing {
     put: String,
     /// What the user had written when the page put another text there.
     pub replaced: EarlierTexts,
-    pub verdict: Verdict,
+    pub diagnosis: Diagnosis,
     /// Whether a link to this text was just copied.
     pub is_copied: bool,
     /// The suggestions at the caret.
@@ -135,7 +135,7 @@ impl Writing {
 
     /// Whether an error is in this line.
     pub fn is_flawed(&self, line: u32) -> bool {
-        matches!(&self.verdict, Verdict::Flawed(flaws) if flaws.iter().any(|flaw| flaw.line == line))
+        matches!(&self.diagnosis, Diagnosis::Flawed(flaws) if flaws.iter().any(|flaw| flaw.line == line))
     }
 
     pub fn lines(&self) -> u32 {

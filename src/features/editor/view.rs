@@ -16,7 +16,7 @@ use crate::ui::element::{button, div, el, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{press, send};
 
-use super::model::{BYTES_MAX, Verdict, Writing, blank, blank_task};
+use super::model::{BYTES_MAX, Diagnosis, Writing, blank, blank_task};
 
 pub const WRITING: &str = "writing";
 /// The value of a new task in the menu. No scenario has this name.
@@ -45,7 +45,7 @@ pub fn writing(writing: &Writing, course: &Lessons, on: &Callback<Msg>) -> Html 
                     button("button")
                         .id("writing-link")
                         .title(t!("Copy a link that contains the lesson"))
-                        .attr("disabled", matches!(&writing.verdict, Verdict::Flawed(_)))
+                        .attr("disabled", matches!(&writing.diagnosis, Diagnosis::Flawed(_)))
                         .on_click(press(on, Msg::Editor(EditorMsg::Link)))
                         .child(if writing.is_copied { t!("Copied ✓") } else { t!("Copy link") }),
                 )
@@ -53,7 +53,7 @@ pub fn writing(writing: &Writing, course: &Lessons, on: &Callback<Msg>) -> Html 
                 .child(
                     button("button primary")
                         .id("writing-play")
-                        .attr("disabled", matches!(&writing.verdict, Verdict::Flawed(_)))
+                        .attr("disabled", matches!(&writing.diagnosis, Diagnosis::Flawed(_)))
                         .on_click(press(on, Msg::Editor(EditorMsg::Play)))
                         .child(Icon::Play.draw())
                         .child(t!("Play this")),
@@ -62,7 +62,7 @@ pub fn writing(writing: &Writing, course: &Lessons, on: &Callback<Msg>) -> Html 
         .child(writing.replaced.has_other_than(&writing.text).then(|| replaced(on)))
         .child(text(writing, on))
         .child(offers(writing, on))
-        .child(div("flaws").id("writing-verdict").role("status").child(verdict(&writing.verdict, on)))
+        .child(div("flaws").id("writing-verdict").role("status").child(diagnosis(&writing.diagnosis, on)))
         .into()
 }
 
@@ -148,7 +148,7 @@ fn text(writing: &Writing, on: &Callback<Msg>) -> Html {
             Msg::Editor(EditorMsg::Offers)
         })
     });
-    let flawed = matches!(&writing.verdict, Verdict::Flawed(_));
+    let flawed = matches!(&writing.diagnosis, Diagnosis::Flawed(_));
     div("sheet-text")
         .child(
             el("ol").class("numbers").attr("aria-hidden", "true").children(
@@ -197,12 +197,12 @@ fn offers(writing: &Writing, on: &Callback<Msg>) -> Html {
         .into()
 }
 
-fn verdict(verdict: &Verdict, on: &Callback<Msg>) -> Html {
-    match verdict {
-        Verdict::Unknown => Html::default(),
-        Verdict::Fine => p("good").child(Icon::Check.draw()).child(t!(" No errors.")).into(),
-        Verdict::Unseen(why) => p("note warn").child(why).into(),
-        Verdict::Warned(flaws) | Verdict::Flawed(flaws) => {
+fn diagnosis(diagnosis: &Diagnosis, on: &Callback<Msg>) -> Html {
+    match diagnosis {
+        Diagnosis::Unknown => Html::default(),
+        Diagnosis::Fine => p("good").child(Icon::Check.draw()).child(t!(" No errors.")).into(),
+        Diagnosis::Unseen(why) => p("note warn").child(why).into(),
+        Diagnosis::Warned(flaws) | Diagnosis::Flawed(flaws) => {
             el("ul").children(flaws.iter().map(|flaw| one(flaw, on))).into()
         }
     }

@@ -58,7 +58,10 @@ fn words(shown: &LogSession, reader: &LogReader, on: &Callback<Msg>) -> Option<E
     // The dialog has this form for a log that was refused.
     let has_words =
         matches!(shown.log.trace.format, Format::Lab | Format::Production) && reader.refused_files.is_empty();
-    let file = shown.log.files().next().filter(|_| has_words)?;
+    if !has_words {
+        return None;
+    }
+    let file = shown.log.files().next()?;
     let form = phrases::form(reader, &file.text, on);
     Some(el("details").child(el("summary").child(t!("Words in your log"))).child(form))
 }

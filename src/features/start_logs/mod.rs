@@ -27,7 +27,7 @@ pub struct StartLogs {
 impl StartLogs {
     /// `None` while the editor is closed.
     pub fn draft(&self) -> Option<&Draft> {
-        self.draft.as_ref().filter(|_| self.is_open)
+        if self.is_open { self.draft.as_ref() } else { None }
     }
 
     pub fn update(&mut self, msg: StartLogsMsg, page: &mut Page) {

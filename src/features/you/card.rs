@@ -20,7 +20,7 @@ use crate::features::hall::hands::Hands;
 use crate::msg::Msg;
 use crate::page::Page;
 use crate::page::opening::FORWARD;
-use crate::session::{Action, Decision, HarmSearch, LessonCard, LessonStep, YouCard, YouStep};
+use crate::session::{Action, Choice, HarmSearch, LessonCard, LessonStep, YouCard, YouStep};
 use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, icon_button, presenter_button};
@@ -37,13 +37,13 @@ pub fn card(card: &YouCard, level: Option<&LessonCard>, hands: &Hands, page: &Pa
     let (shows, heading, says) = match card {
         YouCard::Waiting { node, plays } => ("waiting", t!("You are {node}", node), waiting(*node, *plays)),
         YouCard::Turn(turn) => ("turn", words::role(turn), question(turn)),
-        YouCard::Decided { decision, steps } => {
-            let shows = match decision.search {
+        YouCard::Decided { choice, steps } => {
+            let shows = match choice.search {
                 HarmSearch::Needless => "right",
                 HarmSearch::Running => "searching",
                 HarmSearch::Stopped | HarmSearch::Done(_) => "wrong",
             };
-            (shows, words::deed(&decision.turn, decision.answer), judged(decision, *steps, on))
+            (shows, words::deed(&choice.turn, choice.answer), judged(choice, *steps, on))
         }
     };
     let (close, closes) = match level {
@@ -141,10 +141,10 @@ fn choices(turn: &Turn, counted: Option<&LessonCard>, hands: &Hands, on: &Callba
     list
 }
 
-fn judged(decision: &Decision, steps: usize, on: &Callback<Msg>) -> Element {
-    let turn = &decision.turn;
+fn judged(choice: &Choice, steps: usize, on: &Callback<Msg>) -> Element {
+    let turn = &choice.turn;
     let reason = words::reason(turn);
-    let found = match &decision.search {
+    let found = match &choice.search {
         HarmSearch::Needless => {
             let right = p("came good").child(Icon::Check.draw()).child(el("strong").child(t!("Right.")));
             return fragment().child(right).child(p("caption-text").child(reason));
@@ -168,7 +168,7 @@ fn judged(decision: &Decision, steps: usize, on: &Callback<Msg>) -> Element {
                     "The lab found no harm within {count} steps. This is not a proof.",
                 ))
                 .child(
-                    decision
+                    choice
                         .answer
                         .is_no()
                         .then(|| format!(" {}", t!("Saying no costs time: the cluster must try again."))),
@@ -212,10 +212,10 @@ fn main_button(card: &YouCard, presenting: bool) -> Option<MainButton> {
             let text = if *plays { t!("Pause") } else { t!("Play") };
             return Some(MainButton { text, action: Action::TogglePlay });
         }
-        YouCard::Decided { decision, .. } => match decision.search {
+        YouCard::Decided { choice, .. } => match choice.search {
             HarmSearch::Needless => (t!("Go on"), YouStep::GoOn),
             // The room has had its vote.
-            _ if presenting && decision.turn.answers().len() == 2 => {
+            _ if presenting && choice.turn.answers().len() == 2 => {
                 (t!("Try the other answer"), YouStep::Other)
             }
             _ => (t!("Decide again"), YouStep::Again),
@@ -229,11 +229,9 @@ fn buttons(card: &YouCard, is_level: bool, presenting: bool, on: &Callback<Msg>)
         button("button").id(id).on_click(act(on, Action::You(step))).child(text)
     };
     let others = match card {
-        YouCard::Decided { decision, .. } if decision.is_right() => {
-            other_answer(decision.turn.answers().len(), on)
-        }
-        YouCard::Decided { decision, .. } => {
-            let has_steps = decision.harm().is_some_and(|harm| !harm.steps.is_empty());
+        YouCard::Decided { choice, .. } if choice.is_right() => other_answer(choice.turn.answers().len(), on),
+        YouCard::Decided { choice, .. } => {
+            let has_steps = choice.harm().is_some_and(|harm| !harm.steps.is_empty());
             fragment()
                 .child(has_steps.then(|| way("you-watch", t!("Watch again"), YouStep::Watch)))
                 .child((!is_level).then(|| way("you-go-on", t!("Go on"), YouStep::GoOn)))

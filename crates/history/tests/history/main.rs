@@ -2,8 +2,8 @@
 
 mod branches;
 mod decisions;
-mod follow;
 mod later;
+mod measurement;
 mod saved;
 mod search;
 mod seek;

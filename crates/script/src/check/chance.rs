@@ -41,8 +41,10 @@ pub(super) fn the_entry(world: &World, names: Scope<'_>, entry: &EntryOf) -> Res
     let id = the_node(world, names, &entry.node)?;
     let log = world.server(id).ok_or_else(|| t!("there is no {id}", id))?.node_or_disk().log();
     let index = entry.index.unwrap_or(log.last().index);
-    let found = log.id(index).filter(|_| index > 0);
-    found.map(|found| (id, found)).ok_or_else(|| t!("{id} has no entry {index}", id, index))
+    match log.id(index) {
+        Some(found) if index > 0 => Ok((id, found)),
+        _ => Err(t!("{id} has no entry {index}", id, index)),
+    }
 }
 
 pub(super) fn fate(world: &World, names: Scope<'_>, entry: &EntryOf) -> Result<chances::Fate, String> {

@@ -143,7 +143,10 @@ fn election(world: &World, candidate: NodeId) -> Option<String> {
 fn new_quorum(world: &World, cluster: ClusterId) -> Option<String> {
     let leader: &Node = world.server(world.cluster(cluster)?.leader?)?.node()?;
     let (old, all) = (leader.committed_configuration().quorum, leader.configuration().members.len());
-    let others = all.checked_sub(old).filter(|_| all > leader.committed_configuration().members.len())?;
+    if all <= leader.committed_configuration().members.len() {
+        return None;
+    }
+    let others = all.checked_sub(old)?;
     Some(t!(
         "An old quorum has {old} of the {all} nodes. To share a node with it, a quorum needs {all} − {old} + 1 = {overlap}. It must also be a majority: {majority}. The larger number counts.",
         old,

@@ -18,11 +18,11 @@ pub(super) struct Asked {
     /// For each choice: the node that it is about.
     about: Vec<Option<NodeId>>,
     /// The answer, if the state at the question has decided it.
-    pub(super) answer: Option<Answer>,
+    pub(super) answer: Option<RightAnswer>,
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Answer {
+pub(super) struct RightAnswer {
     pub(super) text: String,
     /// Why each choice is right or wrong.
     pub(super) whys: Vec<String>,
@@ -147,7 +147,7 @@ impl Player<'_> {
     }
 
     /// The choice that the present state shows to be right. Exactly one choice must be right.
-    pub(super) fn answer(&self, asked: &Asked) -> Result<Answer, String> {
+    pub(super) fn answer(&self, asked: &Asked) -> Result<RightAnswer, String> {
         let choices = || asked.question.choices.iter().zip(&asked.about);
         let holds = |(choice, about): &(&Choice, &Option<NodeId>)| match (&choice.when, about) {
             (Some(when), Some(node)) => check_of(&self.world, &self.names, *node, when).is_ok(),
@@ -176,7 +176,7 @@ impl Player<'_> {
         };
         let is_template = self.scenario.after.is_some() && self.scenario.task.is_none();
         let whys = if is_template { self.whys_of_template(asked) } else { choices().map(why).collect() };
-        Ok(Answer { text, whys })
+        Ok(RightAnswer { text, whys })
     }
 
     /// Why each choice of a practice question is right or wrong. “None of them” is explained by all other choices.

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::hunt::Goal;
 use super::knobs::Knobs;
-use super::{Outcome, explore_with, seed_of};
+use super::{ExploredRun, explore_with, seed_of};
 
 /// One of several equal parts of a campaign. It is written `I/N`, and contains the runs whose number leaves
 /// the remainder `I` when divided by `N`.
@@ -74,7 +74,7 @@ impl Campaign {
 
     /// Plays run `nth`.
     #[must_use]
-    pub fn explore(&self, nth: u64) -> Outcome {
+    pub fn explore(&self, nth: u64) -> ExploredRun {
         explore_with(&self.knobs, seed_of(self.seed, nth), Goal::AnythingWrong)
     }
 }

@@ -65,7 +65,7 @@ const LOOK_EVERY_US: u64 = 250_000;
 
 /// The result of one run.
 #[derive(Clone, Debug)]
-pub struct Outcome {
+pub struct ExploredRun {
     /// The seed for [`explore`].
     pub seed: u64,
     pub run: Run,
@@ -232,13 +232,13 @@ impl Explorer {
 
 /// Explores the run of a seed, with the default knobs.
 #[must_use]
-pub fn explore(seed: u64) -> Outcome {
+pub fn explore(seed: u64) -> ExploredRun {
     explore_with(&Knobs::default(), seed, Goal::AnythingWrong)
 }
 
 /// Explores the run of a seed until it reaches the goal. If the goal is the violation of a property, the run
 /// continues even if others are violated before.
-fn explore_with(knobs: &Knobs, seed: u64, goal: Goal) -> Outcome {
+fn explore_with(knobs: &Knobs, seed: u64, goal: Goal) -> ExploredRun {
     let mut explorer = Explorer::after_storm(knobs, seed, goal);
     let storm_ended_us = explorer.world.now_us();
     let mut failure = explorer.quiet();
@@ -248,7 +248,7 @@ fn explore_with(knobs: &Knobs, seed: u64, goal: Goal) -> Outcome {
         failure = explorer.violation().cloned().map(Failure::Unsafe).or(failure);
     }
     let Explorer { world, run, actions, .. } = explorer;
-    Outcome { seed, run, world, storm_ended_us, actions, failure, last_phase: knobs.last_phase() }
+    ExploredRun { seed, run, world, storm_ended_us, actions, failure, last_phase: knobs.last_phase() }
 }
 
 impl Explorer {

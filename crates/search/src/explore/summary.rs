@@ -7,7 +7,7 @@ use recraft_protocol::table::Table;
 use recraft_sim::statistics::Statistics;
 use serde::{Deserialize, Serialize};
 
-use crate::explore::Outcome;
+use crate::explore::ExploredRun;
 
 use super::failure::{Failure, Kind};
 use super::random_action::RandomAction;
@@ -46,7 +46,7 @@ pub struct Failed {
 const FAILED_LISTED: usize = 20;
 
 impl Summary {
-    pub fn add(&mut self, nth: u64, outcome: &Outcome) {
+    pub fn add(&mut self, nth: u64, outcome: &ExploredRun) {
         let world = &outcome.world;
         let checks = outcome.world.checks();
         let mut one = Self {

@@ -15,7 +15,7 @@ use crate::event::What;
 use crate::flight::{Cargo, Endpoint};
 use crate::leader_search::LeaderSearch;
 use crate::queue::Happening;
-use crate::requests::Answer;
+use crate::requests::Reply;
 use crate::setup::LONGEST_US;
 use crate::world::{Load, World};
 
@@ -307,7 +307,7 @@ impl World {
         if let ClientResult::Applied { response, .. } = &result
             && !under_load
         {
-            let answer = Answer { response: response.clone(), from, at_us: self.now_us };
+            let answer = Reply { response: response.clone(), from, at_us: self.now_us };
             self.requests.answer(id, answer);
         }
         let retried = match &result {

@@ -6,13 +6,13 @@ use recraft_protocol::mistakes::Mistake;
 use recraft_search::explore::mistakes::{knobs_for, only_delays, runs_for};
 use recraft_search::explore::settle::{lost_or_doubled, restless};
 use recraft_search::explore::shrink::{Limits, shrink};
-use recraft_search::explore::{Campaign, Failure, Kind, Outcome};
+use recraft_search::explore::{Campaign, ExploredRun, Failure, Kind};
 use recraft_sim::command::Command;
 use recraft_sim::event::What;
 use recraft_sim::run::Run;
 
 /// The first run of a series in which the mistake has an effect, and its number.
-fn find(mistake: Mistake, seed: u64) -> Option<(u64, Outcome)> {
+fn find(mistake: Mistake, seed: u64) -> Option<(u64, ExploredRun)> {
     let campaign = Campaign { seed, runs: runs_for(mistake), knobs: knobs_for(mistake) };
     let runs = (0..campaign.runs).map(|nth| (nth, campaign.explore(nth)));
     runs.into_iter().find(|(_, outcome)| shows(mistake, outcome))
@@ -20,7 +20,7 @@ fn find(mistake: Mistake, seed: u64) -> Option<(u64, Outcome)> {
 
 /// Whether a run shows the effect of a mistake. Usually, a property must be violated or data must be lost.
 /// Some mistakes only keep somebody waiting: the run does not settle, or it stops for too long.
-fn shows(mistake: Mistake, outcome: &Outcome) -> bool {
+fn shows(mistake: Mistake, outcome: &ExploredRun) -> bool {
     match (mistake, outcome.failure.as_ref().map(Failure::kind)) {
         (_, None) => false,
         (_, Some(kind)) if only_delays(mistake) => matches!(kind, Kind::Stuck | Kind::Late),
@@ -97,7 +97,7 @@ fn a_run_without_a_failure_cannot_be_shortened() {
 fn a_run_whose_last_command_violates_a_property_can_be_shortened() {
     let mistake = Mistake::CommitJointWithOneSub;
     let campaign = Campaign { seed: 5, runs: 400, knobs: knobs_for(mistake) };
-    let ends_with_split = |outcome: &Outcome| {
+    let ends_with_split = |outcome: &ExploredRun| {
         let last = outcome.run.commands.last().unwrap();
         last.at_us == outcome.world.now_us() && matches!(last.command, Command::Split { .. })
     };

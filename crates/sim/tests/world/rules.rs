@@ -6,7 +6,7 @@ use recraft_protocol::rules::{Decision, Fact, NoAnswer, Rule, Rules};
 use recraft_protocol::table::Table;
 use recraft_rules::{ChangedRules, text_of};
 use recraft_search::explore::mistakes::{knobs_for_rules, runs_for_rules};
-use recraft_search::explore::{Campaign, Failure, Outcome};
+use recraft_search::explore::{Campaign, ExploredRun, Failure};
 use recraft_sim::command::{Command, CommandError};
 use recraft_sim::rng::Rng;
 use recraft_sim::setup::Setup;
@@ -83,7 +83,7 @@ fn the_texts_have_the_same_answers_as_the_protocol() {
 }
 
 /// The first failing run with these rules, and its number.
-fn find(rules: &str, runs: u64) -> Option<(u64, Outcome)> {
+fn find(rules: &str, runs: u64) -> Option<(u64, ExploredRun)> {
     let campaign = Campaign { seed: 1, runs, knobs: knobs_for_rules(rules) };
     (0..runs).map(|nth| (nth, campaign.explore(nth))).find(|(_, outcome)| outcome.failure.is_some())
 }

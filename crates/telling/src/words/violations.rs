@@ -1,6 +1,6 @@
 //! What is wrong in a violation of a safety property, in one sentence.
 
-use recraft_checks::{Answer, Contradiction, Violation};
+use recraft_checks::{Contradiction, Returned, Violation};
 use recraft_protocol::log::Payload;
 use recraft_protocol::machine::{Command, Operation};
 use recraft_protocol::types::{ClusterId, LogId};
@@ -230,11 +230,11 @@ fn or_none(cluster: Option<ClusterId>) -> String {
     cluster.map_or(t!("no cluster").into(), |cluster| cluster.to_string())
 }
 
-fn told(answer: &Answer) -> String {
+fn told(answer: &Returned) -> String {
     match answer {
-        Answer::Done => t!("it was done").into(),
-        Answer::Read(value) => t!("it is {value}", value = shown(value.as_ref())),
-        Answer::Unchanged(value) => t!("it is {value} instead", value = shown(value.as_ref())),
+        Returned::Done => t!("it was done").into(),
+        Returned::Read(value) => t!("it is {value}", value = shown(value.as_ref())),
+        Returned::Unchanged(value) => t!("it is {value} instead", value = shown(value.as_ref())),
     }
 }
 

@@ -23,7 +23,7 @@ use crate::search_job::Report;
 
 use super::failure::{Failure, Kind};
 use super::hunt::Goal;
-use super::{Explorer, LastPhase, Outcome};
+use super::{ExploredRun, Explorer, LastPhase};
 
 /// How much work is allowed to make a run shorter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -85,7 +85,7 @@ pub(super) struct Showing {
 /// Makes a failed run shorter. Returns `None` if the run did not fail, or if a replay does not fail in the
 /// same way.
 #[must_use]
-pub fn shrink(outcome: &Outcome, limits: Limits) -> Option<Shrunk> {
+pub fn shrink(outcome: &ExploredRun, limits: Limits) -> Option<Shrunk> {
     let kind = Some(outcome.failure.as_ref()?.kind());
     let aim = Aim { goal: Goal::AnythingWrong, kind, last_phase: outcome.last_phase };
     let part = outcome.failing_part();
@@ -95,7 +95,7 @@ pub fn shrink(outcome: &Outcome, limits: Limits) -> Option<Shrunk> {
     Some(Shrunk { run, failure: failure?, ended_us, replays: small.replays })
 }
 
-impl Outcome {
+impl ExploredRun {
     /// The part of a failed run that can be made shorter. It ends with a violation, or before the quiet
     /// phase.
     pub(super) fn failing_part(&self) -> Run {

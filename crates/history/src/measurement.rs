@@ -12,14 +12,14 @@ use super::{BranchId, History};
 
 /// Replays a branch and measures it. It runs without checks and without a record of events, because neither changes the run.
 #[derive(Clone, Debug)]
-pub struct Follower {
+pub struct Measurement {
     branch: BranchId,
     cursor: Cursor,
     series: Series,
     meter: Meter,
 }
 
-impl Follower {
+impl Measurement {
     /// Starts at the beginning of the present branch, and measures in intervals of `bucket_us` microseconds.
     #[must_use]
     pub fn new(history: &History, bucket_us: u64) -> Self {
@@ -61,7 +61,7 @@ impl Follower {
 
     /// Plays towards the head of the branch, through about `happenings_max` steps at most. Returns whether
     /// the head is reached. This is also `true` for a branch that you have deleted.
-    pub fn follow(&mut self, history: &History, happenings_max: u64) -> bool {
+    pub fn advance(&mut self, history: &History, happenings_max: u64) -> bool {
         let Some(branch) = history.branches().find(|branch| branch.id() == self.branch) else { return true };
         let end = self.cursor.happenings().saturating_add(happenings_max);
         let mut arrived = false;
