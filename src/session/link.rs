@@ -1,7 +1,7 @@
 //! Reads the page's address, which says what to start with.
 //!
 //! `?preset=three|five|seven|figure-3|five-by-five|ten-by-ten|hundred &scenario=NAME &lesson=NAME &practice=KIND-SEED|QUESTIONS &present=1
-//! &edition=N &step=N &us=N &given=N &you=NODE &layout=ring|logs &ask=number|mail &panels=0|1 &seed=N &play=0|1 &speed=1/20 &load=CLIENTS &theme=light|dark|contrast &measure=1|sim|history`
+//! &edition=N &step=N &us=N &given=N &you=NODE &run=0|1 &layout=ring|logs &ask=number|mail &panels=0|1 &seed=N &play=0|1 &speed=1/20 &load=CLIENTS &theme=light|dark|contrast &measure=1|sim|history`
 //!
 //! An invalid value is reported, and its default is used. So a link with a typing mistake still opens.
 
@@ -43,6 +43,8 @@ pub struct Start {
     pub given: Option<usize>,
     /// The node for which the reader decides.
     pub you: Option<NodeId>,
+    /// Whether the options name what to open, and the run after the `#` is only for other programs.
+    pub ignores_run: bool,
     /// The edition of the protocol in which the lesson is played. If there is none, it is the latest.
     pub edition: Option<Edition>,
     /// Whether the stage shows the board, whatever the lesson or scenario says.
@@ -150,6 +152,7 @@ impl Start {
                 let node = value.strip_prefix('n').and_then(|number| number.parse().ok());
                 self.you = Some(NodeId(node.ok_or(t!("the value must be a node, such as n3"))?));
             }
+            "run" => self.ignores_run = !switch(value)?,
             "edition" => {
                 let edition = value.parse::<u32>().ok().and_then(|number| Edition::try_from(number).ok());
                 self.edition =

@@ -135,6 +135,8 @@ impl Lab {
         let (query, fragment) = place.split_once('#').unwrap_or((place, ""));
         let (start, problems) = parse(query.trim_start_matches('?'));
         assert!(problems.is_empty(), "{problems:?}");
+        let is_named = start.lesson.is_some() || start.story.is_some() || start.practice.is_some();
+        assert_eq!(is_named, fragment.is_empty() || start.ignores_run, "the page must open only one run");
         let mut lab = Self { logs: start.logs, ..Self::blank(setting) };
         lab.activities.await_arrival(Arrival::of(&start));
         if let Some(name) = &start.lesson {
@@ -245,6 +247,12 @@ impl Lab {
             (Purpose::Short, Setting::Page),
             (Purpose::Short, Setting::Embedded { captions: true }),
         ];
+        // The command line and the message `load` take the run from the part after the `#`.
+        let link = self.place(Purpose::Link);
+        let run = Self::at(&link[link.find('#').expect("a link has its run")..], Setting::Page);
+        if !self.session.has_lesson() || self.session.is_alone() {
+            assert_eq!(run.picture().hash, self.picture().hash, "{link:.120}");
+        }
         let mut is_said = false;
         for (purpose, setting) in ways {
             let place = self.place(purpose);

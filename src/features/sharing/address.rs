@@ -27,7 +27,7 @@ pub struct OnStage<'a> {
 /// What an address is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
-    /// A link to this moment. It carries the run if it can, with the speed, the view and the selection.
+    /// A link to this moment. It always carries the run, with the speed, the view and the selection.
     Link,
     /// The same link, to the beginning.
     Beginning,
@@ -98,6 +98,11 @@ impl<'a> OnStage<'a> {
         let is_guided = self.session.has_lesson() || self.session.has_task();
         if self.has_decided() || (is_guided && !has_texts) {
             address.omission = Some(t!("Others get this run, but not the text beside it."));
+        }
+        // People also give a link to the command line and to embedded labs, which read only the part after its `#`.
+        if matches!(purpose, Purpose::Link | Purpose::Beginning) && !address.needs_fragment {
+            address.add("run", 0);
+            address.needs_fragment = true;
         }
         address
     }

@@ -28,6 +28,7 @@ use crate::msg::{LessonsMsg, Linked, LogMsg, Msg, SharingMsg, StartAt};
 use crate::page::Page;
 use crate::page::library::scenario_with;
 use crate::session::Action;
+use crate::session::link::parse;
 use crate::work::Job;
 
 use address::{OnStage, Purpose};
@@ -48,8 +49,12 @@ const FILE_INSIDE: &str = "./log-inside.txt";
 /// The runs that links of the first releases refer to.
 const LIBRARY_RUNS: &str = "./library-runs.txt";
 
-/// Whether the address contains a shared run, log or scenario.
+/// Whether the address asks for a shared run, log or scenario that it contains.
 pub fn is_expected() -> bool {
+    let (start, _) = parse(&browser::query());
+    if start.ignores_run {
+        return false;
+    }
     let fragment = browser::fragment();
     [RUN_LINK, LOG_LINK, SCENARIO_LINK, WORK_LINK, LOG_INSIDE].iter().any(|begin| fragment.starts_with(begin))
 }
