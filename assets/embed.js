@@ -21,7 +21,9 @@ export const embed = ({ t, options, words, compile, start, wasm, early }) => {
   // A scenario with captions is higher, also before it has started. The element says so if it has its text.
   const controls = options.get("controls");
   const isTold =
-    ["scenario", "story", "lesson"].some((name) => options.has(name)) || options.get("code") === "captions" || /scenario=/.test(location.hash);
+    ["scenario", "story", "lesson", "practice"].some((name) => options.has(name)) ||
+    options.get("code") === "captions" ||
+    /scenario=/.test(location.hash);
   if (isTold && (controls === null || /\b(all|caption)\b/.test(controls))) page.dataset.captions = "";
 
   // The poster.

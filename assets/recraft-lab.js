@@ -52,6 +52,24 @@
   const PACKED = Symbol.for("recraft-lab page");
   /** What a link can begin with after its #: a run, a scenario with captions, or a log. */
   const KINDS = /^(r|scenario|log)=/;
+  /** The options of a link that name its run, and those that say where in the run it leads. */
+  const NAMES = ["lesson", "practice", "scenario"];
+  const PLACE = ["step", "us", "given", "you", "layout"];
+
+  /**
+   * What the frame gets of a link: some of its options, and its run unless they name one.
+   * @type {(link: string | null) => { options: [string, string][], hash: string }}
+   */
+  const partsOf = (link) => {
+    if (!link) return { options: [], hash: "" };
+    const [address, run] = /[#?]/.test(link) ? link.split(/#(.*)/s) : ["", link];
+    const query = new URLSearchParams(address.split("?")[1]);
+    const isNamed = NAMES.some((name) => query.has(name)) && (!run || query.get("run") === "0");
+    const kept = isNamed ? [...NAMES, "seed", "edition", ...PLACE] : PLACE;
+    const options = [...query].filter(([name]) => kept.includes(name));
+    if (isNamed) return { options, hash: "" };
+    return { options, hash: KINDS.test(run) ? run : "r=" + (run ?? "") };
+  };
 
   /** Whether React still has to take over this element of a page from a server. It marks its root first, and then the elements. */
   const isAwaited = (element) => {
@@ -278,6 +296,8 @@
     #address() {
       const address = new URL("embed.html", new URL(this.getAttribute("src") || own || ".", document.baseURI));
       const query = address.searchParams;
+      const link = partsOf(this.getAttribute("link"));
+      for (const [name, value] of link.options) query.set(name, value);
       for (const name of OPTIONS) {
         const value = FLAGS.includes(name) ? flag(this, name) : this.getAttribute(name);
         if (value !== null) query.set(name, value || "1");
@@ -289,11 +309,7 @@
       if (window.origin !== "null") query.set("allow-origin", window.origin);
       // The same options give the same address, whatever their order.
       query.sort();
-      const link = this.getAttribute("link");
-      if (link) {
-        const [, hash = ""] = link.includes("#") ? link.split(/#(.*)/s) : ["", link];
-        address.hash = KINDS.test(hash) ? hash : "r=" + hash;
-      }
+      address.hash = link.hash;
       return address;
     }
 
@@ -398,7 +414,8 @@
       if (controls !== null && !/\b(all|caption)\b/.test(controls)) return false;
       const text = this.getAttribute("code") ?? this.#inside()?.textContent;
       if (text !== undefined) return SAYS.test(text);
-      return ["href", "scenario", "lesson"].some((name) => this.hasAttribute(name)) || /\bscenario=/.test(this.getAttribute("link"));
+      const isLinked = /\b(scenario|lesson|practice)=/.test(this.getAttribute("link"));
+      return ["href", "scenario", "lesson"].some((name) => this.hasAttribute(name)) || isLinked;
     }
 
     /** Whether the author has named or written a run. */
@@ -458,7 +475,7 @@
       } else {
         const link = this.getAttribute("link");
         // The run is in the address of the frame. Only a link is also sent as a request, because its answer comes when the run has loaded.
-        if (link && !/(scenario|log)=/.test(link)) await this.#ask({ type: "load", link });
+        if (partsOf(link).hash.startsWith("r=")) await this.#ask({ type: "load", link });
         if (from || (ms !== undefined && this.hasAttribute("scenario"))) await this.#ask({ type: "seek", ms });
         if (from?.playing) await this.#ask({ type: "play" });
         return;

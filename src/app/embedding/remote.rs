@@ -5,7 +5,7 @@ use recraft_sim::command::Command;
 use recraft_words::t;
 use recraft_worker::{Answer, Request};
 
-use crate::activity::Asker;
+use crate::activity::{Arrival, Asker};
 use crate::app::App;
 use crate::browser::{self, Fields, Peer, Value};
 use crate::features::sharing::Outcome;
@@ -75,14 +75,19 @@ impl App {
 
     /// Opens a link for the embedding page. The response follows when the run has arrived, or if the link is
     /// not valid.
-    fn open_for(&mut self, waits: Waits, code: &str) {
+    fn open_for(&mut self, waits: Waits, code: &str, arrival: Arrival) {
         self.stop_opening();
+        // Without a place in the link, the step in the address of the frame counts.
+        if arrival != Arrival::default() {
+            self.page.activities.await_arrival(arrival);
+        }
         self.embedding.link = Some(waits);
         self.sharing.open_link(&mut self.page, code);
     }
 
     /// Tells the embedding page what has become of its link. Shows an arrived run as the page has asked.
     pub fn answer_link(&mut self, waits: &Waits, outcome: Outcome) {
+        self.page.activities.await_arrival(Arrival::default());
         let done = match outcome {
             Outcome::Arrived => self.show_loaded_run(waits.then),
             Outcome::Refused(why) => Err(Refusal::new("link", why)),
@@ -185,8 +190,8 @@ impl App {
             What::Scenario(text) => {
                 return self.ask_worker(&Request::Play { text, edition: Edition::LATEST }, waits);
             }
-            What::Link(code) => {
-                self.open_for(waits, &code);
+            What::Link { fragment, arrival } => {
+                self.open_for(waits, &fragment, arrival);
                 return Ok(false);
             }
             What::Preset(preset, seed) => {

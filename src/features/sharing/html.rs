@@ -1,6 +1,5 @@
 //! The HTML that shows a run in another page.
 
-use recraft_protocol::edition::Edition;
 use recraft_scene::svg::escape;
 
 use crate::browser::Home;
@@ -36,25 +35,16 @@ impl Figure<'_> {
         )
     }
 
-    /// An option that is no attribute is left out. Then the element gets the run itself, which has its moment and its edition.
+    /// Attributes are easier to read and to change, but only `link` takes every address.
     fn element(&self) -> String {
         let options = &self.address.options;
-        let is_enough = |(name, value): &(&str, String)| {
-            ATTRIBUTES.contains(name) || (*name == "edition" && *value == Edition::LATEST.to_string())
-        };
-        let is_named = !self.address.needs_fragment && options.iter().all(is_enough);
-        let is_between_steps = options.iter().any(|(name, _)| *name == "us");
-        let kept: &[&str] = match (is_named, is_between_steps) {
-            (true, _) => &ATTRIBUTES,
-            (false, false) => &["step", "layout"],
-            (false, true) => &["layout"],
-        };
         let mut html = format!("<recraft-lab title=\"{}\"", escape(self.title));
-        for (name, value) in options.iter().filter(|(name, _)| kept.contains(name)) {
-            html += &format!(" {name}=\"{value}\"");
-        }
-        if !is_named {
-            html += &format!(" link=\"#{}\"", escape(self.fragment));
+        if self.address.needs_fragment || options.iter().any(|(name, _)| !ATTRIBUTES.contains(name)) {
+            html += &format!(" link=\"{}\"", escape(&self.address.place(self.fragment)));
+        } else {
+            for (name, value) in options {
+                html += &format!(" {name}=\"{value}\"");
+            }
         }
         html + "></recraft-lab>"
     }
@@ -101,10 +91,9 @@ mod tests {
         };
         element(&run, "link=\"#r=AQ&amp;us=5\"");
         element(&merge, "scenario=\"merge\" step=\"2\"");
-        element(
-            &named(&[("lesson", "a"), ("edition", "1"), ("step", "2")]),
-            "step=\"2\" link=\"#r=AQ&amp;us=5\"",
-        );
-        element(&named(&[("lesson", "a"), ("step", "2"), ("us", "5")]), "link=\"#r=AQ&amp;us=5\"");
+        element(&named(&[("lesson", "a"), ("us", "5")]), "link=\"?lesson=a&amp;us=5\"");
+        element(&named(&[("practice", "a-r7"), ("step", "2")]), "link=\"?practice=a-r7&amp;step=2\"");
+        let turn = Address { needs_fragment: true, ..named(&[("you", "n3")]) };
+        element(&turn, "link=\"?you=n3#r=AQ&amp;us=5\"");
     }
 }

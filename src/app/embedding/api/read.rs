@@ -3,8 +3,9 @@
 use recraft_history::Stop;
 use recraft_words::t;
 
+use crate::activity::Arrival;
 use crate::browser::{FIELDS, Field, Fields, VERSION, Value};
-use crate::session::link::Theme;
+use crate::session::link::{Theme, parse};
 use crate::session::preset::named;
 use crate::session::{Action, LessonStep, Preset, Speed, Travel};
 
@@ -65,8 +66,12 @@ pub enum What {
     /// The name of a scenario in the library.
     Story(String),
     Scenario(String),
-    /// The part of a link after the `#`, or only the code of a run.
-    Link(String),
+    Link {
+        /// The part of a link after the `#`, or only the code of a run.
+        fragment: String,
+        /// Where the options of the link lead.
+        arrival: Arrival,
+    },
     Trace(String),
 }
 
@@ -124,7 +129,7 @@ fn load(fields: &Fields) -> Result<Asked, Refusal> {
     let story = optional(fields, "story", name)?.map(What::Story);
     let scenario = optional(fields, "scenario", text)?.map(scenario);
     let code = optional(fields, "code", text)?.map(What::Scenario);
-    let link = optional(fields, "link", link)?.map(What::Link);
+    let link = optional(fields, "link", link)?;
     let trace = optional(fields, "trace", text)?.map(What::Trace);
     let mut wanted = [preset, story, scenario, code, link, trace].into_iter().flatten();
     let (Some(what), None) = (wanted.next(), wanted.next()) else {
@@ -177,9 +182,11 @@ fn name(field: &Field) -> Result<String, &'static str> {
 }
 
 /// Reads a whole link, the part after its `#`, or the part after `#r=`.
-fn link(field: &Field) -> Result<String, &'static str> {
+fn link(field: &Field) -> Result<What, &'static str> {
     let text = text(field).map_err(|_| t!("a link from the lab, or the part of it after the #"))?;
-    Ok(text.rsplit_once('#').map_or(text.as_str(), |(_, code)| code).to_owned())
+    let (address, fragment) = text.rsplit_once('#').unwrap_or(("", &text));
+    let (start, _) = parse(address.split_once('?').map_or("", |(_, query)| query));
+    Ok(What::Link { fragment: fragment.to_owned(), arrival: Arrival::of(&start) })
 }
 
 fn line(field: &Field) -> Result<String, &'static str> {
@@ -346,13 +353,14 @@ mod tests {
             asked(&[("type", word("load")), ("story", word("merge"))]),
             Ok(Asked::Load { what, at_us: None, play: false })
         );
-        for (text, part) in [
-            ("https://lab.example/?theme=dark#r=AQB4", "r=AQB4"),
-            ("#scenario=AQB4&us=5", "scenario=AQB4&us=5"),
-            ("r=AQB4", "r=AQB4"),
-            ("AQB4", "AQB4"),
+        for (text, part, options) in [
+            ("https://lab.example/?theme=dark#r=AQB4", "r=AQB4", ""),
+            ("https://lab.example/?step=2&you=n3#r=AQB4", "r=AQB4", "step=2&you=n3"),
+            ("#scenario=AQB4&us=5", "scenario=AQB4&us=5", ""),
+            ("r=AQB4", "r=AQB4", ""),
+            ("AQB4", "AQB4", ""),
         ] {
-            let what = What::Link(part.into());
+            let what = What::Link { fragment: part.into(), arrival: Arrival::of(&parse(options).0) };
             assert_eq!(
                 asked(&[("type", word("load")), ("link", word(text))]),
                 Ok(Asked::Load { what, at_us: None, play: false })
