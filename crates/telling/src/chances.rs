@@ -7,7 +7,7 @@ use recraft_protocol::quorum::{Count, Quorum};
 use recraft_protocol::types::{ClusterId, Index, LogId, NodeId, NodeSet};
 use recraft_words::{t, tn};
 
-use crate::facts::Facts;
+use crate::facts::{Facts, NodeFacts};
 use crate::reach::has_data;
 use crate::words::lists::{all_of, quorum};
 
@@ -110,15 +110,18 @@ impl Facts<'_> {
     /// `None` if the node cannot start an election.
     #[must_use]
     pub fn chance(&self, candidate: NodeId) -> Option<Chance> {
+        self.chance_among(candidate, &|node| has_data(node) && !node.paused)
+    }
+
+    /// The same in an election in which only some of the running nodes take part.
+    fn chance_among(&self, candidate: NodeId, takes_part: &dyn Fn(&NodeFacts) -> bool) -> Option<Chance> {
         let (facts, node) = self.running(candidate)?;
-        if facts.paused {
-            return None;
-        }
-        if !has_data(facts) || facts.cluster.is_none() || node.configuration().learners.contains(candidate) {
+        if !takes_part(facts) || facts.cluster.is_none() || node.configuration().learners.contains(candidate)
+        {
             return None;
         }
         let last = facts.log.last();
-        let reached = self.reached_by(candidate, &has_data);
+        let reached = self.connected_to(candidate, takes_part);
         let of = |is_meant: &dyn Fn(LogId) -> bool| -> NodeSet {
             let is_one = |&node: &NodeId| self.node(node).is_some_and(|node| is_meant(node.log.last()));
             reached.iter().filter(is_one).collect()
@@ -142,7 +145,8 @@ impl Facts<'_> {
             return None;
         }
         let entry = facts.log.id(index)?;
-        let wins = |node: &NodeId| self.chance(*node).is_some_and(|chance| chance.wins());
+        // A pause only delays an election. It must not make an entry look safe, or lost.
+        let wins = |node: &NodeId| self.chance_among(*node, &has_data).is_some_and(|chance| chance.wins());
         let able: NodeSet = self.cluster(facts.cluster?)?.nodes.iter().filter(wins).collect();
         let keep =
             able.iter().filter(|&node| self.node(node).is_some_and(|node| has(node.log, entry))).collect();

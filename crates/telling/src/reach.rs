@@ -152,7 +152,12 @@ impl Facts<'_> {
 
     /// The active nodes that are connected to this one and fulfil a condition, including this node.
     pub(crate) fn reached_by(&self, from: NodeId, condition: &dyn Fn(&NodeFacts) -> bool) -> NodeSet {
-        let is_reached = |node: &&NodeFacts| is_active(node) && self.are_connected(from, node.id);
+        self.connected_to(from, &|node| is_active(node) && condition(node))
+    }
+
+    /// The same with the nodes that are paused.
+    pub(crate) fn connected_to(&self, from: NodeId, condition: &dyn Fn(&NodeFacts) -> bool) -> NodeSet {
+        let is_reached = |node: &&NodeFacts| node.node.is_some() && self.are_connected(from, node.id);
         self.nodes.iter().filter(is_reached).filter(|node| condition(node)).map(|node| node.id).collect()
     }
 }

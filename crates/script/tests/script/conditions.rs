@@ -182,3 +182,17 @@ fn a_cluster_cannot_commit_while_it_follows_a_leader_that_receives_nothing() {
     all_pairs(&replaced, &[("c1 can commit", "c1 cannot commit")]);
     all_pairs(&format!("{replaced}\nafter 3s"), &[("c1 has a leader other than n1", "n1 can commit")]);
 }
+
+#[test]
+fn a_pause_stops_an_election_but_does_not_make_an_entry_safe() {
+    let paused = "nodes 3\nn1 starts as leader, with term 2, log 1 2\nn2 starts with term 2, log 1\n\
+                  n3 starts with term 2, log 1\npause n2\npause n3";
+    all_pairs(
+        paused,
+        &[
+            ("the last entry of n1 can be lost", "n2 can win"),
+            ("the last entry of n1 can survive", "n1 can win"),
+            ("c1 cannot commit", "n1 can commit"),
+        ],
+    );
+}
