@@ -23,7 +23,7 @@ use crate::activity::{
 };
 use crate::features::sharing::address::{OnStage, Purpose};
 use crate::features::sharing::model::{Coming, NewLink, start_of};
-use crate::features::sharing::recording::{gives_away, picture};
+use crate::features::sharing::recording::{Source, gives_away, picture};
 use crate::features::sharing::students::what_they_get;
 use crate::features::sharing::worksheet::Sheet;
 use crate::msg::Tab;
@@ -398,7 +398,10 @@ fn the_sheet_of_a_level_shows_only_what_the_node_knows() {
             let sheet = Sheet::of(lab.stage());
             assert!(sheet.role.unwrap().starts_with(&format!("You are {me}, ")), "{name}");
             assert!(sheet.afterwards.is_none() && sheet.now.flights().count() == 1, "{name}");
-            assert!(gives_away(lab.stage(), 0), "a recording would show the answer");
+            assert!(
+                gives_away(lab.stage(), lab.session.world().now_us() + 1),
+                "a recording would show the answer"
+            );
             // A leader knows how far the logs of its followers are like its own.
             let strangers = lab.session.world().everyone();
             for node in
@@ -455,7 +458,7 @@ fn a_question_of_a_quiz_is_shared_as_this_question() {
         let (_, made) = new_question(&template.text(), 4711, &[]).unwrap();
         let mut lab = Lab::of(practice(template, made, "10".into(), Some(3)));
         assert!(!lab.shares_exactly() && lab.picture().hides_the_answer);
-        assert!(gives_away(lab.stage(), 0));
+        assert!(gives_away(lab.stage(), lab.session.world().now_us() + 1));
         assert!(what_they_get(lab.stage()).contains("other runs"));
         assert!(!Lab::at(&lab.place(Purpose::Short), Setting::Page).shares_exactly(), "it is shared again");
         lab.has_right_solutions();
@@ -503,7 +506,29 @@ fn a_picture_of_an_open_question_hides_what_the_stage_hides() {
         hidden += usize::from(marks_differences(&on_stage));
         on_stage.hush();
         assert_eq!(svg(&picture(lab.stage(), &view)), svg(&on_stage));
-        assert!(gives_away(lab.stage(), lab.session.world().now_us() + 1));
     }
     assert!(hidden > 0);
+}
+
+#[test]
+fn a_lesson_can_be_filmed_and_keeps_its_questions() {
+    let mut lab = Lab::of_course(LESSON, Edition::LATEST, 0);
+    lab.go_to(lab.questions()[0]);
+    let (picture, texts) = (lab.picture(), lab.texts());
+    let end_us = picture.moment.at_us + 500_000;
+    assert!(!gives_away(lab.stage(), end_us));
+    assert_eq!(Source::of(&lab.session).play_to(end_us, &mut lab.session).now_us(), end_us);
+    assert_eq!((lab.picture(), lab.texts()), (picture, texts));
+    assert!(lab.session.lesson().unwrap().is_open());
+}
+
+#[test]
+fn a_turn_can_be_recorded_after_its_answer() {
+    let mut lab = Lab::of_course(LEVEL, Edition::LATEST, 7);
+    let turn = *lab.questions().last().unwrap();
+    lab.go_to(turn);
+    assert!(gives_away(lab.stage(), u64::MAX));
+    lab.go_to(turn + 1);
+    lab.go_to(turn);
+    assert!(!gives_away(lab.stage(), u64::MAX));
 }

@@ -1,6 +1,6 @@
 //! Pictures of the stage to save: one moment, or a recording while the run plays.
 
-use recraft_history::Moment;
+use recraft_history::{History, Moment};
 use recraft_scene::compose::frame;
 use recraft_scene::film::Film;
 use recraft_scene::motion::Motion;
@@ -8,13 +8,14 @@ use recraft_scene::palette;
 use recraft_scene::scene::Scene;
 use recraft_scene::svg::svg;
 use recraft_scene::view::{Grip, View};
+use recraft_sim::world::World;
 use recraft_words::t;
 
 use crate::browser::{self, Camera, Recorded};
 use crate::features::stage::picture::still;
 use crate::msg::{Msg, SharingMsg};
 use crate::page::Page;
-use crate::session::Action;
+use crate::session::{Action, Session};
 
 use super::Sharing;
 use super::address::OnStage;
@@ -40,11 +41,41 @@ pub struct Recording {
 
 enum Means {
     /// An animated SVG, drawn picture by picture.
-    Film(Film),
+    Film(Film, Source),
     /// A video, drawn frame by frame.
     Video(Camera),
     /// A finished video, while the browser writes it.
     Ending(Camera),
+}
+
+/// The run that a film shows.
+pub enum Source {
+    Stage,
+    /// A question that the run on the stage passes counts as not answered. So a copy plays instead.
+    Copy(Box<History>),
+}
+
+impl Source {
+    pub fn of(session: &Session) -> Self {
+        if session.hidden_from_us().is_some() {
+            Self::Copy(Box::new(session.history().clone()))
+        } else {
+            Self::Stage
+        }
+    }
+
+    pub fn play_to<'a>(&'a mut self, us: u64, session: &'a mut Session) -> &'a World {
+        match self {
+            Self::Stage => {
+                session.play_to(us);
+                session.world()
+            }
+            Self::Copy(history) => {
+                history.play_to(us);
+                history.world()
+            }
+        }
+    }
 }
 
 /// A picture of the stage at this moment, without the marks of the pointer. `seen` is the view of the stage.
@@ -58,10 +89,11 @@ pub fn picture(stage: OnStage<'_>, seen: &View) -> Scene {
     still(stage.activity, stage.session, &view)
 }
 
-/// Whether playing up to this time would pass a question, which then counts as not answered, or show what a turn hides.
+/// Whether playing up to this time would answer a practice question, or the next turn of a level, before the user has.
+/// A lesson can always be recorded.
 pub fn gives_away(stage: OnStage<'_>, until_us: u64) -> bool {
-    stage.activity.hides_the_answer(stage.session)
-        || stage.session.hidden_from_us().is_some_and(|from_us| from_us < until_us)
+    let is_test = stage.activity.question().is_some() || stage.session.is_alone();
+    is_test && stage.session.hidden_from_us().is_some_and(|from_us| from_us < until_us)
 }
 
 impl Sharing {
@@ -94,7 +126,7 @@ impl Sharing {
         let until_us = if video { span.from_us + 1 } else { span.end_us() };
         if gives_away(OnStage::of(page), until_us) {
             return self.form_mut().say(t!(
-                "A recording would give away the answer to a question. Answer it first, or close the lesson."
+                "A recording would give away the answer to a question. Answer it first. Then come back to this step, and record."
             ));
         }
         let theme = self.picture_theme();
@@ -111,7 +143,7 @@ impl Sharing {
                 }
             }
         } else {
-            Means::Film(Film::new(FILM, theme, &page.session.title()))
+            Means::Film(Film::new(FILM, theme, &page.session.title()), Source::of(&page.session))
         };
         let mut motion = Motion::new();
         let (width, height) = if video { VIDEO } else { FILM };
@@ -150,10 +182,10 @@ impl Sharing {
                 camera.draw(&frame(page.session.world(), view, motion, (real_ms / 1000.0) as f32));
                 page.session.world().now_us() >= span.end_us() || !page.session.playback().is_moving()
             }
-            Means::Film(film) => {
+            Means::Film(film, source) => {
                 let (count, picture_ms) = span.pictures();
-                page.session.play_to(span.picture_us(film.count() as u32));
-                let fits = film.push(&frame(page.session.world(), view, motion, picture_ms as f32 / 1000.0));
+                let world = source.play_to(span.picture_us(film.count() as u32), &mut page.session);
+                let fits = film.push(&frame(world, view, motion, picture_ms as f32 / 1000.0));
                 !fits || film.count() as u32 >= count
             }
         }
@@ -164,7 +196,7 @@ impl Sharing {
         page.session.pause();
         page.session.go_back(recording.from);
         match recording.means {
-            Means::Film(film) => {
+            Means::Film(film, _) => {
                 let name = format!("{}.svg", recording.name);
                 let picture_ms = recording.span.pictures().1;
                 let saved = browser::save(&name, "image/svg+xml", &film.svg(picture_ms));
@@ -205,8 +237,9 @@ impl Sharing {
 
     fn say_progress(&mut self, page: &mut Page) {
         let now_us = page.session.world().now_us();
-        let percent = self.recording.as_ref().map(|recording| match recording.means {
+        let percent = self.recording.as_ref().map(|recording| match &recording.means {
             Means::Ending(_) => 100,
+            Means::Film(_, Source::Copy(history)) => recording.span.percent(history.world().now_us()),
             _ => recording.span.percent(now_us),
         });
         if self.form.progress != percent {
