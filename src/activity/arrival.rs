@@ -1,7 +1,9 @@
 //! Where a link leads inside its activity: the step, the moment, and the node that the reader is.
 
 use recraft_history::Moment;
+use recraft_history::lesson::Part;
 use recraft_protocol::types::NodeId;
+use recraft_words::t;
 
 use crate::session::link::Start;
 use crate::session::{Action, LessonStep, Session, YouStep};
@@ -21,7 +23,8 @@ impl Arrival {
         Self { beat: start.step.map(|step| step - 1), moment, you: start.you }
     }
 
-    pub(super) fn go_there(self, session: &mut Session) {
+    /// Returns why the reader cannot be their node, if they cannot.
+    pub(super) fn go_there(self, session: &mut Session) -> Option<String> {
         if let Some(beat) = self.beat
             && let Some(card) = session.lesson()
         {
@@ -30,11 +33,22 @@ impl Arrival {
                 session.go_back(moment);
             }
         }
-        if let Some(node) = self.you
-            && session.world().server(node).is_some()
-        {
-            session.act(Action::You(YouStep::Be(node)));
+        let node = self.you?;
+        if session.world().server(node).is_none() {
+            return Some(t!("This link asks you to be {node}, but its run has no such node.", node));
+        }
+        // A task allows only its own actions, and a level has its own node.
+        if session.has_task() || session.lesson().is_some_and(|card| card.lesson.part == Some(Part::Levels)) {
+            return Some(t!(
+                "This link asks you to be {node}. That is not possible in a task or a level.",
+                node
+            ));
+        }
+        let was_playing = session.playback().is_playing();
+        session.act(Action::You(YouStep::Be(node)));
+        if !was_playing {
             session.pause();
         }
+        None
     }
 }

@@ -65,6 +65,12 @@ impl Activities {
         self.awaited = arrival;
     }
 
+    /// Goes to the awaited place in the activity on the stage. Returns what is wrong with it.
+    pub fn arrive(&mut self, session: &mut Session) -> Option<String> {
+        self.arrived = std::mem::take(&mut self.awaited);
+        self.arrived.go_there(session)
+    }
+
     pub const fn now(&self) -> &Visit {
         &self.now
     }
@@ -97,8 +103,7 @@ impl Activities {
         let from = if leads_to(session, &activity) { Some(self.now.number) } else { None };
         self.visits += 1;
         self.exchange(Visit { number: self.visits, activity, address: None, from }, begun, session);
-        self.arrived = std::mem::take(&mut self.awaited);
-        self.arrived.go_there(session);
+        let problem = problem.or(self.arrive(session));
         if renews {
             self.kept.pop();
         }

@@ -165,6 +165,10 @@ impl App {
             self.lessons.edition = start.edition;
             self.lessons.update(wanted, &mut self.page, self.hand_in.works());
         } else if start.story.is_none() && !self.page.awaits_run {
+            if let Some(problem) = self.page.activities.arrive(&mut self.page.session) {
+                self.page.complain(problem);
+            }
+            self.refresh();
             self.page.activities.set_address(browser::place());
             self.page.enter_address(true);
         }

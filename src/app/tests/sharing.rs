@@ -532,3 +532,17 @@ fn a_turn_can_be_recorded_after_its_answer() {
     lab.go_to(turn);
     assert!(!gives_away(lab.stage(), u64::MAX));
 }
+
+#[test]
+fn an_address_with_a_node_that_you_cannot_be_says_so_once() {
+    for name in [TASK, LEVEL] {
+        let mut lab = Lab::of_course(name, Edition::LATEST, 7);
+        lab.activities.await_arrival(Arrival::of(&parse("you=n1").0));
+        assert!(lab.activities.arrive(&mut lab.session).is_some() && !lab.session.has_chosen_node());
+    }
+    let mut lab = Lab::blank(Setting::Page);
+    lab.activities.await_arrival(Arrival::of(&parse("you=n9").0));
+    let problem = lab.activities.arrive(&mut lab.session).unwrap();
+    assert_eq!(problem, "This link asks you to be n9, but its run has no such node.");
+    lab.open(Opening::Preset { preset: Preset::Three, seed: 1 });
+}
