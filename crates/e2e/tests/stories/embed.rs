@@ -76,6 +76,25 @@ fn five_labs_share_one_program_and_follow_their_attributes() {
 }
 
 #[test]
+fn an_element_opens_a_link_with_its_options() {
+    in_each_browser(|page| {
+        let level = "https://lab.example/?lesson=level-2-whose-log&amp;seed=7&amp;step=2&amp;run=0#r=AQ";
+        let turn = "?you=n3#r=AQADBQQBBAAAALS6CwDeQdoCCQE";
+        open(
+            page,
+            "linked",
+            &format!(
+                "<recraft-lab id=a link='{level}'></recraft-lab><recraft-lab id=b link='{turn}'></recraft-lab>"
+            ),
+        )?;
+        for lab in ["#a", "#b"] {
+            page.within(&frame(page, lab)?, |page| page.wait_for_text("Do you vote for n5?"))?;
+        }
+        Ok(())
+    });
+}
+
+#[test]
 fn messages_can_control_a_lab() {
     in_each_browser(|page| {
         open(
