@@ -42,6 +42,8 @@ pub struct Page {
     has_opened: bool,
     /// Whether the page waits for the run that its address asks for. Until then, it shows no other run.
     pub awaits_run: bool,
+    /// What is wrong in the address. Opening its run removes each notice, so the page says this again afterwards.
+    pub address_problem: Option<String>,
     pub places: Places,
     pub device: Device,
     /// The options of the lab inside another page.
@@ -69,6 +71,7 @@ impl Page {
             tab: None,
             has_opened: false,
             awaits_run: false,
+            address_problem: None,
             places,
             device: Device::new(&on),
             embedded,

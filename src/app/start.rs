@@ -65,6 +65,10 @@ pub fn app(on: &Callback<Msg>) -> App {
     } else if !problems.is_empty() {
         page.complain(problems.join(" "));
     }
+    let opens_later = page.awaits_run || start.story.is_some();
+    if opens_later && page.embedded.is_none() && stored.is_none() && !problems.is_empty() {
+        page.address_problem = Some(problems.join(" "));
+    }
     let mut app = App {
         panels,
         clock: Clock::new(Stopwatch::new(start.measure)),

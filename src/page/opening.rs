@@ -48,7 +48,7 @@ impl Page {
             }
             _ => {}
         }
-        if let Some(problem) = problem {
+        if let Some(problem) = problem.or(self.address_problem.take()) {
             self.complain(problem);
         }
     }

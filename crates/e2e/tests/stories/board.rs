@@ -122,6 +122,15 @@ fn the_worksheet_and_the_code_of_a_level_lead_to_the_same_game() {
 }
 
 #[test]
+fn a_level_says_that_it_does_not_have_the_edition_of_its_link() {
+    in_each_browser(|page| {
+        page.open("lesson=level-2-whose-log&seed=7&step=2&edition=999")?;
+        page.find("#you[data-shows=turn]")?;
+        page.wait_for_text("edition=999, which is ignored")
+    });
+}
+
+#[test]
 fn a_question_has_raised_hands_and_a_worksheet() {
     in_each_browser(|page| {
         page.open("lesson=05-repairing-logs&step=3&present=1")?;
