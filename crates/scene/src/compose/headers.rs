@@ -321,12 +321,7 @@ pub(super) fn title_of_spares(subject: &Subject, view: &View, motion: &Motion, s
     if !is_wide((view.width, view.height)) || view.width < SMALL {
         return;
     }
-    let outside = || subject.nodes.iter().filter(|node| node.member_of.is_none());
-    // In a log, nodes also stand there if their cluster is unknown.
-    if outside().any(|node| !matches!(node.role, Role::Spare | Role::Down)) {
-        return;
-    }
-    let spares = outside().filter(|node| node.role == Role::Spare);
+    let spares = subject.nodes.iter().filter(|node| node.role == Role::Spare && node.member_of.is_none());
     let highest = spares.filter_map(|node| motion.at(node.id)).min_by(|a, b| a.0.y.total_cmp(&b.0.y));
     if let Some((first, size)) = highest {
         let at = pt(first.x, first.y - size - motion.seen().word_size * 1.2);

@@ -112,7 +112,7 @@ pub(super) const fn face(role: Role, term: Option<u64>, crowned: f32) -> Face {
         Role::Candidate { is_pre_vote: true, .. } => Face::PreCandidate,
         Role::Candidate { given, needed, .. } => Face::Candidate { given, needed },
         Role::Leader => Face::Leader { crowned, term },
-        Role::Spare | Role::Unknown => Face::Spare,
+        Role::Spare | Role::NotMember | Role::Unknown => Face::Spare,
         Role::Down => Face::Down,
     }
 }

@@ -140,8 +140,10 @@ pub(crate) enum Role {
         needed: usize,
     },
     Leader,
-    /// It has not entered any cluster.
+    /// It has not entered any cluster, and is ready to be added to one.
     Spare,
+    /// It belongs to no cluster, and that is all that is known. It may have been removed for good.
+    NotMember,
     Down,
 }
 

@@ -140,7 +140,7 @@ impl<'a> LogSource<'a> {
         }
         match state.role {
             None => Role::Unknown,
-            Some(log::Role::NotMember) => Role::Spare,
+            Some(log::Role::NotMember) => Role::NotMember,
             Some(log::Role::Follower) => Role::Follower,
             Some(log::Role::Learner) => Role::Learner,
             Some(role @ (log::Role::PreCandidate | log::Role::Candidate)) => Role::Candidate {

@@ -99,3 +99,16 @@ fn clusters_have_their_names_but_nothing_that_the_log_does_not_prove() {
         scene.hulls().all(|hull| hull.idle.is_empty()) && scene.strips().all(|strip| strip.band.is_none())
     );
 }
+
+#[test]
+fn a_node_that_has_left_keeps_its_term_and_is_not_called_spare() {
+    let scene = scene_of(
+        r#""a","b""#,
+        r#"{"t":0,"node":"a","event":"state","role":"leader","term":5}
+{"t":1,"node":"b","event":"state","role":"not-member","term":4}
+"#,
+    );
+    let left = scene.nodes().find(|node| node.name == "b").unwrap();
+    assert_eq!((left.face, left.below.as_str()), (Face::Spare, "term 4"));
+    assert_eq!(scene.words().count(), 0);
+}
