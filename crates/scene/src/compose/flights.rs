@@ -73,6 +73,11 @@ fn stays(view: &View, message: &Message) -> bool {
     message.is_held || view.selection == Some(Target::Flight(message.id))
 }
 
+/// Whether the picture is about this message: it belongs to the present event, or to the proof of a violation.
+const fn is_the_point(message: &Message) -> bool {
+    message.is_in_focus || message.alarm.is_some()
+}
+
 /// With reduced motion, messages are arrows that stand still. Those of heartbeats and their responses would come and go
 /// several times in a second, so they are shown only while the run is paused.
 fn flickers(view: &View, message: &Message) -> bool {
@@ -187,9 +192,8 @@ impl Traffic<'_> {
         let stands_out = self.is_looked_at(message)
             || self.dragged_to(message).is_some()
             || message.is_held
-            || message.is_in_focus
             || message.change.is_some()
-            || message.alarm.is_some();
+            || is_the_point(message);
         is_routine(message.glyph) && self.fare(message) == Fare::Flying && !stands_out
     }
 
@@ -202,8 +206,9 @@ impl Traffic<'_> {
         let dragged_to = self.dragged_to(message);
         let own = Some(Target::Flight(message.id));
         let contents = (message.contents)();
-        // In a crowd, one cell stands for all entries.
-        let cells = if self.is_crowded { 1 } else { Contents::ENTRIES_MAX };
+        // In a crowd, one cell stands for all entries, except in the message that the picture is about.
+        let is_brief = self.is_crowded && !is_the_point(message);
+        let cells = if is_brief { 1 } else { Contents::ENTRIES_MAX };
         let first_entries = contents.first_entries.iter().take(cells);
         FlightMark {
             id: message.id,
@@ -215,7 +220,7 @@ impl Traffic<'_> {
             size: self.size,
             ink: subject.ink(message.origin, Tone::Line),
             cells: first_entries.map(|origin| subject.ink(*origin, Tone::Solid)).collect(),
-            more: if self.is_crowded { 0 } else { contents.entry_count.saturating_sub(cells) },
+            more: if is_brief { 0 } else { contents.entry_count.saturating_sub(cells) },
             things: contents.things,
             news: message.change.is_some() || message.alarm.is_some(),
             label: self.label(message, share, is_first_news),
@@ -227,7 +232,7 @@ impl Traffic<'_> {
                 || self.is_looked_at(message)
                 || dragged_to.is_some(),
             held: message.is_held,
-            selected: view.selection == own || message.is_in_focus || message.alarm.is_some(),
+            selected: view.selection == own || is_the_point(message),
             hovered: view.hover == own,
         }
     }

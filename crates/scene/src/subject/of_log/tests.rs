@@ -112,3 +112,19 @@ fn a_node_that_has_left_keeps_its_term_and_is_not_called_spare() {
     assert_eq!((left.face, left.below.as_str()), (Face::Spare, "term 4"));
     assert_eq!(scene.words().count(), 0);
 }
+
+#[test]
+fn in_a_crowd_the_message_of_the_event_still_shows_all_its_entries() {
+    let entries: Vec<String> = (1..=6).map(|index| format!(r#"{{"index":{index},"term":1}}"#)).collect();
+    let append = format!(r#""to":"b","type":"append","term":1,"entries":[{}]"#, entries.join(","));
+    let sends = (0..40).map(|id| format!(r#"{{"t":0,"node":"a","event":"send","id":{id},{append}}}"#));
+    let receipts = (0..40).map(|id| format!(r#"{{"t":1,"node":"b","event":"receive","id":{id}}}"#));
+    let lines: Vec<String> = sends.chain(receipts).collect();
+    let text = format!("{{\"raft-trace\":1,\"nodes\":[\"a\",\"b\"],\"unit\":\"us\"}}\n{}", lines.join("\n"));
+    let trace = open(&[Source { name: "log", text: &text }]).unwrap();
+    let moment = Logged { trace: &trace, event: 39, share: 0.0, selected: None, broken: None };
+    let phone = View { board: Some(crate::view::BoardView::default()), ..View::sized(390.0, 150.0) };
+    let scene = logged(&moment, &phone);
+    let [flight] = scene.flights().collect::<Vec<_>>()[..] else { panic!("the others are dots") };
+    assert_eq!((flight.cells.len(), flight.more), (4, 2));
+}
