@@ -327,11 +327,13 @@ impl<'a> Plan<'a> {
             let chosen = event.is_in_focus || self.is_chosen(Target::Event(event.seq));
             let before = match event.sign {
                 Sign::Noted => last_drawn.get(&event.node).copied(),
-                sign => last_of_its_kind.insert((event.node, sign as u8), x),
+                sign => last_of_its_kind.get(&(event.node, sign as u8)).copied(),
             };
             if !chosen && before.is_some_and(|before| x - before < SIGN_PX) {
                 continue;
             }
+            // Only a drawn symbol can cover another. Otherwise, a long series would shrink to its first symbol.
+            last_of_its_kind.insert((event.node, event.sign as u8), x);
             last_drawn.insert(event.node, x);
             marks.push(SignMark {
                 seq: event.seq,

@@ -179,10 +179,14 @@ mod tests {
 
     /// A diagram in which each event has 100 pixels.
     fn diagram(from: f64, events: f64) -> Diagram {
-        let trace = open(&[Source { name: "log", text: LOG }]).unwrap();
+        diagram_of(LOG, from, events, 100.0)
+    }
+
+    fn diagram_of(text: &str, from: f64, events: f64, event_px: f32) -> Diagram {
+        let trace = open(&[Source { name: "log", text }]).unwrap();
         let log = Logged { trace: &trace, event: 2, share: 0.0, selected: None, broken: None };
         let look = Look {
-            width: NAMES + 100.0 * events as f32,
+            width: NAMES + event_px * events as f32,
             height: AXIS + 80.0,
             theme: Theme::Light,
             from_us: from * 10.0,
@@ -214,5 +218,17 @@ mod tests {
         assert_eq!(later.lines.len(), 1, "the vote arrives");
         assert!(later.lines[0].from.x < NAMES && later.ticks.is_empty());
         assert!(later.bands.iter().any(|band| band.hue.is_some()), "n1 is in term 1 already");
+    }
+
+    #[test]
+    fn a_dense_series_of_symbols_keeps_its_length() {
+        let head = r#"{"raft-trace":1,"nodes":["n1"],"unit":"us"}"#;
+        let crash_loop = r#"
+{"t":0,"node":"n1","event":"crash"}
+{"t":0,"node":"n1","event":"restart"}"#;
+        // The crashes are 3 pixels apart, so every second one has room.
+        let diagram = diagram_of(&format!("{head}{}", crash_loop.repeat(50)), 0.0, 100.0, 1.5);
+        let crashes = diagram.signs.iter().filter(|mark| mark.sign == Sign::Crashed && mark.seq >= 50);
+        assert_eq!(crashes.count(), 13);
     }
 }
