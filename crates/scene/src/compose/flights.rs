@@ -268,13 +268,16 @@ impl Traffic<'_> {
         if message.is_in_focus {
             return false;
         }
-        let is_clear_of_nodes = self.fare(message) == Fare::Flying && (0.1..0.92).contains(&share);
+        // A moving message gets its text when it is clear of the nodes. A message of a log has no speed: it
+        // may stay next to a node for many events, and would have no text for all of them.
+        let is_in_sight = message.way_us.is_none() || (0.1..0.92).contains(&share);
+        let has_room = self.fare(message) == Fare::Flying && is_in_sight;
         // If clients speak, they and their data say what routine messages are about.
         let is_explained = self.subject.shows_data && is_routine(message.glyph);
         match self.view.labels {
-            Labels::Auto => self.view.slow && !self.is_crowded && is_clear_of_nodes && !is_explained,
+            Labels::Auto => self.view.slow && !self.is_crowded && has_room && !is_explained,
             Labels::Few => false,
-            Labels::All => is_clear_of_nodes,
+            Labels::All => has_room,
         }
     }
 }

@@ -4,7 +4,7 @@ use recraft_trace::{Source, open};
 
 use crate::compose::{Logged, logged};
 use crate::scene::{Face, Link, LinkKind, Look, Mark, Scene};
-use crate::view::View;
+use crate::view::{Labels, View};
 
 const LOG: &str = r#"{"raft-trace":1,"nodes":["alpha","beta","gamma"],"unit":"us"}
 {"t":0,"node":"alpha","event":"state","role":"leader","term":7,"log":[{"index":1,"term":7}],"commit":1}
@@ -127,4 +127,22 @@ fn in_a_crowd_the_message_of_the_event_still_shows_all_its_entries() {
     let scene = logged(&moment, &phone);
     let [flight] = scene.flights().collect::<Vec<_>>()[..] else { panic!("the others are dots") };
     assert_eq!((flight.cells.len(), flight.more), (4, 2));
+}
+
+#[test]
+fn a_message_that_waits_next_to_its_sender_has_its_text() {
+    let waits = (0..50).map(|_| r#"{"t":2,"node":"b","event":"state","role":"follower","term":1}"#);
+    let text = format!(
+        r#"{{"raft-trace":1,"nodes":["a","b"],"unit":"us"}}
+{{"t":1,"node":"a","event":"send","id":1,"to":"b","type":"vote","term":1}}
+{}
+{{"t":3,"node":"b","event":"receive","id":1}}"#,
+        waits.collect::<Vec<_>>().join("\n")
+    );
+    let trace = open(&[Source { name: "log", text: &text }]).unwrap();
+    let moment = Logged { trace: &trace, event: 1, share: 0.0, selected: None, broken: None };
+    let scene = logged(&moment, &View { labels: Labels::All, ..View::sized(900.0, 500.0) });
+    let flight = scene.flights().next().unwrap();
+    assert!(flight.share < 0.1, "{}", flight.share);
+    assert_eq!(flight.label.as_deref(), Some("RequestVote"));
 }
