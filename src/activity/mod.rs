@@ -176,7 +176,7 @@ impl Activity {
 
     /// Whether a practice question is open, or the user must decide for a node. Then the page must not say what follows from the state of the nodes.
     pub fn hides_the_answer(&self, session: &Session) -> bool {
-        session.is_alone()
+        session.sees_only_own_node()
             || (self.question().is_some() && session.lesson().is_some_and(|card| card.is_open()))
     }
 

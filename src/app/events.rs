@@ -1,10 +1,10 @@
 //! Passes what has happened to the features that listen, and leads back to what has left the stage.
 //!
 //! Events come from the activity and its session ([`Event`]), from the dialogs ([`DialogEvent`]), and from links that have been
-//! read ([`Outcome`]). Their sources cannot call the listeners, so the events wait until the page takes them.
+//! read ([`LinkOutcome`]). Their sources cannot call the listeners, so the events wait until the page takes them.
 
 use crate::activity::{Event, Shelves};
-use crate::features::sharing::Outcome;
+use crate::features::sharing::LinkOutcome;
 use crate::msg::{Dialog, LessonsMsg};
 use crate::page::places::DialogEvent;
 
@@ -79,19 +79,19 @@ impl App {
     /// Tells the user or the embedding page what has become of a link.
     pub fn hear_end_of_link(&mut self) {
         let of_log = self.reader.outcome.take().map(|read| match read {
-            Ok(()) => Outcome::Arrived,
-            Err(why) => Outcome::Unreadable(why),
+            Ok(()) => LinkOutcome::Arrived,
+            Err(why) => LinkOutcome::Unreadable(why),
         });
         let Some(outcome) = of_log.or_else(|| self.sharing.outcome.take()) else { return };
         self.page.awaits_run = false;
         match (outcome, self.embedding.link.take()) {
             (outcome, Some(waits)) => self.answer_link(&waits, outcome),
             // The dialog says why.
-            (Outcome::Unreadable(_), None) if self.page.embedded.is_none() => {
+            (LinkOutcome::Unreadable(_), None) if self.page.embedded.is_none() => {
                 self.page.places.open(Some(Dialog::Trace));
             }
-            (Outcome::Refused(why) | Outcome::Unreadable(why), None) => self.page.refuse(why),
-            (Outcome::Arrived | Outcome::GivenUp, None) => {}
+            (LinkOutcome::Refused(why) | LinkOutcome::Unreadable(why), None) => self.page.refuse(why),
+            (LinkOutcome::Arrived | LinkOutcome::GivenUp, None) => {}
         }
     }
 

@@ -106,7 +106,7 @@ impl App {
 
     /// The note that replaces a panel while the user sees only what their node knows.
     fn veiled(&self) -> Option<Html> {
-        if !self.page.session.is_alone() {
+        if !self.page.session.sees_only_own_node() {
             return None;
         }
         let node = self.page.session.you()?;
@@ -399,7 +399,7 @@ impl App {
         };
         // A rule and the result of its check need the whole width.
         let beside =
-            (width == Width::Wide && tab != Tab::Rules && !self.page.session.is_alone()).then(events);
+            (width == Width::Wide && tab != Tab::Rules && !self.page.session.sees_only_own_node()).then(events);
         memo(
             dock::dock,
             dock::Props {

@@ -8,7 +8,7 @@ impl Page {
     pub fn layout(&self) -> Layout {
         match (self.places.logs, self.activity().layout(&self.session)) {
             // The ring cannot hide what a node does not know.
-            (Some(false), _) if !self.session.is_alone() => Layout::Ring,
+            (Some(false), _) if !self.session.sees_only_own_node() => Layout::Ring,
             (Some(true), Layout::Ring) => Layout::Logs,
             (_, own) => own,
         }

@@ -153,7 +153,7 @@ impl Session {
     }
 
     /// Whether the page shows only what the user's node knows: at a turn, and in a level also on the way to it.
-    pub fn is_alone(&self) -> bool {
+    pub fn sees_only_own_node(&self) -> bool {
         if self.shown_choice().is_some() {
             return false;
         }

@@ -97,7 +97,7 @@ pub struct BoardView {
 pub struct You {
     pub node: NodeId,
     /// Whether the board shows only what this node knows.
-    pub is_alone: bool,
+    pub sees_only_own_node: bool,
 }
 
 /// The user chooses the leader of a start state.

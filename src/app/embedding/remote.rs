@@ -8,7 +8,7 @@ use recraft_worker::{Answer, Request};
 use crate::activity::{Arrival, Asker};
 use crate::app::App;
 use crate::browser::{self, Fields, Peer, Value};
-use crate::features::sharing::Outcome;
+use crate::features::sharing::LinkOutcome;
 use crate::features::sharing::address::{OnStage, Purpose};
 use crate::features::sharing::model::NewLink;
 use crate::msg::{Msg, StartAt, Waits};
@@ -86,13 +86,13 @@ impl App {
     }
 
     /// Tells the embedding page what has become of its link. Shows an arrived run as the page has asked.
-    pub fn answer_link(&mut self, waits: &Waits, outcome: Outcome) {
+    pub fn answer_link(&mut self, waits: &Waits, outcome: LinkOutcome) {
         self.page.activities.await_arrival(Arrival::default());
         let done = match outcome {
-            Outcome::Arrived => self.show_loaded_run(waits.then),
-            Outcome::Refused(why) => Err(Refusal::new("link", why)),
-            Outcome::Unreadable(why) => Err(Refusal::new("trace", why)),
-            Outcome::GivenUp => Err(Refusal::new(
+            LinkOutcome::Arrived => self.show_loaded_run(waits.then),
+            LinkOutcome::Refused(why) => Err(Refusal::new("link", why)),
+            LinkOutcome::Unreadable(why) => Err(Refusal::new("trace", why)),
+            LinkOutcome::GivenUp => Err(Refusal::new(
                 "link",
                 "The link was given up for something else before its run was there.",
             )),

@@ -80,7 +80,7 @@ fn compare(scene: &Scene, session: &Session, place: &str) -> usize {
 
 /// A reader who is a node hears its log, and not those of the others.
 fn compare_own_row(node: NodeId, session: &Session) {
-    let board = Some(BoardView { you: Some(You { node, is_alone: true }), ..BoardView::default() });
+    let board = Some(BoardView { you: Some(You { node, sees_only_own_node: true }), ..BoardView::default() });
     let scene = still(session.world(), &View { board, ..View::sized(1200.0, 700.0) });
     let outline = Outline::of(session);
     let (_, known) = outline.alone.as_ref().expect("the outline has the node");
@@ -96,7 +96,7 @@ fn at_each_step_of_the_course_the_outline_says_what_the_stage_shows() {
         let mut session = Session::new(Preset::Five, 1);
         for beat in 0..lesson.script.beats.len() {
             session.play_lesson(lesson.clone(), beat);
-            if let Some(node) = session.you().filter(|_| session.is_alone()) {
+            if let Some(node) = session.you().filter(|_| session.sees_only_own_node()) {
                 compare_own_row(node, &session);
                 continue;
             }

@@ -213,8 +213,8 @@ impl Lab {
             hash: session.world().state_hash(),
             moment: session.history().moment(),
             edition: session.edition(),
-            has_logs: session.is_alone() || logs.unwrap_or_else(|| activity.layout(session) != Layout::Ring),
-            alone: if session.is_alone() { session.you() } else { None },
+            has_logs: session.sees_only_own_node() || logs.unwrap_or_else(|| activity.layout(session) != Layout::Ring),
+            alone: if session.sees_only_own_node() { session.you() } else { None },
             hides_the_answer: activity.hides_the_answer(session),
         }
     }
@@ -250,7 +250,7 @@ impl Lab {
         // The command line and the message `load` take the run from the part after the `#`.
         let link = self.place(Purpose::Link);
         let run = Self::at(&link[link.find('#').expect("a link has its run")..], Setting::Page);
-        if !self.session.has_lesson() || self.session.is_alone() {
+        if !self.session.has_lesson() || self.session.sees_only_own_node() {
             assert_eq!(run.picture().hash, self.picture().hash, "{link:.120}");
         }
         let mut is_said = false;
@@ -339,7 +339,7 @@ fn a_run_is_shared_with_its_layout_and_the_node_that_you_are() {
         assert!(!lab.shares_a_change());
         lab.logs = None;
         lab.act(Action::You(YouStep::Be(NodeId(3))));
-        while !lab.session.is_alone() {
+        while !lab.session.sees_only_own_node() {
             lab.session.advance(50.0);
         }
         assert!(!lab.shares_exactly());

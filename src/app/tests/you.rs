@@ -79,7 +79,7 @@ fn all_levels_can_be_finished_and_only_first_answers_count() {
             if turn.right.is_no() {
                 traps += 1;
                 answer(&mut session, &turn, false);
-                assert!(!session.is_alone() && session.world().checks().violations().count() <= 2);
+                assert!(!session.sees_only_own_node() && session.world().checks().violations().count() <= 2);
                 let Finding::Harm(harm) = search(&mut session) else { panic!("{} has harm", level.name()) };
                 assert!(session.world().checks().violations().any(|it| it.property == harm.property));
                 assert!(
@@ -103,7 +103,7 @@ fn all_levels_can_be_finished_and_only_first_answers_count() {
 #[test]
 fn until_the_answer_the_outline_has_only_what_the_node_knows() {
     let mut session = game(&levels()[1], 1);
-    assert!(session.is_alone(), "the first caption shows no other log");
+    assert!(session.sees_only_own_node(), "the first caption shows no other log");
     let turn = next_turn(&mut session).expect("a turn");
     let outline = panels_of(&mut session, Tab::Events).outline;
     let (_, known) = outline.alone.clone().expect("the node");

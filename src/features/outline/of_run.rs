@@ -28,7 +28,7 @@ const ENTRIES_MAX: Index = 12;
 impl Outline {
     pub fn of(session: &Session) -> Self {
         let world = session.world();
-        if session.is_alone()
+        if session.sees_only_own_node()
             && let Some(server) = session.you().and_then(|you| world.server(you))
         {
             let turn = world.next_turn(server.id());

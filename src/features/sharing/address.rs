@@ -130,7 +130,7 @@ impl<'a> OnStage<'a> {
 
     fn at_the_solution(self) -> Address {
         // At a turn outside a level, the lab judges the reader's own answer.
-        if self.session.has_chosen_node() && self.session.is_alone() {
+        if self.session.has_chosen_node() && self.session.sees_only_own_node() {
             return self.at_this_moment(self.name());
         }
         if let Some(card) = self.card()

@@ -14,7 +14,7 @@ use crate::session::Action;
 use crate::ui::words::file_part;
 use crate::work::News;
 
-use super::{FILE_MAX, Outcome, Sharing};
+use super::{FILE_MAX, LinkOutcome, Sharing};
 
 /// After this long, the page says that it is playing a scenario.
 const PATIENCE_MS: u32 = 1_000;
@@ -109,7 +109,7 @@ impl Sharing {
                     page.session.act(Action::TogglePlay);
                 }
                 self.recording = None;
-                self.outcome = Some(Outcome::Arrived);
+                self.outcome = Some(LinkOutcome::Arrived);
             }
             Ok(Answer::Checked(flaws)) => self.refuse_file(page, &flaws),
             Ok(_) => self.complain_of_file(t!("Something went wrong.")),
@@ -139,12 +139,12 @@ impl Sharing {
             }
         };
         page.places.open(None);
-        self.outcome = Some(Outcome::Refused(t!("{text} The run on this page has not changed.", text)));
+        self.outcome = Some(LinkOutcome::Refused(t!("{text} The run on this page has not changed.", text)));
     }
 
     fn complain_of_file(&mut self, why: &'static str) {
         self.form_mut().say(why);
-        self.outcome = Some(Outcome::Refused(why.into()));
+        self.outcome = Some(LinkOutcome::Refused(why.into()));
     }
 }
 

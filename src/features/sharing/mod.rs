@@ -64,7 +64,7 @@ pub const FILE_MAX: u32 = 1_000_000;
 
 /// What has become of the latest link.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Outcome {
+pub enum LinkOutcome {
     /// Its run is on the stage.
     Arrived,
     /// It cannot be opened. The text says why.
@@ -81,7 +81,7 @@ pub struct Sharing {
     /// The choices in the dialog.
     pub form: Rc<Form>,
     /// The news of the latest link, until the application has passed them on.
-    pub outcome: Option<Outcome>,
+    pub outcome: Option<LinkOutcome>,
     /// How many links have been made or opened.
     links: u32,
     /// A shared run that is being played up to its moment.
@@ -298,7 +298,7 @@ impl Sharing {
 
     fn refuse(&mut self, bad: &Bad) {
         let text = t!("This link cannot be opened. {bad} The run on this page has not changed.", bad);
-        self.outcome = Some(Outcome::Refused(text));
+        self.outcome = Some(LinkOutcome::Refused(text));
     }
 
     /// Starts to load a shared run. The current run stays until the new one has arrived.
@@ -349,7 +349,7 @@ impl Sharing {
             );
             page.complain(text);
         }
-        self.outcome = Some(Outcome::Arrived);
+        self.outcome = Some(LinkOutcome::Arrived);
         true
     }
 
@@ -358,7 +358,7 @@ impl Sharing {
         self.coming = None;
         self.filing = None;
         self.links += 1;
-        self.outcome = Some(Outcome::GivenUp);
+        self.outcome = Some(LinkOutcome::GivenUp);
     }
 }
 

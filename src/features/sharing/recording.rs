@@ -92,7 +92,7 @@ pub fn picture(stage: OnStage<'_>, seen: &View) -> Scene {
 /// Whether playing up to this time would answer a practice question, or the next turn of a level, before the user has.
 /// A lesson can always be recorded.
 pub fn gives_away(stage: OnStage<'_>, until_us: u64) -> bool {
-    let is_test = stage.activity.question().is_some() || stage.session.is_alone();
+    let is_test = stage.activity.question().is_some() || stage.session.sees_only_own_node();
     is_test && stage.session.hidden_from_us().is_some_and(|from_us| from_us < until_us)
 }
 

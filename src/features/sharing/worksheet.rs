@@ -49,7 +49,7 @@ impl Sheet {
             ..View::sized(WIDTH, height)
         };
         let (question, choices) = question(session);
-        let alone = if session.is_alone() { session.you() } else { None };
+        let alone = if session.sees_only_own_node() { session.you() } else { None };
         let Some(node) = alone else {
             let [now, afterwards] = pictures(world, &view);
             return Self { role: None, question, choices, now, afterwards: Some(afterwards) };
@@ -59,7 +59,7 @@ impl Sheet {
             _ => t!("You are {node}", node),
         };
         let role = t!("{role}. You see only what {node} knows.", role, node);
-        let board = BoardView { you: Some(You { node, is_alone: true }), ..BoardView::default() };
+        let board = BoardView { you: Some(You { node, sees_only_own_node: true }), ..BoardView::default() };
         let now = still(world, &View { board: Some(board), terms: true, ..view });
         Self { role: Some(role), question, choices, now, afterwards: None }
     }
@@ -75,7 +75,7 @@ fn question(session: &Session) -> (String, Vec<String>) {
     match card.as_ref().and_then(|card| card.says()) {
         Some(Says::Question { text, choices, .. }) => (text.clone(), choices.clone()),
         // The empty rows are missing.
-        _ if session.is_alone() => (t!("What happens next?").into(), Vec::new()),
+        _ if session.sees_only_own_node() => (t!("What happens next?").into(), Vec::new()),
         _ => {
             (t!("What happens next? Write the terms of the entries into the empty rows.").into(), Vec::new())
         }

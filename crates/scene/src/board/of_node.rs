@@ -30,7 +30,7 @@ pub(crate) struct Knowledge<'a> {
 
 impl<'a> Knowledge<'a> {
     pub(crate) fn of(world: &'a World, view: &View) -> Option<Self> {
-        let you = view.board?.you.filter(|you| you.is_alone)?;
+        let you = view.board?.you.filter(|you| you.sees_only_own_node)?;
         let node = world.server(you.node)?.node_or_disk();
         Some(Self { node, cluster: node.cluster()?, turn: world.next_turn(you.node) })
     }
