@@ -136,7 +136,9 @@ fn check(part: Part, options: &Tests) -> Outcome<Verdict> {
 
 fn summary(results: &[PartResult]) -> String {
     let mut text = format!("{:<10} {:>8}  result\n", "part", "seconds");
-    let (mut passed, mut failed, mut skipped) = (0, 0, 0);
+    let mut passed = 0;
+    let mut failed = 0;
+    let mut skipped = 0;
     for result in results {
         let (count, verdict) = match &result.verdict {
             Ok(Verdict::Passed) => (&mut passed, "passed".to_owned()),

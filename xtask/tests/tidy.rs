@@ -127,8 +127,10 @@ fn lower_folders_of_the_page_do_not_use_higher_folders() {
     let layer = |name: &str| PAGE_LAYERS.iter().position(|layer| *layer == name);
     let mut places = Vec::new();
     for source in sources() {
-        let own = names_after(&source.path, "src/").next().filter(|_| source.path.starts_with("src/"));
-        let Some(own) = own.and_then(layer) else { continue };
+        if !source.is_in(&["src/"]) {
+            continue;
+        }
+        let Some(own) = names_after(&source.path, "src/").next().and_then(layer) else { continue };
         for (number, line) in source.code() {
             for name in names_after(line, "crate::").filter(|name| layer(name).is_some_and(|it| it > own)) {
                 places.push(format!("{}:{number} uses {name}", source.path));
@@ -223,6 +225,34 @@ fn lower_layers_do_not_depend_on_higher_layers() {
         "The page uses the session, the scene, the simulator and the protocol, never the other way round.",
         &places,
     );
+}
+
+/// The crates in the first table of the map, from the top. A row begins like this: ``| `crates/sim` |``.
+fn crates_of_the_map() -> Vec<String> {
+    let text = fs::read_to_string(root().join("ARCHITECTURE.md")).unwrap();
+    let table = text.lines().skip_while(|line| !line.starts_with("| Crate |"));
+    let rows = table.take_while(|line| line.starts_with('|'));
+    let folders = rows.filter_map(|row| row.strip_prefix("| `crates/")?.split('`').next());
+    let package = |folder: &str| {
+        if folder.contains("recraft") { folder.to_owned() } else { format!("recraft-{folder}") }
+    };
+    folders.map(package).collect()
+}
+
+#[test]
+fn each_crate_uses_only_crates_that_stand_above_it_in_the_map() {
+    let crates = crates_of_the_map();
+    assert!(crates.len() > 10, "the table of crates was not found in ARCHITECTURE.md");
+    let mut places = Vec::new();
+    for (row, package) in crates.iter().enumerate() {
+        let above = &crates[..row];
+        for used in dependencies_of(package) {
+            if used.contains("recraft") && !above.contains(&used) {
+                places.push(format!("{package} uses {used}"));
+            }
+        }
+    }
+    expect_none("Move the shared part down, or correct the table in ARCHITECTURE.md.", &places);
 }
 
 #[test]

@@ -28,7 +28,8 @@ pub(super) fn need() -> Need {
 }
 
 fn at_least_in_the_same_series(found: &str, wanted: &str) -> bool {
-    let (found, wanted) = (version_numbers(found), version_numbers(wanted));
+    let found = version_numbers(found);
+    let wanted = version_numbers(wanted);
     found.iter().take(2).eq(wanted.iter().take(2)) && found >= wanted
 }
 
