@@ -77,7 +77,8 @@ impl Jobs {
                 on_news(Err(WorkFailure::NoWorkers));
                 break;
             };
-            let (here, on_news) = (Rc::downgrade(&crew), on_news.clone());
+            let here = Rc::downgrade(&crew);
+            let on_news = on_news.clone();
             worker.ask(write(part), move |heard| {
                 if let Some(news) = here.upgrade().and_then(|crew| crew.hear(place, heard)) {
                     on_news(news);

@@ -129,7 +129,8 @@ pub fn presets(props: &Props) -> Html {
 }
 
 pub fn seed(props: &Props) -> Html {
-    let (on, preset) = (props.on.clone(), props.preset);
+    let on = props.on.clone();
+    let preset = props.preset;
     let onchange = move |event: Event| match value_of(&event).trim().parse() {
         Ok(seed) => on.emit(Msg::Start { preset, seed: Some(seed) }),
         Err(_) => on.emit(Msg::Complain(

@@ -56,7 +56,8 @@ impl App {
         }
         let width = self.page.device.width();
         let below = width == Width::Narrow || self.page.places.presenting;
-        let (teaches, tasks) = (self.is_telling(), self.panels.task.is_some());
+        let teaches = self.is_telling();
+        let tasks = self.panels.task.is_some();
         // A node decides nothing until something happens.
         let waits = matches!(self.panels.you, Some(YouCard::Waiting { .. }));
         let floats = !self.page.places.panels && !teaches && !tasks;
@@ -261,7 +262,8 @@ impl App {
                 .or_else(|| below(&self.lessons.practice, card, activity, &self.page.on))
         };
         let show = |card| {
-            let (links, task) = (self.lessons.links(card, activity), self.lessons.task_after(card, activity));
+            let links = self.lessons.links(card, activity);
+            let task = self.lessons.task_after(card, activity);
             lesson(card, self.after(), &links, stairs(card), task, around, &self.page.on)
         };
         self.panels.lesson.as_ref().map_or_else(Html::default, show)
@@ -398,8 +400,8 @@ impl App {
             _ => self.open_view(),
         };
         // A rule and the result of its check need the whole width.
-        let beside =
-            (width == Width::Wide && tab != Tab::Rules && !self.page.session.sees_only_own_node()).then(events);
+        let beside = (width == Width::Wide && tab != Tab::Rules && !self.page.session.sees_only_own_node())
+            .then(events);
         memo(
             dock::dock,
             dock::Props {
@@ -464,7 +466,8 @@ impl App {
 
     /// The legend, which is above the inspector.
     fn explained(&self) -> Option<Html> {
-        let (theme, on) = (self.page.device.palette(), self.page.on.clone());
+        let theme = self.page.device.palette();
+        let on = self.page.on.clone();
         self.legend.seen.clone().map(|seen| memo(legend::legend, legend::Props { seen, theme, on }))
     }
 
@@ -489,7 +492,8 @@ impl App {
 
     /// Names the rules of the protocol that are switched off.
     fn broken_rules(&self) -> Html {
-        let (world, on) = (self.page.session.world(), self.page.on.clone());
+        let world = self.page.session.world();
+        let on = self.page.on.clone();
         let rules = world.changed_rules().map(|rules| rules.rules().collect()).unwrap_or_default();
         memo(settings::mistaken, settings::Broken { mistakes: world.settings().mistakes, rules, on })
     }

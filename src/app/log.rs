@@ -66,7 +66,8 @@ impl App {
     }
 
     fn log_content(&self, shown: &LogSession) -> Element {
-        let (on, is_embedded) = (&self.page.on, self.page.embedded.is_some());
+        let on = &self.page.on;
+        let is_embedded = self.page.embedded.is_some();
         let above = fragment()
             .child(self.outline())
             .child(self.page.notice.as_ref().map(|text| notice(text, false, on)));

@@ -91,7 +91,8 @@ fn earlier_runs(activities: &Activities, on: &Callback<Msg>) -> Option<Element> 
 
 /// What tells a kept run from others with the same title.
 pub fn about(kept: &Kept) -> String {
-    let (run, at) = (kept.run.history().run(), kept.run.history().at);
+    let run = kept.run.history().run();
+    let at = kept.run.history().at;
     tn!(
         run.commands.len(),
         "Seed {seed}, {count} command, at {time}",

@@ -62,7 +62,8 @@ impl App {
 
     /// The visible tab. Only the content of this tab is created.
     pub fn open_tab(&self) -> Tab {
-        let (width, places) = (self.page.device.width(), &self.page.places);
+        let width = self.page.device.width();
+        let places = &self.page.places;
         if !self.shows_views(width) || (places.collapsed && width != Width::Narrow) {
             return Tab::Inspector;
         }

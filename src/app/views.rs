@@ -57,8 +57,10 @@ impl App {
             View::None => Html::default(),
             View::Charts(charts) => self.charts_pane(&charts),
             View::SpaceTime(told) => {
-                let (canvas, over) = (self.diagram.canvas.clone(), self.diagram.points_at_item());
-                let (selection, on) = (self.page.session.selection(), self.page.on.clone());
+                let canvas = self.diagram.canvas.clone();
+                let over = self.diagram.points_at_item();
+                let selection = self.page.session.selection();
+                let on = self.page.on.clone();
                 memo(
                     space_time::view::space_time,
                     space_time::view::Props { canvas, told, over, selection, on },
@@ -72,12 +74,14 @@ impl App {
     }
 
     fn memo_view<M: PartialEq + 'static>(&self, draw: fn(&ViewProps<M>) -> Html, shown: Rc<M>) -> Html {
-        let (selection, theme) = (self.page.session.selection(), self.page.device.palette());
+        let selection = self.page.session.selection();
+        let theme = self.page.device.palette();
         memo(draw, ViewProps { shown, selection, theme, on: self.page.on.clone() })
     }
 
     fn charts_pane(&self, charts: &Charts) -> Html {
-        let (timeline, on) = (&self.panels.timeline, &self.page.on);
+        let timeline = &self.panels.timeline;
+        let on = &self.page.on;
         div("charts-pane")
             .role("region")
             .label(t!("Charts"))

@@ -95,7 +95,8 @@ type Write = fn(&History, &JsValue, &str, Option<&str>) -> Result<(), JsValue>;
 
 fn write_entry(write: Write, name: Option<&str>, place: &str) {
     let Some(history) = history() else { return };
-    let (name, address) = (name.map_or(JsValue::NULL, JsValue::from), format!("{}{place}", address()));
+    let name = name.map_or(JsValue::NULL, JsValue::from);
+    let address = format!("{}{place}", address());
     // Some browsers do not allow another address for pages from the disk. Then the address stays the same.
     _ = write(&history, &name, "", Some(&address)).or_else(|_| write(&history, &name, "", None));
 }

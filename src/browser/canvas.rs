@@ -164,7 +164,9 @@ impl Brush for CanvasBrush<'_> {
 
     fn arc(&mut self, centre: Point, radius: f32, from: f32, to: f32) {
         self.move_to(centre.plus(Point::unit(from).times(radius)));
-        let (x, y, radius) = (f64::from(centre.x), f64::from(centre.y), f64::from(radius.max(0.0)));
+        let x = f64::from(centre.x);
+        let y = f64::from(centre.y);
+        let radius = f64::from(radius.max(0.0));
         // Fails only for a negative radius.
         let _ = self.context.arc(x, y, radius, f64::from(from), f64::from(to));
     }

@@ -18,7 +18,8 @@ pub fn copy_from(id: &str, then: impl FnOnce(bool) + 'static) {
 
 /// Copies a text, and tells `then` whether this worked.
 pub fn copy(text: &str, then: impl FnOnce(bool) + 'static) {
-    let (text, clipboard) = (text.to_owned(), clipboard());
+    let text = text.to_owned();
+    let clipboard = clipboard();
     spawn_local(async move {
         let copied = match clipboard {
             Some(clipboard) => JsFuture::from(clipboard.write_text(&text)).await.is_ok(),

@@ -90,7 +90,9 @@ impl Camera {
         let recorder =
             MediaRecorder::new_with_media_stream_and_media_recorder_options(&stream, &options).ok()?;
         let parts = Rc::new(RefCell::new(Array::new()));
-        let (taken, kept, name) = (parts.clone(), Rc::new(Cell::new(false)), format!("{name}.{ending}"));
+        let taken = parts.clone();
+        let kept = Rc::new(Cell::new(false));
+        let name = format!("{name}.{ending}");
         let wanted = kept.clone();
         let listeners = [
             Listener::new(&recorder, "dataavailable", move |event: Event| {

@@ -75,7 +75,8 @@ impl Worker {
             request: RefCell::default(),
             hear: RefCell::default(),
         });
-        let (hearing, failing) = (inner.clone(), inner.clone());
+        let hearing = inner.clone();
+        let failing = inner.clone();
         let listeners = [
             Listener::new(&worker, "message", move |event| hearing.hear(&event)),
             Listener::new(&worker, "error", move |event| {

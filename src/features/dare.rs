@@ -64,7 +64,8 @@ fn is_rule_off(world: &World) -> bool {
 }
 
 pub fn dare(card: &LessonCard, session: &Session, on: &Callback<Msg>) -> Html {
-    let (world, plays) = (session.world(), session.playback().is_moving());
+    let world = session.world();
+    let plays = session.playback().is_moving();
     let (has_won, text) = outcome(world);
     let text = match (card.left, plays) {
         (false, _) => t!("Use Cut, or click a node. Or let the lab cut n1 and n2 off.").to_owned(),

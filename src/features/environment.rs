@@ -92,7 +92,8 @@ fn setting(nth: usize, choices: Vec<Choice>, on: &Callback<Msg>) -> Element {
 }
 
 pub fn environment(session: &Session, on: &Callback<Msg>) -> Html {
-    let (around, nodes) = (session.world().environment(), session.world().everyone());
+    let around = session.world().environment();
+    let nodes = session.world().everyone();
     let set = |change| Msg::Act(command(change));
     let switch = |is_on: bool, change: fn(bool) -> Change| {
         [(t!("off"), false), (t!("on"), true)]

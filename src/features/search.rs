@@ -43,15 +43,18 @@ pub fn Search(props: &Props) -> Html {
     // they would take the typed letters as their own commands.
     let place = use_state(|| None::<usize>);
     let type_in = {
-        let (wanted, place) = (wanted.clone(), place.clone());
+        let wanted = wanted.clone();
+        let place = place.clone();
         move |event: InputEvent| {
             wanted.set(value_of(&event));
             place.set(None);
         }
     };
     let keys = {
-        let (on, entries) = (props.on.clone(), props.entries.clone());
-        let (wanted, place) = (wanted.clone(), place.clone());
+        let on = props.on.clone();
+        let entries = props.entries.clone();
+        let wanted = wanted.clone();
+        let place = place.clone();
         move |event: KeyboardEvent| {
             if !matches!(event.key().as_str(), "ArrowDown" | "ArrowUp" | "Enter") {
                 return;

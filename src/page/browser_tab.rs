@@ -153,7 +153,9 @@ impl Page {
     /// takes the present entry.
     pub fn enter_address(&mut self, replaces: bool) {
         let Some(tab) = &self.tab else { return };
-        let (visit, place, before) = (self.activities.now(), browser::place(), browser::entry());
+        let visit = self.activities.now();
+        let place = browser::place();
+        let before = browser::entry();
         let address = match &visit.address {
             Some(address) => address.clone(),
             None if before.is_none() && names(&place, &visit.activity) => place,

@@ -44,8 +44,10 @@ impl Embed {
 
 /// Reads the query of the address of an embedded lab. The sentences say which options are not valid.
 pub fn parse(query: &str, is_origin: impl Fn(&str) -> bool) -> (Embed, Vec<String>) {
-    let (mut shown, mut allow_origin) = (None, None);
-    let (mut rest, mut problems) = (Vec::new(), Vec::new());
+    let mut shown = None;
+    let mut allow_origin = None;
+    let mut rest = Vec::new();
+    let mut problems = Vec::new();
     for pair in query.split('&').filter(|pair| !pair.is_empty()) {
         let (name, value) = pair.split_once('=').unwrap_or((pair, "1"));
         match name {

@@ -122,9 +122,11 @@ fn is_urgent(line: &Line) -> bool {
 /// A single event is told with its reason. Of several, only the facts are told: the first, because it caused the
 /// others, and then the urgent ones and the last ones. All elections share one sentence.
 fn sentences(lines: &[Rc<Line>]) -> Vec<String> {
-    let (mut candidates, mut leaders) = (NodeSet::new(), NodeSet::new());
+    let mut candidates = NodeSet::new();
+    let mut leaders = NodeSet::new();
     let mut told: Vec<&Line> = Vec::new();
-    let (mut stood, mut won) = (None, None);
+    let mut stood = None;
+    let mut won = None;
     for (place, line) in lines.iter().enumerate() {
         let has_effect = || lines.get(place + 1).is_some_and(|next| next.event.at_us == line.event.at_us);
         match &line.event.what {

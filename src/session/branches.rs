@@ -86,7 +86,8 @@ pub fn change_words(history: &History, branch: &Branch, place: usize) -> Option<
 fn protocol_changes(old: &Settings, new: &Settings) -> Vec<String> {
     let mut words = Vec::new();
     for (before, now) in extensions(old.extensions).iter().zip(extensions(new.extensions)) {
-        let (chosen, setting) = (now.chosen(new.extensions), now.title);
+        let chosen = now.chosen(new.extensions);
+        let setting = now.title;
         if before.chosen(old.extensions) != chosen {
             words.push(match chosen.map(|place| (now.choices[place].0, place)) {
                 Some(("", 0)) => t!("{setting} off", setting),

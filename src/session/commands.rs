@@ -94,7 +94,8 @@ impl Session {
     pub fn refusal(&self, action: &Action) -> Option<String> {
         if let Action::Do(command) = action {
             let fails = || {
-                let (mut world, seq) = (self.world().clone(), self.world().last_seq());
+                let mut world = self.world().clone();
+                let seq = self.world().last_seq();
                 world
                     .command(command.clone())
                     .map_or_else(|error| Some(complaint(&error)), |()| refused(&world, seq))

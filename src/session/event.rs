@@ -48,7 +48,8 @@ impl Outbox {
 
 impl Session {
     pub(super) fn report_position(&mut self) {
-        let (now, stands) = (self.history.moment(), !self.playback.is_moving());
+        let now = self.history.moment();
+        let stands = !self.playback.is_moving();
         let position = Some((self.history.branch().id(), now.given, stands.then_some(now.at_us)));
         if std::mem::replace(&mut self.outbox.position, position) != position {
             self.outbox.push(Event::Changed);

@@ -50,7 +50,8 @@ pub fn history(preset: Preset, events: u64, timed: impl Fn(&str, &mut dyn FnMut(
             history.play_to(history.world().now_us() + SETTLED_US);
         }
     });
-    let (head_us, mut dice) = (history.branch().head().at_us, Rng::new(1));
+    let head_us = history.branch().head().at_us;
+    let mut dice = Rng::new(1);
     for _ in 0..SEEKS {
         let to_us = dice.below(head_us);
         timed("recraft-seek", &mut || history.seek_us(to_us));

@@ -133,7 +133,9 @@ impl Session {
         theme: Theme,
         hover: Option<Selection>,
     ) -> Diagram {
-        let (world, window, selection) = (self.history.world(), &self.past.window, self.selected.item);
+        let world = self.history.world();
+        let window = &self.past.window;
+        let selection = self.selected.item;
         self.record.lives.take(world);
         let cone = selection.and_then(|it| focus(it, world)).map(|focus| Cone::of(focus, world.traffic()));
         let look = Look {
@@ -325,7 +327,9 @@ pub fn cause<'a>(event: &Event, world: &'a World) -> Option<&'a Sent> {
 
 /// The messages that were sent in the same step as an event.
 pub fn consequences<'a>(event: &Event, world: &'a World) -> impl Iterator<Item = &'a Sent> {
-    let (place, us, seq) = (place_of(event), event.at_us, event.seq);
+    let place = place_of(event);
+    let us = event.at_us;
+    let seq = event.seq;
     let now = world.traffic().since(us).take_while(move |sent| sent.at.us == us);
     now.filter(move |sent| Some(sent.from) == place && sent.at.seq >= seq)
 }

@@ -108,7 +108,9 @@ impl Session {
             self.outbox.displaced.push(left);
         }
         let Origin { title, text, task, .. } = &mut self.origin;
-        let (title, text, task) = (title.take(), text.take(), task.take());
+        let title = title.take();
+        let text = text.take();
+        let task = task.take();
         open(self);
         (self.origin.title, self.origin.text, self.origin.task) = (title, text, task);
     }

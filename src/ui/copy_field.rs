@@ -32,9 +32,12 @@ pub fn CopyField(props: &Props) -> Html {
         }
     };
     let copy = {
-        let (id, text, latest) = (props.id, props.text.clone(), latest.clone());
+        let id = props.id;
+        let text = props.text.clone();
+        let latest = latest.clone();
         move |_: MouseEvent| {
-            let (text, latest) = (text.clone(), latest.clone());
+            let text = text.clone();
+            let latest = latest.clone();
             copy_from(id, move |copied| latest.set(Some((text, copied))));
         }
     };

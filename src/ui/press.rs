@@ -31,7 +31,8 @@ pub fn act_button(act: &Act, on: &Callback<Msg>) -> Element {
 /// Lets a button carry out an act. It ignores the second click of a double click: after the first one, the button may have a
 /// new meaning, and the second one would undo the first.
 pub fn acting_once(made: Element, act: &Act, on: &Callback<Msg>) -> Element {
-    let (on, msg) = (on.clone(), sent_by(act));
+    let on = on.clone();
+    let msg = sent_by(act);
     explained(made, act).on_click(move |event: MouseEvent| {
         if event.detail() < 2 {
             on.emit(msg.clone());
@@ -74,7 +75,8 @@ pub fn carry_out(
     command: Option<Command>,
     on: &Callback<Msg>,
 ) -> Element {
-    let (is_possible, sender) = (command.is_some(), on.clone());
+    let is_possible = command.is_some();
+    let sender = on.clone();
     let carry_out = move |_: MouseEvent| {
         if let Some(command) = command.clone() {
             sender.emit(Msg::Act(Action::Edit(None)));

@@ -150,7 +150,8 @@ impl Model for Actors {
         let mut after = host.clone();
         match act {
             Act::Timeout(timer) => {
-                let (mut state, mut out) = (Cow::Borrowed(&host.state), Out::new());
+                let mut state = Cow::Borrowed(&host.state);
+                let mut out = Out::new();
                 self.actor.on_timeout(Id::from(host.id), &mut state, &TIMERS[timer], &mut out);
                 after.timers[timer] = false;
                 Self::effect(after, state.into_owned(), out)
@@ -167,7 +168,8 @@ impl Model for Actors {
         if !host.up {
             return None;
         }
-        let (mut state, mut out) = (Cow::Borrowed(&host.state), Out::new());
+        let mut state = Cow::Borrowed(&host.state);
+        let mut out = Out::new();
         let from = Id::from(message.from);
         self.actor.on_msg(Id::from(host.id), &mut state, from, message.message.clone(), &mut out);
         Some(Self::effect(host.clone(), state.into_owned(), out))

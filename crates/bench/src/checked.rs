@@ -163,7 +163,8 @@ impl Checked {
     fn crash(&self, last: &State, place: usize) -> State {
         let mut state = last.clone();
         let server = &mut state.servers[place];
-        let (id, settings) = (server.node.id(), *server.node.settings());
+        let id = server.node.id();
+        let settings = *server.node.settings();
         server.node = Node::from_disk(id, server.node.clone().into_durable(), settings);
         (server.up, server.timers) = (false, BTreeSet::new());
         state.crashes += 1;

@@ -129,7 +129,9 @@ fn report() -> ExitCode {
         };
         println!("{what}");
         for (name, measured) in [("this project", ours), (rival, theirs)] {
-            let (rate, count, seconds) = (measured.rate(), measured.count, measured.seconds);
+            let rate = measured.rate();
+            let count = measured.count;
+            let seconds = measured.seconds;
             println!(
                 "  {name:<14}{rate:>12.0} {unit}/s  ({count} in {seconds:.2} s, {:.0} bytes each)",
                 measured.bytes_each()

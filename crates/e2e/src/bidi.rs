@@ -79,7 +79,8 @@ impl Socket {
             .recv_timeout(ANSWERS_WITHIN)
             .map_err(|error| Failure::new(format!("the browser does not answer “{method}”: {error}")))?;
         if answer["type"] == "error" {
-            let (error, message) = (&answer["error"], &answer["message"]);
+            let error = &answer["error"];
+            let message = &answer["message"];
             return Err(Failure::new(format!("the browser refuses “{method}”: {error}: {message}")));
         }
         Ok(answer["result"].take())
@@ -161,7 +162,8 @@ impl Listener {
             return;
         }
         let mut heard = self.heard.lock().unwrap_or_else(PoisonError::into_inner);
-        let (method, event) = (message["method"].as_str().unwrap_or_default(), &message["params"]);
+        let method = message["method"].as_str().unwrap_or_default();
+        let event = &message["params"];
         if event["channel"] == USED {
             let control = event["data"]["value"].as_str().unwrap_or_default().to_owned();
             heard.used_controls.insert(control);

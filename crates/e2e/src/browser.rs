@@ -89,7 +89,8 @@ impl RunningBrowser {
     }
 
     fn start(browser: Browser, preferences: Preferences) -> Outcome<Self> {
-        let (port, profile) = (free_port()?, new_profile()?);
+        let port = free_port()?;
+        let profile = new_profile()?;
         let (program, capabilities) = match browser {
             Browser::Chromium => chromium::driver(port, &profile, preferences)?,
             Browser::Firefox => (firefox(port, &profile, preferences)?, json!({})),

@@ -190,7 +190,8 @@ fn value_of(mut answer: Answer) -> Outcome<Value> {
     if is_done {
         return Ok(value);
     }
-    let (error, message) = (&value["error"], &value["message"]);
+    let error = &value["error"];
+    let message = &value["message"];
     Err(Failure::new(format!("the browser refuses a command: {error}: {message}")))
 }
 

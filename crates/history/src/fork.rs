@@ -110,7 +110,9 @@ impl History {
     }
 
     pub(super) fn push_branch(&mut self, with: Option<Command>) {
-        let (at, seq, happenings) = (self.moment(), self.world().last_seq(), self.cursor.happenings());
+        let at = self.moment();
+        let seq = self.world().last_seq();
+        let happenings = self.cursor.happenings();
         let parent = self.branch();
         let mut commands = SharedVec::default();
         let shared = parent.commands.iter().take(at.given);
@@ -174,7 +176,8 @@ impl History {
             return false;
         }
         let Some(place) = self.place_of(id) else { return false };
-        let (fork, began) = (self.branches[place].fork.clone(), self.branches[place].happenings.0);
+        let fork = self.branches[place].fork.clone();
+        let began = self.branches[place].happenings.0;
         if place == self.current {
             let parent = fork.as_ref().map(|fork| fork.parent).filter(|&parent| self.get(parent).is_some());
             let other = || self.branches.iter().map(Branch::id).find(|&other| other != id);

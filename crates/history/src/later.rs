@@ -31,7 +31,8 @@ impl History {
     /// The commands that the parent had carried out after the fork, and that the present branch does not have. Those that
     /// undo has taken back are not among them.
     pub fn left_out(&self) -> impl Iterator<Item = &TimedCommand> {
-        let (parent, places) = (self.parent(), self.branch().left_out.clone());
+        let parent = self.parent();
+        let places = self.branch().left_out.clone();
         places.map_while(move |place| parent?.done(place))
     }
 
@@ -54,7 +55,8 @@ impl History {
         let (Some(parent), Some(first)) = (self.parent(), self.left_out().next()) else {
             return Ok(Kept::default());
         };
-        let (own, from) = (self.branch(), self.branch().left_out.start);
+        let own = self.branch();
+        let from = self.branch().left_out.start;
         let mut sources = [
             own.cursor_at(Moment::after(first.at_us).min(own.head)),
             parent.cursor_at(Moment { at_us: first.at_us, given: from }),
@@ -147,7 +149,8 @@ fn translated(mut command: Command, then: &World, now: &World) -> Option<Command
             keep_unchanged!(settings.timing, then.timing, now.timing; election, heartbeat_us, retry_us);
             keep_unchanged!(settings.extensions, then.extensions, now.extensions; fast_backup, window, batch,
                 compact_after, chunk, sessions, reads, pre_vote, check_quorum, transfer, learners, membership);
-            let (wanted, before) = (settings.mistakes, then.mistakes);
+            let wanted = settings.mistakes;
+            let before = then.mistakes;
             let stay =
                 now.mistakes.iter().filter(|&mistake| wanted.contains(mistake) || !before.contains(mistake));
             settings.mistakes =

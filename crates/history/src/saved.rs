@@ -76,7 +76,8 @@ impl SavedHistory {
     /// One branch, played up to this moment.
     #[must_use]
     pub fn of(run: Run, at: Moment) -> Self {
-        let (id, commands) = (BranchId(1), Commands(run.commands));
+        let id = BranchId(1);
+        let commands = Commands(run.commands);
         let branch = SavedBranch {
             id,
             name: None,
@@ -129,7 +130,8 @@ impl Restoring {
     pub fn go_on(&mut self, steps: u64) -> bool {
         let end = self.history.kept().saturating_add(steps);
         loop {
-            let (place, left) = (self.history.current, end.saturating_sub(self.history.kept()));
+            let place = self.history.current;
+            let left = end.saturating_sub(self.history.kept());
             match self.history.play(self.saved.branches[place].head_us, left, Kinds::NONE) {
                 Played::Interrupted => return false,
                 Played::ToAMark if left == 0 => return false,
@@ -158,7 +160,8 @@ impl Restoring {
 
     /// Starts a branch from the one with which it has most in common, so that both share their past again.
     fn start_branch(&mut self, place: usize) {
-        let (saved, history) = (&self.saved.branches[place], &mut self.history);
+        let saved = &self.saved.branches[place];
+        let history = &mut self.history;
         let shared = history.branches().map(|branch| saved.same_until(branch)).zip(0..);
         let (at, base) = shared.max().unwrap_or_default();
         history.current = base;
@@ -170,8 +173,10 @@ impl Restoring {
 
     /// Gives the latest branch its id, its name and its origin.
     fn describe_branch(&mut self) {
-        let (all, history) = (&self.saved.branches, &mut self.history);
-        let (saved, branch) = (&all[history.current], &mut history.branches[history.current]);
+        let all = &self.saved.branches;
+        let history = &mut self.history;
+        let saved = &all[history.current];
+        let branch = &mut history.branches[history.current];
         (branch.id, branch.fork) = (saved.id, saved.fork.clone());
         branch.rename(saved.name.as_deref().unwrap_or_default());
         // A link can have a branch without its parent.

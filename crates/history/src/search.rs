@@ -53,8 +53,10 @@ impl History {
     }
 
     fn look_ahead(&self, start: &Cursor, end_us: u64, hit: &dyn Fn(Step, &Cursor) -> bool) -> Option<Moment> {
-        let (from, branch) = (self.moment(), self.branch());
-        let (mut ahead, mut beyond) = (start.clone(), 0);
+        let from = self.moment();
+        let branch = self.branch();
+        let mut ahead = start.clone();
+        let mut beyond = 0;
         while beyond < AHEAD_HAPPENINGS
             && let Some(step) = ahead.step(&branch.commands, Moment::after(end_us))
         {
@@ -69,7 +71,8 @@ impl History {
     /// The last moment of this kind before the cursor.
     #[must_use]
     pub fn previous(&self, stop: Stop) -> Option<Moment> {
-        let (to, branch) = (self.moment(), self.branch());
+        let to = self.moment();
+        let branch = self.branch();
         let mut until = to;
         let mut place = branch.checkpoints.place_before(to);
         loop {
@@ -86,7 +89,8 @@ impl History {
     /// The number of the first event after the cursor that is marked with one of these kinds.
     fn known_next(&self, stop: Stop) -> Option<u64> {
         let Stop::At(kinds) = stop else { return None };
-        let (seq, marks) = (self.world().last_seq(), self.branch().marks());
+        let seq = self.world().last_seq();
+        let marks = self.branch().marks();
         let next = |kind: &MarkKind| {
             let track = marks.of(*kind);
             let mark = track.get(track.partition_point(|mark| mark.last_seq <= seq))?;

@@ -33,7 +33,8 @@ pub(crate) fn gallery() -> String {
 
 fn entry(entry: &Entry) -> String {
     let lesson = entry.lesson();
-    let (title, about) = (escape(&lesson.title), escape(&lesson.about));
+    let title = escape(&lesson.title);
+    let about = escape(&lesson.about);
     let svg = picture(
         &play(entry.scenario()),
         shown(lesson),

@@ -92,7 +92,8 @@ fn main() {
     let mut process = Process::default();
     for node in [1, 2, 3].map(NodeId) {
         let config = Configuration::stable(NodeSet::from([1, 2, 3]), KeyRanges::everything());
-        let (mut member, mut out) = (Node::member(node, all, config, Settings::default()), Output::default());
+        let mut member = Node::member(node, all, config, Settings::default());
+        let mut out = Output::default();
         member.start(false, &mut out);
         process.nodes.insert(node, member);
         process.carry_out(node, &mut out);

@@ -120,7 +120,8 @@ fn step_towards(next: &NodeSet, members: &NodeSet, quorum: usize, target: &NodeS
     let entry = |step, members: NodeSet, quorum| {
         Some(ConfigEntry::Membership { step, members, quorum, target: target.clone() })
     };
-    let (adding, removing) = (next.without(members).len(), members.without(next).len());
+    let adding = next.without(members).len();
+    let removing = members.without(next).len();
     let n = members.len();
     let add = || entry(MembershipStep::AddAndResize, members.union(next), add_and_resize(n + adding, quorum));
     let remove = || {

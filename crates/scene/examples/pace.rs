@@ -57,7 +57,9 @@ fn main() {
         let mut world = World::new(Setup::one_cluster(nodes, 1));
         world.command(Command::Load { clients, pause_us: 2_000 }).ok();
         world.run_until(2_000_000);
-        let (view, mut motion, mut brush) = (View::sized(1280.0, 620.0), Motion::new(), Counter::default());
+        let view = View::sized(1280.0, 620.0);
+        let mut motion = Motion::new();
+        let mut brush = Counter::default();
         let mut times: [Vec<f64>; 2] = Default::default();
         let frames = 300;
         for _ in 0..frames {

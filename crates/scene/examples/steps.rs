@@ -19,7 +19,8 @@ mod steps;
 fn main() -> Result<(), Box<dyn Error>> {
     let folder = std::env::args().nth(1).ok_or("say into which folder")?;
     let names: Vec<String> = std::env::args().skip(2).collect();
-    let (entries, mut written) = (Entry::all(), BTreeSet::new());
+    let entries = Entry::all();
+    let mut written = BTreeSet::new();
     for mut step in
         steps::all().filter(|step| names.is_empty() || names.iter().any(|name| step.name.contains(name)))
     {

@@ -132,7 +132,8 @@ impl Waits {
                 let middle = y + 0.42 * row;
                 let indent = 1.7 * row;
                 let ms = (*ms).min((grown * scale) as u64);
-                let (at, size) = (pt(left + 1.1 * row, middle), 0.75 * row);
+                let at = pt(left + 1.1 * row, middle);
+                let size = 0.75 * row;
                 scene.marks.extend([
                     Mark::Words(at_left(line(&client.to_string(), middle, 0.38, Ink::Text))),
                     Mark::Loose(Loose { thing: thing.clone(), at, size, alpha: 1.0 }),

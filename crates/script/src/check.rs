@@ -25,7 +25,7 @@ use crate::model::{Amount, Condition, End, IT, Names, NodeFact, Pool, Who};
 use crate::write;
 
 pub(crate) use chance::account;
-use chance::fate;
+use chance::prospects;
 use cluster::check_cluster;
 use node::check_node;
 pub(crate) use node::describe_role;
@@ -164,9 +164,9 @@ fn is_met(world: &World, names: Scope<'_>, condition: &Condition) -> Met {
             t!("it was refused ({name}): {reason}", name = kebab(reason), reason = refusals::refusal(reason))
         }),
         Condition::Entry { entry, is_lost } => {
-            let fate = fate(world, names, entry)?;
-            let possible = if *is_lost { &fate.lose } else { &fate.keep };
-            if possible.is_empty() { Err(fate.account()) } else { Ok(()) }
+            let prospects = prospects(world, names, entry)?;
+            let possible = if *is_lost { &prospects.lose } else { &prospects.keep };
+            if possible.is_empty() { Err(prospects.account()) } else { Ok(()) }
         }
         // The player looks at the other choices.
         Condition::Otherwise => Err(t!("another choice is right").into()),

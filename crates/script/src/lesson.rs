@@ -70,9 +70,11 @@ pub(crate) fn beats(steps: &[Step]) -> usize {
 /// About how many minutes these steps take, with the time to read, to think and to watch.
 pub(crate) fn minutes(steps: &[Step]) -> u32 {
     let words = |text: &str| text.split_whitespace().count();
-    let (mut read, mut seconds) = (0, 0);
+    let mut read = 0;
+    let mut seconds = 0;
     // Whether the run has played since the last beat. The time before the first beat does not count.
-    let (mut has_begun, mut plays) = (false, false);
+    let mut has_begun = false;
+    let mut plays = false;
     for step in steps {
         let reads = match &step.instruction {
             Instruction::Say(caption) => words(&caption.text),

@@ -159,7 +159,9 @@ impl Entry {
     }
 
     fn new(path: &str, text: &str) -> Self {
-        let (head, scenario, lesson) = (OnceCell::new(), OnceCell::new(), OnceCell::new());
+        let head = OnceCell::new();
+        let scenario = OnceCell::new();
+        let lesson = OnceCell::new();
         Self { path: path.into(), text: text.into(), earlier: Vec::new(), head, scenario, lesson }
     }
 

@@ -28,6 +28,7 @@ fn print(run: Run, at_us: u64) {
     let shared = Shared::new(history.run(), history.moment(), history.world());
     let code = shared.write().expect("it is short enough");
     let (packing, packed) = pack(code);
-    let (commands, hash) = (shared.run.commands.len(), hash(&write_run(&shared.run)));
+    let commands = shared.run.commands.len();
+    let hash = hash(&write_run(&shared.run));
     println!("{} {commands} {} {} {hash}", write(packing, &packed), shared.at.at_us, shared.at.given);
 }

@@ -154,7 +154,8 @@ impl Shared {
     fn read_branches(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         let saved = SavedHistory::read(from)?;
         let [other] = saved.others().collect::<Vec<_>>()[..] else { return Err(Unreadable::Number) };
-        let (run, at) = (saved.run(), saved.at);
+        let run = saved.run();
+        let at = saved.at;
         let compared = Some(TwoBranches { saved, other, ends: read_mark(from)? });
         Ok(Self { origin: Origin::of(&run).0, run, at, mark: None, view: Vec::new(), compared })
     }

@@ -76,7 +76,7 @@ impl Chance {
 
 /// What can happen to an entry that one node has.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Fate {
+pub struct Prospects {
     pub entry: LogId,
     /// The nodes that could win an election and have the entry.
     pub keep: NodeSet,
@@ -84,7 +84,7 @@ pub struct Fate {
     pub lose: NodeSet,
 }
 
-impl Fate {
+impl Prospects {
     /// Who could win with the entry, and who without it. A whole sentence.
     #[must_use]
     pub fn account(&self) -> String {
@@ -139,7 +139,7 @@ impl Facts<'_> {
 
     /// What can happen to the entry at this index on a node. `None` if the node does not have such an entry.
     #[must_use]
-    pub fn fate(&self, node: NodeId, index: Index) -> Option<Fate> {
+    pub fn prospects(&self, node: NodeId, index: Index) -> Option<Prospects> {
         let facts = self.node(node)?;
         if index == 0 {
             return None;
@@ -150,7 +150,7 @@ impl Facts<'_> {
         let able: NodeSet = self.cluster(facts.cluster?)?.nodes.iter().filter(wins).collect();
         let keep =
             able.iter().filter(|&node| self.node(node).is_some_and(|node| has(node.log, entry))).collect();
-        Some(Fate { entry, lose: able.without(&keep), keep })
+        Some(Prospects { entry, lose: able.without(&keep), keep })
     }
 
     /// The members that can still take part in an election, and those that it needs. If several majorities are needed,

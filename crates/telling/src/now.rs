@@ -399,7 +399,8 @@ fn works(world: &World, leader: &Node, members: &[&NodeFacts]) -> Now {
             )
         }
         (None, false) => {
-            let (nodes, voters) = (all_of(down.iter()), voters(leader, members));
+            let nodes = all_of(down.iter());
+            let voters = voters(leader, members);
             tn!(down.len(), "{voters} {nodes} is down.", "{voters} {nodes} are down.", voters, nodes)
         }
     };
@@ -416,7 +417,8 @@ fn voters(leader: &Node, members: &[&NodeFacts]) -> String {
     };
     let voters: NodeSet = members.iter().filter(voted).map(|node| node.id).collect();
     let config: &Configuration = leader.configuration();
-    let (need, of) = (config.quorum, config.members.len());
+    let need = config.quorum;
+    let of = config.members.len();
     if voters.len() < need {
         return t!("The other nodes follow it and copy its log.").to_owned();
     }

@@ -93,7 +93,9 @@ fn superseded(facts: &Facts, cluster: &ClusterFacts, members: &[&NodeFacts]) -> 
     let leads = |node: &&&NodeFacts| node.standing == Standing::Leader && Some(node.id) != cluster.leader;
     let stale = members.iter().find(leads)?;
     let latest = cluster.leader.and_then(|leader| facts.node(leader))?;
-    let (node, term, can_commit) = (stale.id, stale.at.term, facts.can_commit(stale.id));
+    let node = stale.id;
+    let term = stale.at.term;
+    let can_commit = facts.can_commit(stale.id);
     Some(Waiting::plain(if stale.at == latest.at {
         let nodes = all_of(NodeSet::from_iter([node, latest.id]).iter());
         if can_commit && facts.can_commit(latest.id) {
@@ -172,7 +174,9 @@ fn gathering(members: &[&NodeFacts]) -> Option<Waiting> {
 fn votes_for(facts: &Facts, members: &[&NodeFacts], candidates: &[Candidate]) -> Option<Waiting> {
     let first = candidates.first()?;
     let is_lost = !candidates.iter().any(|candidate| candidate.can_win);
-    let (node, votes, quorum) = (first.id, first.votes, first.quorum);
+    let node = first.id;
+    let votes = first.votes;
+    let quorum = first.quorum;
     let text = match candidates.len() {
         1 if is_lost => match first.will_not.intersection(&running(members)).without(votes) {
             lost if lost.is_empty() || lost.len() > 4 => t!("{node} cannot win this election", node),
@@ -360,7 +364,8 @@ fn overcome(facts: &Facts, obstacle: &Obstacle) -> String {
     };
     let up: NodeSet =
         count.of.iter().filter(|&id| facts.node(id).is_some_and(|node| node.node.is_some())).collect();
-    let (need, nodes) = (count.need, all_of(count.of.iter()));
+    let need = count.need;
+    let nodes = all_of(count.of.iter());
     if up.is_empty() {
         t!("{need} of {nodes} are needed, but none is up; restart one", need, nodes)
     } else {
@@ -386,7 +391,8 @@ pub fn node_waits_for(node: &Node) -> Vec<String> {
         t!("it has fallen behind and is waiting for the missing entries from {from}", from = pulling.from)
     });
     let exchange = node.exchange().map(|exchange| {
-        let (held, of) = (exchange.held, exchange.of);
+        let held = exchange.held;
+        let of = exchange.of;
         if node.edition() < Edition::RECOVERY {
             return t!("it has {held} of {of} merge snapshots, and asks the nodes of the old clusters in turn", held, of);
         }

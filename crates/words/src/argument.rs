@@ -43,7 +43,8 @@ pub const fn agree_on_count(one: &str, many: &str, names: &[&str]) -> bool {
 /// the result is too large. The first `known` names can be in any order, or missing.
 const fn mentioned(text: &[u8], names: &[&str], known: usize) -> usize {
     const NO: usize = usize::MAX;
-    let (mut at, mut seen) = (0, known);
+    let mut at = 0;
+    let mut seen = known;
     while at < text.len() {
         let next = if at + 1 < text.len() { text[at + 1] } else { 0 };
         match (text[at], next) {

@@ -26,7 +26,8 @@ const fn folded(hash: u64) -> u32 {
 }
 
 const fn hash(from: u64, bytes: &[u8]) -> u64 {
-    let (mut hash, mut at) = (from, 0);
+    let mut hash = from;
+    let mut at = 0;
     while at < bytes.len() {
         hash = (hash ^ bytes[at] as u64).wrapping_mul(PRIME);
         at += 1;

@@ -136,10 +136,12 @@ pub fn load(text: String) -> Result<(), BadTable> {
     };
     let rule = Rule::ALL.into_iter().find(|known| known.name() == rule).ok_or(BadTable::FirstLine)?;
     let decimal_mark = mark.chars().next().ok_or(BadTable::FirstLine)?;
-    let (language, direction) = (language.to_owned(), if direction == "rtl" { "rtl" } else { "ltr" });
+    let language = language.to_owned();
+    let direction = if direction == "rtl" { "rtl" } else { "ltr" };
     // The page waits for this, so the text is read only once. A damaged text stays in memory, too.
     let source: &'static str = text.leak();
-    let (language, messages) = (language.leak(), read(source)?.leak());
+    let language = language.leak();
+    let messages = read(source)?.leak();
     TABLE.set(Some(Table { source, language, direction, rule, decimal_mark, messages }));
     Ok(())
 }
@@ -185,7 +187,8 @@ pub(crate) fn form(key: u32, count: u64) -> Option<&'static str> {
 
 /// Reads the lines after the first.
 fn messages(text: &str) -> Read<'_> {
-    let (mut messages, mut last) = (Vec::new(), 0);
+    let mut messages = Vec::new();
+    let mut last = 0;
     for (place, line) in text.lines().enumerate().skip(1) {
         let bad = BadTable::Line(place + 1);
         let (distance, text) = line.split_at_checked(LETTERS_OF_KEY).ok_or(bad)?;
@@ -224,7 +227,8 @@ fn number(letters: &str) -> Option<u32> {
 /// The lines of these messages. They must be sorted by key.
 #[must_use]
 pub fn written<T: AsRef<str>>(messages: &[(u32, T)]) -> String {
-    let (mut out, mut last) = (String::new(), 0);
+    let mut out = String::new();
+    let mut last = 0;
     for (key, text) in messages {
         let distance = key - std::mem::replace(&mut last, *key);
         let digit = |place: usize| LETTERS[(distance >> (6 * (LETTERS_OF_KEY - 1 - place))) as usize & 63];

@@ -44,23 +44,27 @@ impl Bench {
             0..=5 => self.deliver(bytes),
             6 => self.deliver_all(bytes),
             7 | 8 => {
-                let (node, timer) = (self.some_node(bytes)?, made_up::timer(bytes)?);
+                let node = self.some_node(bytes)?;
+                let timer = made_up::timer(bytes)?;
                 self.input(node, Input::Timer(timer));
                 Ok(())
             }
             9 => {
-                let (node, command) = (self.some_node(bytes)?, made_up::command(bytes)?);
+                let node = self.some_node(bytes)?;
+                let command = made_up::command(bytes)?;
                 self.input(node, Input::Client(command));
                 Ok(())
             }
             10 => {
-                let (node, request) = (self.some_leader(bytes)?, made_up::request(bytes)?);
+                let node = self.some_leader(bytes)?;
+                let request = made_up::request(bytes)?;
                 self.input(node, Input::Admin(request));
                 Ok(())
             }
             11 => self.crash(bytes),
             12 => {
-                let (node, settings) = (self.some_node(bytes)?, made_up::settings(bytes)?);
+                let node = self.some_node(bytes)?;
+                let settings = made_up::settings(bytes)?;
                 self.with(node, |node, _| node.set_settings(settings));
                 Ok(())
             }

@@ -219,7 +219,8 @@ fn stage(bytes: Bytes<'_, '_>) -> Result<Stage> {
 }
 
 fn snapshot(bytes: Bytes<'_, '_>) -> Result<Arc<Snapshot>> {
-    let (members, ranges) = (nodes(bytes)?, ranges(bytes)?);
+    let members = nodes(bytes)?;
+    let ranges = ranges(bytes)?;
     let mut machine = Machine::new(ranges.clone());
     for _ in 0..number(bytes, 3)? {
         machine.apply(&command(bytes)?);
@@ -284,7 +285,9 @@ fn raft_body(bytes: Bytes<'_, '_>) -> Result<Body> {
         5 => {
             let previous = log_id(bytes)?;
             let entries = entries(bytes, previous)?;
-            let (commit, round, membership) = (index(bytes)?, small(bytes, 3)?, index(bytes)?);
+            let commit = index(bytes)?;
+            let round = small(bytes, 3)?;
+            let membership = index(bytes)?;
             Body::Append { previous, entries, commit, round, membership }
         }
         6 => Body::AppendAccepted {
@@ -337,7 +340,9 @@ fn recraft_body(bytes: Bytes<'_, '_>) -> Result<Body> {
 
 /// An invented message.
 pub(super) fn message(bytes: Bytes<'_, '_>, to: NodeId) -> Result<Message> {
-    let (from, cluster, at) = (node(bytes)?, maybe_cluster(bytes)?, at(bytes)?);
+    let from = node(bytes)?;
+    let cluster = maybe_cluster(bytes)?;
+    let at = at(bytes)?;
     let body = if flag(bytes)? { raft_body(bytes)? } else { recraft_body(bytes)? };
     Ok(Message { from, to, cluster, at, body })
 }
@@ -386,7 +391,8 @@ pub(super) fn request(bytes: Bytes<'_, '_>) -> Result<AdminRequest> {
             let everyone: NodeSet = (1..=5).map(NodeId).collect();
             let low = nodes(bytes)?.intersection(&everyone);
             let high = everyone.without(&low);
-            let (low_keys, high_keys) = (KeyRange::new("", "h"), KeyRange::new("h", ""));
+            let low_keys = KeyRange::new("", "h");
+            let high_keys = KeyRange::new("h", "");
             let sub = |cluster, members, keys| SubCluster {
                 cluster: ClusterId(cluster),
                 members,

@@ -144,7 +144,8 @@ impl App {
             Asked::Command(text) if !self.page.has_run() => self.command_log(&text)?,
             Asked::Command(text) => {
                 let history = self.page.session.history();
-                let (run, at) = (history.run(), history.moment());
+                let run = history.run();
+                let at = history.moment();
                 return self.ask_worker(&Request::Line { run, at, text }, waits.clone());
             }
             Asked::Play(speed) => {
@@ -273,7 +274,8 @@ impl App {
                 ("error", Value::Record(vec![("code", Value::text(code)), ("message", Value::Text(text))]))
             }
         };
-        let (id, to) = (waits.id.clone(), Value::text(&waits.kind));
+        let id = waits.id.clone();
+        let to = Value::text(&waits.kind);
         waits.peer.post("answer", vec![("id", id), ("to", to), ("ok", ok), (name, value)]);
     }
 }

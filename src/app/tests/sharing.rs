@@ -213,7 +213,8 @@ impl Lab {
             hash: session.world().state_hash(),
             moment: session.history().moment(),
             edition: session.edition(),
-            has_logs: session.sees_only_own_node() || logs.unwrap_or_else(|| activity.layout(session) != Layout::Ring),
+            has_logs: session.sees_only_own_node()
+                || logs.unwrap_or_else(|| activity.layout(session) != Layout::Ring),
             alone: if session.sees_only_own_node() { session.you() } else { None },
             hides_the_answer: activity.hides_the_answer(session),
         }

@@ -65,7 +65,8 @@ impl Charts {
         let history = session.history();
         let span_us = span(history.branch().head().at_us.max(history.moment().at_us));
         let Some(measurement) = session.measurement() else { return Self { span_us, ..Self::default() } };
-        let (series, lineage) = (measurement.series(), measurement.world().lineage());
+        let series = measurement.series();
+        let lineage = measurement.world().lineage();
         let group = group(series.bucket_us(), span_us);
         let column_us = series.bucket_us() * group;
         let over = (series.now_us() / column_us) as usize;
@@ -73,7 +74,8 @@ impl Charts {
         let buckets = series.buckets().chunks(group as usize).take(over);
         let columns: Vec<Column> = buckets.map(|buckets| column(buckets, &asked, column_us)).collect();
         let place = (history.moment().at_us / column_us) as usize;
-        let (meter, commands) = (measurement.meter(), history.run().commands);
+        let meter = measurement.meter();
+        let commands = history.run().commands;
         let fault = |fault: AfterFault| {
             let more = if fault.commands.len() > 1 { ", …" } else { "" };
             (command_words(&commands[fault.commands[0]].command) + more, fault.figures)

@@ -82,7 +82,8 @@ fn empty(charts: &Charts, on: &Callback<Msg>) -> Html {
 /// The layer on top of the charts: lines for events, the cursor, and the area that reacts to the pointer.
 fn over_time(charts: &Charts, line: &Rc<Timeline>, on: &Callback<Msg>) -> Html {
     let go = |always: bool| {
-        let (on, line) = (on.clone(), line.clone());
+        let on = on.clone();
+        let line = line.clone();
         move |event: PointerEvent| {
             if always {
                 capture(&event);

@@ -88,7 +88,8 @@ impl Editor {
                 }
             }
             EditorMsg::Link => {
-                let (on, page) = (page.on.clone(), browser::address());
+                let on = page.on.clone();
+                let page = browser::address();
                 NewLink::scenario(&for_readers(&self.writing.text), Edition::LATEST).pack(move |link| {
                     let copied = move |done| on.emit(Msg::Editor(EditorMsg::Linked(done)));
                     browser::copy(&format!("{page}#{link}"), copied);
@@ -219,7 +220,8 @@ impl Editor {
 
     /// Writes the run of the current branch as a lesson with empty captions.
     fn record(&mut self, page: &Page) {
-        let (mut run, until_us) = (page.session.history().run(), page.session.world().now_us());
+        let mut run = page.session.history().run();
+        let until_us = page.session.world().now_us();
         run.commands.retain(|timed| timed.at_us <= until_us);
         self.ask(&Request::Write { run, until_us }, page);
     }

@@ -39,9 +39,10 @@ reveal because "{why}"
 
 /// The text in the editor when the user starts a new task.
 pub fn blank_task() -> String {
-    let (title, about) = (t!("My task"), t!("What the task is about, in one sentence."));
-    let (text, goal) =
-        (t!("Stop the cluster: crash nodes until it has no leader."), t!("The cluster has no leader"));
+    let title = t!("My task");
+    let about = t!("What the task is about, in one sentence.");
+    let text = t!("Stop the cluster: crash nodes until it has no leader.");
+    let goal = t!("The cluster has no leader");
     let hint = t!("How many nodes must vote for a leader?");
     format!(
         r#"recraft scenario 1
@@ -72,7 +73,8 @@ pub fn for_readers(text: &str) -> String {
 
 /// The first lines of a lesson. The author replaces their texts.
 fn head() -> String {
-    let (title, about) = (t!("My lesson"), t!("What the lesson is about, in one sentence."));
+    let title = t!("My lesson");
+    let about = t!("What the lesson is about, in one sentence.");
     format!(
         "title \"{title}\"\nabout \"{about}\"\nlearned \"{}\"\n",
         t!("What students know after the lesson.")

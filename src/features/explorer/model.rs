@@ -134,7 +134,9 @@ pub struct FindCard {
 impl FindCard {
     /// Describes a found run. This plays the run again to read the result from its events.
     pub fn of(find: &Find) -> Self {
-        let (mut detail, mut evidence, mut node) = (String::new(), Vec::new(), None);
+        let mut detail = String::new();
+        let mut evidence = Vec::new();
+        let mut node = None;
         match &find.what {
             Found::Violated(property) => {
                 let world = find.run.play(find.at_us);

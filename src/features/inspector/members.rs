@@ -53,7 +53,8 @@ impl MembersDraft {
         let mut config = config.clone();
         let step = |entry: &ConfigEntry| {
             config = config.after(entry);
-            let (members, quorum) = (config.members.len(), config.quorum);
+            let members = config.members.len();
+            let quorum = config.quorum;
             Step { name: config_short(entry), members, quorum, larger: quorum > majority(members) }
         };
         Ok(entries.iter().map(step).collect())

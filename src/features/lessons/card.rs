@@ -83,7 +83,8 @@ pub fn lesson(
     Around { activity, presenting, kept, way_back, hands, now }: Around<'_>,
     on: &Callback<Msg>,
 ) -> Html {
-    let (beats, has_task) = (card.lesson.script.beats.len(), task.is_some());
+    let beats = card.lesson.script.beats.len();
+    let has_task = task.is_some();
     let (page, pages) = pages(card);
     let (name, close, close_title) = if activity.question().is_some() {
         (t!("Practice"), t!("Stop practising"), t!("Stop practising; the run stays open"))

@@ -19,7 +19,8 @@ const HASTE_MS: f64 = 400.0;
 impl Lessons {
     /// Call this after the events of the activity.
     pub fn report(&mut self, page: &mut Page) {
-        let (card, task) = (page.session.lesson(), page.session.task());
+        let card = page.session.lesson();
+        let task = page.session.task();
         // The beats of a side road are not those of the lesson.
         if card.as_ref().is_some_and(|card| card.fork.is_some()) {
             return;

@@ -63,7 +63,8 @@ impl Stairs {
             let epoch = lineage.get(cluster)?.epoch;
             let led = world.cluster(cluster).filter(|view| !view.ended).map(|view| view.term);
             let at = if place == here { at } else { EpochTerm { epoch, term: led.unwrap_or_default() } };
-            let (is_here, is_reached) = (place == here, place <= here);
+            let is_here = place == here;
+            let is_reached = place <= here;
             Some(Step { cluster, hue: session.hue_of(cluster), at, is_here, is_reached })
         };
         Some(Self { node, steps: path.iter().enumerate().filter_map(step).collect() })
@@ -72,7 +73,8 @@ impl Stairs {
     pub fn draw(&self, theme: Theme) -> Html {
         let one = |(place, step): (usize, &Step)| {
             let ink = |tone| css(step.hue, 2, tone, theme);
-            let (ground, text) = (ink(Tone::Tint), ink(Tone::Word));
+            let ground = ink(Tone::Tint);
+            let text = ink(Tone::Word);
             el("li")
                 .class("stair")
                 .class_if("reached", step.is_reached)

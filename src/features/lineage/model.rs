@@ -99,7 +99,8 @@ fn life(record: &ClusterRecord, row: f64, session: &Session) -> Life {
         None => t!("still running").to_owned(),
     };
     let id = record.cluster.to_string();
-    let (epoch, of) = (t!("epoch {epoch}", epoch = record.epoch), t!("members {members}", members));
+    let epoch = t!("epoch {epoch}", epoch = record.epoch);
+    let of = t!("members {members}", members);
     let parts = [Some(&id), Some(&epoch), Some(&from), Some(&of), changes.as_ref(), Some(&keys), Some(&end)];
     let says = parts.into_iter().flatten().map(String::as_str).collect::<Vec<_>>().join(", ");
     Life {

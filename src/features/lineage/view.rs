@@ -31,8 +31,10 @@ pub fn lineage(props: &ViewProps<Lineage>) -> Html {
     let edge = |(parent, child): (ClusterId, &Life)| {
         let parent = lineage.clusters.iter().find(|life| life.record.cluster == parent)?;
         let (from, to) = (corner(parent), corner(child));
-        let (x1, y1) = (from.0 + BOX.0, from.1 + BOX.1 / 2.0);
-        let (x2, y2) = (to.0, to.1 + BOX.1 / 2.0);
+        let x1 = from.0 + BOX.0;
+        let y1 = from.1 + BOX.1 / 2.0;
+        let x2 = to.0;
+        let y2 = to.1 + BOX.1 / 2.0;
         let middle = x2 - GAP.0 / 2.0;
         Some(el("path").attr(
             "d",

@@ -34,7 +34,8 @@ pub fn choose_node(shown: &LogSession, on: &Callback<Msg>) -> Element {
 
 /// What the log has shown about the selected node up to this moment.
 pub fn node_facts(shown: &LogSession) -> Option<Element> {
-    let (node, log) = (shown.node()?, &shown.log);
+    let node = shown.node()?;
+    let log = &shown.log;
     let cluster = log.trace.state(shown.event());
     let state = cluster.nodes.get(node.place())?;
     let unknown = || t!("unknown").to_owned();

@@ -68,7 +68,8 @@ fn words(shown: &LogSession, reader: &LogReader, on: &Callback<Msg>) -> Option<E
 
 /// The present event, and the events of a single node.
 fn event(shown: &LogSession, on: &Callback<Msg>) -> Html {
-    let (log, at) = (&shown.log, shown.event());
+    let log = &shown.log;
+    let at = shown.event();
     let playing = shown.playback().is_moving();
     div("trace-event")
         .child(
@@ -94,7 +95,8 @@ fn event(shown: &LogSession, on: &Callback<Msg>) -> Html {
 }
 
 fn lines(shown: &LogSession, on: &Callback<Msg>) -> Html {
-    let (log, event) = (&shown.log, shown.event());
+    let log = &shown.log;
+    let event = shown.event();
     let current = log.line_of(event).number as usize;
     let line = |number: usize| {
         el("li").key(number.to_string()).child(
@@ -116,7 +118,8 @@ fn lines(shown: &LogSession, on: &Callback<Msg>) -> Html {
 /// The events around the present one. A line of JSON would say less.
 fn sentences(shown: &LogSession, on: &Callback<Msg>) -> Html {
     const AROUND: usize = 40;
-    let (log, current) = (&shown.log, shown.event());
+    let log = &shown.log;
+    let current = shown.event();
     let proof = log.verdict().or(log.suspicion()).map_or(&[][..], |broken| &broken.events);
     let line = |event: usize| {
         el("li").key(event.to_string()).child(

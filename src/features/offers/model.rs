@@ -40,7 +40,8 @@ impl Offers {
         if session.world().statistics().elections == 0 && !session.starts_with_leader() {
             return None;
         }
-        let (facts, clusters) = (Facts::of(session.world()), running(session));
+        let facts = Facts::of(session.world());
+        let clusters = running(session);
         let working = led(&facts, &clusters).next();
         let leader = working.map(|(_, leader)| leader);
         let is_replaceable = working.is_some_and(|(view, _)| facts.can_elect(view.cluster, leader));

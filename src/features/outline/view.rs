@@ -95,7 +95,8 @@ fn clients(clients: &[ClientItem], stop: &str, props: &Props) -> Html {
 }
 
 fn cluster_section(cluster: &ClusterItem, stop: &str, props: &Props) -> Html {
-    let (view, config) = (&cluster.view, &cluster.view.configuration);
+    let view = &cluster.view;
+    let config = &cluster.view.configuration;
     let members: Vec<String> = config.members.iter().map(|node| node.to_string()).collect();
     el("section")
         .key(view.cluster.0)

@@ -75,7 +75,8 @@ impl Practice {
             right: made.right,
             in_quiz: quiz.map(|quiz| quiz.work.practised.len()),
         };
-        let (title, is_answered) = (entry.title().into(), quiz.is_some_and(Taking::is_over));
+        let title = entry.title().into();
+        let is_answered = quiz.is_some_and(Taking::is_over);
         self.seen.push(made.looks());
         page.open(Opening::Practice { title, made: Box::new(made), question, is_answered });
     }

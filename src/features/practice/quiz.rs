@@ -57,7 +57,8 @@ impl Taking {
         seen: &[u64],
         fresh: u64,
     ) -> Option<(&'a Entry, String, Question)> {
-        let (templates, answers) = (self.quiz.templates(kinds).ok()?, &self.work.practised);
+        let templates = self.quiz.templates(kinds).ok()?;
+        let answers = &self.work.practised;
         let entry = *templates.get(answers.len()).or(templates.last())?;
         let seed = answers.last().map_or(fresh, |last| last.seed);
         let question = if self.is_over() {

@@ -51,7 +51,8 @@ pub fn below(
         });
         let names = practice.names();
         let score = (!card.asks() && practice.quiz.is_none()).then(|| {
-            let (count, all) = (practice.boxes.known(&names), names.len());
+            let count = practice.boxes.known(&names);
+            let all = names.len();
             p("dim small").child(tn!(
                 count,
                 "You can do {count} of {all} kinds.",

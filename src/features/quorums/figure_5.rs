@@ -167,7 +167,8 @@ fn picture(from: usize, to: usize, choose: &Callback<(usize, usize)>) -> Html {
         )
     };
     let column = |change: &SizeChange| {
-        let (size, choose) = (change.to, choose.clone());
+        let size = change.to;
+        let choose = choose.clone();
         let label = match change.recraft {
             Some(votes) => t!(
                 "{from} to {size}: ReCraft {votes}, joint consensus {joint_at_best} to {joint_at_worst}",

@@ -84,7 +84,8 @@ impl RuleBook {
                 self.replace(self.rules.without_body());
                 let rules = Rc::make_mut(&mut self.rules);
                 (rules.edits, rules.hints) = (true, 0);
-                let (title, run) = (t!("A cluster without this rule"), Box::new(rules.run_from_the_start()));
+                let title = t!("A cluster without this rule");
+                let run = Box::new(rules.run_from_the_start());
                 page.open(Opening::Example { title, run, at_us: 0, selection: None });
                 page.act(Action::TogglePlay);
                 page.places.focus(CODE);
@@ -154,7 +155,8 @@ impl RuleBook {
         let is_for_split = |rule: Rule| rule != behind && rule.outside_split() == behind;
         let rule = all.iter().map(|asked| asked.rule).find(|rule| is_for_split(*rule)).unwrap_or(behind);
         let asked = all.into_iter().rfind(|asked| asked.rule == rule);
-        let (at_us, mistake) = (event.at_us, event.rules.acted);
+        let at_us = event.at_us;
+        let mistake = event.rules.acted;
         self.open(
             rule,
             asked.map(|asked| Decided { event: sentence(&event).text, at_us, mistake, asked }),

@@ -39,7 +39,8 @@ pub struct Props {
 }
 
 pub fn rules(props: &Props) -> Html {
-    let (rules, on) = (&*props.rules, &props.on);
+    let rules = &*props.rules;
+    let on = &props.on;
     div("rules")
         .child(
             div("row")
@@ -182,7 +183,8 @@ fn flaw_line(flaw: &Flaw, rules: &Rules, on: &Callback<Msg>) -> Element {
 
 /// What the reader can do with the changed text, and what a check has found.
 fn trial(props: &Props) -> Html {
-    let (rules, on) = (&*props.rules, &props.on);
+    let rules = &*props.rules;
+    let on = &props.on;
     let is_wrong = rules.flaw().is_some();
     let check = if rules.is_checking() {
         does("button", "rule-stop", on, RulesMsg::Stop).child(t!("Stop"))
@@ -213,7 +215,8 @@ fn trial(props: &Props) -> Html {
 }
 
 fn result(props: &Props) -> Html {
-    let (rules, on) = (&*props.rules, &props.on);
+    let rules = &*props.rules;
+    let on = &props.on;
     let explained = || {
         let text = rules.explanation();
         (!text.is_empty()).then(|| el("p").child(text))

@@ -28,7 +28,8 @@ pub struct Props {
 }
 
 pub fn protocol(props: &Props) -> Html {
-    let (now, on) = (props.settings, &props.on);
+    let now = props.settings;
+    let on = &props.on;
     let plain = Settings::default();
     let extensions = extensions(now.extensions);
     let switches = |subject| {
@@ -66,7 +67,8 @@ fn programs(now: Settings, on: &Callback<Msg>) -> Html {
 
 /// The deliberate mistakes that the user can switch on.
 pub fn mistakes(props: &Props) -> Html {
-    let (now, on) = (props.settings, &props.on);
+    let now = props.settings;
+    let on = &props.on;
     div("switches")
         .child(p("lead").child(t!(
             "Each switch breaks one rule of the protocol, from this moment of the run on. The safety checks show what goes wrong. You can also search for a run in which it happens."

@@ -45,7 +45,8 @@ pub struct Line {
 
 impl SpaceTime {
     pub fn of(session: &Session) -> Self {
-        let (world, window) = (session.world(), &session.past().window);
+        let world = session.world();
+        let window = &session.past().window;
         let clients = usize::from(world.clients().next().is_some());
         Self {
             span: duration(window.span_us as u64),
@@ -57,7 +58,8 @@ impl SpaceTime {
     }
 
     pub fn of_log(shown: &LogSession) -> Self {
-        let (window, events) = (shown.window(), (shown.window().span_us / EVENT_US as f64).round() as u64);
+        let window = shown.window();
+        let events = (shown.window().span_us / EVENT_US as f64).round() as u64;
         Self {
             span: tn!(events, "{count} event", "{count} events"),
             follows: window.follows(),
@@ -70,7 +72,8 @@ impl SpaceTime {
 
 impl Words {
     fn of(session: &Session) -> Self {
-        let (world, window) = (session.world(), &session.past().window);
+        let world = session.world();
+        let window = &session.past().window;
         let now_us = world.now_us();
         let from_us = window.begins_us(now_us).max(0.0);
         let to_us = (from_us + window.span_us) as u64;

@@ -114,7 +114,10 @@ impl Stage {
         }
         let captioned =
             page.session.lesson().and_then(|card| leader_among(page.session.world(), &card.shows()));
-        let you = page.session.you().map(|node| You { node, sees_only_own_node: page.session.sees_only_own_node() });
+        let you = page
+            .session
+            .you()
+            .map(|node| You { node, sees_only_own_node: page.session.sees_only_own_node() });
         Some(BoardView { chances: layout == Layout::Chances, captioned, you, ..board })
     }
 

@@ -84,7 +84,8 @@ fn board_in_words(stage: &Stage, page: &Page) -> Option<Element> {
 
 /// If the page `scrolls`, the wheel zooms only with Ctrl.
 fn picture(stage: &Stage, page: &Page, scrolls: bool) -> Element {
-    let (on, hand) = (&page.on, &stage.hand);
+    let on = &page.on;
+    let hand = &stage.hand;
     let point = |phase: Phase| on.reform(move |event: PointerEvent| Msg::Point(phase, pressed(&event)));
     let onpointerdown = send(on, |event: PointerEvent| {
         capture(&event);

@@ -78,7 +78,8 @@ impl HandIn {
     pub fn hear(&mut self, event: Event, page: &mut Page) {
         let Some(work) = on_stage(page.activity(), &page.session) else { return };
         let is_figure = page.embedded.is_some() && page.activity().is_scenario();
-        let (session, earlier) = (&mut page.session, self.works.of(&work.of));
+        let session = &mut page.session;
+        let earlier = self.works.of(&work.of);
         match event {
             Event::Opened | Event::TaskBegun => {
                 let Some(played) = earlier.and_then(|work| work.played.clone()) else { return };
@@ -196,7 +197,8 @@ impl HandIn {
     fn write(&mut self) {
         (self.said, self.problem) = (None, None);
         self.code.clear();
-        let (name, id) = (self.works.0.name.trim(), self.works.0.id.trim());
+        let name = self.works.0.name.trim();
+        let id = self.works.0.id.trim();
         let is_complete = !name.is_empty() && (self.asks.is_none() || !id.is_empty());
         if !is_complete {
             return;

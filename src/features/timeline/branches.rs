@@ -86,7 +86,8 @@ fn deeds(
     writing: &UseStateHandle<Option<recraft_history::BranchId>>,
     on: &Callback<Msg>,
 ) -> Html {
-    let (id, name) = (item.id, &item.name);
+    let id = item.id;
+    let name = &item.name;
     let rename = {
         let writing = writing.clone();
         move |_: MouseEvent| writing.set(Some(id))
@@ -114,14 +115,16 @@ fn name_field(
 ) -> Html {
     let id = item.id;
     let keep = {
-        let (writing, on) = (writing.clone(), on.clone());
+        let writing = writing.clone();
+        let on = on.clone();
         move |event: &Event| {
             on.emit(Msg::Act(Action::Travel(Travel::Rename(id, value_of(event)))));
             writing.set(None);
         }
     };
     let onkeydown = {
-        let (writing, keep) = (writing.clone(), keep.clone());
+        let writing = writing.clone();
+        let keep = keep.clone();
         move |event: KeyboardEvent| match event.key().as_str() {
             "Enter" => keep(&event),
             "Escape" => {

@@ -106,12 +106,14 @@ const SPAN_US_MIN: u64 = 1_000_000;
 impl Timeline {
     pub fn of(session: &Session) -> Self {
         let history = session.history();
-        let (branch, now_us) = (history.branch(), history.moment().at_us);
+        let branch = history.branch();
+        let now_us = history.moment().at_us;
         let played_us = branch.head().at_us.max(now_us);
         // What happens after the next question of a lesson is hidden. The length stays, so that nothing moves.
         let hidden_from_us = session.hidden_from_us();
         let is_known = |at_us: u64| hidden_from_us.is_none_or(|hidden_us| at_us < hidden_us);
-        let (head_us, span_us) = (hidden_from_us.map_or(played_us, |us| us.min(played_us)), span(played_us));
+        let head_us = hidden_from_us.map_or(played_us, |us| us.min(played_us));
+        let span_us = span(played_us);
         let mut bands = bands(branch, played_us, span_us);
         bands.retain(|band| is_known(band.from_us));
         bands.iter_mut().for_each(|band| band.until_us = band.until_us.min(head_us));
@@ -141,7 +143,8 @@ impl Timeline {
 
     /// The timeline of a log. Marks of the same kind that are close together become one dot.
     pub fn of_log(shown: &LogSession) -> Self {
-        let (log, end_us) = (&shown.log, shown.end_us().max(EVENT_US));
+        let log = &shown.log;
+        let end_us = shown.end_us().max(EVENT_US);
         let at_us = |event: usize| event as u64 * EVENT_US;
         let mut dots: Vec<Dot> = Vec::new();
         for &(kind, event) in log.marks() {

@@ -42,7 +42,8 @@ pub fn Scrubber(props: &Props) -> Html {
         capture(&event);
         Msg::Scrub(time_or_dot(&pointed, part_of_width(&event)).0)
     });
-    let (dragged, moving) = (line.clone(), hover.clone());
+    let dragged = line.clone();
+    let moving = hover.clone();
     let moved = send(&props.on, move |event: PointerEvent| {
         let part = part_of_width(&event);
         moving.set(Some(part));
@@ -112,7 +113,8 @@ fn value_text(line: &Timeline) -> String {
     if let Some(log) = &line.log {
         return log.said((line.now_us / EVENT_US) as usize);
     }
-    let (now, head) = (milliseconds(line.now_us), milliseconds(line.head_us));
+    let now = milliseconds(line.now_us);
+    let head = milliseconds(line.head_us);
     if line.past {
         t!("{now} of {head} ms, in the past", now, head)
     } else {

@@ -39,7 +39,8 @@ pub struct Props {
 }
 
 pub fn transport(props: &Props) -> Html {
-    let (on, line) = (&props.on, &props.timeline);
+    let on = &props.on;
+    let line = &props.timeline;
     section("transport")
         .class_if("moving", props.playback.is_moving())
         .id("transport")
@@ -64,7 +65,8 @@ pub fn transport(props: &Props) -> Html {
 
 /// The buttons Play and Next event, the clock, and the buttons that open views.
 fn few_controls(props: &Props) -> Html {
-    let (on, line) = (&props.on, &props.timeline);
+    let on = &props.on;
+    let line = &props.timeline;
     let has_views = props.lab.is_none() && line.log.is_none();
     div("controls few")
         .child(play(props))
@@ -109,7 +111,8 @@ fn view(tab: Tab, title: &'static str, props: &Props) -> Html {
 }
 
 fn all_controls(props: &Props) -> Html {
-    let (on, line) = (&props.on, &props.timeline);
+    let on = &props.on;
+    let line = &props.timeline;
     div("controls")
         .child(back(props))
         .child(play(props))

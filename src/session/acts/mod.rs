@@ -58,7 +58,8 @@ pub struct Act {
 impl Act {
     pub fn new(title: impl Into<String>, about: impl Into<String>, does: Action) -> Self {
         let title = title.into();
-        let (name, about) = (title.clone(), about.into());
+        let name = title.clone();
+        let about = about.into();
         Self { id: "", key: None, name, title, about, is_rare: false, does: Ok(does) }
     }
 

@@ -119,7 +119,8 @@ pub(super) const ACTS: [Entry<NodeId>; 13] = [
 
 /// Crashes a node, or restarts it if it is down.
 pub fn crash(session: &Session, node: NodeId) -> Act {
-    let (crash, world) = (Action::Do(Command::Crash { node }), session.world());
+    let crash = Action::Do(Command::Crash { node });
+    let world = session.world();
     if !world.server(node).is_some_and(Server::is_up) {
         let about = if Facts::of(world).lost_entries().is_some() {
             t!("It restarts with what is on its disk. This does not bring the lost entries back.")

@@ -9,7 +9,8 @@ use crate::session::{Action, Session};
 
 /// Crashes all nodes of a region, or restarts them if all are down.
 pub fn crash(session: &Session, own: &Region) -> Act {
-    let (name, region) = (&own.name, own.name.clone());
+    let name = &own.name;
+    let region = own.name.clone();
     if session.world().is_down(own) {
         let about = t!("Its nodes restart with what is on their disks.");
         let restart = Action::Do(Command::RestartRegion { region });

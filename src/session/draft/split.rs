@@ -199,7 +199,8 @@ impl SplitDraft {
             if missing.is_empty() || lacking == 0 {
                 return None;
             }
-            let (nodes, part) = (all_of(missing.iter()), self.name(place));
+            let nodes = all_of(missing.iter());
+            let part = self.name(place);
             Some(match (missing.len(), lacking) {
                 (1, _) => {
                     t!("{nodes} is down: {part} cannot elect a leader until it is back.", nodes, part)

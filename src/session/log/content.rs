@@ -151,7 +151,8 @@ impl Log {
     /// The text of the line `number`, in the file that contains the event.
     pub fn line(&self, event: usize, number: usize) -> &str {
         let file = self.line_of(event).file as usize;
-        let (text, starts) = (&self.files[file].text, &self.starts[file]);
+        let text = &self.files[file].text;
+        let starts = &self.starts[file];
         let Some(&from) = starts.get(number.saturating_sub(1)) else { return "" };
         let to = starts.get(number).copied().unwrap_or(text.len());
         text[from..to].trim_end()
@@ -159,7 +160,8 @@ impl Log {
 
     pub fn lines_around(&self, event: usize) -> std::ops::Range<usize> {
         let Line { file, number } = self.line_of(event);
-        let (number, last) = (number as usize, self.starts[file as usize].len());
+        let number = number as usize;
+        let last = self.starts[file as usize].len();
         number.saturating_sub(LINES_AROUND).max(1)..(number + LINES_AROUND).min(last + 1)
     }
 

@@ -71,7 +71,9 @@ impl Session {
     /// What the page shows of the task on the stage.
     pub fn task(&self) -> Option<TaskCard> {
         let player = self.task.as_ref()?;
-        let (task, verdict, begins) = (player.task(), &player.verdict, player.judge.begins());
+        let task = player.task();
+        let verdict = &player.verdict;
+        let begins = player.judge.begins();
         let now = self.history.moment();
         let done = self.history.branch().commands().enumerate().take(now.given).skip(begins.given);
         let done = done.take(if verdict.is_solved() { verdict.actions as usize } else { usize::MAX });

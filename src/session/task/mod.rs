@@ -107,7 +107,8 @@ impl Session {
     pub fn attempt(&self) -> Option<Solution> {
         let task = self.task.as_ref()?;
         task.trying.solution.clone().or_else(|| {
-            let (mut run, end) = (self.history.run(), self.history.moment().max(task.judge.begins()));
+            let mut run = self.history.run();
+            let end = self.history.moment().max(task.judge.begins());
             run.commands.truncate(end.given);
             Some(Solution { run, end })
         })

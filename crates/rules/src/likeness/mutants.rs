@@ -102,7 +102,8 @@ impl Random {
 
 /// The logs of some leaders, one after the other. Each has taken a beginning of an earlier log, and has appended entries.
 fn history(random: &mut Random) -> Vec<Log> {
-    let (mut logs, mut at) = (vec![Log::default()], EpochTerm::new(0, random.among(&[1, 20, 50_000]) as u32));
+    let mut logs = vec![Log::default()];
+    let mut at = EpochTerm::new(0, random.among(&[1, 20, 50_000]) as u32);
     for _ in 0..2 + random.below(4) {
         at = if random.below(8) == 0 {
             EpochTerm::new(at.epoch + 1, 0)
@@ -128,7 +129,9 @@ fn about_logs(rule: Rule, random: &mut Random, ask: &mut dyn FnMut(&[Fact<'_>]))
     let mut mine = logs[random.below(logs.len() as u64) as usize].clone();
     mine.truncate(random.index(mine.last().index) + 1);
     let common = mine.iter().take_while(|entry| leader.holds(entry.id)).count() as u64;
-    let (at, last, commit) = (leader.last().at, leader.last().index, random.index(common));
+    let at = leader.last().at;
+    let last = leader.last().index;
+    let commit = random.index(common);
     let previous = match rule {
         Rule::RetryAfter if common == last => return,
         Rule::RetryAfter => common + 1 + random.below(last - common),
@@ -177,8 +180,9 @@ fn situation(rule: Rule, random: &mut Random, ask: &mut dyn FnMut(&[Fact<'_>])) 
     // A candidate has its own vote, and a leader has its own entries.
     let with_own =
         |random: &mut Random, of: &NodeSet| random.part(of).union(&[NodeId(1)].into_iter().collect());
-    let (own, count, high) =
-        (cluster(random), 2 + random.among(&[2, 8, 40]), 2 + random.among(&[5, 100, 100_000]));
+    let own = cluster(random);
+    let count = 2 + random.among(&[2, 8, 40]);
+    let high = 2 + random.among(&[5, 100, 100_000]);
     let mut word = |group: usize| WORDS[group][random.below(WORDS[group].len() as u64) as usize];
     let words = [word(0), word(1), word(2), word(3)];
     let number = Fact::Number;
@@ -189,7 +193,10 @@ fn situation(rule: Rule, random: &mut Random, ask: &mut dyn FnMut(&[Fact<'_>])) 
         Rule::Reached => ask(&[Fact::Indexes(own.iter().map(|_| random.index(high)).collect())]),
         Rule::Applies => ask(&[number(1 + random.index(high)), number(random.index(high + 1))]),
         Rule::MayRead => {
-            ask(&[Fact::Reader { committed_in_term: high % 2 == 0, confirmed_by_quorum: count % 2 == 0 }]);
+            ask(&[Fact::Reader {
+                committed_in_term: high.is_multiple_of(2),
+                confirmed_by_quorum: count.is_multiple_of(2),
+            }]);
         }
         Rule::WinsDuringSplit => {
             let all: Vec<NodeSet> =
@@ -215,7 +222,8 @@ fn situation(rule: Rule, random: &mut Random, ask: &mut dyn FnMut(&[Fact<'_>])) 
             ask(&[Fact::Word(words[3]), number(1), number(0), number(count)]);
         }
         Rule::DecidesMerge => {
-            let (votes, no) = (2 + random.index(count - 2), random.below(2));
+            let votes = 2 + random.index(count - 2);
+            let no = random.below(2);
             ask(&[Fact::Word(words[3]), number(votes - no), number(no), number(count)]);
         }
         Rule::StartsMerged => ask(&[number(1 + random.index(count - 1)), number(count)]),
@@ -225,7 +233,8 @@ fn situation(rule: Rule, random: &mut Random, ask: &mut dyn FnMut(&[Fact<'_>])) 
 
 #[test]
 fn each_mutant_that_answers_differently_somewhere_is_refused() {
-    let (mut refused, mut missed) = (0, Vec::new());
+    let mut refused = 0;
+    let mut missed = Vec::new();
     for rule in Rule::ALL {
         let papers = ChangedRules::read(text_of(rule)).unwrap();
         let mut accepted: Vec<ChangedRules> =

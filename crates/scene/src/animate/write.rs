@@ -315,7 +315,8 @@ impl<'a> Writer<'a> {
                 continue;
             }
             let stretch = &values[place..=end];
-            let (from, lasts) = (stretch[0].0, stretch[stretch.len() - 1].0 - stretch[0].0);
+            let from = stretch[0].0;
+            let lasts = stretch[stretch.len() - 1].0 - stretch[0].0;
             let texts = joined(stretch.iter().map(|(_, text)| text));
             let share = |at: u32| short((at - from) as f32 / lasts.max(1) as f32, 10_000.0);
             let times = match (lasts, stretch.len()) {

@@ -92,7 +92,8 @@ fn places(flight: &FlightMark) -> [Point; 4] {
     let size = flight.label_size();
     let side = flight.heading.left();
     let half = flight.label.as_ref().map_or(0.0, |text| crate::text::width(text, size) / 2.0 + 0.3 * size);
-    let (across, up) = (1.5 * flight.size, 1.5 * flight.size + 0.7 * size);
+    let across = 1.5 * flight.size;
+    let up = 1.5 * flight.size + 0.7 * size;
     let beside = |side: Point| {
         let middle = flight.at.plus(side.times(across + 0.45 * size));
         match side.x {

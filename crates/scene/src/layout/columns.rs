@@ -154,7 +154,8 @@ impl Columns {
 
     /// Gives each node of a ring a near seat, so that few ways cross.
     fn nearest(&self, block: &Block, mut seats: Vec<Point>) -> Vec<Point> {
-        let (middle, half) = (self.area.centre(), pt(self.area.w / 2.0, self.area.h / 2.0));
+        let middle = self.area.centre();
+        let half = pt(self.area.w / 2.0, self.area.h / 2.0);
         let from: Vec<Point> =
             block.before.iter().map(|at| middle.plus(pt(at.x * half.x, at.y * half.y))).collect();
         let way = |node: usize, seat: Point| {
@@ -200,7 +201,8 @@ impl Columns {
         let rooms = cells[place].iter().map(|cell| cell.room);
         let cell = rooms.reduce(|a, b| a.joined(&b)).unwrap_or_default();
         let half = |joined: bool, more: f32| if joined { self.gap / 2.0 + more } else { 0.0 };
-        let (left, up) = (half(joins.left, 0.0), half(joins.up, self.head));
+        let left = half(joins.left, 0.0);
+        let up = half(joins.up, self.head);
         let own = Rect::new(cell.x, cell.y + self.head, cell.w, (cell.h - self.head - self.foot).max(0.0));
         let frame = Rect::new(
             own.x - left,

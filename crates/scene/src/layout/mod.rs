@@ -206,8 +206,8 @@ impl Scale {
 fn areas(size: (f32, f32), covered: Covered, scale: &Scale, spares: bool) -> (Rect, Rect) {
     let top = covered.top.max(scale.margin);
     let stage = Rect::new(scale.margin, top, size.0 - 2.0 * scale.margin, size.1 - top - scale.margin);
-    let (column, row) =
-        ((covered.corner.0 - scale.margin).max(0.0), (covered.corner.1 - scale.margin).max(0.0));
+    let column = (covered.corner.0 - scale.margin).max(0.0);
+    let row = (covered.corner.1 - scale.margin).max(0.0);
     let side = if spares { scale.spare } else { 0.0 };
     if is_wide(size) {
         let right = side.max(column);

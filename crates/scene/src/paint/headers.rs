@@ -15,7 +15,8 @@ pub(super) fn keys(keys: &Keys, brush: &mut dyn Brush) {
     if frame.w < 2.0 {
         return;
     }
-    let (word, solid) = (Ink::cluster(hue, 2, Tone::Word), Ink::cluster(hue, 0, Tone::Solid));
+    let word = Ink::cluster(hue, 2, Tone::Word);
+    let solid = Ink::cluster(hue, 0, Tone::Solid);
     brush.begin();
     brush.rect(frame);
     brush.fill(if keys.served { solid } else { Ink::cluster(hue, 2, Tone::Tint) }, 1.0);

@@ -51,7 +51,8 @@ fn edge(hull: &Hull, line: f32, brush: &mut dyn Brush) {
 /// A piece of another cluster, with a gap around it.
 pub(super) fn remnant(remnant: &Remnant, brush: &mut dyn Brush) {
     let Remnant { frame, hue, text_at, .. } = *remnant;
-    let (line, tint) = (Ink::cluster(hue, 4, Tone::Line), Ink::cluster(hue, 2, Tone::Tint));
+    let line = Ink::cluster(hue, 4, Tone::Line);
+    let tint = Ink::cluster(hue, 2, Tone::Tint);
     brush.plate(frame, 0.2 * frame.w, tint, 1.0);
     brush.stroke(Stroke::new(Ink::Stage, 8.0));
     brush.stroke(Stroke::new(line, 2.0));

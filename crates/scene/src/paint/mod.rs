@@ -183,7 +183,8 @@ impl dyn Brush + '_ {
     pub(crate) fn pill(&mut self, rect: Rect, corner: f32) {
         let c = corner.min(rect.w / 2.0).min(rect.h / 2.0);
         let [a, b, d, e] = rect.corners();
-        let (right, down) = (pt(c, 0.0), pt(0.0, c));
+        let right = pt(c, 0.0);
+        let down = pt(0.0, c);
         self.move_to(a.plus(right));
         self.line_to(b.minus(right));
         self.quad_to(b, b.plus(down));

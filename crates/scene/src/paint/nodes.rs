@@ -371,7 +371,8 @@ fn extras(node: &NodeMark, brush: &mut dyn Brush) {
     let line = line(node);
     if node.alarmed {
         // Without colours, the red ring looks like any other ring.
-        let (at, size) = (node.at.plus(pt(0.95, 0.4).times(r)), (0.36 * r).max(LEAST_LETTERS));
+        let at = node.at.plus(pt(0.95, 0.4).times(r));
+        let size = (0.36 * r).max(LEAST_LETTERS);
         brush.disc(at, 0.68 * size, Ink::Alarm, 1.0);
         brush.stroke(Stroke::new(Ink::OnSolid, 1.5));
         brush.text("!", at, Lettering::middle(Ink::OnSolid, size).bold());

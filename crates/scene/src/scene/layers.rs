@@ -48,7 +48,8 @@ impl Scene {
     /// Whether both scenes have the same backdrop: the layers that a renderer can keep.
     #[must_use]
     pub fn has_backdrop_of(&self, other: &Self) -> bool {
-        let (own, others) = (self.layers(), other.layers());
+        let own = self.layers();
+        let others = other.layers();
         let same = |own: &[Mark], others: &[Mark]| {
             own.len() == others.len() && own.iter().zip(others).all(|(a, b)| looks_same(a, b))
         };

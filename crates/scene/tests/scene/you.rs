@@ -16,7 +16,8 @@ fn other_rows_have_only_what_the_message_says() {
         for (beat, node) in script.beats.iter().filter_map(|beat| Some((beat, beat.you()?))) {
             let world = script.run.world_at(beat.at);
             let turn = world.next_turn(node).expect("a turn");
-            let board = Some(BoardView { you: Some(You { node, sees_only_own_node: true }), ..BoardView::default() });
+            let board =
+                Some(BoardView { you: Some(You { node, sees_only_own_node: true }), ..BoardView::default() });
             let scene = still(&world, &View { board, ..View::sized(390.0, 400.0) });
             turns += 1;
             assert_eq!(scene.flights().map(|flight| flight.id).collect::<Vec<_>>(), [turn.flight]);

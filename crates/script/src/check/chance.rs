@@ -47,9 +47,13 @@ pub(super) fn the_entry(world: &World, names: Scope<'_>, entry: &EntryOf) -> Res
     }
 }
 
-pub(super) fn fate(world: &World, names: Scope<'_>, entry: &EntryOf) -> Result<chances::Fate, String> {
+pub(super) fn prospects(
+    world: &World,
+    names: Scope<'_>,
+    entry: &EntryOf,
+) -> Result<chances::Prospects, String> {
     let (id, entry) = the_entry(world, names, entry)?;
-    Facts::of(world).fate(id, entry.index).ok_or_else(|| t!("{id} does not belong to any cluster", id))
+    Facts::of(world).prospects(id, entry.index).ok_or_else(|| t!("{id} does not belong to any cluster", id))
 }
 
 /// Explains whether a condition is met by what the nodes can do now. `it` is the node that a choice is about. `None`
@@ -108,14 +112,17 @@ pub(super) fn account_for(world: &World, names: Scope<'_>, condition: &Condition
         Condition::Cluster { cluster, fact: ClusterFact::Survives(_) } => {
             Facts::of(world).reserve(*cluster).map(|found| sentence(&reserve(found)))
         }
-        Condition::Entry { entry, .. } => fate(world, names, entry).ok().map(|fate| fate.account()),
+        Condition::Entry { entry, .. } => {
+            prospects(world, names, entry).ok().map(|prospects| prospects.account())
+        }
         _ => None,
     }
 }
 
 /// Checks what could happen next to a node.
 pub(super) fn check_chance(world: &World, names: Scope<'_>, server: &Server, fact: &NodeFact) -> Met {
-    let (id, node) = (server.id(), server.node_or_disk());
+    let id = server.id();
+    let node = server.node_or_disk();
     match fact {
         NodeFact::CanWin => match Facts::of(world).chance(id) {
             Some(chance) if chance.wins() => Ok(()),

@@ -18,7 +18,8 @@ use super::cluster::check_agreement;
 use super::{Met, Scope, check_key, equal, includes, the_node};
 
 pub(super) fn check_node(world: &World, names: Scope<'_>, server: &Server, fact: &NodeFact) -> Met {
-    let (id, node) = (server.id(), server.node_or_disk());
+    let id = server.id();
+    let node = server.node_or_disk();
     let role = || Err(describe_role(server));
     match fact {
         NodeFact::IsUp | NodeFact::IsDown => equal(&server.is_up(), &(*fact == NodeFact::IsUp), |up| {
@@ -105,7 +106,8 @@ pub(super) fn check_node(world: &World, names: Scope<'_>, server: &Server, fact:
 }
 
 pub(crate) fn describe_role(server: &Server) -> String {
-    let (id, node) = (server.id(), server.node_or_disk());
+    let id = server.id();
+    let node = server.node_or_disk();
     let term = node.at().term;
     match node.role() {
         _ if !server.is_up() => t!("{id} is down", id),

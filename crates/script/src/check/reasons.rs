@@ -114,7 +114,8 @@ fn of_node(world: &World, names: Scope<'_>, node: NodeId, fact: &NodeFact) -> Op
 
 /// The votes and the refusals in the latest election of a node.
 fn election(world: &World, candidate: NodeId) -> Option<String> {
-    let (mut votes, mut refusals) = (NodeSet::from_iter([candidate]), Vec::new());
+    let mut votes = NodeSet::from_iter([candidate]);
+    let mut refusals = Vec::new();
     for event in world.events().rev() {
         let What::Observed { node, observation } = &event.what else { continue };
         match observation {
@@ -123,7 +124,8 @@ fn election(world: &World, candidate: NodeId) -> Option<String> {
                 refusals.push(sentence(&observed(*node, observation).text));
             }
             Observation::StoodForElection { quorum: need, .. } if *node == candidate => {
-                let (votes, quorum) = (all_of(votes.iter()), quorum(need));
+                let votes = all_of(votes.iter());
+                let quorum = quorum(need);
                 refusals.push(t!(
                     "{node} needs {quorum} votes, and gets those of {votes}.",
                     node,
@@ -142,7 +144,8 @@ fn election(world: &World, candidate: NodeId) -> Option<String> {
 /// The arithmetic of the quorum while nodes are added.
 fn new_quorum(world: &World, cluster: ClusterId) -> Option<String> {
     let leader: &Node = world.server(world.cluster(cluster)?.leader?)?.node()?;
-    let (old, all) = (leader.committed_configuration().quorum, leader.configuration().members.len());
+    let old = leader.committed_configuration().quorum;
+    let all = leader.configuration().members.len();
     if all <= leader.committed_configuration().members.len() {
         return None;
     }

@@ -74,7 +74,8 @@ impl Player<'_> {
 
     /// Asks a question: chooses the nodes among its choices, and decides the answer if the present state does.
     pub(super) fn offer(&mut self, question: &Question) -> Result<Asked, String> {
-        let (mut choices, mut about) = (Vec::new(), Vec::new());
+        let mut choices = Vec::new();
+        let mut about = Vec::new();
         let has_otherwise = question.choices.iter().any(|choice| choice.when == Some(Condition::Otherwise));
         for choice in &question.choices {
             let Choice { when, among, .. } = choice;

@@ -61,7 +61,9 @@ impl Player<'_> {
                 self.give(Command::RequestAt { client: *client, node, operation: operation.clone() })
             }
             Order::Change { cluster, add, remove, learners } => {
-                let (cluster, add, remove) = (*cluster, self.set(add)?, self.set(remove)?);
+                let cluster = *cluster;
+                let add = self.set(add)?;
+                let remove = self.set(remove)?;
                 self.give(if *learners {
                     Command::ChangeLearners { cluster, add, remove }
                 } else {

@@ -67,7 +67,8 @@ impl Surroundings {
         let world = &explorer.world;
         let nodes: Vec<NodeId> = world.everyone().iter().collect();
         let leader = one_of(&mut self.rng, world.clusters().into_iter().filter_map(|view| view.leader));
-        let (node, other) = (*self.rng.pick(&nodes)?, *self.rng.pick(&nodes)?);
+        let node = *self.rng.pick(&nodes)?;
+        let other = *self.rng.pick(&nodes)?;
         let node = match leader {
             Some(leader) if self.rng.percent(50) => leader,
             _ => node,

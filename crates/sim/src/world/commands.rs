@@ -81,7 +81,8 @@ impl World {
             }
             Command::AddSpare { node } => self.add_spare(*node),
             Command::ChangeMembers { cluster, add, remove } => {
-                let (add, remove) = (add.clone(), remove.clone());
+                let add = add.clone();
+                let remove = remove.clone();
                 self.ask_leader(*cluster, AdminRequest::ChangeMembers { add, remove })
             }
             Command::Split { cluster, into } => self.split(*cluster, into),
@@ -99,7 +100,8 @@ impl World {
                 self.ask_leader(*cluster, AdminRequest::TransferLeadership { to: *to })
             }
             Command::ChangeLearners { cluster, add, remove } => {
-                let (add, remove) = (add.clone(), remove.clone());
+                let add = add.clone();
+                let remove = remove.clone();
                 self.ask_leader(*cluster, AdminRequest::ChangeLearners { add, remove })
             }
             Command::SetSettings { settings } => self.set_settings(settings),

@@ -13,7 +13,8 @@ use super::report::EVENTS_MAX;
 
 /// What the log shows at this moment. A log has no seed and no hash.
 pub fn fields(shown: &LogSession) -> Vec<(&'static str, Value)> {
-    let (log, event) = (&shown.log, shown.event());
+    let log = &shown.log;
+    let event = shown.event();
     let state = log.trace.state(event);
     let clusters = (0..log.trace.clusters().len() as u32).map(|number| Some(Cluster(number)));
     let clusters: Vec<_> = if log.trace.clusters().is_empty() { vec![None] } else { clusters.collect() };
@@ -83,7 +84,8 @@ pub fn happenings(shown: &LogSession, after: u64, level: Level) -> Vec<Value> {
 
 /// An event, and whether it is important.
 fn event(shown: &LogSession, at: usize) -> (bool, Value) {
-    let (log, trace) = (&shown.log, &shown.log.trace);
+    let log = &shown.log;
+    let trace = &shown.log.trace;
     let event = &trace.events()[at];
     let (kind, name) = match (&event.what, trace.change(at)) {
         (What::Crashed, _) => ("fault", "crashed"),

@@ -23,7 +23,8 @@ impl ClientCard {
         let now_us = session.world().now_us();
         let waits = view.outstanding.iter().map(|request| {
             let since = duration(now_us.saturating_sub(request.since_us));
-            let (node, operation) = (request.node, &request.operation);
+            let node = request.node;
+            let operation = &request.operation;
             match request.attempt {
                 0 | 1 => t!(
                     "it is waiting for {node} to respond to “{operation}”, for {since} so far",

@@ -73,7 +73,8 @@ pub struct Peer {
 
 impl NodeCard {
     pub fn new(server: &Server, session: &Session) -> Self {
-        let (world, node) = (session.world(), server.node_or_disk());
+        let world = session.world();
+        let node = server.node_or_disk();
         Self {
             asking: Asking::of(session, &node.configuration().ranges, Some(server.id())),
             no_cut: session

@@ -20,7 +20,8 @@ use super::parts::{heading, titled};
 pub fn event_card(card: &EventCard, on: &Callback<Msg>) -> Html {
     let Line { event, sentence } = &card.line;
     let role = t!("event {seq}", seq = event.seq);
-    let (nodes, cluster) = (&sentence.nodes, sentence.cluster);
+    let nodes = &sentence.nodes;
+    let cluster = sentence.cluster;
     let message = |(flight, text): &(FlightId, String)| link(on, Selection::Flight(*flight), text);
     div("card event")
         .key("event")

@@ -26,7 +26,8 @@ fn KeyForm(Props { asking, on }: &Props) -> Html {
     let key = use_state(|| asking.key_hint.clone());
     let value = use_state(|| String::from("1"));
     let field = |id: &'static str, name: &'static str, state: &UseStateHandle<String>| {
-        let (text, state) = ((**state).clone(), state.clone());
+        let text = (**state).clone();
+        let state = state.clone();
         el("label").class("field").child(el("span").child(name)).child(
             el("input")
                 .class("input")
@@ -42,11 +43,14 @@ fn KeyForm(Props { asking, on }: &Props) -> Html {
     let missing = key.trim().is_empty().then(|| t!("Enter a key first, for example k."));
     // A busy page draws later than keys arrive, so the fields are read at the press.
     let read = {
-        let (key, at) = (key.clone(), asking.at);
+        let key = key.clone();
+        let at = asking.at;
         on.reform(move |_: MouseEvent| Msg::Act(Action::Read { key: key.trim().to_owned(), at }))
     };
     let submit = {
-        let (key, value, at) = (key.clone(), value.clone(), asking.at);
+        let key = key.clone();
+        let value = value.clone();
+        let at = asking.at;
         on.reform(move |event: SubmitEvent| {
             event.prevent_default();
             Msg::Act(Action::Write { key: key.trim().to_owned(), value: (*value).clone(), at })

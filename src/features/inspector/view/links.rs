@@ -27,7 +27,8 @@ pub fn Links(props: &Props) -> Html {
     let chosen = use_state(|| None::<NodeId>);
     let Some(&first) = props.links.first() else { return Html::default() };
     let (other, out, back) = *props.links.iter().find(|link| Some(link.0) == *chosen).unwrap_or(&first);
-    let (node, on) = (props.node, &props.on);
+    let node = props.node;
+    let on = &props.on;
     let onchange = {
         let chosen = chosen.clone();
         move |event: Event| chosen.set(value_of(&event).parse().ok().map(NodeId))

@@ -32,7 +32,8 @@ pub fn MembersEditor(props: &Props) -> Html {
     current.keep(&card.config.members, &card.spares);
     // A node that is created here is also chosen to join.
     let new_node = {
-        let (on, node) = (props.on.clone(), card.next_node);
+        let on = props.on.clone();
+        let node = card.next_node;
         edit(&draft, move |next, _: MouseEvent| {
             on.emit(Msg::Act(Action::Do(Command::AddSpare { node })));
             next.add.insert(node);

@@ -17,7 +17,8 @@ use super::parts::heading;
 
 pub fn message_card(card: &MessageCard, on: &Callback<Msg>) -> Html {
     let message = &card.flight;
-    let (flight, glyph) = (message.id, Glyph::of(&message.cargo));
+    let flight = message.id;
+    let glyph = Glyph::of(&message.cargo);
     let held = !card.gone && message.is_held();
     let end = |end: Endpoint| match end {
         Endpoint::Node(node) => node_link(on, node),

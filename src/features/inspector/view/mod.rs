@@ -72,7 +72,8 @@ pub fn inspector(props: &Props) -> Html {
 /// The card of the selected item. Each kind has its own key, so that text from one form does not appear in
 /// another.
 fn card(props: &Props) -> Html {
-    let (on, theme) = (&props.on, props.theme);
+    let on = &props.on;
+    let theme = props.theme;
     match &props.inspected {
         Inspected::Nothing(card) => start_card(card, &props.suggestions, props.closes, on),
         Inspected::Node(card) => node_card(card, theme, on),

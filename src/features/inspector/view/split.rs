@@ -80,7 +80,8 @@ fn parts_chooser(draft: &SplitDraft, most: usize, on: &Callback<Msg>) -> Option<
 fn members(draft: &SplitDraft, down: &NodeSet, hues: &[u16], theme: Theme, on: &Callback<Msg>) -> Html {
     let one = |(node, home)| {
         let hue = |tone| css(hues.get(home).copied().unwrap_or_default(), 2, tone, theme);
-        let (own, next) = (draft.name(home), draft.name((home + 1) % draft.parts()));
+        let own = draft.name(home);
+        let next = draft.name((home + 1) % draft.parts());
         button("pick")
             .key(format!("{node}"))
             .id(format!("home-{node}"))

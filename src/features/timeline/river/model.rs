@@ -86,8 +86,11 @@ impl River {
 
 fn life(record: &ClusterRecord, lineage: &Lineage, bands: &[Band], head_us: u64) -> Option<Life> {
     let place = places(record, lineage).into_iter().max_by_key(|place| place.rows)?;
-    let (born_us, ended_us) = (record.born_us, record.ended_us.unwrap_or(head_us));
-    let (cluster, epoch, keys) = (record.cluster, record.epoch, ranges(&record.ranges));
+    let born_us = record.born_us;
+    let ended_us = record.ended_us.unwrap_or(head_us);
+    let cluster = record.cluster;
+    let epoch = record.epoch;
+    let keys = ranges(&record.ranges);
     // Neighbouring bands with a leader are one stretch, although their terms have different shades.
     let mut longest: Option<(u64, u64)> = None;
     let mut led: Option<(u64, u64)> = None;

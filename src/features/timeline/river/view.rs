@@ -29,7 +29,8 @@ pub fn river(props: &RiverProps) -> Html {
     let Some(river) = &*props.river else { return Html::default() };
     let percent = |us: u64| us as f64 * 100.0 / props.span_us as f64;
     let epochs = river.lives.iter().filter(|life| life.epoch > 0).map(|life| {
-        let (left, place) = (percent(life.born_us), life.place.style());
+        let left = percent(life.born_us);
+        let place = life.place.style();
         el("i").style(format!("left:{left:.2}%;{place}"))
     });
     let names = river.lives.iter().map(|life| {

@@ -54,7 +54,8 @@ const ROUNDS: usize = 3;
 /// Measures each run for this many seconds in total.
 pub fn measure(page: &Page, seconds: u64, table: &mut Table) -> Outcome {
     for size in &SIZES {
-        let (mut rounds, mut ratios) = (Vec::new(), Vec::new());
+        let mut rounds = Vec::new();
+        let mut ratios = Vec::new();
         for _ in 0..ROUNDS {
             let time = Duration::from_secs(seconds) / ROUNDS as u32;
             let (ring, board) = (

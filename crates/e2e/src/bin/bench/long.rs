@@ -26,7 +26,9 @@ pub fn measure(page: &Page, minutes: u64, table: &mut Table) -> Outcome {
     page.keep_exports()?;
     page.open(QUERY)?;
     let until = Instant::now() + Duration::from_secs(60 * minutes);
-    let (mut longest, mut frames, mut most) = (0_f64, 0_usize, 0_f64);
+    let mut longest = 0_f64;
+    let mut frames = 0_usize;
+    let mut most = 0_f64;
     while Instant::now() < until {
         thread::sleep(BETWEEN);
         let times: Vec<f64> = page.script(FRAMES)?;

@@ -91,7 +91,9 @@ impl Table {
 
     pub fn add(&mut self, row: Row) {
         if !self.as_json {
-            let (value, spread, goal) = (shown(row.value), row.spread(), row.goal());
+            let value = shown(row.value);
+            let spread = row.spread();
+            let goal = row.goal();
             println!("{:<58}{value:>12} {:<13}{spread:<20}{goal}", row.what, row.unit);
         }
         self.rows.push(row);

@@ -107,7 +107,8 @@ fn mismatch(one: &Log, other: &Log) -> Option<(LogId, Index)> {
     let last = one.last().index.min(other.last().index);
     let mut agree: Option<LogId> = None;
     for index in (first..=last).rev() {
-        let (mine, theirs) = (one.get(index)?, other.get(index)?);
+        let mine = one.get(index)?;
+        let theirs = other.get(index)?;
         if mine.id == theirs.id {
             agree.get_or_insert(mine.id);
         }
