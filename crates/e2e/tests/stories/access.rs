@@ -28,14 +28,15 @@ fn the_focus_moves_on_when_its_button_disappears() {
     in_each_browser(|page| {
         page.open_as_is("preset=figure-3&seed=7&speed=1&panels=0")?;
         assert_eq!(heir_of(page, "begin")?, "play");
-        page.find("#offer-cut:not([aria-disabled])")?.click()?;
-        assert_eq!(heir_of(page, "stage-heal")?, "scissors");
         assert_eq!(heir_of(page, "offer-split")?, "offer-merge");
         assert_eq!(heir_of(page, "offer-merge")?, "offer-split");
         page.select("c4")?;
         heir_of(page, "open-split")?;
         assert!(page.script::<bool>("return !!document.activeElement.closest('.editor');")?);
         page.press(key::ESCAPE)?;
+        // The cut comes last. An election can follow it at any moment, and then a split is refused or lost.
+        page.find("#offer-cut:not([aria-disabled])")?.click()?;
+        assert_eq!(heir_of(page, "stage-heal")?, "scissors");
         page.find("#menu-button")?.click()?;
         heir_of(page, "menu-present").map(drop)
     });
