@@ -13,7 +13,7 @@ use recraft_words::{t, tn};
 use crate::class::BOM;
 use crate::scale::Scale;
 use crate::table::{Points, one_line, points, points_possible, points_possible_in_class};
-use crate::{ClassList, Course, Marks};
+use crate::{ClassList, Course, Marks, Student};
 
 /// The head of the column for the grade in a worksheet of Moodle, in several languages.
 const GRADES: [&str; 7] = ["Grade", "Calificación", "Bewertung", "Note", "Nota", "Valutazione", "Cijfer"];
@@ -23,6 +23,8 @@ const MAXIMUMS: [&str; 4] = ["max", "máx", "best", "massim"];
 const NO_POINTS: [&str; 4] = ["(Letter)", "(Percentage)", "(Letra)", "(Porcentaje)"];
 /// The same for a column with points, or with the words of a scale.
 const REAL: &str = "(Real)";
+/// The remark names at most this many students.
+const NAMES_MAX: usize = 10;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Gradebook {
@@ -113,7 +115,31 @@ pub fn gradebook(course: &Course, marks: &Marks, class: &ClassList, filling: Fil
             "{count} cells get an apostrophe, because a spreadsheet would calculate them."
         );
     }
+    if let Some(warning) = unlisted(marks) {
+        book.remark.push(' ');
+        book.remark += &warning;
+    }
     Gradebook { text: Some(text), ..book }
+}
+
+/// Names the students who have handed in work, but have no row for their mark. The gradebook itself cannot show them.
+fn unlisted(marks: &Marks) -> Option<String> {
+    let is_unlisted = |student: &&Student| student.has_work() && student.row.is_none() && !student.is_unclear;
+    let students: Vec<&Student> = marks.students.iter().filter(is_unlisted).collect();
+    if students.is_empty() {
+        return None;
+    }
+    let mut names: Vec<String> =
+        students.iter().take(NAMES_MAX).map(|student| one_line(&student.name, 60)).collect();
+    if students.len() > NAMES_MAX {
+        names.push("…".into());
+    }
+    Some(tn!(
+        students.len(),
+        "{count} student is not in the class list, and gets no mark: {names}.",
+        "{count} students are not in the class list, and get no mark: {names}.",
+        names = names.join(", ")
+    ))
 }
 
 /// The heads of the columns that can get the marks.

@@ -100,6 +100,17 @@ fn small_differences_are_no_doubt() {
 }
 
 #[test]
+fn a_gradebook_names_the_students_who_get_no_mark() {
+    let files = [("a.txt", &*solved("Ida Yew", "")), ("b.txt", &*solved("Kim Park", ""))];
+    let output = grade("class-unlisted", &files, CLASS.as_bytes(), &["--gradebook"]);
+    assert_eq!(with_point(&output), ["Ida"]);
+    let said = err(&output);
+    assert!(said.contains("1 student is not in the class list, and gets no mark: Kim Park."), "{said}");
+    let output = grade("class-listed", &files[..1], CLASS.as_bytes(), &["--gradebook"]);
+    assert!(!err(&output).contains("no mark"), "{}", err(&output));
+}
+
+#[test]
 fn a_cut_off_code_is_in_the_line_of_its_student() {
     let files = [("Ida Yew.txt", &solved("Ida Yew", "")[..60])];
     let table = out(&grade("class-cut", &files, CLASS.as_bytes(), &[]));
