@@ -339,10 +339,12 @@ fn a_run_is_shared_with_its_layout_and_the_node_that_you_are() {
         lab.logs = Some(true);
         assert!(!lab.shares_a_change());
         lab.logs = None;
+        assert_eq!(lab.stage().omission_of_file(), None);
         lab.act(Action::You(YouStep::Be(NodeId(3))));
         while !lab.session.sees_only_own_node() {
             lab.session.advance(50.0);
         }
+        assert!(lab.stage().omission_of_file().unwrap().contains("It shows every log"));
         assert!(!lab.shares_exactly());
         assert!(Sheet::of(lab.stage()).role.unwrap().starts_with("You are n3, a"));
         assert_eq!(Lab::at(&lab.place(Purpose::Solution), Setting::Page).texts(), lab.texts());

@@ -107,6 +107,19 @@ impl<'a> OnStage<'a> {
         address
     }
 
+    /// Says what is on the stage, but not in the file that **Save scenario** writes.
+    pub fn omission_of_file(self) -> Option<&'static str> {
+        let has_text = self.session.text().is_some();
+        let is_guided = self.session.has_lesson() || self.session.has_task();
+        if self.session.sees_only_own_node() && (self.session.has_chosen_node() || !has_text) {
+            Some(t!("The file has only the run. It shows every log, and asks no question."))
+        } else if is_guided && !has_text {
+            Some(t!("The file has this run, but not the text beside it."))
+        } else {
+            None
+        }
+    }
+
     fn at_this_moment(self, name: Option<Address>) -> Address {
         let mut address = name.unwrap_or_else(Address::of_run);
         if let Some(card) = self.card() {

@@ -41,8 +41,8 @@ pub fn whole_screen(form: &Form, page: &Page) -> Html {
     let is_dense = matches!(&link, Link::Made(link) if link.len() > EASY_TO_SCAN);
     let dense = t!("This code is dense. Phones at the back of the room may not read it.");
     let content = match code(&link) {
-        Ok(code) => div("code").child(code).child(is_dense.then(|| or_file(dense, form, &page.on))),
-        Err(why) => div("code").child(or_file(why, form, &page.on)),
+        Ok(code) => div("code").child(code).child(is_dense.then(|| or_file(dense, form, page))),
+        Err(why) => div("code").child(or_file(why, form, page)),
     };
     content
         .child(address.omission.map(|note| div("or-file").child(p("").child(note))))
@@ -52,10 +52,11 @@ pub fn whole_screen(form: &Form, page: &Page) -> Html {
 }
 
 /// Says what is wrong with a code, and offers the file.
-pub(super) fn or_file(why: &'static str, form: &Form, on: &Callback<Msg>) -> Element {
-    let save = button("button").id("code-file").on_click(press(on, Msg::Sharing(SharingMsg::File)));
+pub(super) fn or_file(why: &'static str, form: &Form, page: &Page) -> Element {
+    let save = button("button").id("code-file").on_click(press(&page.on, Msg::Sharing(SharingMsg::File)));
     div("or-file")
         .child(p("").child(why).child(" ").child(t!("You can give your students a file instead.")))
+        .child(OnStage::of(page).omission_of_file().map(|note| p("").child(note)))
         .child(save.child(t!("Save scenario")))
         .child(p("said").role("status").child(&form.said))
 }

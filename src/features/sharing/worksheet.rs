@@ -88,7 +88,7 @@ pub fn worksheet(form: &Form, page: &Page) -> Html {
     let link = form.link_to(&stage.address(Purpose::Solution));
     let solution = match qr::code(&link) {
         Ok(code) => el("figure").child(code).child(el("figcaption").child(t!("Solution"))),
-        Err(why) => qr::or_file(why, form, &page.on),
+        Err(why) => qr::or_file(why, form, page),
     };
     let print = button("button primary").id("print-worksheet").on_click(|_: MouseEvent| browser::print());
     div("worksheet")

@@ -72,6 +72,7 @@ fn captions_choose_the_layout_until_the_reader_does() {
         page.find("#moment-code[data-link$='?lesson=05-repairing-logs&step=2&layout=ring']")?;
         page.wait_for_text("others cannot open the address of this lab")?;
         page.find("#code-file")?;
+        page.wait_for_text("The file has this run, but not the text beside it.")?;
         page.press("q")?;
         page.open("lesson=02-leader-election&layout=logs")?;
         page.find("#lesson")?;
