@@ -4,7 +4,7 @@
 //! kept for the next one. So the scenario editor does not start a new worker for each check. A worker that is
 //! still starting is kept too: Chromium can crash when such a worker is stopped.
 //!
-//! Several workers share a search through random runs, one for each core: see [`Team`].
+//! Several workers share a search through random runs or the seeds of an experiment, one for each core: see [`Team`].
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;

@@ -6,8 +6,9 @@
 //! # The way of an answer
 //!
 //! A *level* is a lesson whose questions are such turns. Its script has a *beat* for each question, and one for its right answer.
+//! `crates/script/src/player/turns.rs` makes these beats.
 //!
-//! 1. `recraft_sim::turn` finds the question and its right answer. [`Session::you_card`] gives them to the page, and
+//! 1. `World::next_turn` finds the [`Turn`]: the question and its right answer. [`Session::you_card`] gives them to the page, and
 //!    `features::you::card` draws a button for each answer.
 //! 2. A click or a key sends [`YouStep::Answer`], which [`Session::act`] passes on to `answer_turn`.
 //! 3. In a level, the first choice counts for the score and the hand-in, like that of any lesson (`lesson/reading.rs`). After a
@@ -15,8 +16,10 @@
 //! 4. A wrong answer in a level, and each answer in another run, becomes [`Command::Decide`] and is kept as a [`Choice`].
 //!    When the message arrives, this command replaces one rule of the node (`world/turns.rs` in `recraft_sim`).
 //! 5. A wrong answer leaves [`Event::AnsweredWrongly`]. `app/events.rs` passes it to `features::you`, which gives
-//!    [`Session::request_for_harm`] to a worker. The worker runs [`recraft_script::harm::search`].
-//! 6. `features::you` gets the [`Finding`]. [`Session::show_harm`] adds its steps to the branch, and plays them.
+//!    [`Session::request_for_harm`] to a worker. The worker (`crates/worker/src/serve.rs`) runs the search of
+//!    `crates/script/src/player/harm.rs`.
+//! 6. The [`Finding`] comes back as `Msg::Harm`, to `hear_worker` in `features::you`. [`Session::show_harm`] adds its steps to the
+//!    branch, and plays them.
 
 use std::rc::Rc;
 
@@ -34,6 +37,7 @@ use super::{Event, Session};
 /// How long the user watches each step of the harm, in real milliseconds.
 const STEP_MS: f64 = 2_000.0;
 
+/// The part of the session that this module keeps.
 #[derive(Default)]
 pub(super) struct You {
     /// The node that the user has chosen to be. In a level, the script says it.

@@ -1,4 +1,4 @@
-//! Sums up the results for one measure: the figures of each case, the axis, and what they prove.
+//! Sums up the results for one quantity: the figures of each case, the axis, and what they prove.
 //!
 //! Quantiles are nearest ranks. There are no means, because one run that does not recover has no place in a mean.
 
@@ -48,7 +48,7 @@ pub struct Row {
     pub dots: Vec<Sample>,
     /// How many of them have no value within the limit.
     pub never: usize,
-    /// The runs that do not recover, even if the measure of the chart does not show it. `None` if all recover.
+    /// The runs that do not recover, even if the quantity of the chart does not show it. `None` if all recover.
     pub unrecovered: Option<Unrecovered>,
     /// The runs in which a line was impossible.
     pub unapplied: Vec<u32>,
@@ -63,7 +63,7 @@ pub struct Row {
     pub published: Vec<(String, u64)>,
 }
 
-/// The value of one run, in the measure of a chart. Samples are ordered by their values.
+/// The value of one run, for the quantity of a chart. Samples are ordered by their values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Sample {
     pub value: Value,
@@ -71,17 +71,17 @@ pub struct Sample {
     pub nth: u32,
 }
 
-/// The runs of a row that do not recover, by the measure that shows the most of them.
+/// The runs of a row that do not recover, by the quantity that shows the most of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Unrecovered {
     pub quantity: Quantity,
     pub count: usize,
-    /// How many runs have this measure.
+    /// How many runs have this quantity.
     pub runs: usize,
 }
 
 impl Unrecovered {
-    /// The measure that is `shown` wins a tie, so that the verdict agrees with the chart.
+    /// The quantity that is `shown` wins a tie, so that the verdict agrees with the chart.
     fn of(case: usize, design: &Design, results: &Results, shown: Quantity) -> Option<Self> {
         // Latency and elections can look normal in a cluster that has stopped.
         let mut quantities = vec![shown, Quantity::LongestGap, Quantity::WithoutLeader];
@@ -228,7 +228,7 @@ impl Row {
     }
 }
 
-/// The runs of a case that have this measure, the best first.
+/// The runs of a case that have this quantity, the best first.
 fn ranked(results: &Results, case: usize, quantity: Quantity) -> Vec<Sample> {
     let own = results.dots_of(case);
     let measured = own.filter_map(|dot| Some(Sample { value: dot.value(quantity)?, nth: dot.nth }));
@@ -281,12 +281,12 @@ impl Chart {
         span(Delay::exactly(self.limit_us))
     }
 
-    /// Whether all runs recover, by each measure.
+    /// Whether all runs recover, by each quantity.
     pub(crate) fn all_recover(&self) -> bool {
         self.rows.iter().all(|row| row.unrecovered.is_none())
     }
 
-    /// Whether some runs have no value within the limit, in the measure of this chart.
+    /// Whether some runs have no value within the limit, for the quantity of this chart.
     #[must_use]
     pub fn has_never(&self) -> bool {
         self.rows.iter().any(|row| row.never > 0)

@@ -20,7 +20,7 @@ pub enum Format {
 
 code_of_choice!(Format { 0 => Table, 1 => Csv, 2 => Json, 3 => Svg });
 
-/// The table and the picture show one measure. CSV and JSON have all measures of all runs.
+/// The table and the picture show one quantity. CSV and JSON have all quantities of all runs.
 #[must_use]
 pub fn write(design: &Design, results: &Results, quantity: Quantity, format: Format) -> String {
     match format {

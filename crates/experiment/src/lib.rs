@@ -31,7 +31,7 @@
 //! | `nth` | the place of a seed. All cases have the same seeds |
 //! | run | one case, played with one seed |
 //! | [`Dot`] | what a run has measured: a [`Value`] for each [`Quantity`] |
-//! | window | the time that the line `measure` names. What is still open at its end gets one more window |
+//! | window | the time that the line `measure` names. What is still open at its end gets one more window, except for `time until` |
 //! | does not recover | the run has no value within that limit: [`Value::Never`] |
 //! | does not apply | a line was impossible with this seed, such as the crash of a leader that does not exist |
 //!
@@ -44,14 +44,15 @@
 //! 3. **Form.** The worker answers with a [`Form`]: the lines as sentences with fields, and offers such as "vary the
 //!    latency". Each change gives a whole new text, which starts again at step 1. The form also has the [`Design`], which
 //!    says what is compared and measured.
-//! 4. **Runs.** Now all workers get the text, and share the seeds. [`Experiment::play`] gives each run to the
-//!    [player](recraft_script::player) of the language, whose [meter](recraft_history::measure) takes the figures. The
-//!    command line has no form, and threads instead of workers: [`Experiment::play_all`].
+//! 4. **Runs.** The page asks for all seeds, and `src/work.rs` divides them among its workers. [`Experiment::play`] gives each
+//!    run to the [player](recraft_script::player) of the language, whose [meter](recraft_history::measure) takes the figures.
+//!    The command line (`crates/cli/src/what_if.rs`) has no form, and threads instead of workers: [`Experiment::play_all`].
 //! 5. **Dots.** Only the dot of a run is kept. To show a run, [`Experiment::replay`] plays it again.
-//! 6. **Results.** The dots arrive in any order, and [`Results`] puts them in their places.
+//! 6. **Results.** The dots arrive in any order, and [`Results`] puts them in their places. On the page, `Played` in
+//!    `what_if/model.rs` keeps them.
 //! 7. **Chart.** A [`Chart`] sums up the results for one quantity: the [`Quantiles`] of each row, and a verdict in sentences
-//!    (`verdict.rs`, `comparison.rs`). [`drawing`] places its dots and marks. The page writes these as elements, and
-//!    [`export`] as SVG. It also writes the table, CSV and JSON.
+//!    (`verdict.rs`, `comparison.rs`). [`drawing`] places its dots and marks. The page writes these as elements
+//!    (`what_if/chart.rs`), and [`export`] as SVG. It also writes the table, CSV and JSON.
 //!
 //! # What always holds
 //!

@@ -6,7 +6,7 @@ use recraft_words::t;
 
 use crate::Design;
 
-/// One measure of one run. A run that does not recover in time ranks above all numbers.
+/// One quantity of one run. A run that does not recover in time ranks above all numbers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Value {
     /// Microseconds, or a count.
