@@ -1,12 +1,13 @@
 //! An animation of a run. It plays in slow motion up to each caption, and stops there so that you can read.
 
 use recraft_history::Moment;
+use recraft_history::lesson::Kind;
 use recraft_scene::animate::Animation;
 use recraft_scene::compose::frame;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;
 use recraft_scene::text::wrap;
-use recraft_scene::view::{Target, View};
+use recraft_scene::view::View;
 use recraft_script::Report;
 use recraft_sim::world::World;
 
@@ -69,6 +70,9 @@ impl<'a> Film<'a> {
         let view = style.view_in(report.layout_at(moment_at(report, from_us)), &world, &[]);
         let lines = captions.iter().map(|caption| lines(caption, &view).len()).max().unwrap_or(1);
         let mut motion = Motion::new();
+        if let Some(first) = captions.first() {
+            motion.set_cue(first.cue.clone().unlit().showing(Kind::Messages));
+        }
         motion.jump(&world, &view);
         let animation = Animation::new(view.width, view.height + band(lines));
         Self { report, world, done, style, view, motion, animation, at_ms: 0, said: None, lines }
@@ -78,7 +82,9 @@ impl<'a> Film<'a> {
     fn go_to(&mut self, moment: Moment) {
         let now_us = self.world.now_us();
         // A caption is only true at its moment.
-        self.said = None;
+        if let Some(caption) = self.said.take() {
+            self.motion.set_cue(caption.cue.clone().unlit().showing(Kind::Messages));
+        }
         self.view.tidy = false;
         if moment.at_us > now_us + AFTER_US + BEFORE_US {
             self.play(Moment::after(now_us + AFTER_US));
@@ -100,7 +106,8 @@ impl<'a> Film<'a> {
     }
 
     fn read(&mut self, caption: &'a Caption) {
-        let view = self.style.view_in(caption.layout, &self.world, &caption.showing);
+        let view = self.style.view_in(caption.layout, &self.world, &caption.cue.named);
+        self.motion.set_cue(caption.cue.clone());
         self.said = Some(caption);
         self.view = View { terms: caption.terms, tidy: true, ..view };
         let words = caption.text.split_whitespace().count() as u32;
@@ -120,11 +127,6 @@ impl<'a> Film<'a> {
     /// Adds a picture with this duration.
     fn shoot(&mut self, ms: u32) {
         let mut scene = frame(&self.world, &self.view, &mut self.motion, ms as f32 / 1_000.0);
-        if let Some(caption) = self.said {
-            // Clusters already have their names above them.
-            let shown = caption.showing.iter().filter(|shown| !matches!(shown, Target::Cluster(_)));
-            scene.shed_light(&shown.copied().collect::<Vec<_>>());
-        }
         self.write_below(&mut scene);
         self.animation.push(self.at_ms, &scene);
         self.at_ms += ms;

@@ -16,13 +16,13 @@ mod strip;
 mod time;
 
 use recraft_experiment::{Experiment, PlayOptions, export};
-use recraft_history::lesson::Layout;
+use recraft_history::lesson::{Layout, Shown};
 use recraft_scene::animate::Animation;
 use recraft_scene::board::leader_among;
 use recraft_scene::compose::still;
 use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
-use recraft_scene::view::{BoardView, Target, View};
+use recraft_scene::view::{BoardView, View, target_of};
 use recraft_script::Report;
 use recraft_script::model::Scenario;
 use recraft_script::player::Telling;
@@ -62,9 +62,10 @@ impl Style {
     }
 
     /// The view with the layout that a scenario asks for. `showing` is what its caption points at.
-    fn view_in(self, layout: Layout, world: &World, showing: &[Target]) -> View {
+    fn view_in(self, layout: Layout, world: &World, showing: &[Shown]) -> View {
         let chances = layout == Layout::Chances;
-        let captioned = leader_among(world, showing);
+        let captioned =
+            leader_among(world, &showing.iter().copied().filter_map(target_of).collect::<Vec<_>>());
         let board = BoardView { chances, captioned, ..BoardView::default() };
         View { board: (self.logs || layout != Layout::Ring).then_some(board), ..self.view() }
     }

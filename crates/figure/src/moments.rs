@@ -1,11 +1,11 @@
 //! The moments of a run that are important enough for a picture.
 
 use recraft_history::Moment;
-use recraft_history::lesson::Layout;
+use recraft_history::lesson::{Cue, Layout, Says, Shown};
 use recraft_script::Report;
+use recraft_script::lesson::script;
 use recraft_script::player::Telling;
 use recraft_sim::world::World;
-use recraft_telling::target::Target;
 use recraft_telling::words::{Importance, sentence};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -13,7 +13,7 @@ pub(crate) struct Caption {
     /// Later commands at the same time are not visible yet.
     pub(crate) at: Moment,
     pub(crate) text: String,
-    pub(crate) showing: Vec<Target>,
+    pub(crate) cue: Cue,
     pub(crate) terms: bool,
     pub(crate) layout: Layout,
 }
@@ -38,21 +38,21 @@ pub fn moment_or_end(report: &Report, at_us: Option<u64>) -> Moment {
 
 /// The captions of a scenario between two moments. If there are none, the important events become captions.
 pub(crate) fn captions(report: &Report, from_us: u64, to_us: u64) -> Vec<Caption> {
-    let said: Vec<Caption> = report
-        .told
-        .iter()
-        .filter(|told| (from_us..=to_us).contains(&told.at.at_us))
-        .filter_map(|told| match &told.what {
-            Telling::Said { text, showing, terms, layout, .. } => Some(Caption {
-                at: told.at,
+    let script = script(report.clone());
+    let mut said = Vec::new();
+    for (place, beat) in script.beats.iter().enumerate() {
+        if let Says::Caption { text, .. } = &beat.says
+            && (from_us..=to_us).contains(&beat.at.at_us)
+        {
+            said.push(Caption {
+                at: beat.at,
                 text: text.clone(),
-                showing: showing.clone(),
-                terms: *terms,
-                layout: *layout,
-            }),
-            _ => None,
-        })
-        .collect();
+                cue: script.cue_at(place),
+                terms: script.shows_terms_at(place),
+                layout: script.layout_at(place),
+            });
+        }
+    }
     if said.is_empty() { events(report, from_us, to_us) } else { said }
 }
 
@@ -70,11 +70,11 @@ fn events(report: &Report, from_us: u64, to_us: u64) -> Vec<Caption> {
             if said.importance == Importance::Major
                 && captions.last().is_none_or(|last| last.at.at_us + SAME_US < event.at_us)
             {
-                let showing = said.nodes.first().map(|&node| Target::Node(node)).into_iter().collect();
+                let named = said.nodes.first().map(|&node| Shown::Node(node)).into_iter().collect();
                 captions.push(Caption {
                     at: Moment::after(event.at_us),
                     text: said.text,
-                    showing,
+                    cue: Cue { named, ..Cue::default() },
                     terms: false,
                     layout: report.layout,
                 });

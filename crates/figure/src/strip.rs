@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use recraft_scene::animate::{Animation, Colours, document};
-use recraft_scene::compose::still;
+use recraft_scene::compose::still_at;
 use recraft_scene::palette::Ink;
 use recraft_scene::scene::{Mark, Scene, Words};
 use recraft_scene::text::wrap;
@@ -57,10 +57,11 @@ pub fn strip(report: &Report, moments: &[u64], columns: usize, title: &str, styl
         let caption = said.iter().find(|caption| caption.at.at_us == at_us);
         let moment = moment_at(report, at_us);
         done = report.run.play_to(&mut world, done, moment);
-        let view = style.view_in(report.layout_at(moment), &world, caption.map_or(&[], |it| &it.showing));
-        let mut scene = still(
+        let view = style.view_in(report.layout_at(moment), &world, caption.map_or(&[], |it| &it.cue.named));
+        let mut scene = still_at(
             &world,
             &View { terms: caption.is_some_and(|it| it.terms), tidy: caption.is_some(), ..view },
+            caption.map(|it| it.cue.clone()).unwrap_or_default(),
         );
         scene.marks.extend(time_and_text(at_us, text, (MARGIN, h + 0.7 * LETTERS), LETTERS));
         put(&scene, w * (place % columns) as f32, head + row * (place / columns) as f32);

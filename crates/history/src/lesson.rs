@@ -6,13 +6,19 @@
 //! each question. The page plays the run on its own history from beat to beat. A beat is a [`Moment`], so you can
 //! go to it from anywhere, forwards or backwards.
 
+mod cue;
+mod names;
+
 use std::fmt;
 
-use recraft_protocol::types::{ClientId, ClusterId, NodeId};
+use recraft_protocol::types::{ClientId, ClusterId, Index, NodeId};
 use recraft_sim::run::Run;
 use recraft_sim::{code_of_choice, code_of_record};
 
 use crate::Moment;
+
+pub use cue::{Cue, Kind, Kinds, Marks};
+pub use names::{Phrase, Piece, Sign, pieces, read_links};
 
 /// The parts of the course, each for different readers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -61,6 +67,7 @@ pub struct Script {
     pub end: Moment,
     /// The layout of the stage, unless a caption names another one.
     pub layout: Layout,
+    pub marks: Marks,
 }
 
 /// How the stage shows the nodes.
@@ -158,7 +165,9 @@ pub struct Beat {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Says {
     Caption {
+        /// Without the brackets of its links.
         text: String,
+        phrases: Vec<Phrase>,
         shows: Vec<Shown>,
         /// The lessons, scenarios and views that the caption names.
         see: Vec<Link>,
@@ -170,6 +179,8 @@ pub enum Says {
         choices: Vec<String>,
         /// The node that the reader is, if this is its [turn](recraft_sim::turn::Turn). The choices are then the answers of the turn.
         you: Option<NodeId>,
+        /// The kinds of marks that are its evidence. Empty if it needs them all.
+        shows: Vec<Shown>,
     },
     /// The answer to the last question.
     Answer {
@@ -187,9 +198,26 @@ pub enum Shown {
     Node(NodeId),
     Cluster(ClusterId),
     Client(ClientId),
-    /// The terms of all nodes and entries. They stay until the next caption.
-    Terms,
+    /// The entries with this letter.
+    Sign(Sign),
+    /// The entries at this index.
+    Index(Index),
+    /// All marks of a kind. They stay until the next caption.
+    Kind(Kind),
     Layout(Layout),
+}
+
+impl Shown {
+    /// The kind of marks that must be there, so that the reader can see it.
+    #[must_use]
+    pub const fn kind(self) -> Option<Kind> {
+        match self {
+            Self::Client(_) => Some(Kind::Clients),
+            Self::Sign(_) | Self::Index(_) => Some(Kind::Entries),
+            Self::Kind(kind) => Some(kind),
+            Self::Node(_) | Self::Cluster(_) | Self::Layout(_) => None,
+        }
+    }
 }
 
 /// The views of the page that a caption can open.
@@ -220,13 +248,21 @@ impl fmt::Display for Link {
     }
 }
 
-code_of_record!(Script { run, beats, end, layout });
+code_of_record!(Script { run, beats, end, layout, marks });
 code_of_record!(Beat { at, says });
 code_of_choice!(Says {
-    0 => Caption { text, shows, see },
-    1 => Question { text, choices, you },
+    0 => Caption { text, phrases, shows, see },
+    1 => Question { text, choices, you, shows },
     2 => Answer { text, because, whys },
 });
 code_of_choice!(Link { 0 => Lesson(name), 1 => Scenario(name), 2 => View(name), 3 => SideRoad { name, button } });
-code_of_choice!(Shown { 0 => Node(node), 1 => Cluster(cluster), 2 => Client(client), 3 => Terms, 4 => Layout(layout) });
+code_of_choice!(Shown {
+    0 => Node(node),
+    1 => Cluster(cluster),
+    2 => Client(client),
+    3 => Kind(kind),
+    4 => Layout(layout),
+    5 => Sign(sign),
+    6 => Index(index),
+});
 code_of_choice!(Layout { 0 => Ring, 1 => Logs, 2 => Chances });

@@ -8,10 +8,7 @@ use std::error::Error;
 use std::fs;
 use std::path::Path;
 
-use recraft_history::lesson::Layout;
 use recraft_scene::svg::svg;
-use recraft_scene::view::BoardView;
-use recraft_script::library::Entry;
 
 #[path = "../tests/scene/steps.rs"]
 mod steps;
@@ -19,17 +16,10 @@ mod steps;
 fn main() -> Result<(), Box<dyn Error>> {
     let folder = std::env::args().nth(1).ok_or("say into which folder")?;
     let names: Vec<String> = std::env::args().skip(2).collect();
-    let entries = Entry::all();
     let mut written = BTreeSet::new();
     for mut step in
         steps::all().filter(|step| names.is_empty() || names.iter().any(|name| step.name.contains(name)))
     {
-        let (name, number) = step.name.rsplit_once('.').ok_or("a step has no number")?;
-        if let Some(entry) = entries.iter().find(|entry| entry.name() == name && !entry.is_earlier()) {
-            let layout = entry.lesson().script.layout_at(number.parse::<usize>()? - 1);
-            let board = BoardView { chances: layout == Layout::Chances, ..BoardView::default() };
-            step.view.board = (layout != Layout::Ring).then_some(board);
-        }
         // Two folders can have scenarios of the same name.
         if !written.insert(step.name.clone()) {
             step.name.insert_str(0, "second-");

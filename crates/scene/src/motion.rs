@@ -8,6 +8,7 @@
 //! draw another frame. With reduced motion, everything arrives immediately, and the old picture fades out
 //! ([`Motion::fade`]).
 
+use recraft_history::lesson::Cue;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, ClusterId, Epoch, NodeId};
 use recraft_sim::flight::FlightId;
@@ -100,6 +101,10 @@ impl Eye {
     }
 }
 
+/// The length of one pulse in seconds, and the number of pulses.
+const PULSE_S: f32 = 0.9;
+const PULSES: f32 = 3.0;
+
 /// The moving outline of a group.
 type Hull = Travel<11>;
 
@@ -139,6 +144,9 @@ pub struct Motion {
     chosen: Option<String>,
     /// The lines of the user's own cuts, as shares of the stage.
     drawn: Vec<(Point, Point)>,
+    cue: Cue,
+    /// How long the reader has pointed at a name in the caption, in seconds.
+    pointed_s: f32,
 }
 
 impl Motion {
@@ -150,12 +158,13 @@ impl Motion {
 
     /// Lets `dt_s` seconds of real time pass, and moves everything towards its new place.
     pub(crate) fn advance(&mut self, world: &World, view: &View, dt_s: f32) {
-        self.advance_to(&RunSource::new(world, None, None, view).subject(), view, dt_s);
+        let source = RunSource::new(world, None, self, view);
+        self.advance_to(&source.subject(), view, dt_s);
     }
 
     /// Moves everything to its place immediately. Use this for still pictures, and after a jump in time.
     pub fn jump(&mut self, world: &World, view: &View) {
-        *self = Self::new();
+        *self = Self { cue: std::mem::take(&mut self.cue), ..Self::new() };
         self.advance(world, view, 0.0);
     }
 
@@ -209,8 +218,34 @@ impl Motion {
         self.scroll_logs(subject, dt);
         self.move_clients(dt_place);
         self.let_losses_fade(subject, if self.begun { real } else { 0.0 });
+        self.let_pulse(view, real);
         self.begun = true;
         self.let_fade(fades && before == self.eye.camera(), real);
+    }
+
+    /// Takes what the present step of a lesson asks of the picture.
+    pub fn set_cue(&mut self, cue: Cue) {
+        if cue.pointed != self.cue.pointed {
+            self.pointed_s = 0.0;
+        }
+        self.cue = cue;
+    }
+
+    pub(crate) const fn cue(&self) -> &Cue {
+        &self.cue
+    }
+
+    /// How far the halo of the thing at which the reader points has swollen, from 0 to 1.
+    pub(crate) fn pulse(&self) -> f32 {
+        (std::f32::consts::PI * self.pointed_s / PULSE_S).sin().powi(2)
+    }
+
+    /// A halo pulses a few times and then rests, so that a name with the focus does not keep the page busy.
+    fn let_pulse(&mut self, view: &View, dt: f32) {
+        if self.cue.pointed.is_some() && !view.reduced_motion && self.pointed_s < PULSES * PULSE_S {
+            self.pointed_s = (self.pointed_s + dt).min(PULSES * PULSE_S);
+            self.unsettled = true;
+        }
     }
 
     /// Lets the nodes show this key, too. If they do so already, they stop.

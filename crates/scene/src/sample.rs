@@ -21,7 +21,14 @@ use recraft_telling::words::legend::Mark as Sign;
 #[must_use]
 pub(crate) fn sample(sign: Sign, hue: u16, theme: Theme, size: f32) -> Scene {
     let sampler = Sampler { hue, size };
-    Scene { width: size, height: size, theme, unit: size * 0.4, marks: sampler.marks(sign) }
+    Scene {
+        width: size,
+        height: size,
+        theme,
+        unit: size * 0.4,
+        marks: sampler.marks(sign),
+        ..Scene::default()
+    }
 }
 
 struct Sampler {

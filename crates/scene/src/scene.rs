@@ -6,15 +6,17 @@
 
 mod board;
 mod find;
+mod hush;
 mod layers;
-mod lesson;
+mod light;
 mod room;
 mod signs;
 
 pub use board::{Band, BoardCell, BoardMark, CellKind, CheckMark, Crown, RowMark, Symbol, Values, VotesMark};
-pub use lesson::{Spot, SpotShape};
+pub use light::Light;
 pub(crate) use room::BOLD;
 
+use recraft_history::lesson::Cue;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, Term};
 use recraft_sim::flight::FlightId;
 
@@ -33,6 +35,9 @@ pub struct Scene {
     pub unit: f32,
     /// The marks on the stage. Later marks cover earlier ones.
     pub marks: Vec<Mark>,
+    /// What the caption asks of this picture.
+    pub cue: Cue,
+    pub light: Light,
 }
 
 /// An item on the stage.
@@ -53,7 +58,7 @@ pub enum Mark {
     Swarm(Swarm),
     Flight(FlightMark),
     Trace(Trace),
-    Spot(Spot),
+    Halo(Halo),
     Keys(Keys),
     Title(Title),
     Bridge(Bridge),
@@ -113,6 +118,23 @@ pub struct JointMark {
     pub stops: bool,
     /// The text size.
     pub size: f32,
+}
+
+/// A soft edge around something that a caption names.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Halo {
+    pub shape: HaloShape,
+    pub ink: Ink,
+    pub width: f32,
+    /// The opacity, from 0 to 1.
+    pub alpha: f32,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum HaloShape {
+    Circle { at: Point, radius: f32 },
+    Frame(Rect),
+    Outline(Vec<Point>),
 }
 
 /// The lines along which a cluster splits.

@@ -1,5 +1,6 @@
 //! The settings of the picture: its size, the selection, and the number of labels.
 
+use recraft_history::lesson::Shown;
 use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_sim::flight::FlightId;
 pub use recraft_telling::target::Target;
@@ -122,5 +123,16 @@ impl View {
     #[must_use]
     pub fn sized(width: f32, height: f32) -> Self {
         Self { width, height, captions: true, ..Self::default() }
+    }
+}
+
+/// The item that you can select, if a caption names one.
+#[must_use]
+pub const fn target_of(shown: Shown) -> Option<Target> {
+    match shown {
+        Shown::Node(node) => Some(Target::Node(node)),
+        Shown::Cluster(cluster) => Some(Target::Cluster(cluster)),
+        Shown::Client(client) => Some(Target::Client(client)),
+        Shown::Sign(_) | Shown::Index(_) | Shown::Kind(_) | Shown::Layout(_) => None,
     }
 }

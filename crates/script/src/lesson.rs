@@ -2,7 +2,6 @@
 
 use recraft_history::Moment;
 use recraft_history::lesson::{Beat, Layout, Says, Script, Shown};
-use recraft_telling::target::Target;
 
 use crate::model::{Instruction, Step};
 use crate::player::{Report, Telling, Told};
@@ -21,23 +20,23 @@ const PLAYS_S: usize = 5;
 pub fn script(report: Report) -> Script {
     let end = Moment { at_us: report.world.now_us(), given: report.run.commands.len() };
     let beats = report.told.into_iter().flat_map(|told| beats_of(told, report.layout));
-    Script { beats: beats.collect(), run: report.run, end, layout: report.layout }
+    Script { beats: beats.collect(), run: report.run, end, layout: report.layout, marks: report.marks }
 }
 
 /// The beats of a caption, question or answer. A question that contains its answer becomes two beats, so that
 /// students have time to think.
 fn beats_of(told: Told, usual: Layout) -> Vec<Beat> {
     let says = match told.what {
-        Telling::Said { text, showing, terms, layout, see } => {
-            let shows = showing.into_iter().filter_map(shown).chain(terms.then_some(Shown::Terms));
-            let shows = shows.chain((layout != usual).then_some(Shown::Layout(layout)));
-            vec![Says::Caption { text, shows: shows.collect(), see }]
+        Telling::Said { text, phrases, showing, layout, see } => {
+            let shows = showing.into_iter().chain((layout != usual).then_some(Shown::Layout(layout)));
+            vec![Says::Caption { text, phrases, shows: shows.collect(), see }]
         }
         Telling::Asked(question) => {
             let choices = question.choices.into_iter().map(|choice| choice.text).collect();
             let because = question.because;
             let answer = question.answer.map(|text| Says::Answer { text, because, whys: Vec::new() });
-            [Says::Question { text: question.text, choices, you: question.you }]
+            let shows = question.showing.into_iter().map(Shown::Kind).collect();
+            [Says::Question { text: question.text, choices, you: question.you, shows }]
                 .into_iter()
                 .chain(answer)
                 .collect()
@@ -46,15 +45,6 @@ fn beats_of(told: Told, usual: Layout) -> Vec<Beat> {
         Telling::Expected(_) | Telling::Failed(_) => Vec::new(),
     };
     says.into_iter().map(|says| Beat { at: told.at, says }).collect()
-}
-
-fn shown(target: Target) -> Option<Shown> {
-    match target {
-        Target::Node(node) => Some(Shown::Node(node)),
-        Target::Cluster(cluster) => Some(Shown::Cluster(cluster)),
-        Target::Client(client) => Some(Shown::Client(client)),
-        Target::Flight(_) | Target::Entry(..) | Target::Event(_) => None,
-    }
 }
 
 /// How many beats these steps have.

@@ -13,7 +13,7 @@ use std::cell::RefCell;
 
 use recraft_checks::{Property, Violation};
 use recraft_history::Moment;
-use recraft_history::lesson::{Layout, Link};
+use recraft_history::lesson::{self, Kind, Layout, Link, Marks, Phrase, read_links};
 use recraft_history::measure::Meter;
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::NodeId;
@@ -21,7 +21,6 @@ use recraft_sim::command::{Command, CommandError, TimedCommand};
 use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
 use recraft_sim::world::World;
-use recraft_telling::target::Target;
 use recraft_words::t;
 
 use crate::check::{check, is_request, last_refusal};
@@ -41,10 +40,10 @@ pub struct Told {
 #[derive(Clone, Debug, PartialEq)]
 pub enum Telling {
     Said {
+        /// Without the brackets of its links.
         text: String,
-        showing: Vec<Target>,
-        /// Whether the stage shows the terms of all nodes and entries.
-        terms: bool,
+        phrases: Vec<Phrase>,
+        showing: Vec<lesson::Shown>,
         layout: Layout,
         /// The lessons and scenarios that the reader can open from here.
         see: Vec<Link>,
@@ -133,6 +132,7 @@ pub struct Report {
     pub measured: Option<Measured>,
     /// The layout of the stage, unless a caption names another one.
     pub layout: Layout,
+    pub marks: Marks,
 }
 
 impl Report {
@@ -266,6 +266,7 @@ impl<'a> Player<'a> {
             told,
             names,
             layout: scenario.layout,
+            marks: if scenario.shows_only_named { Marks::Named(scenario.kept.clone()) } else { Marks::All },
             measured: None,
         }
     }
@@ -309,14 +310,16 @@ impl<'a> Player<'a> {
             Instruction::You(who) => self.you = who.as_ref().map(|who| self.node(who)).transpose()?,
             Instruction::Say(caption) => {
                 let showing = caption.showing.iter().filter_map(|shown| self.target(shown));
-                let showing = showing.collect::<Result<_, _>>()?;
-                let terms = self.scenario.shows_terms || caption.showing.contains(&Shown::Terms);
-                let text = self.with_names(&caption.text);
+                let mut showing = showing.collect::<Result<Vec<_>, _>>()?;
+                if self.scenario.kept.contains(&Kind::Terms) {
+                    showing.push(lesson::Shown::Kind(Kind::Terms));
+                }
+                let (text, phrases) = read_links(&self.with_names(&caption.text));
                 let see = caption.see.clone();
                 let named =
                     |shown: &Shown| if let Shown::Layout(layout) = shown { Some(*layout) } else { None };
                 let layout = caption.showing.iter().find_map(named).unwrap_or(self.scenario.layout);
-                self.tell(line, Telling::Said { text, showing, terms, layout, see });
+                self.tell(line, Telling::Said { text, phrases, showing, layout, see });
             }
             Instruction::Ask(question) => {
                 let asked = self.offer(question)?;
@@ -455,12 +458,14 @@ impl<'a> Player<'a> {
         Ok(true)
     }
 
-    fn target(&self, shown: &Shown) -> Option<Result<Target, String>> {
+    fn target(&self, shown: &Shown) -> Option<Result<lesson::Shown, String>> {
         Some(match shown {
-            Shown::Node(who) => self.node(who).map(Target::Node),
-            Shown::Cluster(cluster) => Ok(Target::Cluster(*cluster)),
-            Shown::Client(client) => Ok(Target::Client(*client)),
-            Shown::Terms | Shown::Layout(_) => return None,
+            Shown::Node(who) => self.node(who).map(lesson::Shown::Node),
+            Shown::Cluster(cluster) => Ok(lesson::Shown::Cluster(*cluster)),
+            Shown::Client(client) => Ok(lesson::Shown::Client(*client)),
+            Shown::Index(index) => Ok(lesson::Shown::Index(*index)),
+            Shown::Kind(kind) => Ok(lesson::Shown::Kind(*kind)),
+            Shown::Layout(_) => return None,
         })
     }
 

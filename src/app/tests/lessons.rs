@@ -5,10 +5,6 @@ use std::rc::Rc;
 
 use recraft_history::lesson::{Lesson, Link, Says};
 use recraft_protocol::types::NodeId;
-use recraft_scene::compose::frame;
-use recraft_scene::motion::Motion;
-use recraft_scene::scene::{Hull, Mark};
-use recraft_scene::view::View;
 
 use super::suggestions;
 use crate::features::lessons::course::english;
@@ -329,31 +325,6 @@ fn the_letters_of_figure_3_are_on_the_timeline_and_go_to_their_captions() {
     }
 }
 
-#[test]
-fn everything_that_a_caption_shows_is_marked_on_the_stage() {
-    let mut missing = Vec::new();
-    for lesson in english() {
-        let mut session = begin(&lesson);
-        for place in 0..lesson.script.beats.len() {
-            session.act(Action::Lesson(LessonStep::To(place)));
-            let (view, shows) = (View::sized(1000.0, 500.0), card(&session).shows());
-            let mut scene = frame(session.world(), &view, &mut Motion::new(), 0.0);
-            scene.shed_light(&shows);
-            let marked = scene.marks.iter().filter(|mark| matches!(mark, Mark::Spot(_))).count();
-            // If a caption shows all nodes or all clusters, there is nothing to point at.
-            let nodes = shows.iter().filter(|shown| matches!(shown, Selection::Node(_))).count();
-            let clusters = shows.iter().filter(|shown| matches!(shown, Selection::Cluster(_))).count();
-            let is_shown = |hull: &Hull| shows.contains(&Selection::Cluster(hull.cluster));
-            let everything = if nodes == scene.nodes().count() { nodes } else { 0 }
-                + if scene.hulls().all(is_shown) { clusters } else { 0 };
-            if marked + everything != shows.len() {
-                missing.push(format!("{} {}: {marked} of {shows:?}", lesson.name, place + 1));
-            }
-        }
-    }
-    assert_eq!(missing, Vec::<String>::new());
-}
-
 /// Plays a lesson up to its side road, and then to the first page of the side road.
 fn on_side_road(session: &mut Session) -> usize {
     let next_step = Action::Lesson(LessonStep::Next);
@@ -465,7 +436,8 @@ fn a_key_never_contradicts_the_number_in_its_answer() {
         let mut lesson = (*lesson_2()).clone();
         let choices: Vec<String> = choices.iter().map(|&choice| choice.to_owned()).collect();
         let places = 0..choices.len();
-        lesson.script.beats[0].says = Says::Question { text: String::new(), choices, you: None };
+        lesson.script.beats[0].says =
+            Says::Question { text: String::new(), choices, you: None, shows: Vec::new() };
         let card = card(&begin(&Rc::new(lesson)));
         places.filter_map(|place| card.key_of(place)).collect::<String>()
     };

@@ -149,13 +149,12 @@ impl Stage {
 fn scene_of(session: &Session, view: &View, motion: &mut Motion, seconds: f32) -> Scene {
     let world = session.world();
     let proposal = session.draft().map(|draft| draft.proposal(world));
-    let mut scene = frame_with(world, proposal.as_ref(), view, motion, seconds);
     // The card of the session, not the one in the panels: the panels change only after this picture.
-    if let Some(card) = session.lesson() {
-        scene.shed_light(&card.shows());
-        if card.is_open() {
-            scene.hush();
-        }
+    let card = session.lesson();
+    motion.set_cue(card.as_ref().map(LessonCard::cue).unwrap_or_default());
+    let mut scene = frame_with(world, proposal.as_ref(), view, motion, seconds);
+    if card.is_some_and(|card| card.is_open()) {
+        scene.hush();
     }
     scene
 }

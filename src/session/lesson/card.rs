@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Beat, Lesson, Link, Says, Shown};
+use recraft_history::lesson::{Beat, Cue, Kind, Lesson, Link, Says};
+use recraft_scene::view::target_of;
 use recraft_sim::command::Command;
 
 use crate::session::{Selection, Session};
@@ -62,22 +63,25 @@ impl LessonCard {
 
     /// The items that the caption is about.
     pub fn shows(&self) -> Vec<Selection> {
-        match self.says() {
-            Some(Says::Caption { shows, .. }) if !self.is_between => {
-                shows.iter().copied().filter_map(target).collect()
-            }
-            _ => Vec::new(),
+        self.cue().named.into_iter().filter_map(target_of).collect()
+    }
+
+    /// What this step asks of the picture.
+    pub fn cue(&self) -> Cue {
+        let script = &self.lesson.script;
+        if self.left {
+            // The reader must see what their own faults cause.
+            script.cue_after(self.place).showing(Kind::Votes)
+        } else if self.is_between || (self.moving && self.asks()) {
+            script.cue_after(self.place)
+        } else {
+            script.cue_at(self.place)
         }
     }
 
     /// Whether the latest caption asks for the terms of all nodes and entries.
     pub fn shows_terms(&self) -> bool {
-        let mut beats = self.lesson.script.beats.iter().take(self.place + 1).rev();
-        let latest = beats.find_map(|beat| match &beat.says {
-            Says::Caption { shows, .. } => Some(shows),
-            _ => None,
-        });
-        latest.is_some_and(|shows| shows.contains(&Shown::Terms))
+        self.lesson.script.shows_terms_at(self.place)
     }
 
     /// The possible answers, while the card shows a question or its answer.
@@ -163,14 +167,5 @@ impl Session {
             task: self.origin.task.as_ref().map(|task| task.text().into()),
             fork: player.home.as_ref().map(|home| home.fork()),
         })
-    }
-}
-
-const fn target(shown: Shown) -> Option<Selection> {
-    match shown {
-        Shown::Node(node) => Some(Selection::Node(node)),
-        Shown::Cluster(cluster) => Some(Selection::Cluster(cluster)),
-        Shown::Client(client) => Some(Selection::Client(client)),
-        Shown::Terms | Shown::Layout(_) => None,
     }
 }

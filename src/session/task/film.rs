@@ -42,9 +42,11 @@ impl Session {
                 None => {}
             }
         }
-        let says = || Says::Caption { text: String::new(), shows: Vec::new(), see: Vec::new() };
+        let says =
+            || Says::Caption { text: String::new(), phrases: Vec::new(), shows: Vec::new(), see: Vec::new() };
         let beats = steps.into_iter().map(|at| Beat { at, says: says() }).collect();
-        let lesson = Lesson::of(Script { run, beats, end, layout: Default::default() });
+        let lesson =
+            Lesson::of(Script { run, beats, end, layout: Default::default(), marks: Default::default() });
         self.player = Some(LessonPlayer::film(Rc::new(lesson), self.history.branch().id()));
         self.playback.speed = Speed::default();
         self.history.seek(begins);

@@ -79,7 +79,7 @@ impl Animation {
             let (name, anchor) = identity(&mark);
             let key = keys.next(name);
             let is_message = matches!(mark, Mark::Flight(_) | Mark::Swarm(_));
-            let single = Scene { marks: vec![mark], ..*scene };
+            let single = scene.with_only(vec![mark]);
             let shapes = record(&single, anchor);
             if shapes.is_empty() {
                 continue;
@@ -236,7 +236,7 @@ fn identity(mark: &Mark) -> (String, Point) {
         Mark::Changed(..) | Mark::Wait(_) => (format!("{:?}", discriminant(mark)), Point::default()),
         Mark::Region(..) => ("region".to_owned(), Point::default()),
         Mark::Words(words) => (format!("words {}", words.text), words.at),
-        Mark::Seam(_) | Mark::Cut(_) | Mark::Trace(_) | Mark::Spot(_) | Mark::Switch(..) => {
+        Mark::Seam(_) | Mark::Cut(_) | Mark::Trace(_) | Mark::Halo(_) | Mark::Switch(..) => {
             (format!("{:?}", discriminant(mark)), Point::default())
         }
     }

@@ -15,7 +15,7 @@ pub(super) fn as_one_node_knows_it(
     view: &View,
     motion: &Motion,
 ) -> Scene {
-    let mut scene = Scene::new(view, motion.seen().radius);
+    let mut scene = Scene::lit(subject, view, motion.seen().radius);
     board.draw(motion.seen(), view, &|node| motion.row_of(node), &mut scene);
     nodes::nodes(subject, view, motion, &mut scene);
     scene.leave_only_names(motion.seen());

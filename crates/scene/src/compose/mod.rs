@@ -12,6 +12,7 @@ mod clients;
 mod crowd;
 mod cut;
 mod flights;
+mod halos;
 mod headers;
 mod hulls;
 mod joint;
@@ -26,6 +27,7 @@ mod remnants;
 mod traces;
 mod ways;
 
+use recraft_history::lesson::Cue;
 use recraft_sim::world::World;
 
 use crate::board::Board;
@@ -44,6 +46,14 @@ pub fn still(world: &World, view: &View) -> Scene {
     frame(world, view, &mut Motion::new(), 0.0)
 }
 
+/// The same picture at a step of a lesson.
+#[must_use]
+pub fn still_at(world: &World, view: &View, cue: Cue) -> Scene {
+    let mut motion = Motion::new();
+    motion.set_cue(cue);
+    frame(world, view, &mut motion, 0.0)
+}
+
 /// Lets `dt_s` seconds of real time pass, and draws the picture. The page calls this once for each frame.
 /// `view` has the settings, and `motion` has the present places.
 #[must_use]
@@ -60,7 +70,7 @@ pub fn frame_with(
     motion: &mut Motion,
     dt_s: f32,
 ) -> Scene {
-    let source = RunSource::new(world, proposal, motion.chosen_key(), view);
+    let source = RunSource::new(world, proposal, motion, view);
     compose(&source.subject(), view, motion, dt_s)
 }
 
@@ -75,17 +85,19 @@ pub fn logged(moment: &Logged<'_>, view: &View) -> Scene {
 
 fn compose(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> Scene {
     motion.advance_to(subject, view, dt_s);
-    match (&subject.board, &subject.viewpoint) {
+    let mut scene = match (&subject.board, &subject.viewpoint) {
         (Some(board), Some(viewpoint)) => {
             alone::as_one_node_knows_it(subject, board, viewpoint, view, motion)
         }
         (Some(board), None) => on_board(subject, board, view, motion),
         (None, _) => in_rings(subject, view, motion, dt_s),
-    }
+    };
+    halos::halos(motion.pulse(), &mut scene);
+    scene
 }
 
 fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> Scene {
-    let mut scene = Scene::new(view, motion.seen().radius);
+    let mut scene = Scene::lit(subject, view, motion.seen().radius);
     let division = cut::Division::of(subject, motion, scene.unit);
     hulls::hulls(subject, view, motion, division.as_ref(), &mut scene);
     remnants::remnants(subject, motion, &mut scene);
@@ -119,7 +131,7 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
 
 /// The picture with the logs as rows.
 fn on_board(subject: &Subject, board: &Board, view: &View, motion: &Motion) -> Scene {
-    let mut scene = Scene::new(view, motion.seen().radius);
+    let mut scene = Scene::lit(subject, view, motion.seen().radius);
     board.draw(motion.seen(), view, &|node| motion.row_of(node), &mut scene);
     lines::cut_links(&board.cut_links, motion, &mut scene);
     nodes::nodes(subject, view, motion, &mut scene);

@@ -3,31 +3,35 @@
 use crate::geometry::Rect;
 use crate::layout::LEAST_LETTERS;
 use crate::palette::{Ink, Tone};
-use crate::scene::{BOLD, Hull, Mark, Remnant, Seam, Spot, SpotShape};
+use crate::scene::{BOLD, Hull, Mark, Remnant, Scene, Seam};
 use crate::text::width;
 
-use super::{Brush, Face, Stroke};
+use super::{Brush, Face, Faint, Stroke};
 
 /// Draws all hulls: first their lines, then their backgrounds. So clusters that merge have one common line
 /// around them.
-pub(super) fn hulls(marks: &[Mark], unit: f32, brush: &mut dyn Brush) {
-    let all = || marks.iter().filter_map(|mark| if let Mark::Hull(hull) = mark { Some(hull) } else { None });
-    let line = (0.037 * unit).max(2.0);
-    for hull in all() {
-        edge(hull, line, brush);
-    }
-    for hull in all() {
+pub(super) fn hulls(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {
+    let line = (0.037 * scene.unit).max(2.0);
+    let mut each = |paint: &dyn Fn(&Hull, &mut dyn Brush)| {
+        for mark in marks {
+            if let Mark::Hull(hull) = mark {
+                Faint::when(scene.steps_back(mark), brush, |brush| paint(hull, brush));
+            }
+        }
+    };
+    each(&|hull, brush| edge(hull, line, brush));
+    each(&|hull, brush| {
         brush.begin();
         brush.smooth(&hull.outline);
         brush.fill(Ink::cluster(hull.hue, 2, Tone::Tint), 1.0);
-    }
-    for hull in all() {
+    });
+    each(&|hull, brush| {
         if !hull.idle.is_empty() {
             brush.begin();
             hull.idle.iter().for_each(|part| brush.polygon(part));
             brush.fill(Ink::Idle, 1.0);
         }
-    }
+    });
 }
 
 /// The line around a hull. The background covers its inner half.
@@ -77,14 +81,4 @@ pub(super) fn seam(seam: &Seam, unit: f32, brush: &mut dyn Brush) {
         brush.line(from, to);
     }
     brush.stroke(if seam.agreed { stroke } else { stroke.dashed(2.5 * width_of_line, 2.5 * width_of_line) });
-}
-
-/// A ring around an item that a caption is about. It is dotted, and the ring of the selection is solid.
-pub(super) fn spot(spot: &Spot, brush: &mut dyn Brush) {
-    brush.begin();
-    match &spot.shape {
-        SpotShape::Circle(middle, radius) => brush.circle(*middle, *radius),
-        SpotShape::Outline(outline) => brush.smooth(outline),
-    }
-    brush.stroke(Stroke::new(Ink::Accent, spot.width).dashed(0.5 * spot.width, 1.7 * spot.width));
 }

@@ -6,7 +6,9 @@
 
 mod board;
 mod clients;
+mod faint;
 mod glyphs;
+mod halos;
 mod headers;
 mod hulls;
 mod lines;
@@ -16,6 +18,7 @@ mod regions;
 mod things;
 mod words;
 
+use faint::Faint;
 pub(crate) use logs::diamond;
 
 use std::f32::consts::TAU;
@@ -251,31 +254,39 @@ fn draw(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {
     };
     for marks in marks.chunk_by(is_group) {
         match &marks[0] {
-            Mark::Hull(_) => hulls::hulls(marks, scene.unit, brush),
-            Mark::Board(mark) => board::mark(mark, brush),
-            Mark::Remnant(remnant) => hulls::remnant(remnant, brush),
-            Mark::Joint(joint) => headers::joint(joint, brush),
-            Mark::Seam(seam) => hulls::seam(seam, scene.unit, brush),
-            Mark::Region(frame, is_down) => regions::region(*frame, *is_down, brush),
-            Mark::Cut(cut) => lines::cut(cut, brush),
-            Mark::Link(link) => lines::link(link, scene.unit, brush),
-            Mark::Strip(strip) => logs::strip(strip, brush),
-            Mark::Node(_) => nodes::nodes(marks, brush),
-            Mark::Client(client) => clients::client(client, brush),
-            Mark::Swarm(swarm) => glyphs::swarm(swarm, brush),
-            Mark::Flight(flight) => glyphs::flight(flight, brush),
-            Mark::Spot(spot) => hulls::spot(spot, brush),
-            Mark::Trace(trace) => lines::trace(trace, brush),
-            Mark::Keys(keys) => headers::keys(keys, brush),
-            Mark::Title(title) => headers::title(title, brush),
-            Mark::Bridge(bridge) => headers::bridge(bridge, brush),
-            Mark::Pips(pips) => words::pips(pips, brush),
-            Mark::Words(said) => words::words(said, brush),
-            Mark::Broken(broken) => things::broken(broken, brush),
-            Mark::Loose(loose) => things::loose(loose, brush),
-            Mark::Changed(at, radius) => brush.ring(*at, *radius, Stroke::new(Ink::Text, 2.5)),
-            Mark::Wait(wait) => words::wait(wait, brush),
-            Mark::Switch(at, size) => words::switch(*at, *size, brush),
+            Mark::Hull(_) => hulls::hulls(scene, marks, brush),
+            Mark::Node(_) => nodes::nodes(scene, marks, brush),
+            mark => Faint::when(scene.steps_back(mark), brush, |brush| draw_single(scene, mark, brush)),
         }
+    }
+}
+
+fn draw_single(scene: &Scene, mark: &Mark, brush: &mut dyn Brush) {
+    match mark {
+        Mark::Hull(_) => hulls::hulls(scene, std::slice::from_ref(mark), brush),
+        Mark::Board(mark) => board::mark(mark, brush),
+        Mark::Remnant(remnant) => hulls::remnant(remnant, brush),
+        Mark::Joint(joint) => headers::joint(joint, brush),
+        Mark::Seam(seam) => hulls::seam(seam, scene.unit, brush),
+        Mark::Region(frame, is_down) => regions::region(*frame, *is_down, brush),
+        Mark::Cut(cut) => lines::cut(cut, brush),
+        Mark::Link(link) => lines::link(link, scene.unit, brush),
+        Mark::Strip(strip) => logs::strip(strip, brush),
+        Mark::Node(_) => nodes::nodes(scene, std::slice::from_ref(mark), brush),
+        Mark::Client(client) => clients::client(client, brush),
+        Mark::Swarm(swarm) => glyphs::swarm(swarm, brush),
+        Mark::Flight(flight) => glyphs::flight(flight, brush),
+        Mark::Halo(halo) => halos::halo(halo, brush),
+        Mark::Trace(trace) => lines::trace(trace, brush),
+        Mark::Keys(keys) => headers::keys(keys, brush),
+        Mark::Title(title) => headers::title(title, brush),
+        Mark::Bridge(bridge) => headers::bridge(bridge, brush),
+        Mark::Pips(pips) => words::pips(pips, brush),
+        Mark::Words(said) => words::words(said, brush),
+        Mark::Broken(broken) => things::broken(broken, brush),
+        Mark::Loose(loose) => things::loose(loose, brush),
+        Mark::Changed(at, radius) => brush.ring(*at, *radius, Stroke::new(Ink::Text, 2.5)),
+        Mark::Wait(wait) => words::wait(wait, brush),
+        Mark::Switch(at, size) => words::switch(*at, *size, brush),
     }
 }

@@ -7,12 +7,12 @@ use recraft_words::t;
 use crate::geometry::{Point, Rect, pt};
 use crate::layout::LEAST_LETTERS;
 use crate::palette::{Ink, Tone};
-use crate::scene::{Face, Mark, NodeMark};
+use crate::scene::{Face, Mark, NodeMark, Scene};
 use crate::text::width;
 use crate::thing::{Presence, Thing};
 
 use super::things::{self, Place};
-use super::{Brush, Face as Lettering, Stroke};
+use super::{Brush, Face as Lettering, Faint, Stroke};
 
 /// The width of the ring for the timer, and of the ring for the votes, in radii.
 const TIMER: f32 = 0.07;
@@ -31,10 +31,11 @@ const SEPARATE: usize = 12;
 /// Draws all nodes. If there are many, all shapes of followers with the same style are in one path. This is
 /// faster, because a change of style costs more than a disc. Most nodes are followers. Nodes do not
 /// overlap, so their order does not matter.
-pub(super) fn nodes(marks: &[Mark], brush: &mut dyn Brush) {
+pub(super) fn nodes(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {
+    let is_crowd = marks.len() > SEPARATE && !scene.light.dims();
     let all = marks.iter().filter_map(|mark| if let Mark::Node(node) = mark { Some(node) } else { None });
     let (mut followers, others): (Vec<&NodeMark>, Vec<&NodeMark>) =
-        all.partition(|node| marks.len() > SEPARATE && node.face == Face::Follower);
+        all.partition(|node| is_crowd && node.face == Face::Follower);
     followers.sort_by_key(|node| style(node));
     followers.iter().for_each(|node| halo(node, brush));
     rings(&followers, brush);
@@ -42,7 +43,7 @@ pub(super) fn nodes(marks: &[Mark], brush: &mut dyn Brush) {
         letters(follower, name_ink(follower), brush);
     }
     for other in others {
-        node(other, brush);
+        Faint::when(scene.light.node_steps_back(other.id), brush, |brush| node(other, brush));
     }
 }
 

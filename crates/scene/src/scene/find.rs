@@ -3,17 +3,29 @@
 use recraft_protocol::types::NodeId;
 
 use crate::geometry::Rect;
+use crate::subject::Subject;
 use crate::view::{Target, View};
 
 use super::{
-    Bridge, ClientMark, FlightMark, Hull, JointMark, Keys, Link, Mark, NodeMark, Remnant, Scene, Seam, Speck,
-    Strip, Title, Words,
+    Bridge, ClientMark, FlightMark, Hull, JointMark, Keys, Light, Link, Mark, NodeMark, Remnant, Scene, Seam,
+    Speck, Strip, Title, Words,
 };
 
 impl Scene {
     /// An empty stage. `unit` is the radius of a member's ring.
-    pub(crate) const fn new(view: &View, unit: f32) -> Self {
-        Self { width: view.width, height: view.height, theme: view.theme, unit, marks: Vec::new() }
+    pub(crate) fn new(view: &View, unit: f32) -> Self {
+        Self { width: view.width, height: view.height, theme: view.theme, unit, ..Self::default() }
+    }
+
+    /// An empty stage in the light of the subject's caption.
+    pub(crate) fn lit(subject: &Subject, view: &View, unit: f32) -> Self {
+        Self { cue: subject.cue.clone(), light: Light::of(subject, view), ..Self::new(view, unit) }
+    }
+
+    /// The same stage in the same light, with only these marks.
+    #[must_use]
+    pub fn with_only(&self, marks: Vec<Mark>) -> Self {
+        Self { marks, cue: self.cue.clone(), light: self.light.clone(), ..*self }
     }
 
     /// The whole stage.

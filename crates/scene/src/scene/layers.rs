@@ -55,6 +55,7 @@ impl Scene {
         };
         (self.width, self.height, self.theme) == (other.width, other.height, other.theme)
             && self.unit == other.unit
+            && (&self.cue, &self.light) == (&other.cue, &other.light)
             && same(own.ground, others.ground)
             && same(own.nodes, others.nodes)
     }

@@ -51,7 +51,7 @@ fn add(signs: &mut SmallSet<Sign>, mark: &Mark) {
         Mark::Pips(_) => _ = signs.insert(Sign::Pips),
         // These marks point at other items, or explain themselves with a text.
         Mark::Trace(_)
-        | Mark::Spot(_)
+        | Mark::Halo(_)
         | Mark::Title(_)
         | Mark::Words(_)
         | Mark::Region(..)

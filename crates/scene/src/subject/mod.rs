@@ -11,6 +11,7 @@
 pub(crate) mod of_log;
 pub(crate) mod of_run;
 
+use recraft_history::lesson::Cue;
 use recraft_protocol::keys::{Key, KeyRanges};
 use recraft_protocol::types::{ClientId, ClusterId, Epoch, Index, NodeId, NodeSet, Term};
 use recraft_sim::environment::Environment;
@@ -69,6 +70,8 @@ pub(crate) struct Subject<'a> {
     pub board: Option<Board<'a>>,
     /// The node that the reader is, if the picture shows only what it knows.
     pub viewpoint: Option<Viewpoint>,
+    /// What the caption of a lesson asks of the picture.
+    pub cue: Cue,
 }
 
 pub(crate) struct Node<'a> {

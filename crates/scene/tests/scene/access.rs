@@ -1,15 +1,15 @@
 //! The picture for people who see no colours, little contrast or a small stage, or who want less motion. These tests look
 //! at what is painted.
 
-use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_protocol::types::NodeId;
 use recraft_scene::color::Rgb;
 use recraft_scene::compose::still;
 use recraft_scene::geometry::Point;
-use recraft_scene::paint::{Brush, Dash, Face, Stroke, paint};
+use recraft_scene::paint::{Brush, Face, Stroke, paint};
 use recraft_scene::palette::{Ink, Theme, Tone, rgb};
 use recraft_scene::scene::{Look, Mark, Scene};
 use recraft_scene::text::width;
-use recraft_scene::view::{Target, View};
+use recraft_scene::view::View;
 
 use crate::data::write;
 use crate::stage::{Stage, at_beat, played, script};
@@ -153,20 +153,6 @@ fn terms_stay_inside_their_node_or_on_its_rim_in_any_language_and_size() {
         stage.command(write(1, "apple", "red"));
         stage.run_ms(300);
     }
-}
-
-#[test]
-fn a_caption_marks_with_dots_and_never_marks_everything() {
-    let world = played("nodes 3");
-    let dashes = |selection, marked: &[Target]| {
-        let mut scene = still(&world, &View { selection, ..view(WIDE) });
-        scene.shed_light(marked);
-        let strokes = painted(&scene, |_| true).strokes.into_iter();
-        strokes.filter(|it| it.ink == Ink::Accent).map(|it| it.dash != Dash::Solid).collect::<Vec<_>>()
-    };
-    let nodes = [1, 2, 3].map(|node| Target::Node(NodeId(node)));
-    assert_eq!((dashes(Some(nodes[0]), &[]), dashes(None, &nodes[..1])), (vec![false], vec![true]));
-    assert!(dashes(None, &nodes).is_empty() && dashes(None, &[Target::Cluster(ClusterId(1))]).is_empty());
 }
 
 #[test]

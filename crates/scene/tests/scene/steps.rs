@@ -1,17 +1,18 @@
 //! Every step of every lesson, story and kind of practice question, as the page shows it.
 
-use recraft_history::lesson::{Says, Script, Shown};
+use recraft_history::lesson::{Cue, Layout, Says, Script};
+use recraft_scene::board::leader_among;
 use recraft_scene::compose::frame;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;
-use recraft_scene::view::{Covered, View};
+use recraft_scene::view::{BoardView, View, target_of};
 use recraft_script::lesson::script;
 use recraft_script::library::Entry;
 use recraft_script::practice::question;
 use recraft_sim::world::World;
 
-/// The stage beside a caption in a window of 1440 × 900, and above it in one of 390 × 844.
-pub(crate) const STAGES: [(f32, f32); 2] = [(1100.0, 730.0), (390.0, 345.0)];
+/// The stage above a caption, in windows of 1280 × 720 and 390 × 844.
+pub(crate) const STAGES: [(f32, f32); 2] = [(1280.0, 500.0), (390.0, 600.0)];
 /// How many questions of each kind are drawn.
 const QUESTIONS: u64 = 4;
 
@@ -20,15 +21,16 @@ pub(crate) struct Step {
     pub(crate) text: String,
     pub(crate) world: World,
     pub(crate) view: View,
+    pub(crate) cue: Cue,
     pub(crate) is_question: bool,
 }
 
 impl Step {
     /// The picture after all movements have ended.
     pub(crate) fn picture(&self, (width, height): (f32, f32)) -> Scene {
-        let corner = if width > 500.0 { (46.0, 106.0) } else { (156.0, 62.0) };
-        let view = View { width, height, covered: Covered { corner, top: 0.0 }, ..self.view };
+        let view = View { width, height, ..self.view };
         let mut motion = Motion::new();
+        motion.set_cue(self.cue.clone());
         let mut scene = Scene::default();
         for _ in 0..5 {
             scene = frame(&self.world, &view, &mut motion, 0.5);
@@ -54,25 +56,33 @@ pub(crate) fn all() -> impl Iterator<Item = Step> {
 }
 
 fn steps(name: &str, script: &Script, is_practice: bool) -> Vec<Step> {
-    let (mut world, mut done, mut terms) = (World::new(script.run.setup.clone()), 0, is_practice);
+    let (mut world, mut done) = (World::new(script.run.setup.clone()), 0);
     let mut steps = Vec::new();
-    for beat in &script.beats {
+    for (place, beat) in script.beats.iter().enumerate() {
         done = script.run.play_to(&mut world, done, beat.at);
         let text = match &beat.says {
-            Says::Caption { text, shows, .. } => {
-                terms = shows.contains(&Shown::Terms);
-                text.clone()
-            }
+            Says::Caption { text, .. } => text.clone(),
             Says::Question { text, choices, .. } => format!("{text} [{}]", choices.join(" | ")),
             Says::Answer { text, because, whys } => {
                 format!("{text}. {} [{}]", because.as_deref().unwrap_or_default(), whys.join(" | "))
             }
         };
         let is_question = matches!(beat.says, Says::Question { .. });
-        let view =
-            View { terms, tidy: true, slow: true, asks: is_practice && is_question, ..View::default() };
+        let layout = script.layout_at(place);
+        let cue = script.cue_at(place);
+        let named: Vec<_> = cue.named.iter().copied().filter_map(target_of).collect();
+        let captioned = leader_among(&world, &named);
+        let board = BoardView { chances: layout == Layout::Chances, captioned, ..BoardView::default() };
+        let view = View {
+            terms: is_practice || script.shows_terms_at(place),
+            tidy: true,
+            slow: true,
+            asks: is_practice && is_question,
+            board: (layout != Layout::Ring).then_some(board),
+            ..View::default()
+        };
         let name = format!("{name}.{:02}", steps.len() + 1);
-        steps.push(Step { name, text, world: world.clone(), view, is_question });
+        steps.push(Step { name, text, world: world.clone(), view, cue, is_question });
     }
     steps
 }

@@ -70,7 +70,8 @@ impl Book {
             learned,
             setup,
             names_edition,
-            shows_terms,
+            shows_only_named,
+            kept,
             layout,
             steps,
             task,
@@ -93,7 +94,8 @@ impl Book {
             Statement::Learned(says) => learned.push(says),
             Statement::Seed(seed) => setup.seed = seed,
             Statement::Edition(edition) => (setup.edition, *names_edition) = (edition, true),
-            Statement::ShowingTerms => *shows_terms = true,
+            Statement::ShowOnlyNamed => *shows_only_named = true,
+            Statement::Show(kinds) => kept.extend(kinds),
             Statement::ShowLogs => *layout = Layout::Logs,
             Statement::Cluster(cluster) => {
                 self.origins.note_nodes(number, Some(cluster.cluster), &cluster.members);

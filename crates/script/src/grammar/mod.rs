@@ -347,11 +347,8 @@ fn beginning(line: &mut Line<'_>) -> Read<Statement> {
     if let Some(edition) = maybe(line, edition) {
         return Ok(edition);
     }
-    if has(line, "showing terms") {
-        return Ok(Statement::ShowingTerms);
-    }
-    if has_or_had(line, "show logs", "showing logs") {
-        return Ok(Statement::ShowLogs);
+    if let Some(statement) = maybe(line, telling::show) {
+        return Ok(statement);
     }
     if has(line, "spares") {
         return nodes::node_set(line).map(Statement::Spares);

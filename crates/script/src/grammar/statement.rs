@@ -1,5 +1,6 @@
 //! What a single line says, before it becomes a part of a scenario.
 
+use recraft_history::lesson;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::types::{NodeId, NodeSet, Term};
 use recraft_sim::baseline::ManagerSetup;
@@ -22,7 +23,8 @@ pub enum Statement {
     Learned(String),
     Seed(u64),
     Edition(Edition),
-    ShowingTerms,
+    ShowOnlyNamed,
+    Show(Vec<lesson::Kind>),
     ShowLogs,
     Cluster(ClusterSetup),
     /// Cluster c1, with so many nodes.

@@ -1,13 +1,16 @@
 //! Captions and questions.
 
-use recraft_history::lesson::{Layout, Link, VIEWS};
+use recraft_history::lesson::{self, Layout, Link, VIEWS};
 use recraft_words::t;
 use winnow::stream::Location;
 
 use crate::expected::Kind;
-use crate::lex::{Line, Read, first_of, has, has_sign, maybe, quoted, word_as, words, wrong};
+use crate::lex::{
+    Line, Read, first_of, has, has_or_had, has_sign, maybe, number, one_word, quoted, word_as, words, wrong,
+};
 use crate::model::{Caption, Choice, Condition, IT, Instruction, Question, RIGHT, Shown, Step, WRONG};
 
+use super::statement::Statement;
 use super::{conditions, nodes};
 
 /// `say "…" showing n1, c1 and k1 see lesson 02-leader-election, scenario figure-8 then scenario figure-7 "Try it"`
@@ -47,7 +50,8 @@ fn shown(line: &mut Line<'_>) -> Read<Shown> {
             |line| nodes::cluster(line).map(Shown::Cluster),
             |line| nodes::client(line).map(Shown::Client),
             |line| nodes::who(line).map(Shown::Node),
-            |line| words(line, "terms").map(|()| Shown::Terms),
+            |line| kind(line).map(Shown::Kind),
+            |line| words(line, "entry").and_then(|()| number(line, Kind::Number)).map(Shown::Index),
             |line| words(line, "logs").map(|()| Shown::Layout(Layout::Logs)),
             |line| words(line, "ring").map(|()| Shown::Layout(Layout::Ring)),
             |line| words(line, "chances").map(|()| Shown::Layout(Layout::Chances)),
@@ -55,12 +59,38 @@ fn shown(line: &mut Line<'_>) -> Read<Shown> {
     )
 }
 
-/// `ask "…" choices "a" | "b" answer "b" because "…"`, `ask "…" choices "a" when n1 leads | "b" when n2
+fn kind(line: &mut Line<'_>) -> Read<lesson::Kind> {
+    one_word(line, &lesson::Kind::WORDS)
+}
+
+/// `show only what is named`, `show logs`, `show entries and clients`
+pub(super) fn show(line: &mut Line<'_>) -> Read<Statement> {
+    if has(line, "show only what is named") {
+        return Ok(Statement::ShowOnlyNamed);
+    }
+    if has_or_had(line, "show logs", "showing logs") {
+        return Ok(Statement::ShowLogs);
+    }
+    if has_or_had(line, "show terms", "showing terms") {
+        let mut kinds = vec![lesson::Kind::Terms];
+        if has_sign(line, ",") || has(line, "and") {
+            kinds.extend(nodes::list(line, kind)?);
+        }
+        return Ok(Statement::Show(kinds));
+    }
+    words(line, "show")?;
+    nodes::list(line, kind).map(Statement::Show)
+}
+
+/// `ask "…" showing entries choices "a" | "b" answer "b" because "…"`, `ask "…" choices "a" when n1 leads | "b" when n2
 /// leads`
 pub(super) fn ask(line: &mut Line<'_>) -> Read<Instruction> {
     words(line, "ask")?;
     let from = line.current_token_start();
     let mut question = Question { text: quoted(line)?, ..Question::default() };
+    if has(line, "showing") {
+        question.showing = nodes::list(line, kind)?;
+    }
     if has(line, "choices") {
         question.is_mixed = has(line, "in any order");
         question.choices = nodes::separated(line, "|", choice)?;

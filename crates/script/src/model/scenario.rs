@@ -26,8 +26,10 @@ pub struct Scenario {
     pub names_edition: bool,
     /// The line `data`, if there is one. The setup has its entries already.
     pub data: Option<StartData>,
-    /// Whether each caption shows the terms of all nodes and entries.
-    pub shows_terms: bool,
+    /// Whether a kind of mark waits until a caption names it, and what a caption does not name steps back.
+    pub shows_only_named: bool,
+    /// The kinds of marks that each caption shows.
+    pub kept: Vec<lesson::Kind>,
     /// The layout of the stage, unless a caption names another one.
     pub layout: lesson::Layout,
     pub steps: Vec<Step>,
@@ -57,7 +59,8 @@ impl Scenario {
             setup: Setup::one_cluster(1, crate::grammar::USUAL_SEED),
             names_edition: false,
             data: None,
-            shows_terms: false,
+            shows_only_named: false,
+            kept: Vec::new(),
             layout: lesson::Layout::Ring,
             warnings: Vec::new(),
             seeds: None,

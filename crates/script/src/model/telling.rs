@@ -1,7 +1,7 @@
 //! Captions and questions.
 
 use recraft_history::lesson;
-use recraft_protocol::types::{ClientId, ClusterId, NodeId};
+use recraft_protocol::types::{ClientId, ClusterId, Index, NodeId};
 
 use super::{Condition, Pick, Who};
 
@@ -19,8 +19,9 @@ pub enum Shown {
     Node(Who),
     Cluster(ClusterId),
     Client(ClientId),
-    /// The terms of all nodes and entries.
-    Terms,
+    /// The entries at this index.
+    Index(Index),
+    Kind(lesson::Kind),
     Layout(lesson::Layout),
 }
 
@@ -50,6 +51,8 @@ pub struct Question {
     pub is_mixed: bool,
     /// The node that the reader is, if the question is its turn.
     pub you: Option<NodeId>,
+    /// The kinds of marks that are its evidence. Empty if it needs them all.
+    pub showing: Vec<lesson::Kind>,
 }
 
 impl Question {

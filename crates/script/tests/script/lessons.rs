@@ -65,7 +65,7 @@ fn is_there(world: &World, shown: Shown) -> bool {
             world.lineage().get(cluster).is_some() && !world.lineage().has_ended(cluster)
         }
         Shown::Client(client) => world.client(client).is_some(),
-        Shown::Terms | Shown::Layout(_) => true,
+        Shown::Sign(_) | Shown::Index(_) | Shown::Kind(_) | Shown::Layout(_) => true,
     }
 }
 

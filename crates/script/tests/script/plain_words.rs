@@ -1,6 +1,5 @@
 //! The data of one node, messages that are lost for a while, and the words of the page's buttons.
 
-use recraft_script::player::Telling;
 use recraft_script::{Report, parse, play};
 
 fn played(steps: &str) -> Report {
@@ -38,6 +37,6 @@ fn messages_are_dropped_for_a_while_and_the_scenario_continues() {
 fn a_whole_scenario_can_show_the_terms() {
     for (setup, shows) in [("showing terms\n", true), ("", false)] {
         let report = played(&format!("{setup}say \"a\""));
-        assert!(matches!(report.told[0].what, Telling::Said { terms, .. } if terms == shows));
+        assert!(recraft_script::lesson::script(report).shows_terms_at(0) == shows);
     }
 }

@@ -1,8 +1,8 @@
 //! Plays whole scenarios.
 
+use recraft_history::lesson::Shown;
 use recraft_script::player::{Player, Telling};
 use recraft_script::{Report, parse, play};
-use recraft_telling::target::Target;
 
 pub(crate) fn play_text(text: &str) -> Report {
     match parse(&format!("recraft scenario 1\n{text}")) {
@@ -94,7 +94,7 @@ fn captions_and_questions_have_their_line_and_time() {
     let said = Telling::Said {
         text: "Look".into(),
         showing: Vec::new(),
-        terms: false,
+        phrases: Vec::new(),
         layout: recraft_history::lesson::Layout::Ring,
         see: Vec::new(),
     };
@@ -110,8 +110,8 @@ fn a_caption_points_to_nodes_clusters_and_clients() {
     );
     let Telling::Said { showing, .. } = &report.told[0].what else { panic!("{:?}", report.told) };
     let leader = report.world.clusters()[0].leader.expect("there is one");
-    let client = Target::Client(recraft_protocol::types::ClientId(1));
-    assert_eq!(showing, &[Target::Node(leader), Target::Cluster(report.world.clusters()[0].cluster), client]);
+    let client = Shown::Client(recraft_protocol::types::ClientId(1));
+    assert_eq!(showing, &[Shown::Node(leader), Shown::Cluster(report.world.clusters()[0].cluster), client]);
 }
 
 #[test]

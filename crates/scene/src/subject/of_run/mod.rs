@@ -7,6 +7,7 @@ mod messages;
 mod nodes;
 mod service;
 
+use recraft_history::lesson::Cue;
 use recraft_protocol::rules::Rule;
 use recraft_protocol::types::NodeId;
 use recraft_sim::turn::Answer;
@@ -15,6 +16,7 @@ use recraft_telling::words::settings::missing_rule;
 
 use crate::board::{Board, Knowledge};
 use crate::facts::Facts;
+use crate::motion::Motion;
 use crate::proposal::Proposal;
 use crate::thing::{Presence, Thing};
 use crate::view::View;
@@ -34,25 +36,26 @@ pub(crate) struct RunSource<'a> {
     facts: Facts<'a>,
     /// `None` unless the picture shows only what one node knows.
     knowledge: Option<Knowledge<'a>>,
+    cue: Cue,
 }
 
 impl<'a> RunSource<'a> {
-    /// `chosen_key` is a key that the reader follows, although no client has asked for it.
+    /// `motion` has the cue, and a key that the reader follows although no client has asked for it.
     pub(crate) fn new(
         world: &'a World,
         proposal: Option<&'a Proposal>,
-        chosen_key: Option<&str>,
+        motion: &Motion,
         view: &'a View,
     ) -> Self {
         let mut facts = Facts::with(world, proposal);
-        if let Some(key) = chosen_key {
+        if let Some(key) = motion.chosen_key() {
             facts.show_key(key);
         }
-        Self { world, view, facts, knowledge: Knowledge::of(world, view) }
+        Self { world, view, facts, knowledge: Knowledge::of(world, view), cue: motion.cue().clone() }
     }
 
     pub(crate) fn subject(&self) -> Subject<'_> {
-        let Self { world, view, facts, knowledge } = self;
+        let Self { world, view, facts, knowledge, cue } = self;
         let mut subject = Subject {
             now_us: facts.now_us,
             nodes: nodes::all(facts),
@@ -75,6 +78,7 @@ impl<'a> RunSource<'a> {
             missing_rules: world.settings().mistakes.iter().take(RULES_MAX).map(missing_rule).collect(),
             board: self.board(),
             viewpoint: knowledge.as_ref().map(|knowledge| viewpoint(knowledge, facts)),
+            cue: cue.clone(),
         };
         if subject.groups.iter().any(|group| groups::is_parting(facts, &group.nodes)) {
             subject.parted_groups = Some(groups::all(facts, true));

@@ -1,0 +1,200 @@
+//! What a step of a lesson asks of the picture: which things are lit, and which kinds of marks are there.
+
+use recraft_sim::code_of_choice;
+
+use super::{Beat, Says, Script, Shown};
+
+/// A kind of mark that can wait until a caption names it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// The logs below the nodes. The board always has its entries.
+    Entries,
+    /// Ballots, and the votes on the board.
+    Votes,
+    Clients,
+    /// The key line.
+    Keys,
+    Timers,
+    Messages,
+    /// The lines from followers to their leader.
+    Followers,
+    Terms,
+    /// The band behind the entries that some node has committed.
+    Band,
+    /// The hatching of entries that differ from those of the leader.
+    Differences,
+    /// `nextIndex` and `matchIndex`.
+    Progress,
+}
+
+impl Kind {
+    /// Each kind with its word in the scenario language.
+    pub const WORDS: [(&'static str, Self); 11] = [
+        ("entries", Self::Entries),
+        ("votes", Self::Votes),
+        ("clients", Self::Clients),
+        ("keys", Self::Keys),
+        ("timers", Self::Timers),
+        ("messages", Self::Messages),
+        ("followers", Self::Followers),
+        ("terms", Self::Terms),
+        ("band", Self::Band),
+        ("differences", Self::Differences),
+        ("progress", Self::Progress),
+    ];
+}
+
+/// A set of kinds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Kinds(u16);
+
+impl Kinds {
+    pub const NONE: Self = Self(0);
+    pub const ALL: Self = Self(u16::MAX);
+
+    #[must_use]
+    pub const fn with(self, kind: Kind) -> Self {
+        Self(self.0 | 1 << kind as u16)
+    }
+
+    #[must_use]
+    pub const fn has(self, kind: Kind) -> bool {
+        self.0 & 1 << kind as u16 != 0
+    }
+
+    const fn union(self, other: Self) -> Self {
+        Self(self.0 | other.0)
+    }
+}
+
+impl FromIterator<Kind> for Kinds {
+    fn from_iter<I: IntoIterator<Item = Kind>>(kinds: I) -> Self {
+        kinds.into_iter().fold(Self::NONE, Self::with)
+    }
+}
+
+/// Which marks the pictures of a lesson have.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Marks {
+    #[default]
+    All,
+    /// Those that a caption names, and these kinds throughout. What a caption does not name steps back.
+    Named(Vec<Kind>),
+}
+
+/// What a step asks of the picture. By default, everything is there, and nothing is lit.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cue {
+    /// What the text names, and what `showing` adds.
+    pub named: Vec<Shown>,
+    /// Whether all other things step back.
+    pub dims: bool,
+    /// The name in the caption at which the reader points.
+    pub pointed: Option<Shown>,
+    /// The kinds of marks that are there now.
+    pub shown: Kinds,
+    /// The kinds of marks that are there at some step. They keep their room, so that the nodes need not move.
+    pub used: Kinds,
+}
+
+impl Default for Cue {
+    fn default() -> Self {
+        Self { named: Vec::new(), dims: false, pointed: None, shown: Kinds::ALL, used: Kinds::ALL }
+    }
+}
+
+impl Cue {
+    #[must_use]
+    pub const fn shows(&self, kind: Kind) -> bool {
+        self.shown.has(kind)
+    }
+
+    #[must_use]
+    pub const fn uses(&self, kind: Kind) -> bool {
+        self.used.has(kind) || self.shown.has(kind)
+    }
+
+    #[must_use]
+    pub fn names(&self, shown: Shown) -> bool {
+        self.named.contains(&shown)
+    }
+
+    /// The same marks, and one more kind.
+    #[must_use]
+    pub const fn showing(mut self, kind: Kind) -> Self {
+        self.shown = self.shown.with(kind);
+        self
+    }
+
+    /// The same marks, but nothing is lit and nothing steps back.
+    #[must_use]
+    pub fn unlit(self) -> Self {
+        Self { named: Vec::new(), dims: false, ..self }
+    }
+}
+
+impl Script {
+    /// The cue while the run stands at this beat. At the end of the lesson, the marks of the last beat stay.
+    #[must_use]
+    pub fn cue_at(&self, place: usize) -> Cue {
+        let caption = self.beats.get(place).filter(|beat| matches!(beat.says, Says::Caption { .. }));
+        if self.marks == Marks::All {
+            // Its author has chosen what is lit with `showing` alone.
+            let named = caption.map(|beat| beat.shows().to_vec()).unwrap_or_default();
+            return Cue { named, ..Cue::default() };
+        }
+        let used = (0..self.beats.len()).map(|place| self.kinds_at(place)).fold(Kinds::NONE, Kinds::union);
+        Cue {
+            named: caption.map(Beat::named).unwrap_or_default(),
+            dims: caption.is_some(),
+            pointed: None,
+            shown: self.kinds_at(place),
+            used,
+        }
+    }
+
+    /// The cue while the run plays from this beat to the next one. No mark appears before its caption.
+    #[must_use]
+    pub fn cue_after(&self, place: usize) -> Cue {
+        self.cue_at(place).unlit().showing(Kind::Messages)
+    }
+
+    /// Whether the terms are large at this beat: the latest text that says what it shows has asked for them.
+    #[must_use]
+    pub fn shows_terms_at(&self, place: usize) -> bool {
+        let mut before = self.beats.iter().take(place.saturating_add(1)).rev();
+        let latest =
+            before.find(|beat| matches!(beat.says, Says::Caption { .. }) || !beat.shows().is_empty());
+        latest.is_some_and(|beat| beat.named().contains(&Shown::Kind(Kind::Terms)))
+    }
+
+    fn kinds_at(&self, place: usize) -> Kinds {
+        let Marks::Named(kept) = &self.marks else { return Kinds::ALL };
+        // An answer has the marks of its question.
+        let mut before = self.beats.iter().take(place.saturating_add(1)).rev();
+        let Some(beat) = before.find(|beat| !matches!(beat.says, Says::Answer { .. })) else {
+            return kept.iter().copied().collect();
+        };
+        if matches!(beat.says, Says::Question { .. }) && beat.shows().is_empty() {
+            // Any mark could be its evidence.
+            return Kinds::ALL;
+        }
+        let named = beat.named().into_iter().filter_map(Shown::kind);
+        named.chain(kept.iter().copied()).collect()
+    }
+}
+
+code_of_choice!(Marks { 0 => All, 1 => Named(kept) });
+code_of_choice!(Kind {
+    0 => Entries,
+    1 => Votes,
+    2 => Clients,
+    3 => Keys,
+    4 => Timers,
+    5 => Messages,
+    6 => Followers,
+    7 => Terms,
+    8 => Band,
+    9 => Differences,
+    10 => Progress,
+});

@@ -1,0 +1,172 @@
+//! The names in a caption: `n3`, `c1`, `k1`, J, N and P, and links such as `[on the left](votes)`.
+
+use recraft_protocol::types::{ClientId, ClusterId, NodeId};
+use recraft_sim::{code_of_choice, code_of_record};
+
+use super::{Beat, Kind, Says, Shown};
+
+/// An entry that is a step of a split or a merge. It has a letter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Sign {
+    Joint,
+    New,
+    Promise,
+}
+
+impl Sign {
+    pub const ALL: [Self; 3] = [Self::Joint, Self::New, Self::Promise];
+
+    #[must_use]
+    pub const fn letter(self) -> char {
+        match self {
+            Self::Joint => 'J',
+            Self::New => 'N',
+            Self::Promise => 'P',
+        }
+    }
+}
+
+/// Words of a caption that its author has linked to something on the stage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Phrase {
+    /// Where the words begin and end in the text, in bytes.
+    pub start: usize,
+    pub end: usize,
+    pub names: Shown,
+}
+
+/// A part of a text, and what it names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Piece<'a> {
+    pub text: &'a str,
+    pub names: Option<Shown>,
+}
+
+/// Takes the links out of a caption. Brackets that link to nothing on the stage stay as they are.
+#[must_use]
+pub fn read_links(written: &str) -> (String, Vec<Phrase>) {
+    let mut text = String::new();
+    let mut phrases = Vec::new();
+    let mut parts = written.split('[');
+    text.push_str(parts.next().unwrap_or_default());
+    for part in parts {
+        let Some(Link { words, names, rest }) = Link::at_start_of(part) else {
+            text.push('[');
+            text.push_str(part);
+            continue;
+        };
+        phrases.push(Phrase { start: text.len(), end: text.len() + words.len(), names });
+        text.push_str(words);
+        text.push_str(rest);
+    }
+    (text, phrases)
+}
+
+/// What follows an opening bracket: `words](target)rest`.
+struct Link<'a> {
+    words: &'a str,
+    names: Shown,
+    rest: &'a str,
+}
+
+impl<'a> Link<'a> {
+    fn at_start_of(text: &'a str) -> Option<Self> {
+        let (words, after) = text.split_once(']')?;
+        let (target, rest) = after.strip_prefix('(')?.split_once(')')?;
+        let names = target_of_link(target)?;
+        (!words.is_empty()).then_some(Self { words, names, rest })
+    }
+}
+
+fn target_of_link(target: &str) -> Option<Shown> {
+    if let Some(index) = target.strip_prefix("entry ") {
+        return index.parse().ok().map(Shown::Index);
+    }
+    let kind = Kind::WORDS.into_iter().find(|(word, _)| *word == target);
+    kind.map(|(_, kind)| Shown::Kind(kind)).or_else(|| name(target))
+}
+
+/// What a word names without a link.
+fn name(word: &str) -> Option<Shown> {
+    let mut letters = word.chars();
+    let first = letters.next()?;
+    let digits = letters.as_str();
+    if digits.is_empty() {
+        return Sign::ALL.into_iter().find(|sign| sign.letter() == first).map(Shown::Sign);
+    }
+    let number = digits.parse().ok().filter(|_| digits.bytes().all(|byte| byte.is_ascii_digit()))?;
+    match first {
+        'n' => Some(Shown::Node(NodeId(number))),
+        'c' => Some(Shown::Cluster(ClusterId(number))),
+        'k' => Some(Shown::Client(ClientId(number))),
+        _ => None,
+    }
+}
+
+/// Divides a text into its names, its linked phrases, and the words between them.
+#[must_use]
+pub fn pieces<'a>(text: &'a str, phrases: &[Phrase]) -> Vec<Piece<'a>> {
+    let mut pieces = Vec::new();
+    let mut done = 0;
+    for phrase in phrases {
+        let (Some(before), Some(words)) = (text.get(done..phrase.start), text.get(phrase.start..phrase.end))
+        else {
+            continue;
+        };
+        add_names(before, &mut pieces);
+        pieces.push(Piece { text: words, names: Some(phrase.names) });
+        done = phrase.end;
+    }
+    add_names(&text[done..], &mut pieces);
+    pieces
+}
+
+fn add_names<'a>(text: &'a str, pieces: &mut Vec<Piece<'a>>) {
+    let is_in_word = |letter: char| letter.is_alphanumeric() || letter == '_';
+    let mut done = 0;
+    let mut start = 0;
+    for chunk in text.split_inclusive(|letter| !is_in_word(letter)) {
+        let word = chunk.trim_end_matches(|letter| !is_in_word(letter));
+        if let Some(names) = name(word) {
+            if done < start {
+                pieces.push(Piece { text: &text[done..start], names: None });
+            }
+            pieces.push(Piece { text: word, names: Some(names) });
+            done = start + word.len();
+        }
+        start += chunk.len();
+    }
+    if done < text.len() {
+        pieces.push(Piece { text: &text[done..], names: None });
+    }
+}
+
+impl Beat {
+    /// The text of a caption or a question, or the right answer.
+    #[must_use]
+    pub fn pieces(&self) -> Vec<Piece<'_>> {
+        match &self.says {
+            Says::Caption { text, phrases, .. } => pieces(text, phrases),
+            Says::Question { text, .. } | Says::Answer { text, .. } => pieces(text, &[]),
+        }
+    }
+
+    /// What follows the word `showing`.
+    #[must_use]
+    pub fn shows(&self) -> &[Shown] {
+        match &self.says {
+            Says::Caption { shows, .. } | Says::Question { shows, .. } => shows,
+            Says::Answer { .. } => &[],
+        }
+    }
+
+    /// What the text names, and what `showing` adds.
+    #[must_use]
+    pub fn named(&self) -> Vec<Shown> {
+        let in_text = self.pieces().into_iter().filter_map(|piece| piece.names);
+        in_text.chain(self.shows().iter().copied()).collect()
+    }
+}
+
+code_of_record!(Phrase { start, end, names });
+code_of_choice!(Sign { 0 => Joint, 1 => New, 2 => Promise });
