@@ -540,6 +540,7 @@ fn seen(places: &Places, camera: Camera, size: (f32, f32)) -> Places {
     for seat in &mut seen.seats {
         seat.at = camera.seen(seat.at, size);
     }
+    seen.ballots = places.ballots.map(|strip| seen_rect(strip, camera, size));
     seen.grid = places.grid.map(|grid| grid.seen(camera, size));
     let words = camera.scale.sqrt().sqrt();
     seen.title_size = places.title_size * words;

@@ -18,6 +18,7 @@ mod ring;
 mod row;
 mod sides;
 
+use recraft_history::lesson::Kind;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 
 use crate::board::grid::Grid;
@@ -97,6 +98,8 @@ pub struct Places {
     pub homes: Vec<Home>,
     pub seats: Vec<Seat>,
     pub head: Head,
+    /// The strip for ballots, below all outlines. `None` if the stage cannot afford it, or if no votes are shown.
+    pub ballots: Option<Rect>,
     /// The size of a cluster's title in pixels.
     pub title_size: f32,
     /// The size of small words in pixels.
@@ -156,6 +159,9 @@ pub const LEAST_LETTERS: f32 = 13.0;
 
 /// With more nodes than this, the stage shows no logs.
 const CROWD: usize = 40;
+
+/// More nodes than this need the room that ballots would take.
+const VOTERS_MAX: usize = 9;
 
 /// A stage that is narrower than this has less room between its items.
 pub(crate) const SMALL: f32 = 500.0;
@@ -251,6 +257,8 @@ pub struct Plan {
     titled: bool,
     /// Whether there are captions below the clusters.
     captions: bool,
+    /// Whether ballots can appear. Their room is always there, so that no node moves in an election.
+    votes: bool,
 }
 
 impl Plan {
@@ -281,6 +289,7 @@ pub(crate) fn plan(subject: &Subject, captions: bool, parted: bool) -> Plan {
         headed: subject.knows_keys || groups.len() > 1 || !subject.clients.is_empty(),
         titled: subject.is_titled || groups.len() > 1,
         captions,
+        votes: subject.knows_keys && subject.cue.uses(Kind::Votes),
         groups,
     }
 }
@@ -305,6 +314,8 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
     }
     area.h = area.h.min(size.1 - NOTE * plan.notes as f32 - area.y);
     let count = plan.groups.iter().map(NodeGroup::len).sum::<usize>();
+    let ballots = if plan.votes && plan.regions.is_empty() { ballot_strip(area, size, count) } else { None };
+    area.h -= ballots.map_or(0.0, |strip| strip.h);
     let crowded = count > CROWD;
     let most = if count > 6 { 0.8 * scale.ring } else { scale.ring };
     let reach = if crowded { Reach::COMPACT } else { Reach::FULL };
@@ -349,7 +360,16 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
     }
     places.spots.sort_by_key(|spot| spot.node);
     places.seats = doors::seats(plan, &places);
-    places
+    Places { ballots, ..places }
+}
+
+/// The lower part of the area, if the stage has room for the ballots of so many nodes.
+fn ballot_strip(area: Rect, (width, height): (f32, f32), count: usize) -> Option<Rect> {
+    if height < LOW || count > VOTERS_MAX {
+        return None;
+    }
+    let h = if width < SMALL { 56.0 } else { 76.0 };
+    Some(Rect { y: area.bottom() - h, h, ..area })
 }
 
 /// The place with this number, of `count` places in the middle of `strip`, along its longer side. The
