@@ -30,7 +30,7 @@ const STORY: [(&str, &str); 9] = [
     ("One key now has two values", "Go back, and do it right"),
     ("No half can elect a leader alone", "Next"),
     ("Can you get two apples?", "Next"),
-    ("N starts epoch 1", "Next"),
+    ("ends the old cluster", "Next"),
     ("k1 gets its apple", "Next"),
     ("k2 gets its plum", "Next"),
     ("k1 waited briefly", "Merge them"),

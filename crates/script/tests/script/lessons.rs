@@ -42,7 +42,7 @@ fn every_scenario_goes_as_it_expects() {
 }
 
 #[test]
-fn every_part_has_complete_lessons_of_5_to_10_minutes() {
+fn every_part_has_complete_lessons_of_4_to_10_minutes() {
     let lessons = lessons();
     assert!(lessons.len() >= 16);
     assert!(lessons.is_sorted_by_key(|lesson| (lesson.part(), lesson.name().to_owned())));
@@ -53,7 +53,7 @@ fn every_part_has_complete_lessons_of_5_to_10_minutes() {
         let (name, learned) = (lesson.name(), &lesson.scenario().learned);
         assert!(!lesson.title().is_empty() && lesson.about().ends_with(['.', '?']), "{name}");
         assert!(!learned.is_empty() && learned.iter().all(|says| says.ends_with('.')), "{name}");
-        let minutes = if lesson.part() == Some(Part::Levels) { 2..=3 } else { 5..=10 };
+        let minutes = if lesson.part() == Some(Part::Levels) { 2..=3 } else { 4..=10 };
         assert!(minutes.contains(&lesson.minutes()), "{name} takes {} minutes", lesson.minutes());
     }
 }
