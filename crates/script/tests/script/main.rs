@@ -23,6 +23,7 @@ mod setups;
 mod short_ways;
 mod slides;
 mod source;
+mod step_numbers;
 mod stories;
 mod tasks;
 mod typed;

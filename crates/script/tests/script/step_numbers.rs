@@ -1,0 +1,97 @@
+//! Addresses, embedded labs and printed QR codes count captions, questions and answers (`step=4`). So their words can
+//! change, but each number keeps its moment.
+//!
+//! `step_numbers.txt` has what [`steps`] gave for the scenario texts of commit ecf027c4, played in edition 3, which that
+//! commit had. Four scenarios needed another text for edition 4. Their rows for this edition come from the texts of commit
+//! 43841d98. Add rows for a new scenario, but never make the present ones again.
+
+use recraft_history::lesson::{Says, Script};
+use recraft_protocol::edition::Edition;
+use recraft_script::library::{Entry, SCENARIOS};
+
+/// A run of a scenario, as it was recorded.
+struct Row {
+    path: &'static str,
+    edition: Edition,
+    /// Only a level has games with different seeds.
+    seed: Option<u64>,
+    steps: Vec<&'static str>,
+}
+
+fn rows() -> impl Iterator<Item = Row> {
+    include_str!("step_numbers.txt").lines().skip(1).map(|line| {
+        let words: Vec<&str> = line.split(' ').collect();
+        let edition = Edition::try_from(words[1].parse::<u32>().expect("a number")).expect("an edition");
+        Row { path: words[0], edition, seed: words[2].parse().ok(), steps: words[3..].to_vec() }
+    })
+}
+
+impl Row {
+    /// The steps that the present text has in this edition.
+    fn steps_now(&self, edition: Edition) -> Vec<String> {
+        let place = SCENARIOS.iter().position(|(path, _)| *path == self.path).expect(self.path);
+        let mut entry = Entry::all()[place].in_edition(edition);
+        if let Some(seed) = self.seed {
+            entry = entry.game(seed).expect("a level");
+        }
+        steps(&entry.lesson().script)
+    }
+}
+
+/// A word for each step: `say`, `ask3` with three choices, or `answer2` if the second choice is right. After `@` comes its
+/// moment: the time in microseconds, and the number of commands before it.
+fn steps(script: &Script) -> Vec<String> {
+    let mut steps = Vec::new();
+    let mut offered: &[String] = &[];
+    for beat in &script.beats {
+        let kind = match &beat.says {
+            Says::Caption { .. } => "say".to_owned(),
+            Says::Question { choices, .. } => {
+                offered = choices;
+                format!("ask{}", choices.len())
+            }
+            Says::Answer { text, .. } => match offered.iter().position(|choice| choice == text) {
+                Some(right) => format!("answer{}", right + 1),
+                None => "answer".to_owned(),
+            },
+        };
+        steps.push(format!("{kind}@{}+{}", beat.at.at_us, beat.at.given));
+    }
+    steps
+}
+
+fn kind(step: &str) -> &str {
+    step.split_once('@').expect("a moment").0
+}
+
+#[test]
+fn each_step_number_keeps_its_moment() {
+    for row in rows() {
+        let now = row.steps_now(row.edition);
+        for (number, (now, then)) in (1..).zip(now.iter().zip(&row.steps)) {
+            assert_eq!(now, then, "step {number} of {}, seed {:?}", row.path, row.seed);
+        }
+        assert_eq!(now.len(), row.steps.len(), "the steps of {}, seed {:?}", row.path, row.seed);
+    }
+}
+
+/// An address that names no edition opens the latest one. There, the times can differ.
+#[test]
+fn each_step_number_keeps_its_kind_and_its_answer_in_the_latest_edition() {
+    for row in rows() {
+        let now = row.steps_now(Edition::LATEST);
+        let now: Vec<&str> = now.iter().map(|step| kind(step)).collect();
+        let then: Vec<&str> = row.steps.iter().map(|step| kind(step)).collect();
+        assert_eq!(now, then, "{}, seed {:?}", row.path, row.seed);
+    }
+}
+
+#[test]
+fn every_scenario_with_steps_is_recorded() {
+    for ((path, _), entry) in SCENARIOS.iter().zip(Entry::all()) {
+        let is_on_the_page = !path.starts_with("scenarios/baseline/");
+        if is_on_the_page && entry.beats() > 0 {
+            assert!(rows().any(|row| row.path == *path), "{path} has no row in step_numbers.txt");
+        }
+    }
+}
