@@ -22,6 +22,7 @@ impl Player<'_> {
                 text: format!("{} {}", situation(&turn), question(&turn)),
                 choices: turn.answers().into_iter().map(offer).collect(),
                 you: self.you,
+                showing: self.scenario.kept.clone(),
                 ..Question::default()
             };
             self.tell(line, Telling::Asked(asked));
