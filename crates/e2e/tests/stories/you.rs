@@ -38,7 +38,7 @@ fn the_first_screen_leads_to_the_levels() {
     in_each_browser(|page| {
         page.open_as_is("seed=3&panels=0")?;
         page.find("#start-you")?.click()?;
-        page.wait_for_text("You are n3, and the lab plays the other nodes.")
+        page.wait_for_text("You are n3. Your row shows")
     });
 }
 
