@@ -399,7 +399,7 @@ fn terms_stay_on_the_stage_until_the_next_caption() {
         needs.extend(session.needs_terms().then(|| card(&session).place));
         next(&mut session);
     }
-    assert_eq!(needs, [6, 7, 8], "a caption, a question and its answer");
+    assert_eq!(needs, [3, 6, 7, 8, 10], "three captions, and a question with its answer");
 }
 
 #[test]
