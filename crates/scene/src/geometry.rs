@@ -108,6 +108,12 @@ impl Rect {
         Self::new(middle.x - half, middle.y - half, 2.0 * half, 2.0 * half)
     }
 
+    /// The box of this size with this middle.
+    #[must_use]
+    pub fn centred(middle: Point, w: f32, h: f32) -> Self {
+        Self::new(middle.x - w / 2.0, middle.y - h / 2.0, w, h)
+    }
+
     /// The smallest box around some points.
     #[must_use]
     pub fn around(points: &[Point]) -> Self {
@@ -137,6 +143,14 @@ impl Rect {
     #[must_use]
     pub fn overlaps(&self, other: &Self) -> bool {
         self.x < other.right() && other.x < self.right() && self.y < other.bottom() && other.y < self.bottom()
+    }
+
+    /// The number of square pixels that are in both boxes.
+    #[must_use]
+    pub fn shared_with(&self, other: &Self) -> f32 {
+        let wide = self.right().min(other.right()) - self.x.max(other.x);
+        let high = self.bottom().min(other.bottom()) - self.y.max(other.y);
+        wide.max(0.0) * high.max(0.0)
     }
 
     /// Whether `other` is inside this box. It may be outside by at most `slack`.

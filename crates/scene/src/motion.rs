@@ -17,6 +17,7 @@ use recraft_sim::world::World;
 use crate::board::grid::Seating;
 use crate::camera::Camera;
 use crate::changes::Changes;
+use crate::compose::LabelSides;
 use crate::contour::Contour;
 use crate::geometry::{Point, Rect, pt};
 use crate::layout::{Guest, Home, NodeGroup, Places, Plan, Reach, Spot, place, plan};
@@ -140,6 +141,7 @@ pub struct Motion {
     /// Whether something has jumped to another place or state since the last frame.
     leapt: bool,
     changes: Changes,
+    label_sides: LabelSides,
     /// The key that the user has chosen on the key line.
     chosen: Option<String>,
     /// The lines of the user's own cuts, as shares of the stage.
@@ -257,6 +259,10 @@ impl Motion {
 
     pub(crate) fn chosen_key(&self) -> Option<&str> {
         self.chosen.as_deref()
+    }
+
+    pub(crate) const fn label_sides(&mut self) -> &mut LabelSides {
+        &mut self.label_sides
     }
 
     /// Adds the movements of the data to a scene that shows the present state.

@@ -42,15 +42,6 @@ pub(super) fn bridges(subject: &Subject, motion: &Motion, scene: &mut Scene) {
             (frame, covered) if covered <= 0.0 => (frame, true),
             _ => (place(short).0, false),
         };
-        // A label that is half hidden looks like another word.
-        for mark in &mut scene.marks {
-            if let Mark::Flight(flight) = mark
-                && let Some(text) = &flight.label
-                && flight.label_box(text, flight.label_at).overlaps(&frame)
-            {
-                flight.label = None;
-            }
-        }
         scene.marks.push(Mark::Bridge(Bridge {
             ends: (coordinator, other),
             frame,

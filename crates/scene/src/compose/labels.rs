@@ -1,106 +1,121 @@
-//! Places the labels of messages next to their symbols. Labels must not cover each other, other symbols or
-//! nodes. If there is not enough room, the least important labels are left out. If you select a message or
-//! point at it, its label appears.
+//! The one placer of all labels. No label covers another label, a node, a crown or a cell, and none leaves the stage.
+//!
+//! A label is a list of finished marks, the best first: the same text at other places, and shorter forms of it. The
+//! labels choose in the order of their [`Rank`], and each takes its first choice that is free. So if room is scarce, the
+//! lowest is dropped first. The labels of messages come last.
 
-use crate::geometry::{Point, Rect, pt};
-use crate::scene::{BoardMark, Face, FlightMark, Mark, Scene, Strip};
-use crate::view::{Labels, View};
-use recraft_telling::glyph::Glyph;
+use crate::geometry::Point;
+use crate::motion::Motion;
+use crate::scene::{Mark, Scene};
+use crate::view::View;
 
-/// Places each label, or removes it if there is no room.
-pub(super) fn labels(view: &View, scene: &mut Scene) {
-    let discs = scene.nodes().map(|node| Rect::square(node.at, 0.9 * node.radius));
-    let logs = scene.strips().filter_map(cells).chain(scene.board().flat_map(BoardMark::areas));
-    let crowns = scene.nodes().filter(|node| matches!(node.face, Face::Leader { .. }));
-    let crowns =
-        crowns.map(|node| Rect::square(node.at.minus(pt(0.0, 1.1 * node.radius)), 0.4 * node.radius));
-    let clients = scene.clients().map(|client| Rect::square(client.at, client.size));
-    let nodes: Vec<Rect> = discs.chain(logs).chain(crowns).chain(clients).collect();
-    // Nothing may cover a bridge, because it shows how far the merge is.
-    let bridges = scene.bridges().map(|bridge| bridge.frame);
-    let signs = scene.flights().map(|flight| Rect::square(flight.at, 0.8 * flight.size));
-    let signs = signs.chain(scene.flights().filter_map(FlightMark::hold_box));
-    let signs: Vec<Rect> = signs.chain(bridges).collect();
-    let stage = scene.frame();
-    let mut flights: Vec<(usize, &mut FlightMark)> = scene
-        .marks
-        .iter_mut()
-        .filter_map(|mark| if let Mark::Flight(flight) = mark { Some(flight) } else { None })
-        .enumerate()
-        .filter(|(_, flight)| flight.label.is_some())
-        .collect();
-    flights.sort_by_key(|(place, flight)| (rank(flight), *place));
-    let mut taken: Vec<Rect> = Vec::new();
-    let mut shown = Vec::new();
-    let all: Vec<String> = flights.iter().filter_map(|(_, flight)| flight.label.clone()).collect();
-    for (own, flight) in flights {
-        let Some(mut text) = flight.label.clone() else { continue };
-        let wanted = looked_at(flight) || view.labels == Labels::All;
-        // Messages that say the same have one label.
-        let count = all.iter().filter(|other| **other == text).count();
-        if count > 1 && !wanted {
-            text = format!("{count} \u{d7} {text}");
-            flight.label = (!shown.contains(&text)).then(|| text.clone());
-            if flight.label.is_none() {
-                continue;
+use super::message_labels;
+use super::space::Space;
+
+/// The number of places that are tried on each side of the middle of a line.
+const PLACES_ASIDE: u32 = 10;
+
+/// How important a label is. The most important comes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Rank {
+    /// It is never dropped. If no choice is free, it takes the one that covers least.
+    Harm,
+    /// The caption names it.
+    Named,
+    Title,
+    Status,
+    Client,
+}
+
+struct Label {
+    rank: Rank,
+    choices: Vec<Mark>,
+}
+
+/// Collects the labels of a picture.
+#[derive(Default)]
+pub(super) struct Placer {
+    labels: Vec<Label>,
+}
+
+impl Placer {
+    /// Adds a label. At most one of its choices gets into the picture.
+    pub(super) fn offer(&mut self, rank: Rank, choices: impl IntoIterator<Item = Mark>) {
+        self.labels.push(Label { rank, choices: choices.into_iter().collect() });
+    }
+
+    /// Adds the labels to the scene, around all that is in it.
+    pub(super) fn place(mut self, view: &View, motion: &mut Motion, scene: &mut Scene) {
+        let mut space = Space::around(scene, view, motion);
+        // Labels of the same rank keep their order.
+        self.labels.sort_by_key(|label| label.rank);
+        for label in self.labels {
+            if let Some(mark) = choose(label, &space) {
+                space.take(mark.areas());
+                scene.marks.push(mark);
             }
         }
-        let frames = places(flight).map(|at| (at, flight.label_box(&text, at)));
-        let others = || signs.iter().enumerate().filter(|&(place, _)| place != own).map(|(_, sign)| sign);
-        let open = |frame: &Rect| {
-            stage.contains(frame, 0.0) && !taken.iter().chain(others()).any(|other| other.overlaps(frame))
-        };
-        let clear = |frame: &Rect| open(frame) && !nodes.iter().any(|node| node.overlaps(frame));
-        let free = frames.iter().find(|(_, frame)| clear(frame));
-        // A label that the user wants is shown even if it covers something.
-        let place = if wanted { free.or(frames.first()) } else { free };
-        match place {
-            Some(&(at, frame)) => {
-                taken.push(frame);
-                shown.push(text);
-                flight.label_at = at;
-            }
-            None => flight.label = None,
-        }
+        message_labels::place(space, view, motion.label_sides(), scene);
     }
 }
 
-/// The area of a node's log.
-fn cells(strip: &Strip) -> Option<Rect> {
-    let (first, last) = (strip.cells.first()?, strip.cells.last()?);
-    Some(Rect::new(first.x, strip.y, last.x + last.w - first.x, strip.h))
-}
-
-const fn looked_at(flight: &FlightMark) -> bool {
-    flight.selected || flight.hovered
-}
-
-/// The order of importance: messages that you select or point at, then configuration changes. Heartbeats are
-/// last.
-fn rank(flight: &FlightMark) -> u8 {
-    match flight.glyph {
-        _ if looked_at(flight) => 0,
-        _ if flight.news => 1,
-        Glyph::Heartbeat => 3,
-        _ => 2,
+fn choose(Label { rank, mut choices }: Label, space: &Space) -> Option<Mark> {
+    let is_free = |mark: &Mark| mark.areas().iter().all(|area| space.is_free(area));
+    if let Some(free) = choices.iter().position(is_free) {
+        return Some(choices.swap_remove(free));
     }
+    if rank != Rank::Harm {
+        return None;
+    }
+    let covered = |mark: &Mark| mark.areas().iter().map(|area| space.covered_by(area)).sum::<f32>();
+    let weighed = choices.into_iter().map(|mark| (covered(&mark), mark));
+    weighed.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, mark)| mark)
 }
 
-/// Possible places for the middle of a label, the best first. The best place is on the side to which the path
-/// curves. Then come the other side, above and below.
-fn places(flight: &FlightMark) -> [Point; 4] {
-    let size = flight.label_size();
-    let side = flight.heading.left();
-    let half = flight.label.as_ref().map_or(0.0, |text| crate::text::width(text, size) / 2.0 + 0.3 * size);
-    let across = 1.5 * flight.size;
-    let up = 1.5 * flight.size + 0.7 * size;
-    let beside = |side: Point| {
-        let middle = flight.at.plus(side.times(across + 0.45 * size));
-        match side.x {
-            x if x > 0.35 => middle.plus(pt(half, 0.0)),
-            x if x < -0.35 => middle.minus(pt(half, 0.0)),
-            _ => middle,
+/// Places along a line: first its middle, and then both sides in turn.
+pub(super) fn from_the_middle(from: Point, to: Point) -> impl Iterator<Item = Point> + Clone {
+    (0..=2 * PLACES_ASIDE).map(move |step| {
+        let aside = 0.5 * step.div_ceil(2) as f32 / PLACES_ASIDE as f32;
+        from.towards(to, if step.is_multiple_of(2) { 0.5 + aside } else { 0.5 - aside })
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::geometry::pt;
+    use crate::palette::Ink;
+    use crate::scene::Words;
+
+    use super::*;
+
+    /// Places these labels, each with its possible distances from the left edge. Returns where they are.
+    fn placed(labels: &[(Rank, &'static str, &[f32])]) -> Vec<String> {
+        let view = View::sized(300.0, 100.0);
+        let mut scene = Scene { width: view.width, height: view.height, ..Scene::default() };
+        let mut placer = Placer::default();
+        for &(rank, text, places) in labels {
+            placer.offer(
+                rank,
+                places.iter().map(|&x| Mark::Words(Words::new(text, pt(x, 50.0), 14.0, Ink::Text))),
+            );
         }
-    };
-    [beside(side), beside(side.times(-1.0)), flight.at.minus(pt(0.0, up)), flight.at.plus(pt(0.0, up))]
+        placer.place(&view, &mut Motion::new(), &mut scene);
+        scene.words().map(|words| format!("{} {}", words.text, words.at.x)).collect()
+    }
+
+    #[test]
+    fn the_lowest_label_gives_way_and_is_dropped_first() {
+        let labels: [(_, _, &[f32]); 3] = [
+            (Rank::Client, "client", &[50.0, 150.0]),
+            (Rank::Status, "status", &[50.0, 150.0]),
+            (Rank::Title, "title", &[50.0, 150.0]),
+        ];
+        assert_eq!(placed(&labels), ["title 50", "status 150"]);
+    }
+
+    #[test]
+    fn only_harm_stays_without_a_free_place() {
+        assert_eq!(placed(&[(Rank::Named, "named", &[0.0, 5.0])]), [""; 0]);
+        assert_eq!(placed(&[(Rank::Harm, "harm", &[0.0, 5.0])]), ["harm 5"]);
+    }
 }

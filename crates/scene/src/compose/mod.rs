@@ -20,10 +20,12 @@ mod labels;
 mod lines;
 mod logs;
 mod lost;
+mod message_labels;
 mod nodes;
 mod parting;
 mod regions;
 mod remnants;
+mod space;
 mod traces;
 mod ways;
 
@@ -39,6 +41,9 @@ use crate::subject::of_log::LogSource;
 pub use crate::subject::of_log::Logged;
 use crate::subject::of_run::RunSource;
 use crate::view::{Grip, View};
+
+use labels::Placer;
+pub(crate) use message_labels::LabelSides;
 
 /// Draws `world` with everything where it belongs.
 #[must_use]
@@ -98,6 +103,7 @@ fn compose(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> Sc
 
 fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> Scene {
     let mut scene = Scene::lit(subject, view, motion.seen().radius);
+    let mut placer = Placer::default();
     let division = cut::Division::of(subject, motion, scene.unit);
     hulls::hulls(subject, view, motion, division.as_ref(), &mut scene);
     remnants::remnants(subject, motion, &mut scene);
@@ -111,7 +117,6 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     logs::logs(subject, view, motion, &mut scene);
     clients::clients(subject, view, motion, &mut scene);
     flights::flights(subject, view, motion, &mut scene);
-    labels::labels(view, &mut scene);
     scene.sink_messages();
     headers::key_lines_and_titles(subject, view, motion, &mut scene);
     // In columns, a bridge stands between the titles. In rows, it stands on the key line of the lower cluster.
@@ -119,18 +124,19 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     joint::joints(subject, motion, &mut scene);
     headers::title_of_spares(subject, view, motion, &mut scene);
     regions::names(subject, motion, &mut scene);
-    broken::broken(subject, motion, &mut scene);
+    broken::broken(subject, motion, &scene, &mut placer);
     lost::lost(subject, &mut scene);
-    motion.show_changes(subject.now_us, view, dt_s, &mut scene);
     captions::captions(subject, view, motion, &mut scene);
+    changed::changed_rules(subject, view, &mut scene);
+    placer.place(view, motion, &mut scene);
+    motion.show_changes(subject.now_us, view, dt_s, &mut scene);
     cut::avoid_words(&mut scene);
     traces::traces(subject, view, motion, &mut scene);
-    changed::changed_rules(subject, view, &mut scene);
     scene
 }
 
 /// The picture with the logs as rows.
-fn on_board(subject: &Subject, board: &Board, view: &View, motion: &Motion) -> Scene {
+fn on_board(subject: &Subject, board: &Board, view: &View, motion: &mut Motion) -> Scene {
     let mut scene = Scene::lit(subject, view, motion.seen().radius);
     board.draw(motion.seen(), view, &|node| motion.row_of(node), &mut scene);
     lines::cut_links(&board.cut_links, motion, &mut scene);
@@ -138,9 +144,9 @@ fn on_board(subject: &Subject, board: &Board, view: &View, motion: &Motion) -> S
     scene.leave_only_names(motion.seen());
     clients::clients(subject, view, motion, &mut scene);
     flights::flights(subject, view, motion, &mut scene);
-    labels::labels(view, &mut scene);
     scene.sink_messages();
-    traces::traces(subject, view, motion, &mut scene);
     changed::changed_rules(subject, view, &mut scene);
+    Placer::default().place(view, motion, &mut scene);
+    traces::traces(subject, view, motion, &mut scene);
     scene
 }

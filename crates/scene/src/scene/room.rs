@@ -6,9 +6,29 @@ use crate::geometry::{Point, Rect, pt};
 use crate::layout::LEAST_LETTERS;
 use crate::text::{clip, width};
 
-use super::{Align, FlightMark, JointMark, Keys, Mark, Pips, State, Title, Words};
+use super::{Align, ClientMark, FlightMark, JointMark, Keys, Mark, NodeMark, Pips, State, Title, Words};
 
 impl Mark {
+    /// The parts of the mark that no label may cover. The disc of a node is round, so it is not among them.
+    pub(crate) fn areas(&self) -> Vec<Rect> {
+        match self {
+            Self::Node(node) => node.attachments(),
+            Self::Strip(_) => self.node_area().into_iter().collect(),
+            Self::Board(mark) => mark.areas(),
+            Self::Client(client) => vec![client.area()],
+            Self::Keys(keys) => vec![keys.frame],
+            Self::Title(title) => vec![title.room()],
+            Self::Bridge(bridge) => vec![bridge.frame],
+            Self::Joint(joint) => vec![joint.frame],
+            Self::Pips(pips) => vec![pips.bounds()],
+            Self::Words(words) => vec![words.bounds()],
+            Self::Broken(broken) => vec![Rect::centred(broken.at, 1.1 * broken.size, 1.05 * broken.size)],
+            Self::Loose(loose) => vec![Rect::square(loose.at, 0.5 * loose.size)],
+            Self::Switch(at, size) => vec![Rect::centred(*at, 2.4 * size, 1.4 * size)],
+            _ => Vec::new(),
+        }
+    }
+
     /// The area of a node with its crown, or of a log.
     pub(crate) fn node_area(&self) -> Option<Rect> {
         match self {
@@ -24,6 +44,39 @@ impl Mark {
             }
             _ => None,
         }
+    }
+}
+
+impl NodeMark {
+    /// The areas of what reaches beyond its disc: its crown, and the tags on its rim.
+    fn attachments(&self) -> Vec<Rect> {
+        let r = self.radius;
+        let near = |x: f32, y: f32| self.at.plus(pt(x, y));
+        let mut areas = Vec::new();
+        if matches!(self.face, super::Face::Leader { .. }) {
+            areas.push(Rect::centred(near(0.0, -1.1 * r), 1.1 * r, 0.5 * r));
+        }
+        if self.more > 0 {
+            areas.push(Rect::centred(
+                near(0.6 * r + 12.0, -0.55 * r),
+                2.4 * LEAST_LETTERS,
+                1.2 * LEAST_LETTERS,
+            ));
+        }
+        if self.needs_term && self.name_size.is_none() {
+            areas.push(Rect::centred(near(0.0, r - 0.3 * LEAST_LETTERS), 2.4 * r, 1.2 * LEAST_LETTERS));
+        }
+        if self.alarmed {
+            areas.push(Rect::square(near(0.95 * r, 0.4 * r), (0.25 * r).max(0.7 * LEAST_LETTERS)));
+        }
+        areas
+    }
+}
+
+impl ClientMark {
+    /// The area of its symbol and of what it says.
+    fn area(&self) -> Rect {
+        Rect::new(self.at.x - self.size, self.at.y - self.size, self.breadth(), 2.0 * self.size)
     }
 }
 
@@ -60,7 +113,7 @@ impl Words {
     /// The approximate area of the text.
     #[must_use]
     pub fn bounds(&self) -> Rect {
-        let width = width(&self.text, self.size);
+        let width = width(&self.text, self.size) * if self.bold { BOLD } else { 1.0 };
         let x = match self.align {
             Align::Start => self.at.x,
             Align::Middle => self.at.x - width / 2.0,
