@@ -75,7 +75,7 @@ fn captions_highlight_items_and_questions_accept_an_answer() {
     let mut questions = 0;
     while card(&session).place < card(&session).lesson.script.beats.len() {
         let now = card(&session);
-        highlighted += now.shows().len();
+        highlighted += now.lesson.script.cue_at(now.place).named.len();
         match &now.lesson.script.beats[now.place].says {
             Says::Question { choices, .. } => {
                 assert_eq!((now.choices(), now.chosen), (choices.as_slice(), None));

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use recraft_words::table::Rule;
 
 use super::po::{Catalogue, Message};
-use super::scenarios::Translations;
+use super::scenarios::{Translations, references};
 
 /// The errors in the English messages: two messages with the same key, or a message that a table cannot
 /// contain.
@@ -79,6 +79,12 @@ pub fn scenarios(texts: &BTreeSet<String>, translations: &Translations) -> Vec<S
     let stale = translations.keys().filter(|text| !texts.contains(*text));
     let missing = missing.map(|text| format!("“{text}” of a lesson or scenario is not translated"));
     missing.chain(stale.map(|text| format!("“{text}” is in no lesson or scenario any more"))).collect()
+}
+
+/// The translations of lessons and scenarios that would light other things than the English text.
+pub fn wrong_references(translations: &Translations) -> Vec<String> {
+    let wrong = translations.iter().filter(|(english, other)| references(english) != references(other));
+    wrong.map(|(english, _)| format!("“{english}” has other names or links in its translation")).collect()
 }
 
 /// Whether the text consists of names of nodes or clusters.
@@ -203,6 +209,19 @@ mod tests {
         );
         let nothing = Catalogue::default();
         assert!(translation(&nothing, &nothing).wrong[0].contains("Plural-Forms"));
+    }
+
+    #[test]
+    fn a_translated_caption_keeps_its_names_and_links() {
+        for (other, errors) in [
+            ("[La entrada](entry 2) es de {boss}.", 0),
+            ("[La entrada](entrada 2) es de {boss}.", 1),
+            ("La entrada es de {boss}.", 1),
+            ("[La entrada](entry 2) es de {jefe}.", 1),
+        ] {
+            let translations = [("{boss} has [the entry](entry 2).".to_owned(), other.to_owned())].into();
+            assert_eq!(wrong_references(&translations).len(), errors, "{other}");
+        }
     }
 
     #[test]

@@ -81,9 +81,10 @@ pub fn test() -> Outcome {
     for place in translations()? {
         let found = check::translation(&read(&place)?, &template);
         let language = place.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-        let data = check::scenarios(&texts, &scenarios_in(&language)?);
+        let translated = scenarios_in(&language)?;
+        let data = check::scenarios(&texts, &translated);
         let named = |what: String| format!("{}: {what}", project::shown(&place));
-        wrong.extend(found.wrong.into_iter().map(named));
+        wrong.extend(found.wrong.into_iter().chain(check::wrong_references(&translated)).map(named));
         missing.extend(found.missing.into_iter().chain(data).map(named));
     }
     if !missing.is_empty() {

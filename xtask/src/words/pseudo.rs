@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 
 use super::Language;
 use super::po::Message;
+use super::scenarios::references;
 use super::tables::with_arguments;
 
 /// The codes of these languages in the Unicode project. The second is written from right to left.
@@ -23,7 +24,7 @@ pub(super) fn languages(english: &Language, texts: &BTreeSet<String>) -> Vec<Lan
             // Without a name, the page does not offer them.
             own_name: String::new(),
             messages: english.messages.iter().map(changed).collect(),
-            scenarios: texts.iter().map(|text| (text.clone(), longer_as_it_is(text))).collect(),
+            scenarios: texts.iter().map(|text| (text.clone(), longer_caption(text))).collect(),
             ..english.clone()
         })
         .collect()
@@ -49,6 +50,16 @@ fn longer(text: &str) -> String {
     changed.split('\u{1}').zip(kept).map(|(part, argument)| format!("{part}{argument}")).collect()
 }
 
+/// A text of a scenario. Its names and links must still work.
+fn longer_caption(text: &str) -> String {
+    let mut longer = longer_as_it_is(text);
+    for reference in references(text) {
+        let changed: String = reference.chars().map(accented).collect();
+        longer = longer.replace(&changed, reference);
+    }
+    longer
+}
+
 fn longer_as_it_is(text: &str) -> String {
     let changed: String = text.chars().map(accented).collect();
     let more = text.chars().filter(char::is_ascii_alphabetic).count() / 3;
@@ -72,5 +83,6 @@ mod tests {
         assert_eq!(longer("{node} leads {x}, no"), "{node} ļéáðš {x}, ñó··");
         assert_eq!(longer("leads {{{x}}}"), "ļéáðš {{{x}}}·");
         assert_eq!(longer_as_it_is("Try {this} "), "Ţŕý {ţĥîš}·· ");
+        assert_eq!(longer_caption("{boss} has [it](entry 2)"), "{boss} ĥáš [îţ](entry 2)····");
     }
 }

@@ -82,6 +82,22 @@ fn with_texts<'a>(source: &str, mut other: impl FnMut(&str) -> Option<&'a String
     out
 }
 
+/// The parts of a text that the lab reads, and that a translation must keep: names such as `{boss}`, and the targets of
+/// links such as `](entry 2)`.
+pub fn references(text: &str) -> Vec<&str> {
+    let mut found = Vec::new();
+    for (opens, closes) in [("{", '}'), ("](", ')')] {
+        for (start, _) in text.match_indices(opens) {
+            if let Some(length) = text[start..].find(closes) {
+                found.push(&text[start..=start + length]);
+            }
+        }
+    }
+    found.sort_unstable();
+    found.dedup();
+    found
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
