@@ -91,6 +91,8 @@ pub enum Ink {
     Patience,
     /// The line around such a text.
     PatienceLine,
+    /// A text that says that votes are missing.
+    PatienceWord,
     /// A value that is the name of a colour.
     Value(Colour),
 }
@@ -180,6 +182,7 @@ pub fn rgb(ink: Ink, theme: Theme) -> Rgb {
         Ink::Accent => [(0.66, 0.17, 58.0), (0.82, 0.16, 76.0), (0.52, 0.15, 50.0), (0.87, 0.17, 86.0)],
         Ink::Patience => [(0.96, 0.045, 85.0), (0.3, 0.05, 85.0), (0.97, 0.04, 85.0), (0.2, 0.05, 85.0)],
         Ink::PatienceLine => [(0.6, 0.12, 75.0), (0.75, 0.12, 80.0), (0.45, 0.1, 70.0), (0.85, 0.12, 85.0)],
+        Ink::PatienceWord => [(0.46, 0.1, 75.0), (0.86, 0.11, 85.0), (0.36, 0.08, 70.0), (0.92, 0.1, 90.0)],
         Ink::Alarm => [(0.55, 0.22, 27.0), (0.68, 0.21, 25.0), (0.45, 0.19, 27.0), (0.74, 0.19, 22.0)],
     };
     let (lightness, chroma, hue) = colours[theme as usize];
@@ -229,7 +232,8 @@ mod tests {
     fn words_on_stage_and_hulls_can_be_read() {
         for (theme, min_contrast, _) in THEMES {
             let backgrounds: Vec<Ink> = every_cluster_ink(Tone::Tint).chain([Ink::Stage]).collect();
-            let words: Vec<Ink> = every_cluster_ink(Tone::Word).chain([Ink::Text, Ink::Muted]).collect();
+            let words: Vec<Ink> =
+                every_cluster_ink(Tone::Word).chain([Ink::Text, Ink::Muted, Ink::PatienceWord]).collect();
             for &background in &backgrounds {
                 for &word in &words {
                     let contrast = rgb(word, theme).contrast(rgb(background, theme));

@@ -7,11 +7,11 @@ use recraft_words::t;
 use crate::contour::Contour;
 use crate::geometry::{Bow, Point, Rect, pt};
 use crate::palette::{Ink, Theme, Tone};
-use crate::scene::{BoardCell, BoardMark, CellKind, RowMark, Values};
 use crate::scene::{
-    Bridge, Cell, ClientMark, Cut, Face, Fare, FlightMark, Hull, JointMark, Keys, Link, LinkKind, Look, Mark,
-    Mood, NodeMark, Pip, Pips, Remnant, Scene, Seam, State, Strip, Voice,
+    Ballot, BallotForm, Ballots, Bridge, Cell, ClientMark, Cut, Face, Fare, FlightMark, Hull, Keys, Link,
+    LinkKind, Look, Mark, NodeMark, Pip, Pips, Remnant, Scene, Seam, Strip, Tray, Voice,
 };
+use crate::scene::{BoardCell, BoardMark, CellKind, RowMark, Values};
 use crate::thing::{Presence, Thing};
 use recraft_sim::requests::Requests;
 use recraft_telling::glyph::Glyph;
@@ -63,6 +63,7 @@ impl Sampler {
             Sign::Committed | Sign::ConfigCell | Sign::Boundary => self.cells(Look::Committed, sign),
             Sign::Missing => self.cells(Look::Missing, sign),
             Sign::Joint => self.joint(),
+            Sign::Ballots => self.ballots(),
             Sign::Remnant => return self.remnant(),
             Sign::Believed | Sign::Fold => return self.board(sign),
             Sign::Follows => self.link(LinkKind::Follows),
@@ -230,16 +231,44 @@ impl Sampler {
         })
     }
 
+    fn ballots(&self) -> Mark {
+        let ballot = |voter: u32, x: f32| Ballot {
+            voter: NodeId(voter),
+            name: String::new(),
+            x: x * self.size,
+            is_given: voter == 1,
+        };
+        let tray = Tray {
+            ballots: vec![ballot(1, 0.36), ballot(2, 0.74)],
+            lacks_votes: true,
+            ..self.tray(0.03, 0.94)
+        };
+        self.trays(vec![tray])
+    }
+
     fn joint(&self) -> Mark {
-        let side = || State { text: String::new(), votes: None, mood: Mood::Plans };
-        Mark::Joint(JointMark {
+        self.trays(vec![self.tray(-0.4, 0.48), self.tray(0.92, 0.48)])
+    }
+
+    /// An empty tray. Its left edge and its width are shares of the picture.
+    fn tray(&self, x: f32, w: f32) -> Tray {
+        let frame = Rect::new(x * self.size, 0.26 * self.size, w * self.size, 0.48 * self.size);
+        Tray {
+            frame,
+            ballots: Vec::new(),
+            form: BallotForm::NameBeside,
+            lacks_votes: false,
+            sentence: String::new(),
+        }
+    }
+
+    fn trays(&self, trays: Vec<Tray>) -> Mark {
+        Mark::Ballots(Ballots {
             cluster: ClusterId(1),
-            frame: Rect::new(1.0, 0.25 * self.size, self.size - 2.0, 0.5 * self.size),
-            head: String::new(),
-            sides: [side(), side()],
-            and: t!("AND").to_owned(),
-            stops: false,
-            size: 0.22 * self.size,
+            candidate: None,
+            hue: self.hue,
+            trays,
+            size: 0.24 * self.size,
         })
     }
 

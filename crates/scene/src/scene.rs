@@ -4,6 +4,7 @@
 //! colours by their meaning. [`crate::paint`] defines how it looks, for every renderer. So you can test and
 //! describe the picture, and find items in it, without a screen.
 
+mod ballots;
 mod board;
 mod find;
 mod hush;
@@ -12,6 +13,7 @@ mod light;
 mod room;
 mod signs;
 
+pub use ballots::{Ballot, BallotForm, Ballots, Tray, VoteArrow};
 pub use board::{Band, BoardCell, BoardMark, CellKind, CheckMark, Crown, RowMark, Symbol, Values, VotesMark};
 pub use light::Light;
 pub(crate) use room::BOLD;
@@ -62,7 +64,9 @@ pub enum Mark {
     Keys(Keys),
     Title(Title),
     Bridge(Bridge),
-    Joint(JointMark),
+    Ballots(Ballots),
+    VoteArrow(VoteArrow),
+    Pointer(Pointer),
     Pips(Pips),
     Words(Words),
     Broken(Broken),
@@ -101,23 +105,6 @@ pub struct Remnant {
     pub text: String,
     /// The middle of the text.
     pub text_at: Point,
-}
-
-/// The badge of the joint phase, between two subclusters: a new leader needs votes of one and of the other.
-#[derive(Clone, Debug, PartialEq)]
-pub struct JointMark {
-    pub cluster: ClusterId,
-    pub frame: Rect,
-    /// The line above. Empty if there is no room for it.
-    pub head: String,
-    /// What is needed of each subcluster, with the votes that are given if there is room for them.
-    pub sides: [State; 2],
-    /// The word between them.
-    pub and: String,
-    /// Whether a candidate has enough votes on one side, but not on the other.
-    pub stops: bool,
-    /// The text size.
-    pub size: f32,
 }
 
 /// A soft edge around something that a caption names.
@@ -538,7 +525,15 @@ pub struct Bridge {
     pub size: f32,
 }
 
-/// One vote in a row.
+/// A word below a cell, with a short line to it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Pointer {
+    /// The middle of the cell's lower edge.
+    pub from: Point,
+    pub words: Words,
+}
+
+/// A node in a row of [`Pips`].
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Pip {
     pub node: NodeId,
@@ -547,14 +542,13 @@ pub struct Pip {
     pub hue: u16,
 }
 
-/// The votes that a cluster collects.
+/// The nodes that have an entry which their cluster must commit.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Pips {
     pub cluster: ClusterId,
-    /// The votes, in groups for each majority that is needed. In each group, the votes already given come
-    /// first.
+    /// In groups for each majority that is needed. In each group, the nodes that have answered come first.
     pub pips: Vec<Pip>,
-    /// The places of the bars that show how many votes are needed.
+    /// The places of the bars that show how many nodes are needed.
     pub bars: Vec<Point>,
     pub radius: f32,
 }

@@ -35,11 +35,23 @@ pub struct Waiting {
     pub text: String,
     /// The votes that the cluster collects, if any.
     pub tallies: Vec<Tally>,
+    pub awaited: Awaited,
+}
+
+/// What the tallies of a [`Waiting`] count.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Awaited {
+    /// The votes for candidates. The text counts them, too.
+    Votes,
+    /// The votes in an election that no candidate can win. The text says why.
+    LostElection,
+    /// The nodes that have an entry, or nothing at all.
+    Other,
 }
 
 impl Waiting {
     fn plain(text: impl Into<String>) -> Self {
-        Self { text: text.into(), tallies: Vec::new() }
+        Self { text: text.into(), tallies: Vec::new(), awaited: Awaited::Other }
     }
 }
 
@@ -207,7 +219,8 @@ fn votes_for(facts: &Facts, members: &[&NodeFacts], candidates: &[Candidate]) ->
         // Show only the votes of the first candidate, because otherwise they would be too small.
         tallies.truncate(quorum.0.len());
     }
-    Some(Waiting { text, tallies })
+    let awaited = if is_lost { Awaited::LostElection } else { Awaited::Votes };
+    Some(Waiting { text, tallies, awaited })
 }
 
 fn under_a_leader(
@@ -268,7 +281,7 @@ fn entry_to_commit(
             ),
         },
     };
-    Waiting { text, tallies: tallies(quorum, &holders) }
+    Waiting { text, tallies: tallies(quorum, &holders), awaited: Awaited::Other }
 }
 
 /// A text such as "n2, n4 or n5": the nodes that can still respond, without those that will refuse. `None` if
@@ -329,7 +342,9 @@ pub(crate) fn holders(leader: &Node, index: Index) -> NodeSet {
     others.chain([leader.id()]).collect()
 }
 
-pub(crate) fn tallies(quorum: &Quorum, have: &NodeSet) -> Vec<Tally> {
+/// What these nodes give to each majority of a quorum.
+#[must_use]
+pub fn tallies(quorum: &Quorum, have: &NodeSet) -> Vec<Tally> {
     let tally = |count: &recraft_protocol::quorum::Count| Tally {
         of: count.of.clone(),
         have: have.intersection(&count.of),

@@ -212,7 +212,11 @@ fn identity(mark: &Mark) -> (String, Point) {
         Mark::Hull(hull) => (format!("hull {}", hull.cluster), Point::default()),
         Mark::Board(mark) => mark.identity(),
         Mark::Remnant(remnant) => (format!("remnant {}", remnant.node), remnant.frame.centre()),
-        Mark::Joint(joint) => (format!("joint {}", joint.cluster), Point::default()),
+        Mark::Ballots(it) => {
+            (format!("ballots {} {}", it.cluster, it.candidate.map_or(0, |node| node.0)), Point::default())
+        }
+        Mark::VoteArrow(arrow) => (format!("vote {}", arrow.voter), Point::default()),
+        Mark::Pointer(pointer) => (format!("pointer {}", pointer.words.text), pointer.from),
         Mark::Link(link) => {
             (format!("link {} {} {:?}", link.ends.0, link.ends.1, link.kind), Point::default())
         }

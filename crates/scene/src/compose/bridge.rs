@@ -59,7 +59,7 @@ pub(super) fn words_of(mark: &Mark) -> Vec<Rect> {
         Mark::Title(title) => vec![title.room()],
         Mark::Client(client @ ClientMark { at, size, room, .. }) => {
             // A client that waits says more and more.
-            let wide = if client.voice == Voice::Waits { *room } else { client.breadth() };
+            let wide = if client.voice == Voice::Waits { *room } else { client.area().w };
             vec![Rect::new(at.x - size, at.y - size, wide, 2.0 * size)]
         }
         Mark::Keys(keys) => {

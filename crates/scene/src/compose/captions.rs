@@ -1,5 +1,5 @@
-//! Writes below each cluster what it waits for, and draws its votes. A figure needs this, because it has no
-//! page around it that says this.
+//! Writes below each cluster what it waits for, and which nodes have answered. A figure needs this, because it has no
+//! page around it that says this. Votes are counted only by the ballots.
 
 use recraft_protocol::types::ClusterId;
 
@@ -10,7 +10,7 @@ use crate::scene::{Align, Mark, Pip, Pips, Scene, Words};
 use crate::subject::Subject;
 use crate::text::{width, wrap};
 use crate::view::View;
-use recraft_telling::waiting::{Tally, Waiting};
+use recraft_telling::waiting::{Awaited, Tally, Waiting};
 
 pub(super) fn captions(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
     if !view.captions {
@@ -36,15 +36,20 @@ pub(super) fn captions(subject: &Subject, view: &View, motion: &Motion, scene: &
     }
 }
 
-/// The text and the votes of a caption. They are in one line if there is enough room.
+/// The text and the dots of a caption. They are in one line if there is enough room.
 fn below(
     subject: &Subject,
     cluster: ClusterId,
     hull: Rect,
-    Waiting { text, tallies }: &Waiting,
+    Waiting { text, tallies, awaited }: &Waiting,
     size: f32,
     scene: &mut Scene,
 ) {
+    let tallies: &[Tally] = match awaited {
+        Awaited::Votes => return,
+        Awaited::LostElection => &[],
+        Awaited::Other => tallies,
+    };
     let room = hull.w.min(scene.width) - 8.0;
     let mut y = hull.bottom() + 1.1 * size;
     let (radius, row) = row_of(tallies, size, room);
@@ -78,7 +83,7 @@ fn row_width(tallies: &[Tally], radius: f32) -> f32 {
     (pips as f32 * PIP_PITCH + (tallies.len() as f32 - 1.0).max(0.0) * 1.6) * radius
 }
 
-/// The size of the votes, and the width of their row. If there are many votes, they are smaller. If they
+/// The size of the dots, and the width of their row. If there are many, they are smaller. If they
 /// would be too small to see, they are left out.
 fn row_of(tallies: &[Tally], size: f32, room: f32) -> (f32, f32) {
     let wished = (size * 0.78).min(room / 26.0);
@@ -86,7 +91,7 @@ fn row_of(tallies: &[Tally], size: f32, room: f32) -> (f32, f32) {
     if radius < SMALLEST_PIP { (wished, 0.0) } else { (radius, row_width(tallies, radius)) }
 }
 
-/// The votes for each majority that is needed. The votes already given come first, and a bar marks how many
+/// The nodes of each majority that is needed. Those that have answered come first, and a bar marks how many
 /// are needed.
 fn pips(subject: &Subject, cluster: ClusterId, tallies: &[Tally], from: Point, radius: f32) -> Pips {
     let mut row = Pips { cluster, pips: Vec::new(), bars: Vec::new(), radius };

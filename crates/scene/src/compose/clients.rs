@@ -1,5 +1,6 @@
 //! Draws clients at the door of the cluster that they ask, with what they want and what they got.
 
+use recraft_history::lesson::{Kind, Shown};
 use recraft_protocol::types::ClientId;
 use recraft_telling::data::LONG_US;
 use recraft_words::t;
@@ -12,10 +13,14 @@ use crate::subject::{AnyClient, Client, Group, Subject};
 use crate::text::{clip, width};
 use crate::view::{Target, View};
 
+use super::labels::{Placer, Rank};
 use super::ways::clear_bow;
 
 /// With reduced motion, counters show the time in these steps, in milliseconds.
 const CALM_STEP_MS: u64 = 100;
+
+/// The shares of its room with which a client tries to say what it wants.
+const ROOMS: [f32; 3] = [1.0, 0.75, 0.55];
 
 /// One client, or a crowd of them, with all that it would like to say.
 struct Speaker {
@@ -25,7 +30,7 @@ struct Speaker {
     voice: Voice,
 }
 
-pub(super) fn clients(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
+pub(super) fn clients(subject: &Subject, view: &View, motion: &Motion, placer: &mut Placer) {
     let places = motion.seen();
     let groups = subject.groups(motion.have_parted());
     let mut speeches = subject.clients.iter().filter_map(|client| client.speech.as_ref());
@@ -40,6 +45,7 @@ pub(super) fn clients(subject: &Subject, view: &View, motion: &Motion, scene: &m
             Guest::Crowd(_) => crowd(subject, group, places),
         };
         let Some(Speaker { id, name, says, voice }) = speaker else { continue };
+        let Some(rank) = rank(subject, id, voice) else { continue };
         let mark = ClientMark {
             id,
             at,
@@ -52,7 +58,22 @@ pub(super) fn clients(subject: &Subject, view: &View, motion: &Motion, scene: &m
             selected: view.selection == Some(Target::Client(id)),
             hovered: view.hover == Some(Target::Client(id)),
         };
-        scene.marks.push(Mark::Client(fitted(mark, has_times)));
+        let forms =
+            ROOMS.map(|share| fitted(ClientMark { room: share * seat.room, ..mark.clone() }, has_times));
+        // Messages fly to a client even if it has no room to speak. Harm is never silent.
+        let silent = (rank != Rank::Harm).then(|| ClientMark { says: Vec::new(), ..mark });
+        placer.offer(rank, forms.into_iter().chain(silent).map(Mark::Client));
+    }
+}
+
+/// `None` if the client is not shown. A wrong answer is harm, so it always is.
+fn rank(subject: &Subject, client: ClientId, voice: Voice) -> Option<Rank> {
+    if voice == Voice::Wrong {
+        Some(Rank::Harm)
+    } else if subject.cue.names(Shown::Client(client)) {
+        Some(Rank::Named)
+    } else {
+        subject.cue.shows(Kind::Clients).then_some(Rank::Client)
     }
 }
 
@@ -80,8 +101,10 @@ pub(super) fn answers(subject: &Subject, motion: &Motion, scene: &mut Scene) {
         let bow = clear_bow(node, client, 0.0, &places.spots);
         Some(Mark::Trace(Trace::Answer(Bow::between(node, client, 1.1 * radius, 1.4 * places.voice(), bow))))
     };
+    let is_wrong = |client: &Client| client.speech.as_ref().is_some_and(|speech| speech.is_wrong);
+    let is_shown = |client: &&Client| subject.cue.shows(Kind::Clients) || is_wrong(client);
+    let mut clients: Vec<&Client> = subject.clients.iter().filter(is_shown).collect();
     // In this order, a new request does not change which line is on top.
-    let mut clients: Vec<&Client> = subject.clients.iter().collect();
     clients.sort_by_key(|client| client.id);
     scene.marks.extend(clients.into_iter().filter_map(line));
 }

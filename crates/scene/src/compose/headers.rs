@@ -182,7 +182,7 @@ impl Header<'_> {
         // The title stands beside the clients.
         let speaking = scene.clients().filter(|client| (client.at.y - plain.at.y).abs() < 0.5 * head.state);
         let here = speaking.filter(|client| (left..right).contains(&client.at.x));
-        let end_of_clients = here.map(|client| client.at.x + client.breadth()).reduce(f32::max);
+        let end_of_clients = here.map(|client| client.area().right()).reduce(f32::max);
         let room = match end_of_clients {
             Some(end) => right - end,
             None => self.common_room(place).min(right - left),

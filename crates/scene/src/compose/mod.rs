@@ -4,6 +4,7 @@
 //! drawing order, from the back to the front: hulls, lines and cuts, messages, nodes and logs, clients, bridges, words.
 
 mod alone;
+mod ballots;
 mod bridge;
 mod broken;
 mod captions;
@@ -15,7 +16,6 @@ mod flights;
 mod halos;
 mod headers;
 mod hulls;
-mod joint;
 mod labels;
 mod lines;
 mod logs;
@@ -23,10 +23,12 @@ mod lost;
 mod message_labels;
 mod nodes;
 mod parting;
+mod pointers;
 mod regions;
 mod remnants;
 mod space;
 mod traces;
+mod trays;
 mod ways;
 
 use recraft_history::lesson::Cue;
@@ -111,19 +113,21 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     cut::cut(subject, motion, division.as_ref(), &mut scene);
     lines::follows(subject, motion, &mut scene);
     lines::cut_links(&subject.cut_links, motion, &mut scene);
+    ballots::arrows(subject, view, motion, &mut scene);
     clients::answers(subject, motion, &mut scene);
     nodes::nodes(subject, view, motion, &mut scene);
     // Draw logs after the nodes, so that no ring covers their cells.
     logs::logs(subject, view, motion, &mut scene);
-    clients::clients(subject, view, motion, &mut scene);
+    clients::clients(subject, view, motion, &mut placer);
     flights::flights(subject, view, motion, &mut scene);
     scene.sink_messages();
     headers::key_lines_and_titles(subject, view, motion, &mut scene);
     // In columns, a bridge stands between the titles. In rows, it stands on the key line of the lower cluster.
     bridge::bridges(subject, motion, &mut scene);
-    joint::joints(subject, motion, &mut scene);
     headers::title_of_spares(subject, view, motion, &mut scene);
     regions::names(subject, motion, &mut scene);
+    ballots::ballots(subject, motion, &mut scene, &mut placer);
+    pointers::pointers(&scene, &mut placer);
     broken::broken(subject, motion, &scene, &mut placer);
     lost::lost(subject, &mut scene);
     captions::captions(subject, view, motion, &mut scene);
@@ -138,15 +142,17 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
 /// The picture with the logs as rows.
 fn on_board(subject: &Subject, board: &Board, view: &View, motion: &mut Motion) -> Scene {
     let mut scene = Scene::lit(subject, view, motion.seen().radius);
+    let mut placer = Placer::default();
     board.draw(motion.seen(), view, &|node| motion.row_of(node), &mut scene);
     lines::cut_links(&board.cut_links, motion, &mut scene);
     nodes::nodes(subject, view, motion, &mut scene);
     scene.leave_only_names(motion.seen());
-    clients::clients(subject, view, motion, &mut scene);
+    clients::clients(subject, view, motion, &mut placer);
     flights::flights(subject, view, motion, &mut scene);
     scene.sink_messages();
     changed::changed_rules(subject, view, &mut scene);
-    Placer::default().place(view, motion, &mut scene);
+    ballots::ballots(subject, motion, &mut scene, &mut placer);
+    placer.place(view, motion, &mut scene);
     traces::traces(subject, view, motion, &mut scene);
     scene
 }

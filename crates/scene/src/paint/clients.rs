@@ -1,6 +1,6 @@
 //! Draws clients: a person, its name, and a bubble with what it says.
 
-use crate::geometry::{Point, pt};
+use crate::geometry::{Point, Rect, pt};
 use crate::layout::LEAST_LETTERS;
 use crate::palette::Ink;
 use crate::scene::{Align, BOLD, ClientMark, Part, Voice};
@@ -14,32 +14,30 @@ const FRUIT: f32 = 1.45;
 const LABEL: f32 = 2.2;
 /// The greatest width of a label, relative to the text size.
 const LABEL_MAX: f32 = 6.5;
+/// The room at both ends of a bubble together, relative to the text size.
+const EDGES: f32 = 0.9;
+
+/// Where the parts of a client's speech are.
+struct Speech {
+    /// Where its name begins, if there is room for it.
+    name_x: Option<f32>,
+    bubble: Rect,
+    /// The text size in the bubble.
+    size: f32,
+    /// The area of the reason why it waits, if there is room for it.
+    why: Option<Rect>,
+}
 
 pub(super) fn client(client: &ClientMark, brush: &mut dyn Brush) {
-    let at = client.at;
-    let full = client.size / 0.95;
     person(client, brush);
-    if client.says.is_empty() {
-        return;
-    }
-    let parts: f32 = client.says.iter().map(|part| breadth_of(part, full, client.voice)).sum();
-    let name = if client.name.is_empty() { 0.0 } else { BOLD * width(&client.name, 0.9 * full) + 0.3 * full };
-    let edges = 0.9 * full;
-    let free = client.room - 2.6 * full - edges;
-    // If there is too little room, the letters become smaller, and then the name is left out.
-    let letters = |taken: f32| (full * (free / (taken + 0.1)).min(1.0)).max(LEAST_LETTERS.min(full));
-    let is_named = parts + name <= free || free / (parts + name) * full >= LEAST_LETTERS;
-    let size = letters(parts + if is_named { name } else { 0.0 });
-    let mut x = at.x + 1.05 * full;
-    if is_named && name > 0.0 {
+    let Some(Speech { name_x, bubble: frame, size, why }) = client.speech() else { return };
+    let (y, full) = (client.at.y, client.letters());
+    if let Some(x) = name_x {
         let face = Face { size: 0.9 * full, bold: true, align: Align::Start, ink: Ink::Text };
-        brush.text(&client.name, pt(x, at.y + 0.05 * full), face);
-        x += name;
+        brush.text(&client.name, pt(x, y + 0.05 * full), face);
     }
-    x += 0.5 * full;
-    let wide = client.says.iter().map(|part| breadth_of(part, size, client.voice)).sum::<f32>() + edges;
-    bubble(pt(x, at.y), wide, full, client.voice, brush);
-    let mut left = x + edges / 2.0;
+    bubble(pt(frame.x, y), frame.w, full, client.voice, brush);
+    let mut left = frame.x + EDGES * full / 2.0;
     for (place, part) in client.says.iter().enumerate() {
         let room = breadth_of(part, size, client.voice);
         match part {
@@ -47,36 +45,64 @@ pub(super) fn client(client: &ClientMark, brush: &mut dyn Brush) {
                 let alarm = client.voice == Voice::Wrong && place + 1 == client.says.len();
                 let ink = if alarm { Ink::Alarm } else { Ink::Text };
                 let face = Face { size, bold: client.voice != Voice::Calm, align: Align::Start, ink };
-                brush.text(word, pt(left + 0.22 * size, at.y), face);
+                brush.text(word, pt(left + 0.22 * size, y), face);
             }
             Part::Thing(own) => {
                 let side = if own.fruit.is_some() { FRUIT } else { LABEL } * size;
-                thing(own, Place::new(pt(left + room / 2.0, at.y), side, room), brush);
+                thing(own, Place::new(pt(left + room / 2.0, y), side, room), brush);
             }
         }
         left += room;
     }
-    let why = (x + wide + 0.6 * full, 0.95 * full);
-    if !client.why.is_empty() && why.0 + width(&client.why, why.1) < at.x - full + client.room {
-        let face = Face { size: why.1, bold: false, align: Align::Start, ink: Ink::Muted };
-        brush.text(&client.why, pt(why.0, at.y), face);
+    if let Some(why) = why {
+        let face = Face { size: client.size, bold: false, align: Align::Start, ink: Ink::Muted };
+        brush.text(&client.why, pt(why.x, y), face);
     }
 }
 
 impl ClientMark {
+    /// The text size if there is enough room.
+    fn letters(&self) -> f32 {
+        self.size / 0.95
+    }
+
+    /// `None` if it says nothing.
+    fn speech(&self) -> Option<Speech> {
+        if self.says.is_empty() {
+            return None;
+        }
+        let full = self.letters();
+        let says = |size: f32| self.says.iter().map(|part| breadth_of(part, size, self.voice)).sum::<f32>();
+        let name = if self.name.is_empty() { 0.0 } else { BOLD * width(&self.name, 0.9 * full) + 0.3 * full };
+        let free = self.room - (2.6 + EDGES) * full;
+        // If there is too little room, the letters become smaller, and then the name is left out.
+        let least = LEAST_LETTERS.min(full);
+        let name = if says(least) + name <= free { name } else { 0.0 };
+        let size = (full * (free - name) / says(full)).min(full).max(least);
+        let x = self.at.x + 1.05 * full;
+        let bubble = Rect::new(
+            x + name + 0.5 * full,
+            self.at.y - self.size,
+            says(size) + EDGES * full,
+            2.0 * self.size,
+        );
+        let why = Rect { x: bubble.right() + 0.6 * full, w: width(&self.why, self.size), ..bubble };
+        let has_why = !self.why.is_empty() && why.right() < self.at.x - full + self.room;
+        Some(Speech { name_x: (name > 0.0).then_some(x), bubble, size, why: has_why.then_some(why) })
+    }
+
+    /// The area of its symbol and of everything that it says.
+    pub(crate) fn area(&self) -> Rect {
+        let person = Rect::centred(self.at, 1.6 * self.size, 2.0 * self.size);
+        self.speech().map_or(person, |speech| person.joined(&speech.why.unwrap_or(speech.bubble)))
+    }
+
     /// By how much its bubble is too wide, even with the smallest letters and without its name.
     pub(crate) fn excess(&self) -> f32 {
-        let full = self.size / 0.95;
+        let full = self.letters();
         let says: f32 =
             self.says.iter().map(|part| breadth_of(part, LEAST_LETTERS.min(full), self.voice)).sum();
         says + 3.5 * full - self.room
-    }
-
-    /// The approximate width of its symbol and of everything that it says.
-    pub(crate) fn breadth(&self) -> f32 {
-        let full = self.size / 0.95;
-        let says: f32 = self.says.iter().map(|part| breadth_of(part, full, self.voice)).sum();
-        (says + BOLD * width(&self.name, 0.9 * full) + 3.8 * full).min(self.room)
     }
 }
 
@@ -90,9 +116,9 @@ fn breadth_of(part: &Part, size: f32, voice: Voice) -> f32 {
 
 /// A head, and shoulders below it.
 fn person(client: &ClientMark, brush: &mut dyn Brush) {
-    let (at, s) = (client.at, client.size / 0.95);
+    let (at, s) = (client.at, client.letters());
     let ink = if client.selected { Ink::Accent } else { Ink::Text };
-    let stroke = Stroke::new(ink, if client.selected || client.hovered { 3.0 } else { 2.0 });
+    let stroke = Stroke::new(ink, if client.selected || client.hovered { 3.0 } else { 1.6 });
     let p = |x: f32, y: f32| at.plus(pt(x * s, y * s));
     brush.disc(p(0.0, -0.42), 0.4 * s, Ink::OnSolid, 1.0);
     brush.stroke(stroke);
@@ -126,8 +152,8 @@ fn bubble(at: Point, wide: f32, size: f32, voice: Voice, brush: &mut dyn Brush) 
     brush.quad_to(p(0.0, -half), p(corner, -half));
     brush.close();
     let (ground, line, pen) = match voice {
-        Voice::Calm => (Ink::OnSolid, Ink::Muted, 1.6),
-        Voice::Waits => (Ink::Patience, Ink::PatienceLine, 2.2),
+        Voice::Calm => (Ink::OnSolid, Ink::Faint, 1.5),
+        Voice::Waits => (Ink::Patience, Ink::PatienceLine, 1.8),
         Voice::Wrong => (Ink::OnSolid, Ink::Alarm, 2.2),
     };
     brush.fill(ground, 1.0);

@@ -1,8 +1,8 @@
 //! Draws the key line, the titles of groups, and the bridges between clusters that merge.
 
-use crate::geometry::{Point, Rect, pt};
+use crate::geometry::{Point, pt};
 use crate::palette::{Ink, Tone};
-use crate::scene::{Align, BOLD, Bridge, JointMark, Keys, Mood, State, Title};
+use crate::scene::{Align, BOLD, Bridge, Keys, Mood, State, Title};
 use crate::text::{clip, width};
 
 use super::things::{Place, thing};
@@ -106,27 +106,6 @@ fn votes_and_text(state: &State, from: Point, size: f32, (word, ink): (Ink, Ink)
     }
     let middle = pt(left + BOLD * width(&state.text, size) / 2.0, from.y);
     brush.text(&state.text, middle, Face::middle(ink, size).bold());
-}
-
-/// The badge of the joint phase. The word in its middle is yellow while it keeps a candidate waiting.
-pub(super) fn joint(joint: &JointMark, brush: &mut dyn Brush) {
-    let JointMark { frame, size, ref sides, .. } = *joint;
-    brush.plate(frame, 0.9 * size, Ink::Stage, 1.0);
-    brush.stroke(Stroke::new(Ink::Text, 2.0));
-    if !joint.head.is_empty() {
-        brush.text(&joint.head, pt(frame.centre().x, frame.y + 0.95 * size), Face::middle(Ink::Text, size));
-    }
-    let y = if joint.head.is_empty() { frame.centre().y } else { frame.bottom() - size };
-    let left = frame.centre().x - joint.row_width() / 2.0;
-    let and = Rect::new(left + sides[0].width(size), y - 0.7 * size, joint.and_width(), 1.4 * size);
-    votes_and_text(&sides[0], pt(left, y), size, (Ink::Text, Ink::Text), brush);
-    votes_and_text(&sides[1], pt(and.right(), y), size, (Ink::Text, Ink::Text), brush);
-    let (ground, ink) = if joint.stops { (Ink::Patience, Ink::Text) } else { (Ink::Text, Ink::Stage) };
-    brush.plate(Rect { x: and.x + 0.3 * size, w: and.w - 0.6 * size, ..and }, 4.0, ground, 1.0);
-    if joint.stops {
-        brush.stroke(Stroke::new(Ink::PatienceLine, 3.0));
-    }
-    brush.text(&joint.and, and.centre(), Face::middle(ink, size).bold());
 }
 
 /// A box between two clusters. It is dashed until the merge is decided.

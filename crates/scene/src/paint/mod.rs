@@ -4,6 +4,7 @@
 //! of a scene in order with a brush. So the canvas in the browser and exported SVG files always look the
 //! same. A new renderer needs little code.
 
+mod ballots;
 mod board;
 mod clients;
 mod faint;
@@ -266,7 +267,9 @@ fn draw_single(scene: &Scene, mark: &Mark, brush: &mut dyn Brush) {
         Mark::Hull(_) => hulls::hulls(scene, std::slice::from_ref(mark), brush),
         Mark::Board(mark) => board::mark(mark, brush),
         Mark::Remnant(remnant) => hulls::remnant(remnant, brush),
-        Mark::Joint(joint) => headers::joint(joint, brush),
+        Mark::Ballots(ballots) => ballots::ballots(ballots, brush),
+        Mark::VoteArrow(arrow) => ballots::vote_arrow(arrow, scene.unit, brush),
+        Mark::Pointer(pointer) => words::pointer(pointer, brush),
         Mark::Seam(seam) => hulls::seam(seam, scene.unit, brush),
         Mark::Region(frame, is_down) => regions::region(*frame, *is_down, brush),
         Mark::Cut(cut) => lines::cut(cut, brush),

@@ -1,8 +1,8 @@
-//! Draws rows of votes, and texts.
+//! Draws rows of dots, and texts.
 
 use crate::geometry::{Point, Rect, pt};
 use crate::palette::{Ink, Tone};
-use crate::scene::{Align, BOLD, Pips, Wait, Words};
+use crate::scene::{Align, BOLD, Pips, Pointer, Wait, Words};
 use crate::text::width;
 
 use super::{Brush, Face, Stroke};
@@ -41,6 +41,13 @@ pub(super) fn words(words: &Words, brush: &mut dyn Brush) {
     }
     let face = Face { size: words.size, bold: words.bold, align: words.align, ink: words.ink };
     brush.text(&words.text, words.at, face);
+}
+
+pub(super) fn pointer(pointer: &Pointer, brush: &mut dyn Brush) {
+    brush.begin();
+    brush.line(pointer.from, pt(pointer.from.x, pointer.words.bounds().y));
+    brush.stroke(Stroke::new(Ink::Text, 1.5));
+    words(&pointer.words, brush);
 }
 
 /// A red switch that is off.

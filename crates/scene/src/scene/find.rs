@@ -7,7 +7,7 @@ use crate::subject::Subject;
 use crate::view::{Target, View};
 
 use super::{
-    Bridge, ClientMark, FlightMark, Hull, JointMark, Keys, Light, Link, Mark, NodeMark, Remnant, Scene, Seam,
+    Ballots, Bridge, ClientMark, FlightMark, Hull, Keys, Light, Link, Mark, NodeMark, Remnant, Scene, Seam,
     Speck, Strip, Title, Words,
 };
 
@@ -54,8 +54,8 @@ impl Scene {
         self.marks.iter().filter_map(|mark| if let Mark::Remnant(it) = mark { Some(it) } else { None })
     }
 
-    pub fn joints(&self) -> impl Iterator<Item = &JointMark> {
-        self.marks.iter().filter_map(|mark| if let Mark::Joint(joint) = mark { Some(joint) } else { None })
+    pub fn ballots(&self) -> impl Iterator<Item = &Ballots> {
+        self.marks.iter().filter_map(|mark| if let Mark::Ballots(it) = mark { Some(it) } else { None })
     }
 
     pub fn seams(&self) -> impl Iterator<Item = &Seam> {

@@ -8,7 +8,7 @@ impl Scene {
     pub fn hush(&mut self) {
         self.marks.retain_mut(|mark| match mark {
             Mark::Board(mark) => mark.hush(),
-            Mark::Pips(_) | Mark::Joint(_) => false,
+            Mark::Pips(_) | Mark::Ballots(_) | Mark::VoteArrow(_) => false,
             // Bold texts are names. Other texts about a cluster say what it waits for.
             Mark::Words(words) => words.about.is_none() || words.bold,
             Mark::Title(title) => {

@@ -140,6 +140,11 @@ impl Scene {
             Mark::Node(node) => light.node_steps_back(node.id),
             Mark::Hull(hull) => light.cluster_steps_back(hull.cluster),
             Mark::Title(title) => light.cluster_steps_back(title.cluster),
+            Mark::Ballots(ballots) => {
+                let is_lit = ballots.candidate.is_some_and(|node| !light.node_steps_back(node));
+                !is_lit && !cue.names(Shown::Kind(Kind::Votes))
+            }
+            Mark::VoteArrow(arrow) => light.node_steps_back(arrow.voter),
             Mark::Keys(_) => !cue.names(Shown::Kind(Kind::Keys)),
             Mark::Client(client) => client.voice != Voice::Wrong && !light.clients.contains(&client.id),
             Mark::Flight(flight) => !flight.hovered && !light.messages.contains(&flight.id),

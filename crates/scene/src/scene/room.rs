@@ -6,7 +6,7 @@ use crate::geometry::{Point, Rect, pt};
 use crate::layout::LEAST_LETTERS;
 use crate::text::{clip, width};
 
-use super::{Align, ClientMark, FlightMark, JointMark, Keys, Mark, NodeMark, Pips, State, Title, Words};
+use super::{Align, FlightMark, Keys, Mark, NodeMark, Pips, State, Title, Words};
 
 impl Mark {
     /// The parts of the mark that no label may cover. The disc of a node is round, so it is not among them.
@@ -19,7 +19,8 @@ impl Mark {
             Self::Keys(keys) => vec![keys.frame],
             Self::Title(title) => vec![title.room()],
             Self::Bridge(bridge) => vec![bridge.frame],
-            Self::Joint(joint) => vec![joint.frame],
+            Self::Ballots(ballots) => vec![ballots.bounds()],
+            Self::Pointer(pointer) => vec![pointer.words.bounds()],
             Self::Pips(pips) => vec![pips.bounds()],
             Self::Words(words) => vec![words.bounds()],
             Self::Broken(broken) => vec![Rect::centred(broken.at, 1.1 * broken.size, 1.05 * broken.size)],
@@ -70,13 +71,6 @@ impl NodeMark {
             areas.push(Rect::square(near(0.95 * r, 0.4 * r), (0.25 * r).max(0.7 * LEAST_LETTERS)));
         }
         areas
-    }
-}
-
-impl ClientMark {
-    /// The area of its symbol and of what it says.
-    fn area(&self) -> Rect {
-        Rect::new(self.at.x - self.size, self.at.y - self.size, self.breadth(), 2.0 * self.size)
     }
 }
 
@@ -205,18 +199,6 @@ impl State {
     pub(crate) fn width(&self, size: f32) -> f32 {
         let votes = self.votes.map_or(0.0, |(_, of)| of as f32 * Self::PITCH * size + Self::GAP * size);
         votes + BOLD * width(&self.text, size)
-    }
-}
-
-impl JointMark {
-    /// The width of the word between the sides, with the room around it.
-    pub(crate) fn and_width(&self) -> f32 {
-        BOLD * width(&self.and, self.size) + 1.2 * self.size
-    }
-
-    /// The width of the lower line.
-    pub(crate) fn row_width(&self) -> f32 {
-        self.sides.iter().map(|side| side.width(self.size)).sum::<f32>() + self.and_width()
     }
 }
 

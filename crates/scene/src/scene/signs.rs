@@ -25,7 +25,10 @@ fn add(signs: &mut SmallSet<Sign>, mark: &Mark) {
         }
         Mark::Board(mark) => signs.extend(mark.signs()),
         Mark::Remnant(_) => _ = signs.insert(Sign::Remnant),
-        Mark::Joint(_) => _ = signs.insert(Sign::Joint),
+        Mark::Ballots(ballots) => {
+            signs.insert(Sign::Ballots);
+            signs.extend((ballots.trays.len() > 1).then_some(Sign::Joint));
+        }
         Mark::Seam(_) => _ = signs.insert(Sign::Proposed),
         Mark::Cut(_) => _ = signs.insert(Sign::Cut),
         Mark::Link(link) => {
@@ -51,6 +54,8 @@ fn add(signs: &mut SmallSet<Sign>, mark: &Mark) {
         Mark::Pips(_) => _ = signs.insert(Sign::Pips),
         // These marks point at other items, or explain themselves with a text.
         Mark::Trace(_)
+        | Mark::VoteArrow(_)
+        | Mark::Pointer(_)
         | Mark::Halo(_)
         | Mark::Title(_)
         | Mark::Words(_)

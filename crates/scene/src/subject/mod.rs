@@ -8,6 +8,7 @@
 //! - A subject is filled for each frame. So what is costly, and is needed for only a few of many items, is a function:
 //!   the entries of a log, and the contents of a message.
 
+mod election;
 pub(crate) mod of_log;
 pub(crate) mod of_run;
 
@@ -16,7 +17,7 @@ use recraft_protocol::keys::{Key, KeyRanges};
 use recraft_protocol::types::{ClientId, ClusterId, Epoch, Index, NodeId, NodeSet, Term};
 use recraft_sim::environment::Environment;
 use recraft_sim::flight::{Endpoint, FlightId};
-use recraft_telling::doing::{Doing, Joint};
+use recraft_telling::doing::Doing;
 use recraft_telling::glyph::Glyph;
 use recraft_telling::waiting::Waiting;
 
@@ -26,6 +27,8 @@ use crate::layout::NodeGroup;
 use crate::palette::{Ink, Tone, step_of_term};
 use crate::scene::{CellThing, Part};
 use crate::thing::Thing;
+
+pub(crate) use election::{Election, Seeker};
 
 #[derive(Default)]
 pub(crate) struct Subject<'a> {
@@ -56,6 +59,8 @@ pub(crate) struct Subject<'a> {
     pub partition: Option<&'a [NodeSet]>,
     /// Messages from the first node to the second are lost.
     pub cut_links: Vec<(NodeId, NodeId)>,
+    /// One for each candidate, and for each joint phase without a candidate.
+    pub elections: Vec<Election>,
     /// The merges that are not complete.
     pub merges: Vec<Merge>,
     /// Two leaders with different values of one key.
@@ -202,7 +207,6 @@ pub(crate) struct Cluster {
     pub is_gathering: bool,
     /// Whether a split of this cluster, if there is one, could still be forgotten.
     pub can_forget_split: bool,
-    pub joint: Option<Joint>,
     /// What it waits for, if the view asks for captions.
     pub waiting: Option<Waiting>,
 }
@@ -222,7 +226,6 @@ impl Cluster {
             is_sealed: false,
             is_gathering: false,
             can_forget_split: false,
-            joint: None,
             waiting: None,
         }
     }

@@ -43,9 +43,7 @@ fn a_planned_split_sorts_the_nodes_below_their_future_keys() {
     let names: Vec<&str> = picture.keys().map(|keys| keys.name.as_str()).collect();
     assert_eq!(names, ["c1 · epoch 0", "", ""], "the future clusters do not exist yet");
     assert!(picture.keys().all(|keys| keys.planned && keys.served), "the old cluster still has all keys");
-    let badges: Vec<_> =
-        picture.joints().map(|it| format!("{} {} {}", it.sides[0].text, it.and, it.sides[1].text)).collect();
-    assert_eq!(badges, ["2 of these AND 2 of those"; 2]);
+    assert_eq!(crate::ballots::sentences(&picture), ["a candidate with J needs 2"; 3]);
     let seam = picture.seams().next().expect("a seam");
     assert!(!seam.agreed && seam.lines.len() == 2, "{seam:?}");
     assert_eq!(picture.hulls().count(), 1, "they are still one cluster");
@@ -65,9 +63,8 @@ fn votes_fill_the_circles_of_their_groups() {
     for _ in 0..800 {
         stage.run_ms(1);
         let picture = stage.picture();
-        let sides = picture.joints().enumerate().flat_map(|(nth, joint)| &joint.sides[nth.min(1)..]);
-        let votes = sides.filter_map(|side| side.votes);
-        let now = (votes.map(|(given, _)| given).sum(), states(&picture));
+        let votes = picture.ballots().map(|ballots| crate::ballots::ticks(ballots).len());
+        let now = (votes.max().unwrap_or(0), states(&picture));
         if told.last() != Some(&now) {
             told.push(now);
         }

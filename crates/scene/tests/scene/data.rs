@@ -137,9 +137,10 @@ fn messages_that_say_the_same_have_one_label_and_routine_has_none_beside_data() 
 #[test]
 fn the_circles_of_a_split_count_the_votes_of_a_candidate() {
     let scene = still(&at_beat(&script("split-votes-from-every-group"), 3), &View::sized(1100.0, 700.0));
-    let votes: Vec<_> = scene.joints().flat_map(|joint| &joint.sides).filter_map(|side| side.votes).collect();
-    assert_eq!(votes, [(0, 3), (3, 3), (3, 3), (0, 3)]);
-    assert!(scene.joints().all(|joint| joint.stops));
+    assert_eq!(
+        crate::ballots::sentences(&scene),
+        ["0 votes, needs 2", "3 votes, needs 2", "0 votes, needs 2"]
+    );
 }
 
 #[test]

@@ -41,7 +41,7 @@ fn lost_things(scene: &Scene) -> usize {
     scene.marks.iter().filter(is_lost).count()
 }
 
-const STALE: &str = "seed 9\nnodes 5\nset mistake read-from-deposed-leader\nuntil everything is settled\n\
+pub(crate) const STALE: &str = "seed 9\nnodes 5\nset mistake read-from-deposed-leader\nuntil everything is settled\n\
     let old be the leader of c1\nk1 puts door = open\nuntil everything is settled\npartition old\n\
     until c1 has a leader other than old\nk1 puts door = shut\nuntil k1 is answered\n\
     k2 gets door at old\nuntil k2 is answered\n";

@@ -1,6 +1,7 @@
 //! Tests of the picture. They check the marks of a scene, without a browser.
 
 mod access;
+mod ballots;
 mod board;
 mod changes;
 mod columns;
@@ -8,8 +9,11 @@ mod crossing;
 mod data;
 mod failures;
 mod gestures;
+mod labels;
+mod overlaps;
 mod places;
 mod signs;
+mod spanish;
 mod stage;
 mod stages;
 mod steps;

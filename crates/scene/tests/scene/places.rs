@@ -113,22 +113,6 @@ fn votes(server: &Server) -> usize {
     }
 }
 
-#[test]
-fn the_votes_of_a_hundred_nodes_fit_on_the_stage() {
-    let mut stage = Stage::nodes(100);
-    stage.until(|world| world.servers().any(|server| votes(server) > 5));
-    for size in [(1080.0, 466.0), (820.0, 520.0)] {
-        let scene = at_size(&mut stage, size);
-        let pips =
-            scene.marks.iter().find_map(|mark| if let Mark::Pips(pips) = mark { Some(pips) } else { None });
-        let pips = pips.expect("a row of votes");
-        assert_eq!(pips.pips.len(), 100);
-        let outside =
-            pips.pips.iter().filter(|pip| pip.at.x < pips.radius || pip.at.x > size.0 - pips.radius);
-        assert_eq!(outside.count(), 0, "{size:?}: {}", pips.radius);
-    }
-}
-
 /// Sizes of the stage, each with the covered part of its lower right corner. It is a column on a wide stage,
 /// and a row on a tall one.
 const COVERED: [((f32, f32), (f32, f32)); 5] = [
@@ -160,7 +144,10 @@ fn nothing_is_drawn_in_a_covered_corner() {
             stage.view.covered = Covered { corner: covered, top: 0.0 };
             let scene = at_size(&mut stage, size);
             let what = |what: &str| format!("stage {number}, {size:?}: {what}");
-            assert!(scene.words().any(|words| words.about.is_some()), "{}", what("words"));
+            let is_told =
+                scene.words().any(|words| words.about.is_some()) || scene.ballots().next().is_some();
+            assert!(is_told, "{}", what("words"));
+            assert!(scene.ballots().all(|it| !corner.overlaps(&it.bounds())), "{}", what("ballots"));
             let whole = Rect::new(0.0, 0.0, size.0, size.1);
             for words in scene.words().filter(|words| words.about.is_some()) {
                 assert!(!corner.overlaps(&words.bounds()), "{}", what(&words.text));

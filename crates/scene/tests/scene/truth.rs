@@ -110,9 +110,7 @@ fn a_filled_cell_is_what_its_node_knows_and_the_band_covers_all_of_them() {
 
 #[test]
 fn the_band_outlasts_crashes_and_shows_which_entries_conflict() {
-    let step = all()
-        .find(|step| step.text.contains("The entries on the band are safe"))
-        .expect("lesson 6");
+    let step = all().find(|step| step.text.contains("The entries on the band are safe")).expect("lesson 6");
     let scene = step.picture(STAGES[0]);
     assert!(scene.strips().all(|strip| strip.band.is_some_and(|(last, _)| last == 3)));
     assert!(running(&step).all(|node| node.commit() < 3));
@@ -141,20 +139,22 @@ fn the_steps_of_splits_and_merges_have_their_letters() {
 }
 
 #[test]
-fn the_joint_phase_is_a_badge_that_covers_no_node() {
+fn the_joint_phase_has_trays_that_cover_no_node() {
     each_picture(40, |step, scene, found| {
         let needs_both = |node: &Node| {
             matches!(node.configuration().stage, Stage::SplitEntering(_) | Stage::SplitLeaving(_))
                 && node.election_quorum().0.len() > 1
                 && node.cluster().is_some_and(|cluster| !step.world.lineage().has_ended(cluster))
         };
-        if !step.is_question && scene.seams().next().is_some() && running(step).any(needs_both) {
-            found.push(scene.joints().next().is_none().then(|| "no badge".to_owned()));
+        let shows_votes = !step.is_question && step.cue.shows(recraft_history::lesson::Kind::Votes);
+        if shows_votes && scene.seams().next().is_some() && running(step).any(needs_both) {
+            found.push(scene.ballots().next().is_none().then(|| "no tray".to_owned()));
         }
-        for joint in scene.joints() {
-            let covered =
-                scene.nodes().find(|node| Rect::square(node.at, 0.7 * node.radius).overlaps(&joint.frame));
-            found.push(covered.map(|node| format!("the badge covers {}", node.id)));
+        for ballots in scene.ballots() {
+            let covered = scene
+                .nodes()
+                .find(|node| Rect::square(node.at, 0.7 * node.radius).overlaps(&ballots.bounds()));
+            found.push(covered.map(|node| format!("a tray covers {}", node.id)));
         }
     });
 }
@@ -166,7 +166,7 @@ fn each_of_several_clusters_has_its_name_and_its_status() {
             let is_named = scene.keys().any(|keys| keys.cluster == hull.cluster && !keys.name.is_empty());
             let frame = Rect::around(&hull.outline).grown(45.0);
             let is_told = scene.titles().any(|title| frame.contains(&Rect::square(title.at, 1.0), 0.0))
-                || scene.joints().next().is_some();
+                || scene.seams().next().is_some();
             found.push(
                 (!is_named || !is_told)
                     .then(|| format!("{}: name {is_named}, status {is_told}", hull.cluster)),

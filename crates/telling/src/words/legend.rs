@@ -59,7 +59,9 @@ pub enum Mark {
     /// The merge snapshots that a node has.
     Parts,
     Pulling,
-    /// A row of votes.
+    /// The votes of a candidate.
+    Ballots,
+    /// A row of the nodes that have an entry.
     Pips,
     /// A merge that is not complete.
     Bridge,
@@ -219,7 +221,7 @@ fn board() -> [Item; 3] {
     ]
 }
 
-fn clusters_and_faults() -> [Item; 17] {
+fn clusters_and_faults() -> [Item; 18] {
     [
         item(Mark::Follows, t!("Follows"), t!("A thin line from a follower to its leader.")),
         item(
@@ -228,10 +230,15 @@ fn clusters_and_faults() -> [Item; 17] {
             t!("A part of it that has no majority is grey. If there are several clusters, each has a label."),
         ),
         item(
+            Mark::Ballots,
+            t!("Ballots"),
+            t!("A tick is a vote that has reached the candidate. A group that lacks votes is yellow."),
+        ),
+        item(
             Mark::Pips,
-            t!("Votes"),
+            t!("Copies"),
             t!(
-                "Shown while votes are being counted: one dot for each vote, filled when the vote is given. The bar marks how many are needed."
+                "In figures: one dot for each node, filled when it has the entry. The bar marks how many are needed."
             ),
         ),
         item(
@@ -244,9 +251,7 @@ fn clusters_and_faults() -> [Item; 17] {
         item(
             Mark::Joint,
             t!("Joint phase"),
-            t!(
-                "During a split, a new leader needs a majority on one side of the badge and a majority on the other side."
-            ),
+            t!("A new leader needs a majority of the group on each side of the AND."),
         ),
         item(
             Mark::Remnant,

@@ -1,6 +1,7 @@
 //! Fills the subject with what the log of any Raft cluster shows. All that the log does not prove stays unknown.
 
 mod clients;
+mod elections;
 mod messages;
 
 use recraft_protocol::types::{ClusterId, Index, NodeId};
@@ -68,6 +69,7 @@ impl<'a> LogSource<'a> {
             clusters: groups.iter().map(|group| self.cluster(group.resident)).collect(),
             groups,
             clients: clients::all(&self.moment),
+            elections: elections::all(self),
             messages: messages::all(self),
             cut_links: self.states().flat_map(cuts).collect(),
             board: view.board.is_some().then(|| Board::of_log(self, view)),

@@ -2,7 +2,7 @@
 
 use recraft_protocol::config::Stage;
 use recraft_protocol::types::ClusterId;
-use recraft_telling::doing::{Joint, has_promised};
+use recraft_telling::doing::has_promised;
 use recraft_telling::waiting::{waiting_for, yes_votes};
 
 use crate::facts::{ClusterFacts, Facts};
@@ -27,7 +27,7 @@ fn named(facts: &Facts, id: ClusterId) -> Cluster {
 fn with_nodes(facts: &Facts, cluster: &ClusterFacts, view: &View) -> Cluster {
     let id = cluster.id;
     let lasts = cluster.nodes.iter().filter_map(|node| facts.node(node)).map(|node| node.log.last().index);
-    // The board has no place for the joint phase and for captions.
+    // The board has no place for captions.
     let has_rings = view.board.is_none();
     Cluster {
         log_end: Some(lasts.max().unwrap_or(0)),
@@ -37,7 +37,6 @@ fn with_nodes(facts: &Facts, cluster: &ClusterFacts, view: &View) -> Cluster {
         is_sealed: matches!(cluster.configuration.stage, Stage::MergeLeaving(_)),
         is_gathering: cluster.gathering.is_some(),
         can_forget_split: !has_agreed_to_split(facts, cluster),
-        joint: if has_rings && !view.asks { Joint::of(facts, cluster) } else { None },
         waiting: if has_rings && view.captions { waiting_for(facts, id) } else { None },
         ..named(facts, id)
     }

@@ -2,6 +2,7 @@
 
 mod clients;
 mod clusters;
+mod elections;
 mod groups;
 mod messages;
 mod nodes;
@@ -71,6 +72,7 @@ impl<'a> RunSource<'a> {
             messages: messages::all(facts),
             partition: facts.partition,
             cut_links: facts.cut_links.clone(),
+            elections: if view.asks { Vec::new() } else { elections::all(facts) },
             merges: clusters::merges(facts),
             conflict: conflict(facts),
             environment: Some(world.environment()),

@@ -1,0 +1,276 @@
+//! Counts the votes of each candidate, once. Its voters have their ballots in trays below the clusters. If the stage has no
+//! room for that, the count is a label beside the candidate.
+
+use recraft_history::lesson::{Kind, Shown};
+use recraft_protocol::types::NodeId;
+use recraft_telling::waiting::Tally;
+use recraft_words::{t, tn};
+
+use crate::geometry::{Bow, Point, Rect, limited, pt};
+use crate::layout::{LEAST_LETTERS, Places, Reach};
+use crate::motion::Motion;
+use crate::scene::{BOLD, Ballot, BallotForm, Ballots, Mark, Scene, Tray, VoteArrow};
+use crate::subject::{Election, Seeker, Subject};
+use crate::text::width;
+use crate::view::View;
+
+use super::labels::{Placer, Rank, from_the_middle};
+use super::trays;
+use super::ways::clear_bow;
+
+/// A reader cannot follow more elections than this. Those of the latest terms count.
+const ELECTIONS_MAX: usize = 9;
+/// More arrows than this would hide the nodes.
+const ARROWS_MAX: usize = 8;
+/// The text size in the strip, relative to its height, and its limit in pixels.
+const TEXT: f32 = 0.225;
+const TEXT_MAX: f32 = 17.0;
+/// The distance between a label and what it stands beside, in pixels.
+const MARGIN: f32 = 4.0;
+
+/// How much a sentence says.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Length {
+    Full,
+    Brief,
+}
+
+/// The elections of a picture.
+struct Count<'a> {
+    subject: &'a Subject<'a>,
+    places: &'a Places,
+    /// From left to right.
+    elections: Vec<&'a Election>,
+}
+
+pub(super) fn ballots(subject: &Subject, motion: &Motion, scene: &mut Scene, placer: &mut Placer) {
+    if subject.elections.is_empty() || !subject.cue.shows(Kind::Votes) {
+        return;
+    }
+    let count = Count::new(subject, motion.seen());
+    let strip = count.places.ballots.filter(|strip| scene.frame().contains(strip, 1.0));
+    if let Some(all) = strip.and_then(|strip| count.in_strip(strip)) {
+        scene.marks.extend(all.into_iter().map(Mark::Ballots));
+        return;
+    }
+    let rank = if subject.cue.names(Shown::Kind(Kind::Votes)) { Rank::Named } else { Rank::Status };
+    for election in &count.elections {
+        placer.offer(rank, count.labels(election, scene.frame()).into_iter().map(Mark::Ballots));
+    }
+}
+
+/// The arrows from voters to their candidates, while the run stands still for a caption.
+pub(super) fn arrows(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
+    if !view.tidy || !subject.cue.shows(Kind::Votes) {
+        return;
+    }
+    let mut arrows = Vec::new();
+    for election in &subject.elections {
+        let Some(candidate) = election.candidate() else { continue };
+        let Some((to, radius)) = motion.at(candidate) else { continue };
+        for voter in election.given().iter().filter(|voter| *voter != candidate) {
+            let Some((from, own_radius)) = motion.at(voter) else { continue };
+            if from.distance(to) < own_radius + 1.7 * radius {
+                continue;
+            }
+            let bow = clear_bow(from, to, 0.0, &motion.seen().spots);
+            let path = Bow::between(from, to, own_radius, 1.3 * radius, bow);
+            arrows.push(Mark::VoteArrow(VoteArrow { voter, path, hue: subject.hue(election.cluster) }));
+        }
+    }
+    if arrows.len() <= ARROWS_MAX {
+        scene.marks.extend(arrows);
+    }
+}
+
+impl<'a> Count<'a> {
+    fn new(subject: &'a Subject, places: &'a Places) -> Self {
+        let mut elections: Vec<&Election> = subject.elections.iter().collect();
+        elections.sort_by_key(|election| std::cmp::Reverse(term(subject, election)));
+        elections.truncate(ELECTIONS_MAX);
+        let x = |election: &Election| anchor(places, election).centre().x;
+        elections.sort_by(|a, b| x(a).total_cmp(&x(b)));
+        Self { subject, places, elections }
+    }
+
+    /// All ballots in the fullest form for which the strip has room.
+    fn in_strip(&self, strip: Rect) -> Option<Vec<Ballots>> {
+        let size = limited(TEXT * strip.h, LEAST_LETTERS, TEXT_MAX);
+        let above = 0.08 * strip.h;
+        let row = Rect { y: strip.y + above, h: strip.h - above - Tray::SENTENCE * size, ..strip };
+        let is_named = self.elections.len() > 1;
+        let attempt = |(length, form)| {
+            let ballots = |election: &&Election| {
+                let mut mark = self.mark(election, length, is_named, size);
+                for (tray, tally) in mark.trays.iter_mut().zip(self.tallies(election)) {
+                    tray.frame = row;
+                    tray.form = form;
+                    tray.ballots = self.ballots(tally);
+                }
+                mark
+            };
+            trays::arranged(self.elections.iter().map(ballots).collect(), strip)
+        };
+        let forms = [BallotForm::NameBeside, BallotForm::NameInside];
+        [Length::Full, Length::Brief]
+            .into_iter()
+            .flat_map(|length| forms.map(|form| (length, form)))
+            .find_map(attempt)
+    }
+
+    /// The ballots of a group, each in the column of its voter.
+    fn ballots(&self, tally: &Tally) -> Vec<Ballot> {
+        let ballot = |voter| Ballot {
+            voter,
+            name: self.name(voter),
+            x: self.places.spot(voter).map_or(0.0, |spot| spot.at.x),
+            is_given: tally.have.contains(voter),
+        };
+        let mut ballots: Vec<Ballot> = tally.of.iter().map(ballot).collect();
+        ballots.sort_by(|a, b| a.x.total_cmp(&b.x));
+        ballots
+    }
+
+    /// The groups of an election in the order of the stage: from left to right, or else from top to bottom.
+    fn tallies(&self, election: &'a Election) -> Vec<&'a Tally> {
+        let place = |tally: &Tally| {
+            let middle = Point::mean(tally.of.iter().filter_map(|voter| Some(self.places.spot(voter)?.at)));
+            middle.x + middle.y
+        };
+        let mut tallies: Vec<&Tally> = election.tallies.iter().collect();
+        tallies.sort_by(|a, b| place(a).total_cmp(&place(b)));
+        tallies
+    }
+
+    /// The choices for a count that has only its sentences. Away from its candidate, it has the candidate's name.
+    fn labels(&self, election: &Election, stage: Rect) -> Vec<Ballots> {
+        let size = limited(self.places.word_size, LEAST_LETTERS, TEXT_MAX);
+        let anchor = anchor(self.places, election);
+        let mut choices = Vec::new();
+        for length in [Length::Full, Length::Brief] {
+            // On the board, and in a crowd, a label would be as near to other nodes.
+            if self.places.grid.is_none() && !self.places.crowded {
+                let near = in_a_row(self.mark(election, length, self.elections.len() > 1, size));
+                let places = match election.seeker {
+                    Seeker::Candidate { .. } => beside(anchor, near.bounds(), stage),
+                    Seeker::NewLeader | Seeker::CandidateWithPlan => across(anchor, near.bounds()),
+                };
+                choices.extend(places.into_iter().map(|at| moved(near.clone(), at)));
+            }
+            let far = in_a_row(self.mark(election, length, true, size));
+            choices.extend(along_edges(stage, far.bounds()).map(|at| moved(far.clone(), at)));
+        }
+        choices
+    }
+
+    /// A count whose trays have only their sentences, and no places yet.
+    fn mark(&self, election: &Election, length: Length, is_named: bool, size: f32) -> Ballots {
+        let tray = |tally: &Tally| Tray {
+            frame: Rect::default(),
+            ballots: Vec::new(),
+            form: BallotForm::NameBeside,
+            lacks_votes: election.candidate().is_some() && tally.have.len() < tally.need,
+            sentence: sentence(election.seeker, tally, length),
+        };
+        let mut trays: Vec<Tray> = self.tallies(election).into_iter().map(tray).collect();
+        if is_named
+            && let Some(node) = election.candidate()
+            && let Some(first) = trays.first_mut()
+        {
+            first.sentence = format!("{}: {}", self.title(node, election), first.sentence);
+        }
+        let cluster = election.cluster;
+        Ballots { cluster, candidate: election.candidate(), hue: self.subject.hue(cluster), trays, size }
+    }
+
+    /// The name of a candidate. If its rivals are in other terms, a node can have voted for both, so it has its term.
+    fn title(&self, candidate: NodeId, election: &Election) -> String {
+        let own = term(self.subject, election);
+        let mut rivals = self.elections.iter().filter(|other| other.cluster == election.cluster);
+        match own {
+            Some(own) if rivals.any(|other| term(self.subject, other) != Some(own)) => {
+                t!("{node}, term {term}", node = self.name(candidate), term = own)
+            }
+            _ => self.name(candidate),
+        }
+    }
+
+    fn name(&self, node: NodeId) -> String {
+        self.subject.node(node).map_or_else(|| node.to_string(), |node| node.name.clone())
+    }
+}
+
+fn term(subject: &Subject, election: &Election) -> Option<u64> {
+    subject.node(election.candidate()?)?.term
+}
+
+fn sentence(seeker: Seeker, tally: &Tally, length: Length) -> String {
+    let (have, need) = (tally.have.len(), tally.need);
+    match (seeker, length) {
+        (Seeker::Candidate { is_pre_vote: false, .. }, Length::Full) => {
+            tn!(have, "{count} vote, needs {need}", "{count} votes, needs {need}", need)
+        }
+        (Seeker::Candidate { is_pre_vote: true, .. }, Length::Full) => {
+            tn!(have, "{count} pre-vote, needs {need}", "{count} pre-votes, needs {need}", need)
+        }
+        (Seeker::Candidate { .. }, Length::Brief) if have >= need => t!("enough").to_owned(),
+        (Seeker::Candidate { .. }, Length::Brief) => tn!(need - have, "{count} missing", "{count} missing"),
+        (Seeker::NewLeader, Length::Full) => t!("a new leader needs {need}", need),
+        (Seeker::CandidateWithPlan, Length::Full) => t!("a candidate with J needs {need}", need),
+        (Seeker::NewLeader, Length::Brief) => t!("needs {need}", need),
+        (Seeker::CandidateWithPlan, Length::Brief) => t!("with J: {need}", need),
+    }
+}
+
+/// The area of the candidate. Without one, it is that of all voters.
+fn anchor(places: &Places, election: &Election) -> Rect {
+    let area = |node| places.spot(node).map(|spot| Reach::FULL.footprint(spot.at, spot.radius));
+    let voters = || election.tallies.iter().flat_map(|tally| tally.of.iter()).filter_map(area);
+    election.candidate().and_then(area).or_else(|| voters().reduce(|a, b| a.joined(&b))).unwrap_or_default()
+}
+
+/// Puts each tray around its sentence, one after the other.
+fn in_a_row(mut ballots: Ballots) -> Ballots {
+    let size = ballots.size;
+    let mut x = 0.0;
+    for tray in &mut ballots.trays {
+        tray.frame = Rect::new(x, 0.0, BOLD * width(&tray.sentence, size) + 0.7 * size, 1.7 * size);
+        x = tray.frame.right() + trays::and_gap(size);
+    }
+    ballots
+}
+
+fn moved(mut ballots: Ballots, middle: Point) -> Ballots {
+    let way = middle.minus(ballots.bounds().centre());
+    for tray in &mut ballots.trays {
+        tray.frame.x += way.x;
+        tray.frame.y += way.y;
+    }
+    ballots
+}
+
+/// The middles for a label that touches a node.
+fn beside(node: Rect, label: Rect, stage: Rect) -> Vec<Point> {
+    let middle = node.centre();
+    let half = pt(label.w / 2.0 + MARGIN, label.h / 2.0 + MARGIN);
+    let x = limited(middle.x, stage.x + half.x, stage.right() - half.x);
+    // A candidate has no crown, so the room for it is free.
+    let (above, below) = (node.y + 0.05 * node.h - half.y, node.bottom() + half.y);
+    let (left, right) = (node.x - half.x, node.right() + half.x);
+    vec![pt(x, above), pt(x, below), pt(right, middle.y), pt(left, middle.y)]
+}
+
+/// The middles for a label among some nodes, or just above or below them.
+fn across(nodes: Rect, label: Rect) -> Vec<Point> {
+    let x = nodes.centre().x;
+    from_the_middle(pt(x, nodes.y - label.h), pt(x, nodes.bottom() + label.h)).collect()
+}
+
+/// The middles for a label at the lower and at the upper edge of the stage.
+fn along_edges(stage: Rect, label: Rect) -> impl Iterator<Item = Point> {
+    let inner = stage.grown(-MARGIN);
+    let (left, right) = (inner.x + label.w / 2.0, inner.right() - label.w / 2.0);
+    let columns = [0.5, 0.0, 1.0, 0.25, 0.75].map(|share| left + share * (right - left));
+    let rows = [0.5, 1.6, 2.7].map(|lines| [inner.bottom() - lines * label.h, inner.y + lines * label.h]);
+    rows.into_iter().flatten().flat_map(move |y| columns.map(|x| pt(x, y)))
+}

@@ -1,0 +1,49 @@
+//! The elections of a run. A candidate has only the votes that have reached it.
+
+use recraft_protocol::config::Stage;
+use recraft_protocol::node::Role;
+use recraft_protocol::types::NodeSet;
+use recraft_telling::doing::Joint;
+use recraft_telling::waiting::tallies;
+
+use crate::facts::{ClusterFacts, Facts, NodeFacts, Standing};
+use crate::subject::{Election, Seeker};
+
+pub(super) fn all(facts: &Facts) -> Vec<Election> {
+    let mut elections: Vec<Election> = facts.nodes.iter().filter_map(of_candidate).collect();
+    for cluster in &facts.clusters {
+        if elections.iter().all(|election| election.cluster != cluster.id) {
+            elections.extend(in_joint_consensus(facts, cluster).or_else(|| in_split(facts, cluster)));
+        }
+    }
+    elections
+}
+
+fn of_candidate(node: &NodeFacts) -> Option<Election> {
+    let Standing::Candidate { votes, quorum } = &node.standing else { return None };
+    let is_pre_vote = matches!(node.node?.role(), Role::PreCandidate { .. });
+    Some(Election {
+        cluster: node.cluster?,
+        seeker: Seeker::Candidate { node: node.id, is_pre_vote },
+        tallies: tallies(quorum, votes),
+    })
+}
+
+/// What a new leader needs in the joint phase of a split.
+fn in_split(facts: &Facts, cluster: &ClusterFacts) -> Option<Election> {
+    let joint = Joint::of(facts, cluster)?;
+    let seeker = if joint.is_known { Seeker::NewLeader } else { Seeker::CandidateWithPlan };
+    Some(Election { cluster: cluster.id, seeker, tallies: joint.tallies })
+}
+
+/// What a new leader needs in Raft's joint consensus, as soon as all running nodes know of it.
+fn in_joint_consensus(facts: &Facts, cluster: &ClusterFacts) -> Option<Election> {
+    let stage = &cluster.configuration.stage;
+    if !matches!(stage, Stage::Joint { .. }) {
+        return None;
+    }
+    let mut running = cluster.nodes.iter().filter_map(|node| facts.node(node)?.node).peekable();
+    let tallies = tallies(&running.peek()?.election_quorum(), &NodeSet::new());
+    let is_known = running.all(|node| node.configuration().stage == *stage);
+    is_known.then_some(Election { cluster: cluster.id, seeker: Seeker::NewLeader, tallies })
+}

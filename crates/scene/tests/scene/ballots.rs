@@ -1,0 +1,146 @@
+//! Votes are counted once, for the right candidate.
+
+use recraft_history::lesson::{Cue, Kind, Kinds};
+use recraft_protocol::node::Role;
+use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_scene::compose::{still, still_at};
+use recraft_scene::scene::{Ballots, Mark, Scene};
+use recraft_scene::view::View;
+use recraft_sim::command::Command;
+use recraft_sim::server::Server;
+use recraft_sim::world::World;
+
+use crate::access::painted;
+use crate::overlaps::faults;
+use crate::stage::{Stage, at_beat, played, script};
+use crate::steps::{STAGES, all};
+
+fn view((width, height): (f32, f32)) -> View {
+    View { width, height, tidy: true, ..View::default() }
+}
+
+pub(crate) fn sentences(scene: &Scene) -> Vec<&str> {
+    scene.ballots().flat_map(|ballots| &ballots.trays).map(|tray| tray.sentence.as_str()).collect()
+}
+
+/// The voters with a tick.
+pub(crate) fn ticks(ballots: &Ballots) -> NodeSet {
+    let all = ballots.trays.iter().flat_map(|tray| &tray.ballots);
+    all.filter(|ballot| ballot.is_given).map(|ballot| ballot.voter).collect()
+}
+
+/// In the joint phase, n1 and n2 are cut off, and n6 asks for votes.
+fn dare() -> World {
+    let mut world = at_beat(&script("watch-a-split"), 3);
+    world.command(Command::Partition { groups: vec![NodeSet::from([1, 2])] }).expect("a cut");
+    world.run_until(world.now_us() + 45_000);
+    world.command(Command::Timeout { node: NodeId(6) }).expect("an election");
+    world.run_until(world.now_us() + 45_000);
+    world
+}
+
+#[test]
+fn the_dare_shows_two_counts_and_no_other() {
+    for size in STAGES {
+        let scene = still_at(&dare(), &view(size), script("watch-a-split").cue_at(3));
+        let texts = painted(&scene, |_| true).texts;
+        let is_count = |text: &&str| ["vote", "need", " of ", "/"].iter().any(|word| text.contains(word));
+        let counts: Vec<&str> = texts.iter().map(|(text, ..)| text.as_str()).filter(is_count).collect();
+        assert_eq!(counts, ["1 vote, needs 2", "3 votes, needs 2"], "{size:?}");
+        let ballots = scene.ballots().next().expect("ballots");
+        assert_eq!((ballots.candidate, ticks(ballots)), (Some(NodeId(6)), NodeSet::from([3, 4, 5, 6])));
+        assert_eq!(ballots.trays.iter().map(|tray| tray.lacks_votes).collect::<Vec<_>>(), [true, false]);
+        assert_eq!(faults(&scene), [""; 0]);
+    }
+}
+
+#[test]
+fn each_ballot_is_below_its_voter_on_a_wide_stage() {
+    let scene = still(&dare(), &view(STAGES[0]));
+    let ballots: Vec<_> = scene.ballots().flat_map(|it| &it.trays).flat_map(|tray| &tray.ballots).collect();
+    assert_eq!(ballots.len(), 6);
+    for ballot in ballots {
+        assert!((ballot.x - scene.node(ballot.voter).expect("a voter").at.x).abs() < 1.0, "{ballot:?}");
+    }
+}
+
+#[test]
+fn a_joint_phase_without_a_candidate_claims_no_votes() {
+    let scene = still(&at_beat(&script("watch-a-split"), 3), &view(STAGES[0]));
+    assert_eq!(sentences(&scene), ["a new leader needs 2"; 2]);
+    assert!(scene.ballots().all(|it| ticks(it).is_empty() && it.trays.iter().all(|tray| !tray.lacks_votes)));
+}
+
+#[test]
+fn rivals_have_their_names_and_their_terms_if_these_differ() {
+    let rivals = "nodes 4\nhold everything\nfire election timer of n1\nfire election timer of n2\n";
+    for (more, expected) in [
+        ("", ["n1: 1 vote, needs 3", "n2: 1 vote, needs 3"]),
+        ("fire election timer of n2", ["n1, term 1: 1 vote, needs 3", "n2, term 2: 1 vote, needs 3"]),
+    ] {
+        let scene = still(&played(&format!("{rivals}{more}")), &view(STAGES[0]));
+        let mut said = sentences(&scene);
+        said.sort_unstable();
+        assert_eq!(said, expected);
+    }
+}
+
+#[test]
+fn ballots_wait_until_they_are_shown_and_go_in_a_question() {
+    let counts = |scene: &Scene| {
+        scene.marks.iter().filter(|it| matches!(it, Mark::Ballots(_) | Mark::VoteArrow(_))).count()
+    };
+    let picture = |shown| still_at(&dare(), &view(STAGES[0]), Cue { shown, ..Cue::default() });
+    let mut scene = picture(Kinds::NONE.with(Kind::Votes));
+    assert_eq!((counts(&picture(Kinds::NONE)), counts(&scene)), (0, 4), "the ballots, and three arrows");
+    scene.hush();
+    assert_eq!(counts(&scene), 0);
+}
+
+/// Each candidate with the votes that have reached it.
+fn candidates(world: &World) -> Vec<(NodeId, &NodeSet)> {
+    let nodes = world.servers().filter_map(Server::node);
+    nodes
+        .filter_map(|node| match node.role() {
+            Role::Candidate { votes, .. } | Role::PreCandidate { votes } => Some((node.id(), votes)),
+            _ => None,
+        })
+        .collect()
+}
+
+fn is_counted_once(scene: &Scene, candidate: NodeId, votes: &NodeSet) -> bool {
+    let own: Vec<&Ballots> = scene.ballots().filter(|it| it.candidate == Some(candidate)).collect();
+    matches!(own[..], [one] if one.trays[0].ballots.is_empty() || ticks(one) == *votes)
+}
+
+#[test]
+fn every_step_that_shows_votes_counts_them_for_each_candidate() {
+    let (mut seen, mut wrong) = (0, Vec::new());
+    let steps =
+        all().filter(|step| step.cue.shows(Kind::Votes) && !step.is_question && step.view.board.is_none());
+    for step in steps {
+        for (candidate, votes) in candidates(&step.world) {
+            for size in STAGES {
+                seen += 1;
+                if !is_counted_once(&step.picture(size), candidate, votes) {
+                    wrong.push(format!("{} at {}: {candidate}", step.name, size.0));
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty() && seen > 30, "{seen}: {wrong:#?}");
+}
+
+#[test]
+fn a_free_run_counts_the_votes_on_stages_of_all_sizes() {
+    for nodes in [3, 5, 9, 25, 100] {
+        let mut stage = Stage::nodes(nodes);
+        stage.until(|world| !candidates(world).is_empty());
+        for size in [(1280.0, 500.0), (390.0, 600.0), (390.0, 345.0), (820.0, 300.0)] {
+            let scene = still(&stage.world, &view(size));
+            for (candidate, votes) in candidates(&stage.world) {
+                assert!(is_counted_once(&scene, candidate, votes), "{nodes} nodes at {size:?}");
+            }
+        }
+    }
+}

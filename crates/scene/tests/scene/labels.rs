@@ -1,0 +1,91 @@
+//! The labels that the placer moves: those of messages, of clients and of cells.
+
+use recraft_history::lesson::{Cue, Kinds, Shown, Sign};
+use recraft_protocol::table::Table;
+use recraft_scene::compose::still_at;
+use recraft_scene::geometry::Rect;
+use recraft_scene::scene::{Mark, Scene, Voice};
+use recraft_scene::view::View;
+
+use crate::failures::STALE;
+use crate::stage::{Stage, at_beat, played, script, split_into_thirds};
+use crate::steps::{STAGES, all};
+
+fn view((width, height): (f32, f32)) -> View {
+    View { width, height, ..View::default() }
+}
+
+#[test]
+fn the_label_of_a_flying_message_does_not_come_back() {
+    let mut stage = Stage::with_leader(9);
+    stage.view = View { slow: true, runs: true, ..view(STAGES[1]) };
+    stage.run_ms(100);
+    stage.command(split_into_thirds());
+    // For each message, the text of its label in each frame. The text changes with the number of like messages.
+    let mut seen: Table<_, Vec<Option<String>>> = Table::new();
+    for _ in 0..800 {
+        let until_us = stage.world.now_us() + 250;
+        stage.world.run_until(until_us);
+        for flight in stage.frame().flights() {
+            seen.or_insert_with(flight.id, Vec::new).push(flight.label.clone());
+        }
+    }
+    let mut labelled = 0;
+    for (id, mut texts) in seen.iter().map(|(id, texts)| (id, texts.clone())) {
+        texts.dedup();
+        labelled += usize::from(texts.iter().any(Option::is_some));
+        assert!(!texts.windows(3).any(|it| it[1].is_none() && it[0] == it[2]), "{id}: {texts:?}");
+    }
+    assert!(labelled > 20, "{labelled}");
+}
+
+#[test]
+fn only_a_client_with_a_wrong_answer_shows_without_being_named() {
+    let scene = still_at(&played(STALE), &view(STAGES[0]), Cue { shown: Kinds::NONE, ..Cue::default() });
+    assert_eq!(scene.clients().map(|client| client.voice).collect::<Vec<_>>(), [Voice::Wrong]);
+}
+
+#[test]
+fn a_client_that_a_caption_names_has_room_to_speak() {
+    let mut seen = 0;
+    for step in all().filter(|step| step.cue.named.iter().any(|it| matches!(it, Shown::Client(_)))) {
+        for scene in STAGES.map(|size| step.picture(size)) {
+            for client in scene.clients().filter(|client| step.cue.names(Shown::Client(client.id))) {
+                seen += 1;
+                assert!(!client.says.is_empty(), "{} at {}: {}", step.name, scene.width, client.id);
+            }
+        }
+    }
+    assert!(seen > 50, "{seen}");
+}
+
+#[test]
+fn a_letter_that_a_caption_names_gets_one_word() {
+    let world = at_beat(&script("watch-a-split"), 3);
+    let words = |named: Vec<Shown>| -> Vec<String> {
+        let scene = still_at(&world, &view(STAGES[0]), Cue { named, dims: true, ..Cue::default() });
+        let text = |mark: Mark| if let Mark::Pointer(it) = mark { Some(it.words.text) } else { None };
+        scene.marks.into_iter().filter_map(text).collect()
+    };
+    assert_eq!(words(vec![Shown::Sign(Sign::Joint)]), ["plan"]);
+    assert_eq!(words(vec![Shown::Sign(Sign::Promise)]), [""; 0]);
+}
+
+#[test]
+fn the_broken_apple_covers_no_log() {
+    let story = script("why-a-split-is-hard");
+    let world = at_beat(&story, story.beats.len() - 1);
+    let apple = |scene: &Scene| {
+        let area = |mark: &Mark| {
+            if let Mark::Broken(it) = mark { Some(Rect::square(it.at, 0.5 * it.size)) } else { None }
+        };
+        scene.marks.iter().find_map(area).expect("a broken apple")
+    };
+    for size in STAGES {
+        let scene = still_at(&world, &view(size), Cue::default());
+        for strip in scene.strips() {
+            let mut cells = strip.cells.iter().map(|cell| Rect::new(cell.x, strip.y, cell.w, strip.h));
+            assert!(!cells.any(|cell| cell.overlaps(&apple(&scene))), "{} at {size:?}", strip.node);
+        }
+    }
+}

@@ -1,0 +1,127 @@
+//! No text covers another text, a node, a crown or a cell, and none leaves the stage. This looks at what is painted, so it
+//! holds for every kind of mark.
+
+use recraft_scene::geometry::{Point, Rect, pt};
+use recraft_scene::paint::{Face as Lettering, paint};
+use recraft_scene::scene::{Align, BoardMark, Face, Mark, Scene};
+use recraft_scene::text::width;
+
+use crate::access::Painted;
+use crate::spanish::speak_spanish;
+use crate::steps::{STAGES, all};
+
+/// The height of capital letters, relative to the text size.
+const CAPITALS: f32 = 0.74;
+/// The real width of plain and of bold letters, relative to the estimate, which is a little too large.
+const PLAIN: f32 = 0.93;
+const BOLD: f32 = 1.0;
+
+struct Text {
+    text: String,
+    area: Rect,
+    /// The place of its mark in the scene.
+    mark: usize,
+}
+
+fn area(text: &str, at: Point, face: Lettering) -> Rect {
+    let w = width(text, face.size) * if face.bold { BOLD } else { PLAIN };
+    let x = match face.align {
+        Align::Start => at.x + w / 2.0,
+        Align::Middle => at.x,
+        Align::End => at.x - w / 2.0,
+    };
+    Rect::centred(pt(x, at.y), w, CAPITALS * face.size)
+}
+
+fn texts(scene: &Scene) -> Vec<Text> {
+    let mut alone = Scene { marks: Vec::new(), ..scene.clone() };
+    let mut texts = Vec::new();
+    for (place, mark) in scene.marks.iter().enumerate() {
+        alone.marks = vec![mark.clone()];
+        let mut brush = Painted::default();
+        paint(&alone, &mut brush);
+        // What a message carries moves with it, and passes behind everything else.
+        if let Mark::Flight(flight) = mark {
+            brush.texts.retain(|(text, ..)| Some(text) == flight.label.as_ref());
+        }
+        for (text, at, face) in brush.texts.into_iter().filter(|(text, ..)| !text.is_empty()) {
+            texts.push(Text { area: area(&text, at, face), text, mark: place });
+        }
+    }
+    texts
+}
+
+/// The node, crown or cell of a mark that reaches into an area.
+fn body_in(mark: &Mark, area: Rect) -> Option<String> {
+    match mark {
+        Mark::Node(node) => {
+            let nearest = pt(node.at.x.clamp(area.x, area.right()), node.at.y.clamp(area.y, area.bottom()));
+            let crown = Rect::centred(
+                node.at.minus(pt(0.0, 1.07 * node.radius)),
+                0.9 * node.radius,
+                0.4 * node.radius,
+            );
+            if nearest.distance(node.at) < node.radius {
+                Some(node.id.to_string())
+            } else {
+                let is_crowned = matches!(node.face, Face::Leader { .. });
+                (is_crowned && crown.overlaps(&area)).then(|| format!("the crown of {}", node.id))
+            }
+        }
+        Mark::Strip(strip) => {
+            let mut cells = strip.cells.iter().map(|cell| Rect::new(cell.x, strip.y, cell.w, strip.h));
+            cells.any(|cell| cell.overlaps(&area)).then(|| format!("the log of {}", strip.node))
+        }
+        Mark::Board(BoardMark::Row(row)) => {
+            let mut cells = row.cells.iter().map(|cell| Rect { x: cell.x, w: cell.w, ..row.frame });
+            cells.any(|cell| cell.overlaps(&area)).then(|| format!("the row of {}", row.node))
+        }
+        _ => None,
+    }
+}
+
+/// All that is wrong with the texts of a picture.
+pub(crate) fn faults(scene: &Scene) -> Vec<String> {
+    let stage = Rect::new(0.0, 0.0, scene.width, scene.height);
+    let texts = texts(scene);
+    let mut faults = Vec::new();
+    for (place, Text { text, area, mark }) in texts.iter().enumerate() {
+        if !stage.contains(area, 0.0) {
+            faults.push(format!("{text:?} leaves the stage"));
+        }
+        for other in texts[..place].iter().filter(|other| other.area.overlaps(area)) {
+            faults.push(format!("{text:?} covers {:?}", other.text));
+        }
+        let others = scene.marks.iter().enumerate().filter(|(other, _)| other != mark);
+        for body in others.filter_map(|(_, other)| body_in(other, *area)) {
+            faults.push(format!("{text:?} covers {body}"));
+        }
+    }
+    faults
+}
+
+fn no_step_has_faults() {
+    let (mut pictures, mut wrong) = (0, Vec::new());
+    for step in all() {
+        for size in STAGES {
+            pictures += 1;
+            let faults = faults(&step.picture(size));
+            if !faults.is_empty() {
+                wrong.push(format!("{} at {}: {}", step.name, size.0, faults.join(", ")));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{} of {pictures} pictures:\n{}", wrong.len(), wrong.join("\n"));
+    assert!(pictures > 1_000, "only {pictures} pictures");
+}
+
+#[test]
+fn no_text_covers_anything_in_english() {
+    no_step_has_faults();
+}
+
+#[test]
+fn no_text_covers_anything_in_spanish() {
+    speak_spanish();
+    no_step_has_faults();
+}
