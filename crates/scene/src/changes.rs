@@ -7,6 +7,7 @@ use recraft_protocol::table::Table;
 use recraft_protocol::types::NodeId;
 
 use crate::camera::Camera;
+use crate::face::CellFace;
 use crate::geometry::pt;
 use crate::scene::{Broken, Face, Keys, Loose, Mark, NodeMark, Scene, Strip};
 use crate::thing::{Presence, Thing};
@@ -135,21 +136,20 @@ impl Changes {
 
     /// Lets the data of an entry fall out of its cell, if another entry has taken the cell.
     fn strip(&mut self, strip: &Strip, before: &[Strip]) {
-        let term = |strip: &Strip, index| strip.cells.iter().find(|cell| cell.index == index)?.term;
         for old in before.iter().filter(|old| old.node == strip.node) {
-            for (index, own) in &old.things {
-                let Some(cell) = strip.cells.iter().find(|cell| cell.index == *index) else { continue };
-                if cell.term.is_some() && cell.term != term(old, *index) {
+            for taken in &old.cells {
+                let Some(CellFace::Fruit(fruit)) = &taken.face else { continue };
+                let Some(cell) = strip.cells.iter().find(|cell| cell.index == taken.index) else { continue };
+                if cell.term.is_some() && cell.term != taken.term {
                     // This is normal Raft, so it has no colour.
-                    let thing = Thing { colour: None, presence: Presence::Open, ..own.thing.clone() };
-                    let thing =
-                        if own.thing.is_written() { thing } else { Thing { value: String::new(), ..thing } };
+                    let value = if fruit.is_written() { fruit.value.clone() } else { String::new() };
+                    let thing = Thing { colour: None, presence: Presence::Open, value, ..fruit.clone() };
                     let at = pt(cell.x + cell.w / 2.0, strip.y + strip.h / 2.0);
                     self.falling.push((Loose { thing, at, size: strip.h, alpha: 1.0 }, 0.0));
                 }
             }
         }
-        if !strip.things.is_empty() {
+        if strip.cells.iter().any(|cell| matches!(cell.face, Some(CellFace::Fruit(_)))) {
             self.strips.push(strip.clone());
         }
     }

@@ -53,6 +53,7 @@ pub mod color;
 pub mod compose;
 pub mod contour;
 pub mod cutting;
+pub mod face;
 pub mod facts;
 pub mod film;
 pub mod geometry;

@@ -5,13 +5,14 @@ use recraft_sim::flight::FlightId;
 use recraft_words::t;
 
 use crate::contour::Contour;
+use crate::face::CellFace;
 use crate::geometry::{Bow, Point, Rect, pt};
 use crate::palette::{Ink, Theme, Tone};
 use crate::scene::{
     Ballot, BallotForm, Ballots, Bridge, Cell, ClientMark, Cut, Face, Fare, FlightMark, Hull, Keys, Link,
     LinkKind, Look, Mark, NodeMark, Pip, Pips, Remnant, Scene, Seam, Strip, Tray, Voice,
 };
-use crate::scene::{BoardCell, BoardMark, CellKind, RowMark, Values};
+use crate::scene::{BoardCell, BoardMark, CellKind, CellTerms, RowMark, Values};
 use crate::thing::{Presence, Thing};
 use recraft_sim::requests::Requests;
 use recraft_telling::glyph::Glyph;
@@ -43,7 +44,7 @@ impl Sampler {
         let mark = match sign {
             Sign::Follower => Mark::Node(follower),
             Sign::Leader => Mark::Node(self.node(Face::Leader { crowned: 1.0, term: Some(2) })),
-            Sign::Candidate => Mark::Node(self.node(Face::Candidate { given: 2, needed: 3 })),
+            Sign::Candidate => Mark::Node(self.node(Face::Candidate)),
             Sign::PreCandidate => Mark::Node(self.node(Face::PreCandidate)),
             Sign::Down => Mark::Node(self.node(Face::Down)),
             Sign::Paused => Mark::Node(NodeMark { paused: true, ..follower }),
@@ -111,7 +112,6 @@ impl Sampler {
             at: pt(self.size / 2.0, self.size * down),
             radius: self.size * 0.4,
             face,
-            behind: false,
             hue: self.hue,
             idle: false,
             ring: None,
@@ -135,7 +135,8 @@ impl Sampler {
             term: None,
             config: sign == Sign::ConfigCell && place == 1,
             boundary: sign == Sign::Boundary && place == 0,
-            sign: (sign == Sign::ConfigCell && place == 1).then_some('J'),
+            face: (sign == Sign::ConfigCell && place == 1).then_some(CellFace::Letter('J')),
+            is_foreign: false,
             is_outvoted: sign == Sign::Outvoted && place == 1,
         };
         Mark::Strip(Strip {
@@ -143,7 +144,7 @@ impl Sampler {
             y: self.size * 0.35,
             h: side,
             cells: vec![cell(0), cell(1)],
-            things: Vec::new(),
+            terms: CellTerms::Hidden,
             band: matches!(sign, Sign::Band | Sign::Outvoted)
                 .then_some((1, Ink::cluster(self.hue, 0, Tone::Solid))),
         })

@@ -22,6 +22,7 @@ use recraft_history::lesson::Cue;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, Term};
 use recraft_sim::flight::FlightId;
 
+use crate::face::CellFace;
 use crate::geometry::{Bow, Point, Rect};
 use crate::palette::{Ink, Theme};
 use crate::thing::Thing;
@@ -202,7 +203,7 @@ pub struct Swarm {
 }
 
 /// A cell of a log, for one entry.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Cell {
     pub index: u64,
     pub x: f32,
@@ -217,8 +218,10 @@ pub struct Cell {
     pub config: bool,
     /// Whether its entry ends an epoch.
     pub boundary: bool,
-    /// The letter for a step of a split or a merge. It is in the place of the term.
-    pub sign: Option<char>,
+    /// What it says. `None` if the node lacks the entry, or nothing is known of it.
+    pub face: Option<CellFace>,
+    /// Whether it writes to a key that now belongs to another cluster. Then its fruit is paler.
+    pub is_foreign: bool,
     /// Whether another entry is committed at this index. Then the cell is hatched.
     pub is_outvoted: bool,
 }
@@ -232,18 +235,19 @@ pub struct Strip {
     /// The height of the cells.
     pub h: f32,
     pub cells: Vec<Cell>,
-    /// What the entries write, by their index. It is in the place of the term.
-    pub things: Vec<(u64, CellThing)>,
+    pub terms: CellTerms,
     /// The last index that some node has ever committed, and the colour of the band behind the cells up to there.
     pub band: Option<(u64, Ink)>,
 }
 
-/// What an entry writes.
-#[derive(Clone, Debug, PartialEq)]
-pub struct CellThing {
-    pub thing: Thing,
-    /// Whether the key now belongs to another cluster. Then it is paler.
-    pub is_foreign: bool,
+/// How the cells of a log show their terms beside their faces.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CellTerms {
+    Hidden,
+    /// In a corner, if the cell is large enough.
+    Small,
+    /// The reader must compare them, so they stand out of the corner.
+    Large,
 }
 
 /// The look of a node.
@@ -258,16 +262,11 @@ pub enum Face {
         /// The number on the crown. A log may not tell it.
         term: Option<u64>,
     },
-    /// A thick ring with one piece for each vote that is needed. The votes already given are filled.
-    Candidate {
-        /// The number of votes that it has.
-        given: usize,
-        /// The number of votes that it needs. 0 while this is hidden.
-        needed: usize,
-    },
+    /// With a thick ring.
+    Candidate,
     /// A thin, broken ring. The node only asks whether it could win.
     PreCandidate,
-    /// Empty and crossed.
+    /// Grey.
     Down,
     /// With a dotted line.
     Spare,
@@ -284,7 +283,7 @@ pub struct NodeMark {
     pub below: String,
     /// The same, for a node that is too small for that text. It can be empty.
     pub brief: String,
-    /// Whether it shows this text even as a candidate. Otherwise, a candidate shows its votes there.
+    /// Whether it shows this text even as a candidate. Otherwise, a candidate says there what it is.
     pub needs_term: bool,
     /// What it has of the keys that clients asked for.
     pub things: Vec<Thing>,
@@ -294,8 +293,6 @@ pub struct NodeMark {
     /// The radius of its ring.
     pub radius: f32,
     pub face: Face,
-    /// Whether it has not entered the cluster with which it is drawn. Then its line is dashed.
-    pub behind: bool,
     pub hue: u16,
     /// Whether it cannot reach a quorum. Then it is grey.
     pub idle: bool,

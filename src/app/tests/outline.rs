@@ -52,7 +52,7 @@ fn compare(scene: &Scene, session: &Session, place: &str) -> usize {
             Mark::Node(node) => {
                 match node.face {
                     Face::Down => says(node.id, "down"),
-                    Face::Candidate { .. } => says(node.id, "has votes from"),
+                    Face::Candidate => says(node.id, "has votes from"),
                     _ => {}
                 }
                 let signs =

@@ -5,6 +5,7 @@ use recraft_protocol::types::Index;
 use recraft_telling::node_log::brief_content;
 use recraft_words::t;
 
+use crate::face::letter as sign;
 use crate::geometry::{Rect, pt};
 use crate::layout::LEAST_LETTERS;
 use crate::palette::{Ink, Tone};
@@ -12,7 +13,6 @@ use crate::scene::{
     Align, BOLD, BoardCell, BoardMark, CellKind, CheckMark, Crown, Mark, RowMark, Scene, Values, VotesMark,
     Words,
 };
-use crate::subject::of_run::sign;
 use crate::text::{clip, width};
 
 use super::columns::{Column, room_to_write};

@@ -48,7 +48,6 @@ fn hide_the_unknown(node: &mut NodeMark, subject: &Subject, viewpoint: &Viewpoin
     // Only someone outside the nodes can know these, even of the reader's own node.
     node.idle = false;
     node.alarmed = false;
-    node.behind = false;
     if node.id == viewpoint.node {
         return;
     }

@@ -1,5 +1,6 @@
 //! Draws messages in flight.
 
+use recraft_history::lesson::Kind;
 use recraft_protocol::table::{SmallSet, Table};
 use recraft_sim::flight::Endpoint;
 use recraft_telling::glyph::Glyph;
@@ -28,7 +29,17 @@ const TIDY_MAX: usize = 6;
 const CROWD: f32 = 2.0;
 
 pub(super) fn flights(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
-    only(subject.messages.iter().collect(), subject, view, motion, scene);
+    let shown = subject.messages.iter().filter(|message| !waits_for_its_name(subject, view, message));
+    only(shown.collect(), subject, view, motion, scene);
+}
+
+/// Whether a message is left out, because no caption has named messages, or the client at its end.
+fn waits_for_its_name(subject: &Subject, view: &View, message: &Message) -> bool {
+    if is_the_point(message) || view.selection == Some(Target::Flight(message.id)) {
+        return false;
+    }
+    let has_client = [message.from, message.to].iter().any(|end| matches!(end, Endpoint::Client(_)));
+    !subject.cue.shows(Kind::Messages) || (has_client && !subject.cue.shows(Kind::Clients))
 }
 
 /// Draws these messages, and no others.

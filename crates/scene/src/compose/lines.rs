@@ -1,5 +1,6 @@
 //! Draws lines between nodes: from followers to their leader, and links that are cut.
 
+use recraft_history::lesson::Kind;
 use recraft_protocol::types::{ClusterId, NodeId};
 
 use crate::board::grid::WayEnd;
@@ -11,6 +12,9 @@ use crate::subject::Subject;
 use super::ways::clear_bow;
 
 pub(super) fn follows(subject: &Subject, motion: &Motion, scene: &mut Scene) {
+    if !subject.cue.shows(Kind::Followers) {
+        return;
+    }
     for node in &subject.nodes {
         if let Some(leader) = node.follows {
             let hue = subject.hue(node.cluster.unwrap_or(ClusterId(0)));

@@ -1,14 +1,16 @@
-//! Draws the logs below the nodes, as in the Raft paper: one cell for each entry, with its term.
+//! Draws the logs below the nodes, as in the Raft paper: one cell for each entry.
 
 use std::ops::Range;
 
+use recraft_history::lesson::Kind;
 use recraft_protocol::types::Index;
 
+use crate::face::CellFace;
 use crate::geometry::{Point, Rect};
 use crate::layout::LEAST_LETTERS;
 use crate::motion::{Motion, STRIP_CELLS};
 use crate::palette::{Ink, Tone};
-use crate::scene::{Cell, CellThing, Look, Mark, Scene, Strip};
+use crate::scene::{Cell, CellTerms, Look, Mark, Scene, Strip};
 use crate::subject::{Entry, Log, Node, Role, Subject};
 use crate::view::{Target, View};
 
@@ -29,9 +31,6 @@ const WHOLE_MAX: Index = 9;
 /// The greatest width of such a log, in radii.
 const WHOLE_WIDTH: f32 = 3.2;
 
-/// Smaller cells have no room for data.
-const LEAST_CELL: f32 = 16.0;
-
 pub(super) fn logs(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
     if motion.seen().crowded {
         return;
@@ -43,11 +42,16 @@ pub(super) fn logs(subject: &Subject, view: &View, motion: &Motion, scene: &mut 
     }
     for node in &subject.nodes {
         let Some((at, radius)) = motion.at(node.id) else { continue };
-        if scene.frame().overlaps(&Rect::square(at, 2.5 * radius)) {
+        if is_wanted(subject, view, node) && scene.frame().overlaps(&Rect::square(at, 2.5 * radius)) {
             let strip = strip(subject, node, Site { at, radius, room }, view, motion);
             scene.marks.extend(strip.map(Mark::Strip));
         }
     }
+}
+
+/// A selected node shows its log even before a caption has named the entries.
+fn is_wanted(subject: &Subject, view: &View, node: &Node) -> bool {
+    subject.cue.shows(Kind::Entries) || view.selection == Some(Target::Node(node.id))
 }
 
 /// The place of a node, and how wide its log can be.
@@ -99,45 +103,34 @@ fn strip(subject: &Subject, node: &Node, site: Site, view: &View, motion: &Motio
         motion.log_end(cluster.id),
         if is_whole { newest.max(STRIP_CELLS) } else { STRIP_CELLS },
     );
+    let terms = match (view.terms, subject.cue.shows(Kind::Terms)) {
+        (true, _) => CellTerms::Large,
+        (false, true) if !subject.is_under_load => CellTerms::Small,
+        (false, _) => CellTerms::Hidden,
+    };
+    let committed = cluster.committed.filter(|_| subject.cue.shows(Kind::Band));
     let mut strip = Strip {
         node: node.id,
         y: site.at.y + TOP * site.radius,
         h: row.pitch - row.gap,
         cells: Vec::new(),
-        things: Vec::new(),
-        band: cluster.committed.map(|last| (last, Ink::cluster(cluster.hue, 0, Tone::Solid))),
+        terms,
+        band: committed.map(|last| (last, Ink::cluster(cluster.hue, 0, Tone::Solid))),
     };
-    let shows_data = !view.terms && strip.h >= LEAST_CELL;
     for index in row.first()..=newest.min(row.last()) {
         let Some(place) = row.place(index) else { continue };
         let entry = (log.entry)(index);
         let mut cell = blank(index, place);
         // What is left of a former membership does not count.
         if node.cluster.is_some() {
-            fill(&mut cell, subject, log, entry.as_ref());
+            fill(&mut cell, subject, log, entry);
         }
         if node.role == Role::Down && cell.look != Look::Missing {
             cell.ink = Ink::Down;
         }
-        // Membership changes are marked only for the selected node.
-        if view.selection != Some(Target::Node(node.id)) {
-            cell.config = cell.sign.is_some();
-        }
         strip.cells.push(cell);
-        if shows_data && let Some(write) = entry.and_then(|entry| entry.write).and_then(unlike_a_term) {
-            strip.things.push((index, write));
-        }
     }
     Some(strip)
-}
-
-/// A digit in a cell would look like a term, so the cell names the key instead. `None` if the key is too long for that.
-fn unlike_a_term(mut write: CellThing) -> Option<CellThing> {
-    let thing = &mut write.thing;
-    if thing.is_written() && thing.value.starts_with(|first: char| first.is_ascii_digit()) {
-        thing.value = thing.key?.to_string();
-    }
-    Some(write)
 }
 
 /// The places of the cells below a node.
@@ -198,13 +191,14 @@ fn blank(index: Index, place: Range<f32>) -> Cell {
         term: None,
         config: false,
         boundary: false,
-        sign: None,
+        face: None,
+        is_foreign: false,
         is_outvoted: false,
     }
 }
 
 /// Gives a blank cell the look of what a log has at its index.
-fn fill(cell: &mut Cell, subject: &Subject, log: &Log, entry: Option<&Entry>) {
+fn fill(cell: &mut Cell, subject: &Subject, log: &Log, entry: Option<Entry>) {
     let Some(entry) = entry else {
         if cell.index <= log.snapshot {
             cell.look = Look::Compacted;
@@ -215,7 +209,8 @@ fn fill(cell: &mut Cell, subject: &Subject, log: &Log, entry: Option<&Entry>) {
     cell.ink = subject.ink(entry.origin, Tone::Solid);
     cell.term = entry.origin.map(|origin| origin.term);
     cell.config = entry.is_config;
-    cell.boundary = entry.ends_epoch;
-    cell.sign = entry.sign;
-    cell.is_outvoted = entry.is_outvoted;
+    cell.boundary = entry.ends_epoch && subject.cue.shows(Kind::Band);
+    cell.face = entry.face.or(cell.term.map(CellFace::Term));
+    cell.is_foreign = entry.is_foreign;
+    cell.is_outvoted = entry.is_outvoted && subject.cue.shows(Kind::Differences);
 }

@@ -1,13 +1,16 @@
 //! Draws nodes, with the data that they have.
 
-use recraft_protocol::types::{ClusterId, EpochTerm, NodeSet};
+use recraft_history::lesson::Kind;
+use recraft_protocol::types::{ClusterId, EpochTerm};
 use recraft_telling::words::lists::time_in_brief;
 use recraft_words::t;
 
 use crate::geometry::Rect;
 use crate::motion::Motion;
+use crate::palette::Theme;
 use crate::scene::{Face, Mark, NodeMark, Scene};
 use crate::subject::{Node, Role, Subject};
+use crate::thing::Presence;
 use crate::view::{Target, View};
 
 /// The text at the bottom of a node.
@@ -19,19 +22,16 @@ struct Badge {
 }
 
 pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
-    let groups = subject.groups(motion.have_parted());
-    let residents: Vec<(NodeSet, ClusterId)> =
-        groups.iter().map(|group| (group.nodes.nodes().collect(), group.resident)).collect();
     for node in &subject.nodes {
         let Some((at, radius)) = motion.at(node.id) else { continue };
         if !scene.frame().overlaps(&Rect::square(at, 2.5 * radius)) {
             continue;
         }
-        // Most nodes of its group are in this cluster.
-        let home = residents.iter().find(|(nodes, _)| nodes.contains(node.id)).map(|(_, cluster)| *cluster);
-        let epoch = home.and_then(|home| subject.epoch(home));
         let mut without_quorum = subject.clusters.iter().flat_map(|cluster| &cluster.without_quorum);
-        let badge = badge(subject, view, node);
+        let is_selected = node.is_in_focus || view.selection == Some(Target::Node(node.id));
+        let steps_back = scene.light.node_steps_back(node.id);
+        let shows_term = view.terms || is_selected || (subject.cue.shows(Kind::Terms) && !steps_back);
+        let badge = badge(subject, view, node, shows_term);
         scene.marks.push(Mark::Node(NodeMark {
             id: node.id,
             name: node.name.clone(),
@@ -40,31 +40,30 @@ pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut
             brief: badge.brief,
             needs_term: node.has_lease || (view.terms && node.role != Role::Spare),
             things: node.things.clone(),
-            more: node.more_things,
+            more: if steps_back { 0 } else { node.more_things },
             at,
             radius,
-            face: face(node.role, node.term, motion.crowned(node.id)),
-            behind: node.cluster.is_some() && epoch.is_some_and(|epoch| node.epoch < epoch),
+            face: face(node.role, node.term.filter(|_| shows_term), motion.crowned(node.id)),
             hue: subject.hue(node.cluster.unwrap_or(ClusterId(0))),
             idle: without_quorum.any(|side| side.contains(node.id)),
-            ring: node.timer,
+            ring: node.timer.filter(|_| subject.cue.shows(Kind::Timers)),
             parts: node.parts.iter().map(|&(cluster, has_data)| (subject.hue(cluster), has_data)).collect(),
             pulling: node.is_pulling,
             paused: node.is_paused,
-            selected: node.is_in_focus || view.selection == Some(Target::Node(node.id)),
+            selected: is_selected,
             hovered: view.hover == Some(Target::Node(node.id)),
             alarmed: node.is_alarmed,
         }));
     }
 }
 
-fn badge(subject: &Subject, view: &View, node: &Node) -> Badge {
+fn badge(subject: &Subject, view: &View, node: &Node, shows_term: bool) -> Badge {
     if !view.terms {
         if node.has_lease {
             return Badge { full: t!("has a lease").to_owned(), brief: t!("lease").to_owned() };
         }
-        if !node.things.is_empty() && !stands_out(subject, node) {
-            return Badge::default();
+        if !node.things.is_empty() && !(shows_term && stands_out(subject, node)) {
+            return Badge { full: value_in_words(view, node), brief: String::new() };
         }
     }
     match node.role {
@@ -76,7 +75,19 @@ fn badge(subject: &Subject, view: &View, node: &Node) -> Badge {
         }
         Role::Down | Role::Spare => Badge::default(),
         Role::Learner => Badge { full: t!("learner").to_owned(), ..term(subject, view, node) },
-        _ => term(subject, view, node),
+        _ if shows_term => term(subject, view, node),
+        _ => Badge::default(),
+    }
+}
+
+/// The word below a node's only thing. With high contrast, the reader may not see the colour of a fruit.
+fn value_in_words(view: &View, node: &Node) -> String {
+    let [thing] = &node.things[..] else { return String::new() };
+    let has_high_contrast = matches!(view.theme, Theme::LightContrast | Theme::DarkContrast);
+    match thing.presence {
+        Presence::Gone => t!("none").to_owned(),
+        Presence::Kept | Presence::Open if has_high_contrast && !thing.is_written() => thing.value.clone(),
+        _ => String::new(),
     }
 }
 
@@ -90,7 +101,12 @@ fn term(subject: &Subject, view: &View, node: &Node) -> Badge {
     }
     // The title of a cluster tells its epoch. If it cannot, the node does.
     let is_epoch_told = node.cluster.is_some_and(|cluster| subject.epoch(cluster).is_some());
-    let term = if epoch > 0 && !is_epoch_told { format!("{epoch}.{term}") } else { term.to_string() };
+    if epoch > 0 && !is_epoch_told {
+        return Badge {
+            full: t!("epoch {epoch}, term {term}", epoch, term),
+            brief: format!("E{epoch} T{term}"),
+        };
+    }
     Badge { full: t!("term {term}", term), brief: t!("T{term}", term) }
 }
 
@@ -110,7 +126,7 @@ pub(super) const fn face(role: Role, term: Option<u64>, crowned: f32) -> Face {
     match role {
         Role::Follower | Role::Learner => Face::Follower,
         Role::Candidate { is_pre_vote: true, .. } => Face::PreCandidate,
-        Role::Candidate { given, needed, .. } => Face::Candidate { given, needed },
+        Role::Candidate { .. } => Face::Candidate,
         Role::Leader => Face::Leader { crowned, term },
         Role::Spare | Role::NotMember | Role::Unknown => Face::Spare,
         Role::Down => Face::Down,

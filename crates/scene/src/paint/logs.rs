@@ -1,29 +1,55 @@
 //! Draws logs. A band is behind the committed entries. A cell is filled if its node knows that the entry is committed.
-//! Each cell contains the term of its entry.
+//! Each cell has one face, and its term in a corner.
 
+use crate::face::{CellFace, shortened};
 use crate::geometry::{Point, Rect, pt};
 use crate::layout::LEAST_LETTERS;
 use crate::palette::Ink;
-use crate::scene::{Cell, Look, Strip};
+use crate::scene::{BOLD, Cell, CellTerms, Look, Scene, Strip};
 use crate::text::width;
 
 use super::things::{Place, thing};
-use super::{Brush, Face, Stroke};
+use super::{Brush, Face, Faint, Stroke};
 
-/// From this height on, a cell has its term. One bold digit can be read in a smaller size than words, and without it, only
-/// the shade of a cell would tell the term.
+/// From this height on, a cell has its face. One bold sign can be read in a smaller size than words.
 const LEAST_CELL: f32 = 9.0;
+/// From these heights on, a cell has room for a large term beside its face, and for a small one.
+const LEAST_WITH_LARGE_TERM: f32 = 16.0;
+const LEAST_WITH_SMALL_TERM: f32 = 27.0;
 /// Lower cells have no round corners if they are filled. You would hardly see them, and a stage with small cells has many.
 const LEAST_ROUND: f32 = 20.0;
+/// The radius of a cell's corners, relative to its height.
+const CORNER: f32 = 0.22;
 
-pub(super) fn strip(strip: &Strip, brush: &mut dyn Brush) {
-    let cells = &strip.cells;
+pub(super) fn strip(scene: &Scene, strip: &Strip, brush: &mut dyn Brush) {
+    let steps_back = |cell: &Cell| scene.cell_steps_back(strip.node, cell);
+    let is_all_back = strip.cells.iter().all(steps_back);
+    Faint::when(is_all_back, brush, |brush| band(strip, brush));
+    for cells in strip.cells.chunk_by(|one, other| steps_back(one) == steps_back(other)) {
+        Faint::when(steps_back(&cells[0]), brush, |brush| {
+            bodies(strip, cells, brush);
+            hatching(strip, cells, brush);
+            faces(strip, cells, brush);
+            boundaries(strip, cells, brush);
+        });
+    }
+    for cell in strip.cells.iter().filter(|cell| scene.is_cell_named(strip.node, cell)) {
+        brush.begin();
+        brush.pill(Rect::new(cell.x, strip.y, cell.w, strip.h), CORNER * strip.h);
+        brush.stroke(Stroke::new(Ink::Text, (0.09 * strip.h).max(2.0)));
+    }
+    for cell in strip.cells.iter().filter(|cell| strip.terms == CellTerms::Large || !steps_back(cell)) {
+        corner_term(strip, cell, brush);
+    }
+    more_before(strip, brush);
+}
+
+fn bodies(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
     let body = |cell: &Cell| Rect::new(cell.x, strip.y, cell.w, strip.h);
     let line = (strip.h * 0.075).max(1.5);
-    let corner = 0.12 * strip.h;
-    band(strip, brush);
+    let corner = CORNER * strip.h;
     // Draw cells with the same look and colour together.
-    let mut rest = cells.as_slice();
+    let mut rest = cells;
     while let Some(first) = rest.first() {
         let run = rest.iter().take_while(|cell| (cell.look, cell.ink) == (first.look, first.ink)).count();
         let same;
@@ -52,10 +78,6 @@ pub(super) fn strip(strip: &Strip, brush: &mut dyn Brush) {
             Look::Missing => brush.stroke(Stroke::new(first.ink, 1.0).alpha(0.85).dashed(1.5, 3.0)),
         }
     }
-    hatching(strip, brush);
-    terms(strip, brush);
-    marks(strip, brush);
-    more_before(strip, brush);
 }
 
 fn band(strip: &Strip, brush: &mut dyn Brush) {
@@ -68,15 +90,15 @@ fn band(strip: &Strip, brush: &mut dyn Brush) {
     brush.plate(Rect::new(first.x - aside, strip.y - beyond, wide, strip.h + 2.0 * beyond), 0.0, ink, 0.33);
 }
 
-fn hatching(strip: &Strip, brush: &mut dyn Brush) {
-    for cell in strip.cells.iter().filter(|cell| cell.is_outvoted) {
+fn hatching(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
+    for cell in cells.iter().filter(|cell| cell.is_outvoted) {
         let at = |x: f32, y: f32| pt(cell.x + x * cell.w, strip.y + y * strip.h);
         brush.begin();
-        for share in [0.33, 0.67] {
+        // Only the corners are hatched, so that no line crosses the face.
+        for share in [0.2, 0.42] {
             brush.line(at(0.0, share), at(share, 0.0));
-            brush.line(at(share, 1.0), at(1.0, share));
+            brush.line(at(1.0 - share, 1.0), at(1.0, 1.0 - share));
         }
-        brush.line(at(0.0, 1.0), at(1.0, 0.0));
         brush.stroke(Stroke::new(Ink::Down, (0.07 * strip.h).max(1.0)).alpha(0.7));
     }
 }
@@ -101,45 +123,92 @@ fn more_before(strip: &Strip, brush: &mut dyn Brush) {
     );
 }
 
-/// The terms, in cells that are large enough for readable text.
-fn terms(strip: &Strip, brush: &mut dyn Brush) {
-    if strip.h < LEAST_CELL {
-        return;
+fn ink_on(cell: &Cell) -> Ink {
+    if cell.look == Look::Committed { Ink::OnSolid } else { Ink::Text }
+}
+
+/// Whether a cell is whole enough for a face. At the ends of a log that moves, cells are narrower.
+fn is_whole(strip: &Strip, cell: &Cell) -> bool {
+    strip.h >= LEAST_CELL && cell.w > 0.7 * strip.h
+}
+
+/// Whether the term of a cell stands in its corner.
+fn has_corner_term(strip: &Strip, cell: &Cell) -> bool {
+    let least = match strip.terms {
+        CellTerms::Hidden => return false,
+        CellTerms::Small => LEAST_WITH_SMALL_TERM,
+        CellTerms::Large => LEAST_WITH_LARGE_TERM,
+    };
+    strip.h >= least && is_whole(strip, cell) && !matches!(cell.face, None | Some(CellFace::Term(_)))
+}
+
+fn faces(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
+    // A reader who has asked for the terms gets them, even if there is no room for both.
+    let has_only_terms = strip.terms == CellTerms::Large && strip.h < LEAST_WITH_LARGE_TERM;
+    let mut dots: Vec<(Ink, Rect)> = Vec::new();
+    for cell in cells.iter().filter(|cell| is_whole(strip, cell)) {
+        let aside = if has_corner_term(strip, cell) { 0.1 * strip.h } else { 0.0 };
+        let middle = pt(cell.x + cell.w / 2.0, strip.y + strip.h / 2.0 - aside);
+        let mut write = |text: &str, wished: f32| {
+            let size = wished.min((cell.w - 2.0) / width(text, 1.0));
+            brush.text(text, middle, Face::middle(ink_on(cell), size).bold());
+        };
+        let large = (0.62 * strip.h).max(LEAST_LETTERS.min(strip.h));
+        match (&cell.face, cell.term) {
+            (None, _) => {}
+            (_, Some(term)) if has_only_terms => write(&term.to_string(), large),
+            (Some(CellFace::Term(term)), _) => write(&term.to_string(), large),
+            (Some(CellFace::Letter(letter)), _) => write(&letter.to_string(), large),
+            (Some(CellFace::Dot), _) => dots.push((ink_on(cell), Rect::square(middle, 0.09 * strip.h))),
+            (Some(CellFace::Value(_)), _) if cell.config => {
+                brush.begin();
+                brush.polygon(&diamond(middle, 0.26 * strip.h));
+                brush.fill(ink_on(cell), 1.0);
+            }
+            (Some(CellFace::Value(value)), _) => {
+                let size = LEAST_LETTERS.min(strip.h);
+                write(&shortened(value, size, (cell.w - 2.0) / BOLD), size);
+            }
+            (Some(CellFace::Fruit(fruit)), _) => {
+                let place = Place::new(middle, 0.76 * strip.h, 0.9 * cell.w);
+                let alpha = if cell.is_foreign { 0.6 } else { 1.0 };
+                thing(&fruit.initial(), Place { alpha, ..place }, brush);
+            }
+        }
     }
-    for cell in &strip.cells {
-        let Some(term) = cell.term else { continue };
-        if cell.w <= 0.7 * strip.h {
+    for same in dots.chunk_by(|one, other| one.0 == other.0) {
+        let ink = same[0].0;
+        if strip.h < LEAST_ROUND {
+            brush.blocks(&mut same.iter().map(|(_, dot)| *dot), ink);
             continue;
         }
-        let middle = pt(cell.x + cell.w / 2.0, strip.y + strip.h / 2.0);
-        let own = strip.things.iter().find(|(index, _)| *index == cell.index).map(|(_, own)| own);
-        if let Some(own) = own.filter(|own| own.thing.fruit.is_some()) {
-            let size = 0.8 * strip.h;
-            let alpha = if own.is_foreign { 0.6 } else { 1.0 };
-            thing(&own.thing.initial(), Place { alpha, ..Place::new(middle, size, 0.9 * cell.w) }, brush);
-            continue;
-        }
-        // A label would cover the cell, so that a filled one would look hollow.
-        let letter = cell.sign.or_else(|| own?.thing.value.chars().next());
-        let text = letter.map_or_else(|| term.to_string(), String::from);
-        let size = (0.68 * strip.h).max(LEAST_LETTERS.min(strip.h)).min((cell.w - 2.0) / width(&text, 1.0));
-        let ink = if cell.look == Look::Committed { Ink::OnSolid } else { Ink::Text };
-        brush.text(&text, middle, Face::middle(ink, size).bold());
+        brush.begin();
+        same.iter().for_each(|(_, dot)| brush.circle(dot.centre(), dot.w / 2.0));
+        brush.fill(ink, 1.0);
     }
 }
 
-/// Diamonds on configuration entries, and bars after epoch boundaries.
-fn marks(strip: &Strip, brush: &mut dyn Brush) {
-    for cell in strip.cells.iter().filter(|cell| {
-        cell.config && cell.w > strip.h * 0.7 && (cell.sign.is_none() || strip.h >= LEAST_ROUND)
-    }) {
-        let at = pt(cell.x + cell.w / 2.0, strip.y + 1.08 * strip.h);
-        brush.begin();
-        brush.polygon(&diamond(at, strip.h * 0.24));
-        brush.fill(Ink::OnSolid, 1.0);
-        brush.stroke(Stroke::new(cell.ink, (strip.h * 0.075).max(1.5)));
+fn corner_term(strip: &Strip, cell: &Cell, brush: &mut dyn Brush) {
+    let Some(term) = cell.term.filter(|_| has_corner_term(strip, cell)) else { return };
+    let text = term.to_string();
+    let corner = pt(cell.x + cell.w, strip.y + strip.h);
+    if strip.terms == CellTerms::Small {
+        let size = 0.33 * strip.h;
+        let at = corner.minus(pt(0.12 * strip.h + width(&text, size) / 2.0, 0.62 * size));
+        brush.text(&text, at, Face::middle(ink_on(cell), size));
+        return;
     }
-    for cell in strip.cells.iter().filter(|cell| cell.boundary) {
+    let size = LEAST_LETTERS.min((cell.w - 4.0) / (BOLD * width(&text, 1.0)));
+    let (w, h) = ((BOLD * width(&text, size) + 4.0).max(size), size + 1.0);
+    let plate = Rect::new(corner.x - w, corner.y - 0.4 * h, w, h);
+    brush.plate(plate, 4.0, Ink::OnSolid, 1.0);
+    brush.stroke(Stroke::new(cell.ink, 1.0));
+    brush.text(&text, plate.centre(), Face::middle(Ink::Text, size).bold());
+}
+
+/// The bars after the entries that end an epoch.
+fn boundaries(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
+    for cell in cells.iter().filter(|cell| cell.boundary) {
         let x = cell.x + cell.w + 0.5;
         brush.begin();
         brush.line(pt(x, strip.y - strip.h * 0.2), pt(x, strip.y + strip.h * 1.2));

@@ -241,7 +241,7 @@ pub fn paint_layer(scene: &Scene, layer: Layer, brush: &mut dyn Brush) {
         Layer::Messages => layers.messages,
         Layer::Nodes => layers.nodes,
         Layer::Front => {
-            nodes::moving(layers.nodes, brush);
+            nodes::moving(scene, layers.nodes, brush);
             layers.front
         }
     };
@@ -274,7 +274,7 @@ fn draw_single(scene: &Scene, mark: &Mark, brush: &mut dyn Brush) {
         Mark::Region(frame, is_down) => regions::region(*frame, *is_down, brush),
         Mark::Cut(cut) => lines::cut(cut, brush),
         Mark::Link(link) => lines::link(link, scene.unit, brush),
-        Mark::Strip(strip) => logs::strip(strip, brush),
+        Mark::Strip(strip) => logs::strip(scene, strip, brush),
         Mark::Node(_) => nodes::nodes(scene, std::slice::from_ref(mark), brush),
         Mark::Client(client) => clients::client(client, brush),
         Mark::Swarm(swarm) => glyphs::swarm(swarm, brush),

@@ -9,20 +9,22 @@ use crate::layout::LEAST_LETTERS;
 use crate::palette::{Ink, Tone};
 use crate::scene::{Face, Mark, NodeMark, Scene};
 use crate::text::width;
-use crate::thing::{Presence, Thing};
+use crate::thing::Thing;
 
 use super::things::{self, Place};
 use super::{Brush, Face as Lettering, Faint, Stroke};
 
-/// The width of the ring for the timer, and of the ring for the votes, in radii.
+/// The widths of the lines around a follower and a candidate, and of the ring for the timer, in radii.
+const EDGE: f32 = 0.045;
+const THICK_EDGE: f32 = 0.11;
 const TIMER: f32 = 0.07;
-const VOTES: f32 = 0.14;
 /// The radius of the ring for the timer, relative to the node.
-const TIMER_AT: f32 = 1.0 - TIMER / 2.0;
+const TIMER_AT: f32 = 0.89;
 /// A line must be so many pixels wider to cover the soft edges of another one.
 const COVERS: f32 = 0.8;
-/// The radius of the line around a follower, relative to its ring.
-const DISC: f32 = 0.84;
+/// The radius of the room for text inside a timer, and inside any other ring, relative to the node.
+const INSIDE_TIMER: f32 = 0.85;
+const INSIDE: f32 = 0.9;
 /// Half the width of a crown on which there is room for a number.
 const LEAST_CROWN: f32 = 19.0;
 /// Up to this many nodes are drawn separately.
@@ -48,24 +50,26 @@ pub(super) fn nodes(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {
 }
 
 /// Draws what changes on nodes all the time, or covers it: election timers, the text on the rim, and marks for missing data.
-pub(super) fn moving(marks: &[Mark], brush: &mut dyn Brush) {
+pub(super) fn moving(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {
     let nodes =
         || marks.iter().filter_map(|mark| if let Mark::Node(node) = mark { Some(node) } else { None });
     for node in nodes().filter(|node| node.face == Face::Follower) {
         // The time that has passed covers the ring, clockwise from the top. This is nearly always the shorter part, and
         // long arcs take long without a GPU.
-        let passed = 1.0 - node.ring.unwrap_or(0.0);
+        let passed = 1.0 - node.ring.unwrap_or(1.0);
         if passed > 0.004 {
             brush.begin();
             brush.arc(node.at, node.radius * TIMER_AT, -FRAC_PI_2, -FRAC_PI_2 + TAU * passed);
-            brush.stroke(Stroke::new(Ink::Faint, timer(node).width + COVERS));
+            brush.stroke(Stroke::new(Ink::OnSolid, timer(node).width + COVERS));
         }
     }
     for node in nodes() {
-        if let Some(text) = on_rim(node) {
-            tag(&text, node.at.plus(pt(0.0, node.radius - 0.3 * LEAST_LETTERS)), line(node), brush);
-        }
-        extras(node, brush);
+        Faint::when(scene.light.node_steps_back(node.id), brush, |brush| {
+            if let Some(text) = on_rim(node) {
+                tag(text, node.at.plus(pt(0.0, node.radius - 0.45 * LEAST_LETTERS)), line(node), brush);
+            }
+            extras(node, brush);
+        });
     }
 }
 
@@ -94,9 +98,10 @@ fn node(node: &NodeMark, brush: &mut dyn Brush) {
             brush.ring(at, r - pen, Stroke::new(line(node), pen).dashed(0.4 * r, 0.228 * r));
             letters(node, name_ink(node), brush);
         }
-        Face::Candidate { given, needed } => {
-            brush.disc(at, r, Ink::OnSolid, 1.0);
-            votes(node, given, needed, brush);
+        Face::Candidate => {
+            let pen = (THICK_EDGE * r).max(3.0);
+            brush.disc(at, r - pen / 2.0, Ink::OnSolid, 1.0);
+            brush.stroke(Stroke::new(line(node), pen));
             letters(node, name_ink(node), brush);
         }
     }
@@ -112,8 +117,8 @@ fn name_ink(node: &NodeMark) -> Ink {
 }
 
 /// Followers with the same style have the same line around them.
-const fn style(node: &NodeMark) -> (u16, bool, bool) {
-    (node.hue, node.idle, node.behind)
+const fn style(node: &NodeMark) -> (u16, bool) {
+    (node.hue, node.idle)
 }
 
 fn timer(node: &NodeMark) -> Stroke {
@@ -123,19 +128,19 @@ fn timer(node: &NodeMark) -> Stroke {
 /// Draws the discs of followers, with the rings on which their timers run. They must be sorted by their style.
 fn rings(nodes: &[&NodeMark], brush: &mut dyn Brush) {
     let Some(first) = nodes.first() else { return };
-    brush.begin();
-    nodes.iter().for_each(|node| brush.circle(node.at, node.radius));
-    brush.fill(Ink::OnSolid, 1.0);
-    brush.begin();
-    nodes.iter().for_each(|node| brush.circle(node.at, node.radius * TIMER_AT));
-    brush.stroke(timer(first));
     for same in nodes.chunk_by(|a, b| style(a) == style(b)) {
+        let width = (same[0].radius * EDGE).max(1.5);
         brush.begin();
-        same.iter().for_each(|node| brush.circle(node.at, node.radius * DISC));
-        // The line is dashed if the node has not entered its new cluster yet.
-        let width = (same[0].radius * 0.042).max(1.5);
-        let stroke = Stroke::new(line(same[0]), width);
-        brush.stroke(if same[0].behind { stroke.dashed(2.5 * width, 2.5 * width) } else { stroke });
+        same.iter().for_each(|node| brush.circle(node.at, node.radius - width / 2.0));
+        brush.fill(Ink::OnSolid, 1.0);
+        brush.stroke(Stroke::new(line(same[0]), width));
+    }
+    if nodes.iter().any(|node| node.ring.is_some()) {
+        brush.begin();
+        for node in nodes.iter().filter(|node| node.ring.is_some()) {
+            brush.circle(node.at, node.radius * TIMER_AT);
+        }
+        brush.stroke(timer(first));
     }
 }
 
@@ -159,17 +164,18 @@ fn halo(node: &NodeMark, brush: &mut dyn Brush) {
 }
 
 fn down(node: &NodeMark, brush: &mut dyn Brush) {
-    let (at, r) = (node.at, node.radius * 0.94);
-    let stroke = Stroke::new(Ink::Down, (r * 0.06).max(2.0));
-    brush.disc(at, r, Ink::Stage, 1.0);
-    brush.stroke(stroke);
-    brush.begin();
-    brush.cross(at, r * std::f32::consts::FRAC_1_SQRT_2);
-    brush.stroke(stroke);
-    let (text, size) = name(node, 0.56 * node.radius);
-    let half = width(&text, size) / 2.0 + r * 0.12;
-    brush.plate(Rect::new(at.x - half, at.y - 0.62 * size, 2.0 * half, 1.24 * size), r, Ink::Stage, 1.0);
-    letters(node, Ink::Muted, brush);
+    let pen = (node.radius * EDGE).max(1.5);
+    let r = node.radius - pen / 2.0;
+    brush.disc(node.at, r, Ink::Stage, 1.0);
+    brush.fill(Ink::Down, 0.3);
+    brush.stroke(Stroke::new(Ink::Down, pen));
+    // Grey alone is not enough for every reader. On the board, the row has the word.
+    if node.name_size.is_none() && inner_line(node).is_none() && on_rim(node).is_none() {
+        brush.begin();
+        brush.cross(node.at, r * std::f32::consts::FRAC_1_SQRT_2);
+        brush.stroke(Stroke::new(Ink::Down, pen).alpha(0.6));
+    }
+    letters(node, Ink::Text, brush);
 }
 
 /// The name of a node, and its text size. A small node shows only its number, or the beginning of its name.
@@ -189,31 +195,24 @@ fn name(node: &NodeMark, wished: f32) -> (String, f32) {
     (short.unwrap_or_default(), LEAST_LETTERS)
 }
 
-/// The text at the bottom of a node, in full and in brief. A candidate shows its votes.
-fn last_line(node: &NodeMark) -> [String; 2] {
-    let only = |text: &str| [text.to_owned(), String::new()];
-    match (node.face, &node.things[..]) {
-        _ if node.paused && node.face != Face::Down => only(t!("paused")),
-        (Face::Candidate { given, needed }, _) if needed > 0 && !node.needs_term => {
-            [t!("{given} of {needed}", given, needed), format!("{given}/{needed}")]
-        }
-        (Face::PreCandidate, _) if !node.needs_term => only(t!("pre-vote")),
-        (_, [thing]) if node.below.is_empty() => match thing.presence {
-            Presence::Gone => only(t!("none")),
-            Presence::Kept | Presence::Open if !thing.is_written() => only(&thing.value),
-            _ => only(""),
-        },
-        _ => [node.below.clone(), node.brief.clone()],
+/// The text at the bottom of a node, in full and in brief.
+fn last_line(node: &NodeMark) -> [&str; 2] {
+    match node.face {
+        Face::Down => [t!("down"), ""],
+        _ if node.paused => [t!("paused"), ""],
+        Face::Candidate if !node.needs_term => [t!("candidate"), ""],
+        Face::PreCandidate if !node.needs_term => [t!("pre-vote"), ""],
+        _ => [&node.below, &node.brief],
     }
 }
 
 /// The last line that fits into a node, with its text size. `down` is its distance from the middle.
-fn fitting_line(node: &NodeMark, down: f32, wished: f32) -> Option<(String, f32)> {
-    let inside = node.radius * if node.face == Face::Follower { DISC } else { 1.0 - VOTES };
+fn fitting_line(node: &NodeMark, down: f32, wished: f32) -> Option<(&str, f32)> {
+    let inside = node.radius * if node.ring.is_some() { INSIDE_TIMER } else { INSIDE };
     // The lower corners of the letters are nearest to the ring.
     let room = |size: f32| 2.0 * (inside.powi(2) - (down + 0.3 * size).powi(2)).max(0.0).sqrt();
     let sizes = [wished.max(LEAST_LETTERS), LEAST_LETTERS];
-    let mut lines = last_line(node).into_iter().flat_map(|text| sizes.map(|size| (text.clone(), size)));
+    let mut lines = last_line(node).into_iter().flat_map(|text| sizes.map(|size| (text, size)));
     lines.find(|(text, size)| !text.is_empty() && width(text, *size) <= room(*size))
 }
 
@@ -221,24 +220,23 @@ fn fitting_line(node: &NodeMark, down: f32, wished: f32) -> Option<(String, f32)
 fn letters(node: &NodeMark, ink: Ink, brush: &mut dyn Brush) {
     let (r, at) = (node.radius, node.at);
     let has_data = shows_data(node);
-    let (name_size, up) = match (has_data, r >= NodeMark::ROOMY) {
-        (true, true) => (0.34, 0.52),
-        (true, false) => (0.38, 0.44),
-        (false, _) => (0.56, 0.2),
-    };
     let last = if on_rim(node).is_none() { inner_line(node) } else { None };
+    let (name_size, up) = match (has_data, node.has_line_below_data(), last.is_some()) {
+        (true, true, _) => (0.34, 0.54),
+        (true, false, _) => (0.37, 0.47),
+        (false, _, true) => (0.56, 0.2),
+        (false, _, false) => (0.62, 0.0),
+    };
     let (text, size) = name(node, name_size * r);
     if width(&text, size) <= 2.0 * r {
-        let up = if has_data || last.is_some() { up * r } else { 0.0 };
-        brush.text(&text, pt(at.x, at.y - up), Lettering::middle(ink, size).bold());
+        brush.text(&text, pt(at.x, at.y - up * r), Lettering::middle(ink, size).bold());
     }
     if has_data {
         data(node, ink, brush);
     }
     if let Some((down, (text, size))) = last {
         let face = Lettering::middle(if ink == Ink::OnSolid { ink } else { Ink::Text }, size);
-        let bold = matches!(node.face, Face::Candidate { needed: 1.., .. });
-        brush.text(&text, pt(at.x, at.y + down), Lettering { bold, ..face });
+        brush.text(text, pt(at.x, at.y + down), face);
     }
     if has_data && node.more > 0 {
         tag(
@@ -255,7 +253,7 @@ fn shows_data(node: &NodeMark) -> bool {
 }
 
 /// How far below its middle the last line inside a node is, with its text and size.
-fn inner_line(node: &NodeMark) -> Option<(f32, (String, f32))> {
+fn inner_line(node: &NodeMark) -> Option<(f32, (&str, f32))> {
     let r = node.radius;
     let (least, down, size) =
         if shows_data(node) { (NodeMark::ROOMY, 0.54, 0.215) } else { (2.0 * LEAST_LETTERS, 0.33, 0.3) };
@@ -266,12 +264,13 @@ fn inner_line(node: &NodeMark) -> Option<(f32, (String, f32))> {
 }
 
 /// The text for the lower rim of a node, if there is more room for it than inside.
-fn on_rim(node: &NodeMark) -> Option<String> {
-    let is_needed = node.needs_term || (node.things.is_empty() && node.radius >= 2.0 * LEAST_LETTERS);
+fn on_rim(node: &NodeMark) -> Option<&str> {
+    let says_more = node.things.is_empty() || matches!(node.face, Face::Down | Face::Candidate);
+    let is_needed = node.needs_term || (says_more && node.radius >= 2.0 * LEAST_LETTERS);
     if !is_needed || node.name_size.is_some() {
         return None;
     }
-    let fits = |text: &String| !text.is_empty() && width(text, LEAST_LETTERS) + 6.0 <= 2.4 * node.radius;
+    let fits = |text: &&str| !text.is_empty() && width(text, LEAST_LETTERS) + 6.0 <= 2.4 * node.radius;
     let longest = last_line(node).into_iter().find(fits);
     longest.filter(|text| inner_line(node).is_none_or(|(_, (inside, _))| inside != *text))
 }
@@ -288,12 +287,16 @@ impl NodeMark {
     /// Below this radius, a node shows only its name.
     pub(crate) const TINY: f32 = 22.0;
     /// From this radius on, a node has room for a text below its data.
-    pub(crate) const ROOMY: f32 = 58.0;
+    pub(crate) const ROOMY: f32 = 52.0;
+
+    fn has_line_below_data(&self) -> bool {
+        self.radius >= Self::ROOMY && !last_line(self)[0].is_empty()
+    }
 
     /// The middle, the size and the room of one of these things in the node.
     pub(crate) fn place_of(&self, things: &[Thing], nth: usize) -> (Point, f32, f32) {
         let r = self.radius;
-        let is_roomy = self.radius >= Self::ROOMY;
+        let is_roomy = self.has_line_below_data();
         let (size, pitch) = match things {
             [Thing { fruit: None, .. }] => (0.72 * r, 1.5 * r),
             [_] => (if is_roomy { 0.72 } else { 0.8 } * r, 1.5 * r),
@@ -341,28 +344,6 @@ fn crown(foot: Point, half: f32, term: Option<u64>, is_hollow: bool, brush: &mut
         let text = term.to_string();
         let size = (0.58 * half).max(LEAST_LETTERS).min(1.7 * half / width(&text, 1.0));
         brush.text(&text, p(0.0, -0.3), Lettering::middle(around, size).bold());
-    }
-}
-
-/// A thick ring with one piece for each vote that is needed. The votes already given are filled.
-fn votes(node: &NodeMark, given: usize, needed: usize, brush: &mut dyn Brush) {
-    let (at, r) = (node.at, node.radius);
-    let step = TAU / needed.max(1) as f32;
-    let width = (r * VOTES).max(2.5);
-    // The ends of lines are round, so they are longer than the piece by half of their width.
-    let gap = (1.8 * width / r).min(0.6 * step);
-    let mut pieces = |places: std::ops::Range<usize>, stroke: Stroke| {
-        brush.begin();
-        for place in places {
-            let from = -FRAC_PI_2 + step * place as f32 + gap / 2.0;
-            brush.arc(at, r - width / 2.0, from, from + step - gap);
-        }
-        brush.stroke(stroke);
-    };
-    let ink = line(node);
-    pieces(given.min(needed)..needed.max(1), Stroke::new(ink, width).alpha(0.25));
-    if given > 0 {
-        pieces(0..given.min(needed), Stroke::new(ink, width));
     }
 }
 

@@ -1,6 +1,6 @@
 //! Takes the answers out of a picture while a question is open.
 
-use super::{Face, Mark, Scene};
+use super::{Mark, Scene};
 
 impl Scene {
     /// Removes votes, quorums, and the texts about what clusters wait for. Places and past events stay
@@ -13,12 +13,6 @@ impl Scene {
             Mark::Words(words) => words.about.is_none() || words.bold,
             Mark::Title(title) => {
                 title.state = None;
-                true
-            }
-            Mark::Node(node) => {
-                if let Face::Candidate { given, needed } = &mut node.face {
-                    (*given, *needed) = (0, 0);
-                }
                 true
             }
             _ => true,

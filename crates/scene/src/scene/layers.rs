@@ -64,7 +64,9 @@ impl Scene {
 /// Whether two marks have the same part in the backdrop. Timers are in front of it.
 fn looks_same(a: &Mark, b: &Mark) -> bool {
     match (a, b) {
-        (Mark::Node(a), Mark::Node(b)) if a.ring != b.ring => NodeMark { ring: b.ring, ..a.clone() } == *b,
+        (Mark::Node(a), Mark::Node(b)) if a.ring != b.ring => {
+            a.ring.is_some() == b.ring.is_some() && NodeMark { ring: b.ring, ..a.clone() } == *b
+        }
         _ => a == b,
     }
 }

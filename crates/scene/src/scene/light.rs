@@ -4,6 +4,7 @@ use recraft_history::lesson::{Cue, Kind, Shown};
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_sim::flight::{Endpoint, FlightId};
 
+use crate::face::CellFace;
 use crate::subject::Subject;
 use crate::view::{Target, View};
 
@@ -107,6 +108,11 @@ impl Light {
     }
 
     #[must_use]
+    pub fn message_steps_back(&self, message: FlightId) -> bool {
+        self.dims && !self.messages.contains(&message)
+    }
+
+    #[must_use]
     pub fn cluster_steps_back(&self, cluster: ClusterId) -> bool {
         self.dims && !self.clusters.contains(&cluster)
     }
@@ -121,7 +127,7 @@ impl Cell {
     #[must_use]
     pub fn is_meant_by(&self, shown: Shown) -> bool {
         match shown {
-            Shown::Sign(sign) => self.sign == Some(sign.letter()),
+            Shown::Sign(sign) => self.face == Some(CellFace::Letter(sign.letter())),
             Shown::Index(index) => self.index == index && self.term.is_some(),
             _ => false,
         }
@@ -147,8 +153,8 @@ impl Scene {
             Mark::VoteArrow(arrow) => light.node_steps_back(arrow.voter),
             Mark::Keys(_) => !cue.names(Shown::Kind(Kind::Keys)),
             Mark::Client(client) => client.voice != Voice::Wrong && !light.clients.contains(&client.id),
-            Mark::Flight(flight) => !flight.hovered && !light.messages.contains(&flight.id),
-            Mark::Swarm(swarm) => swarm.specks.iter().all(|speck| !light.messages.contains(&speck.id)),
+            Mark::Flight(flight) => !flight.hovered && light.message_steps_back(flight.id),
+            Mark::Swarm(swarm) => swarm.specks.iter().all(|speck| light.message_steps_back(speck.id)),
             Mark::Link(link) => link.kind == LinkKind::Follows && !cue.names(Shown::Kind(Kind::Followers)),
             _ => false,
         }

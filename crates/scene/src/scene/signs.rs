@@ -86,7 +86,7 @@ fn add_node(signs: &mut SmallSet<Sign>, node: &NodeMark) {
     signs.insert(match node.face {
         Face::Follower => Sign::Follower,
         Face::Leader { .. } => Sign::Leader,
-        Face::Candidate { .. } => Sign::Candidate,
+        Face::Candidate => Sign::Candidate,
         Face::PreCandidate => Sign::PreCandidate,
         Face::Down => Sign::Down,
         Face::Spare => Sign::Spare,

@@ -22,10 +22,11 @@ use recraft_telling::glyph::Glyph;
 use recraft_telling::waiting::Waiting;
 
 use crate::board::Board;
+use crate::face::CellFace;
 use crate::kin::hue_of_first;
 use crate::layout::NodeGroup;
 use crate::palette::{Ink, Tone, step_of_term};
-use crate::scene::{CellThing, Part};
+use crate::scene::Part;
 use crate::thing::Thing;
 
 pub(crate) use election::{Election, Seeker};
@@ -173,12 +174,12 @@ pub(crate) struct Entry {
     pub origin: Option<Origin>,
     pub is_config: bool,
     pub ends_epoch: bool,
-    /// The letter for a step of a split or a merge.
-    pub sign: Option<char>,
+    /// `None` if only its term is known.
+    pub face: Option<CellFace>,
     /// Whether another entry is committed at its index.
     pub is_outvoted: bool,
-    /// What it writes to a key that the reader follows.
-    pub write: Option<CellThing>,
+    /// Whether it writes to a key that now belongs to another cluster.
+    pub is_foreign: bool,
 }
 
 /// The cluster and the term in which an entry was made, or a message was sent. Together they decide about its colour.

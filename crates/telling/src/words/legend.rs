@@ -12,7 +12,6 @@ pub enum Mark {
     Follower,
     /// The filled disc and the crown of a leader.
     Leader,
-    /// The ring of votes around a candidate.
     Candidate,
     /// A node that asks whether it could win an election.
     PreCandidate,
@@ -112,11 +111,7 @@ fn nodes_and_logs() -> [Item; 16] {
                 "Solid, with a crown. A large crown has the number of its term. While it cannot reach a majority, it is grey, and its crown is hollow."
             ),
         ),
-        item(
-            Mark::Candidate,
-            t!("Candidate"),
-            t!("A thick ring in as many parts as votes are needed. Each vote fills one part."),
-        ),
+        item(Mark::Candidate, t!("Candidate"), t!("A thick ring. The node asks the others for their votes.")),
         item(
             Mark::PreCandidate,
             t!("Pre-candidate"),
@@ -145,7 +140,7 @@ fn nodes_and_logs() -> [Item; 16] {
             Mark::Down,
             t!("Down"),
             t!(
-                "Hollow, grey and crossed out. Its disk is kept. After a restart, it must learn again how much of its log is committed."
+                "Grey, with the word “down” or a cross. Its disk is kept. After a restart, it must learn again how much of its log is committed."
             ),
         ),
         item(
@@ -171,7 +166,7 @@ fn nodes_and_logs() -> [Item; 16] {
             Mark::Committed,
             t!("Known to be committed"),
             t!(
-                "A filled cell: this node knows that the entry is committed. A cell shows the term of its entry, or the data that it writes."
+                "A filled cell: this node knows that the entry is committed. A cell shows what its entry writes, or a dot. Its term is in a corner. In a row of terms, it shows only the term."
             ),
         ),
         item(
@@ -188,7 +183,7 @@ fn nodes_and_logs() -> [Item; 16] {
             Mark::ConfigCell,
             t!("Configuration entry"),
             t!(
-                "A cell with a diamond below it. J is C_joint, N is C_new, P is the promise to merge, C_TX, and A is C_abort. Membership changes have the diamond only in the selected node."
+                "A cell with a letter or a diamond. J is C_joint, N is C_new, P is the promise to merge, C_TX, and A is C_abort. A diamond changes the members."
             ),
         ),
         item(Mark::Boundary, t!("Epoch boundary"), t!("A bar after the entry that ended an epoch.")),

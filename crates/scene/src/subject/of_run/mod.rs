@@ -16,6 +16,7 @@ use recraft_sim::world::World;
 use recraft_telling::words::settings::missing_rule;
 
 use crate::board::{Board, Knowledge};
+use crate::face::has_only_terms;
 use crate::facts::Facts;
 use crate::motion::Motion;
 use crate::proposal::Proposal;
@@ -25,7 +26,6 @@ use crate::view::View;
 use super::{Role, Subject, Turn, Viewpoint};
 
 pub(crate) use groups::split_plan;
-pub(crate) use nodes::sign;
 
 /// At most this many rules that are off are named.
 const RULES_MAX: usize = 3;
@@ -59,7 +59,7 @@ impl<'a> RunSource<'a> {
         let Self { world, view, facts, knowledge, cue } = self;
         let mut subject = Subject {
             now_us: facts.now_us,
-            nodes: nodes::all(facts),
+            nodes: nodes::all(facts, has_only_terms(world.setup())),
             clusters: clusters::all(facts, view),
             groups: groups::all(facts, false),
             parted_groups: None,

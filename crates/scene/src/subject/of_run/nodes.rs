@@ -1,6 +1,5 @@
 //! The nodes of a run, with their data and their logs.
 
-use recraft_protocol::config::ConfigEntry;
 use recraft_protocol::keys::Key;
 use recraft_protocol::log::Payload;
 use recraft_protocol::node as protocol;
@@ -9,16 +8,16 @@ use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_telling::data::{Held, written};
 use recraft_telling::words::lists::missing;
 
+use crate::face::CellFace;
 use crate::facts::{Facts, NodeFacts, Standing};
-use crate::scene::CellThing;
 use crate::subject::{Entry, Log, Node, Origin, Role};
 use crate::thing::{Presence, Thing};
 
-pub(super) fn all<'a>(facts: &'a Facts<'a>) -> Vec<Node<'a>> {
-    facts.nodes.iter().map(|one| node(facts, one)).collect()
+pub(super) fn all<'a>(facts: &'a Facts<'a>, has_only_terms: bool) -> Vec<Node<'a>> {
+    facts.nodes.iter().map(|one| node(facts, one, has_only_terms)).collect()
 }
 
-fn node<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>) -> Node<'a> {
+fn node<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>, has_only_terms: bool) -> Node<'a> {
     let held = facts.held(node, &facts.asked);
     let can_time_out = matches!(node.standing, Standing::Follower { .. } | Standing::Candidate { .. });
     let has_lease =
@@ -32,7 +31,7 @@ fn node<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>) -> Node<'a> {
         epoch: node.at.epoch,
         term: Some(node.at.term.into()),
         follows: follows(facts, node),
-        log: Some(log(facts, node)),
+        log: Some(log(facts, node, has_only_terms)),
         things: held.iter().map(|(key, held)| Thing::held(facts.requests, key, held)).collect(),
         more_things: facts.held_besides(node, &facts.asked, &held),
         timer: if can_time_out { node.timer } else { None },
@@ -84,7 +83,7 @@ fn parts(facts: &Facts, node: &NodeFacts, held: &[(&Key, Held)]) -> Vec<(Cluster
     decision.participants.iter().map(|part| (part.cluster, has(part.cluster))).collect()
 }
 
-fn log<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>) -> Log<'a> {
+fn log<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>, has_only_terms: bool) -> Log<'a> {
     let mut lost = Vec::new();
     for (operation, entry) in facts.lost_writes(node) {
         if let Some(value) = written(operation) {
@@ -95,45 +94,25 @@ fn log<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>) -> Log<'a> {
         last: node.log.last().index,
         snapshot: node.log.base().index,
         commit: node.commit,
-        entry: Box::new(move |index| entry(facts, node, index)),
+        entry: Box::new(move |index| entry(facts, node, index, has_only_terms)),
         lost,
     }
 }
 
-fn entry<'a>(facts: &Facts<'a>, node: &NodeFacts<'a>, index: Index) -> Option<Entry> {
+fn entry<'a>(facts: &Facts<'a>, node: &NodeFacts<'a>, index: Index, has_only_terms: bool) -> Option<Entry> {
     let cluster = node.cluster?;
     let entry = facts.entry(node, index)?;
-    let presence = if index <= node.commit { Presence::Kept } else { Presence::Open };
+    let key =
+        if let Payload::Command(command) = &entry.payload { Some(command.operation.key()) } else { None };
+    // Nobody can read the values of a load, and they would hide the few that the reader follows.
+    let is_load = key.is_some_and(|key| !facts.asked.contains(&key)) && facts.is_under_load();
+    let is_own = |key: &Key| node.node.is_none_or(|node| node.machine().ranges.contains(key));
     Some(Entry {
         origin: Some(Origin { cluster: facts.owner(cluster, entry.id.at.epoch), term: entry.id.at.term }),
         is_config: entry.config().is_some(),
         ends_epoch: entry.ends_epoch(),
-        sign: entry.config().and_then(sign),
+        face: Some(if is_load { CellFace::Dot } else { CellFace::of(entry, facts.requests, has_only_terms) }),
         is_outvoted: facts.is_outvoted(cluster, entry.id),
-        write: write(facts, node, &entry.payload, presence),
+        is_foreign: !is_load && key.is_some_and(|key| !is_own(key)),
     })
-}
-
-/// What an entry writes to a key that clients asked for. All nodes have the same, so that equal logs look equal.
-fn write(facts: &Facts, node: &NodeFacts, payload: &Payload, presence: Presence) -> Option<CellThing> {
-    let Payload::Command(command) = payload else { return None };
-    let key = command.operation.key();
-    if !facts.asked.contains(&key) {
-        return None;
-    }
-    Some(CellThing {
-        thing: Thing::new(facts.requests, key, written(&command.operation)?, presence),
-        is_foreign: node.node.is_some_and(|node| !node.machine().ranges.contains(key)),
-    })
-}
-
-/// The letter for a step of a split or a merge. The legend explains them.
-pub(crate) const fn sign(entry: &ConfigEntry) -> Option<char> {
-    match entry {
-        ConfigEntry::SplitJoint(_) => Some('J'),
-        ConfigEntry::SplitNew(_) | ConfigEntry::MergeNew(_) => Some('N'),
-        ConfigEntry::MergePrepare(_) => Some('P'),
-        ConfigEntry::MergeAbort { .. } => Some('A'),
-        _ => None,
-    }
 }

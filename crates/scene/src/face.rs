@@ -1,0 +1,100 @@
+//! The face of a cell: the one thing that it says about its entry, in the rings and on the board.
+//!
+//! The face depends only on the entry and on how the run began. So no step of a lesson changes it. Less room only makes it shorter.
+
+use recraft_protocol::config::ConfigEntry;
+use recraft_protocol::log::{Entry, Payload};
+use recraft_protocol::machine::Operation;
+use recraft_protocol::types::Term;
+use recraft_sim::requests::Requests;
+use recraft_sim::setup::Setup;
+use recraft_sim::stage::StagedEntry;
+use recraft_telling::data::written;
+use recraft_telling::node_log::brief_content;
+
+use crate::text::{clip, width};
+use crate::thing::{Presence, Thing};
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum CellFace {
+    /// A no-op entry.
+    Dot,
+    /// A step of a split or a merge.
+    Letter(char),
+    Fruit(Thing),
+    /// What the entry says, such as "x = 2".
+    Value(String),
+    /// The logs are rows of terms, or nothing else is known of the entry.
+    Term(Term),
+}
+
+impl CellFace {
+    /// `has_only_terms` is what [`has_only_terms`] says about the run.
+    pub(crate) fn of(entry: &Entry, requests: &Requests, has_only_terms: bool) -> Self {
+        if let Some(letter) = entry.config().and_then(letter) {
+            return Self::Letter(letter);
+        }
+        if has_only_terms {
+            return Self::Term(entry.id.at.term);
+        }
+        match &entry.payload {
+            Payload::Noop => Self::Dot,
+            Payload::Command(command) => match fruit(&command.operation, requests) {
+                Some(fruit) => Self::Fruit(fruit),
+                None => Self::Value(brief_content(entry)),
+            },
+            Payload::Config(_) => Self::Value(brief_content(entry)),
+        }
+    }
+}
+
+fn fruit(operation: &Operation, requests: &Requests) -> Option<Thing> {
+    let thing = Thing::new(requests, operation.key(), written(operation)?, Presence::Kept);
+    thing.fruit.is_some().then_some(thing)
+}
+
+/// The letter for a step of a split or a merge. The legend explains them.
+pub(crate) const fn letter(entry: &ConfigEntry) -> Option<char> {
+    match entry {
+        ConfigEntry::SplitJoint(_) => Some('J'),
+        ConfigEntry::SplitNew(_) | ConfigEntry::MergeNew(_) => Some('N'),
+        ConfigEntry::MergePrepare(_) => Some('P'),
+        ConfigEntry::MergeAbort { .. } => Some('A'),
+        _ => None,
+    }
+}
+
+/// Whether the run begins with logs that are rows of terms, as on a slide: no entry was given a value.
+pub(crate) fn has_only_terms(setup: &Setup) -> bool {
+    let mut entries = setup.stage.values().flat_map(|stage| stage.log.iter().enumerate()).peekable();
+    entries.peek().is_some() && entries.all(|(place, entry)| says_nothing(entry, place + 1))
+}
+
+/// The plausible logs of practice questions have writes, but their values only repeat the term and the index.
+fn says_nothing(entry: &StagedEntry, index: usize) -> bool {
+    match &entry.operation {
+        None => true,
+        Some(Operation::Put { value, .. }) => *value.as_str() == format!("{}.{index}", entry.term),
+        Some(_) => false,
+    }
+}
+
+/// The longest form of a value that has room: "door = open", "door=open", "open", "op…" or "o".
+pub(crate) fn shortened(value: &str, size: f32, room: f32) -> String {
+    let fits = |text: &str| width(text, size) <= room;
+    if fits(value) {
+        return value.to_owned();
+    }
+    let tight = value.replace(" = ", "=").replace(" + ", "+").replace(" := ", ":=");
+    if fits(&tight) {
+        return tight;
+    }
+    // A number alone would look like a term, so then the key stays.
+    let part = match tight.split_once('=') {
+        Some((_, own)) if own.starts_with(char::is_alphabetic) => own,
+        Some((key, _)) if fits(key) => key,
+        _ => &tight,
+    };
+    let cut = clip(part, size, room);
+    if cut.chars().count() > 2 || cut == part { cut } else { part.chars().take(1).collect() }
+}
