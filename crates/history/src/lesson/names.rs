@@ -170,3 +170,40 @@ impl Beat {
 
 code_of_record!(Phrase { start, end, names });
 code_of_choice!(Sign { 0 => Joint, 1 => New, 2 => Promise });
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn names(written: &str) -> (String, Vec<(String, Shown)>) {
+        let (text, phrases) = read_links(written);
+        let all = pieces(&text, &phrases);
+        assert_eq!(all.iter().map(|piece| piece.text).collect::<String>(), text, "no word is lost");
+        let named = all.iter().filter_map(|piece| Some((piece.text.to_owned(), piece.names?))).collect();
+        (text, named)
+    }
+
+    #[test]
+    fn whole_words_and_links_are_names() {
+        let (text, named) = names("¿n3's J [llegó aquí](entry 2) to k1, [n1](c2)? P");
+        assert_eq!(text, "¿n3's J llegó aquí to k1, n1? P");
+        let expected = [
+            ("n3", Shown::Node(NodeId(3))),
+            ("J", Shown::Sign(Sign::Joint)),
+            ("llegó aquí", Shown::Index(2)),
+            ("k1", Shown::Client(ClientId(1))),
+            ("n1", Shown::Cluster(ClusterId(2))),
+            ("P", Shown::Sign(Sign::Promise)),
+        ];
+        assert_eq!(named, expected.map(|(text, shown)| (text.to_owned(), shown)));
+    }
+
+    #[test]
+    fn other_words_and_brackets_stay_text() {
+        for written in
+            ["No C_n1 an1 n1x n n99999999999", "log[3] [a](https://a.org) [](votes) [[x] (y) [", ""]
+        {
+            assert_eq!(names(written), (written.to_owned(), Vec::new()));
+        }
+    }
+}

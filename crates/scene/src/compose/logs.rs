@@ -128,7 +128,9 @@ fn strip(subject: &Subject, node: &Node, site: Site, view: &View, motion: &Motio
         if node.role == Role::Down && cell.look != Look::Missing {
             cell.ink = Ink::Down;
         }
-        strip.cells.push(cell);
+        if cell.look != Look::Missing || subject.cue.shows(Kind::Differences) {
+            strip.cells.push(cell);
+        }
     }
     Some(strip)
 }

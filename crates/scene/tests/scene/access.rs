@@ -165,7 +165,14 @@ fn on_request_all_nodes_and_cells_show_their_terms() {
                 && calm.nodes().all(|node| !node.things.is_empty())
         );
         let scene = still(&world, &View { terms: true, ..view(size) });
-        assert!(scene.strips().all(|strip| strip.things.is_empty()));
+        for strip in scene.strips() {
+            let texts = painted(&scene, |mark| matches!(mark, Mark::Strip(own) if own == strip)).texts;
+            for cell in strip.cells.iter().filter(|cell| cell.w >= 0.9 * strip.h) {
+                let Some(term) = cell.term else { continue };
+                let is_in_cell = |at: &Point| (cell.x..cell.x + cell.w).contains(&at.x);
+                assert!(texts.iter().any(|(text, at, _)| *text == term.to_string() && is_in_cell(at)));
+            }
+        }
         for mark in scene.nodes() {
             let term = world.server(mark.id).unwrap().node_or_disk().at().term;
             let forms = [format!("epoch 1, term {term}"), format!("E1 T{term}")];

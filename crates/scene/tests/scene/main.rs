@@ -11,6 +11,7 @@ mod failures;
 mod gestures;
 mod labels;
 mod overlaps;
+mod light;
 mod places;
 mod signs;
 mod spanish;

@@ -2,6 +2,7 @@
 
 use recraft_protocol::config::{ConfigEntry, Stage};
 use recraft_protocol::node::{Node, Role};
+use recraft_scene::face::CellFace;
 use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::hit::inside;
 use recraft_scene::scene::{Face, Look, Mark, Scene, Strip};
@@ -59,9 +60,7 @@ fn equal_logs_look_equal() {
     each_picture(2_000, |step, scene, found| {
         let node = |strip: &Strip| step.world.server(strip.node).expect("it exists").node_or_disk();
         let content = |strip: &Strip| {
-            let things: Vec<_> =
-                strip.things.iter().map(|(index, own)| (*index, own.thing.value.clone())).collect();
-            (strip.cells.iter().map(|cell| (cell.index, cell.term, cell.sign)).collect::<Vec<_>>(), things)
+            strip.cells.iter().map(|cell| (cell.index, cell.term, cell.face.clone())).collect::<Vec<_>>()
         };
         for (one, other) in scene.strips().zip(scene.strips().skip(1)) {
             if node(one).cluster() == node(other).cluster()
@@ -131,7 +130,8 @@ fn the_steps_of_splits_and_merges_have_their_letters() {
                     _ => continue,
                 };
                 found.push(
-                    (cell.sign != Some(letter)).then(|| format!("entry {} of {}", cell.index, strip.node)),
+                    (cell.face != Some(CellFace::Letter(letter)))
+                        .then(|| format!("entry {} of {}", cell.index, strip.node)),
                 );
             }
         }
