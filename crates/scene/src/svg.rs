@@ -123,7 +123,7 @@ impl SvgBrush {
 }
 
 fn opacity(name: &str, alpha: f32) -> String {
-    if alpha >= 0.995 { String::new() } else { format!(" {name}=\"{}\"", number(alpha)) }
+    if alpha >= 0.995 { String::new() } else { format!(" {name}=\"{alpha:.2}\"") }
 }
 
 impl Brush for SvgBrush {

@@ -22,9 +22,8 @@ const TIMER: f32 = 0.07;
 const TIMER_AT: f32 = 0.89;
 /// A line must be so many pixels wider to cover the soft edges of another one.
 const COVERS: f32 = 0.8;
-/// The radius of the room for text inside a timer, and inside any other ring, relative to the node.
-const INSIDE_TIMER: f32 = 0.85;
-const INSIDE: f32 = 0.9;
+/// The radius of the room for text, relative to the node.
+const INSIDE: f32 = 0.86;
 /// Half the width of a crown on which there is room for a number.
 const LEAST_CROWN: f32 = 19.0;
 /// Up to this many nodes are drawn separately.
@@ -208,7 +207,7 @@ fn last_line(node: &NodeMark) -> [&str; 2] {
 
 /// The last line that fits into a node, with its text size. `down` is its distance from the middle.
 fn fitting_line(node: &NodeMark, down: f32, wished: f32) -> Option<(&str, f32)> {
-    let inside = node.radius * if node.ring.is_some() { INSIDE_TIMER } else { INSIDE };
+    let inside = node.radius * INSIDE;
     // The lower corners of the letters are nearest to the ring.
     let room = |size: f32| 2.0 * (inside.powi(2) - (down + 0.3 * size).powi(2)).max(0.0).sqrt();
     let sizes = [wished.max(LEAST_LETTERS), LEAST_LETTERS];

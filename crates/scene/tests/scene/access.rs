@@ -115,13 +115,18 @@ fn missing_entries_and_lines_to_the_leader_have_a_contrast_of_3_to_1() {
 }
 
 #[test]
-fn log_cells_keep_their_numbers_on_a_stage_of_320_px() {
+fn on_request_log_cells_have_their_terms_on_a_stage_of_320_px() {
     let world = at_beat(&script("05-repairing-logs"), 2);
     for size in [(320.0, 230.0), (320.0, 300.0), (640.0, 200.0)] {
-        let scene = still(&world, &view(size));
+        let scene = still(&world, &View { terms: true, ..view(size) });
         let cells = scene.strips().flat_map(|strip| &strip.cells).filter(|cell| cell.term.is_some()).count();
         let texts = painted(&scene, |mark| matches!(mark, Mark::Strip(_))).texts;
-        assert!(cells >= 15 && texts.iter().filter(|(text, ..)| text != "…").count() == cells, "{size:?}");
+        assert!(
+            cells >= 15
+                && texts.iter().filter(|(text, ..)| text.bytes().all(|byte| byte.is_ascii_digit())).count()
+                    == cells,
+            "{size:?}"
+        );
     }
 }
 

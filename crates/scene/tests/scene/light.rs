@@ -58,7 +58,7 @@ fn names_links_and_showing_light_their_things() {
         .map(|hull| hull.cluster.0)
         .collect();
     assert_eq!(back, [1]);
-    assert!(svg(&scene).contains("opacity=\"0.35\""));
+    assert!(svg(&scene).contains("fill-opacity=\"0.35"));
 }
 
 #[test]

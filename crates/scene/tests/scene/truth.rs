@@ -1,5 +1,6 @@
 //! Holds the picture of every step of every lesson, story and practice template against the state of the nodes.
 
+use recraft_history::lesson::Cue;
 use recraft_protocol::config::{ConfigEntry, Stage};
 use recraft_protocol::node::{Node, Role};
 use recraft_scene::face::CellFace;
@@ -16,7 +17,9 @@ use crate::steps::{STAGES, Step, all};
 /// there must be at least `cases`.
 fn each_picture(cases: usize, check: impl Fn(&Step, &Scene, &mut Vec<Option<String>>)) {
     let (mut seen, mut wrong) = (0, Vec::new());
-    for step in all() {
+    for mut step in all() {
+        // What a caption leaves out must be true as well.
+        step.cue = Cue::default();
         for size in STAGES {
             let mut found = Vec::new();
             check(&step, &step.picture(size), &mut found);
@@ -109,7 +112,9 @@ fn a_filled_cell_is_what_its_node_knows_and_the_band_covers_all_of_them() {
 
 #[test]
 fn the_band_outlasts_crashes_and_shows_which_entries_conflict() {
-    let step = all().find(|step| step.text.contains("The entries on the band are safe")).expect("lesson 6");
+    let mut step =
+        all().find(|step| step.text.contains("The entries on the band are safe")).expect("lesson 6");
+    (step.cue, step.view.board) = (Cue::default(), None);
     let scene = step.picture(STAGES[0]);
     assert!(scene.strips().all(|strip| strip.band.is_some_and(|(last, _)| last == 3)));
     assert!(running(&step).all(|node| node.commit() < 3));
