@@ -1,9 +1,11 @@
 //! Measures the script time of each frame. The page records it as `recraft-frame`.
 
+use std::path::Path;
 use std::thread;
 use std::time::{Duration, Instant};
 
 use recraft_e2e::{Failure, Outcome, Page};
+use xtask::site::Site;
 
 use crate::table::{Goal, Row, Table, quantile};
 
@@ -51,17 +53,22 @@ pub const FRAMES: &str =
 /// How often each run is measured. If only one round is slow, the machine was busy.
 const ROUNDS: usize = 3;
 
-/// Measures each run for this many seconds in total.
-pub fn measure(page: &Page, seconds: u64, table: &mut Table) -> Outcome {
+/// Measures each run for this many seconds in total. `beside` is the folder of another built page. The two pages take
+/// turns, so a busy machine slows both.
+pub fn measure(page: &Page, seconds: u64, beside: Option<&Path>, table: &mut Table) -> Outcome {
+    let other = beside.map(|folder| Site::new(folder).start(0)).transpose()?;
     for size in &SIZES {
         let mut rounds = Vec::new();
         let mut ratios = Vec::new();
+        let mut against_other = Vec::new();
         for _ in 0..ROUNDS {
             let time = Duration::from_secs(seconds) / ROUNDS as u32;
-            let (ring, board) = (
-                frames(page, size.query, time)?,
-                frames(page, &format!("{}&layout=logs", size.query), time)?,
-            );
+            let ring = frames(page, &page.url(), size.query, time)?;
+            let board = frames(page, &page.url(), &format!("{}&layout=logs", size.query), time)?;
+            if let Some(other) = &other {
+                let theirs = frames(page, &other.url(), size.query, time)?;
+                against_other.push(quantile(ring.clone(), 0.5) / quantile(theirs, 0.5));
+            }
             ratios.push(quantile(board, 0.5) / quantile(ring.clone(), 0.5));
             rounds.push(ring);
         }
@@ -78,12 +85,16 @@ pub fn measure(page: &Page, seconds: u64, table: &mut Table) -> Outcome {
             "times",
             Goal::Under(2.0),
         ));
+        if other.is_some() {
+            let what = format!("a frame, {}, against the other page", size.what);
+            table.add(Row::of(&what, &against_other, "times", Goal::None));
+        }
     }
     Ok(())
 }
 
-fn frames(page: &Page, query: &str, time: Duration) -> Outcome<Vec<f64>> {
-    page.open(query)?;
+fn frames(page: &Page, url: &str, query: &str, time: Duration) -> Outcome<Vec<f64>> {
+    page.go_to(&format!("{url}?{query}&panels=1"))?;
     thread::sleep(WARM_UP);
     page.script::<()>("performance.clearMeasures();")?;
     let began = Instant::now();

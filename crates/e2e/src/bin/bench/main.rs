@@ -27,6 +27,7 @@ mod simulator;
 mod table;
 mod what_if;
 
+use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::Parser;
@@ -48,6 +49,7 @@ const BASELINE: &str = "
 /// Measure the page in headless Chromium
 #[derive(Debug, Parser)]
 #[command(name = "cargo xtask bench")]
+#[expect(clippy::struct_excessive_bools, reason = "each is an option of the command")]
 struct Options {
     /// Print for programs
     #[arg(long)]
@@ -55,6 +57,12 @@ struct Options {
     /// Measure only a first visit
     #[arg(long, conflicts_with = "long")]
     loading: bool,
+    /// Measure only the frames
+    #[arg(long, conflicts_with_all = ["long", "loading"])]
+    frames: bool,
+    /// Compare the frames with those of another built page, such as the dist/ of an earlier commit
+    #[arg(long, value_name = "FOLDER")]
+    beside: Option<PathBuf>,
     /// How long to measure frames at each size of a cluster
     #[arg(long, default_value_t = 10)]
     seconds: u64,
@@ -72,7 +80,9 @@ fn main() -> ExitCode {
 
 fn run(options: &Options) -> Outcome {
     let mut table = Table::new(options.json);
-    loading::measure(&mut table)?;
+    if !options.frames {
+        loading::measure(&mut table)?;
+    }
     if options.loading {
         table.finish();
         return Ok(());
@@ -80,11 +90,13 @@ fn run(options: &Options) -> Outcome {
     let page = Page::start(Browser::Chromium, &Look::default())?;
     page.open("preset=five")?;
     baseline(&page, "at the start", &mut table)?;
-    idle::measure(&page, &mut table)?;
-    simulator::measure(&page, &mut table)?;
-    history::measure(&page, &mut table)?;
-    what_if::measure(&page, &mut table)?;
-    frames::measure(&page, options.seconds, &mut table)?;
+    if !options.frames {
+        idle::measure(&page, &mut table)?;
+        simulator::measure(&page, &mut table)?;
+        history::measure(&page, &mut table)?;
+        what_if::measure(&page, &mut table)?;
+    }
+    frames::measure(&page, options.seconds, options.beside.as_deref(), &mut table)?;
     if options.long {
         long::measure(&page, options.minutes, &mut table)?;
     }
