@@ -27,6 +27,8 @@
 //! - [`compose`] makes the marks. [`paint`] defines how each mark looks, for every renderer: [`svg`] and the
 //!   page's canvas. [`hit`] finds the item under a pointer, and [`camera`] zooms. [`hand`] turns gestures
 //!   into commands, and [`cutting`] turns lines into partitions.
+//! - A lesson gives each step a [`Cue`](recraft_history::lesson::Cue). The kinds of marks that it does not show are never made.
+//!   [`Light`](scene::Light) says what its caption names, and all else is painted faintly.
 //! - The [`board`] is a second layout: the logs as rows below each other.
 //! - A [`thing`] is the look of a key with its value.
 //! - [`waits`] compares how long clients waited during a split.
