@@ -1,6 +1,8 @@
 //! Counts the votes of each candidate, once. Its voters have their ballots in trays below the clusters. If the stage has no
 //! room for that, the count is a label beside the candidate.
 
+use std::cmp::Reverse;
+
 use recraft_history::lesson::{Kind, Shown};
 use recraft_protocol::types::NodeId;
 use recraft_telling::waiting::Tally;
@@ -39,7 +41,7 @@ enum Length {
 struct Count<'a> {
     subject: &'a Subject<'a>,
     places: &'a Places,
-    /// From left to right.
+    /// The latest term comes first, and in it the candidate with the most votes.
     elections: Vec<&'a Election>,
 }
 
@@ -49,12 +51,12 @@ pub(super) fn ballots(subject: &Subject, motion: &Motion, scene: &mut Scene, pla
     }
     let count = Count::new(subject, motion.seen());
     let strip = count.places.ballots.filter(|strip| scene.frame().contains(strip, 1.0));
-    if let Some(all) = strip.and_then(|strip| count.in_strip(strip)) {
-        scene.marks.extend(all.into_iter().map(Mark::Ballots));
-        return;
-    }
+    let first = |number: usize| count.in_strip(&count.elections[..number], strip?);
+    let in_strip = (1..=count.elections.len()).rev().find_map(first).unwrap_or_default();
+    let others = &count.elections[in_strip.len()..];
+    scene.marks.extend(in_strip.into_iter().map(Mark::Ballots));
     let rank = if subject.cue.names(Shown::Kind(Kind::Votes)) { Rank::Named } else { Rank::Status };
-    for election in &count.elections {
+    for election in others {
         placer.offer(rank, count.labels(election, scene.frame()).into_iter().map(Mark::Ballots));
     }
 }
@@ -86,18 +88,20 @@ pub(super) fn arrows(subject: &Subject, view: &View, motion: &Motion, scene: &mu
 impl<'a> Count<'a> {
     fn new(subject: &'a Subject, places: &'a Places) -> Self {
         let mut elections: Vec<&Election> = subject.elections.iter().collect();
-        elections.sort_by_key(|election| std::cmp::Reverse(term(subject, election)));
+        elections.sort_by_cached_key(|election| Reverse((term(subject, election), election.given().len())));
         elections.truncate(ELECTIONS_MAX);
-        let x = |election: &Election| anchor(places, election).centre().x;
-        elections.sort_by(|a, b| x(a).total_cmp(&x(b)));
         Self { subject, places, elections }
     }
 
-    /// All ballots in the fullest form for which the strip has room.
-    fn in_strip(&self, strip: Rect) -> Option<Vec<Ballots>> {
+    /// The ballots of these elections, in the fullest form for which the strip has room.
+    fn in_strip(&self, elections: &[&'a Election], strip: Rect) -> Option<Vec<Ballots>> {
+        // The order does not depend on the votes, so that no tray jumps when a vote arrives.
+        let mut elections = elections.to_vec();
+        let x = |election: &Election| anchor(self.places, election).centre().x.round() as i32;
+        elections.sort_by_key(|election| (x(election), election.candidate()));
         let size = limited(TEXT * strip.h, LEAST_LETTERS, TEXT_MAX);
-        let above = 0.08 * strip.h;
-        let row = Rect { y: strip.y + above, h: strip.h - above - Tray::SENTENCE * size, ..strip };
+        let (above, below) = (0.08 * strip.h, Tray::SENTENCE * size + 1.0);
+        let row = Rect { y: strip.y + above, h: strip.h - above - below, ..strip };
         let is_named = self.elections.len() > 1;
         let attempt = |(length, form)| {
             let ballots = |election: &&Election| {
@@ -109,7 +113,7 @@ impl<'a> Count<'a> {
                 }
                 mark
             };
-            trays::arranged(self.elections.iter().map(ballots).collect(), strip)
+            trays::arranged(elections.iter().map(ballots).collect(), strip)
         };
         let forms = [BallotForm::NameBeside, BallotForm::NameInside];
         [Length::Full, Length::Brief]
@@ -123,7 +127,7 @@ impl<'a> Count<'a> {
         let ballot = |voter| Ballot {
             voter,
             name: self.name(voter),
-            x: self.places.spot(voter).map_or(0.0, |spot| spot.at.x),
+            x: self.places.spot(voter).map_or(0.0, |spot| spot.at.x.round()),
             is_given: tally.have.contains(voter),
         };
         let mut ballots: Vec<Ballot> = tally.of.iter().map(ballot).collect();
@@ -218,7 +222,7 @@ fn sentence(seeker: Seeker, tally: &Tally, length: Length) -> String {
         (Seeker::NewLeader, Length::Full) => t!("a new leader needs {need}", need),
         (Seeker::CandidateWithPlan, Length::Full) => t!("a candidate with J needs {need}", need),
         (Seeker::NewLeader, Length::Brief) => t!("needs {need}", need),
-        (Seeker::CandidateWithPlan, Length::Brief) => t!("with J: {need}", need),
+        (Seeker::CandidateWithPlan, Length::Brief) => t!("with J, needs {need}", need),
     }
 }
 

@@ -19,8 +19,8 @@ use super::ways::clear_bow;
 /// With reduced motion, counters show the time in these steps, in milliseconds.
 const CALM_STEP_MS: u64 = 100;
 
-/// The shares of its room with which a client tries to say what it wants.
-const ROOMS: [f32; 3] = [1.0, 0.75, 0.55];
+/// The shares of its width with which a client tries to speak, if something is in its way.
+const NARROWER: [f32; 2] = [0.85, 0.65];
 
 /// One client, or a crowd of them, with all that it would like to say.
 struct Speaker {
@@ -58,8 +58,10 @@ pub(super) fn clients(subject: &Subject, view: &View, motion: &Motion, placer: &
             selected: view.selection == Some(Target::Client(id)),
             hovered: view.hover == Some(Target::Client(id)),
         };
-        let forms =
-            ROOMS.map(|share| fitted(ClientMark { room: share * seat.room, ..mark.clone() }, has_times));
+        let whole = mark.area().w.min(seat.room);
+        let rooms = [seat.room].into_iter().chain(NARROWER.map(|share| share * whole));
+        let forms: Vec<ClientMark> =
+            rooms.map(|room| fitted(ClientMark { room, ..mark.clone() }, has_times)).collect();
         // Messages fly to a client even if it has no room to speak. Harm is never silent.
         let silent = (rank != Rank::Harm).then(|| ClientMark { says: Vec::new(), ..mark });
         placer.offer(rank, forms.into_iter().chain(silent).map(Mark::Client));

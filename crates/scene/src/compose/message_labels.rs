@@ -22,11 +22,13 @@ enum Side {
     Inner,
     Above,
     Below,
+    Left,
+    Right,
 }
 
 impl Side {
     /// The best comes first.
-    const ALL: [Self; 4] = [Self::Outer, Self::Inner, Self::Above, Self::Below];
+    const ALL: [Self; 6] = [Self::Outer, Self::Inner, Self::Above, Self::Below, Self::Left, Self::Right];
 }
 
 /// What has become of a label.
@@ -63,9 +65,6 @@ pub(super) fn place(mut space: Space, view: &View, sides: &mut LabelSides, scene
         let count = counts.get(&text).copied().unwrap_or(1);
         if count > 1 && !is_wanted {
             text = format!("{count} \u{d7} {text}");
-            if shown.contains(&text) {
-                continue;
-            }
         }
         let fate = before.get(&flight.id).copied();
         let last_side = if let Some(Fate::Shown(side)) = fate { Some(side) } else { None };
@@ -79,7 +78,7 @@ pub(super) fn place(mut space: Space, view: &View, sides: &mut LabelSides, scene
         let side = if is_wanted {
             let covered = |side: &Side| space.covered_by(&area(*side));
             choices().find(is_free).or_else(|| choices().min_by(|a, b| covered(a).total_cmp(&covered(b))))
-        } else if view.runs && fate == Some(Fate::Displaced) {
+        } else if shown.contains(&text) || (view.runs && fate == Some(Fate::Displaced)) {
             None
         } else {
             choices().find(is_free)
@@ -133,6 +132,8 @@ fn middle(flight: &FlightMark, text: &str, side: Side) -> Point {
     let aside = match side {
         Side::Outer => flight.heading.left(),
         Side::Inner => flight.heading.left().times(-1.0),
+        Side::Left => pt(-1.0, 0.0),
+        Side::Right => pt(1.0, 0.0),
         Side::Above => return flight.at.minus(up),
         Side::Below => return flight.at.plus(up),
     };

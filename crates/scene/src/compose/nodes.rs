@@ -125,7 +125,7 @@ fn stands_out(subject: &Subject, node: &Node) -> bool {
 pub(super) const fn face(role: Role, term: Option<u64>, crowned: f32) -> Face {
     match role {
         Role::Follower | Role::Learner => Face::Follower,
-        Role::Candidate { is_pre_vote: true, .. } => Face::PreCandidate,
+        Role::Candidate { is_pre_vote: true } => Face::PreCandidate,
         Role::Candidate { .. } => Face::Candidate,
         Role::Leader => Face::Leader { crowned, term },
         Role::Spare | Role::NotMember | Role::Unknown => Face::Spare,

@@ -145,8 +145,6 @@ pub(crate) enum Role {
     Candidate {
         /// Whether it only asks whether it could win.
         is_pre_vote: bool,
-        given: usize,
-        needed: usize,
     },
     Leader,
     /// It has not entered any cluster, and is ready to be added to one.

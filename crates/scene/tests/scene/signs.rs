@@ -4,7 +4,7 @@ use recraft_protocol::mistakes::{Mistake, Mistakes};
 use recraft_protocol::settings::Settings;
 use recraft_protocol::types::NodeId;
 use recraft_scene::palette::Theme;
-use recraft_scene::scene::{Face, Mark};
+use recraft_scene::scene::Mark;
 use recraft_scene::svg::legend_mark;
 use recraft_sim::command::Command;
 use recraft_telling::words::legend::legend;
@@ -18,7 +18,7 @@ fn a_deliberate_mistake_has_a_red_switch_and_its_quorum() {
     stage.command(Command::SetSettings { settings });
     stage.command(Command::Timeout { node: NodeId(1) });
     let picture = stage.picture();
-    assert!(picture.nodes().any(|node| node.face == Face::Candidate));
+    assert_eq!(crate::ballots::sentences(&picture), ["1 vote, needs 2"]);
     assert!(picture.marks.iter().any(|mark| matches!(mark, Mark::Switch(..))));
     assert!(picture.words().any(|words| words.text.contains("more than half")));
 }

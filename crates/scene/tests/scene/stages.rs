@@ -78,7 +78,8 @@ fn a_candidate_shows_its_votes_and_how_many_it_needs() {
     let picture = stage.picture();
     assert!(picture.nodes().any(|node| node.face == Face::Candidate));
     assert!(svg(&picture).contains(">candidate<"));
-    assert!(picture.words().any(|words| words.text.starts_with("waiting for votes")));
+    assert_eq!(crate::ballots::sentences(&picture), ["1 vote, needs 3"]);
+    assert!(picture.words().all(|words| !words.text.contains("needs")), "a figure counts them only once");
 }
 
 #[test]

@@ -123,7 +123,7 @@ impl<'a> LogSource<'a> {
         let Logged { trace, event, selected, .. } = self.moment;
         let of_the_event = trace.events().get(event).map(|event| event.node);
         Node {
-            role: self.role(node, state),
+            role: self.role(state),
             cluster: self.home(node),
             member_of: self.home(node),
             epoch: state.term.map_or(0, |term| term.epoch),
@@ -136,7 +136,7 @@ impl<'a> LogSource<'a> {
         }
     }
 
-    fn role(&self, node: log::Node, state: &NodeState) -> Role {
+    fn role(&self, state: &NodeState) -> Role {
         if state.up == Some(false) {
             return Role::Down;
         }
@@ -145,11 +145,9 @@ impl<'a> LogSource<'a> {
             Some(log::Role::NotMember) => Role::NotMember,
             Some(log::Role::Follower) => Role::Follower,
             Some(log::Role::Learner) => Role::Learner,
-            Some(role @ (log::Role::PreCandidate | log::Role::Candidate)) => Role::Candidate {
-                is_pre_vote: role == log::Role::PreCandidate,
-                given: self.votes_for(node, state),
-                needed: self.quorum(node, state),
-            },
+            Some(role @ (log::Role::PreCandidate | log::Role::Candidate)) => {
+                Role::Candidate { is_pre_vote: role == log::Role::PreCandidate }
+            }
             Some(log::Role::Leader) if self.may_be_deposed(state) => Role::Unknown,
             Some(log::Role::Leader) => Role::Leader,
         }
@@ -162,21 +160,6 @@ impl<'a> LogSource<'a> {
             other.role == Some(log::Role::Leader) && other.cluster == state.cluster && other.term > state.term
         };
         !self.moment.trace.complete && self.state.nodes.iter().any(leads_later)
-    }
-
-    /// The votes for a candidate that the log shows.
-    fn votes_for(&self, candidate: log::Node, state: &NodeState) -> usize {
-        let has_voted =
-            |other: &&NodeState| other.term == state.term && other.vote == Some(Vote::For(candidate));
-        self.state.nodes.iter().filter(has_voted).count()
-    }
-
-    /// The votes that a candidate needs. Without its configuration, all nodes of its cluster count as voters.
-    fn quorum(&self, candidate: log::Node, state: &NodeState) -> usize {
-        match &state.config {
-            Some(config) => config.quorum.unwrap_or(config.voters.len() / 2 + 1),
-            None => self.members(self.home(candidate)).count() / 2 + 1,
-        }
     }
 
     fn follows(&self, node: log::Node, state: &NodeState) -> Option<NodeId> {

@@ -146,3 +146,19 @@ fn a_message_that_waits_next_to_its_sender_has_its_text() {
     assert!(flight.share < 0.1, "{}", flight.share);
     assert_eq!(flight.label.as_deref(), Some("RequestVote"));
 }
+
+#[test]
+fn a_candidate_has_only_the_votes_of_its_own_term() {
+    let text = r#"{"raft-trace":1,"nodes":["a","b","c","d","e"],"unit":"us"}
+{"t":0,"node":"b","event":"state","role":"follower","term":1,"vote":"a"}
+{"t":1,"node":"c","event":"state","role":"follower","term":2,"vote":"a"}
+{"t":2,"node":"d","event":"state","role":"follower","term":2}
+{"t":3,"node":"e","event":"state","role":"follower","term":2}
+{"t":4,"node":"a","event":"state","role":"candidate","term":2,"vote":"a"}
+"#;
+    let trace = open(&[Source { name: "log", text }]).unwrap();
+    let moment = Logged { trace: &trace, event: 4, share: 0.0, selected: None, broken: None };
+    let scene = logged(&moment, &View::sized(900.0, 500.0));
+    let trays = scene.ballots().flat_map(|ballots| &ballots.trays);
+    assert_eq!(trays.map(|tray| tray.sentence.as_str()).collect::<Vec<_>>(), ["2 votes, needs 3"]);
+}

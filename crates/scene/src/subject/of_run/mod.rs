@@ -114,7 +114,7 @@ fn viewpoint(knowledge: &Knowledge<'_>, facts: &Facts) -> Viewpoint {
         message: turn.flight,
         sender: turn.message.from,
         role: match turn.right {
-            Answer::Vote(_) => Role::Candidate { is_pre_vote: false, given: 0, needed: 0 },
+            Answer::Vote(_) => Role::Candidate { is_pre_vote: false },
             Answer::Accept(_) | Answer::Keep(_) => Role::Leader,
             _ => Role::Follower,
         },

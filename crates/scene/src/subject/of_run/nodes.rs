@@ -6,7 +6,6 @@ use recraft_protocol::node as protocol;
 use recraft_protocol::settings::Reads;
 use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_telling::data::{Held, written};
-use recraft_telling::words::lists::missing;
 
 use crate::face::CellFace;
 use crate::facts::{Facts, NodeFacts, Standing};
@@ -50,11 +49,10 @@ fn role(node: &NodeFacts) -> Role {
         Standing::Leader => Role::Leader,
         Standing::Down => Role::Down,
         Standing::Spare => Role::Spare,
-        Standing::Candidate { votes, quorum } => {
+        Standing::Candidate { .. } => {
             let own = node.node.map(protocol::Node::role);
             let is_pre_vote = matches!(own, Some(protocol::Role::PreCandidate { .. }));
-            let needed: usize = quorum.0.iter().map(|count| count.need).sum();
-            Role::Candidate { is_pre_vote, given: needed - missing(quorum, votes), needed }
+            Role::Candidate { is_pre_vote }
         }
     }
 }
