@@ -5,6 +5,7 @@
 //! after an action of the user at once. The page changes only where a value has changed. There is one frame
 //! loop. It stops while time is paused and nothing on the stage moves.
 
+mod caption;
 mod dialogs;
 mod dock;
 mod embedding;
@@ -58,6 +59,7 @@ use crate::page::places::Rendering;
 use crate::session::{Action, LessonStep};
 use crate::ui::whole_lab;
 
+use caption::CaptionHeight;
 use embedding::Embedding;
 use frame::Clock;
 use panels::Panels;
@@ -91,6 +93,7 @@ pub struct App {
     reader: LogReader,
     embedding: Embedding,
     rendered: Rendered,
+    caption_height: Option<CaptionHeight>,
     /// Whether the page shows the latest changes, but [`App::after_rendering`] has not run for them.
     is_new: Cell<bool>,
     focus: Option<FocusKeeper>,
@@ -158,6 +161,7 @@ impl App {
         };
         self.diagram.connect(has_diagram, &self.page);
         self.stage.pin(&self.page);
+        self.measure_caption();
         self.scroll_to_news();
         self.reader.scroll(&self.page);
         self.page.places.move_focus(rendering);
@@ -209,6 +213,7 @@ impl App {
             }
             Msg::Key(press) => self.press(&press),
             Msg::Resized => {
+                self.caption_height = None;
                 self.stage.measure();
                 self.diagram.measure();
             }

@@ -25,6 +25,11 @@ impl App {
                 self.hear(event);
             }
         }
+        // Until the run of an address is there, the stage has another one.
+        if !self.page.awaits_run {
+            let tells_story = self.page.tells_story();
+            self.page.places.follow_story(tells_story);
+        }
         if has_heard {
             self.lessons.report(&mut self.page);
             self.page.store_work();
@@ -40,10 +45,15 @@ impl App {
         let page = &mut self.page;
         if event == Event::Opened {
             self.stage.begin_again();
+            self.caption_height = None;
             self.start_logs.close(page);
             self.hands = Default::default();
             self.reader.begin_again(page);
             self.what_if.hear_opened(page);
+        }
+        if matches!(event, Event::BeatReached | Event::Changed) {
+            // A name that disappears does not say that the pointer has left it.
+            self.stage.pointed = None;
         }
         self.you.hear(event, page);
         self.hand_in.hear(event, page);

@@ -29,6 +29,10 @@ pub struct Props {
     pub panels: bool,
     /// Whether a log is on the stage in place of the run.
     pub log: bool,
+    /// Whether a story, a lesson or a level is on the stage.
+    pub story: bool,
+    /// The title and the progress of the caption below the stage. They replace the buttons that the menu has, too.
+    pub heading: Option<Html>,
     pub on: Callback<Msg>,
 }
 
@@ -51,11 +55,12 @@ pub fn header(props: &Props) -> Html {
         let title = t!("Open the log of your own Raft cluster, and see which rule was broken first");
         let log = quiet("open-log", t!("Open…"), title, Msg::Open(Some(Dialog::Trace)));
         return bar
+            .child(props.heading.clone())
             .child(span("gap"))
             .child(((props.violations > 0 || props.has_lost) && !props.log).then(|| verdict(props)))
-            .child(log)
+            .child(props.heading.is_none().then_some(log))
             .child(lessons(props))
-            .child((!props.log).then(|| what_if(props)))
+            .child((!props.log && props.heading.is_none()).then(|| what_if(props)))
             .child((!props.log).then_some(panels))
             .child(menu)
             .into();
@@ -180,7 +185,8 @@ pub fn verdict(props: &Props) -> Html {
             .id("verdict")
             .on_click(onclick)
             .child(Icon::Alarm.draw())
-            .child(el("span").child(t!("Violations: {count}", count)))
+            .child(el("span").child(if props.story {
+ t!("Which rule broke?").to_owned() } else { t!("Violations: {count}", count) }))
             .into(),
     }
 }

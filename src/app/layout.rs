@@ -1,11 +1,12 @@
 //! The layout of the page: which components it has, and where.
 
+use std::rc::Rc;
+
 use recraft_history::lesson::Layout;
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::app::embedding::bar::embed_bar;
-use crate::features::dare;
 use crate::features::events::{self, Events};
 use crate::features::explorer::view as explorer;
 use crate::features::hall::bar as hall;
@@ -13,12 +14,9 @@ use crate::features::inspector::cards::Inspected;
 use crate::features::inspector::view as inspector;
 use crate::features::introductions;
 use crate::features::legend;
-use crate::features::lessons::card::{After, Around, lesson};
-use crate::features::lessons::stairs::Stairs;
 use crate::features::now::now;
 use crate::features::offers::view::offers;
 use crate::features::outline::view as outline;
-use crate::features::practice::view::below;
 use crate::features::rules::view as rules;
 use crate::features::settings::view as settings;
 use crate::features::stage::view::{draws_from, stage};
@@ -29,7 +27,6 @@ use crate::features::tasks::tools::{all_tools, tools};
 use crate::features::timeline::branches::later_note;
 use crate::features::timeline::transport;
 use crate::features::what_if::view::watched;
-use crate::features::you;
 use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
 use crate::page::device::Width;
 use crate::page::embed::Embed;
@@ -55,32 +52,30 @@ impl App {
             return self.editor_of_logs(draft);
         }
         let width = self.page.device.width();
-        let below = width == Width::Narrow || self.page.places.presenting;
-        let teaches = self.is_telling();
-        let tasks = self.panels.task.is_some();
-        // A node decides nothing until something happens.
-        let waits = matches!(self.panels.you, Some(YouCard::Waiting { .. }));
-        let floats = !self.page.places.panels && !teaches && !tasks;
+        let presenting = self.page.places.presenting;
+        let task = self.panels.task.as_ref();
+        let task_is_below = width == Width::Narrow || presenting;
+        let floats = self.inspector_floats();
+        let side = || self.side(width, task.filter(|_| !task_is_below));
+        let heading = if self.has_heading_in_header() { self.heading() } else { None };
         let work = self
             .work("div")
-            .child((!teaches).then(|| self.now()))
-            .child(div("stage-area").child(self.stage()).child(floats.then(|| self.side(width, below))))
-            .child(below.then(|| self.lesson()))
-            .child((self.page.places.presenting && !tasks).then(|| hall::bar(&self.page)))
-            .child((floats || tasks || waits).then(|| {
-                // Beside a task, there is always a panel.
-                let more = (floats || (tasks && width == Width::Narrow)).then_some(self.page.places.more);
-                offers(self.panels.offers.as_ref(), more, tasks || waits, &self.page.on)
-            }))
+            .child((!self.is_telling()).then(|| self.now()))
+            .child(div("stage-area").child(self.stage()).child(floats.then(side)))
+            .child((task.is_none() || task_is_below).then(|| self.card()))
+            .child((presenting && task.is_none()).then(|| hall::bar(&self.page)))
+            .child(self.offers(width))
             .child(self.transport())
             .child(self.shows_views(width).then(|| self.dock(width)));
         fragment()
             .child(
                 self.app()
                     .class_if("calm", !self.page.places.panels)
+                    .class_if("captioned", self.page.has_caption_below())
+                    .class_if("reading", self.only_reads())
                     .attr("data-hint", self.tour.hint().map(|hint| hint.at))
                     .attr("inert", self.page.places.dialog.is_some())
-                    .child(memo(header::header, self.header_props()))
+                    .child(memo(header::header, header::Props { heading, ..self.header_props() }))
                     .child(self.notes())
                     .child(
                         el("main")
@@ -92,7 +87,7 @@ impl App {
                                     .then(|| p("awaited").role("status").child(t!("Opening…"))),
                             )
                             .child(work)
-                            .child((!floats).then(|| self.side(width, below))),
+                            .child((!floats).then(side)),
                     )
                     .child(self.narration()),
             )
@@ -103,6 +98,43 @@ impl App {
     /// Whether a card says what happens, instead of the headline.
     fn is_telling(&self) -> bool {
         self.panels.lesson.is_some() || self.panels.you.is_some()
+    }
+
+    /// The task, or else the caption.
+    fn card(&self) -> Html {
+        match &self.panels.task {
+            Some(card) => self.task(card),
+            None => text(self.caption()),
+        }
+    }
+
+    /// The row with things to try.
+    fn offers(&self, width: Width) -> Option<Html> {
+        let panels = self.page.places.panels;
+        let has_task = self.panels.task.is_some();
+        // A node decides nothing until something happens.
+        let waits = matches!(self.panels.you, Some(YouCard::Waiting { .. }));
+        let is_free = !self.is_telling() || self.explores();
+        if !(has_task || waits || (is_free && !panels)) {
+            return None;
+        }
+        // Beside a task, there is always a panel.
+        let has_more = if has_task { width == Width::Narrow } else { !panels };
+        let more = has_more.then_some(self.page.places.more);
+        Some(offers(self.panels.offers.as_ref(), more, has_task || self.is_telling(), &self.page.on))
+    }
+
+    /// Whether the inspector lies on the stage while it is needed, instead of having a column.
+    fn inspector_floats(&self) -> bool {
+        self.panels.task.is_none() && (!self.page.places.panels || self.follows_lesson())
+    }
+
+    /// Whether the reader follows a lesson. Then a column for the inspector would be empty.
+    fn follows_lesson(&self) -> bool {
+        let Some(card) = &self.panels.lesson else { return false };
+        let activity = self.page.activity();
+        let is_lesson = card.asks() || !activity.is_scenario() || introductions::has(activity);
+        is_lesson && !self.explores()
     }
 
     /// The note that replaces a panel while the user sees only what their node knows.
@@ -130,24 +162,21 @@ impl App {
         fragment().child(page).child(self.dialog()).into()
     }
 
-    /// The column beside the stage: the lesson, the legend and the inspector.
-    fn side(&self, width: Width, below: bool) -> Option<Html> {
-        let teaches = (self.is_telling() || self.panels.task.is_some()) && !below;
-        if width == Width::Narrow || !(teaches || self.shows_inspector()) {
+    /// The column beside the stage, or the panel on it: the task, the legend and the inspector.
+    fn side(&self, width: Width, task: Option<&Rc<TaskCard>>) -> Option<Html> {
+        let floats = self.inspector_floats();
+        let is_shown = task.is_some() || self.is_inspecting() || (self.page.places.panels && !floats);
+        if width == Width::Narrow || !is_shown {
             return None;
         }
-        let inspector = self.shows_inspector() || teaches;
+        let inspector = self.veiled().or_else(|| self.beside_lesson()).unwrap_or_else(|| self.inspector());
         Some(
             div("side")
                 .id("side")
-                .class_if("left", self.page.places.left && !self.page.places.panels)
-                .child((!below).then(|| self.lesson()))
+                .class_if("left", self.page.places.left && floats)
+                .child(task.map(|card| self.task(card)))
                 .child(self.explained())
-                .child(inspector.then(|| {
-                    el("section").label(t!("Inspector")).child(
-                        self.veiled().or_else(|| self.beside_lesson()).unwrap_or_else(|| self.inspector()),
-                    )
-                }))
+                .child(el("section").label(t!("Inspector")).child(inspector))
                 .into(),
         )
     }
@@ -163,6 +192,8 @@ impl App {
             dark: self.page.device.is_dark(),
             panels: self.page.places.panels,
             log: !self.page.has_run(),
+            story: self.page.tells_story(),
+            heading: None,
             on: self.page.on.clone(),
         }
     }
@@ -231,44 +262,6 @@ impl App {
         )
     }
 
-    /// The captions and buttons of a lesson, or the task. They are beside the stage, or below it on narrow pages and
-    /// in the presentation view.
-    pub fn lesson(&self) -> Html {
-        if let Some(card) = &self.panels.task {
-            return self.task(card);
-        }
-        if let Some(card) = &self.panels.you {
-            return you::card::card(card, self.panels.lesson.as_ref(), &self.hands, &self.page);
-        }
-        let activity = self.page.activity();
-        let around = Around {
-            activity,
-            presenting: self.page.places.presenting,
-            kept: self.page.activities.own_run().is_some(),
-            way_back: self.page.activities.came_from(),
-            hands: self.page.places.presenting.then_some(&self.hands),
-            now: &self.panels.now.what,
-        };
-        let stairs = |card| {
-            let stairs =
-                Stairs::of(card, &self.page.session).map(|stairs| stairs.draw(self.page.device.palette()));
-            let waits = || self.stage.waits.as_ref().map(|bars| bars.words(&self.page.on));
-            let dare =
-                || dare::is_open(card, activity).then(|| dare::dare(card, &self.page.session, &self.page.on));
-            stairs
-                .or_else(waits)
-                .or_else(dare)
-                .or_else(|| you::level::below(&self.you, card, &self.page.on))
-                .or_else(|| below(&self.lessons.practice, card, activity, &self.page.on))
-        };
-        let show = |card| {
-            let links = self.lessons.links(card, activity);
-            let task = self.lessons.task_after(card, activity);
-            lesson(card, self.after(), &links, stairs(card), task, around, &self.page.on)
-        };
-        self.panels.lesson.as_ref().map_or_else(Html::default, show)
-    }
-
     fn task(&self, card: &TaskCard) -> Html {
         let next = self.lessons.next_after_task(self.page.activity());
         let (name, leads) = match next {
@@ -299,26 +292,9 @@ impl App {
             .into()
     }
 
-    fn after(&self) -> After<'_> {
-        let activity = self.page.activity();
-        match self.lessons.next(activity) {
-            _ if activity.question().is_some() => After::Question,
-            Some(next) => After::Next(next),
-            None if self.page.embedded.is_some() && activity.is_scenario() => After::Again,
-            None if introductions::is(activity, introductions::RAFT) => After::Split,
-            None if introductions::is(activity, introductions::SPLIT) => After::TryIt,
-            None if !activity.is_scenario() => After::Lessons,
-            None => After::Scenarios,
-        }
-    }
-
     /// Replaces the inspector during a lesson while nothing is selected.
     fn beside_lesson(&self) -> Option<Html> {
-        let card = self.panels.lesson.as_ref()?;
-        let activity = self.page.activity();
-        let follows = (!card.left || self.panels.you.is_some())
-            && (card.asks() || !activity.is_scenario() || introductions::has(activity));
-        if !follows || self.page.session.selection().is_some() {
+        if !self.follows_lesson() || self.page.places.more || self.page.session.selection().is_some() {
             return None;
         }
         let hint = t!(
@@ -355,7 +331,8 @@ impl App {
             inspector::inspector,
             inspector::Props {
                 inspected: panels.inspected.clone(),
-                closes: !self.page.places.panels,
+                closes: !self.page.places.panels
+                    || (self.inspector_floats() && self.page.device.width() != Width::Narrow),
                 suggestions: panels.suggestions.clone(),
                 editor: self.page.session.editor(),
                 planned: panels.planned.clone(),
@@ -440,7 +417,7 @@ impl App {
                         self.work("main")
                             .child((!self.is_telling()).then(|| self.title_or_now()))
                             .child(div("stage-area").child(self.stage()))
-                            .child(self.lesson())
+                            .child(self.card())
                             .child(self.transport()),
                     )
                     .child(self.narration()),
@@ -473,13 +450,12 @@ impl App {
 
     pub fn shows_views(&self, width: Width) -> bool {
         let places = &self.page.places;
-        places.panels || !places.collapsed || (width == Width::Narrow && self.shows_inspector())
+        places.panels || !places.collapsed || (width == Width::Narrow && self.is_inspecting())
     }
 
-    /// Whether the inspector has anything to show.
-    fn shows_inspector(&self) -> bool {
-        let places = &self.page.places;
-        places.panels || places.more || self.legend.is_open() || self.page.session.selection().is_some()
+    /// Whether the user has asked for something that the inspector shows.
+    fn is_inspecting(&self) -> bool {
+        self.page.places.more || self.legend.is_open() || self.page.session.selection().is_some()
     }
 
     /// What the reader must know about the run on the stage, above it.

@@ -35,6 +35,7 @@ pub fn menu(
         ("menu-library", Icon::NodeLog, t!("Scenarios…"), "", open(Dialog::Library)),
         ("menu-what-if", Icon::Dice, t!("What if?"), "", Msg::WhatIf(WhatIfMsg::OfRun)),
         ("menu-layout", Icon::Rows, t!("Logs or ring"), "L", choose(Msg::OtherLayout)),
+        ("menu-legend", Icon::Legend, t!("What am I looking at?"), "K", choose(Msg::Legend)),
         ("menu-logs", Icon::Pen, t!("Start from logs…"), "S", Msg::StartLogs(StartLogsMsg::Open)),
         ("menu-code", Icon::Code, t!("QR code of this moment"), "Q", open(Dialog::Code)),
         ("menu-print", Icon::Print, t!("Print a worksheet…"), "", open(Dialog::Worksheet)),
@@ -52,8 +53,16 @@ pub fn menu(
         ("menu-help", Icon::Help, t!("Help and shortcuts"), "?", open(Dialog::Help)),
     ];
     // These are about the run.
-    let of_run =
-        ["menu-panels", "menu-what-if", "menu-share", "menu-present", "menu-logs", "menu-code", "menu-print"];
+    let of_run = [
+        "menu-panels",
+        "menu-what-if",
+        "menu-legend",
+        "menu-share",
+        "menu-present",
+        "menu-logs",
+        "menu-code",
+        "menu-print",
+    ];
     let find_and_show = entries
         .into_iter()
         .filter(|(id, ..)| !header.log || !of_run.contains(id))

@@ -39,13 +39,10 @@ impl App {
         }
     }
 
-    /// The inspector scrolls back to its beginning. During a lesson, the lesson is above it. Then it scrolls only until the
-    /// buttons of the item are visible.
+    /// The inspector scrolls back to its beginning.
     fn scroll_to_selected(&self) {
         let width = self.page.device.width();
-        if width != Width::Narrow && self.panels.lesson.is_some() {
-            browser::show("actions");
-        } else if width != Width::Narrow {
+        if width != Width::Narrow {
             browser::scroll_to_start("side");
         } else if tab_on(self.page.places.tab, width) == Tab::Inspector {
             browser::scroll_to_start("panel");

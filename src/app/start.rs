@@ -71,6 +71,7 @@ pub fn app(on: &Callback<Msg>) -> App {
     }
     let mut app = App {
         panels,
+        caption_height: None,
         clock: Clock::new(Stopwatch::new(start.measure)),
         stage: Default::default(),
         diagram: Default::default(),

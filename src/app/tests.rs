@@ -1,6 +1,7 @@
 //! Tests the session together with what the features show of it.
 
 mod actions;
+mod cue;
 mod dare;
 mod endings;
 mod lessons;

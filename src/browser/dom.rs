@@ -118,6 +118,21 @@ pub fn focus_next_button(id: &str, onward: bool) -> bool {
     buttons[next % buttons.len()].focus().is_ok()
 }
 
+/// Moves the keyboard focus from the element of an event to the one after it or before it, if there is one.
+pub fn focus_sibling(event: &Event, onward: bool) {
+    let Some(own) = target::<Element>(event) else { return };
+    let sibling = if onward { own.next_element_sibling() } else { own.previous_element_sibling() };
+    if let Some(sibling) = sibling.and_then(|sibling| sibling.dyn_into::<HtmlElement>().ok()) {
+        // An element that cannot have the focus leaves it where it is.
+        let _ = sibling.focus();
+    }
+}
+
+/// The height of the first element for this selector, in CSS pixels.
+pub fn height_of(selector: &str) -> Option<f64> {
+    Some(document()?.query_selector(selector).ok()??.get_bounding_client_rect().height())
+}
+
 /// Returns whether a button inside this element has the keyboard focus.
 pub fn press_focused_button(id: &str) -> bool {
     let Some((mut buttons, Some(place))) = buttons_in(id) else { return false };

@@ -2,6 +2,7 @@
 
 use recraft_experiment::Quantity;
 use recraft_experiment::export::Format;
+use recraft_history::lesson::Shown;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::rules::Rule;
 use recraft_scene::hand::Pointer;
@@ -373,6 +374,8 @@ pub enum StageMsg {
     Cell(i8, i8),
     /// Let the nodes show this key, or stop showing it.
     Key(String),
+    /// The reader points at a name in the caption, or has stopped.
+    Point(Option<Shown>),
     /// Save the waiting times as a picture.
     SaveBars,
 }

@@ -6,7 +6,7 @@
 
 use crate::activity::Activity;
 use crate::browser::{self, Listener};
-use crate::msg::{Msg, Tab};
+use crate::msg::Msg;
 
 use super::Page;
 
@@ -57,24 +57,14 @@ impl Page {
         if !self.activities.read(visits) {
             return None;
         }
-        let has = |word| view.split(' ').any(|own| own == word);
-        let places = &mut self.places;
-        places.tab = Tab::ALL.iter().copied().find(|tab| has(tab.id())).unwrap_or_default();
-        (places.panels, places.collapsed, places.presenting) =
-            (has("panels"), has("collapsed"), has("presenting"));
+        self.places.open_as_stored(view);
         Some(())
     }
 
     /// Stores the visits and the view. Returns whether the browser has taken at least the visit on the stage.
     pub fn store(&self) -> bool {
         let Some(tab) = &self.tab else { return false };
-        let places = &self.places;
-        let flags =
-            [(places.panels, "panels"), (places.collapsed, "collapsed"), (places.presenting, "presenting")];
-        let view = flags
-            .iter()
-            .filter(|(is, _)| *is)
-            .fold(places.tab.id().to_owned(), |view, (_, word)| view + " " + word);
+        let view = self.places.stored();
         let mut texts = self.activities.texts(&self.session);
         let is_stored = texts.any(|visits| browser::remember_in_tab(&tab.key, &format!("{view}\n{visits}")));
         if !is_stored {

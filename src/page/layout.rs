@@ -1,4 +1,5 @@
-//! Whether the stage shows rings or the board. The lesson or scenario decides, unless the reader has chosen.
+//! Whether the stage shows rings or the board, and whether it has a caption. The lesson or scenario decides, unless the reader
+//! has chosen.
 
 use recraft_history::lesson::Layout;
 
@@ -12,6 +13,18 @@ impl Page {
             (Some(true), Layout::Ring) => Layout::Logs,
             (_, own) => own,
         }
+    }
+
+    /// Whether a story, a lesson or a level is on the stage.
+    pub fn tells_story(&self) -> bool {
+        self.has_run() && self.session.has_lesson() && !self.session.has_task()
+    }
+
+    /// Whether the page consists of the picture and a caption below it. Embedded labs and the presenter view have their own
+    /// layouts.
+    pub fn has_caption_below(&self) -> bool {
+        let has_caption = self.tells_story() || (self.has_run() && self.session.has_chosen_node());
+        has_caption && self.embedded.is_none() && !self.places.presenting && !self.session.has_task()
     }
 
     /// If the reader goes back to the layout of the caption, the next captions decide again.

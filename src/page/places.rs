@@ -19,6 +19,10 @@ pub struct Places {
     pub collapsed: bool,
     /// Whether all panels are shown, or only the most important parts of the page.
     pub panels: bool,
+    /// Whether a story is on the stage. The reader chooses the panels for stories separately, so a story begins without them.
+    is_in_story: bool,
+    /// What `panels` will be when a story begins, or when it ends.
+    other_panels: bool,
     /// Whether the panel with more things to try is open.
     pub more: bool,
     /// Whether the panel is on the left, because on the right it would cover the selected item.
@@ -49,6 +53,7 @@ impl Places {
     /// What a link asks for, or else the stored choice. Without both, readers who have seen the tour get all
     /// panels.
     pub fn new(panels: Option<bool>, presenting: bool, has_seen_tour: bool) -> Self {
+        let is_asked_for = panels == Some(true) && !browser::is_embedded();
         let panels = if browser::is_embedded() {
             // An embedded lab has no panels, and must not change the reader's choice for the whole page.
             false
@@ -60,14 +65,52 @@ impl Places {
             }
             shown
         };
-        Self { collapsed: !panels, panels, presenting, ..Self::default() }
+        Self { collapsed: !panels, panels, other_panels: is_asked_for, presenting, ..Self::default() }
     }
 
     /// Shows all panels, or only the most important parts of the page.
     pub fn show_panels(&mut self, panels: bool) {
         (self.panels, self.collapsed) = (panels, !panels);
         (self.more, self.left) = (false, false);
-        remember(panels);
+        if !self.is_in_story {
+            remember(panels);
+        }
+    }
+
+    /// Puts the panels away when a story begins, and brings them back when it ends.
+    pub fn follow_story(&mut self, is_in_story: bool) {
+        if self.is_in_story == is_in_story {
+            return;
+        }
+        self.is_in_story = is_in_story;
+        std::mem::swap(&mut self.panels, &mut self.other_panels);
+        if self.panels != self.other_panels || !self.panels {
+            self.collapsed = !self.panels;
+        }
+        (self.more, self.left) = (false, false);
+    }
+
+    /// The words that say what is open. [`Self::open_as_stored`] reads them after a reload.
+    pub fn stored(&self) -> String {
+        let flags = [
+            (self.panels, "panels"),
+            (self.collapsed, "collapsed"),
+            (self.presenting, "presenting"),
+            (self.is_in_story, "story"),
+            (self.other_panels, "other-panels"),
+        ];
+        let words = flags.into_iter().filter(|(is_so, _)| *is_so).map(|(_, word)| word);
+        std::iter::once(self.tab.id()).chain(words).collect::<Vec<_>>().join(" ")
+    }
+
+    pub fn open_as_stored(&mut self, words: &str) {
+        let has = |word| words.split(' ').any(|own| own == word);
+        self.tab = Tab::ALL.iter().copied().find(|tab| has(tab.id())).unwrap_or_default();
+        self.panels = has("panels");
+        self.collapsed = has("collapsed");
+        self.presenting = has("presenting");
+        self.is_in_story = has("story");
+        self.other_panels = has("other-panels");
     }
 
     /// Gives the panel below the stage this height.

@@ -25,7 +25,7 @@ use std::rc::Rc;
 
 use recraft_history::lesson::Beat;
 use recraft_history::{BranchId, Kinds, Moment, Played};
-use recraft_protocol::types::NodeId;
+use recraft_protocol::types::{Index, NodeId};
 use recraft_script::harm::{Finding, Harm};
 use recraft_sim::command::Command;
 use recraft_sim::turn::{Answer, Turn};
@@ -181,6 +181,11 @@ impl Session {
         }
         let node = self.you.chosen?;
         Some(YouCard::Waiting { node, plays: self.playback.is_playing() })
+    }
+
+    /// The index of the committed entry that the shown answer costs.
+    pub fn overwritten_index(&self) -> Option<Index> {
+        Some(self.shown_choice()?.harm()?.overwritten.as_ref()?.index)
     }
 
     pub(super) fn step_you(&mut self, step: YouStep) {

@@ -1,5 +1,6 @@
 //! Building blocks for all features: elements, icons, buttons and dialogs.
 
+pub mod caption;
 pub mod checkbox;
 pub mod colour;
 pub mod copy_field;
@@ -13,6 +14,7 @@ pub mod gloss;
 pub mod icon;
 pub mod memo;
 pub mod menu;
+pub mod names;
 pub mod notice;
 pub mod place;
 pub mod press;

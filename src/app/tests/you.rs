@@ -2,21 +2,25 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::Part;
+use recraft_history::lesson::{Part, Shown};
 use recraft_protocol::types::NodeId;
 use recraft_script::harm::{self, Finding};
 use recraft_script::library::Entry;
 use recraft_share::hand_in;
 use recraft_sim::command::Command;
 use recraft_sim::turn::{Answer, Turn};
+use recraft_telling::words::lists::all_of;
 use recraft_worker::Request;
 
 use crate::activity::{Activities, Activity, Opening, Returned, Setting, Shelves};
 use crate::features::introductions::FIRST_LEVEL;
+use crate::features::stage::cue::cue;
 use crate::features::tasks::work::on_stage;
 use crate::features::you::level::LEVELS;
+use crate::features::you::verdict;
 use crate::msg::Tab;
 use crate::session::{Action, Event, HarmSearch, LessonStep, Preset, Session, Travel, YouCard, YouStep};
+use crate::ui::names::{Look, look};
 
 use super::panels_of;
 
@@ -66,6 +70,29 @@ fn search(session: &mut Session) -> Finding {
     session.show_harm(finding.clone());
     rest(session);
     finding
+}
+
+#[test]
+fn the_verdict_names_who_lost_the_entry_and_the_stage_lights_them() {
+    let level = levels().into_iter().find(|level| level.name() == "level-4-leader").expect("level 4");
+    let mut session = game(&level, 1);
+    let turn = next_turn(&mut session).expect("a turn");
+    let has_entry = |session: &Session, node| {
+        let log = session.world().server(node).expect("a node").node_or_disk().log();
+        log.id(2) == Some(turn.entry)
+    };
+    let holders: Vec<NodeId> =
+        session.world().everyone().iter().filter(|node| has_entry(&session, *node)).collect();
+    answer(&mut session, &turn, false);
+    search(&mut session);
+    let losers: Vec<NodeId> = holders.into_iter().filter(|node| !has_entry(&session, *node)).collect();
+    let Some(YouCard::Decided { choice, steps }) = session.you_card() else { panic!("a verdict") };
+    let text = verdict::words(&choice, steps).text;
+    assert!(text.starts_with("You committed x = 2. Then "), "{text}");
+    assert!(text.ends_with(&format!("overwrote it on {}.", all_of(&losers))), "{text}");
+    let cue = cue(&Activity::Course(level.name().into()), &session, Default::default());
+    assert!(cue.names(Shown::Index(2)) && losers.iter().all(|node| cue.names(Shown::Node(*node))));
+    assert_eq!(look("x = 2", Shown::Index(2), &session), Look::Harm);
 }
 
 #[test]

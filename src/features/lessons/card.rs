@@ -13,6 +13,7 @@
 //! choices are `[data-choice="0"]` and so on.
 
 use recraft_history::lesson::{Beat, Link, Says};
+use recraft_scene::view::target_of;
 use recraft_script::library::Entry;
 use recraft_sim::command::Command;
 use recraft_telling::words::lists::without_repeats;
@@ -21,15 +22,18 @@ use yew::prelude::*;
 
 use crate::activity::{Activity, Asker, Kept};
 use crate::features::hall::hands::Hands;
+use crate::features::you::level;
 use crate::features::{dare, introductions};
 use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
 use crate::page::library::scenario;
 use crate::page::opening::FORWARD;
 use crate::session::{Action, LessonCard, LessonStep};
+use crate::ui::caption::{Addition, Close, Heading, Progress};
 use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;
+use crate::ui::names::Names;
 use crate::ui::notice::way_home;
-use crate::ui::press::{act, icon_button, presenter_button, press};
+use crate::ui::press::{act, icon_button, press};
 
 /// Answers with at most this many letters are in two columns on a phone.
 const SHORT_MAX: usize = 48;
@@ -62,7 +66,6 @@ pub struct NowYou {
 #[derive(Clone, Copy)]
 pub struct Around<'a> {
     pub activity: &'a Activity,
-    pub presenting: bool,
     /// Whether the user's own run is kept.
     pub kept: bool,
     /// The lesson or scenario whose caption led here.
@@ -71,66 +74,67 @@ pub struct Around<'a> {
     pub hands: Option<&'a Hands>,
     /// What is happening on the stage. It replaces a caption while the run plays on.
     pub now: &'a str,
+    pub names: Names<'a>,
 }
 
-/// The player. `links` are the targets of the shown caption with their titles. `stairs` are below the caption.
+pub fn heading(card: &LessonCard, activity: &Activity, on: &Callback<Msg>) -> Heading {
+    let (label, title) = if activity.question().is_some() {
+        (t!("Stop practising"), t!("Stop practising; the run stays open"))
+    } else if activity.is_scenario() {
+        (t!("Close the captions"), t!("Close the captions; the run stays open"))
+    } else {
+        (t!("Close the lesson"), t!("Close the lesson; its run stays open"))
+    };
+    let close =
+        Close { id: "lesson-close", label, title, sends: Msg::Act(Action::Lesson(LessonStep::Close)) };
+    let (before, pages) = pages(card);
+    let has_progress = pages > 0 && activity.question().is_none();
+    let edit = (activity.asker() == Some(Asker::Author)).then(|| {
+        icon_button(Icon::Pen, t!("Edit this lesson"), t!("Edit this lesson"))
+            .id("lesson-edit")
+            .on_click(press(on, Msg::Open(Some(Dialog::Writing))))
+    });
+    let title = match level::number(card) {
+        Some(number) => t!("Level {number}: {title}", number, title = card.lesson.title),
+        None => card.lesson.title.clone(),
+    };
+    let progress = has_progress.then(|| Progress { page: (before + 1).min(pages), pages });
+    Heading { title, progress, button: edit, close }
+}
+
+/// The player. `heading` is empty if the header of the page has it. `links` are the targets of the shown caption with their
+/// titles.
 pub fn lesson(
     card: &LessonCard,
+    heading: Html,
     after: After<'_>,
     links: &[(Link, String)],
-    stairs: Option<Html>,
+    addition: Addition,
     task: Option<NowYou>,
-    Around { activity, presenting, kept, way_back, hands, now }: Around<'_>,
-    on: &Callback<Msg>,
-) -> Html {
-    let beats = card.lesson.script.beats.len();
+    around: Around<'_>,
+) -> Element {
+    let Around { activity, hands, now, names, .. } = around;
+    let on = names.on;
     let has_task = task.is_some();
-    let (page, pages) = pages(card);
-    let (name, close, close_title) = if activity.question().is_some() {
-        (t!("Practice"), t!("Stop practising"), t!("Stop practising; the run stays open"))
+    let name = if activity.question().is_some() {
+        t!("Practice")
     } else if activity.is_scenario() {
-        (t!("Scenario"), t!("Close the captions"), t!("Close the captions; the run stays open"))
+        t!("Scenario")
     } else {
-        (t!("Lesson"), t!("Close the lesson"), t!("Close the lesson; its run stays open"))
+        t!("Lesson")
     };
+    let is_dared = card.left && dare::is_open(card, activity);
     section("lesson")
-        .class_if("brief", is_brief(card))
         .id("lesson")
         .label(name)
         .attr("data-place", card.place.to_string())
-        .attr("data-beats", beats.to_string())
+        .attr("data-beats", card.lesson.script.beats.len().to_string())
         .truth("data-left", card.left)
         .truth("data-moving", card.moving)
         .class_if("between", card.is_between)
-        .child(
-            el("header")
-                .child(el("h2").child(&card.lesson.title))
-                .child(activity.question().is_none().then(|| {
-                    span("count")
-                        .attr("hidden", pages == 0)
-                        .child((page + 1).min(pages))
-                        .child(span("hidden-visually").child(t!(" of ")))
-                        .child(el("span").attr("aria-hidden", "true").child("/"))
-                        .child(pages)
-                }))
-                .child((activity.asker() == Some(Asker::Author)).then(|| {
-                    icon_button(Icon::Pen, t!("Edit this lesson"), t!("Edit this lesson"))
-                        .id("lesson-edit")
-                        .on_click(press(on, Msg::Open(Some(Dialog::Writing))))
-                }))
-                .child(presenter_button(presenting, on))
-                .child(
-                    icon_button(Icon::Close, close, close_title)
-                        .class("close")
-                        .id("lesson-close")
-                        .on_click(act(on, Action::Lesson(LessonStep::Close))),
-                ),
-        )
-        .child(
-            div("bar")
-                .attr("aria-hidden", "true")
-                .child(el("span").style(format!("width:{}%", page * 100 / pages.max(1)))),
-        )
+        .class_if("dared", is_dared)
+        .class_if("answered", matches!(card.says(), Some(Says::Answer { .. })))
+        .child(heading)
         .child(
             div("says")
                 .id("lesson-says")
@@ -139,48 +143,41 @@ pub fn lesson(
                 .child(card.is_between.then(|| {
                     p("meanwhile").attr("aria-hidden", "true").child(t!("Playing: {what}", what = now))
                 }))
-                .child(
-                    (!(card.left && dare::is_open(card, activity)))
-                        .then(|| says(card, activity, after, has_task)),
-                )
-                .child(stairs),
+                .child((!is_dared).then(|| says(card, activity, after, has_task, names)))
+                .child(addition.text),
         )
         .child(if card.is_over() { task.map(|task| now_you(task, on)) } else { None })
+        .child(choices(card, hands, on))
+        .child(div("besides").child(addition.buttons).child(other_ways(card, after, around)))
         .child((!links.is_empty()).then(|| see(links, on)))
-        .child(way_back.map(|kept| {
-            button("button return")
+        .child(ways(card, after, has_task, around))
+}
+
+/// The buttons that lead out of the lesson.
+fn other_ways(card: &LessonCard, after: After<'_>, around: Around<'_>) -> Element {
+    let on = around.names.on;
+    let hands_in = card.is_over() && around.activity.takes_answers(card) && !matches!(after, After::Again);
+    fragment()
+        .child(around.way_back.map(|kept| {
+            button("button")
                 .id("lesson-return")
                 .on_click(press(on, Msg::GoBack(kept.visit.number)))
                 .child(Icon::Backward.draw())
                 .child(t!("Back to “{title}”", title = kept.run.title()))
         }))
-        .child(choices(card, hands, on))
         .child((matches!(after, After::Split) && card.is_over()).then(|| {
-            div("see")
+            fragment()
                 .child(introductions::way_to_levels("be-a-node", t!("You are n3: be a node yourself"), on))
                 .child(try_it("button", on))
         }))
-        .child((card.is_over() && activity.takes_answers(card) && !matches!(after, After::Again)).then(
-            || {
-                button("button")
-                    .id("lesson-hand-in")
-                    .title(t!("Get a code with your answers for your teacher"))
-                    .on_click(press(on, Msg::Open(Some(Dialog::HandIn))))
-                    .child(t!("Hand in…"))
-            },
-        ))
-        .child((kept && card.is_over()).then(|| way_home(on)))
-        .child(ways(card, activity, after, has_task, on))
-        .into()
-}
-
-/// Whether all texts are captions of two lines on a phone. Then the stage gets the rest of their room.
-fn is_brief(card: &LessonCard) -> bool {
-    const LETTERS_MAX: usize = 90;
-    let lesson = card.fork.as_ref().map_or(&card.lesson, |fork| &fork.lesson);
-    let is_brief =
-        |beat: &Beat| matches!(&beat.says, Says::Caption { text, .. } if text.len() <= LETTERS_MAX);
-    !card.is_over() && lesson.script.beats.iter().all(is_brief)
+        .child(hands_in.then(|| {
+            button("button")
+                .id("lesson-hand-in")
+                .title(t!("Get a code with your answers for your teacher"))
+                .on_click(press(on, Msg::Open(Some(Dialog::HandIn))))
+                .child(t!("Hand in…"))
+        }))
+        .child((around.kept && card.is_over()).then(|| way_home(on)))
 }
 
 /// How many pages come before the shown one, and how many there are. Those of side roads count, too.
@@ -225,31 +222,29 @@ fn now_you(task: NowYou, on: &Callback<Msg>) -> Html {
         .into()
 }
 
-fn says(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool) -> Html {
+fn says(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool, names: Names<'_>) -> Html {
     if card.left {
         return fragment()
             .child(p("caption-text").child(t!("You are exploring on your own.")))
-            .child(el("p").child(t!(
+            .child(p("aside").child(t!(
                 "Try whatever you like: this is your own branch of the run. You can go back to where you stopped."
             )))
             .into();
     }
     let Some(says) = card.says() else { return over(card, activity, after, has_task) };
     match says {
-        Says::Caption { text, .. } => fragment()
+        Says::Caption { text, phrases, .. } => fragment()
             .child(title(card, after).filter(|title| *title != text).map(|title| p("asks").child(title)))
-            .child(p("caption-text").child(text))
-            .child((!card.shows().is_empty()).then(|| {
-                p("hidden-visually").child(t!("Highlighted on the stage: {names}.", names = shown(card)))
-            }))
+            .child(names.paragraph_with(text, phrases))
+            .child(highlighted(card))
             .into(),
         Says::Question { text, choices, .. } => fragment()
-            .child(p("asks").child(if choices.is_empty() {
+            .child(p("asks lead-in").child(if choices.is_empty() {
                 t!("Question")
             } else {
                 t!("What do you think?")
             }))
-            .child(p("caption-text").child(text))
+            .child(names.paragraph_with(text, &[]).class("question"))
             .child((!choices.is_empty()).then(|| {
                 p("hidden-visually").child(t!(
                     "{count} possible answers. Press the number of an answer to choose it.",
@@ -259,11 +254,11 @@ fn says(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
             .into(),
         Says::Answer { text, because, whys } => fragment()
             .child(verdict(card, text))
-            .child(because.as_ref().map(|because| p("caption-text").child(because)))
+            .child(because.as_ref().map(|because| names.paragraph_with(because, &[])))
             .child(
                 Some(reasons(card, text, whys))
                     .filter(|why| !why.is_empty())
-                    .map(|why| p("caption-text").child(why)),
+                    .map(|why| names.paragraph_with(&why, &[])),
             )
             .into(),
     }
@@ -275,8 +270,12 @@ fn title<'a>(card: &'a LessonCard, after: After<'_>) -> Option<&'a String> {
         .filter(|title| card.place == 0 && matches!(after, After::Again) && !title.is_empty())
 }
 
-fn shown(card: &LessonCard) -> String {
-    card.shows().iter().map(crate::ui::words::target).collect::<Vec<_>>().join(", ")
+/// Tells screen readers what `showing` lights besides the names in the caption.
+fn highlighted(card: &LessonCard) -> Option<Element> {
+    let beat = card.lesson.script.beats.get(card.place)?;
+    let targets = beat.shows().iter().copied().filter_map(target_of);
+    let names = targets.map(|target| crate::ui::words::target(&target)).collect::<Vec<_>>().join(", ");
+    (!names.is_empty()).then(|| p("hidden-visually").child(t!("Highlighted on the stage: {names}.", names)))
 }
 
 /// Why the right answer is right, and why the chosen one is wrong.
@@ -294,9 +293,11 @@ fn verdict(card: &LessonCard, right: &str) -> Html {
             .child(el("strong").child(t!("Correct: ")))
             .child(right.to_owned())
             .into(),
-        Some(chosen) => fragment()
-            .child(p("came").child(t!("Your answer: {answer}.", answer = chosen)))
-            .child(p("came").child(el("strong").child(t!("Correct answer: "))).child(right.to_owned()))
+        Some(chosen) => p("came")
+            .child(span("dim").child(t!("Your answer: {answer}.", answer = chosen)))
+            .child(" ")
+            .child(el("strong").child(t!("Correct answer: ")))
+            .child(right.to_owned())
             .into(),
         None => p("came").child(el("strong").child(t!("Answer: "))).child(right.to_owned()).into(),
     }
@@ -312,7 +313,7 @@ fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
         // In another page, the author's last sentence stays.
         Some(last) if matches!(after, After::Again) => p("caption-text").child(last),
         _ if lesson.script.beats.is_empty() => {
-            p("asks").child(t!("This scenario has no captions. Press Play to run it."))
+            p("caption-text").child(t!("This scenario has no captions. Press Play to run it."))
         }
         _ if lesson.script.you_at(0).is_some() => p("asks").child(t!("You have finished this level.")),
         _ if activity.is_scenario() => p("asks").child(t!("This is the end of the scenario.")),
@@ -330,7 +331,7 @@ fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
                 && lesson.script.you_at(0).is_none()
                 && !matches!(after, After::Again | After::Split | After::TryIt))
             .then(|| {
-                p("dim").child(t!(
+                p("aside").child(t!(
                     "Now try it yourself: crash something, and see whether all this is still true."
                 ))
             }),
@@ -399,13 +400,8 @@ fn try_it(class: &'static str, on: &Callback<Msg>) -> Element {
         .child(t!("Try it yourself"))
 }
 
-fn ways(
-    card: &LessonCard,
-    activity: &Activity,
-    after: After<'_>,
-    has_task: bool,
-    on: &Callback<Msg>,
-) -> Html {
+fn ways(card: &LessonCard, after: After<'_>, has_task: bool, around: Around<'_>) -> Html {
+    let Around { activity, names: Names { session, on, .. }, .. } = around;
     let over = card.is_over();
     let undecided = card.asks() && !card.choices().is_empty() && card.chosen.is_none();
     let (word, title) = if card.left {
@@ -420,7 +416,10 @@ fn ways(
     } else {
         (next_word(card), t!("Continue (N)"))
     };
-    let way = || button("button way").class_if("primary", !(undecided || over && has_task)).id(FORWARD);
+    // Until the reader has won the dare, the main button is one of its own.
+    let is_dared = card.left && dare::is_open(card, activity) && !dare::Outcome::of(session.world()).is_won();
+    let is_primary = !(undecided || is_dared || over && has_task);
+    let way = || button("button way").class_if("primary", is_primary).id(FORWARD);
     // “Next question” comes by itself, and a late click on “Skip” in the same place would lose the explanation.
     let skips_aside = matches!(after, After::Question) && card.moving;
     let forward = match after {
@@ -463,15 +462,16 @@ fn ways(
         return div("ways").child(skip.child(word.to_owned())).child(forward).into();
     }
     div("ways")
-        .child(
+        // Outside the script, both buttons would lead back to it.
+        .child((!card.left).then(|| {
             button("button")
                 .id("lesson-back")
                 .title(t!("Go back (B)"))
-                .attr("disabled", card.place == 0 && !card.left && card.fork.is_none())
+                .attr("disabled", card.place == 0 && card.fork.is_none())
                 .on_click(act(on, Action::Lesson(LessonStep::Back)))
                 .child(Icon::Backward.draw())
-                .child(span("word").child(t!("Back"))),
-        )
+                .child(span("word").child(t!("Back")))
+        }))
         .child(forward)
         .into()
 }

@@ -73,7 +73,7 @@ impl Lessons {
         }
     }
 
-    /// Opens the view to which a caption refers, once for each caption.
+    /// Opens the view to which a caption refers, once for each caption. It closes with that caption.
     fn open_view_of_caption(&mut self, card: Option<&LessonCard>, page: &mut Page) {
         let view = |link: &Link| if let Link::View(name) = link { Tab::named(name) } else { None };
         let view = card.into_iter().flat_map(LessonCard::links).find_map(view);
@@ -82,6 +82,8 @@ impl Lessons {
             if let Some(tab) = view {
                 page.places.show(tab);
                 page.frames.request();
+            } else if !page.places.panels {
+                page.places.collapsed = true;
             }
         }
     }

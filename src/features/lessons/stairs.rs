@@ -82,7 +82,7 @@ impl Stairs {
                 .child(
                     span("box").child(el("strong").child(t!("epoch {epoch}", epoch = step.at.epoch))).child(
                         if step.at.term > 0 || step.is_here {
-                            format!("{} · {}", step.cluster, step.at)
+                            t!("{cluster} · term {term}", cluster = step.cluster, term = step.at.term)
                         } else {
                             step.cluster.to_string()
                         },

@@ -6,7 +6,8 @@ use yew::prelude::*;
 use crate::activity::{Activity, Question};
 use crate::msg::{Dialog, LessonsMsg, Msg};
 use crate::session::{Action, LessonCard, LessonStep};
-use crate::ui::element::{Element, button, div, fragment, p};
+use crate::ui::caption::Addition;
+use crate::ui::element::{button, div, fragment, p, text};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, press};
 
@@ -41,7 +42,7 @@ pub fn below(
     card: &LessonCard,
     activity: &Activity,
     on: &Callback<Msg>,
-) -> Option<Html> {
+) -> Option<Addition> {
     if let Some(question) = activity.question() {
         let again = card.has_shown_why().then(|| {
             button("button")
@@ -53,32 +54,33 @@ pub fn below(
         let score = (!card.asks() && practice.quiz.is_none()).then(|| {
             let count = practice.boxes.known(&names);
             let all = names.len();
-            p("dim small").child(tn!(
+            p("aside").child(tn!(
                 count,
                 "You can do {count} of {all} kinds.",
                 "You can do {count} of {all} kinds.",
                 all
             ))
         });
-        return card
-            .says()
-            .map(|_| fragment().child(again).child(score).child(quiz(practice, question, card, on)).into());
+        card.says()?;
+        let quiz = quiz(practice, question, card, on).unwrap_or_default();
+        return Some(Addition {
+            text: fragment().child(score).child(quiz.text).into(),
+            buttons: fragment().child(again).child(quiz.buttons).into(),
+        });
     }
     if !card.is_over() {
         return None;
     }
     let kind = practice.kind_after(activity.name_in_course()?)?;
-    Some(
-        button("button")
-            .id("practise-this")
-            .on_click(press(on, Msg::Lessons(LessonsMsg::Practise(Some(kind.into())))))
-            .child(t!("Practise this"))
-            .into(),
-    )
+    let practise = button("button")
+        .id("practise-this")
+        .on_click(press(on, Msg::Lessons(LessonsMsg::Practise(Some(kind.into())))))
+        .child(t!("Practise this"));
+    Some(Addition { text: Html::default(), buttons: practise.into() })
 }
 
 /// How far the quiz has come. After its last question, it can be handed in.
-fn quiz(practice: &Practice, question: &Question, card: &LessonCard, on: &Callback<Msg>) -> Option<Element> {
+fn quiz(practice: &Practice, question: &Question, card: &LessonCard, on: &Callback<Msg>) -> Option<Addition> {
     let quiz = practice.quiz.as_ref()?;
     let all = quiz.questions();
     // The result of the last answer is a secret until the run has shown it.
@@ -94,5 +96,5 @@ fn quiz(practice: &Practice, question: &Question, card: &LessonCard, on: &Callba
             .on_click(press(on, Msg::Open(Some(Dialog::HandIn))))
             .child(t!("Hand in…"))
     });
-    Some(div("stack").child(p("came").id("quiz").child(says)).child(hand_in))
+    Some(Addition { text: p("aside").id("quiz").child(says).into(), buttons: text(hand_in) })
 }

@@ -12,6 +12,7 @@ use recraft_sim::world::World;
 use recraft_words::t;
 
 use crate::browser::{self, Camera, Recorded};
+use crate::features::stage::cue::cue_of_film;
 use crate::features::stage::picture::still;
 use crate::msg::{Msg, SharingMsg};
 use crate::page::Page;
@@ -150,6 +151,7 @@ impl Sharing {
         let View { selection, terms, is_puzzle, board, .. } = *seen;
         let view =
             View { theme, selection, slow: true, terms, is_puzzle, board, ..View::sized(width, height) };
+        motion.set_cue(cue_of_film(page.activity(), &page.session, span.from_us));
         motion.jump(page.session.world(), &view);
         let from = page.session.history().moment();
         if video {
@@ -179,12 +181,15 @@ impl Sharing {
         match means {
             Means::Ending(_) => false,
             Means::Video(camera) => {
+                motion.set_cue(cue_of_film(page.activity(), &page.session, page.session.world().now_us()));
                 camera.draw(&frame(page.session.world(), view, motion, (real_ms / 1000.0) as f32));
                 page.session.world().now_us() >= span.end_us() || !page.session.playback().is_moving()
             }
             Means::Film(film, source) => {
                 let (count, picture_ms) = span.pictures();
-                let world = source.play_to(span.picture_us(film.count() as u32), &mut page.session);
+                let now_us = span.picture_us(film.count() as u32);
+                motion.set_cue(cue_of_film(page.activity(), &page.session, now_us));
+                let world = source.play_to(now_us, &mut page.session);
                 let fits = film.push(&frame(world, view, motion, picture_ms as f32 / 1000.0));
                 !fits || film.count() as u32 >= count
             }

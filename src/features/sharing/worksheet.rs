@@ -1,8 +1,8 @@
 //! A worksheet of this moment: the question, the logs, empty rows for afterwards, and a QR code of the solution.
 
-use recraft_history::lesson::{Part, Says};
+use recraft_history::lesson::{Kind, Part, Says};
 use recraft_scene::board::worksheet as pictures;
-use recraft_scene::compose::still;
+use recraft_scene::compose::still_at;
 use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
 use recraft_scene::svg::svg;
@@ -12,6 +12,7 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser;
+use crate::features::stage::cue::cue;
 use crate::page::Page;
 use crate::session::{Session, YouCard};
 use crate::ui::element::{Element, button, div, el, p};
@@ -48,10 +49,12 @@ impl Sheet {
             is_puzzle: session.lesson().is_some_and(|card| card.lesson.part == Some(Part::Puzzles)),
             ..View::sized(WIDTH, height)
         };
+        // The sheet has no caption that could light anything, and its rows are filled in with terms.
+        let cue = cue(stage.activity, session, view.theme).unlit().showing(Kind::Terms);
         let (question, choices) = question(session);
         let alone = if session.sees_only_own_node() { session.you() } else { None };
         let Some(node) = alone else {
-            let [now, afterwards] = pictures(world, &view);
+            let [now, afterwards] = pictures(world, &view, cue);
             return Self { role: None, question, choices, now, afterwards: Some(afterwards) };
         };
         let role = match session.you_card() {
@@ -60,7 +63,7 @@ impl Sheet {
         };
         let role = t!("{role}. You see only what {node} knows.", role, node);
         let board = BoardView { you: Some(You { node, sees_only_own_node: true }), ..BoardView::default() };
-        let now = still(world, &View { board: Some(board), terms: true, ..view });
+        let now = still_at(world, &View { board: Some(board), terms: true, ..view }, cue);
         Self { role: Some(role), question, choices, now, afterwards: None }
     }
 }

@@ -13,7 +13,8 @@ use crate::features::introductions::SPLIT;
 use crate::msg::{Msg, StageMsg};
 use crate::page::Page;
 use crate::session::LessonCard;
-use crate::ui::element::{button, fragment, p};
+use crate::ui::caption::Addition;
+use crate::ui::element::{button, p};
 use crate::ui::press::press;
 
 /// How long the bars grow, in milliseconds.
@@ -62,11 +63,11 @@ impl Bars {
     }
 
     /// The same numbers for screen readers, and the button that saves the card.
-    pub fn words(&self, on: &Callback<Msg>) -> Html {
+    pub fn addition(&self, on: &Callback<Msg>) -> Addition {
         let save = button("button").id("share-waits").on_click(press(on, Msg::Stage(StageMsg::SaveBars)));
-        fragment()
-            .child(p("hidden-visually").id("waits").child(self.waits.words()))
-            .child(p("").child(save.child(t!("Share this picture"))))
-            .into()
+        Addition {
+            text: p("hidden-visually").id("waits").child(self.waits.words()).into(),
+            buttons: save.child(t!("Share this picture")).into(),
+        }
     }
 }

@@ -3,6 +3,7 @@
 //! | File | Job |
 //! | --- | --- |
 //! | `picture` | decides what the picture shows, and draws it in each frame |
+//! | `cue` | decides what is lit in a lesson, and which kinds of marks wait |
 //! | `covered` | tells the picture where buttons and notes lie on top of it |
 //! | `pointer` | turns clicks and drags into actions of the session |
 //! | `line` | a line that the user draws to split a cluster or to cut the network |
@@ -12,6 +13,7 @@
 mod bars;
 mod cells;
 mod covered;
+pub mod cue;
 mod line;
 pub mod message_tools;
 pub mod picture;
@@ -22,6 +24,7 @@ pub mod view;
 
 use std::rc::Rc;
 
+use recraft_history::lesson::Shown;
 use recraft_protocol::types::{Index, NodeId};
 use recraft_scene::hand::Hand;
 use recraft_scene::motion::Motion;
@@ -64,6 +67,8 @@ pub struct Stage {
     unfolded: Option<Index>,
     /// The row in which the keyboard has selected an entry.
     row: Option<NodeId>,
+    /// The name in the caption at which the reader points.
+    pub pointed: Option<Shown>,
 }
 
 pub struct Preview {
@@ -97,5 +102,6 @@ impl Stage {
         self.terms = None;
         self.waits = None;
         self.unfolded = None;
+        self.pointed = None;
     }
 }

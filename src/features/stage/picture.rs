@@ -1,6 +1,6 @@
 //! Decides what the picture on the stage shows, and draws it.
 
-use recraft_history::lesson::{Layout, Part};
+use recraft_history::lesson::{Cue, Layout, Part};
 use recraft_scene::board::leader_among;
 use recraft_scene::compose::{frame_with, logged};
 use recraft_scene::motion::Motion;
@@ -16,6 +16,7 @@ use crate::session::{LessonCard, Session};
 
 use super::Stage;
 use super::bars::Bars;
+use super::cue::cue;
 
 /// Below this share of real time, the reader can follow single messages.
 const SLOW: f64 = 0.015;
@@ -32,7 +33,10 @@ impl Stage {
             return;
         }
         self.scene = match &self.preview {
-            Some(preview) => frame_with(&preview.world, None, &view, &mut self.motion, seconds(real_ms)),
+            Some(preview) => {
+                self.motion.set_cue(Cue::default());
+                frame_with(&preview.world, None, &view, &mut self.motion, seconds(real_ms))
+            }
             None => self.scene_of_run(real_ms, &view, page),
         };
         if let Some(stage) = &mut self.surface {
@@ -49,6 +53,7 @@ impl Stage {
 
     fn scene_of_run(&mut self, real_ms: f64, view: &View, page: &Page) -> Scene {
         // The nodes also move while the bars hide them. Otherwise, the stage would never settle.
+        self.motion.set_cue(Cue { pointed: self.pointed, ..cue(page.activity(), &page.session, view.theme) });
         let scene = scene_of(&page.session, view, &mut self.motion, seconds(real_ms));
         match &mut self.waits {
             Some(bars) => bars.draw(real_ms, view),
@@ -149,11 +154,9 @@ impl Stage {
 fn scene_of(session: &Session, view: &View, motion: &mut Motion, seconds: f32) -> Scene {
     let world = session.world();
     let proposal = session.draft().map(|draft| draft.proposal(world));
-    // The card of the session, not the one in the panels: the panels change only after this picture.
-    let card = session.lesson();
-    motion.set_cue(card.as_ref().map(LessonCard::cue).unwrap_or_default());
     let mut scene = frame_with(world, proposal.as_ref(), view, motion, seconds);
-    if card.is_some_and(|card| card.is_open()) {
+    // The card of the session, not the one in the panels: the panels change only after this picture.
+    if session.lesson().is_some_and(|card| card.is_open()) {
         scene.hush();
     }
     scene
@@ -162,10 +165,12 @@ fn scene_of(session: &Session, view: &View, motion: &mut Motion, seconds: f32) -
 /// What the stage shows when nothing moves any more.
 pub fn still(activity: &Activity, session: &Session, view: &View) -> Scene {
     let card = session.lesson().filter(|card| shows_waits(card, activity));
-    match card.as_ref().and_then(Bars::of) {
-        Some(mut bars) => bars.draw(f64::INFINITY, view),
-        None => scene_of(session, view, &mut Motion::new(), 0.0),
+    if let Some(mut bars) = card.as_ref().and_then(Bars::of) {
+        return bars.draw(f64::INFINITY, view);
     }
+    let mut motion = Motion::new();
+    motion.set_cue(cue(activity, session, view.theme));
+    scene_of(session, view, &mut motion, 0.0)
 }
 
 const fn seconds(ms: f64) -> f32 {

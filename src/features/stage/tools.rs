@@ -42,6 +42,13 @@ impl Stage {
                 self.forget_line();
                 return true;
             }
+            StageMsg::Point(shown) => {
+                if self.pointed != shown {
+                    self.pointed = shown;
+                    page.frames.request();
+                }
+                return false;
+            }
             StageMsg::ForgetLine | StageMsg::Cell(..) => {}
             StageMsg::Terms => self.terms = Some(!self.shows_terms(page)),
             StageMsg::Key(key) => self.motion.choose_key(&key),

@@ -60,7 +60,7 @@ pub fn stage(stage: &Stage, page: &Page, above: Html) -> Html {
             message_tools(&stage.tools, flight, &session.acts(Some(Selection::Flight(flight.id))), on)
         }))
         .child(above)
-        .child(tools(&stage.hand, page))
+        .child((!page.has_caption_below()).then(|| tools(stage, page)))
         .child(is_new.then(|| {
             button("button primary poster")
                 .id("begin")
@@ -256,7 +256,9 @@ fn toolbar(label: &'static str, hand: &Hand, on: &Callback<Msg>) -> Element {
     div("tools view-tools").role("group").label(label).on_key_down(zoom_keys(hand, on))
 }
 
-fn tools(hand: &Hand, page: &Page) -> Html {
+/// The toolbar. It lies in a corner of the stage, or beside a caption.
+pub fn tools(stage: &Stage, page: &Page) -> Html {
+    let hand = &stage.hand;
     let on = &page.on;
     let heal = if page.session.is_cut() { page.session.act_on(None, "heal") } else { None };
     toolbar(t!("Zoom and network tools"), hand, on)

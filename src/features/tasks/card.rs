@@ -72,6 +72,7 @@ const fn state(card: &TaskCard) -> &'static str {
 
 fn header(activity: &Activity, title: &str, presenting: bool, on: &Callback<Msg>) -> Html {
     el("header")
+        .class("lesson-head")
         .child(el("h2").child(match activity {
             Activity::Work { .. } => title.to_owned(),
             _ => t!("Task: {title}", title),

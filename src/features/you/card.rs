@@ -8,11 +8,9 @@
 use std::mem::discriminant;
 
 use recraft_protocol::types::NodeId;
-use recraft_script::harm::{Finding, Harm};
 use recraft_sim::turn::{Answer, Turn};
-use recraft_telling::words::checks::title;
 use recraft_telling::words::turn as words;
-use recraft_words::{t, tn};
+use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::focused_id;
@@ -20,53 +18,52 @@ use crate::features::hall::hands::Hands;
 use crate::msg::Msg;
 use crate::page::Page;
 use crate::page::opening::FORWARD;
-use crate::session::{Action, Choice, HarmSearch, LessonCard, LessonStep, YouCard, YouStep};
-use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
-use crate::ui::icon::Icon;
-use crate::ui::press::{act, icon_button, presenter_button};
+use crate::session::{Action, HarmSearch, LessonCard, YouCard, YouStep};
+use crate::ui::caption::{Close, Heading};
+use crate::ui::element::{Element, button, div, el, fragment, p, section};
+use crate::ui::names::{Names, Words};
+use crate::ui::press::act;
 
-use super::level::{LEVELS, number};
+use super::verdict::verdict;
 
 /// The id of the text.
 const SAYS: &str = "you-says";
 
-/// `level` is the card of the level, if this is one.
-pub fn card(card: &YouCard, level: Option<&LessonCard>, hands: &Hands, page: &Page) -> Html {
+/// The heading of a reader who has chosen to be this node. A level has the heading of its lesson.
+pub fn heading(node: NodeId) -> Heading {
+    let label = t!("Stop being this node");
+    let close = Close { id: "you-close", label, title: label, sends: Msg::Act(Action::You(YouStep::Stop)) };
+    Heading { title: t!("You are {node}", node), progress: None, button: None, close }
+}
+
+/// `level` is the card of the level, if this is one. `heading` is empty if the header of the page has it.
+pub fn card(
+    card: &YouCard,
+    level: Option<&LessonCard>,
+    heading: Html,
+    hands: &Hands,
+    page: &Page,
+) -> Element {
     let on = &page.on;
     let presenting = page.places.presenting;
-    let (shows, heading, says) = match card {
-        YouCard::Waiting { node, plays } => ("waiting", t!("You are {node}", node), waiting(*node, *plays)),
-        YouCard::Turn(turn) => ("turn", words::role(turn), question(turn)),
+    let names = Names { session: &page.session, theme: page.device.palette(), on };
+    let (shows, says) = match card {
+        YouCard::Waiting { node, plays } => ("waiting", waiting(*node, *plays, names)),
+        YouCard::Turn(turn) => ("turn", question(turn, names)),
         YouCard::Decided { choice, steps } => {
             let shows = match choice.search {
                 HarmSearch::Needless => "right",
                 HarmSearch::Running => "searching",
                 HarmSearch::Stopped | HarmSearch::Done(_) => "wrong",
             };
-            (shows, words::deed(&choice.turn, choice.answer), judged(choice, *steps, on))
+            (shows, verdict(choice, *steps, page.has_caption_below(), names))
         }
     };
-    let (close, closes) = match level {
-        Some(_) => (t!("Close the lesson"), Action::Lesson(LessonStep::Close)),
-        None => (t!("Stop being this node"), Action::You(YouStep::Stop)),
-    };
-    let count = level.and_then(number).map(|number| t!("Level {number} of {all}", number, all = LEVELS));
     section("lesson you")
         .id("you")
         .label(t!("You are a node"))
         .attr("data-shows", shows)
-        .child(
-            el("header")
-                .child(el("h2").child(heading))
-                .child(count.map(|count| span("count").child(count)))
-                .child(presenter_button(presenting, on))
-                .child(
-                    icon_button(Icon::Close, close, close)
-                        .class("close")
-                        .id("you-close")
-                        .on_click(act(on, closes)),
-                ),
-        )
+        .child(heading)
         .child(div("says").id(SAYS).attr("tabindex", "-1").attr("aria-live", "polite").child(says))
         .child(match card {
             YouCard::Turn(turn) => {
@@ -76,7 +73,6 @@ pub fn card(card: &YouCard, level: Option<&LessonCard>, hands: &Hands, page: &Pa
             }
             _ => buttons(card, level.is_some(), presenting, on),
         })
-        .into()
 }
 
 /// If another kind of card appears, the button that the user has pressed is gone. So the keyboard focus needs a new place.
@@ -95,22 +91,23 @@ pub fn move_focus(before: Option<&YouCard>, now: Option<&YouCard>, page: &mut Pa
     }
 }
 
-fn waiting(node: NodeId, plays: bool) -> Element {
+fn waiting(node: NodeId, plays: bool, names: Names<'_>) -> Element {
     let text = if plays {
         t!("The lab plays the other nodes. The run stops when {node} must decide something.", node)
     } else {
         t!("The run is paused. When it plays, it stops at each decision of {node}.", node)
     };
     fragment()
-        .child(p("caption-text").child(text))
-        .child(p("dim small").child(t!("Heartbeats need no decision. Write a value, or crash the leader.")))
+        .child(names.paragraph(&Words::plain(text)))
+        .child(p("aside").child(t!("Heartbeats need no decision. Write a value, or crash the leader.")))
 }
 
-fn question(turn: &Turn) -> Element {
+fn question(turn: &Turn, names: Names<'_>) -> Element {
+    let role = t!("{role}. You see only what {node} knows.", role = words::role(turn), node = turn.me.id());
     fragment()
-        .child(p("caption-text").child(words::situation(turn)))
-        .child(p("question").child(words::question(turn)))
-        .child(p("dim small").child(t!("You see only what {node} knows.", node = turn.me.id())))
+        .child(p("aside").child(role))
+        .child(names.paragraph(&Words::plain(words::situation(turn))))
+        .child(names.paragraph(&Words::plain(words::question(turn))).class("question"))
 }
 
 /// The key of an answer: the index that it names, or else its place.
@@ -139,58 +136,6 @@ fn choices(turn: &Turn, counted: Option<&LessonCard>, hands: &Hands, on: &Callba
         list = list.child(el("li").child(choice).child(counted.map(|level| hands.beside(level, place, on))));
     }
     list
-}
-
-fn judged(choice: &Choice, steps: usize, on: &Callback<Msg>) -> Element {
-    let turn = &choice.turn;
-    let reason = words::reason(turn);
-    let found = match &choice.search {
-        HarmSearch::Needless => {
-            let right = p("came good").child(Icon::Check.draw()).child(el("strong").child(t!("Right.")));
-            return fragment().child(right).child(p("caption-text").child(reason));
-        }
-        HarmSearch::Running => p("dim").child(t!("The lab is looking for harm…")).child(" ").child(
-            button("link")
-                .id("you-stop-search")
-                .on_click(act(on, Action::You(YouStep::StopSearch)))
-                .child(t!("Stop")),
-        ),
-        HarmSearch::Stopped => {
-            p("dim").child(t!("The search was stopped, so the lab does not know whether this does harm."))
-        }
-        HarmSearch::Done(finding) => match &**finding {
-            Finding::Harm(found) => harm(found, steps),
-            Finding::NotFound { steps } => p("dim")
-                .id("no-harm")
-                .child(tn!(
-                    *steps,
-                    "The lab found no harm within {count} step. This is not a proof.",
-                    "The lab found no harm within {count} steps. This is not a proof.",
-                ))
-                .child(
-                    choice
-                        .answer
-                        .is_no()
-                        .then(|| format!(" {}", t!("Saying no costs time: the cluster must try again."))),
-                ),
-        },
-    };
-    let why = p("caption-text").child(el("strong").child(words::correction(turn))).child(" ").child(reason);
-    fragment().child(why).child(found)
-}
-
-/// The steps that have begun. The violation appears only when the stage shows it.
-fn harm(harm: &Harm, played: usize) -> Element {
-    let steps = harm.steps.iter().take(played + 1).map(|step| el("li").child(&step.text));
-    let violation = div("harm")
-        .id("harm")
-        .child(el("strong").child(t!("{property} is violated:", property = title(harm.property))))
-        .child(format!(" {}.", harm.what));
-    fragment()
-        .child((!harm.steps.is_empty()).then(|| {
-            div("next").child(p("asks").child(t!("This can happen next:"))).child(el("ol").children(steps))
-        }))
-        .child((played == harm.steps.len()).then_some(violation))
 }
 
 /// The button that takes an answer back. Of two answers, it gives the other one at once.

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::features::introductions::way_to_levels;
 use crate::msg::Msg;
 use crate::session::LessonCard;
+use crate::ui::caption::Addition;
 use crate::ui::element::{div, el, p};
 
 use super::You;
@@ -35,7 +36,7 @@ pub fn number(card: &LessonCard) -> Option<&str> {
 }
 
 /// Below a right answer, the way to the other one. At the end, the score.
-pub fn below(you: &You, card: &LessonCard, on: &Callback<Msg>) -> Option<Html> {
+pub fn below(you: &You, card: &LessonCard, on: &Callback<Msg>) -> Option<Addition> {
     let script = &card.lesson.script;
     if card.left || script.you_at(card.place).is_none() {
         return None;
@@ -45,16 +46,17 @@ pub fn below(you: &You, card: &LessonCard, on: &Callback<Msg>) -> Option<Html> {
     }
     let beat_before = script.beats.get(card.place.checked_sub(1)?)?;
     let is_answer = beat_before.you().is_some();
-    is_answer.then(|| div("see").child(other_answer(card.choices().len(), on)).into())
+    is_answer
+        .then(|| Addition { text: Html::default(), buttons: other_answer(card.choices().len(), on).into() })
 }
 
-fn end(you: &You, card: &LessonCard, on: &Callback<Msg>) -> Html {
+fn end(you: &You, card: &LessonCard, on: &Callback<Msg>) -> Addition {
     let Score { right, all } = Score::of(card);
     let score = el("strong").child(t!("{right} of {all} right at the first try.", right, all));
     let mut end = div("level-end").child(p("came").id("level-score").child(score));
     let is_last = number(card) == Some(&LEVELS.to_string());
     if !is_last {
-        return end.into();
+        return Addition::of_text(end.into());
     }
     if you.scores.len() == LEVELS {
         let right: usize = you.scores.values().map(|score| score.right).sum();
@@ -65,5 +67,5 @@ fn end(you: &You, card: &LessonCard, on: &Callback<Msg>) -> Html {
             all
         )));
     }
-    end.child(div("see").child(way_to_levels("level-again", t!("Play another game"), on))).into()
+    Addition { text: end.into(), buttons: way_to_levels("level-again", t!("Play another game"), on).into() }
 }

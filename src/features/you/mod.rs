@@ -2,6 +2,7 @@
 
 pub mod card;
 pub mod level;
+pub mod verdict;
 
 use recraft_history::lesson::Part;
 use recraft_protocol::table::Table;

@@ -173,7 +173,7 @@ impl Session {
         }
     }
 
-    pub(super) fn captions_pass(&self) -> bool {
+    pub fn captions_pass(&self) -> bool {
         self.player.as_ref().is_some_and(|player| player.captions_pass)
     }
 

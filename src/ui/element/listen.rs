@@ -4,8 +4,8 @@
 use std::rc::Rc;
 
 use yew::html::{
-    onchange, onclick, oninput, onkeydown, onpointercancel, onpointerdown, onpointerleave, onpointermove,
-    onpointerup, onsubmit, ontoggle, onwheel,
+    onblur, onchange, onclick, onfocus, oninput, onkeydown, onpointercancel, onpointerdown, onpointerleave,
+    onpointermove, onpointerup, onsubmit, ontoggle, onwheel,
 };
 use yew::prelude::*;
 use yew::virtual_dom::Listener;
@@ -36,6 +36,14 @@ impl Element {
     /// Called when the user submits a form.
     pub fn on_submit(self, told: impl Into<Callback<SubmitEvent>>) -> Self {
         self.listen(Rc::new(onsubmit::Wrapper::new(told.into())))
+    }
+
+    pub fn on_focus(self, told: impl Into<Callback<FocusEvent>>) -> Self {
+        self.listen(Rc::new(onfocus::Wrapper::new(told.into())))
+    }
+
+    pub fn on_blur(self, told: impl Into<Callback<FocusEvent>>) -> Self {
+        self.listen(Rc::new(onblur::Wrapper::new(told.into())))
     }
 
     pub fn on_key_down(self, told: impl Into<Callback<KeyboardEvent>>) -> Self {

@@ -139,7 +139,7 @@ fn a_question_has_raised_hands_and_a_worksheet() {
         page.press(&format!("10{}30", key::ENTER))?;
         page.wait_for_text("75 %")?;
         page.find("#hall-print")?.click()?;
-        assert!(page.find("#worksheet")?.text()?.contains("Will n1 vote for n3?"));
+        assert!(page.find("#worksheet")?.text()?.contains(&crate::texts::of("05-repairing-logs")[2]));
         page.wait_until("both pictures", || {
             let drawn: usize =
                 page.script("return [...document.querySelectorAll('#worksheet img')].filter((it) => it.naturalWidth).length;")?;

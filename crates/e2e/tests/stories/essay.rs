@@ -43,7 +43,7 @@ fn the_first_screen_leads_to_the_essay_and_its_dare_can_be_won() {
         says(1, "Both clients ask the leader, n1.")?;
         says(7, "The median is lower for “ReCraft")?;
         assert_eq!(page.script::<String>("return document.activeElement.localName;")?, "body");
-        says(4, "Can you get two apples?")?;
+        says(4, "two apples?")?;
         press("#dare-try")?;
         says(4, "fails at the AND")?;
         press("#dare-off")?;

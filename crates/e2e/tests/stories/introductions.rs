@@ -2,6 +2,8 @@
 
 use recraft_e2e::{Outcome, Page, Size, in_each_browser};
 
+use crate::texts;
+
 /// Goes to the end of the open introduction, and answers its questions. Returns all texts.
 fn read_to_the_end(page: &Page) -> Outcome<String> {
     let mut read = String::new();
@@ -23,18 +25,25 @@ fn read_to_the_end(page: &Page) -> Outcome<String> {
     Ok(read + &page.find("#lesson-says")?.text()?)
 }
 
-/// The pages of the story about a split: some words of each, and its button.
-const STORY: [(&str, &str); 9] = [
-    ("One busy leader", "Next"),
-    ("decide alone?", "Cut it in two"),
-    ("One key now has two values", "Go back, and do it right"),
-    ("No half can elect a leader alone", "Next"),
-    ("Can you get two apples?", "Next"),
-    ("ends the old cluster", "Next"),
-    ("k1 gets its apple", "Next"),
-    ("k2 gets its plum", "Next"),
-    ("k1 waited briefly", "Merge them"),
+/// The buttons of the pages of the story about a split.
+const BUTTONS: [&str; 9] = [
+    "Next",
+    "Cut it in two",
+    "Go back, and do it right",
+    "Next",
+    "Next",
+    "Next",
+    "Next",
+    "Next",
+    "Merge them",
 ];
+
+/// The captions of these pages. The third one is on a side road.
+fn story() -> Vec<String> {
+    let mut pages = texts::of("watch-a-split");
+    pages.insert(2, texts::of("why-a-split-is-hard").pop().expect("a caption"));
+    pages
+}
 
 /// Presses the key for the next page until it has these words.
 fn hurry_to(page: &Page, words: &str) -> Outcome {
@@ -57,23 +66,21 @@ fn the_first_screen_leads_to_raft_and_then_to_a_split() {
             page.open_as_is("panels=0&tour=0")?;
             page.find("#start-raft")?.click()?;
             let read = read_to_the_end(page)?;
-            for idea in ["leader", "term 1", "committed", "They elect a new leader", "term 2"] {
-                assert!(read.contains(idea), "nothing about “{idea}”: {read}");
+            for text in texts::of("raft-in-five-minutes") {
+                assert!(read.contains(&text), "“{text}” is missing: {read}");
             }
             page.expect_accessible(&format!("the end of the first introduction on a {}", size.name))?;
             page.find("#lesson-next")?.click()?;
-            page.wait_for_text("One busy leader")?;
-            let stage = || page.script::<f64>("return document.getElementById('stage').clientHeight;");
-            let height = stage()?;
-            for (before, (words, button)) in STORY.into_iter().enumerate() {
+            let story = story();
+            page.wait_for_text(&story[0])?;
+            for (before, (words, button)) in story.iter().zip(BUTTONS).enumerate() {
                 if before > 0 {
                     hurry_to(page, words)?;
                 }
                 let count: String =
-                    page.script("return document.querySelector('#lesson .count').textContent;")?;
-                assert_eq!(count, format!("{} of /9", before + 1));
+                    page.script("return document.querySelector('#heading .count').textContent;")?;
+                assert_eq!(count, format!("{} of 9", before + 1));
                 assert_eq!(page.find("#lesson-next")?.text()?.trim(), button);
-                assert!((stage()? - height).abs() < 1.0, "the stage jumps at “{words}” on a {}", size.name);
             }
             let waits: String = page.script("return document.getElementById('waits').textContent;")?;
             assert!(
@@ -98,7 +105,7 @@ fn the_menu_opens_the_split() {
         page.open_as_is("panels=0&tour=0")?;
         page.find("#menu-button")?.click()?;
         page.by_role("button", "Split and merge clusters")?.click()?;
-        page.wait_for_text("One busy leader")?;
+        page.wait_for_text(&story()[0])?;
         page.press("n")?;
         page.by_role("button", "Cut it in two").map(drop)
     });
@@ -110,15 +117,17 @@ fn the_reader_fails_at_the_and_and_then_gets_two_apples() {
         page.open_as_is("panels=0&tour=0")?;
         page.find("#start-split")?.click()?;
         page.find("#lesson-next:focus")?;
-        for (words, _) in &STORY[1..5] {
+        let story = story();
+        for words in &story[1..5] {
             hurry_to(page, words)?;
         }
         page.find("#dare-try")?.click()?;
-        page.wait_for_text("n6 fails at the AND")?;
+        page.wait_for_text("n6 has 4 votes of 6, but it fails at the AND.")?;
         page.expect_accessible("a failed attempt")?;
         page.find("#dare-off")?.click()?;
         page.wait_for_text("You win")?;
+        assert_eq!(page.find("#verdict")?.text()?, "Which rule broke?");
         page.find("#lesson-next")?.click()?;
-        page.wait_for_text("Can you get two apples?")
+        page.wait_for_text(&story[4])
     });
 }

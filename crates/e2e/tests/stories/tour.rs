@@ -208,7 +208,7 @@ fn on_the_first_screen_a_client_writes_and_a_split_does_not_move_the_stage() {
 fn the_key_e_shows_all_terms_and_hides_them_again() {
     in_each_browser(|page| {
         page.open_as_is("scenario=watch-a-split")?;
-        page.wait_for_text("Six nodes keep two fruits")?;
+        page.wait_for_text(&crate::texts::of("watch-a-split")[0])?;
         let picture = || page.script::<String>("return document.querySelector('#stage canvas').toDataURL();");
         page.press("e")?;
         let with_terms = crate::lessons::still_picture(page)?;

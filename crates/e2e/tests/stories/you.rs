@@ -20,6 +20,10 @@ fn a_wrong_answer_shows_its_harm_and_the_keyboard_is_enough() {
         page.wait_for_text("In ReCraft, you are not elected yet.")?;
         page.find("#harm")?;
         page.expect_accessible("the harm")?;
+        page.find("#which-rule")?.click()?;
+        page.find("#tab-checks[aria-selected=true]")?;
+        page.find("#collapse")?.click()?;
+        page.find("#lesson-next")?.focus()?;
         page.press(key::ENTER)?;
         shows(page, "turn")?;
         page.press("2")?;
@@ -38,7 +42,7 @@ fn the_first_screen_leads_to_the_levels() {
     in_each_browser(|page| {
         page.open_as_is("seed=3&panels=0")?;
         page.find("#start-you")?.click()?;
-        page.wait_for_text("You are n3. Your row shows")
+        page.wait_for_text(&crate::texts::of("level-1-one-vote")[0])
     });
 }
 

@@ -1,17 +1,18 @@
 //! Two pictures for a worksheet: the logs of a moment, and empty rows for what they will be afterwards.
 
+use recraft_history::lesson::Cue;
 use recraft_sim::world::World;
 
-use crate::compose::still;
+use crate::compose::still_at;
 use crate::palette::Ink;
 use crate::scene::{BoardCell, BoardMark, CellKind, Face, Mark, Scene};
 use crate::view::{BoardView, View};
 
 /// Both pictures have the same columns, with some more for new entries. Neither says which entries differ.
 #[must_use]
-pub fn worksheet(world: &World, view: &View) -> [Scene; 2] {
+pub fn worksheet(world: &World, view: &View, cue: Cue) -> [Scene; 2] {
     let board = BoardView { has_room_to_write: true, ..BoardView::default() };
-    let mut now = still(world, &View { board: Some(board), ..*view });
+    let mut now = still_at(world, &View { board: Some(board), ..*view }, cue);
     now.hush();
     let mut afterwards = now.clone();
     for mark in &mut now.marks {

@@ -7,7 +7,7 @@ use recraft_checks::{Contradiction, Property, Violation};
 use recraft_protocol::io::Timer;
 use recraft_protocol::node::Node;
 use recraft_protocol::observation::{CommitEvidence, Leadership, Observation};
-use recraft_protocol::types::{LogId, NodeId, NodeSet, Term};
+use recraft_protocol::types::{Index, LogId, NodeId, NodeSet, Term};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::environment::Change;
 use recraft_sim::event::What;
@@ -18,7 +18,7 @@ use recraft_sim::turn::Answer;
 use recraft_sim::world::World;
 use recraft_sim::{code_of_choice, code_of_record};
 use recraft_telling::words::lists::{all_of, time};
-use recraft_telling::words::violations::detail;
+use recraft_telling::words::violations::{detail, known_as};
 use recraft_words::t;
 
 use crate::model::{Scenario, Who};
@@ -57,6 +57,19 @@ pub struct Harm {
     pub property: Property,
     /// What violates it.
     pub what: String,
+    /// The committed entry that the last step overwrites.
+    pub overwritten: Option<Overwritten>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Overwritten {
+    pub index: Index,
+    /// Its content, such as `x = 2`.
+    pub what: String,
+    /// The leader that does not have it.
+    pub by: NodeId,
+    /// The nodes that lose it.
+    pub on: NodeSet,
 }
 
 /// A step in words.
@@ -68,7 +81,8 @@ pub struct HarmStep {
 }
 
 code_of_choice!(Finding { 0 => Harm(harm), 1 => NotFound { steps } });
-code_of_record!(Harm { commands, steps, property, what });
+code_of_record!(Harm { commands, steps, property, what, overwritten });
+code_of_record!(Overwritten { index, what, by, on });
 code_of_record!(HarmStep { text, until_us });
 
 #[derive(Clone, Debug)]
@@ -196,7 +210,8 @@ impl Search<'_> {
     fn tell(&self, mut player: Player<'_>, way: &[Step], violation: &Violation) -> Harm {
         let mut steps: Vec<HarmStep> =
             way.iter().map(|step| player.take_and_tell(step, &self.nodes)).collect();
-        if let Contradiction::LeaderLacksCommitted { leader, entry, .. } = *violation.what
+        let mut overwritten = None;
+        if let Contradiction::LeaderLacksCommitted { leader, entry, ref content, .. } = *violation.what
             && let Some(node) = player.world.server(leader).and_then(|server| server.node())
         {
             let mut next = player.clone();
@@ -204,16 +219,19 @@ impl Search<'_> {
                 next.take_and_tell(&Step::Replicate(leader, followers(&player.world, node)), &self.nodes);
             let before = holders(&player.world, entry);
             let after = holders(&next.world, entry);
-            let lost = all_of(before.iter().filter(|&node| !after.contains(node)));
+            let on: NodeSet = before.iter().filter(|&node| !after.contains(node)).collect();
+            let lost = all_of(on.iter());
             if after.len() < before.len() {
                 last.text =
                     t!("{leader} sends its log, and overwrites the committed entry on {lost}.", leader, lost);
                 steps.push(last);
                 player = next;
+                let what = known_as(entry, content.as_ref());
+                overwritten = Some(Overwritten { index: entry.index, what, by: leader, on });
             }
         }
         let what = detail(&violation.what);
-        Harm { commands: player.run.commands, steps, property: violation.property, what }
+        Harm { commands: player.run.commands, steps, property: violation.property, what, overwritten }
     }
 }
 

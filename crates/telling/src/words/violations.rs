@@ -215,7 +215,8 @@ fn entry(id: LogId) -> String {
 }
 
 /// An entry by what a client wrote with it, if it is a write.
-fn known_as(id: LogId, content: Option<&Payload>) -> String {
+#[must_use]
+pub fn known_as(id: LogId, content: Option<&Payload>) -> String {
     match content {
         Some(Payload::Command(Command { operation: Operation::Put { key, value }, .. })) => {
             t!("{key} = {value}", key, value = Value::from(value.as_str()).abridged(VALUE_MAX))

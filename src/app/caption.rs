@@ -1,0 +1,130 @@
+//! The card below the picture: the caption of a lesson, or the turn of a reader who is a node.
+
+use yew::prelude::*;
+
+use crate::browser;
+use crate::features::lessons::card::{self, After, Around};
+use crate::features::lessons::stairs::Stairs;
+use crate::features::stage::view::tools;
+use crate::features::{dare, introductions, practice, you};
+use crate::session::LessonCard;
+use crate::ui::caption::Addition;
+use crate::ui::element::Element;
+use crate::ui::names::Names;
+
+use super::App;
+
+/// The height of the card while the run stood at a beat. It stays until the next beat, so that the picture keeps its size.
+#[derive(Clone, Copy)]
+pub struct CaptionHeight {
+    place: usize,
+    px: f64,
+}
+
+impl App {
+    /// The card, if there is one.
+    pub fn caption(&self) -> Option<Element> {
+        let heading = if self.has_heading_in_header() { Html::default() } else { self.heading()? };
+        let card = match (&self.panels.you, &self.panels.lesson) {
+            (Some(card), level) => you::card::card(card, level.as_ref(), heading, &self.hands, &self.page),
+            (None, Some(card)) => self.lesson(card, heading),
+            (None, None) => return None,
+        };
+        let height = self.kept_caption_px().map(|px| format!("height:{px}px"));
+        let tools = self.page.has_caption_below().then(|| tools(&self.stage, &self.page));
+        Some(card.style(height).child(tools))
+    }
+
+    /// With all panels, the header has no room for it.
+    pub fn has_heading_in_header(&self) -> bool {
+        self.page.has_caption_below() && !self.page.places.panels
+    }
+
+    pub fn heading(&self) -> Option<Html> {
+        let on = &self.page.on;
+        let heading = match &self.panels.lesson {
+            Some(card) if !self.page.session.has_chosen_node() => {
+                card::heading(card, self.page.activity(), on)
+            }
+            _ => you::card::heading(self.page.session.you()?),
+        };
+        Some(heading.draw(self.page.places.presenting, on))
+    }
+
+    /// Whether the reader has left the script, and the card has no buttons that let the run play.
+    pub fn explores(&self) -> bool {
+        let is_free = |card: &LessonCard| card.left && !dare::is_open(card, self.page.activity());
+        self.panels.you.is_none() && self.panels.lesson.as_ref().is_some_and(is_free)
+    }
+
+    /// Whether the buttons of the card are enough, so that the timeline steps out of the way.
+    pub fn only_reads(&self) -> bool {
+        let session = &self.page.session;
+        let has_beats = self.panels.lesson.as_ref().is_some_and(|card| !card.lesson.script.beats.is_empty());
+        let runs_freely = self.explores() || session.has_chosen_node() || session.captions_pass();
+        self.has_heading_in_header() && has_beats && !runs_freely
+    }
+
+    /// Call this after a rendering.
+    pub fn measure_caption(&mut self) {
+        if self.kept_caption_px().is_some() {
+            return;
+        }
+        // An embedded lab has a fixed height for its captions.
+        let card = self.panels.lesson.as_ref().filter(|_| self.page.embedded.is_none());
+        self.caption_height = card
+            .and_then(|card| Some(CaptionHeight { place: card.place, px: browser::height_of(".lesson")? }));
+    }
+
+    fn kept_caption_px(&self) -> Option<f64> {
+        let CaptionHeight { place, px } = self.caption_height?;
+        let is_same_step = self.panels.lesson.as_ref()?.place == place;
+        (is_same_step && self.panels.playback.is_moving()).then_some(px)
+    }
+
+    fn lesson(&self, card: &LessonCard, heading: Html) -> Element {
+        let page = &self.page;
+        let activity = page.activity();
+        let names = Names { session: &page.session, theme: page.device.palette(), on: &page.on };
+        let around = Around {
+            activity,
+            kept: page.activities.own_run().is_some(),
+            way_back: page.activities.came_from(),
+            hands: page.places.presenting.then_some(&self.hands),
+            now: &self.panels.now.what,
+            names,
+        };
+        let links = self.lessons.links(card, activity);
+        let task = self.lessons.task_after(card, activity);
+        card::lesson(card, heading, self.after(), &links, self.addition(card, names), task, around)
+    }
+
+    fn addition(&self, card: &LessonCard, names: Names<'_>) -> Addition {
+        let activity = self.page.activity();
+        if dare::is_open(card, activity) {
+            return dare::dare(card, names);
+        }
+        if let Some(bars) = &self.stage.waits {
+            return bars.addition(names.on);
+        }
+        if let Some(stairs) = Stairs::of(card, names.session) {
+            return Addition::of_text(stairs.draw(names.theme));
+        }
+        you::level::below(&self.you, card, names.on)
+            .or_else(|| practice::view::below(&self.lessons.practice, card, activity, names.on))
+            .unwrap_or_default()
+    }
+
+    fn after(&self) -> After<'_> {
+        let activity = self.page.activity();
+        match self.lessons.next(activity) {
+            _ if activity.question().is_some() => After::Question,
+            Some(next) => After::Next(next),
+            None if self.page.embedded.is_some() && activity.is_scenario() => After::Again,
+            None if introductions::is(activity, introductions::RAFT) => After::Split,
+            None if introductions::is(activity, introductions::SPLIT) => After::TryIt,
+            None if !activity.is_scenario() => After::Lessons,
+            None => After::Scenarios,
+        }
+    }
+}

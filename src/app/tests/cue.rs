@@ -1,0 +1,105 @@
+//! What is lit on the stage during a lesson, and the colours of the names in its captions.
+
+use std::rc::Rc;
+
+use recraft_history::lesson::{Cue, Kind, Lesson, Marks, Says, Shown};
+use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_scene::palette::Theme;
+use recraft_scene::view::View;
+use recraft_sim::command::Command;
+
+use crate::activity::Activity;
+use crate::features::dare::PLACE;
+use crate::features::introductions::SPLIT;
+use crate::features::stage::cue::{cue, cue_of_film};
+use crate::features::stage::picture::still;
+use crate::page::library::scenario;
+use crate::session::{Action, LessonStep, Preset, Selection, Session};
+use crate::ui::names::{Look, look};
+
+const N1: Shown = Shown::Node(NodeId(1));
+
+fn story() -> Activity {
+    Activity::Library(SPLIT.into())
+}
+
+/// The story of the split at this beat, whose caption names only n1.
+fn naming_n1(place: usize) -> Session {
+    let mut lesson = Lesson::clone(scenario(SPLIT).expect("the story").lesson());
+    lesson.script.marks = Marks::Named(Vec::new());
+    lesson.script.beats[place].says =
+        Says::Caption { text: "Look at n1.".into(), phrases: Vec::new(), shows: Vec::new(), see: Vec::new() };
+    let mut session = Session::new(Preset::Five, 1);
+    session.play_lesson(Rc::new(lesson), place);
+    session
+}
+
+fn cue_of(session: &Session) -> Cue {
+    cue(&story(), session, Theme::Light)
+}
+
+fn try_the_dare() -> Session {
+    let mut session = naming_n1(PLACE);
+    session.act(Action::Lesson(LessonStep::Dare { rule_off: false }));
+    assert!(!cue_of(&session).dims, "nothing steps back while the attempt plays");
+    while session.playback().is_moving() {
+        session.advance(100.0);
+    }
+    session
+}
+
+#[test]
+fn nothing_steps_back_with_high_contrast_or_outside_the_script() {
+    let mut session = naming_n1(0);
+    assert!(cue_of(&session).dims && cue_of(&session).names(N1));
+    let with_contrast = cue(&story(), &session, Theme::DarkContrast);
+    assert!(!with_contrast.dims && with_contrast.names(N1));
+    session.act(Action::Do(Command::Crash { node: NodeId(2) }));
+    assert!(!cue_of(&session).dims && cue_of(&session).shows(Kind::Timers));
+    session.act(Action::Lesson(LessonStep::Next));
+    assert!(cue_of(&session).dims && !cue_of(&session).shows(Kind::Timers));
+}
+
+#[test]
+fn a_selected_item_shows_what_it_has() {
+    let mut session = naming_n1(0);
+    for (selection, kind) in
+        [(Selection::Node(NodeId(2)), Kind::Entries), (Selection::Cluster(ClusterId(1)), Kind::Keys)]
+    {
+        assert!(!cue_of(&session).shows(kind));
+        session.act(Action::Select(Some(selection)));
+        assert!(cue_of(&session).shows(kind));
+    }
+}
+
+#[test]
+fn the_failed_dare_lights_the_candidate_its_one_voter_and_the_votes() {
+    let session = try_the_dare();
+    let scene = still(&story(), &session, &View::sized(1280.0, 500.0));
+    let lit = scene.nodes().map(|node| node.id).filter(|node| !scene.light.node_steps_back(*node));
+    let mut lit: Vec<NodeId> = lit.collect();
+    lit.sort_unstable();
+    assert_eq!(lit, [NodeId(3), NodeId(6)]);
+    assert!(scene.cue.shows(Kind::Votes) && !scene.cue.shows(Kind::Entries));
+    assert_eq!(look("from n1, n2 and n3", Shown::Kind(Kind::Votes), &session), Look::Lacking);
+}
+
+#[test]
+fn a_name_has_the_colour_of_its_node_on_the_stage() {
+    let mut session = try_the_dare();
+    let scene = still(&story(), &session, &View::sized(1280.0, 500.0));
+    for node in scene.nodes() {
+        assert_eq!(look("", Shown::Node(node.id), &session), Look::Hue(node.hue), "{}", node.id);
+    }
+    assert_ne!(look("", N1, &session), look("", Shown::Node(NodeId(3)), &session));
+    session.act(Action::Do(Command::Crash { node: NodeId(1) }));
+    assert_eq!(look("", N1, &session), Look::Grey);
+}
+
+#[test]
+fn a_film_has_the_marks_of_its_story_and_lights_nothing() {
+    let session = naming_n1(PLACE);
+    let film = cue_of_film(&story(), &session, session.world().now_us());
+    assert!(!film.dims && film.named.is_empty());
+    assert!(film.shows(Kind::Messages) && !film.shows(Kind::Entries));
+}

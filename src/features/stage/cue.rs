@@ -1,0 +1,86 @@
+//! Decides what is lit on the stage, and which kinds of marks wait. The script of a lesson asks for both. But the page
+//! also writes captions itself, and the reader can ask for more.
+
+use recraft_history::lesson::{Cue, Kind, Kinds, Marks};
+use recraft_scene::palette::Theme;
+use recraft_sim::turn::Answer;
+
+use crate::activity::Activity;
+use crate::features::dare;
+use crate::features::you::verdict;
+use crate::session::{Choice, LessonCard, Selection, Session, YouCard};
+
+/// The cue of the stage at this moment.
+pub fn cue(activity: &Activity, session: &Session, theme: Theme) -> Cue {
+    // The card of the session, not the one in the panels: the panels change only after the picture.
+    let Some(card) = session.lesson() else { return Cue::default() };
+    let mut cue = if card.left { outside_the_script(&card, activity, session) } else { card.cue() };
+    if card.lesson.script.marks == Marks::All || matches!(theme, Theme::LightContrast | Theme::DarkContrast) {
+        cue.dims = false;
+    }
+    for kind in session.selection().map_or(&[][..], kinds_of) {
+        cue = cue.showing(*kind);
+    }
+    cue
+}
+
+/// The cue of a film at this simulated time. A film has no captions, so nothing is lit.
+pub fn cue_of_film(activity: &Activity, session: &Session, now_us: u64) -> Cue {
+    match session.lesson() {
+        Some(card) if !card.left => {
+            let script = &card.lesson.script;
+            let place = script.beats.iter().rposition(|beat| beat.at.at_us <= now_us);
+            script.cue_after(place.unwrap_or(0))
+        }
+        _ => cue(activity, session, Theme::Light).unlit().showing(Kind::Messages),
+    }
+}
+
+fn outside_the_script(card: &LessonCard, activity: &Activity, session: &Session) -> Cue {
+    let plays = session.playback().is_moving();
+    if let Some(YouCard::Decided { choice, steps }) = session.you_card() {
+        let cue = of_answer(card, &choice);
+        if plays {
+            return cue.showing(Kind::Messages);
+        }
+        let named = verdict::words(&choice, steps).named();
+        return Cue { named, dims: choice.harm().is_some(), ..cue };
+    }
+    if !dare::is_open(card, activity) {
+        // The reader can write a value, or wait for a timer.
+        return card.cue().showing(Kind::Timers).showing(Kind::Clients);
+    }
+    let cue = card.cue();
+    if plays {
+        return cue;
+    }
+    let outcome = dare::Outcome::of(session.world());
+    if outcome.is_open() {
+        return cue;
+    }
+    Cue { named: outcome.words().named(), dims: true, shown: Kinds::NONE.with(Kind::Votes), ..cue }
+}
+
+/// The marks after a wrong answer in a level: only those that show its harm.
+fn of_answer(card: &LessonCard, choice: &Choice) -> Cue {
+    let cue = card.cue();
+    if card.lesson.script.marks == Marks::All {
+        return cue;
+    }
+    let mut shown = Kinds::NONE.with(Kind::Entries).with(Kind::Terms);
+    if matches!(choice.answer, Answer::Vote(_) | Answer::Lead(_)) {
+        shown = shown.with(Kind::Votes);
+    }
+    Cue { shown, ..cue }
+}
+
+/// The marks that show what a selected item has.
+const fn kinds_of(selection: Selection) -> &'static [Kind] {
+    match selection {
+        Selection::Node(_) => &[Kind::Entries, Kind::Timers],
+        Selection::Cluster(_) => &[Kind::Keys, Kind::Followers],
+        Selection::Client(_) => &[Kind::Clients],
+        Selection::Entry(..) => &[Kind::Entries],
+        Selection::Flight(_) | Selection::Event(_) => &[Kind::Messages],
+    }
+}

@@ -1,0 +1,175 @@
+//! The names in a caption. Each has the colour of its thing on the stage, and the thing pulses while the reader points at it.
+//!
+//! A name is a `span` without a role, so a screen reader reads the sentence in one piece. Only the first name of a paragraph is a
+//! stop for Tab. The arrow keys lead to the others.
+
+use recraft_history::lesson::{Kind, Phrase, Shown, pieces, read_links};
+use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_scene::palette::{Theme, Tone};
+use recraft_telling::doing::Joint;
+use recraft_telling::facts::Facts;
+use recraft_words::t;
+use yew::prelude::*;
+
+use crate::browser::focus_sibling;
+use crate::msg::{Msg, StageMsg};
+use crate::session::Session;
+use crate::ui::colour::css;
+use crate::ui::element::{Element, p, span};
+use crate::ui::press::send;
+
+/// A caption with more letters than this does not fit into two large lines.
+const LARGE_LETTERS_MAX: usize = 170;
+
+/// A text whose words can name things on the stage.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Words {
+    pub text: String,
+    pub phrases: Vec<Phrase>,
+}
+
+impl Words {
+    /// A text that can contain what users have typed. Its brackets stay as they are.
+    pub fn plain(text: impl Into<String>) -> Self {
+        Self { text: text.into(), phrases: Vec::new() }
+    }
+
+    /// A text with links such as `[these](votes)`, as in a scenario.
+    pub fn linked(written: &str) -> Self {
+        let (text, phrases) = read_links(written);
+        Self { text, phrases }
+    }
+
+    pub fn named(&self) -> Vec<Shown> {
+        pieces(&self.text, &self.phrases).into_iter().filter_map(|piece| piece.names).collect()
+    }
+}
+
+/// How a name looks. The style sheet has a class for each.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Look {
+    /// A cluster, or a running node of it.
+    Hue(u16),
+    /// The node that the reader is.
+    You,
+    /// A client, or a node or a cluster that is not running.
+    Grey,
+    /// An entry with a letter.
+    Cell,
+    /// The entry that a violation is about.
+    Harm,
+    /// Votes that are too few.
+    Lacking,
+    /// The sign between the groups of a joint election.
+    And,
+    /// Other marks have no colour of their own.
+    Mark,
+}
+
+/// Draws captions with the colours that the stage has now.
+#[derive(Clone, Copy)]
+pub struct Names<'a> {
+    pub session: &'a Session,
+    pub theme: Theme,
+    pub on: &'a Callback<Msg>,
+}
+
+impl Names<'_> {
+    pub fn paragraph(self, words: &Words) -> Element {
+        self.paragraph_with(&words.text, &words.phrases)
+    }
+
+    pub fn paragraph_with(self, text: &str, phrases: &[Phrase]) -> Element {
+        let pieces = pieces(text, phrases);
+        let first = pieces.iter().position(|piece| piece.names.is_some());
+        let parts = pieces.iter().enumerate().map(|(place, piece)| match piece.names {
+            Some(shown) => self.name(piece.text, shown, Some(place) == first).into(),
+            None => Html::from(piece.text.to_owned()),
+        });
+        p("caption-text").class_if("long", text.chars().count() > LARGE_LETTERS_MAX).children(parts)
+    }
+
+    fn name(self, text: &str, shown: Shown, is_stop: bool) -> Element {
+        let point = move || Msg::Stage(StageMsg::Point(Some(shown)));
+        let stop_pointing = || Msg::Stage(StageMsg::Point(None));
+        // A finger leaves at once, and has covered the name meanwhile. So its thing pulses until the next touch.
+        let leave =
+            send(self.on, move |event: PointerEvent| (event.pointer_type() != "touch").then(stop_pointing));
+        let name = span("named")
+            .attr("tabindex", if is_stop { "0" } else { "-1" })
+            .on_pointer_down(self.on.reform(move |_: PointerEvent| point()))
+            .on_pointer_move(self.on.reform(move |_: PointerEvent| point()))
+            .on_pointer_leave(leave)
+            .on_focus(self.on.reform(move |_: FocusEvent| point()))
+            .on_blur(self.on.reform(move |_: FocusEvent| stop_pointing()))
+            .on_key_down(go_to_other_name)
+            .child(text.to_owned());
+        match look(text, shown, self.session) {
+            Look::Hue(hue) => {
+                let colour = |tone| css(hue, 0, tone, self.theme);
+                name.style(format!("--tint:{};--hue:{}", colour(Tone::Tint), colour(Tone::Word)))
+            }
+            Look::You => name.class("as-you"),
+            Look::Grey => name,
+            Look::Cell => name.class("as-cell"),
+            Look::Harm => name.class("as-harm"),
+            Look::Lacking => name.class("as-lacking"),
+            Look::And => name.class("as-and"),
+            Look::Mark => name.class("as-mark"),
+        }
+    }
+}
+
+#[expect(clippy::needless_pass_by_value, reason = "Yew passes events by value")]
+fn go_to_other_name(event: KeyboardEvent) {
+    let onward = match event.key().as_str() {
+        "ArrowRight" => true,
+        "ArrowLeft" => false,
+        _ => return,
+    };
+    // Elsewhere, these keys move through time.
+    event.prevent_default();
+    focus_sibling(&event, onward);
+}
+
+/// How these words look, which name this thing.
+pub fn look(text: &str, shown: Shown, session: &Session) -> Look {
+    match shown {
+        Shown::Node(node) if session.you() == Some(node) => Look::You,
+        Shown::Node(node) => look_of_node(node, session),
+        Shown::Cluster(cluster) => look_of_cluster(cluster, session),
+        Shown::Client(_) => Look::Grey,
+        Shown::Sign(_) => Look::Cell,
+        Shown::Index(index) if session.overwritten_index() == Some(index) => Look::Harm,
+        Shown::Kind(Kind::Votes) if text == t!("AND") => Look::And,
+        Shown::Kind(Kind::Votes) if lacks_votes(session) => Look::Lacking,
+        Shown::Index(_) | Shown::Kind(_) | Shown::Layout(_) => Look::Mark,
+    }
+}
+
+fn look_of_node(id: NodeId, session: &Session) -> Look {
+    let Some(server) = session.world().server(id) else { return Look::Grey };
+    // The reader's node cannot know which other nodes are down.
+    let node = if session.sees_only_own_node() { Some(server.node_or_disk()) } else { server.node() };
+    match node.and_then(|node| node.cluster()) {
+        Some(cluster) => look_of_cluster(cluster, session),
+        None => Look::Grey,
+    }
+}
+
+fn look_of_cluster(cluster: ClusterId, session: &Session) -> Look {
+    if session.world().lineage().get(cluster).is_some() {
+        Look::Hue(session.hue_of(cluster))
+    } else {
+        Look::Grey
+    }
+}
+
+/// Whether a candidate in a joint election lacks the votes of a group.
+fn lacks_votes(session: &Session) -> bool {
+    let facts = Facts::of(session.world());
+    let mut joints = facts.clusters.iter().filter_map(|cluster| Joint::of(&facts, cluster));
+    joints.any(|joint| {
+        joint.candidate.is_some() && joint.tallies.iter().any(|tally| tally.have.len() < tally.need)
+    })
+}
