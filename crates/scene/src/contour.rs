@@ -1,109 +1,145 @@
-//! The shape of hulls: a box with round corners.
-//!
-//! Each corner is a part of an ellipse with some distance around it. If the corners meet, the hull is an oval.
-//! A corner can also be square, where two hulls touch. So one shape can change gradually into another.
+//! The shapes of outlines: ovals, and boxes with round corners. One shape can change gradually into another.
 
-use std::f32::consts::FRAC_PI_2;
+use std::f32::consts::{FRAC_PI_2, TAU};
 
-use crate::geometry::{Point, Rect, pt};
+use crate::geometry::{Point, pt};
+use crate::travel::Travel;
 
-/// The number of steps in a quarter of an outline.
+/// The number of steps in a quarter turn.
 const STEPS: usize = 12;
+/// The number of points on each of the four sides of a shape that changes.
+const SIDE_POINTS: usize = 24;
 
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Contour {
-    /// The box around the shape.
-    pub frame: Rect,
-    /// Half the width and half the height of the ellipse in the corners.
-    pub bend: Point,
-    /// The distance between the ellipse and the outline.
-    pub pad: f32,
-    /// How round each corner is, from 0 to 1, clockwise from the lower right.
-    pub round: [f32; 4],
+/// All points with the distance `pad` from an ellipse, clockwise from the right.
+pub(crate) fn oval(centre: Point, half: Point, pad: f32) -> Vec<Point> {
+    let farthest = |step: usize| {
+        let towards = Point::unit(TAU * step as f32 / (4 * STEPS) as f32);
+        let across = pt(half.x * towards.x, half.y * towards.y);
+        let length = across.length().max(1e-6);
+        centre.plus(pt(half.x * across.x / length, half.y * across.y / length)).plus(towards.times(pad))
+    };
+    (0..4 * STEPS).map(farthest).collect()
 }
 
-impl Contour {
-    /// All points with at most the distance `pad` from an ellipse.
-    pub(crate) fn oval(centre: Point, half: Point, pad: f32) -> Self {
-        let reach = half.plus(pt(pad, pad));
-        let corner = centre.minus(reach);
-        let frame = Rect::new(corner.x, corner.y, 2.0 * reach.x, 2.0 * reach.y);
-        Self { frame, bend: half, pad, round: [1.0; 4] }
-    }
-
-    /// A box whose corners have this radius. Corners with a roundness of 0 are square.
-    pub(crate) fn plate(frame: Rect, radius: f32, round: [f32; 4]) -> Self {
-        Self { frame, bend: pt(0.0, 0.0), pad: radius.min(frame.w / 2.0).min(frame.h / 2.0).max(0.0), round }
-    }
-
-    /// The closed outline, clockwise from the right.
-    pub(crate) fn outline(&self) -> Vec<Point> {
-        let [upper_left, upper_right, lower_right, lower_left] = self.frame.corners();
-        let reach = self.bend.plus(pt(self.pad, self.pad));
-        let corners = [lower_right, lower_left, upper_left, upper_right];
-        let sides = [pt(1.0, 1.0), pt(-1.0, 1.0), pt(-1.0, -1.0), pt(1.0, -1.0)];
-        let mut outline = Vec::with_capacity(4 * (STEPS + 1));
-        for (quarter, (corner, side)) in corners.into_iter().zip(sides).enumerate() {
-            let middle = corner.minus(pt(side.x * reach.x, side.y * reach.y));
-            for step in 0..=STEPS {
-                let towards = Point::unit(FRAC_PI_2 * (quarter as f32 + step as f32 / STEPS as f32));
-                let at = corner.towards(middle.plus(self.arc(towards)), self.round[quarter]);
-                // In an oval, two quarters have a common point. It must not be there twice, because a smooth line
-                // has a corner at such a point.
-                let known = |other: &Point| self.round[quarter] > 0.5 && other.distance(at) < 1e-2;
-                let is_last = quarter == 3 && step == STEPS;
-                if !(outline.last().is_some_and(known) || is_last && outline.first().is_some_and(known)) {
-                    outline.push(at);
-                }
-            }
+/// A closed line with right angles, whose corners are rounded with at most this radius.
+pub(crate) fn rounded(corners: &[Point], radius: f32) -> Vec<Point> {
+    let mut outline: Vec<Point> = Vec::with_capacity(corners.len() * (STEPS + 1));
+    for (place, &corner) in corners.iter().enumerate() {
+        let before = corner.minus(corners[(place + corners.len() - 1) % corners.len()]);
+        let after = corners[(place + 1) % corners.len()].minus(corner);
+        // A smooth line has a corner where two of its points are equal, so two arcs never quite meet.
+        let radius = radius.min(0.49 * before.length()).min(0.49 * after.length()).max(0.0);
+        let (before, after) = (before.direction().times(radius), after.direction().times(radius));
+        let centre = corner.minus(before).plus(after);
+        for step in 0..=STEPS {
+            let turn = Point::unit(FRAC_PI_2 * step as f32 / STEPS as f32);
+            outline.push(centre.minus(after.times(turn.x)).plus(before.times(turn.y)));
         }
-        outline
+    }
+    outline
+}
+
+/// An outline that changes gradually.
+#[derive(Clone, Debug)]
+pub(crate) struct Morph {
+    aim: Vec<Point>,
+    /// Where each point starts, and where it ends. Empty when the outline has arrived.
+    ways: Vec<(Point, Point)>,
+    share: Travel<1>,
+}
+
+impl Morph {
+    pub(crate) const fn at(outline: Vec<Point>) -> Self {
+        Self { aim: outline, ways: Vec::new(), share: Travel::at([1.0]) }
     }
 
-    /// The point of an oval around the origin that is farthest in this direction.
-    fn arc(&self, towards: Point) -> Point {
-        let across = pt(self.bend.x * towards.x, self.bend.y * towards.y);
-        let length = across.length().max(1e-6);
-        let on_ellipse = pt(self.bend.x * across.x / length, self.bend.y * across.y / length);
-        on_ellipse.plus(towards.times(self.pad))
+    /// Starts to change into another outline.
+    pub(crate) fn aim_at(&mut self, outline: &[Point]) {
+        if self.aim != outline {
+            let ways = evenly(&self.now()).into_iter().zip(evenly(outline)).collect();
+            *self = Self { aim: outline.to_vec(), ways, share: Travel::at([0.0]) };
+        }
     }
 
-    /// Its numbers, which can change gradually into those of another shape.
-    pub(crate) const fn numbers(&self) -> [f32; 11] {
-        let (frame, [a, b, c, d]) = (self.frame, self.round);
-        [frame.x, frame.y, frame.w, frame.h, self.bend.x, self.bend.y, self.pad, a, b, c, d]
+    /// Changes for `dt` seconds. Returns whether it has arrived.
+    pub(crate) fn advance(&mut self, dt: f32) -> bool {
+        if self.share.advance([1.0], dt) {
+            self.ways.clear();
+        }
+        self.has_arrived()
     }
 
-    /// The shape with these numbers.
-    pub(crate) const fn of([x, y, w, h, wide, high, pad, a, b, c, d]: [f32; 11]) -> Self {
-        Self { frame: Rect::new(x, y, w, h), bend: pt(wide, high), pad, round: [a, b, c, d] }
+    pub(crate) const fn has_arrived(&self) -> bool {
+        self.ways.is_empty()
     }
+
+    pub(crate) fn now(&self) -> Vec<Point> {
+        if self.has_arrived() {
+            return self.aim.clone();
+        }
+        let [share] = self.share.now();
+        self.ways.iter().map(|(from, to)| from.towards(*to, share)).collect()
+    }
+}
+
+/// The same number of points for any clockwise outline. Each of its four outermost corners has the same place in the list
+/// for all outlines, so that a box stays a box while it changes.
+fn evenly(outline: &[Point]) -> Vec<Point> {
+    let outermost = |towards: Point| {
+        (0..outline.len()).max_by(|&a, &b| outline[a].dot(towards).total_cmp(&outline[b].dot(towards)))
+    };
+    let diagonals = [pt(-1.0, -1.0), pt(1.0, -1.0), pt(1.0, 1.0), pt(-1.0, 1.0)];
+    let corners: Vec<usize> = diagonals.into_iter().filter_map(outermost).collect();
+    let mut points = Vec::with_capacity(4 * SIDE_POINTS);
+    for (&first, &last) in corners.iter().zip(corners.iter().cycle().skip(1)) {
+        let count = (last + outline.len() - first) % outline.len() + 1;
+        let side: Vec<Point> = outline.iter().copied().cycle().skip(first).take(count).collect();
+        // The points are closer near the corners, where the line bends.
+        let share = |step: usize| (FRAC_PI_2 * step as f32 / SIDE_POINTS as f32).sin().powi(2);
+        points.extend((0..SIDE_POINTS).map(|step| along(&side, share(step))));
+    }
+    points
+}
+
+/// The point at this share of a line's length. The line has at least one point.
+fn along(line: &[Point], share: f32) -> Point {
+    let mut left = share * line.windows(2).map(|pair| pair[0].distance(pair[1])).sum::<f32>();
+    for pair in line.windows(2) {
+        let length = pair[0].distance(pair[1]);
+        if left < length {
+            return pair[0].towards(pair[1], left / length);
+        }
+        left -= length;
+    }
+    line[line.len() - 1]
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::geometry::Rect;
 
     #[test]
     fn an_oval_keeps_its_distance_from_its_ellipse() {
         let (centre, half) = (pt(300.0, 200.0), pt(160.0, 100.0));
-        let ellipse = Contour::oval(centre, half, 0.0).outline();
-        for at in Contour::oval(centre, half, 40.0).outline() {
+        let ellipse = oval(centre, half, 0.0);
+        for at in oval(centre, half, 40.0) {
             let near = ellipse.iter().map(|other| other.distance(at)).fold(f32::MAX, f32::min);
             assert!((39.9..42.0).contains(&near), "{at:?}: {near}");
         }
-        let circle = Contour::oval(centre, pt(0.0, 0.0), 20.0).outline();
-        assert_eq!(circle.len(), 4 * STEPS, "each point is there only once");
-        assert!(circle.iter().all(|at| (at.distance(centre) - 20.0).abs() < 1e-3));
+        assert!(oval(centre, pt(0.0, 0.0), 20.0).iter().all(|at| (at.distance(centre) - 20.0).abs() < 1e-3));
     }
 
     #[test]
-    fn corners_can_be_round_or_square() {
-        let frame = Rect::new(0.0, 0.0, 100.0, 60.0);
-        let outline = Contour::plate(frame, 20.0, [0.0, 1.0, 1.0, 0.0]).outline();
-        let has = |corner: Point| outline.iter().any(|at| at.distance(corner) < 1e-3);
-        let [upper_left, upper_right, lower_right, lower_left] = frame.corners();
-        assert!(has(upper_right) && has(lower_right) && !has(upper_left) && !has(lower_left));
-        assert!(frame.contains(&Rect::around(&outline), 1e-3));
+    fn a_box_stays_a_box_while_it_changes_into_another() {
+        let plate = |w: f32| rounded(&Rect::new(0.0, 0.0, w, 200.0).corners(), 20.0);
+        let mut morph = Morph::at(plate(900.0));
+        morph.aim_at(&plate(300.0));
+        assert!(!morph.advance(0.3));
+        let half_way = Rect::new(0.0, 0.0, 600.0, 200.0);
+        for at in morph.now() {
+            assert!(half_way.grown(0.5).holds(at) && !half_way.grown(-7.0).holds(at), "{at:?}");
+        }
+        assert!(morph.advance(0.3) && morph.now() == plate(300.0));
     }
 }

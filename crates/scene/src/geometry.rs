@@ -139,6 +139,12 @@ impl Rect {
         self.y + self.h
     }
 
+    /// Whether a point is in the box. Of two boxes that touch, only one holds it.
+    #[must_use]
+    pub fn holds(&self, at: Point) -> bool {
+        (self.x..self.right()).contains(&at.x) && (self.y..self.bottom()).contains(&at.y)
+    }
+
     /// Whether two boxes overlap.
     #[must_use]
     pub fn overlaps(&self, other: &Self) -> bool {

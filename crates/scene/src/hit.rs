@@ -85,8 +85,7 @@ pub fn handle(scene: &Scene, p: Point) -> Option<Handle> {
         near(plate).then_some(Handle::Border(grip.border))
     });
     let title = || {
-        // If clients stand in the place of a title, the name of the cluster is only on the key line.
-        let titles = scene.titles().map(|title| (title.cluster, title.room()));
+        let titles = scene.titles().map(|title| (title.cluster, title.room().grown(0.6 * title.size)));
         let keys = scene.keys().map(|keys| (keys.cluster, keys.frame));
         let has_nodes = |cluster: ClusterId| scene.hulls().any(|hull| hull.cluster == cluster);
         let all: Vec<_> = titles.chain(keys).filter(|(cluster, _)| has_nodes(*cluster)).collect();

@@ -53,7 +53,7 @@ pub mod camera;
 mod changes;
 pub mod color;
 pub mod compose;
-pub mod contour;
+mod contour;
 pub mod cutting;
 pub mod face;
 pub mod facts;

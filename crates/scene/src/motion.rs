@@ -18,9 +18,10 @@ use crate::board::grid::Seating;
 use crate::camera::Camera;
 use crate::changes::Changes;
 use crate::compose::LabelSides;
-use crate::contour::Contour;
+use crate::contour::{Morph, rounded};
 use crate::geometry::{Point, Rect, pt};
-use crate::layout::{Guest, Home, NodeGroup, Places, Plan, Reach, Spot, place, plan};
+use crate::hit::inside;
+use crate::layout::{Guest, NodeGroup, Outline, Places, Plan, Reach, Spot, place, plan};
 use crate::scene::Scene;
 use crate::spring::Spring;
 use crate::subject::of_run::RunSource;
@@ -37,8 +38,6 @@ const LONGEST_STEP: f32 = 0.5;
 const CROWNING_S: f32 = 0.25;
 /// How long a lost message stays visible, in seconds.
 const LOSS_S: f32 = 0.4;
-/// How long a cluster that has split keeps its outline while you watch.
-const PARTING_S: f32 = 1.0;
 
 #[derive(Clone, Debug)]
 struct Glide {
@@ -106,9 +105,6 @@ impl Eye {
 const PULSE_S: f32 = 0.9;
 const PULSES: f32 = 3.0;
 
-/// The moving outline of a group.
-type Hull = Travel<11>;
-
 /// The present places of everything that moves.
 #[derive(Clone, Debug, Default)]
 pub struct Motion {
@@ -121,10 +117,8 @@ pub struct Motion {
     seen: Places,
     eye: Eye,
     nodes: Table<NodeId, Glide>,
-    /// The moving hull of each cluster. After a merge, there are several hulls until they have become one.
-    hulls: Table<ClusterId, Vec<Hull>>,
-    /// How long a cluster that has split has been visible in its old outline, in seconds.
-    parting_s: f32,
+    /// The moving outlines, in the order of those in `places`.
+    hulls: Vec<(ClusterId, Morph)>,
     /// The index to which the logs of each cluster are scrolled.
     log_ends: Table<ClusterId, Spring>,
     clients: Table<Guest, Travel<2>>,
@@ -188,16 +182,14 @@ impl Motion {
         let resized = self.size != (view.width, view.height);
         let fades = view.reduced_motion && self.begun && !resized;
         let real = dt_s.clamp(0.0, LONGEST_STEP);
-        // A cluster that has split keeps its outline for a moment, so that you see which nodes have left it.
-        self.parting_s = if subject.parted_groups.is_some() { self.parting_s + real } else { 0.0 };
-        let plan = plan(subject, view.captions, self.have_parted());
+        let plan = plan(subject, view.captions);
         let seating = subject.board.as_ref().map(|board| Seating::of(board, view));
         let replaced = resized || self.covered != view.covered || plan != self.plan || !self.begun;
         let replaced = replaced || seating != self.seating;
         if replaced {
             self.places = seating.as_ref().map_or_else(|| place(&plan, view), |rows| rows.place(&plan, view));
             self.seating = seating;
-            self.regroup(&plan);
+            self.reshape();
             self.plan = plan;
             self.size = (view.width, view.height);
             self.covered = view.covered;
@@ -206,7 +198,6 @@ impl Motion {
         let before = self.eye.camera();
         let at_once = resized || view.grip == Grip::Camera;
         self.unsettled = !self.eye.ease(view.camera.kept(), if at_once { f32::INFINITY } else { dt });
-        self.unsettled |= (f32::EPSILON..PARTING_S).contains(&self.parting_s);
         if replaced || before != self.eye.camera() {
             self.seen = seen(&self.places, self.eye.camera(), self.size);
         }
@@ -270,11 +261,6 @@ impl Motion {
         self.unsettled |= self.changes.show(now_us, view, dt_s.clamp(0.0, LONGEST_STEP), scene);
     }
 
-    /// Whether the user has seen the subclusters of a split long enough in their old outline.
-    pub(crate) fn have_parted(&self) -> bool {
-        self.parting_s >= PARTING_S
-    }
-
     /// Lets the old picture fade out after a jump.
     fn let_fade(&mut self, fades: bool, dt: f32) {
         let leapt = std::mem::take(&mut self.leapt);
@@ -298,36 +284,28 @@ impl Motion {
         }
     }
 
-    /// Gives each group of a new plan its hulls. It keeps the hulls that it had. When groups join, the new one
-    /// gets all their hulls. When a group divides, each part starts with the hull of the whole.
-    fn regroup(&mut self, plan: &Plan) {
-        let mut all: Table<ClusterId, Vec<Hull>> = Table::new();
-        for group in &plan.groups {
-            let Some(home) = self.places.home(group.cluster) else { continue };
-            let mut hulls = self.hulls.get(&group.cluster).cloned().unwrap_or_default();
-            if hulls.is_empty() {
-                let contains = |whole: &NodeGroup, part: &NodeGroup| {
-                    part.nodes().all(|node| whole.nodes().any(|other| other == node))
-                };
-                let related = |old: &&NodeGroup| contains(group, old) || contains(old, group);
-                let related = self.plan.groups.iter().filter(related);
-                hulls = related.filter_map(|old| self.hulls.get(&old.cluster)).flatten().copied().collect();
-            }
-            if hulls.is_empty() {
-                let nodes: Vec<NodeId> = group.nodes().collect();
-                let here = self.around(&nodes, 1.6 * self.places.radius);
-                hulls.push(Travel::at(here.unwrap_or(home.contour).numbers()));
-            }
-            all.insert(group.cluster, hulls);
+    /// Lets each outline change into its new shape. That of a new cluster grows from around its nodes.
+    fn reshape(&mut self) {
+        let mut before = std::mem::take(&mut self.hulls);
+        for outline in &self.places.outlines {
+            let mut hull = match before.iter().position(|(cluster, _)| *cluster == outline.cluster) {
+                Some(place) => before.remove(place).1,
+                None => Morph::at(self.around_nodes_of(outline)),
+            };
+            hull.aim_at(&outline.points);
+            self.hulls.push((outline.cluster, hull));
         }
-        self.hulls = all;
     }
 
-    /// A hull around the present places of these nodes.
-    fn around(&self, nodes: &[NodeId], pad: f32) -> Option<Contour> {
-        let places = nodes.iter().filter_map(|node| self.nodes.get(node)).map(|glide| glide.at().0);
-        let places: Vec<Point> = places.collect();
-        (!places.is_empty()).then(|| Contour::plate(Rect::around(&places).grown(pad), pad, [1.0; 4]))
+    /// A line around the present places of the nodes that belong into an outline.
+    fn around_nodes_of(&self, outline: &Outline) -> Vec<Point> {
+        let own = self.places.spots.iter().filter(|spot| inside(&outline.points, spot.at));
+        let places: Vec<Point> = own.filter_map(|spot| Some(self.nodes.get(&spot.node)?.at().0)).collect();
+        if places.is_empty() {
+            return outline.points.clone();
+        }
+        let pad = 1.3 * self.places.radius;
+        rounded(&Rect::around(&places).grown(pad).corners(), pad)
     }
 
     fn move_nodes(&mut self, subject: &Subject, dt_place: f32, dt: f32) {
@@ -358,17 +336,8 @@ impl Motion {
     }
 
     fn move_hulls(&mut self, dt: f32) {
-        for home in &self.places.homes {
-            let Some(hulls) = self.hulls.get_mut(&home.cluster) else { continue };
-            let aim = home.contour.numbers();
-            let mut arrived = true;
-            for hull in &mut *hulls {
-                arrived &= hull.advance(aim, dt);
-            }
-            if arrived {
-                hulls.truncate(1);
-            }
-            self.unsettled |= !arrived;
+        for (_, hull) in &mut self.hulls {
+            self.unsettled |= !hull.advance(dt);
         }
     }
 
@@ -490,11 +459,16 @@ impl Motion {
         self.nodes.get(&node).map_or(1.0, |glide| glide.crowned_s / CROWNING_S)
     }
 
-    /// The visible hulls, each with its cluster.
-    pub(crate) fn hulls(&self) -> impl Iterator<Item = (ClusterId, Contour)> + '_ {
+    /// The present outlines as the camera shows them, each with its cluster.
+    pub(crate) fn hulls(&self) -> impl Iterator<Item = (ClusterId, Vec<Point>)> + '_ {
         let camera = self.eye.camera();
-        let see = move |hull: &Hull| seen_contour(Contour::of(hull.now()), camera, self.size);
-        self.hulls.iter().flat_map(move |(&id, hulls)| hulls.iter().map(move |hull| (id, see(hull))))
+        let see = move |hull: &Morph| hull.now().into_iter().map(|at| camera.seen(at, self.size)).collect();
+        self.hulls.iter().map(move |(cluster, hull)| (*cluster, see(hull)))
+    }
+
+    /// Whether the outline of a cluster has the shape that belongs to it.
+    pub(crate) fn is_shaped(&self, cluster: ClusterId) -> bool {
+        self.hulls.iter().all(|(own, hull)| *own != cluster || hull.has_arrived())
     }
 
     /// The index to which the logs of a cluster are scrolled.
@@ -509,16 +483,6 @@ fn grown(radius: f32, camera: Camera, crowded: bool, size: (f32, f32)) -> f32 {
     let factor = if crowded { camera.scale.sqrt() } else { camera.scale };
     let most = (0.16 * size.0.min(size.1)).max(48.0).max(radius);
     (radius * factor).min(most)
-}
-
-/// A hull as the camera shows it.
-fn seen_contour(contour: Contour, camera: Camera, size: (f32, f32)) -> Contour {
-    Contour {
-        frame: seen_rect(contour.frame, camera, size),
-        bend: contour.bend.times(camera.scale),
-        pad: contour.pad * camera.scale,
-        ..contour
-    }
 }
 
 fn seen_rect(rect: Rect, camera: Camera, size: (f32, f32)) -> Rect {
@@ -537,12 +501,19 @@ fn seen(places: &Places, camera: Camera, size: (f32, f32)) -> Places {
     for spot in &mut seen.spots {
         (spot.at, spot.radius) = (camera.seen(spot.at, size), larger(spot.radius));
     }
-    let home = |home: &Home| Home {
-        cell: seen_rect(home.cell, camera, size),
-        contour: seen_contour(home.contour, camera, size),
-        ..*home
-    };
-    seen.homes = places.homes.iter().map(home).collect();
+    let see = |rect: &mut Rect| *rect = seen_rect(*rect, camera, size);
+    for home in &mut seen.homes {
+        see(&mut home.cell);
+        see(&mut home.frame);
+    }
+    for outline in &mut seen.outlines {
+        see(&mut outline.frame);
+        outline.ledges.iter_mut().for_each(see);
+        for at in &mut outline.points {
+            *at = camera.seen(*at, size);
+        }
+    }
+    seen.blocks.iter_mut().chain(&mut seen.tiles).for_each(see);
     for seat in &mut seen.seats {
         seat.at = camera.seen(seat.at, size);
     }

@@ -4,13 +4,13 @@ use recraft_protocol::types::{ClientId, ClusterId, NodeId};
 use recraft_sim::flight::FlightId;
 use recraft_words::t;
 
-use crate::contour::Contour;
+use crate::contour::oval;
 use crate::face::CellFace;
 use crate::geometry::{Bow, Point, Rect, pt};
 use crate::palette::{Ink, Theme, Tone};
 use crate::scene::{
     Ballot, BallotForm, Ballots, Bridge, Cell, ClientMark, Cut, Face, Fare, FlightMark, Hull, Keys, Link,
-    LinkKind, Look, Mark, NodeMark, Pip, Pips, Remnant, Scene, Seam, Strip, Tray, Voice,
+    LinkKind, Look, Mark, NodeMark, Pip, Pips, Scene, Seam, Strip, Tray, Voice,
 };
 use crate::scene::{BoardCell, BoardMark, CellKind, CellTerms, RowMark, Values};
 use crate::thing::{Presence, Thing};
@@ -65,7 +65,6 @@ impl Sampler {
             Sign::Missing => self.cells(Look::Missing, sign),
             Sign::Joint => self.joint(),
             Sign::Ballots => self.ballots(),
-            Sign::Remnant => return self.remnant(),
             Sign::Believed | Sign::Fold => return self.board(sign),
             Sign::Follows => self.link(LinkKind::Follows),
             Sign::Keys => return self.keys(),
@@ -186,13 +185,12 @@ impl Sampler {
         let half = pt(self.size * 0.16, self.size * 0.08);
         Hull {
             cluster: ClusterId(1),
-            outline: Contour::oval(self.centre(), half, self.size * 0.22).outline(),
+            outline: oval(self.centre(), half, self.size * 0.22),
             hue: self.hue,
             idle: Vec::new(),
             selected: false,
             hovered: false,
             sealed: false,
-            gathering: false,
         }
     }
 
@@ -221,14 +219,14 @@ impl Sampler {
     }
 
     fn bridge(&self) -> Mark {
-        let (wide, high) = (self.size * 0.8, self.size * 0.5);
+        let y = 0.72 * self.size;
         Mark::Bridge(Bridge {
             ends: (ClusterId(1), ClusterId(2)),
-            frame: Rect::new((self.size - wide) / 2.0, (self.size - high) / 2.0, wide, high),
+            arrow: (pt(0.15 * self.size, y), pt(0.85 * self.size, y)),
             text: "?".to_owned(),
-            detail: String::new(),
-            decided: false,
-            size: self.size * 0.3,
+            at: pt(0.45 * self.size, 0.35 * self.size),
+            hue: self.hue,
+            size: self.size * 0.36,
         })
     }
 
@@ -271,23 +269,6 @@ impl Sampler {
             trays,
             size: 0.24 * self.size,
         })
-    }
-
-    fn remnant(&self) -> Vec<Mark> {
-        let frame = Rect::square(self.centre(), 0.42 * self.size);
-        let text_at = self.centre();
-        let remnant = Remnant {
-            node: NodeId(1),
-            cluster: ClusterId(1),
-            frame,
-            hue: self.hue,
-            text: String::new(),
-            text_at,
-        };
-        vec![
-            Mark::Remnant(remnant),
-            Mark::Node(NodeMark { radius: 0.28 * self.size, ..self.node(Face::Follower) }),
-        ]
     }
 
     fn pips(&self) -> Mark {

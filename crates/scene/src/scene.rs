@@ -49,7 +49,6 @@ pub enum Mark {
     /// The outline of a cluster.
     Hull(Hull),
     Board(BoardMark),
-    Remnant(Remnant),
     Seam(Seam),
     /// The column of a region, and whether all its nodes are down.
     Region(Rect, bool),
@@ -91,21 +90,6 @@ pub struct Hull {
     pub hovered: bool,
     /// Whether its data does not change any more. Then it has a double line.
     pub sealed: bool,
-    /// Whether its nodes still collect the data of the clusters that have merged. Then its line is dashed.
-    pub gathering: bool,
-}
-
-/// The outline around a node that is in another cluster than the nodes around it.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Remnant {
-    pub node: NodeId,
-    /// The cluster that the node is in.
-    pub cluster: ClusterId,
-    pub frame: Rect,
-    pub hue: u16,
-    pub text: String,
-    /// The middle of the text.
-    pub text_at: Point,
 }
 
 /// A soft edge around something that a caption names.
@@ -403,7 +387,7 @@ impl FlightMark {
 pub struct Keys {
     pub cluster: ClusterId,
     pub frame: Rect,
-    /// The name of the cluster. If its keys are not between those of its neighbours, they follow the name.
+    /// A word before its keys. If they are not those between its neighbours, it names them.
     pub name: String,
     /// The first key, if the piece before ends there.
     pub from: Option<String>,
@@ -473,51 +457,43 @@ pub struct Wait {
     pub hue: u16,
 }
 
-/// What a group of nodes means for its clients.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mood {
-    /// It answers its clients.
-    Serves,
-    /// Its clients must wait.
-    Waits,
-    /// It takes part in a split or a merge.
-    Plans,
-}
-
-/// What a group of nodes needs or does.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct State {
-    pub text: String,
-    /// Votes or copies of an entry: how many there are, and of how many nodes.
-    pub votes: Option<(usize, usize)>,
-    pub mood: Mood,
-}
-
-/// The text above a group of nodes: what it does, or else its name and epoch.
+/// The name and the epoch of a cluster, inside its outline.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Title {
     pub cluster: ClusterId,
     /// The middle of its line.
     pub at: Point,
     pub name: String,
+    /// Empty if it is unknown.
     pub epoch: String,
-    pub state: Option<State>,
+    pub status: Option<Status>,
     pub hue: u16,
     /// The text size.
     pub size: f32,
 }
 
-/// A merge that is not complete. It is between the coordinator and another cluster.
+/// What a cluster does, in a few words.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Status {
+    pub text: String,
+    pub at: Point,
+    pub align: Align,
+    /// The text size.
+    pub size: f32,
+}
+
+/// A merge that is not complete: an arrow with a word, between the coordinator and another cluster.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bridge {
     /// The coordinator and the other cluster.
     pub ends: (ClusterId, ClusterId),
-    pub frame: Rect,
+    /// From the cluster that speaks to the other one.
+    pub arrow: (Point, Point),
     pub text: String,
-    /// The line below, if there is enough room.
-    pub detail: String,
-    /// Whether the coordinator has decided.
-    pub decided: bool,
+    /// The middle of the text.
+    pub at: Point,
+    /// The colour of the cluster that speaks.
+    pub hue: u16,
     /// The text size.
     pub size: f32,
 }

@@ -1,117 +1,114 @@
-//! Says what each group of nodes needs or does, in a few words. A group is a cluster, or a subcluster while a
-//! split is in progress.
+//! Says what each cluster does, in a few words. Such a status never runs ahead of what is committed.
 
 use recraft_protocol::config::{ConfigEntry, Stage};
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
-use recraft_sim::flight::{Fate, Flight};
 use recraft_words::t;
 
 use crate::facts::{ClusterFacts, Facts, Standing};
-use crate::glyph::Glyph;
 use crate::situation::Situation;
-use crate::waiting::{Tally, tallies, waiting_for, yes_votes};
+use crate::waiting::{Tally, tallies};
 
-/// What a group of nodes needs or does.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The status of a cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Doing {
-    /// The reader must find out what it does.
-    Hidden,
     /// Its clients get responses.
     Answers,
-    /// It is a subcluster in the joint phase: see [`Joint`].
-    Joint,
-    /// Its nodes are still in this cluster, which has ended.
-    Lags(ClusterId),
-    /// The leader stores the last entry of the old cluster on these nodes.
-    Stores {
-        given: usize,
-        of: usize,
-    },
-    /// It can elect a leader, and its clients wait until then.
-    Elects,
+    LacksLeader,
+    /// It has a leader, but this leader cannot answer.
     ClientsWait,
-    /// It has voted for a merge, which only this coordinator can decide.
-    WaitsFor {
-        cluster: ClusterId,
-        serves: bool,
-    },
+    /// `C_joint` is not committed yet.
+    PlansSplit,
+    Splits,
+    /// Its promise to merge is not committed yet.
+    IsPromising,
+    HasPromised,
+    /// It has promised, and this coordinator has no leader that could decide.
+    WaitsFor(ClusterId),
     /// It has just voted against a merge.
     VotesNo,
-    /// It stores its promise to merge, or its vote is on the way to the coordinator.
-    VotesYes,
-    /// It coordinates a merge, and waits for the votes of the others.
-    AsksToMerge,
+    /// It has come from a merge, and no node can lead before it has all data.
+    Collects,
+    /// The clusters that follow it have begun, but some nodes are still in it.
+    Ends,
 }
 
 impl Doing {
-    /// What these groups do: the nodes of each, and the cluster that they are in.
     #[must_use]
-    pub fn of_all(facts: &Facts, groups: &[(ClusterId, NodeSet)]) -> Vec<Self> {
-        groups.iter().map(|(cluster, nodes)| of(facts, *cluster, nodes)).collect()
+    pub fn of(facts: &Facts, cluster: &ClusterFacts) -> Self {
+        if facts.refused.contains(&cluster.id) {
+            return Self::VotesNo;
+        }
+        if cluster.leader.is_none() {
+            return without_leader(facts, cluster);
+        }
+        if facts.lineage.has_ended(cluster.id) {
+            return Self::Ends;
+        }
+        if Situation::of(facts, cluster).leader().is_none() {
+            return Self::ClientsWait;
+        }
+        match &cluster.configuration.stage {
+            Stage::SplitEntering(_) if !has_agreed_to_split(facts, cluster) => Self::PlansSplit,
+            Stage::SplitEntering(_) | Stage::SplitLeaving(_) => Self::Splits,
+            Stage::MergePrepared(_) if !has_promised(facts, cluster) => Self::IsPromising,
+            Stage::MergePrepared(plan) => match facts.cluster(plan.coordinator) {
+                Some(coordinator) if coordinator.leader.is_none() => Self::WaitsFor(coordinator.id),
+                _ => Self::HasPromised,
+            },
+            _ if cluster.configuration.is_leaving() => Self::ClientsWait,
+            _ => Self::Answers,
+        }
     }
 
-    /// The texts that say this. The longest comes first. There is none if there is nothing special to say.
+    /// The texts that say this. The longest comes first.
     #[must_use]
     pub fn texts(&self) -> Vec<String> {
         let all = |texts: &[&str]| texts.iter().map(|&text| text.to_owned()).collect();
         match *self {
-            Self::Hidden | Self::Joint => Vec::new(),
-            Self::Lags(cluster) => {
-                vec![t!("still in {cluster}: clients wait", cluster), t!("still in {cluster}", cluster)]
-            }
-            Self::VotesYes => all(&[t!("prepares its vote: yes"), t!("votes yes")]),
-            Self::AsksToMerge => all(&[t!("answers clients, asks to merge"), t!("asks to merge")]),
             Self::Answers => all(&[t!("answers clients"), t!("answers")]),
-            Self::Stores { given, of, .. } => vec![
-                t!("{have} of {count} have the last entry", have = given, count = of),
-                t!("last entry").to_owned(),
-            ],
-            Self::Elects => all(&[t!("elects a leader"), t!("no leader")]),
+            Self::LacksLeader => all(&[t!("has no leader"), t!("no leader")]),
             Self::ClientsWait => all(&[t!("clients wait")]),
-            Self::WaitsFor { cluster, serves: true } => {
-                vec![t!("answers clients, waits for {cluster}", cluster), t!("waits for {cluster}", cluster)]
+            Self::PlansSplit => all(&[t!("plans a split")]),
+            Self::Splits => all(&[t!("is splitting")]),
+            Self::IsPromising => all(&[t!("is promising")]),
+            Self::HasPromised => all(&[t!("has promised")]),
+            Self::WaitsFor(cluster) => {
+                vec![t!("has promised, waits for {cluster}", cluster), t!("has promised").to_owned()]
             }
-            Self::WaitsFor { cluster, serves: false } => vec![t!("waits for {cluster}", cluster)],
             Self::VotesNo => all(&[t!("votes no")]),
+            Self::Collects => all(&[t!("collects its data")]),
+            Self::Ends => all(&[t!("is ending")]),
         }
     }
 }
 
-fn of(facts: &Facts, id: ClusterId, nodes: &NodeSet) -> Doing {
-    let Some(cluster) = facts.cluster(id) else { return Doing::ClientsWait };
-    let situation = Situation::of(facts, cluster);
-    let serves = situation.leader().is_some() && !cluster.configuration.is_leaving();
-    match &cluster.configuration.stage {
-        _ if facts.refused.contains(&id) => return Doing::VotesNo,
-        _ if facts.lineage.has_ended(id) => return Doing::Lags(id),
-        Stage::SplitEntering(_) | Stage::SplitLeaving(_) => {
-            if let Some(doing) = planned(facts, cluster, nodes) {
-                return doing;
-            }
-        }
-        Stage::MergePrepared(plan) if plan.coordinator != id => {
-            let coordinator = facts.cluster(plan.coordinator).and_then(|it| facts.node(it.leader?)?.node);
-            let counts = coordinator.filter(|it| matches!(it.configuration().stage, Stage::MergePrepared(_)));
-            let is_sent = |flight: &&Flight| {
-                flight.fate == Fate::Arrives && Glyph::of(&flight.cargo) == Glyph::MergeYes
-            };
-            let is_coming = !has_promised(facts, cluster) || facts.flights.iter().any(is_sent);
-            if serves && is_coming && counts.is_some_and(|it| !yes_votes(it).contains(&id)) {
-                return Doing::VotesYes;
-            }
-            return Doing::WaitsFor { cluster: plan.coordinator, serves };
-        }
-        Stage::MergePrepared(_) if serves => return Doing::AsksToMerge,
-        _ => {}
+fn without_leader(facts: &Facts, cluster: &ClusterFacts) -> Doing {
+    let mut nodes = cluster.nodes.iter().filter_map(|node| facts.node(node));
+    if nodes.any(|node| matches!(node.standing, Standing::Candidate { .. })) {
+        Doing::LacksLeader
+    } else if facts.lineage.has_ended(cluster.id) {
+        Doing::Ends
+    } else if cluster.gathering.is_some() {
+        Doing::Collects
+    } else {
+        Doing::LacksLeader
     }
-    match situation {
-        _ if serves => Doing::Answers,
-        Situation::Powerless { is_heard: false, .. }
-        | Situation::Electing(_)
-        | Situation::Undecided(_)
-        | Situation::Leaderless { .. } => Doing::Elects,
-        _ => Doing::ClientsWait,
+}
+
+/// Whether the split of a cluster is certain: `C_joint` is committed. Without a leader, any node counts.
+#[must_use]
+pub fn has_agreed_to_split(facts: &Facts, cluster: &ClusterFacts) -> bool {
+    if facts.has_heirs(cluster.id) || matches!(cluster.configuration.stage, Stage::SplitLeaving(_)) {
+        return true;
+    }
+    let has_committed = |id| {
+        let Some(node) = facts.node(id).and_then(|node| node.node) else { return false };
+        matches!(node.committed_configuration().stage, Stage::SplitEntering(_) | Stage::SplitLeaving(_))
+    };
+    match cluster.leader {
+        Some(leader) => has_committed(leader),
+        None => cluster.nodes.iter().any(has_committed),
     }
 }
 
@@ -122,24 +119,6 @@ pub fn has_promised(facts: &Facts, cluster: &ClusterFacts) -> bool {
     let logs = cluster.nodes.iter().filter_map(|node| Some(facts.node(node)?.log));
     let mut open = logs.flat_map(|log| log.slice(committed + 1, log.last().index));
     !open.any(|entry| matches!(entry.config(), Some(ConfigEntry::MergePrepare(_))))
-}
-
-/// What a future subcluster must do before the cluster can split.
-fn planned(facts: &Facts, cluster: &ClusterFacts, nodes: &NodeSet) -> Option<Doing> {
-    let leader = cluster.leader.and_then(|leader| facts.node(leader)?.node);
-    // Some nodes may not know the plan yet.
-
-    let running = || cluster.nodes.iter().filter_map(|node| facts.node(node)?.node);
-    let speaker = leader.or_else(|| running().find(|node| splits(node)))?;
-    let counted = waiting_for(facts, cluster.id).map(|waiting| waiting.tallies).unwrap_or_default();
-    let tally = counted.iter().find(|tally| tally.of == *nodes);
-    let given = tally.map_or(0, |tally| tally.have.len());
-    if let (Some(leader), Stage::SplitLeaving(_), Some(_)) = (leader, &cluster.configuration.stage, tally)
-        && nodes.contains(leader.id())
-    {
-        return Some(Doing::Stores { given, of: nodes.len() });
-    }
-    speaker.election_quorum().0.iter().any(|count| count.of == *nodes).then_some(Doing::Joint)
 }
 
 fn splits(node: &Node) -> bool {

@@ -2,7 +2,7 @@
 
 use recraft_sim::code_of_choice;
 
-use super::{Beat, Says, Script, Shown};
+use super::{Beat, Piece, Says, Script, Shown};
 
 /// A kind of mark that can wait until a caption names it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -95,11 +95,20 @@ pub struct Cue {
     pub shown: Kinds,
     /// The kinds of marks that are there at some step. They keep their room, so that the nodes need not move.
     pub used: Kinds,
+    /// Whether the text calls a cluster by its name. Then even a plain Raft cluster needs a title.
+    pub writes_cluster_name: bool,
 }
 
 impl Default for Cue {
     fn default() -> Self {
-        Self { named: Vec::new(), dims: false, pointed: None, shown: Kinds::ALL, used: Kinds::ALL }
+        Self {
+            named: Vec::new(),
+            dims: false,
+            pointed: None,
+            shown: Kinds::ALL,
+            used: Kinds::ALL,
+            writes_cluster_name: false,
+        }
     }
 }
 
@@ -150,6 +159,7 @@ impl Script {
             pointed: None,
             shown: self.kinds_at(place),
             used,
+            writes_cluster_name: caption.is_some_and(writes_cluster_name),
         }
     }
 
@@ -182,6 +192,12 @@ impl Script {
         let named = beat.named().into_iter().filter_map(Shown::kind);
         named.chain(kept.iter().copied()).collect()
     }
+}
+
+fn writes_cluster_name(beat: &Beat) -> bool {
+    let is_name =
+        |piece: &Piece| matches!(piece.names, Some(Shown::Cluster(id)) if piece.text == id.to_string());
+    beat.pieces().iter().any(is_name)
 }
 
 code_of_choice!(Marks { 0 => All, 1 => Named(kept) });

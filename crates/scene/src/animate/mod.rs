@@ -211,7 +211,6 @@ fn identity(mark: &Mark) -> (String, Point) {
     match mark {
         Mark::Hull(hull) => (format!("hull {}", hull.cluster), Point::default()),
         Mark::Board(mark) => mark.identity(),
-        Mark::Remnant(remnant) => (format!("remnant {}", remnant.node), remnant.frame.centre()),
         Mark::Ballots(it) => {
             (format!("ballots {} {}", it.cluster, it.candidate.map_or(0, |node| node.0)), Point::default())
         }

@@ -3,7 +3,7 @@
 use recraft_protocol::types::NodeId;
 use recraft_words::t;
 
-use crate::contour::Contour;
+use crate::contour::rounded;
 use crate::geometry::{Point, Rect, pt};
 use crate::palette::{Ink, Tone};
 use crate::scene::{Align, BOLD, Band, BoardMark, Cut, Hull, Mark, Scene, Seam, Symbol, Words};
@@ -77,13 +77,12 @@ impl PlacedBoard<'_> {
         let own = Some(Target::Cluster(group.name.cluster));
         Mark::Hull(Hull {
             cluster: group.name.cluster,
-            outline: Contour::plate(frame.grown(-1.0), 0.7 * self.grid.letters, [1.0; 4]).outline(),
+            outline: rounded(&frame.grown(-1.0).corners(), 0.7 * self.grid.letters),
             hue: group.name.hue,
             idle: Vec::new(),
             selected: self.view.selection == own,
             hovered: self.view.hover == own,
             sealed: false,
-            gathering: false,
         })
     }
 

@@ -32,7 +32,7 @@ struct Speaker {
 
 pub(super) fn clients(subject: &Subject, view: &View, motion: &Motion, placer: &mut Placer) {
     let places = motion.seen();
-    let groups = subject.groups(motion.have_parted());
+    let groups = &subject.groups;
     let mut speeches = subject.clients.iter().filter_map(|client| client.speech.as_ref());
     let has_times = speeches.any(|speech| speech.waited_us.is_some());
     for seat in &places.seats {

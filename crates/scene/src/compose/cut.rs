@@ -5,10 +5,10 @@ use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 
 use crate::geometry::{Point, Rect, pt};
 use crate::motion::Motion;
-use crate::scene::{Cut, CutRing, Mark, Scene};
+use crate::scene::{Cut, CutRing, Mark, Scene, Title};
 use crate::subject::Subject;
 
-use super::parting::{Line, Parting, Site, outside};
+use super::parting::{Line, Parting, Site, Tile, outside};
 
 /// The smallest distance between a cut and the middle of a node, in radii.
 const CLEAR: f32 = 1.2;
@@ -42,9 +42,7 @@ impl Division {
         let others = sides.iter().filter(|side| !is_alone(side)).enumerate();
         let sites: Vec<(NodeId, Site)> = others.flat_map(place).collect();
         let count = sites.iter().map(|(_, site)| site.side).max().unwrap_or(0) + 1;
-        let parting = (count > 1).then(|| {
-            Parting::of(sites.iter().map(|(_, site)| *site).collect(), &motion.drawn(), CLEAR * unit)
-        });
+        let parting = (count > 1).then(|| parting(subject, motion, &sites, CLEAR * unit));
         Some(Self { alone, parting, sites })
     }
 
@@ -60,6 +58,37 @@ impl Division {
     }
 }
 
+/// The lines between the sides. Among blocks, they run between the rooms of the nodes where they can, like the outlines.
+fn parting(subject: &Subject, motion: &Motion, sites: &[(NodeId, Site)], clear: f32) -> Parting {
+    let drawn = motion.drawn();
+    let free = Parting::of(sites.iter().map(|(_, site)| *site).collect(), &drawn, clear);
+    let tile = |frame: &Rect| {
+        // A node that is cut off alone has no site, and its tile goes to a neighbour.
+        let distance =
+            |site: &Site| if frame.holds(site.at) { 0.0 } else { site.at.distance(frame.centre()) };
+        let nearest =
+            sites.iter().map(|(_, site)| site).min_by(|a, b| distance(a).total_cmp(&distance(b)))?;
+        Some(Tile { frame: *frame, side: nearest.side })
+    };
+    let tiles: Vec<Tile> = motion.seen().tiles.iter().filter_map(tile).collect();
+    // Spare nodes have no tile.
+    let has_tile = |side: usize| tiles.iter().any(|tile| tile.side == side);
+    if !sites.iter().all(|(_, site)| has_tile(site.side)) {
+        return free;
+    }
+    let cluster = |node: NodeId| subject.node(node).and_then(|node| node.member_of);
+    let divides_a_cluster = sites.iter().any(|(node, site)| {
+        sites.iter().any(|(other, its)| its.side != site.side && cluster(*other) == cluster(*node))
+    });
+    let tiled = Parting::Tiled(tiles);
+    let is_straight = tiled.lines(Rect::default()).len() == 1;
+    if !divides_a_cluster || matches!(free, Parting::Between(_)) || (is_straight && drawn.is_empty()) {
+        tiled
+    } else {
+        free
+    }
+}
+
 /// The parts of a cluster's hull that have no quorum.
 pub(super) fn idle(
     subject: &Subject,
@@ -68,6 +97,11 @@ pub(super) fn idle(
     division: Option<&Division>,
 ) -> Vec<Vec<Point>> {
     let sides = subject.without_quorum(cluster);
+    let mut members = subject.nodes.iter().filter(|node| node.member_of == Some(cluster));
+    if subject.has_titles() && members.all(|node| sides.iter().any(|side| side.contains(node.id))) {
+        // Its status says so, and its colour must still tell it from the other clusters.
+        return Vec::new();
+    }
     match division {
         None if sides.is_empty() => Vec::new(),
         None => vec![outline.to_vec()],
@@ -88,11 +122,11 @@ pub(super) fn cut(subject: &Subject, motion: &Motion, division: Option<&Division
     };
     let rings: Vec<CutRing> = division.alone.iter().filter_map(ring).collect();
     // The lines do not cross the key line.
-    let beyond = if motion.seen().head.total() > 0.0 { 0.0 } else { 0.6 * scene.unit };
+    let beyond = if motion.seen().head.total() > 0.0 { 0.0 } else { 6.0 };
     let lines =
         division.parting.as_ref().map_or_else(Vec::new, |parting| parting.lines(frame(scene, beyond)));
     if !lines.is_empty() || !rings.is_empty() {
-        scene.marks.push(Mark::Cut(Cut { lines, rings, width: (0.056 * scene.unit).max(2.5) }));
+        scene.marks.push(Mark::Cut(Cut { lines, rings, width: (0.05 * scene.unit).max(2.5) }));
     }
 }
 
@@ -108,7 +142,7 @@ fn frame(scene: &Scene, beyond: f32) -> Rect {
 /// Interrupts the lines of cuts where they would cross words.
 pub(super) fn avoid_words(scene: &mut Scene) {
     let words: Vec<Rect> = (scene.words().map(|words| words.bounds().grown(5.0)))
-        .chain(scene.titles().map(|title| title.room().grown(3.0)))
+        .chain(scene.titles().flat_map(Title::areas).map(|area| area.grown(3.0)))
         .chain(scene.marks.iter().filter_map(|mark| match mark {
             Mark::Pips(pips) => Some(pips.bounds().grown(3.0)),
             _ => None,

@@ -1,44 +1,28 @@
-//! Draws what is above the hulls: the key line with the data, and below it the row of clients and states. A single
-//! cluster has a key line as soon as a client asks for a key.
-
-use std::mem::discriminant;
+//! Draws the key line above the outlines, with the data. A single cluster has a key line as soon as a client asks for a key.
 
 use recraft_protocol::keys::{KeyRange, KeyRanges};
-use recraft_telling::doing::Doing;
 use recraft_words::{t, tn};
 
-use crate::geometry::{Point, Rect, pt};
-use crate::layout::{Head, Home, LEAST_LETTERS, SMALL, is_wide};
+use crate::geometry::{Rect, pt};
+use crate::layout::{Head, Home, SMALL, is_wide};
 use crate::motion::Motion;
-use crate::palette::{Ink, Tone};
-use crate::scene::{KeyGrip, KeyThing, Keys, Mark, Mood, Scene, State, Title, Words};
+use crate::palette::Ink;
+use crate::scene::{KeyGrip, KeyThing, Keys, Mark, Scene, Words};
 use crate::subject::{Group, KeyValue, Role, Service, Subject};
 use crate::text::width;
 use crate::view::{Grip, View};
 
-use super::bridge::common;
-
-/// The text size of the row of states, relative to its height.
-const STATE_TEXT: f32 = 0.45;
 /// A longer key is shortened, so that it leaves room for others. Relative to the text size.
 const KEY_EMS: f32 = 8.0;
 
-pub(super) fn key_lines_and_titles(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
+pub(super) fn key_line(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
     if !subject.has_key_line() {
         return;
     }
     let places = motion.seen();
-    let header = Header {
-        subject,
-        view,
-        groups: subject.groups(motion.have_parted()),
-        homes: &places.homes,
-        head: places.head,
-    };
-    for place in 0..header.groups.len().min(header.homes.len()) {
-        scene.marks.push(Mark::Keys(header.piece(place)));
-        header.add_title(place, scene);
-    }
+    let header = Header { subject, view, groups: &subject.groups, homes: &places.homes, head: places.head };
+    let pieces = (0..header.groups.len().min(header.homes.len())).filter_map(|place| header.piece(place));
+    scene.marks.extend(pieces.map(Mark::Keys));
 }
 
 /// The groups with their places. A group and its home have the same place in their lists.
@@ -51,73 +35,47 @@ struct Header<'a> {
 }
 
 impl Header<'_> {
-    /// Whether there has always been only one cluster, as in plain Raft.
-    const fn is_plain(&self) -> bool {
-        self.groups.len() == 1 && !self.subject.is_titled
-    }
-
-    /// The area that the key line and the title of a group span. A single cluster has the whole width of its part of the
-    /// stage.
-    fn frame(&self, place: usize) -> Rect {
-        let home = &self.homes[place];
-        if home.contour.bend.x > 0.0 { home.cell } else { home.contour.frame }
-    }
-
     fn are_in_one_row(&self, one: usize, other: usize) -> bool {
         self.homes.get(other).is_some_and(|home| home.cell.y == self.homes[one].cell.y)
     }
 
     /// The room for a piece of the key line. Neighbours in a row meet in the middle between their hulls.
     fn room_on_key_line(&self, place: usize) -> Rect {
-        if self.groups[place].keys.is_none() {
-            // Pieces that touch would say that their keys do.
-            return Rect { h: self.head.key, ..self.homes[place].cell };
-        }
-        let own = self.frame(place);
+        let own = self.homes[place].cell;
         let (mut left, mut right) = (own.x, own.right());
         if place > 0 && self.are_in_one_row(place, place - 1) {
-            left = f32::midpoint(left, self.frame(place - 1).right());
+            left = f32::midpoint(left, self.homes[place - 1].cell.right());
         }
         if self.are_in_one_row(place, place + 1) {
-            right = f32::midpoint(right, self.frame(place + 1).x);
+            right = f32::midpoint(right, self.homes[place + 1].cell.x);
         }
-        Rect::new(left, self.homes[place].cell.y, (right - left).max(0.0), self.head.key)
+        Rect::new(left, self.homes[place].cell.y, (right - left).max(0.0), self.head.key - Head::KEY_GAP)
     }
 
-    /// The piece of the key line above a group. If its keys are unknown, it has only the name of the cluster.
-    fn piece(&self, place: usize) -> Keys {
-        let subject = self.subject;
+    /// The piece of the key line above a group. Its colour tells the cluster, so it does not repeat the title.
+    fn piece(&self, place: usize) -> Option<Keys> {
         let group = &self.groups[place];
-        // In a merge, a group keeps its place when its nodes have moved on.
-        let named = if group.is_future { group.nodes.shell } else { group.nodes.cluster.max(group.resident) };
-        let frame = self.room_on_key_line(place);
-        let mut piece = Keys::named(group.resident, frame, subject.name(named), subject.hue(named));
-        let (Some(ranges), Some(service)) = (&group.keys, &group.service) else { return piece };
-
+        let (ranges, service) = (group.keys.as_ref()?, group.service.as_ref()?);
         let borders = self.borders(place);
+        let name = if let Some(part) = group.proposed {
+            let cluster = self.subject.name(group.nodes.cluster);
+            tn!(part.members, "{cluster}: {count} node", "{cluster}: {count} nodes", cluster)
+        } else if !borders.tell_its_keys {
+            ranges.to_string()
+        } else if place == 0 {
+            t!("keys").to_owned()
+        } else {
+            String::new()
+        };
+        let hue =
+            self.subject.hue(if group.proposed.is_some() { group.nodes.cluster } else { service.cluster });
+        let mut piece = Keys::named(service.cluster, self.room_on_key_line(place), name, hue);
         piece.planned = group.is_future;
         piece.served = service.is_served;
         piece.from = borders.from.cloned();
-        if group.is_future && piece.from.is_some() {
-            // The piece before has the name of the old cluster, which still owns both.
-            piece.name.clear();
-        } else if self.is_plain() {
-            if !group.is_future {
-                piece.name = t!("keys").to_owned();
-            }
-        } else if let Some(epoch) = subject.epoch(named) {
-            let dated = format!("{} \u{b7} {}", piece.name, t!("epoch {epoch}", epoch));
-            if width(&dated, piece.size) < 0.5 * frame.w {
-                piece.name = dated;
-            }
-        }
-        let with_keys = format!("{}: {ranges}", piece.name);
-        if !borders.tell_its_keys && !group.is_future && width(&with_keys, piece.size) < frame.w {
-            piece.name = with_keys;
-        }
         piece.grip = grip(self.view, group, &piece);
         add_values(&mut piece, service);
-        piece
+        Some(piece)
     }
 
     fn borders(&self, place: usize) -> Borders<'_> {
@@ -135,81 +93,6 @@ impl Header<'_> {
             single(place + 1).is_some_and(|after| touches(own, after))
         };
         Borders { from: continues.then_some(&own.start), tell_its_keys: is_start_clear && is_end_clear }
-    }
-
-    /// The width for a title. Groups beside each other that do the same thing say it with the same words, so the narrowest of
-    /// them counts.
-    fn common_room(&self, place: usize) -> f32 {
-        let kind = |place: usize| Some(discriminant(&self.groups.get(place)?.service.as_ref()?.doing));
-        let is_alike = |other: &usize| self.are_in_one_row(place, *other) && kind(*other) == kind(place);
-        (0..self.homes.len()).filter(is_alike).map(|other| self.frame(other).w).fold(f32::MAX, f32::min)
-    }
-
-    fn add_title(&self, place: usize, scene: &mut Scene) {
-        let Self { subject, view, head, .. } = *self;
-        let group = &self.groups[place];
-        let home = &self.homes[place];
-        let Some(service) = &group.service else { return };
-        // The badge of the joint phase speaks for all subclusters.
-        if self.is_plain() || (service.doing == Doing::Joint && group.proposed.is_none()) {
-            return;
-        }
-        let frame = self.frame(place);
-        let (left, right) = (frame.x.max(0.0), frame.right().min(view.width));
-        // A hull that touches the one above it begins higher.
-        let top = home.contour.frame.y.max(home.cell.y + head.total());
-        let bottom = home.contour.frame.bottom();
-        if left >= right || bottom < 0.0 || top > view.height {
-            return;
-        }
-        let plain = Title {
-            cluster: service.cluster,
-            at: pt(f32::midpoint(left, right), top - 0.5 * head.state),
-            name: subject.name(service.cluster),
-            epoch: t!("epoch {epoch}", epoch = subject.epoch(service.cluster).unwrap_or(0)),
-            state: None,
-            hue: subject.hue(service.cluster),
-            size: (STATE_TEXT * head.state).max(LEAST_LETTERS),
-        };
-        if plain.room().y < -0.5 * plain.size {
-            // The title is outside the visible part. If enough of the cluster is visible, write its name at the edge.
-            if (bottom.min(view.height) - top.max(0.0)) > 0.4 * (bottom - top) {
-                scene.marks.push(Mark::Words(at_upper_edge(&plain)));
-            }
-            return;
-        }
-
-        // The title stands beside the clients.
-        let speaking = scene.clients().filter(|client| (client.at.y - plain.at.y).abs() < 0.5 * head.state);
-        let here = speaking.filter(|client| (left..right).contains(&client.at.x));
-        let end_of_clients = here.map(|client| client.area().right()).reduce(f32::max);
-        let room = match end_of_clients {
-            Some(end) => right - end,
-            None => self.common_room(place).min(right - left),
-        };
-        let mut title = fitted(plain, self.states(group, service), subject.hue(group.nodes.cluster), room);
-        if let Some(end) = end_of_clients {
-            if title.room().w <= room {
-                title.at.x = title.at.x.max(end + title.room().w / 2.0);
-            } else {
-                // Below a group comes the key line of the next row.
-                let next_row = self.homes.iter().map(|other| other.cell.y).find(|&y| y > home.cell.y);
-                title.at =
-                    free_place(&title, home.contour.frame, top, next_row.unwrap_or(view.height), view, scene);
-            }
-        }
-        scene.marks.push(Mark::Title(title));
-    }
-
-    /// The ways to say what a group does, the longest first.
-    fn states(&self, group: &Group, service: &Service) -> Vec<State> {
-        if let Some(part) = group.proposed {
-            let cluster = self.subject.name(group.nodes.cluster);
-            let text = tn!(part.members, "{cluster}: {count} node", "{cluster}: {count} nodes", cluster);
-            return vec![State { text, votes: None, mood: Mood::Plans }];
-        }
-        let doing = &service.doing;
-        doing.texts().into_iter().map(|text| State { text, votes: votes(doing), mood: mood(doing) }).collect()
     }
 }
 
@@ -251,69 +134,6 @@ fn add_values(piece: &mut Keys, service: &Service) {
         aside: 0.0,
     };
     piece.things = shown.into_iter().map(thing).collect();
-}
-
-const fn mood(doing: &Doing) -> Mood {
-    match doing {
-        Doing::Hidden | Doing::Answers => Mood::Serves,
-        Doing::Elects | Doing::ClientsWait | Doing::Lags(_) => Mood::Waits,
-        Doing::Joint
-        | Doing::VotesYes
-        | Doing::AsksToMerge
-        | Doing::Stores { .. }
-        | Doing::WaitsFor { .. }
-        | Doing::VotesNo => Mood::Plans,
-    }
-}
-
-/// The votes or copies of a group: how many there are, and of how many nodes.
-const fn votes(doing: &Doing) -> Option<(usize, usize)> {
-    match *doing {
-        Doing::Stores { given, of } => Some((given, of)),
-        _ => None,
-    }
-}
-
-/// The title with the longest state that has room, in this hue. A state is never left out, but a name is.
-fn fitted(plain: Title, states: Vec<State>, hue: u16, room: f32) -> Title {
-    let mut shortest = None;
-    for state in states {
-        let title = Title { state: Some(state), hue, ..plain.clone() };
-        if title.room().w <= room {
-            return title;
-        }
-        shortest = Some(title);
-    }
-    match shortest {
-        Some(title) => title.without_votes(),
-        None if plain.room().w <= room => plain,
-        None => Title { name: String::new(), ..plain },
-    }
-}
-
-fn at_upper_edge(title: &Title) -> Words {
-    let ink = Ink::cluster(title.hue, 2, Tone::Word);
-    let words = Words::new(title.words(), pt(title.at.x, 1.3 * title.size), title.size, ink);
-    Words { bold: true, ground: true, about: Some(title.cluster), ..words }
-}
-
-/// The place for a title along the upper or the lower edge of its hull that covers the nodes least.
-fn free_place(title: &Title, hull: Rect, top: f32, floor: f32, view: &View, scene: &Scene) -> Point {
-    let (wide, high) = view.covered.corner;
-    let tools = Rect::new(view.width - wide, view.height - high, wide, high);
-    let own = title.room();
-    let nodes = scene.marks.iter().filter_map(Mark::node_area);
-    let half = pt(own.w / 2.0, own.h / 2.0);
-    let edge = (half.x + title.size).min(hull.w / 2.0);
-    let rows = [top + half.y, hull.bottom() - half.y, (hull.bottom() + half.y).min(floor - half.y)];
-    let columns = [hull.centre().x, hull.right() - edge, hull.x + edge];
-    let covered = |at: &Point| {
-        let frame = Rect { x: at.x - half.x, y: at.y - half.y, ..own };
-        let keys = scene.keys().map(|keys| keys.frame);
-        nodes.clone().chain(keys).chain([tools]).map(|other| common(&other, &frame)).sum::<f32>()
-    };
-    let places = rows.into_iter().flat_map(|y| columns.map(|x| pt(x, y)));
-    places.min_by(|a, b| covered(a).total_cmp(&covered(b))).unwrap_or(title.at)
 }
 
 /// A name for the spare nodes.

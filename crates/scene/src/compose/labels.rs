@@ -22,6 +22,7 @@ pub(super) enum Rank {
     Harm,
     /// The caption names it.
     Named,
+    /// It is never dropped either, because nothing else names a cluster.
     Title,
     Status,
     Client,
@@ -64,7 +65,7 @@ fn choose(Label { rank, mut choices }: Label, space: &Space) -> Option<Mark> {
     if let Some(free) = choices.iter().position(is_free) {
         return Some(choices.swap_remove(free));
     }
-    if rank != Rank::Harm {
+    if !matches!(rank, Rank::Harm | Rank::Title) {
         return None;
     }
     let covered = |mark: &Mark| mark.areas().iter().map(|area| space.covered_by(area)).sum::<f32>();

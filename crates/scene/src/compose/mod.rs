@@ -25,8 +25,8 @@ mod nodes;
 mod parting;
 mod pointers;
 mod regions;
-mod remnants;
 mod space;
+mod titles;
 mod traces;
 mod trays;
 mod ways;
@@ -108,7 +108,6 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     let mut placer = Placer::default();
     let division = cut::Division::of(subject, motion, scene.unit);
     hulls::hulls(subject, view, motion, division.as_ref(), &mut scene);
-    remnants::remnants(subject, motion, &mut scene);
     regions::columns(subject, motion, &mut scene);
     cut::cut(subject, motion, division.as_ref(), &mut scene);
     lines::follows(subject, motion, &mut scene);
@@ -121,9 +120,9 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     clients::clients(subject, view, motion, &mut placer);
     flights::flights(subject, view, motion, &mut scene);
     scene.sink_messages();
-    headers::key_lines_and_titles(subject, view, motion, &mut scene);
-    // In columns, a bridge stands between the titles. In rows, it stands on the key line of the lower cluster.
-    bridge::bridges(subject, motion, &mut scene);
+    headers::key_line(subject, view, motion, &mut scene);
+    titles::titles(subject, view, motion.seen(), &mut placer);
+    bridge::bridges(subject, motion.seen(), &mut placer);
     headers::title_of_spares(subject, view, motion, &mut scene);
     regions::names(subject, motion, &mut scene);
     ballots::ballots(subject, motion, &mut scene, &mut placer);

@@ -2,11 +2,11 @@
 //!
 //! If a straight line can separate two groups, the best line is the one that is farthest from both.
 //! Otherwise, the border is half-way between the nodes of different groups: the edges of a Voronoi diagram.
-//! So any groups can be separated.
+//! So any groups can be separated. Nodes that stand in blocks have tiles, and a border can follow their edges.
 
 use std::f32::consts::PI;
 
-use crate::geometry::{Point, Rect, limited};
+use crate::geometry::{Point, Rect, limited, pt};
 
 /// The number of directions that are tried for a straight line.
 const DIRECTIONS: u32 = 48;
@@ -21,11 +21,19 @@ pub(super) struct Site {
     pub(super) side: usize,
 }
 
+/// The share of the stage that a node has, and the number of its group.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Tile {
+    pub(super) frame: Rect,
+    pub(super) side: usize,
+}
+
 #[derive(Clone, Debug)]
 pub(super) enum Parting {
     Straight(Vec<Line>),
     /// The border is half-way between the nodes of different groups.
     Between(Vec<Site>),
+    Tiled(Vec<Tile>),
 }
 
 impl Parting {
@@ -44,6 +52,7 @@ impl Parting {
                 lines.iter().filter_map(|&line| inside(whole(line), &frame.corners())).collect()
             }
             Self::Between(sites) => borders(sites, frame),
+            Self::Tiled(tiles) => common_edges(tiles),
         }
     }
 
@@ -70,8 +79,47 @@ impl Parting {
                 };
                 group.iter().map(cell).filter(|cell| cell.len() > 2).collect()
             }
+            Self::Tiled(tiles) => {
+                let own =
+                    tiles.iter().filter(|tile| group.first().is_some_and(|site| site.side == tile.side));
+                let part = |tile: &Tile| {
+                    edges(&tile.frame.corners())
+                        .fold(outline.to_vec(), |part, (at, inwards)| clipped(&part, at, inwards))
+                };
+                own.map(part).filter(|part| part.len() > 2).collect()
+            }
         }
     }
+}
+
+/// The edges at which tiles of different groups touch. Edges that continue each other are one line.
+fn common_edges(tiles: &[Tile]) -> Vec<Line> {
+    let mut pieces: Vec<Line> = Vec::new();
+    for one in tiles {
+        for other in tiles.iter().filter(|other| other.side != one.side) {
+            let (a, b) = (one.frame, other.frame);
+            let from = pt(a.x.max(b.x), a.y.max(b.y));
+            let to = pt(a.right().min(b.right()), a.bottom().min(b.bottom()));
+            if (a.right() - b.x).abs() < 1.0 && to.y > from.y + 1.0 {
+                pieces.push((from, pt(from.x, to.y)));
+            } else if (a.bottom() - b.y).abs() < 1.0 && to.x > from.x + 1.0 {
+                pieces.push((from, pt(to.x, from.y)));
+            }
+        }
+    }
+    pieces.sort_by(|a, b| (a.0.x + a.0.y).total_cmp(&(b.0.x + b.0.y)));
+    let is_upright = |line: &Line| (line.1.x - line.0.x).abs() < 1.0;
+    let mut lines: Vec<Line> = Vec::new();
+    for piece in pieces {
+        match lines
+            .iter_mut()
+            .find(|line| line.1.distance(piece.0) < 1.0 && is_upright(line) == is_upright(&piece))
+        {
+            Some(line) => line.1 = piece.1,
+            None => lines.push(piece),
+        }
+    }
+    lines
 }
 
 /// The part of a convex outline on one side of a line. The line goes through `from`, and is perpendicular to
@@ -219,7 +267,6 @@ fn border(sites: &[Site], (i, a): (usize, Point), (j, b): (usize, Point), stage:
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::geometry::pt;
 
     /// n1 and n2 are at the top, n3 and n4 at the bottom.
     fn square(sides: [usize; 4]) -> Vec<Site> {

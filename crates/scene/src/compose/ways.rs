@@ -8,8 +8,9 @@ use crate::layout::Spot;
 const NODES_MAX: usize = 12;
 /// The distance between a way and the middle of a node, in radii.
 const CLEAR: f32 = 1.08;
-/// By how much a way may bend more or less, in radii.
-const BENDS: [f32; 13] = [0.0, 0.4, -0.4, 0.8, -0.8, 1.2, -1.2, 1.6, -1.6, 2.0, -2.0, 2.5, -2.5];
+/// A way may bend more or less in steps of this size, in radii, and by this many steps to each side.
+const BEND: f32 = 0.2;
+const BENDS_MAX: u8 = 18;
 
 /// The bow nearest to `wished` with which the way between two points touches none of the other nodes.
 pub(super) fn clear_bow(from: Point, to: Point, wished: f32, nodes: &[Spot]) -> f32 {
@@ -29,5 +30,6 @@ pub(super) fn clear_bow(from: Point, to: Point, wished: f32, nodes: &[Spot]) -> 
             is_end || !(0.0..1.0).contains(&share) || aside.abs() >= CLEAR * node.radius * slope.hypot(1.0)
         })
     };
-    BENDS.into_iter().map(|bend| wished + bend * radius).find(is_clear).unwrap_or(wished)
+    let bends = (0..=BENDS_MAX).flat_map(|steps| [BEND, -BEND].map(|bend| bend * f32::from(steps)));
+    bends.skip(1).map(|bend| wished + bend * radius).find(is_clear).unwrap_or(wished)
 }

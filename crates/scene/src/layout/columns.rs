@@ -3,29 +3,39 @@
 //!
 //! All places are the same before and after clusters part or join. Only the outlines are different.
 
-use crate::contour::Contour;
-use crate::geometry::{Point, Rect, limited, pt};
+use crate::geometry::{Point, Rect, pt};
 
 use super::groups::{Block, NodeGroup};
-use super::{Home, Joins, Places, Reach, Spot};
+use super::{Home, Places, Reach, Spot};
 
 /// The room for columns, and the sizes that they need.
+#[derive(Clone, Copy)]
 pub(super) struct Columns {
     pub(super) area: Rect,
     /// Whether two blocks are always above each other. Otherwise they could turn whenever the stage changes its height a
     /// little: for the preview of a split, and again after it.
     pub(super) stacks: bool,
-    /// The distance between hulls.
-    pub(super) gap: f32,
-    /// The height of the key line and of the row of states, above each hull.
+    pub(super) spacing: Spacing,
+    /// The height of the key line and of the row of clients, above each block.
     pub(super) head: f32,
-    /// The height of the caption below each hull.
+    /// The height of the caption below each block.
     pub(super) foot: f32,
-    /// The distance between a hull and the area of its nodes.
+    /// The distance between the sides of a block and the area of its nodes.
     pub(super) margin: f32,
     /// The largest radius of a node's ring.
     pub(super) most: f32,
     pub(super) reach: Reach,
+}
+
+/// The free room around the nodes.
+#[derive(Clone, Copy)]
+pub(super) struct Spacing {
+    /// The distances between blocks side by side, and above each other. The arrow of a merge is there.
+    pub(super) gap: Point,
+    /// The height for the title, above the nodes.
+    pub(super) title: f32,
+    /// The height below the nodes, in which the outline of another cluster can pass.
+    pub(super) lane: f32,
 }
 
 /// Half the width of a long log with the dots before it, in radii.
@@ -34,10 +44,13 @@ const LOG: f32 = 1.45;
 const ASIDE: f32 = 0.75;
 /// The same distance in a wide column, as a share of its width.
 const ASIDE_WIDE: f32 = 0.17;
-/// The radius of a hull's corners, as a share of its shorter side.
-const CORNER: f32 = 0.22;
+/// How far each second node of a single row is below its neighbours, in radii. Less than the least would look like a mistake.
+const STAGGER: f32 = 2.7;
+const LEAST_STAGGER: f32 = 0.8;
 /// One row is easier to read. So use more rows only if the nodes become clearly larger.
 const WORTH_A_ROW: f32 = 1.08;
+/// On a narrow stage, only a block that has a whole row has room for its title. That is worth smaller nodes.
+const WORTH_A_STACK: f32 = 0.8;
 
 /// The part of the stage that belongs to a block.
 #[derive(Clone, Copy, Debug)]
@@ -58,30 +71,40 @@ impl Columns {
             if !are_apart(&cells) {
                 continue;
             }
-            let blocks = groups.iter().zip(&cells).flat_map(|(group, own)| group.blocks.iter().zip(own));
-            let radius = blocks
-                .map(|(block, cell)| self.arranged(block.nodes.len(), self.field(cell)).0)
+            let seated = groups.iter().zip(&cells).flat_map(|(group, own)| group.blocks.iter().zip(own));
+            let radius = seated
+                .map(|(block, cell)| self.largest(block.nodes.len(), self.field(cell)))
                 .fold(self.most, f32::min);
-            if radius > best.0 * WORTH_A_ROW {
+            let worth = if self.stacks && rows == blocks { WORTH_A_STACK } else { WORTH_A_ROW };
+            if radius > best.0 * worth {
                 best = (radius, cells);
             }
         }
         let (radius, cells) = best;
-        let mut places = Places { radius, ..Places::default() };
+        let Spacing { title, lane, .. } = self.spacing;
+        let corner = (0.72 * radius).min(2.0 * lane + 6.0);
+        let mut places = Places { radius, title_band: title, corner, ..Places::default() };
         let blocks = groups.iter().zip(&cells).flat_map(|(group, own)| group.blocks.iter().zip(own));
         for (number, (block, cell)) in blocks.enumerate() {
             let seats = self.seats(block.nodes.len(), self.field(cell), radius, number % 2 == 1);
-            let seats = self.nearest(block, seats);
+            // A straight row is read from left to right.
+            let is_straight = seats.iter().all(|seat| seat.y == seats[0].y);
+            let seats = if is_straight { seats } else { self.nearest(block, seats) };
             let spot = |(&node, at)| Spot { node, at, radius };
             places.spots.extend(block.nodes.iter().zip(seats).map(spot));
+            places.blocks.push(self.frame(cell.room));
         }
-        places.homes = (0..cells.len()).map(|place| self.home(groups, &cells, place)).collect();
+        for (group, own) in groups.iter().zip(&cells) {
+            let cell = own.iter().map(|cell| cell.room).reduce(|a, b| a.joined(&b)).unwrap_or_default();
+            places.homes.push(Home { cluster: group.cluster, cell, frame: self.frame(cell), is_oval: false });
+        }
         places
     }
 
     /// Divides the area into rows, and the rows into cells. There is the same distance between all blocks.
     fn cells(&self, groups: &[NodeGroup], rows: usize) -> Vec<Vec<Cell>> {
-        let height = (self.area.h - self.gap * (rows as f32 - 1.0)) / rows as f32;
+        let gap = self.spacing.gap;
+        let height = (self.area.h - gap.y * (rows as f32 - 1.0)) / rows as f32;
         let blocks: Vec<&Block> = groups.iter().flat_map(|group| &group.blocks).collect();
         let mut rest = &blocks[..];
         let mut cells = Vec::with_capacity(blocks.len());
@@ -89,11 +112,11 @@ impl Columns {
             let (line, after) = rest.split_at(rest.len().div_ceil(rows - row));
             rest = after;
             let total: f32 = line.iter().map(|block| weight(block)).sum();
-            let wide = self.area.w - self.gap * (line.len() as f32 - 1.0);
-            let (mut x, y) = (self.area.x, self.area.y + row as f32 * (height + self.gap));
+            let wide = self.area.w - gap.x * (line.len() as f32 - 1.0);
+            let (mut x, y) = (self.area.x, self.area.y + row as f32 * (height + gap.y));
             for block in line {
                 let room = Rect::new(x, y, (wide * weight(block) / total).max(0.0), height.max(0.0));
-                x = room.right() + self.gap;
+                x = room.right() + gap.x;
                 cells.push(Cell { row, room });
             }
         }
@@ -101,36 +124,34 @@ impl Columns {
         groups.iter().map(|group| cells.by_ref().take(group.blocks.len()).collect()).collect()
     }
 
+    /// The part of a cell that is inside outlines.
+    fn frame(&self, cell: Rect) -> Rect {
+        Rect { y: cell.y + self.head, h: (cell.h - self.head - self.foot).max(0.0), ..cell }
+    }
+
     /// The area for the nodes of a cell.
     fn field(&self, cell: &Cell) -> Rect {
-        let room = cell.room;
-        let margin = self.margin;
-        let high = room.h - self.head - self.foot - 2.0 * margin;
-        Rect::new(
-            room.x + margin,
-            room.y + self.head + margin,
-            (room.w - 2.0 * margin).max(0.0),
-            high.max(0.0),
-        )
+        let frame = self.frame(cell.room);
+        let Spacing { title, lane, .. } = self.spacing;
+        let (w, h) = (frame.w - 2.0 * self.margin, frame.h - title - lane);
+        Rect::new(frame.x + self.margin, frame.y + title, w.max(0.0), h.max(0.0))
     }
 
-    /// The largest radius at which this number of nodes fits, and the number of rows that it needs.
-    fn arranged(&self, count: usize, field: Rect) -> (f32, usize) {
-        let with = |rows: usize| {
-            let wide = 2.0 * self.reach.side * count.div_ceil(rows) as f32;
-            let high = (self.reach.up + self.reach.down) * rows as f32;
-            ((field.w / wide).min(field.h / high), rows)
-        };
-        let larger = |best: (f32, usize), other: (f32, usize)| if other.0 > best.0 { other } else { best };
-        (1..=count.max(1)).map(with).fold((0.0, 1), larger)
+    /// The largest radius at which this number of nodes fits into so many rows.
+    fn radius_in(&self, rows: usize, count: usize, field: Rect) -> f32 {
+        let wide = 2.0 * self.reach.side * count.div_ceil(rows) as f32;
+        let high = (self.reach.up + self.reach.down) * rows as f32;
+        (field.w / wide).min(field.h / high)
     }
 
-    /// The places for nodes in rows. A single column is a zigzag. Neighbours are mirrored, so there is room for
-    /// a bridge between them.
+    fn largest(&self, count: usize, field: Rect) -> f32 {
+        (1..=count.max(1)).map(|rows| self.radius_in(rows, count, field)).fold(0.0, f32::max)
+    }
+
+    /// The places for nodes, in as few rows as possible. In one row, each node has a column of its own, for its ballot. A
+    /// single column is a zigzag, and its neighbours are mirrored.
     fn seats(&self, count: usize, field: Rect, radius: f32, mirrored: bool) -> Vec<Point> {
-        // In one row, the lines between the outer nodes would pass behind the others.
-        let has_two = field.h >= 2.0 * (self.reach.up + self.reach.down) * radius;
-        let rows = self.arranged(count, field).1.max(if count > 2 && has_two { 2 } else { 1 });
+        let rows = (1..=count).find(|&rows| self.radius_in(rows, count, field) >= radius).unwrap_or(1);
         let (across, down) = (field.w / count.div_ceil(rows).max(1) as f32, field.h / rows as f32);
         let lift = (self.reach.down - self.reach.up) * radius / 2.0;
         let room = (field.w / 2.0 - LOG * radius).max(0.0);
@@ -139,14 +160,18 @@ impl Columns {
         } else {
             0.0
         };
+        // In a straight row, the lines between the outer nodes must bend around the others.
+        let spare = field.h - (self.reach.up + self.reach.down) * radius;
+        let staggers = rows == 1 && count > 2 && !self.stacks && spare > LEAST_STAGGER * radius;
+        let stagger = if staggers { spare.min(STAGGER * radius) } else { 0.0 };
         let mut seats = Vec::with_capacity(count);
         for row in 0..rows {
             let here = (count - seats.len()).div_ceil(rows - row);
             let side = if (row % 2 == 1) == mirrored { -1.0 } else { 1.0 };
-            let y = field.y + down * (row as f32 + 0.5) - lift;
-            let middle = field.centre().x + side * aside;
+            let y = field.y + down * (row as f32 + 0.5) - lift - stagger / 2.0;
+            let left = field.centre().x + side * aside - (here as f32 - 1.0) / 2.0 * across;
             seats.extend(
-                (0..here).map(|place| pt(middle + (place as f32 - (here as f32 - 1.0) / 2.0) * across, y)),
+                (0..here).map(|place| pt(left + place as f32 * across, y + stagger * (place % 2) as f32)),
             );
         }
         seats
@@ -176,50 +201,6 @@ impl Columns {
             }
         }
         seats
-    }
-
-    /// The hull of a group. It touches its neighbours if they have a common shell.
-    fn home(&self, groups: &[NodeGroup], cells: &[Vec<Cell>], place: usize) -> Home {
-        let row = |place: usize| cells[place].first().map_or(0, |cell| cell.row);
-        let shares = |other: usize| groups[other].shell == groups[place].shell;
-        let neighbour = |other: Option<usize>| {
-            other.is_some_and(|other| other < groups.len() && row(other) == row(place) && shares(other))
-        };
-        // Rows touch only if nothing else is in them.
-        let rows = |other: Option<usize>| {
-            other.is_some_and(|other| {
-                let mut both = (0..groups.len()).filter(|&one| row(one) == other || row(one) == row(place));
-                both.clone().any(|one| row(one) == other) && both.all(shares)
-            })
-        };
-        let joins = Joins {
-            left: neighbour(place.checked_sub(1)),
-            right: neighbour(Some(place + 1)),
-            up: rows(row(place).checked_sub(1)),
-            down: rows(Some(row(place) + 1)),
-        };
-        let rooms = cells[place].iter().map(|cell| cell.room);
-        let cell = rooms.reduce(|a, b| a.joined(&b)).unwrap_or_default();
-        let half = |joined: bool, more: f32| if joined { self.gap / 2.0 + more } else { 0.0 };
-        let left = half(joins.left, 0.0);
-        let up = half(joins.up, self.head);
-        let own = Rect::new(cell.x, cell.y + self.head, cell.w, (cell.h - self.head - self.foot).max(0.0));
-        let frame = Rect::new(
-            own.x - left,
-            own.y - up,
-            own.w + left + half(joins.right, 0.0),
-            own.h + up + half(joins.down, self.foot),
-        );
-        let round = |square: bool| if square { 0.0 } else { 1.0 };
-        let corners = [
-            round(joins.right || joins.down),
-            round(joins.left || joins.down),
-            round(joins.left || joins.up),
-            round(joins.right || joins.up),
-        ];
-        let corner = limited(CORNER * own.w.min(own.h), 0.0, 1.4 * self.most);
-        let contour = Contour::plate(frame, corner, corners);
-        Home { cluster: groups[place].cluster, shell: groups[place].shell, cell, contour, joins }
     }
 }
 

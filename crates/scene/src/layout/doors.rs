@@ -42,12 +42,12 @@ pub(super) fn seats(plan: &Plan, places: &Places) -> Vec<Seat> {
         let row = home.cell;
         let mut here: Vec<ClientId> =
             plan.clients.iter().filter(|(_, door)| *door == group).map(|(client, _)| *client).collect();
-        let is_oval = home.contour.bend.x > 0.0;
+        let is_oval = home.is_oval;
         let most = ((row.w / (SPEECH * voice)) as usize).clamp(1, if is_oval { 2 } else { SPEAKERS_MAX });
         // Clients that have their answer just leave if there is no room for them.
         let is_crowded = plan.loaded || here.iter().skip(most).any(|client| plan.waiting.contains(client));
         // A crowd needs a place in the row, too, except below the corner of an oval.
-        let below = is_oval && has_free_corners(home, places);
+        let below = is_oval && has_free_corners(places);
         here.truncate(if is_crowded && !below { (most - 1).max(1) } else { most });
         let corners =
             (is_oval && most == 2 && (below || !is_crowded)).then(|| corners(&here, plan, home, places));
@@ -83,7 +83,7 @@ pub(super) fn seats(plan: &Plan, places: &Places) -> Vec<Seat> {
 fn corners(clients: &[ClientId], plan: &Plan, home: &Home, places: &Places) -> [usize; 2] {
     let near = |client: &ClientId| {
         let (_, node) = plan.named.iter().find(|(own, _)| own == client)?;
-        let aside = places.spot(*node)?.at.x - home.contour.frame.centre().x;
+        let aside = places.spot(*node)?.at.x - home.frame.centre().x;
         (aside.abs() > 1.0).then_some(usize::from(aside > 0.0))
     };
     let usual = |client: &ClientId| usize::from(client.0.is_multiple_of(2));
@@ -98,19 +98,20 @@ fn corners(clients: &[ClientId], plan: &Plan, home: &Home, places: &Places) -> [
 }
 
 /// Whether there is room for clients beside the top of an oval.
-pub(super) fn has_free_corners(home: &Home, places: &Places) -> bool {
+pub(super) fn has_free_corners(places: &Places) -> bool {
+    let (Some(home), Some(outline)) = (places.homes.first(), places.outlines.first()) else { return true };
     let row = home.cell;
-    let outline = home.contour.outline();
-    let room = SPEECH * places.voice();
+    let room = (LONG_SPEECH * places.voice()).min(row.w / 2.0);
     let bottom = row.y + places.head.total();
-    ![row.x + room, row.right() - room].iter().any(|&x| inside(&outline, pt(x, bottom)))
+    places.head.state == 0.0
+        || ![row.x + room, row.right() - room].iter().any(|&x| inside(&outline.points, pt(x, bottom)))
 }
 
 /// The part of the stage for the key line and the clients of an oval. It reaches a little beyond the oval.
 pub(super) fn above_oval(home: &Home, voice: f32) -> crate::geometry::Rect {
     let area = home.cell;
-    let hull = home.contour.frame;
-    let beyond = 0.7 * SPEECH * voice;
+    let hull = home.frame;
+    let beyond = 0.8 * LONG_SPEECH * voice;
     let left = (hull.x - beyond).max(area.x);
     let right = (hull.right() + beyond).min(area.right());
     crate::geometry::Rect { x: left, w: right - left, ..area }

@@ -12,7 +12,7 @@ pub struct NodeGroup {
     pub cluster: ClusterId,
     /// A merged cluster has one block for each cluster from which it came.
     pub blocks: Vec<Block>,
-    /// Neighbours with the same shell have a common outline.
+    /// The cluster that plans to split into this one. Otherwise, it is the cluster itself.
     pub shell: ClusterId,
 }
 

@@ -2,35 +2,40 @@
 //! stage.
 //!
 //! All sizes are relative to the stage, so a phone and a projector show the same picture. The unit is the
-//! radius of a node's ring. A single cluster has its nodes on an ellipse ([`ring`]). Several clusters are columns
-//! in the order of their keys ([`columns`]). Above them is a line that shows who owns which keys, and the clients that
-//! ask for them ([`doors`]). Its room is there from the start, so that nothing moves when the first client comes.
+//! radius of a node's ring. A plain Raft cluster has its nodes on an ellipse ([`ring`]). Several clusters are columns
+//! in the order of their keys ([`columns`]), and each has one of the [`outlines`]. Above them is a line that shows who
+//! owns which keys, and the clients that ask for them ([`doors`]). Below them are the ballots. The room for these is there
+//! from the start, so that nothing moves when they appear, unless a story never shows them.
 //!
-//! The same structure always has the same places. Only a partition can make nodes change their seats ([`sides`]).
-//! Nothing moves because of a new leader or a message.
+//! The same structure always has the same places. Nodes change their seats only for a partition ([`sides`]), or if no
+//! simple outline can hold their cluster. Nothing moves because of a new leader or a message.
 
 mod columns;
 mod doors;
 mod groups;
+mod outlines;
 mod pack;
+mod patchwork;
 pub(crate) mod regions;
 mod ring;
+mod rooms;
 mod row;
 mod sides;
 
 use recraft_history::lesson::Kind;
+use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 
 use crate::board::grid::Grid;
-use crate::contour::Contour;
 use crate::geometry::{Point, Rect, pt};
 use crate::subject::{Client, Group, Subject};
 use crate::view::{Covered, View};
 
-use columns::Columns;
+use columns::{Columns, Spacing};
 pub use doors::{Guest, Seat};
 
 pub use groups::{Block, NodeGroup};
+pub use outlines::Outline;
 pub(crate) use row::seats_in_row;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -45,39 +50,37 @@ pub struct Spot {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Home {
     pub cluster: ClusterId,
-    /// Neighbours with the same shell have a common outline.
-    pub shell: ClusterId,
     /// The part of the stage that belongs to it.
     pub cell: Rect,
-    pub contour: Contour,
-    pub joins: Joins,
+    /// The part of it that is inside outlines.
+    pub frame: Rect,
+    /// Whether its nodes stand in a ring.
+    pub is_oval: bool,
 }
 
-/// The sides on which a hull touches a hull with the same shell.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Joins {
-    pub left: bool,
-    pub right: bool,
-    pub up: bool,
-    pub down: bool,
-}
-
-/// The height of what is above each hull, in pixels. Both are 0 for a log with one cluster.
+/// The height of what is above each group, in pixels. What never appears has none.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Head {
-    /// The key line.
+    /// The key line, with the gap below it.
     pub key: f32,
-    /// The row of clients and states below the key line.
+    /// The row of clients below the key line.
     pub state: f32,
 }
 
 impl Head {
-    fn of(view: &View) -> Self {
-        match (view.width < SMALL, view.height < LOW) {
-            (true, _) => Self { key: 18.0, state: 32.0 },
-            (_, true) => Self { key: 20.0, state: 34.0 },
-            _ if view.large => Self { key: 36.0, state: 55.0 },
-            _ => Self { key: 28.0, state: 40.0 },
+    /// The gap below the key line.
+    pub(crate) const KEY_GAP: f32 = 5.0;
+
+    fn of(plan: &Plan, view: &View) -> Self {
+        let (key, state) = match (view.width < SMALL, view.height < LOW) {
+            (true, _) => (18.0, 30.0),
+            (_, true) => (20.0, 32.0),
+            _ if view.large => (36.0, 55.0),
+            _ => (26.0, 40.0),
+        };
+        Self {
+            key: if plan.uses.keys { key + Self::KEY_GAP } else { 0.0 },
+            state: if plan.uses.clients { state } else { 0.0 },
         }
     }
 
@@ -94,8 +97,18 @@ pub struct Places {
     pub crowded: bool,
     /// The members and spare nodes, sorted by name.
     pub spots: Vec<Spot>,
-    /// The clusters, in the order of the stage.
+    /// The groups, in the order of the stage.
     pub homes: Vec<Home>,
+    /// One for each cluster that has nodes.
+    pub outlines: Vec<Outline>,
+    /// The box of each block of nodes, in the order of the stage. A ring has none.
+    pub(crate) blocks: Vec<Rect>,
+    /// The share of the stage that each node of a block has. Neighbours touch.
+    pub(crate) tiles: Vec<Rect>,
+    /// The height for the title of a cluster, above its nodes.
+    pub(crate) title_band: f32,
+    /// The radius of an outline's corners.
+    pub(crate) corner: f32,
     pub seats: Vec<Seat>,
     pub head: Head,
     /// The strip for ballots, below all outlines. `None` if the stage cannot afford it, or if no votes are shown.
@@ -136,7 +149,7 @@ pub struct Reach {
 
 impl Reach {
     pub const FULL: Self = Self { side: 1.18, up: 1.34, down: 1.54 };
-    /// For many nodes, which have no logs.
+    /// For nodes without logs.
     pub const COMPACT: Self = Self { side: 1.12, up: 1.34, down: 1.12 };
 
     /// The area of a node with its decorations.
@@ -168,11 +181,19 @@ pub(crate) const SMALL: f32 = 500.0;
 /// A stage that is lower than this has a lower key line.
 const LOW: f32 = 450.0;
 
+/// A ring that has less height than this uses the width of the stage instead.
+const FLAT_RING: f32 = 485.0;
+
 /// The height of a line that names a rule which is off.
 pub(crate) const NOTE: f32 = 22.0;
 
 /// From this height on, a narrow stage has two groups above each other.
 const STACKS: f32 = 300.0;
+
+/// The distance between the picture and the edge of the stage.
+const MARGIN: f32 = 12.0;
+/// Nodes may shrink to this share of their size, to give titles and arrows more room.
+const FOR_SPACING: f32 = 0.93;
 
 /// The sizes on a stage that do not depend on the number of nodes.
 #[derive(Clone, Copy, Debug)]
@@ -187,21 +208,15 @@ struct Scale {
 }
 
 impl Scale {
-    fn of((width, height): (f32, f32), plan: &Plan) -> Self {
-        let columns = !plan.is_ring();
-        let ring = (0.118 * height).min(width * if width < 600.0 || columns { 0.112 } else { 0.1 });
-        let sizes = Self {
+    fn of(view: &View, plan: &Plan) -> Self {
+        let View { width, height, .. } = *view;
+        let ring = (0.118 * height).min(width * if width < 600.0 || !plan.is_ring() { 0.118 } else { 0.1 });
+        Self {
             ring,
-            title: (0.3 * ring).max(LEAST_LETTERS + 2.0),
+            title: (0.3 * ring).clamp(if view.large && width >= SMALL { 22.0 } else { 15.0 }, 24.0),
             word: (0.22 * ring).max(LEAST_LETTERS),
             spare: 1.02 * ring,
-            margin: 0.12 * ring,
-        };
-        // Columns fill the stage, so they leave only the room that is needed.
-        match (columns, width < SMALL) {
-            (true, true) => Self { spare: sizes.spare.min(56.0), margin: 4.0, ..sizes },
-            (true, false) => Self { margin: 10.0, ..sizes },
-            (false, _) => sizes,
+            margin: MARGIN.min(0.035 * width.min(height)),
         }
     }
 }
@@ -236,6 +251,8 @@ pub fn is_wide((width, height): (f32, f32)) -> bool {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Plan {
     pub(crate) groups: Vec<NodeGroup>,
+    /// The cluster in which each node of a group is now.
+    clusters: Table<NodeId, ClusterId>,
     spares: Vec<NodeId>,
     /// The nodes of each column, if there are regions.
     regions: Vec<NodeSet>,
@@ -251,32 +268,51 @@ pub struct Plan {
     notes: usize,
     /// Whether there are clients that send requests all the time.
     loaded: bool,
-    /// Whether there is room for the key line and for clients.
-    headed: bool,
+    uses: Uses,
     /// Whether clusters have titles.
     titled: bool,
     /// Whether there are captions below the clusters.
     captions: bool,
-    /// Whether ballots can appear. Their room is always there, so that no node moves in an election.
+}
+
+/// What can appear. Its room is always there, so that no node moves when it does.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+struct Uses {
+    keys: bool,
+    clients: bool,
+    entries: bool,
     votes: bool,
 }
 
-impl Plan {
-    /// Whether there is only one cluster, which did not come from a merge. Then its nodes are in a ring.
-    fn is_ring(&self) -> bool {
-        self.regions.is_empty() && matches!(&self.groups[..], [group] if group.blocks.len() == 1)
+impl Uses {
+    fn of(subject: &Subject) -> Self {
+        let cue = &subject.cue;
+        Self {
+            keys: subject.knows_keys && (cue.uses(Kind::Keys) || subject.is_proposing_split()),
+            clients: (subject.knows_keys || !subject.clients.is_empty()) && cue.uses(Kind::Clients),
+            entries: cue.uses(Kind::Entries),
+            votes: subject.knows_keys && cue.uses(Kind::Votes),
+        }
     }
 }
 
-/// Everything that needs a place. `parted` means that the user has seen a split cluster long enough.
-pub(crate) fn plan(subject: &Subject, captions: bool, parted: bool) -> Plan {
-    let shown = subject.groups(parted);
+impl Plan {
+    /// Whether there is only a plain Raft cluster. Then its nodes are in a ring.
+    fn is_ring(&self) -> bool {
+        self.regions.is_empty() && !self.titled && self.groups.len() == 1
+    }
+}
+
+/// Everything that needs a place.
+pub(crate) fn plan(subject: &Subject, captions: bool) -> Plan {
+    let shown = &subject.groups;
     let groups: Vec<NodeGroup> = shown.iter().map(|group| group.nodes.clone()).collect();
     let members: NodeSet = groups.iter().flat_map(NodeGroup::nodes).collect();
     let mut sides = subject.sides(&members);
     sides.retain(|side| side.len() > 1);
     let clients = || subject.clients.iter();
     Plan {
+        clusters: subject.nodes.iter().filter_map(|node| Some((node.id, node.member_of?))).collect(),
         // Spare nodes, and nodes that a merge has left out.
         spares: subject.nodes.iter().map(|node| node.id).filter(|node| !members.contains(*node)).collect(),
         regions: subject.environment.map(|around| regions::of(around, &groups)).unwrap_or_default(),
@@ -286,10 +322,9 @@ pub(crate) fn plan(subject: &Subject, captions: bool, parted: bool) -> Plan {
         sides: sides.try_into().ok(),
         notes: subject.rule_notes(),
         loaded: subject.is_under_load,
-        headed: subject.knows_keys || groups.len() > 1 || !subject.clients.is_empty(),
-        titled: subject.is_titled || groups.len() > 1,
+        uses: Uses::of(subject),
+        titled: subject.has_titles(),
         captions,
-        votes: subject.knows_keys && subject.cue.uses(Kind::Votes),
         groups,
     }
 }
@@ -304,7 +339,7 @@ fn door(client: &Client, groups: &[Group]) -> usize {
 pub(crate) fn place(plan: &Plan, view: &View) -> Places {
     let spares = &plan.spares;
     let size = (view.width, view.height);
-    let scale = Scale::of(size, plan);
+    let scale = Scale::of(view, plan);
     let (mut area, mut beside) = areas(size, view.covered, &scale, !spares.is_empty());
     if plan.notes > 0 && !spares.is_empty() && !is_wide(size) {
         // The notes are below the spare nodes, and may need one more line.
@@ -314,17 +349,18 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
     }
     area.h = area.h.min(size.1 - NOTE * plan.notes as f32 - area.y);
     let count = plan.groups.iter().map(NodeGroup::len).sum::<usize>();
-    let ballots = if plan.votes && plan.regions.is_empty() { ballot_strip(area, size, count) } else { None };
+    let ballots =
+        if plan.uses.votes && plan.regions.is_empty() { ballot_strip(area, size, count) } else { None };
     area.h -= ballots.map_or(0.0, |strip| strip.h);
     let crowded = count > CROWD;
     let most = if count > 6 { 0.8 * scale.ring } else { scale.ring };
-    let reach = if crowded { Reach::COMPACT } else { Reach::FULL };
-    let head = if plan.headed { Head::of(view) } else { Head::default() };
+    let reach = if crowded || !plan.uses.entries { Reach::COMPACT } else { Reach::FULL };
+    let head = Head::of(plan, view);
     let below = if plan.captions { 3.8 * scale.word } else { 0.0 };
     let whole = |places| Places { crowded, head, title_size: scale.title, word_size: scale.word, ..places };
     let mut places = if plan.is_ring() {
         let packed = |above: f32| {
-            let room = pack::Room { most, reach, above, below, is_low: size.1 < LOW };
+            let room = pack::Room { most, reach, above, below, is_low: area.h < FLAT_RING };
             let mut places = whole(pack::pack(&plan.groups[0], area, size, &room));
             let voice = places.voice();
             for home in &mut places.homes {
@@ -333,23 +369,38 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
             places
         };
         // Clients cost no height if there is room for them in the corners above the oval.
-        let low = packed(1.2 * head.key);
-        let is_free = low.homes.iter().all(|home| doors::has_free_corners(home, &low));
-        if (is_free && !plan.titled) || !plan.headed { low } else { packed(head.total()) }
+        let low = packed(head.key);
+        if doors::has_free_corners(&low) { low } else { packed(head.total()) }
     } else if !plan.regions.is_empty() {
-        let bands = regions::Bands { area, head: head.total(), below, word: scale.word, most, reach };
+        let title = if plan.titled { TIGHT_TITLE * scale.title } else { 0.0 };
+        let bands = regions::Bands { area, head: head.total(), title, below, word: scale.word, most, reach };
         whole(bands.places(&plan.groups, &plan.regions))
     } else {
-        let (gap, margin) = if size.0 < SMALL { (8.0, 3.0) } else { (18.0, 10.0) };
-        let stacks = size.0 < SMALL && size.1 >= STACKS;
-        let columns = Columns { stacks, area, gap, head: head.total(), foot: below, margin, most, reach };
-        whole(columns.places(&plan.groups))
+        let in_columns = |head: Head, spacing: Spacing| {
+            let margin = if size.0 < SMALL { 3.0 } else { 10.0 };
+            let stacks = size.0 < SMALL && size.1 >= STACKS;
+            let columns =
+                Columns { area, stacks, spacing, head: head.total(), foot: below, margin, most, reach };
+            Places { head, ..whole(columns.places(&plan.groups)) }
+        };
+        let blocks = plan.groups.iter().map(|group| group.blocks.len()).sum();
+        let [roomy @ .., tight] = spacings(size.0, blocks, scale.title);
+        let mut largest = in_columns(head, tight);
+        if !plan.has_clients() && size.1 < LOW {
+            // A low stage cannot afford an empty row.
+            largest = in_columns(Head { state: 0.0, ..head }, tight);
+        }
+        let mut roomy = roomy.into_iter().map(|spacing| in_columns(head, spacing));
+        roomy.find(|places| places.radius >= FOR_SPACING * largest.radius).unwrap_or(largest)
     };
     // A node stays in the column of its region.
     if let Some(sides) = &plan.sides
         && plan.regions.is_empty()
     {
         sides::sort(&mut places.spots, &plan.groups, sides);
+    }
+    if !plan.is_ring() {
+        add_outlines(plan, reach, &mut places);
     }
     let length = if beside.h > beside.w { beside.h - 3.2 * scale.word } else { beside.w };
     let spare_radius = (0.62 * places.radius).max(11.0).min(beside.w.min(beside.h) * 0.4);
@@ -361,6 +412,42 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
     places.spots.sort_by_key(|spot| spot.node);
     places.seats = doors::seats(plan, &places);
     Places { ballots, ..places }
+}
+
+/// The least height for a title, relative to its text size.
+const TIGHT_TITLE: f32 = 1.5;
+
+/// The spacings for columns on a stage of this width, from the most generous to the tightest.
+fn spacings(width: f32, blocks: usize, title_size: f32) -> [Spacing; 4] {
+    let spacing =
+        |across, down, title: f32, lane| Spacing { gap: pt(across, down), title: title * title_size, lane };
+    if width < SMALL {
+        let tight = spacing(8.0, 8.0, TIGHT_TITLE, 4.0);
+        return [
+            spacing(8.0, 60.0, 2.6, 26.0),
+            spacing(8.0, 36.0, 2.0, 24.0),
+            spacing(8.0, 10.0, 1.8, 24.0),
+            tight,
+        ];
+    }
+    // Between many blocks, wide gaps would take too much of the stage.
+    let wide = if blocks <= 3 { 104.0 } else { 30.0 };
+    // Only the first has two lines for the title and the status.
+    let tight = spacing(22.0, 14.0, TIGHT_TITLE, 8.0);
+    [spacing(wide, 60.0, 3.5, 34.0), spacing(wide, 14.0, 1.9, 10.0), spacing(22.0, 14.0, 2.4, 34.0), tight]
+}
+
+fn add_outlines(plan: &Plan, reach: Reach, places: &mut Places) {
+    let middle = |spot: &Spot| reach.footprint(spot.at, spot.radius).centre();
+    let rooms_of = |block: &Rect| {
+        let seats: Vec<Point> = places.spots.iter().map(middle).filter(|at| block.holds(*at)).collect();
+        rooms::divide(*block, &seats, places.radius)
+    };
+    let rooms: Vec<Rect> = places.blocks.iter().flat_map(rooms_of).collect();
+    places.tiles = rooms::tiles(&rooms, places.head.total());
+    // A node stays in the column of its region.
+    let may_move = plan.regions.is_empty();
+    outlines::Shaper { clusters: &plan.clusters, rooms: &rooms, reach, may_move }.shape(places);
 }
 
 /// The lower part of the area, if the stage has room for the ballots of so many nodes.

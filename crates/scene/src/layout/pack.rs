@@ -1,11 +1,11 @@
 //! Places the nodes of a single cluster in a ring, as large as possible without any overlap.
 
-use crate::contour::Contour;
+use crate::contour::oval;
 use crate::geometry::{Point, Rect, pt};
 
 use super::groups::NodeGroup;
 use super::ring::{even, ring};
-use super::{Home, Joins, Places, Reach, Spot};
+use super::{Home, Outline, Places, Reach, Spot};
 
 /// The sizes that a cluster needs, in addition to its nodes.
 pub(super) struct Room {
@@ -13,7 +13,7 @@ pub(super) struct Room {
     pub(super) most: f32,
     /// The area of a node with its decorations.
     pub(super) reach: Reach,
-    /// The height of the title.
+    /// The height of the key line and the clients.
     pub(super) above: f32,
     /// The height of the caption.
     pub(super) below: f32,
@@ -23,8 +23,8 @@ pub(super) struct Room {
 const SMALLEST: f32 = 3.0;
 /// The limits for the width and the height of an ellipse, relative to the other side.
 const FLATTEST: f32 = 1.6;
-/// The same limit on a low stage, where logs need more room beside the nodes.
-const FLATTEST_LOW: f32 = 2.2;
+/// The same limit on a low stage, where nodes can only be large side by side.
+const FLATTEST_LOW: f32 = 2.8;
 const HIGHEST: f32 = 1.12;
 
 /// The distance between a hull and the ellipse of its nodes, in radii. There must be room for the ring, the
@@ -49,15 +49,10 @@ pub(super) fn pack(group: &NodeGroup, area: Rect, stage: (f32, f32), room: &Room
     let centre = centred(half, field, stage);
     let lift = pt(0.0, room.reach.lift() * radius);
     let spot = |(&node, at): (&_, Point)| Spot { node, at: centre.plus(at).minus(lift), radius };
-    let home = Home {
-        cluster: group.cluster,
-        shell: group.shell,
-        cell: area,
-        contour: Contour::oval(centre, half, pad(nodes.len()) * radius),
-        joins: Joins::default(),
-    };
+    let outline = Outline::of(group.cluster, oval(centre, half, pad(nodes.len()) * radius));
+    let home = Home { cluster: group.cluster, cell: area, frame: outline.frame, is_oval: true };
     let spots = nodes.iter().zip(offsets).map(spot).collect();
-    Places { radius, spots, homes: vec![home], ..Places::default() }
+    Places { radius, spots, homes: vec![home], outlines: vec![outline], ..Places::default() }
 }
 
 /// The middle of an ellipse, as near to the middle of the stage as its field allows.

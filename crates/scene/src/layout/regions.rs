@@ -3,11 +3,10 @@
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_sim::environment::Environment;
 
-use crate::contour::Contour;
 use crate::geometry::{Rect, pt};
 
 use super::groups::NodeGroup;
-use super::{Home, Joins, Places, Reach, Spot};
+use super::{Home, Places, Reach, Spot};
 
 /// The height of the names below the columns, in small words.
 pub(crate) const FOOT: f32 = 3.2;
@@ -37,6 +36,8 @@ pub(super) struct Bands {
     /// The height of what is above and below each hull.
     pub(super) head: f32,
     pub(super) below: f32,
+    /// The height for the title, above the nodes.
+    pub(super) title: f32,
     /// The size of small words.
     pub(super) word: f32,
     /// The largest radius of a node's ring.
@@ -47,7 +48,7 @@ pub(super) struct Bands {
 impl Bands {
     pub(super) fn places(&self, groups: &[NodeGroup], columns: &[NodeSet]) -> Places {
         let height = ((self.area.h - FOOT * self.word + GAP) / groups.len().max(1) as f32 - GAP).max(0.0);
-        let mut places = Places { radius: self.most, ..Places::default() };
+        let mut places = Places { title_band: self.title, corner: 0.4 * self.most, ..Places::default() };
         let mut cells: Vec<(Vec<NodeId>, Rect)> = Vec::new();
         for (row, group) in groups.iter().enumerate() {
             let cell = Rect { y: self.area.y + row as f32 * (height + GAP), h: height, ..self.area };
@@ -56,24 +57,14 @@ impl Bands {
                 let field = column(band, place, columns.len());
                 let field = Rect::new(
                     field.x + GAP,
-                    field.y + GAP / 2.0,
+                    field.y + self.title + GAP / 2.0,
                     (field.w - 2.0 * GAP).max(0.0),
-                    (field.h - GAP).max(0.0),
+                    (field.h - self.title - GAP).max(0.0),
                 );
                 cells.push((group.nodes().filter(|&node| nodes.contains(node)).collect(), field));
             }
-            let shares = |other: Option<usize>| {
-                other.and_then(|other| groups.get(other)).is_some_and(|other| other.shell == group.shell)
-            };
-            let joins =
-                Joins { up: shares(row.checked_sub(1)), down: shares(Some(row + 1)), ..Joins::default() };
-            places.homes.push(Home {
-                cluster: group.cluster,
-                shell: group.shell,
-                cell,
-                contour: self.contour(band, joins),
-                joins,
-            });
+            places.homes.push(Home { cluster: group.cluster, cell, frame: band, is_oval: false });
+            places.blocks.push(band);
         }
         cells.retain(|(nodes, _)| !nodes.is_empty());
         let radius =
@@ -111,17 +102,5 @@ impl Bands {
             ((field.w / wide).min(field.h / high), rows)
         };
         (1..=count).map(with).fold((0.0, 1), |best, other| if other.0 > best.0 { other } else { best })
-    }
-
-    /// The subclusters of a split touch each other, until they have parted.
-    fn contour(&self, band: Rect, joins: Joins) -> Contour {
-        let up = if joins.up { GAP / 2.0 + self.head } else { 0.0 };
-        let down = if joins.down { GAP / 2.0 + self.below } else { 0.0 };
-        let [top, bottom] = [joins.up, joins.down].map(|is_square| if is_square { 0.0 } else { 1.0 });
-        Contour::plate(
-            Rect { y: band.y - up, h: band.h + up + down, ..band },
-            0.5 * self.most,
-            [bottom, bottom, top, top],
-        )
     }
 }

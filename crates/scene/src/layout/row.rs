@@ -1,9 +1,8 @@
 //! Places all clients in one row, above the board.
 
-use crate::contour::Contour;
 use crate::geometry::Rect;
 
-use super::{Head, Home, Joins, Places, Plan, doors};
+use super::{Head, Home, Places, Plan, doors};
 
 impl Plan {
     pub(crate) const fn has_clients(&self) -> bool {
@@ -17,8 +16,7 @@ pub(crate) fn seats_in_row(plan: &Plan, row: Rect, places: &mut Places) {
     let w = row.w / (0..plan.groups.len()).filter(|&group| is_asked(group)).count().max(1) as f32;
     let home = |(nth, group): (usize, &super::NodeGroup)| {
         let cell = Rect { x: row.x + w * (0..nth).filter(|&group| is_asked(group)).count() as f32, w, ..row };
-        let contour = Contour::plate(cell, 0.0, [0.0; 4]);
-        Home { cluster: group.cluster, shell: group.cluster, cell, contour, joins: Joins::default() }
+        Home { cluster: group.cluster, cell, frame: cell, is_oval: false }
     };
     places.head = Head { state: row.h, ..Head::default() };
     let with_doors = Places { homes: plan.groups.iter().enumerate().map(home).collect(), ..places.clone() };

@@ -1,44 +1,36 @@
-//! Draws the key line, the titles of groups, and the bridges between clusters that merge.
+//! Draws the key line, the titles of clusters, and the arrows between clusters that merge.
 
-use crate::geometry::{Point, pt};
+use crate::geometry::pt;
 use crate::palette::{Ink, Tone};
-use crate::scene::{Align, BOLD, Bridge, Keys, Mood, State, Title};
+use crate::scene::{Align, Bridge, Keys, Title};
 use crate::text::{clip, width};
 
 use super::things::{Place, thing};
 use super::{Brush, Face, Stroke};
 
-/// A piece of the key line, in the colour of its cluster. It is pale if no node answers for these keys. The first
+/// A piece of the key line, in the tint of its cluster. It is empty if no node answers for these keys. The first
 /// key is on the border, like a mark on a ruler.
 pub(super) fn keys(keys: &Keys, brush: &mut dyn Brush) {
     let Keys { frame, hue, size, .. } = *keys;
-    if frame.w < 2.0 {
+    if frame.w < 4.0 {
         return;
     }
-    let word = Ink::cluster(hue, 2, Tone::Word);
-    let solid = Ink::cluster(hue, 0, Tone::Solid);
-    brush.begin();
-    brush.rect(frame);
-    brush.fill(if keys.served { solid } else { Ink::cluster(hue, 2, Tone::Tint) }, 1.0);
-    if !keys.served {
-        let line = frame.grown(-0.75);
-        brush.begin();
-        brush.rect(line);
-        brush.stroke(Stroke::new(Ink::cluster(hue, 4, Tone::Line), 1.5));
-    }
-    let ink = if keys.served { Ink::OnSolid } else { word };
-    let name = clip(&keys.name, size, frame.w - 0.5 * size);
-    if keys.things.is_empty() {
-        brush.text(&name, frame.centre(), Face::middle(ink, size).bold());
-    } else {
-        let face = Face { size, bold: true, align: Align::Start, ink };
+    let ink = Ink::cluster(hue, 2, Tone::Word);
+    let tint = Ink::cluster(hue, 2, Tone::Tint);
+    brush.plate(frame.grown(-1.0), 0.4 * frame.h, if keys.served { tint } else { Ink::Stage }, 1.0);
+    brush.stroke(Stroke::new(tint, 2.0));
+    let name = clip(&keys.name, size, frame.right() - keys.name_from());
+    if !keys.name.is_empty() {
+        let face = Face { size, bold: false, align: Align::Start, ink };
         brush.text(&name, pt(keys.name_from(), frame.centre().y), face);
+    }
+    if !keys.things.is_empty() {
         data(keys, ink, brush);
     }
     if let Some((from, plate)) = keys.plate() {
         let is_handle = keys.grip.is_some();
         brush.plate(plate, 99.0, Ink::Stage, 1.0);
-        let line = Stroke::new(Ink::Text, 1.5);
+        let line = Stroke::new(Ink::Muted, 1.5);
         brush.stroke(match (is_handle, keys.planned) {
             (true, _) => Stroke::new(Ink::Accent, 3.0),
             (false, true) => line.dashed(3.5, 3.5),
@@ -68,61 +60,33 @@ fn data(keys: &Keys, ink: Ink, brush: &mut dyn Brush) {
     }
 }
 
-/// What a group does, or else its name and epoch.
+/// The name in bold, the epoch after it, and the status.
 pub(super) fn title(title: &Title, brush: &mut dyn Brush) {
-    let word = Ink::cluster(title.hue, 2, Tone::Word);
-    if let Some(state) = &title.state {
-        return says(title, state, word, brush);
+    let ink = Ink::cluster(title.hue, 2, Tone::Word);
+    let face = Face { size: title.size, bold: false, align: Align::Start, ink };
+    let from = pt(title.room().x, title.at.y);
+    brush.text(&title.name, from, face.bold());
+    if !title.epoch.is_empty() {
+        brush.text(&title.after_name(), from.plus(pt(title.width_of_name(), 0.0)), face);
     }
-    brush.text(&title.words(), title.at, Face::middle(word, title.size).bold());
-}
-
-/// A statement in a frame, after the votes that it is about. Filled frames are for groups that answer their clients.
-fn says(title: &Title, state: &State, word: Ink, brush: &mut dyn Brush) {
-    let size = title.size;
-    let (ground, line, ink) = match state.mood {
-        Mood::Serves => {
-            (Ink::cluster(title.hue, 0, Tone::Solid), Ink::cluster(title.hue, 0, Tone::Solid), Ink::OnSolid)
-        }
-        Mood::Waits => (Ink::Patience, Ink::PatienceLine, Ink::Text),
-        Mood::Plans => (Ink::Stage, word, word),
-    };
-    brush.plate(title.room(), 99.0, ground, 1.0);
-    brush.stroke(Stroke::new(line, 1.75));
-    votes_and_text(state, title.at.minus(pt(state.width(size) / 2.0, 0.0)), size, (word, ink), brush);
-}
-
-/// The votes of a state and its text, from this point to the right.
-fn votes_and_text(state: &State, from: Point, size: f32, (word, ink): (Ink, Ink), brush: &mut dyn Brush) {
-    let mut left = from.x;
-    if let Some((given, of)) = state.votes {
-        let pitch = State::PITCH * size;
-        for place in 0..of {
-            let at = pt(left + pitch * (place as f32 + 0.5), from.y);
-            brush.disc(at, 0.38 * size, if place < given { word } else { Ink::Stage }, 1.0);
-            brush.stroke(Stroke::new(word, 1.75));
-        }
-        left += pitch * of as f32 + State::GAP * size;
+    if let Some(status) = &title.status {
+        brush.text(&status.text, status.at, Face { size: status.size, align: status.align, ..face });
     }
-    let middle = pt(left + BOLD * width(&state.text, size) / 2.0, from.y);
-    brush.text(&state.text, middle, Face::middle(ink, size).bold());
 }
 
-/// A box between two clusters. It is dashed until the merge is decided.
+/// An arrow with a word, in the colour of the cluster that speaks.
 pub(super) fn bridge(bridge: &Bridge, brush: &mut dyn Brush) {
-    let Bridge { frame, size, .. } = *bridge;
-    brush.plate(frame, 6.0, Ink::Stage, 1.0);
-    let stroke = Stroke::new(Ink::Text, 2.5);
-    brush.stroke(if bridge.decided { stroke } else { stroke.dashed(7.0, 6.0) });
-    let line = |offset: f32| -> Point { frame.centre().plus(pt(0.0, offset * size)) };
-    let large = Face::middle(Ink::Text, 1.2 * size).bold();
-    if bridge.detail.is_empty() {
-        return brush.text(&bridge.text, line(0.0), large);
+    let Bridge { arrow: (from, to), hue, size, .. } = *bridge;
+    let back = from.minus(to).direction().times(0.52 * size);
+    let barb = back.left().times(0.85);
+    brush.begin();
+    brush.line(from, to);
+    brush.line(to.plus(back).plus(barb), to);
+    brush.line_to(to.plus(back).minus(barb));
+    brush.stroke(Stroke::new(Ink::cluster(hue, 4, Tone::Line), 0.16 * size));
+    if !bridge.text.is_empty() {
+        // In a narrow gap, the word lies on the outlines.
+        brush.plate(bridge.room(), 0.4 * size, Ink::Stage, 1.0);
+        brush.text(&bridge.text, bridge.at, Face::middle(Ink::cluster(hue, 2, Tone::Word), size).bold());
     }
-    brush.text(&bridge.text, line(-0.6), large);
-    brush.text(
-        &bridge.detail,
-        line(0.75),
-        Face::middle(Ink::Text, (0.8 * size).max(crate::layout::LEAST_LETTERS)),
-    );
 }

@@ -266,7 +266,6 @@ fn draw_single(scene: &Scene, mark: &Mark, brush: &mut dyn Brush) {
     match mark {
         Mark::Hull(_) => hulls::hulls(scene, std::slice::from_ref(mark), brush),
         Mark::Board(mark) => board::mark(mark, brush),
-        Mark::Remnant(remnant) => hulls::remnant(remnant, brush),
         Mark::Ballots(ballots) => ballots::ballots(ballots, brush),
         Mark::VoteArrow(arrow) => ballots::vote_arrow(arrow, scene.unit, brush),
         Mark::Pointer(pointer) => words::pointer(pointer, brush),

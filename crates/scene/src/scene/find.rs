@@ -7,8 +7,8 @@ use crate::subject::Subject;
 use crate::view::{Target, View};
 
 use super::{
-    Ballots, Bridge, ClientMark, FlightMark, Hull, Keys, Light, Link, Mark, NodeMark, Remnant, Scene, Seam,
-    Speck, Strip, Title, Words,
+    Ballots, Bridge, ClientMark, FlightMark, Hull, Keys, Light, Link, Mark, NodeMark, Scene, Seam, Speck,
+    Strip, Title, Words,
 };
 
 impl Scene {
@@ -48,10 +48,6 @@ impl Scene {
 
     pub fn hulls(&self) -> impl Iterator<Item = &Hull> {
         self.marks.iter().filter_map(|mark| if let Mark::Hull(hull) = mark { Some(hull) } else { None })
-    }
-
-    pub fn remnants(&self) -> impl Iterator<Item = &Remnant> {
-        self.marks.iter().filter_map(|mark| if let Mark::Remnant(it) = mark { Some(it) } else { None })
     }
 
     pub fn ballots(&self) -> impl Iterator<Item = &Ballots> {
@@ -97,7 +93,7 @@ impl Scene {
         self.marks.iter().filter_map(|mark| if let Mark::Words(words) = mark { Some(words) } else { None })
     }
 
-    /// The area of an item: a node with its ring, or a cluster with its title. `None` for all other items,
+    /// The area of an item: a node with its ring, or the outline of a cluster. `None` for all other items,
     /// and for items that are not on the stage.
     #[must_use]
     pub fn bounds_of(&self, target: Target) -> Option<Rect> {
@@ -108,9 +104,7 @@ impl Scene {
             }
             Target::Cluster(id) => {
                 let hulls = self.hulls().filter(|hull| hull.cluster == id);
-                let hull = hulls.map(|hull| Rect::around(&hull.outline)).reduce(|a, b| a.joined(&b))?;
-                let titles = self.titles().filter(|title| title.cluster == id);
-                Some(titles.fold(hull, |all, title| all.joined(&title.room())))
+                hulls.map(|hull| Rect::around(&hull.outline)).reduce(|a, b| a.joined(&b))
             }
             _ => None,
         }

@@ -12,7 +12,7 @@ impl Scene {
             // Bold texts are names. Other texts about a cluster say what it waits for.
             Mark::Words(words) => words.about.is_none() || words.bold,
             Mark::Title(title) => {
-                title.state = None;
+                title.status = None;
                 true
             }
             _ => true,

@@ -6,7 +6,7 @@ use crate::geometry::{Point, Rect, pt};
 use crate::layout::LEAST_LETTERS;
 use crate::text::{clip, width};
 
-use super::{Align, FlightMark, Keys, Mark, NodeMark, Pips, State, Title, Words};
+use super::{Align, Bridge, FlightMark, Keys, Mark, NodeMark, Pips, Status, Title, Words};
 
 impl Mark {
     /// The parts of the mark that no label may cover. The disc of a node is round, so it is not among them.
@@ -17,8 +17,8 @@ impl Mark {
             Self::Board(mark) => mark.areas(),
             Self::Client(client) => vec![client.area()],
             Self::Keys(keys) => vec![keys.frame],
-            Self::Title(title) => vec![title.room()],
-            Self::Bridge(bridge) => vec![bridge.frame],
+            Self::Title(title) => title.areas().collect(),
+            Self::Bridge(bridge) => bridge.areas().collect(),
             Self::Ballots(ballots) => vec![ballots.bounds()],
             Self::Pointer(pointer) => vec![pointer.words.bounds()],
             Self::Pips(pips) => vec![pips.bounds()],
@@ -123,7 +123,7 @@ pub(crate) const BOLD: f32 = 1.13;
 impl Keys {
     /// A piece of the key line that only has a name.
     pub(crate) fn named(cluster: ClusterId, frame: Rect, name: String, hue: u16) -> Self {
-        let size = (0.66 * frame.h).max(LEAST_LETTERS);
+        let size = (0.58 * frame.h).max(LEAST_LETTERS);
         let things = Vec::new();
         Self {
             cluster,
@@ -142,7 +142,7 @@ impl Keys {
 
     /// Where the name begins, if keys follow it.
     pub(crate) fn name_from(&self) -> f32 {
-        self.plate().map_or(self.frame.x, |(_, plate)| plate.right()) + 0.4 * self.size
+        self.plate().map_or(self.frame.x, |(_, plate)| plate.right()) + 0.7 * self.size
     }
 
     /// The area of one of its keys. The number of the other keys has the last one.
@@ -165,40 +165,55 @@ impl Keys {
 }
 
 impl Title {
-    /// The approximate area of the title.
+    /// The approximate area of the name and the epoch.
     #[must_use]
     pub fn room(&self) -> Rect {
-        let wide = match &self.state {
-            Some(state) => state.width(self.size) + 1.2 * self.size,
-            None => BOLD * width(&self.words(), self.size) + 0.5 * self.size,
-        };
-        Rect::new(self.at.x - wide / 2.0, self.at.y - 0.85 * self.size, wide, 1.7 * self.size)
+        let wide = self.width_of_name() + width(&self.after_name(), self.size);
+        Rect::new(self.at.x - wide / 2.0, self.at.y - 0.6 * self.size, wide, 1.2 * self.size)
     }
 
-    pub(crate) fn without_votes(mut self) -> Self {
-        self.state = self.state.map(|state| State { votes: None, ..state });
-        self
+    /// This area, and that of the status.
+    pub fn areas(&self) -> impl Iterator<Item = Rect> + use<> {
+        std::iter::once(self.room()).chain(self.status.as_ref().map(Status::room))
     }
 
-    /// Its name and epoch.
-    pub(crate) fn words(&self) -> String {
-        let parts = [&self.name, &self.epoch];
-        let parts: Vec<&str> =
-            parts.into_iter().map(String::as_str).filter(|part| !part.is_empty()).collect();
-        parts.join(" \u{b7} ")
+    /// The width of the bold name, with the space after it.
+    pub(crate) fn width_of_name(&self) -> f32 {
+        BOLD * width(&self.name, self.size) + 0.15 * self.size
+    }
+
+    pub(crate) fn after_name(&self) -> String {
+        if self.epoch.is_empty() { String::new() } else { format!("\u{b7} {}", self.epoch) }
     }
 }
 
-impl State {
-    /// The distance between two votes, relative to the text size.
-    pub(crate) const PITCH: f32 = 1.05;
-    /// The distance between the votes and the text, relative to the text size.
-    pub(crate) const GAP: f32 = 0.6;
+impl Status {
+    /// The approximate area of the text.
+    #[must_use]
+    pub fn room(&self) -> Rect {
+        let wide = width(&self.text, self.size);
+        let x = match self.align {
+            Align::Start => self.at.x,
+            Align::Middle => self.at.x - wide / 2.0,
+            Align::End => self.at.x - wide,
+        };
+        Rect::new(x, self.at.y - 0.6 * self.size, wide, 1.2 * self.size)
+    }
+}
 
-    /// The approximate width of the text with its votes.
-    pub(crate) fn width(&self, size: f32) -> f32 {
-        let votes = self.votes.map_or(0.0, |(_, of)| of as f32 * Self::PITCH * size + Self::GAP * size);
-        votes + BOLD * width(&self.text, size)
+impl Bridge {
+    /// The approximate area of the word.
+    #[must_use]
+    pub fn room(&self) -> Rect {
+        let wide = BOLD * width(&self.text, self.size);
+        Rect::new(self.at.x - wide / 2.0, self.at.y - 0.6 * self.size, wide, 1.2 * self.size)
+    }
+
+    /// This area, and that of the arrow.
+    pub fn areas(&self) -> impl Iterator<Item = Rect> + use<> {
+        let (from, to) = self.arrow;
+        let barb = to.minus(from).direction().left().times(0.45 * self.size);
+        [self.room(), Rect::around(&[from.plus(barb), to.minus(barb)])].into_iter()
     }
 }
 

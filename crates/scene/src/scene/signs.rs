@@ -24,7 +24,6 @@ fn add(signs: &mut SmallSet<Sign>, mark: &Mark) {
             signs.extend(hull.selected.then_some(Sign::Selected));
         }
         Mark::Board(mark) => signs.extend(mark.signs()),
-        Mark::Remnant(_) => _ = signs.insert(Sign::Remnant),
         Mark::Ballots(ballots) => {
             signs.insert(Sign::Ballots);
             signs.extend((ballots.trays.len() > 1).then_some(Sign::Joint));

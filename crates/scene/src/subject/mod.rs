@@ -12,7 +12,7 @@ mod election;
 pub(crate) mod of_log;
 pub(crate) mod of_run;
 
-use recraft_history::lesson::Cue;
+use recraft_history::lesson::{Cue, Kind};
 use recraft_protocol::keys::{Key, KeyRanges};
 use recraft_protocol::types::{ClientId, ClusterId, Epoch, Index, NodeId, NodeSet, Term};
 use recraft_sim::environment::Environment;
@@ -41,8 +41,6 @@ pub(crate) struct Subject<'a> {
     pub clusters: Vec<Cluster>,
     /// The nodes that stand together, in the order of the stage. Nodes without a cluster are in no group.
     pub groups: Vec<Group<'a>>,
-    /// If the subclusters of a split still share the outline of the old cluster: the groups after they have parted.
-    pub parted_groups: Option<Vec<Group<'a>>>,
     /// Whether there are, or have been, several clusters. Plain Raft with one cluster needs no titles.
     pub is_titled: bool,
     /// Whether the source can say which keys each cluster owns.
@@ -202,8 +200,8 @@ pub(crate) struct Cluster {
     pub without_quorum: Vec<NodeSet>,
     /// Whether its data does not change any more, because it merges.
     pub is_sealed: bool,
-    /// Whether its nodes still collect the data of the clusters that have merged.
-    pub is_gathering: bool,
+    /// Its status. `None` also if no title would show it.
+    pub doing: Option<Doing>,
     /// Whether a split of this cluster, if there is one, could still be forgotten.
     pub can_forget_split: bool,
     /// What it waits for, if the view asks for captions.
@@ -223,7 +221,7 @@ impl Cluster {
             lacks_leader: false,
             without_quorum: Vec::new(),
             is_sealed: false,
-            is_gathering: false,
+            doing: None,
             can_forget_split: false,
             waiting: None,
         }
@@ -253,9 +251,8 @@ pub(crate) struct ProposedPart {
 
 /// What a group means for the clients of its keys.
 pub(crate) struct Service<'a> {
-    /// The cluster that `doing` is about.
+    /// The cluster that is responsible for these keys now.
     pub cluster: ClusterId,
-    pub doing: Doing,
     /// Whether the group answers requests now.
     pub is_served: bool,
     /// Some of its keys. Those that the reader follows come first.
@@ -280,9 +277,9 @@ pub(crate) struct Merge {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum MergePhase {
-    /// The user is still planning it, or the coordinator has not committed its plan.
-    Planned,
+    /// The other cluster is asked, or the user is planning to ask it.
     Asked,
+    /// The coordinator has its answer.
     Agreed,
     Decided,
 }
@@ -414,14 +411,6 @@ impl<'a> Subject<'a> {
         self.clusters.iter().find(|cluster| cluster.id == id)
     }
 
-    /// The groups before or after the subclusters of a split have parted.
-    pub(crate) fn groups(&self, have_parted: bool) -> &[Group<'a>] {
-        match &self.parted_groups {
-            Some(parted) if have_parted => parted,
-            _ => &self.groups,
-        }
-    }
-
     pub(crate) fn name(&self, cluster: ClusterId) -> String {
         self.cluster(cluster).map_or_else(|| cluster.to_string(), |cluster| cluster.name.clone())
     }
@@ -463,8 +452,19 @@ impl<'a> Subject<'a> {
         self.missing_rules.len() + usize::from(self.changed_rules.is_some())
     }
 
-    /// Whether the rings have a key line. A single cluster gets one as soon as the reader follows a key.
+    /// Whether clusters have titles. Plain Raft gets one as soon as it plans a split.
+    pub(crate) const fn has_titles(&self) -> bool {
+        self.is_titled || self.groups.len() > 1
+    }
+
+    pub(crate) fn is_proposing_split(&self) -> bool {
+        self.groups.iter().any(|group| group.proposed.is_some())
+    }
+
+    /// Whether the rings have a key line. A single cluster gets one as soon as the reader follows a key. A split that the
+    /// user plans always has one, because its border is moved there.
     pub(crate) fn has_key_line(&self) -> bool {
-        self.groups.len() != 1 || self.is_titled || self.shows_data
+        let is_of_use = self.knows_keys && (self.has_titles() || self.shows_data);
+        (is_of_use && self.cue.shows(Kind::Keys)) || self.is_proposing_split()
     }
 }

@@ -1,6 +1,7 @@
 //! The data moves when it changes, and then comes to rest.
 
 use recraft_scene::compose::{frame, still};
+use recraft_scene::geometry::Rect;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::{Loose, Mark, Scene};
 use recraft_scene::view::View;
@@ -121,10 +122,9 @@ fn on_a_phone_the_bridge_of_a_merge_leaves_the_data_visible() {
     );
     for height in [330.0, 510.0] {
         let scene = still(&world, &View::sized(350.0, height));
-        let bridge = scene.bridges().next().expect("a bridge").frame;
-        assert!(scene.clients().all(|client| (client.at.y - bridge.centre().y).abs() > bridge.h / 2.0));
-        // The only key of a line stands a little to the right of its middle.
-        let key = scene.keys().last().expect("a key line").frame.centre().x + 25.0;
-        assert!((bridge.centre().x - key).abs() > bridge.w / 2.0 + 25.0, "{bridge:?}");
+        for area in scene.bridges().next().expect("a bridge").areas() {
+            assert!(scene.keys().all(|keys| !keys.frame.overlaps(&area)), "{area:?}");
+            assert!(scene.nodes().all(|node| !Rect::square(node.at, 0.7 * node.radius).overlaps(&area)));
+        }
     }
 }

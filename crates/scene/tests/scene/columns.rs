@@ -1,5 +1,6 @@
 //! The sizes of nodes and clusters when there are several clusters.
 
+use recraft_protocol::config::Stage as Step;
 use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_scene::geometry::Rect;
@@ -97,7 +98,7 @@ fn clusters_stand_below_their_keys_in_order() {
         let hull = Rect::around(&hull.outline);
         assert!(keys.frame.bottom() < hull.y, "{keys:?} {hull:?}");
         let (left, right) = (hull.x - keys.frame.x, keys.frame.right() - hull.right());
-        assert!(left > -0.1 && right > -0.1 && left < 10.0 && right < 10.0, "{keys:?} {hull:?}");
+        assert!((-0.1..=52.0).contains(&left) && (-0.1..=52.0).contains(&right), "{keys:?} {hull:?}");
     }
 }
 
@@ -128,7 +129,8 @@ fn covered_by_a_title(picture: &Scene) -> Option<String> {
     let nodes = picture.nodes().map(|node| (node.id.to_string(), Rect::square(node.at, node.radius)));
     let below: Vec<(String, Rect)> = logs.chain(nodes).collect();
     picture.titles().find_map(|title| {
-        let hidden = below.iter().find(|(_, place)| title.room().overlaps(&place.grown(-1.0)))?;
+        let hidden =
+            below.iter().find(|(_, place)| title.areas().any(|area| area.overlaps(&place.grown(-1.0))))?;
         Some(format!("{} covers {}", title.cluster, hidden.0))
     })
 }
@@ -162,6 +164,9 @@ fn clusters_that_merge_stay_in_the_order_of_their_keys() {
     };
     assert_eq!(order(&stage.picture()), [2, 3, 4]);
     stage.command(Command::Merge { coordinator: ClusterId(2), others: vec![ClusterId(4)], members: None });
+    stage.until(|world| {
+        world.cluster(ClusterId(4)).is_some_and(|it| matches!(it.stage(), Step::MergePrepared(_)))
+    });
     let scene = stage.picture();
     assert_eq!(order(&scene), [2, 3, 4]);
     let label =

@@ -5,7 +5,6 @@ use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::hit;
-use recraft_scene::layout::Reach;
 use recraft_scene::scene::{Scene, Title};
 use recraft_sim::command::Command;
 use recraft_sim::server::Server;
@@ -26,9 +25,9 @@ fn splitting() -> Stage {
     stage
 }
 
-/// What the groups need or do, from left to right.
+/// What the clusters do, from left to right.
 fn states(picture: &Scene) -> Vec<String> {
-    let text = |title: &Title| title.state.as_ref().map_or_else(String::new, |state| state.text.clone());
+    let text = |title: &Title| title.status.as_ref().map_or_else(String::new, |it| it.text.clone());
     picture.titles().map(text).collect()
 }
 
@@ -41,7 +40,8 @@ fn a_planned_split_sorts_the_nodes_below_their_future_keys() {
     stage.run_ms(4);
     let picture = stage.picture();
     let names: Vec<&str> = picture.keys().map(|keys| keys.name.as_str()).collect();
-    assert_eq!(names, ["c1 · epoch 0", "", ""], "the future clusters do not exist yet");
+    assert_eq!(names, ["keys", "", ""], "the future clusters do not exist yet");
+    assert_eq!(states(&picture), ["plans a split"]);
     assert!(picture.keys().all(|keys| keys.planned && keys.served), "the old cluster still has all keys");
     assert_eq!(crate::ballots::sentences(&picture), ["a candidate with J needs 2"; 3]);
     let seam = picture.seams().next().expect("a seam");
@@ -80,19 +80,15 @@ fn only_outlines_move_when_the_clusters_part() {
     let mut seen = Vec::new();
     for _ in 0..400 {
         stage.run_ms(1);
-        let picture = stage.frame();
+        let picture = stage.picture();
         assert_eq!(places_of(&picture), sorted);
-        let hulls = picture.hulls().count();
-        if seen.last() != Some(&hulls) {
-            seen.push(hulls);
-        }
-        for hull in picture.hulls() {
-            let inside = || picture.nodes().filter(|node| hit::inside(&hull.outline, node.at));
-            let same = inside().filter(|node| node.hue == hull.hue).count();
-            assert!(2 * same > inside().count(), "most nodes have the colour of their hull");
+        seen.extend(picture.hulls().map(|hull| hull.cluster.0));
+        for node in picture.nodes() {
+            let around = picture.hulls().filter(|hull| hit::inside(&hull.outline, node.at));
+            assert_eq!(around.map(|hull| hull.hue).collect::<Vec<_>>(), [node.hue], "{}", node.id);
         }
     }
-    assert_eq!(seen, [1, 2, 3], "the group of the leader leaves the old cluster first");
+    assert!(seen.starts_with(&[1, 1]) && seen.ends_with(&[2, 3, 4]), "{seen:?}");
 }
 
 fn places_of(picture: &Scene) -> Vec<Point> {
@@ -100,24 +96,20 @@ fn places_of(picture: &Scene) -> Vec<Point> {
 }
 
 #[test]
-fn a_cluster_that_has_split_parts_after_a_second_even_if_a_group_stays() {
-    let mut stage = Stage::with_leader(9);
-    stage.run_ms(200);
-    stage.frame();
-    stage.command(split_into_thirds());
-    stage.until(|world| world.cluster(ClusterId(4)).is_some() || world.cluster(ClusterId(2)).is_some());
-    let wide = |picture: &Scene| Rect::around(&picture.hulls().next().expect("a hull").outline).w;
-    for _ in 0..45 {
+fn an_outline_takes_its_time_to_follow_a_node() {
+    let mut stage = splitting();
+    let before = stage.frame();
+    stage.until(|world| world.clusters().len() > 1);
+    let old =
+        |picture: &Scene| picture.hulls().find(|hull| hull.cluster == ClusterId(1)).cloned().expect("c1");
+    let holds_all = |picture: &Scene| picture.nodes().all(|node| hit::inside(&old(picture).outline, node.at));
+    assert!(holds_all(&stage.frame()) && !stage.motion.is_settled());
+    for _ in 0..40 {
         stage.frame();
     }
-    let together = stage.frame();
-    assert_eq!(together.seams().count(), 1);
-    for _ in 0..60 {
-        stage.frame();
-    }
-    let parted = stage.frame();
-    assert_eq!(parted.seams().count(), 0);
-    assert!(wide(&parted) < wide(&together) && places_of(&parted) == places_of(&together));
+    let after = stage.frame();
+    assert!(!holds_all(&after) && after.seams().count() == 0 && places_of(&after) == places_of(&before));
+    assert_eq!(old(&after), old(&stage.picture()));
 }
 
 #[test]
@@ -133,7 +125,7 @@ fn the_groups_say_who_waits_and_who_answers() {
         stage.run_ms(2);
     }
     let all: Vec<&String> = told.iter().flatten().collect();
-    for text in ["still in c1: clients wait", "elects a leader", "answers clients"] {
+    for text in ["is ending", "has no leader", "answers clients"] {
         assert!(all.iter().any(|told| *told == text), "{text}: {told:?}");
     }
     assert_eq!(
@@ -144,13 +136,13 @@ fn the_groups_say_who_waits_and_who_answers() {
 }
 
 #[test]
-fn hulls_are_18_pixels_apart() {
+fn outlines_leave_room_for_an_arrow_between_them() {
     let mut stage = three_clusters();
     (stage.view.width, stage.view.height) = (1440.0, 604.0);
     let picture = stage.picture();
     let hulls: Vec<Rect> = picture.hulls().map(|hull| Rect::around(&hull.outline)).collect();
     for pair in hulls.windows(2) {
-        assert!((pair[1].x - pair[0].right() - 18.0).abs() < 0.1, "{pair:?}");
+        assert!((pair[1].x - pair[0].right() - 104.0).abs() < 0.1, "{pair:?}");
     }
 }
 
@@ -177,7 +169,7 @@ fn a_boundary_bar_separates_the_epochs_in_each_log() {
 }
 
 #[test]
-fn a_lagging_node_keeps_its_old_colour_in_the_new_hull() {
+fn a_lagging_node_stays_in_the_outline_of_its_old_cluster() {
     let mut stage = Stage::with_leader(9);
     stage.run_ms(200);
     stage.command(Command::Crash { node: NodeId(5) });
@@ -188,12 +180,12 @@ fn a_lagging_node_keeps_its_old_colour_in_the_new_hull() {
     let picture = stage.picture();
     let (behind, other) = (picture.node(NodeId(5)).expect("n5"), picture.node(NodeId(4)).expect("n4"));
     assert_ne!(behind.hue, other.hue);
-    let hull = picture.hulls().find(|hull| hull.cluster == ClusterId(3)).expect("the new hull");
-    assert!(hit::inside(&hull.outline, behind.at) && picture.hulls().count() == 3);
+    let hull = picture.hulls().find(|hull| hull.cluster == ClusterId(1)).expect("the old outline");
+    assert!(hit::inside(&hull.outline, behind.at) && picture.hulls().count() == 4);
     stage.until(|world| world.cluster(ClusterId(1)).is_none());
     let picture = stage.picture();
     let (behind, other) = (picture.node(NodeId(5)).expect("n5"), picture.node(NodeId(4)).expect("n4"));
-    assert_eq!(behind.hue, other.hue);
+    assert!(behind.hue == other.hue && picture.hulls().count() == 3);
 }
 
 #[test]
@@ -209,7 +201,7 @@ fn no_node_moves_in_a_merge() {
     stage.until(|world| world.cluster(ClusterId(2)).is_none() && world.cluster(ClusterId(3)).is_none());
     let picture = stage.picture();
     assert_eq!((picture.hulls().count(), picture.bridges().count()), (2, 0));
-    assert_eq!(states(&picture)[0], "clients wait");
+    assert_eq!(states(&picture)[0], "collects its data");
     stage.until(|world| leader(world, 5).is_some());
     stage.run_ms(1500);
     let picture = stage.picture();
@@ -230,7 +222,7 @@ fn the_bridge_of_a_merge_stays_until_there_is_a_decision() {
         });
         let text = |stage: &mut Stage| stage.picture().bridges().next().map(|bridge| bridge.text.clone());
         stage.run_ms(3);
-        assert_eq!(text(&mut stage).as_deref(), Some("Merge?"));
+        assert_eq!(text(&mut stage), None, "c3 is not asked yet");
         stage.until(|world| stage_of(world, 3, |stage| matches!(stage, ConfigStage::MergePrepared(_))));
         assert_eq!(text(&mut stage).as_deref(), Some("Merge?"), "the promise is not committed yet");
         stage.until(|world| {
@@ -240,7 +232,7 @@ fn the_bridge_of_a_merge_stays_until_there_is_a_decision() {
                     .is_some_and(|it| it.node_or_disk().log().last().index == view.commit)
             })
         });
-        assert_eq!(text(&mut stage).as_deref(), Some("Yes … ?"));
+        assert_eq!(text(&mut stage).as_deref(), Some("Merge?"), "the answer has not arrived yet");
         let first = leader(&stage.world, crashed).expect("a leader");
         stage.command(Command::Crash { node: first });
         let decided =
@@ -248,7 +240,7 @@ fn the_bridge_of_a_merge_stays_until_there_is_a_decision() {
         let mut steps = 0;
         while !decided(&stage.world) {
             let bridge = text(&mut stage);
-            assert!(matches!(bridge.as_deref(), Some("Merge?" | "Yes … ?")), "{bridge:?} after {steps} ms");
+            assert!(matches!(bridge.as_deref(), Some("Merge?" | "Yes")), "{bridge:?} after {steps} ms");
             stage.run_ms(5);
             steps += 5;
             assert!(steps < 20_000, "there is a decision");
@@ -261,14 +253,18 @@ fn the_bridge_of_a_merge_stays_until_there_is_a_decision() {
 fn a_bridge_does_not_cover_nodes_on_a_large_stage() {
     let mut stage = three_clusters();
     stage.command(Command::Merge { coordinator: ClusterId(2), others: vec![ClusterId(3)], members: None });
-    stage.run_ms(3);
+    stage.until(|world| stage_of(world, 3, |stage| matches!(stage, ConfigStage::MergePrepared(_))));
     for size in [(1080.0, 737.0), (1440.0, 593.0), (1280.0, 548.0), (820.0, 780.0)] {
         (stage.view.width, stage.view.height) = size;
         let picture = stage.picture();
-        let bridge = picture.bridges().next().expect("a bridge").frame;
+        let bridge = picture.bridges().next().expect("a bridge");
         for node in picture.nodes() {
-            let reach = Reach::FULL.footprint(node.at, node.radius);
-            assert!(!bridge.overlaps(&reach), "{size:?}: {} below {bridge:?}", node.id);
+            let reach = Rect::square(node.at, 0.9 * node.radius);
+            assert!(
+                !bridge.areas().any(|area| area.overlaps(&reach)),
+                "{size:?}: {} below {bridge:?}",
+                node.id
+            );
         }
     }
 }

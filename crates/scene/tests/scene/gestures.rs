@@ -268,8 +268,8 @@ fn a_partition_keeps_the_drawn_line_but_avoids_text_and_nodes() {
     let mut stage = three_clusters();
     let scene = stage.frame();
     // The line is diagonal, and crosses the end of a title.
-    let title = scene.titles().find(|title| title.cluster == ClusterId(3)).expect("a title").at;
-    let middle = title.minus(pt(70.0, 0.0));
+    let room = scene.titles().find(|title| title.cluster == ClusterId(3)).expect("a title").room();
+    let middle = pt(room.right() - 10.0, room.y);
     let line = (middle, pt(middle.x - 150.0, scene.height - 40.0));
     let groups = stage.motion.divided(None, line).unwrap();
     stage.motion.keep_line(line, true);
@@ -281,7 +281,6 @@ fn a_partition_keeps_the_drawn_line_but_avoids_text_and_nodes() {
         assert!(to.minus(from).direction().dot(along) > 0.999, "as straight as it was drawn");
         let near = [from, to].map(|end| end.minus(line.0).dot(along.left()).abs());
         assert!(near.iter().all(|&far| far < 2.0 * scene.unit), "where it was drawn: {near:?}");
-        let room = Rect::new(title.x - 75.0, title.y - 8.0, 150.0, 16.0);
         assert!((0..=200).all(|step| {
             let at = from.towards(to, step as f32 / 200.0);
             !room.overlaps(&Rect::new(at.x - 0.5, at.y - 0.5, 1.0, 1.0))
@@ -322,9 +321,9 @@ fn a_planned_split_is_drawn_before_the_cluster_knows_it() {
     for node in scene.nodes() {
         assert_eq!(node.at.x < border, node.id.0 <= 3, "{}", node.id);
     }
-    let titles: Vec<&str> =
-        scene.titles().filter_map(|title| Some(title.state.as_ref()?.text.as_str())).collect();
-    assert_eq!(titles, ["c2: 3 nodes", "c3: 3 nodes"]);
+    let parts: Vec<&str> = scene.keys().map(|keys| keys.name.as_str()).collect();
+    assert_eq!(parts, ["c2: 3 nodes", "c3: 3 nodes"]);
+    assert_eq!(scene.titles().map(|title| title.name.as_str()).collect::<Vec<_>>(), ["c1"]);
     assert!(scene.keys().all(|keys| !keys.served) && scene.hulls().count() == 1);
     assert_eq!(stage.world.full_hash(), before);
 }

@@ -11,6 +11,7 @@ mod failures;
 mod gestures;
 mod labels;
 mod light;
+mod outlines;
 mod overlaps;
 mod places;
 mod signs;

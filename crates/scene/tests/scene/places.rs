@@ -192,7 +192,7 @@ fn clients_do_not_overlap_on_a_low_stage() {
 }
 
 #[test]
-fn titles_stay_above_their_hulls_if_a_node_has_not_crossed() {
+fn titles_stay_in_their_outlines_if_a_node_has_not_crossed() {
     for down in 1..=5 {
         let mut stage = Stage::with_leader(5);
         stage.command(Command::Crash { node: NodeId(down) });
@@ -205,11 +205,13 @@ fn titles_stay_above_their_hulls_if_a_node_has_not_crossed() {
             stage.view.covered = Covered { corner: covered, top: 0.0 };
             let scene = at_size(&mut stage, size);
             let (hulls, titles): (Vec<_>, Vec<_>) = (scene.hulls().collect(), scene.titles().collect());
-            assert_eq!((hulls.len(), titles.len()), (2, 2), "{size:?}, n{down} is down");
+            assert_eq!((hulls.len(), titles.len()), (3, 3), "{size:?}, n{down} is down");
             for (hull, title) in hulls.into_iter().zip(titles) {
                 let (frame, room) = (Rect::around(&hull.outline), title.room());
                 assert_eq!(hull.cluster, title.cluster);
-                assert!(room.bottom() <= frame.y && frame.x <= room.x && room.right() <= frame.right());
+                // On the smallest stage, the outline of one node is narrower than its title.
+                let slack = if size.1 < 400.0 { 2.0 * title.size } else { 0.0 };
+                assert!(frame.contains(&room, slack), "{size:?}, n{down} is down: {title:?} {frame:?}");
             }
         }
     }

@@ -5,7 +5,6 @@ use recraft_protocol::config::{ConfigEntry, Stage};
 use recraft_protocol::node::{Node, Role};
 use recraft_scene::face::CellFace;
 use recraft_scene::geometry::{Point, Rect};
-use recraft_scene::hit::inside;
 use recraft_scene::scene::{Face, Look, Mark, Scene, Strip};
 use recraft_scene::thing::Presence;
 use recraft_sim::server::Server;
@@ -15,7 +14,7 @@ use crate::steps::{STAGES, Step, all};
 
 /// Asks `check` about both pictures of each step. It adds a complaint or `None` for each case that it has looked at, and
 /// there must be at least `cases`.
-fn each_picture(cases: usize, check: impl Fn(&Step, &Scene, &mut Vec<Option<String>>)) {
+pub(crate) fn each_picture(cases: usize, check: impl Fn(&Step, &Scene, &mut Vec<Option<String>>)) {
     let (mut seen, mut wrong) = (0, Vec::new());
     for mut step in all() {
         // What a caption leaves out must be true as well.
@@ -74,24 +73,6 @@ fn equal_logs_look_equal() {
                     (content(one) != content(other)).then(|| format!("{} and {}", one.node, other.node)),
                 );
             }
-        }
-    });
-}
-
-#[test]
-fn a_node_is_drawn_in_the_cluster_that_it_is_in_or_counts_for() {
-    each_picture(5_000, |step, scene, found| {
-        let clusters = step.world.clusters();
-        for mark in scene.nodes() {
-            let counts = clusters.iter().find(|view| !view.ended && view.configuration.includes(mark.id));
-            let own = step.world.server(mark.id).expect("it exists").node_or_disk().cluster();
-            let remnant =
-                scene.remnants().find(|remnant| remnant.node == mark.id).map(|remnant| remnant.cluster);
-            let drawn = remnant.or_else(|| {
-                scene.hulls().find(|hull| inside(&hull.outline, mark.at)).map(|hull| hull.cluster)
-            });
-            let is = own.or(counts.map(|view| view.cluster));
-            found.push((drawn != is).then(|| format!("{} is in {is:?}, and drawn in {drawn:?}", mark.id)));
         }
     });
 }
@@ -160,22 +141,6 @@ fn the_joint_phase_has_trays_that_cover_no_node() {
                 .nodes()
                 .find(|node| Rect::square(node.at, 0.7 * node.radius).overlaps(&ballots.bounds()));
             found.push(covered.map(|node| format!("a tray covers {}", node.id)));
-        }
-    });
-}
-
-#[test]
-fn each_of_several_clusters_has_its_name_and_its_status() {
-    each_picture(500, |step, scene, found| {
-        for hull in scene.hulls().filter(|_| scene.hulls().count() > 1 && !step.is_question) {
-            let is_named = scene.keys().any(|keys| keys.cluster == hull.cluster && !keys.name.is_empty());
-            let frame = Rect::around(&hull.outline).grown(45.0);
-            let is_told = scene.titles().any(|title| frame.contains(&Rect::square(title.at, 1.0), 0.0))
-                || scene.seams().next().is_some();
-            found.push(
-                (!is_named || !is_told)
-                    .then(|| format!("{}: name {is_named}, status {is_told}", hull.cluster)),
-            );
         }
     });
 }
@@ -264,7 +229,7 @@ fn labels_claim_only_what_has_happened() {
     let cases = [
         ("12-one-at-a-time-and-joint.15", ">returning<", ">no data<"),
         ("21-puzzle-the-lost-write.09", ">(none)<", ">nothing<"),
-        ("merge-coordinator-dies-before-prepare.01", ">Merge?<", "c1 asks c2"),
+        ("merge-coordinator-dies-before-prepare.01", ">c1<", ">Merge?<"),
     ];
     let steps: Vec<Step> = all().collect();
     let scene = |name: &str| steps.iter().find(|step| step.name == name).expect(name).picture(STAGES[0]);

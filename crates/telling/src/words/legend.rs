@@ -49,8 +49,6 @@ pub enum Mark {
     Proposed,
     /// What a new leader needs during a split.
     Joint,
-    /// The outline around a node that is in another cluster than its neighbours.
-    Remnant,
     /// A cluster whose data does not change any more.
     Sealed,
     /// The line that shows which cluster owns which keys.
@@ -216,13 +214,15 @@ fn board() -> [Item; 3] {
     ]
 }
 
-fn clusters_and_faults() -> [Item; 18] {
+fn clusters_and_faults() -> [Item; 17] {
     [
         item(Mark::Follows, t!("Follows"), t!("A thin line from a follower to its leader.")),
         item(
             Mark::Hull,
             t!("Cluster"),
-            t!("A part of it that has no majority is grey. If there are several clusters, each has a label."),
+            t!(
+                "An outline around the nodes that are in it now. A part without a majority is grey. Among several clusters, each has a title and a status."
+            ),
         ),
         item(
             Mark::Ballots,
@@ -249,23 +249,18 @@ fn clusters_and_faults() -> [Item; 18] {
             t!("A new leader needs a majority of the group on each side of the AND."),
         ),
         item(
-            Mark::Remnant,
-            t!("Another cluster"),
-            t!(
-                "A border around one node. The node is still in its old cluster, or it is the first in a new one."
-            ),
-        ),
-        item(
             Mark::Bridge,
             t!(in "legend": "Merge"),
-            t!("A bridge between two clusters that may merge. It is dashed until the merge is decided."),
+            t!(
+                "An arrow between two clusters. Its word is the question of the coordinator, the answer, or the decision."
+            ),
         ),
         item(Mark::Sealed, t!("Sealed"), t!("A double line. The data of this cluster no longer changes.")),
         item(
             Mark::Keys,
             t!("Key line"),
             t!(
-                "All keys in order. Each cluster owns the part in its colour. A letter is the first key of the part to its right. A part is pale while nobody answers for its keys. Click a key to see it in the nodes."
+                "All keys in order. Each cluster owns the part in its colour. A letter is the first key of the part to its right. A part is not filled while no leader answers for its keys. Click a key to see it in the nodes."
             ),
         ),
         item(
@@ -280,7 +275,11 @@ fn clusters_and_faults() -> [Item; 18] {
             t!("Pulling"),
             t!("The node is waiting for the entries that it missed in an epoch that has ended."),
         ),
-        item(Mark::Cut, t!("Partition"), t!("A red zigzag line. No message can cross it.")),
+        item(
+            Mark::Cut,
+            t!("Partition"),
+            t!("A red zigzag line, or a dashed red ring around a single node. No message can cross it."),
+        ),
         item(Mark::Severed, t!("Cut link"), t!("Messages in the direction of the arrow are lost.")),
         item(Mark::Lost, t!("Lost message"), t!("It breaks apart and fades at the point where it was lost.")),
         item(

@@ -1,4 +1,4 @@
-//! The states of groups of nodes, which the stage shows above them.
+//! The statuses of clusters, which the stage shows with their titles.
 
 use recraft_protocol::config::Stage;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
@@ -8,11 +8,10 @@ use recraft_telling::facts::Facts;
 
 use crate::run::{Run, leader, split_into_thirds, three_clusters};
 
-/// What three nodes do, in the cluster with this number.
-fn texts(run: &Run, groups: [(u32, [u32; 3]); 3]) -> [String; 3] {
-    let groups = groups.map(|(cluster, nodes)| (ClusterId(cluster), NodeSet::from(nodes)));
-    let doing = Doing::of_all(&Facts::of(&run.world), &groups);
-    [0, 1, 2].map(|place| doing[place].texts().into_iter().next().unwrap_or_default())
+/// What c2, c3 and c4 do.
+fn texts(run: &Run) -> [String; 3] {
+    let facts = Facts::of(&run.world);
+    [2, 3, 4].map(|id| Doing::of(&facts, facts.cluster(ClusterId(id)).unwrap()).texts().remove(0))
 }
 
 #[test]
@@ -29,18 +28,16 @@ fn each_subcluster_says_how_many_votes_a_new_leader_needs() {
 }
 
 #[test]
-fn a_cluster_without_a_leader_elects_one_or_lets_its_clients_wait() {
+fn a_cluster_answers_only_with_a_leader_that_has_a_quorum() {
     let mut run = three_clusters();
-    let thirds = [(2, [1, 2, 3]), (3, [4, 5, 6]), (4, [7, 8, 9])];
-    assert_eq!(texts(&run, thirds), ["answers clients"; 3]);
+    assert_eq!(texts(&run), ["answers clients"; 3]);
     run.command(Command::Crash { node: leader(&run.world, 2).unwrap() });
-    assert_eq!(texts(&run, thirds), ["elects a leader", "answers clients", "answers clients"]);
-    for node in [1, 2, 3].map(NodeId) {
-        if run.world.server(node).unwrap().is_up() {
-            run.command(Command::Crash { node });
-        }
+    assert_eq!(texts(&run), ["has no leader", "answers clients", "answers clients"]);
+    let last = leader(&run.world, 3).unwrap();
+    for node in [4, 5, 6].map(NodeId).into_iter().filter(|node| *node != last) {
+        run.command(Command::Crash { node });
     }
-    assert_eq!(texts(&run, thirds), ["clients wait", "answers clients", "answers clients"]);
+    assert_eq!(texts(&run), ["has no leader", "clients wait", "answers clients"]);
 }
 
 #[test]
@@ -49,9 +46,9 @@ fn a_prepared_cluster_waits_for_its_coordinator_even_if_that_has_crashed() {
     run.command(Command::Merge { coordinator: ClusterId(2), others: vec![ClusterId(3)], members: None });
     run.until(|world| matches!(world.cluster(ClusterId(3)).unwrap().stage(), Stage::MergePrepared(_)));
     run.command(Command::Crash { node: leader(&run.world, 2).unwrap() });
-    let thirds = [(2, [1, 2, 3]), (3, [4, 5, 6]), (4, [7, 8, 9])];
-    let expected = ["elects a leader", "answers clients, waits for c2", "answers clients"];
-    assert_eq!(texts(&run, thirds), expected);
+    assert_eq!(texts(&run), ["has no leader", "is promising", "answers clients"]);
+    run.run_ms(60);
+    assert_eq!(texts(&run), ["has no leader", "has promised, waits for c2", "answers clients"]);
 }
 
 #[test]
@@ -59,9 +56,5 @@ fn a_cluster_does_not_wait_for_a_coordinator_that_waits_for_its_vote() {
     let mut run = three_clusters();
     run.command(Command::Merge { coordinator: ClusterId(2), others: vec![ClusterId(3)], members: None });
     run.until(|world| matches!(world.cluster(ClusterId(3)).unwrap().stage(), Stage::MergePrepared(_)));
-    let thirds = [(2, [1, 2, 3]), (3, [4, 5, 6]), (4, [7, 8, 9])];
-    assert_eq!(
-        texts(&run, thirds),
-        ["answers clients, asks to merge", "prepares its vote: yes", "answers clients"]
-    );
+    assert_eq!(texts(&run), ["has promised", "is promising", "answers clients"]);
 }

@@ -90,11 +90,14 @@ fn clusters_have_their_names_but_nothing_that_the_log_does_not_prove() {
 {"t":1,"node":"b","event":"state","cluster":"west","role":"follower","term":"1.3"}
 "#,
     );
-    let [east, west] = scene.keys().collect::<Vec<_>>()[..] else { panic!("two names") };
+    let [east, west] = scene.titles().collect::<Vec<_>>()[..] else { panic!("two names") };
     assert_eq!([east.name.as_str(), west.name.as_str()], ["east", "west"]);
-    assert!(east.frame.right() + 1.0 < west.frame.x, "their keys need not be neighbours");
+    assert!(
+        east.epoch.is_empty() && east.status.is_none() && scene.keys().count() == 0,
+        "nothing tells these"
+    );
     assert_eq!(scene.nodes().next().unwrap().below, "epoch 1, term 2", "no title tells the epoch");
-    assert_eq!(scene.titles().count() + scene.words().count(), 0, "c need not be a spare node");
+    assert_eq!(scene.words().count(), 0, "c need not be a spare node");
     assert!(
         scene.hulls().all(|hull| hull.idle.is_empty()) && scene.strips().all(|strip| strip.band.is_none())
     );

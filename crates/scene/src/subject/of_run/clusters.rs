@@ -2,7 +2,7 @@
 
 use recraft_protocol::config::Stage;
 use recraft_protocol::types::ClusterId;
-use recraft_telling::doing::has_promised;
+use recraft_telling::doing::{has_agreed_to_split, has_promised};
 use recraft_telling::waiting::{waiting_for, yes_votes};
 
 use crate::facts::{ClusterFacts, Facts};
@@ -34,26 +34,11 @@ fn with_nodes(facts: &Facts, cluster: &ClusterFacts, view: &View) -> Cluster {
         committed: Some(facts.committed_up_to(id)),
         lacks_leader: cluster.leader.is_none(),
         without_quorum: if view.asks { Vec::new() } else { facts.without_quorum(id) },
-        is_sealed: matches!(cluster.configuration.stage, Stage::MergeLeaving(_)),
-        is_gathering: cluster.gathering.is_some(),
+        is_sealed: matches!(cluster.configuration.stage, Stage::MergeLeaving(_))
+            && !facts.lineage.has_ended(id),
         can_forget_split: !has_agreed_to_split(facts, cluster),
         waiting: if has_rings && view.captions { waiting_for(facts, id) } else { None },
         ..named(facts, id)
-    }
-}
-
-/// Whether the split of a cluster is certain: `C_joint` is committed. Without a leader, any node counts.
-fn has_agreed_to_split(facts: &Facts, cluster: &ClusterFacts) -> bool {
-    if facts.has_heirs(cluster.id) || matches!(cluster.configuration.stage, Stage::SplitLeaving(_)) {
-        return true;
-    }
-    let has_committed = |id| {
-        let Some(node) = facts.node(id).and_then(|node| node.node) else { return false };
-        matches!(node.committed_configuration().stage, Stage::SplitEntering(_) | Stage::SplitLeaving(_))
-    };
-    match cluster.leader {
-        Some(leader) => has_committed(leader),
-        None => cluster.nodes.iter().any(has_committed),
     }
 }
 
@@ -71,7 +56,7 @@ pub(super) fn merges(facts: &Facts) -> Vec<Merge> {
     };
     if let Some(Proposal::Merge(coordinator, others)) = facts.proposal {
         for other in others {
-            add(*coordinator, *other, MergePhase::Planned);
+            add(*coordinator, *other, MergePhase::Asked);
         }
     }
     for cluster in &facts.clusters {
@@ -79,16 +64,17 @@ pub(super) fn merges(facts: &Facts) -> Vec<Merge> {
             Stage::MergePrepared(plan) if plan.coordinator == cluster.id => {
                 let leader = cluster.leader.and_then(|leader| facts.node(leader)?.node);
                 let yes = leader.map(yes_votes).unwrap_or_default();
-                let open = if has_promised(facts, cluster) { MergePhase::Asked } else { MergePhase::Planned };
+                // Only a leader asks, and only after its own promise is committed.
+                if leader.is_none() || !has_promised(facts, cluster) {
+                    continue;
+                }
                 for part in plan.participants.iter().filter(|part| part.cluster != cluster.id) {
-                    let phase = if yes.contains(&part.cluster) { MergePhase::Agreed } else { open };
+                    let phase =
+                        if yes.contains(&part.cluster) { MergePhase::Agreed } else { MergePhase::Asked };
                     add(cluster.id, part.cluster, phase);
                 }
             }
-            Stage::MergePrepared(plan) => {
-                let phase = if has_promised(facts, cluster) { MergePhase::Agreed } else { MergePhase::Asked };
-                add(plan.coordinator, cluster.id, phase);
-            }
+            Stage::MergePrepared(plan) => add(plan.coordinator, cluster.id, MergePhase::Asked),
             Stage::MergeLeaving(decision) => {
                 let Some((first, others)) = decision.participants.split_first() else { continue };
                 for other in others {

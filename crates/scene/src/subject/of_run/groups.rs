@@ -1,8 +1,8 @@
 //! Decides which nodes stand together.
 //!
 //! First the nodes sort themselves, and then the clusters part. So the nodes of each subcluster stand together
-//! as soon as the cluster plans the split. While some of them are still in the old cluster, the subclusters
-//! have a common outline. A merge is the opposite: the outlines join, but every node stays where it is.
+//! as soon as the cluster plans the split. A merge is the opposite: every node stays where it is. The outlines do not
+//! depend on the groups, but on the cluster in which each node is now.
 
 use recraft_checks::lineage::ClusterRecord;
 use recraft_protocol::config::{Configuration, SplitPlan, Stage, SubCluster};
@@ -13,12 +13,8 @@ use crate::facts::{ClusterFacts, Facts, NodeFacts};
 use crate::layout::{Block, NodeGroup};
 use crate::subject::Group;
 
-/// How long a split cluster keeps its common outline if some nodes do not leave it, in microseconds.
-const PARTING_US: u64 = 1_000_000;
-
-/// The groups of all clusters, in the order of their keys. `parted` means that the user has seen a split
-/// cluster long enough.
-pub(super) fn all<'a>(facts: &Facts, parted: bool) -> Vec<Group<'a>> {
+/// The groups of all clusters, in the order of their keys.
+pub(super) fn all<'a>(facts: &Facts) -> Vec<Group<'a>> {
     let group = |nodes: NodeGroup| Group {
         resident: resident(facts, &nodes),
         is_future: facts.proposal.is_none() && facts.lineage.get(nodes.cluster).is_none(),
@@ -27,12 +23,7 @@ pub(super) fn all<'a>(facts: &Facts, parted: bool) -> Vec<Group<'a>> {
         service: None,
         nodes,
     };
-    node_groups(facts, parted).into_iter().map(group).collect()
-}
-
-/// Whether a group is still in the outline of a cluster that has split.
-pub(super) fn is_parting(facts: &Facts, group: &NodeGroup) -> bool {
-    group.shell != group.cluster && facts.has_heirs(group.shell)
+    node_groups(facts).into_iter().map(group).collect()
 }
 
 /// The cluster with which a node is drawn: the one to which it moves next. Clusters that merge stay separate
@@ -64,7 +55,7 @@ fn has_joined(facts: &Facts, record: &ClusterRecord) -> bool {
     record.parents.len() < 2 || record.parents.iter().all(left)
 }
 
-fn node_groups(facts: &Facts, parted: bool) -> Vec<NodeGroup> {
+fn node_groups(facts: &Facts) -> Vec<NodeGroup> {
     let mut all: Vec<(ClusterId, NodeSet)> = Vec::new();
     for node in &facts.nodes {
         let Some(home) = home(facts, node) else { continue };
@@ -76,9 +67,7 @@ fn node_groups(facts: &Facts, parted: bool) -> Vec<NodeGroup> {
     let mut groups: Vec<(Place, NodeGroup)> =
         all.into_iter().flat_map(|(cluster, nodes)| parts(facts, cluster, &nodes)).collect();
     groups.sort_by(|a, b| a.0.cmp(&b.0));
-    let mut groups: Vec<NodeGroup> = groups.into_iter().map(|(_, group)| group).collect();
-    share_shells(facts, &mut groups, parted);
-    groups
+    groups.into_iter().map(|(_, group)| group).collect()
 }
 
 /// The place of a group in the order of the keys: its first key, and its number.
@@ -189,23 +178,6 @@ fn is_ring(facts: &Facts, cluster: ClusterId) -> bool {
 /// A block of nodes. If they stood in the ring of `everyone` before `old` split, it remembers their places.
 fn block_after_split(facts: &Facts, old: ClusterId, nodes: Vec<NodeId>, everyone: &NodeSet) -> Block {
     if is_ring(facts, old) { Block::from_ring(nodes, everyone) } else { Block::of(nodes) }
-}
-
-/// Gives a common shell to the subclusters of a split, until the last group has left the old cluster.
-fn share_shells(facts: &Facts, groups: &mut [NodeGroup], parted: bool) {
-    let parent = |group: &NodeGroup| match facts.lineage.get(group.cluster)?.parents[..] {
-        [parent] => Some(parent),
-        _ => None,
-    };
-    let lags = |group: &&NodeGroup| parent(group).is_some_and(|old| resident(facts, group) == old);
-    let lagging: Vec<ClusterId> = groups.iter().filter(lags).filter_map(parent).collect();
-    for group in groups {
-        let Some(old) = parent(group).filter(|old| lagging.contains(old)) else { continue };
-        let ended = facts.lineage.get(old).and_then(|record| record.ended_us);
-        if !parted && ended.is_some_and(|ended| facts.now_us < ended + PARTING_US) {
-            group.shell = old;
-        }
-    }
 }
 
 /// The cluster in which most of these nodes are now. If there are two, it is the older one.

@@ -13,6 +13,7 @@ use recraft_protocol::rules::Rule;
 use recraft_protocol::types::NodeId;
 use recraft_sim::turn::Answer;
 use recraft_sim::world::World;
+use recraft_telling::doing::Doing;
 use recraft_telling::words::settings::missing_rule;
 
 use crate::board::{Board, Knowledge};
@@ -61,8 +62,7 @@ impl<'a> RunSource<'a> {
             now_us: facts.now_us,
             nodes: nodes::all(facts, has_only_terms(world.setup())),
             clusters: clusters::all(facts, view),
-            groups: groups::all(facts, false),
-            parted_groups: None,
+            groups: groups::all(facts),
             is_titled: facts.is_titled(),
             knows_keys: true,
             shows_data: !facts.asked.is_empty(),
@@ -82,15 +82,14 @@ impl<'a> RunSource<'a> {
             viewpoint: knowledge.as_ref().map(|knowledge| viewpoint(knowledge, facts)),
             cue: cue.clone(),
         };
-        if subject.groups.iter().any(|group| groups::is_parting(facts, &group.nodes)) {
-            subject.parted_groups = Some(groups::all(facts, true));
+        // To find out what a cluster does takes long, and only the rings show it.
+        if subject.board.is_none() && subject.has_titles() && !view.asks {
+            for cluster in &mut subject.clusters {
+                cluster.doing = facts.cluster(cluster.id).map(|own| Doing::of(facts, own));
+            }
         }
-        // To find out what a group does takes long, and only the key line of the rings shows it.
         if subject.board.is_none() && subject.has_key_line() {
             service::add_to(&mut subject.groups, facts, view);
-            if let Some(groups) = &mut subject.parted_groups {
-                service::add_to(groups, facts, view);
-            }
         }
         subject
     }

@@ -1,9 +1,8 @@
-//! What each group of nodes means for its clients: what it does, whether it answers, and the values of its keys.
+//! What each group of nodes means for its clients: whether it answers, and the values of its keys.
 
 use recraft_protocol::keys::{Key, KeyRanges};
 use recraft_protocol::node::Node;
-use recraft_protocol::types::{ClusterId, NodeSet};
-use recraft_telling::doing::Doing;
+use recraft_protocol::types::ClusterId;
 
 use crate::facts::Facts;
 use crate::subject::{Group, KeyValue, Service};
@@ -14,17 +13,10 @@ use crate::view::View;
 const KEYS_MAX: usize = 8;
 
 pub(super) fn add_to<'a>(groups: &mut [Group<'a>], facts: &'a Facts<'a>, view: &View) {
-    let members: Vec<(ClusterId, NodeSet)> =
-        groups.iter().map(|group| (speaks_for(facts, group), group.nodes.nodes().collect())).collect();
-    let doings = if view.asks { vec![Doing::Hidden; groups.len()] } else { Doing::of_all(facts, &members) };
-    for (group, doing) in groups.iter_mut().zip(doings) {
-        let mut service = Service {
-            cluster: speaks_for(facts, group),
-            is_served: is_served(facts, group, &doing, view),
-            doing,
-            values: Vec::new(),
-            stored: 0,
-        };
+    for group in groups {
+        let cluster = speaks_for(facts, group);
+        let is_served = group.proposed.is_none() && is_served(facts, cluster, view);
+        let mut service = Service { cluster, is_served, values: Vec::new(), stored: 0 };
         if let Some(ranges) = &group.keys {
             add_values(&mut service, facts, owner_of_data(facts, group), ranges);
         }
@@ -32,7 +24,7 @@ pub(super) fn add_to<'a>(groups: &mut [Group<'a>], facts: &'a Facts<'a>, view: &
     }
 }
 
-/// The cluster that a title is about. A leader serves its clients as soon as it is in its new cluster, even if the
+/// The cluster that is responsible for the keys of a group. A leader serves its clients as soon as it is in its new cluster, even if the
 /// others are still in the old one.
 fn speaks_for(facts: &Facts, group: &Group) -> ClusterId {
     let own = group.nodes.cluster;
@@ -40,26 +32,12 @@ fn speaks_for(facts: &Facts, group: &Group) -> ClusterId {
     if has_leader { own } else { group.resident }
 }
 
-/// Whether a group answers the requests for its own keys.
-fn is_served(facts: &Facts, group: &Group, doing: &Doing, view: &View) -> bool {
-    let can_commit = |cluster| {
-        let leader = facts.cluster(cluster).and_then(|cluster| cluster.leader);
-        // In a question, the reader must find out whether the leader has a quorum.
-        leader.is_some_and(|leader| view.asks || facts.can_commit(leader))
-    };
-    if group.proposed.is_some() {
-        return false;
-    }
-    if group.is_future {
-        let old = facts.cluster(group.nodes.shell);
-        return old.is_some_and(|old| can_commit(old.id) && !old.configuration.is_leaving());
-    }
-    match doing {
-        Doing::Hidden | Doing::Answers | Doing::VotesYes | Doing::AsksToMerge => true,
-        Doing::WaitsFor { serves, .. } => *serves,
-        Doing::VotesNo => can_commit(group.nodes.cluster),
-        Doing::Joint | Doing::Lags(_) | Doing::Stores { .. } | Doing::Elects | Doing::ClientsWait => false,
-    }
+/// Whether a cluster answers the requests for its keys.
+fn is_served(facts: &Facts, cluster: ClusterId, view: &View) -> bool {
+    let Some(cluster) = facts.cluster(cluster) else { return false };
+    // In a question, the reader must find out whether it has a leader with a quorum.
+    let can_commit = view.asks || cluster.leader.is_some_and(|leader| facts.can_commit(leader));
+    can_commit && !cluster.configuration.is_leaving()
 }
 
 /// A future cluster has the data of the old one.

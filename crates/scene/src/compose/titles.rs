@@ -1,0 +1,149 @@
+//! Writes the title of each cluster, and its status, inside its outline.
+
+use recraft_telling::doing::Doing;
+use recraft_words::t;
+
+use crate::geometry::{Point, Rect, pt};
+use crate::hit::inside;
+use crate::layout::{LEAST_LETTERS, Outline, Places, Reach};
+use crate::scene::{Align, Mark, Status, Title};
+use crate::subject::{Cluster, Subject};
+use crate::text::clip;
+use crate::view::View;
+
+use super::labels::{Placer, Rank};
+
+/// The distance between the middles of the title and of a status below it, relative to the text size.
+const LINE: f32 = 1.25;
+/// A cluster with many nodes has its title above one of the first.
+const NODES_MAX: usize = 4;
+
+pub(super) fn titles(subject: &Subject, view: &View, places: &Places, placer: &mut Placer) {
+    let stage = Rect::new(0.0, 0.0, view.width, view.height);
+    for outline in places.outlines.iter().filter(|outline| stage.overlaps(&outline.frame)) {
+        let Some(cluster) = subject.cluster(outline.cluster) else { continue };
+        let first = places.outlines.iter().find(|other| other.cluster == cluster.id);
+        if (subject.has_titles() || subject.cue.writes_cluster_name) && first == Some(outline) {
+            placer.offer(
+                Rank::Title,
+                Heading { cluster, outline, places, view }.choices().into_iter().map(Mark::Title),
+            );
+        }
+    }
+}
+
+struct Heading<'a> {
+    cluster: &'a Cluster,
+    outline: &'a Outline,
+    places: &'a Places,
+    view: &'a View,
+}
+
+impl Heading<'_> {
+    /// The forms and places of the title, the best first. Its status is left out before its epoch is.
+    fn choices(&self) -> Vec<Title> {
+        let bare = self.bare_titles();
+        let texts = self.cluster.doing.as_ref().map(Doing::texts).unwrap_or_default();
+        let mut choices = Vec::new();
+        for title in bare.iter().take(3) {
+            for text in &texts {
+                for status in self.statuses(title, text) {
+                    choices.push(Title { status: Some(status), ..title.clone() });
+                }
+            }
+        }
+        choices.extend(bare);
+        // The outline of one small node has room only for the name, or not even for this.
+        for ledge in self.ledges().take(2) {
+            let name = Title { epoch: String::new(), ..self.title(Point::default(), LEAST_LETTERS) };
+            let half = name.room().w / 2.0 + 2.0;
+            for x in [ledge.x + half, ledge.right() - half] {
+                choices.push(Title { at: pt(x, ledge.y + 0.7 * LEAST_LETTERS), ..name.clone() });
+            }
+        }
+        let frame = self.outline.frame;
+        for y in [frame.y + 0.8 * LEAST_LETTERS, frame.y - 0.7 * LEAST_LETTERS, frame.bottom()] {
+            choices.push(self.title(pt(frame.centre().x, y), LEAST_LETTERS));
+        }
+        choices
+    }
+
+    fn title(&self, at: Point, size: f32) -> Title {
+        let cluster = self.cluster;
+        Title {
+            cluster: cluster.id,
+            at,
+            name: clip(&cluster.name, size, (0.75 * self.outline.frame.w).max(4.0 * size)),
+            epoch: cluster.epoch.map(|epoch| t!("epoch {epoch}", epoch)).unwrap_or_default(),
+            status: None,
+            hue: cluster.hue,
+            size,
+        }
+    }
+
+    fn has_two_lines(&self) -> bool {
+        self.places.title_band > 3.0 * self.places.title_size
+    }
+
+    /// The distance between the title and the corner of its outline.
+    fn margin(&self) -> Point {
+        let Places { title_size: size, title_band, corner, .. } = *self.places;
+        let down = (0.6 * title_band).min(1.5 * size);
+        pt(if self.has_two_lines() { 1.7 * size } else { size.max(0.6 * corner) }, down)
+    }
+
+    /// The upper edges of the outline. If the camera cuts them off, the edge of the stage takes their place.
+    fn ledges(&self) -> impl Iterator<Item = Rect> {
+        self.outline.ledges.iter().map(|ledge| {
+            let (left, right) = (ledge.x.max(0.0), ledge.right().min(self.view.width));
+            Rect::new(left, ledge.y.max(self.view.covered.top), right - left, 0.0)
+        })
+    }
+
+    fn holds(&self, area: Rect) -> bool {
+        area.corners().iter().all(|corner| inside(&self.outline.points, *corner))
+    }
+
+    /// The titles without a status that are inside the outline: below a ledge, or else above a node.
+    fn bare_titles(&self) -> Vec<Title> {
+        let margin = self.margin();
+        let own = self.places.spots.iter().filter(|spot| inside(&self.outline.points, spot.at));
+        let mut titles = Vec::new();
+        if self.outline.ledges.is_empty() {
+            // An oval has no corner, but the middle of its ring is free.
+            titles.push(self.title(self.outline.frame.centre(), self.places.title_size));
+        }
+        for size in [self.places.title_size, LEAST_LETTERS] {
+            let wide = self.title(Point::default(), size).room().w;
+            for ledge in self.ledges() {
+                let left = margin.x.min((ledge.w - wide) / 2.0);
+                titles.push(self.title(pt(ledge.x + left + wide / 2.0, ledge.y + margin.y), size));
+            }
+        }
+        for spot in own.take(NODES_MAX) {
+            let above = pt(0.0, Reach::FULL.up * spot.radius + 0.7 * LEAST_LETTERS);
+            titles.push(self.title(spot.at.minus(above), LEAST_LETTERS));
+        }
+        titles.retain(|title| self.holds(title.room()));
+        titles
+    }
+
+    /// The places for a status inside the outline: below the title, at the right end of a ledge, or at the lower edge.
+    fn statuses(&self, title: &Title, text: &str) -> Vec<Status> {
+        let size = (0.86 * title.size).max(LEAST_LETTERS + 1.0).min(title.size);
+        let status = |at: Point, align: Align| Status { text: text.to_owned(), at, align, size };
+        let (margin, room) = (self.margin(), title.room());
+        let wide = status(title.at, Align::Start).room().w;
+        let at_the_end = |ledge: Rect| {
+            let right = margin.x.min((ledge.w - wide) / 2.0);
+            status(pt(ledge.right() - right, ledge.y + margin.y), Align::End)
+        };
+        let mut statuses: Vec<Status> = self.ledges().map(at_the_end).collect();
+        let below = status(pt(room.x, title.at.y + LINE * title.size), Align::Start);
+        statuses.insert(if self.has_two_lines() { 0 } else { statuses.len() }, below);
+        statuses.push(status(pt(title.at.x, self.outline.frame.bottom() - size), Align::Middle));
+        let beside_title = Rect { w: room.w + 0.5 * size, ..room };
+        statuses.retain(|status| self.holds(status.room()) && !status.room().overlaps(&beside_title));
+        statuses
+    }
+}

@@ -1,0 +1,244 @@
+//! Shapes one outline for each cluster, around exactly the nodes that are in it now.
+//!
+//! An outline is the rounded union of the [`rooms`](super::rooms) of its nodes. If nodes of another cluster stand between
+//! them, a straight lane passes these nodes. Only if this does not help, nodes change their seats.
+
+use recraft_protocol::table::Table;
+use recraft_protocol::types::{ClusterId, NodeId};
+
+use crate::contour::rounded;
+use crate::geometry::{Point, Rect, limited};
+use crate::hit::inside;
+
+use super::patchwork::{Patch, Patchwork};
+use super::{Places, Reach, Spot};
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Outline {
+    pub cluster: ClusterId,
+    /// A closed line, clockwise.
+    pub points: Vec<Point>,
+    /// The box around it.
+    pub frame: Rect,
+    /// Its upper edges, as boxes without a height. A title stands below one of them. The highest comes first.
+    pub ledges: Vec<Rect>,
+}
+
+impl Outline {
+    /// A round outline, which has no place for a title.
+    pub(super) fn of(cluster: ClusterId, points: Vec<Point>) -> Self {
+        Self { cluster, frame: Rect::around(&points), points, ledges: Vec::new() }
+    }
+}
+
+/// Half of the gap between two outlines in one block, if there is room for it. A cut fits into the gap.
+const INSET_MAX: f32 = 11.0;
+/// The narrowest lane, and the distance between a node and its outline beside a lane. In pixels.
+const LANE: f32 = 7.0;
+const CLEAR: f32 = 3.0;
+/// At most this many pairs of rooms are tried for a lane.
+const PAIRS_MAX: usize = 12;
+
+/// What outlines are made of.
+pub(super) struct Shaper<'a> {
+    /// The cluster in which each node is now.
+    pub(super) clusters: &'a Table<NodeId, ClusterId>,
+    pub(super) rooms: &'a [Rect],
+    pub(super) reach: Reach,
+    /// Whether nodes may change their seats.
+    pub(super) may_move: bool,
+}
+
+/// A node in its room.
+#[derive(Clone, Copy)]
+struct Tenant {
+    room: Patch,
+    /// The area that a lane must avoid.
+    body: Rect,
+}
+
+/// The borders of all clusters, for one way to seat the nodes.
+struct Shapes {
+    borders: Vec<(ClusterId, Vec<Point>)>,
+}
+
+impl Shapes {
+    /// The clusters that have several pieces, or a hole. They come once for each border too many.
+    fn broken(&self) -> Vec<ClusterId> {
+        self.borders.windows(2).filter(|pair| pair[0].0 == pair[1].0).map(|pair| pair[0].0).collect()
+    }
+
+    fn are_in_one_piece(&self, one: &Patch, other: &Patch) -> bool {
+        let holds = |border: &[Point], room: &Patch| inside(border, room.frame.centre());
+        let mut own = self.borders.iter().filter(|(cluster, _)| *cluster == one.cluster);
+        own.any(|(_, border)| holds(border, one) && holds(border, other))
+    }
+}
+
+impl Shaper<'_> {
+    /// Adds the outlines to `places`.
+    pub(super) fn shape(&self, places: &mut Places) {
+        let mut shapes = self.shapes(&places.spots, places);
+        let broken = shapes.broken();
+        if self.may_move && !broken.is_empty() {
+            for spots in [false, true].map(|by_columns| self.reseated(places, &broken, by_columns)) {
+                let other = self.shapes(&spots, places);
+                if other.broken().len() < shapes.broken().len() {
+                    (places.spots, shapes) = (spots, other);
+                }
+            }
+        }
+        let pieces = shapes.borders.into_iter().filter(|(_, border)| is_clockwise(border));
+        let outline = |(cluster, border): (ClusterId, Vec<Point>)| Outline {
+            ledges: ledges(&border),
+            ..Outline::of(cluster, rounded(&border, places.corner))
+        };
+        let mut outlines: Vec<Outline> = pieces.map(outline).collect();
+        let first_seat = |outline: &Outline| {
+            self.rooms.iter().position(|room| inside(&outline.points, room.centre())).unwrap_or(usize::MAX)
+        };
+        outlines.sort_by_cached_key(first_seat);
+        places.outlines = outlines;
+    }
+
+    fn shapes(&self, spots: &[Spot], places: &Places) -> Shapes {
+        let node = self.reach.footprint(Point::default(), places.radius);
+        let slack =
+            self.rooms.iter().map(|room| (room.w - node.w).min(room.h - node.h)).fold(f32::MAX, f32::min);
+        let inset = limited(slack / 2.0 - CLEAR, 2.0, INSET_MAX);
+        let tenant = |spot: &Spot| {
+            let frame = *self.rooms.iter().find(|room| room.holds(spot.at))?;
+            let body = self.reach.footprint(spot.at, spot.radius).grown(inset + CLEAR);
+            Some(Tenant { room: Patch { frame, cluster: *self.clusters.get(&spot.node)? }, body })
+        };
+        let tenants: Vec<Tenant> = spots.iter().filter_map(tenant).collect();
+        let rooms: Vec<Patch> = tenants.iter().map(|tenant| tenant.room).collect();
+        let mut clusters: Vec<ClusterId> = rooms.iter().map(|room| room.cluster).collect();
+        clusters.sort_unstable();
+        clusters.dedup();
+        let with = |lanes: &[Patch]| {
+            let patchwork = Patchwork::of(&rooms, lanes);
+            let of = |&own: &ClusterId| patchwork.borders(own, inset).into_iter().map(move |it| (own, it));
+            Shapes { borders: clusters.iter().flat_map(of).collect() }
+        };
+
+        let mut lanes: Vec<Patch> = Vec::new();
+        let mut shapes = with(&lanes);
+        while !shapes.broken().is_empty() {
+            let candidates = possible_lanes(&tenants, &shapes, places.title_band, LANE + inset);
+            let mut tried = candidates.into_iter().map(|lane| (lane, with(&[&lanes[..], &[lane]].concat())));
+            let Some((lane, better)) = tried.find(|(_, it)| it.broken().len() < shapes.broken().len()) else {
+                break;
+            };
+            lanes.push(lane);
+            shapes = better;
+        }
+        shapes
+    }
+
+    /// Deals the seats again, in the blocks over which the broken clusters are spread. The nodes of each cluster get seats
+    /// that follow each other.
+    fn reseated(&self, places: &Places, broken: &[ClusterId], by_columns: bool) -> Vec<Spot> {
+        let spots = &places.spots;
+        let cluster = |spot: &Spot| self.clusters.get(&spot.node).copied();
+        let block = |spot: &Spot| places.blocks.iter().position(|block| block.holds(spot.at));
+        let spread =
+            || spots.iter().filter(|it| cluster(it).is_some_and(|own| broken.contains(&own))).map(block);
+        let range = spread().min().flatten()..=spread().max().flatten();
+        let (mut seats, mut all): (Vec<Spot>, Vec<Spot>) =
+            spots.iter().partition(|it| range.contains(&block(it)));
+
+        let lines = |at: Point| {
+            let room = self.rooms.iter().find(|room| room.holds(at)).copied().unwrap_or_default();
+            if by_columns { (room.x as i32, room.y as i32) } else { (room.y as i32, room.x as i32) }
+        };
+        seats.sort_by_key(|seat| (block(seat), lines(seat.at)));
+        // Each second line runs backwards, so that it begins where the one before has ended.
+        let is_same_line = |a: &Spot, b: &Spot| block(a) == block(b) && lines(a.at).0 == lines(b.at).0;
+        for line in seats.chunk_by_mut(is_same_line).skip(1).step_by(2) {
+            line.reverse();
+        }
+        let middle = |spot: &Spot| {
+            let own = || (0..seats.len()).filter(|&place| cluster(&seats[place]) == cluster(spot));
+            1_000 * own().sum::<usize>() / own().count().max(1)
+        };
+        let mut nodes = seats.clone();
+        nodes.sort_by_cached_key(|spot| (middle(spot), cluster(spot)));
+        all.extend(nodes.iter().zip(&seats).map(|(node, seat)| Spot { at: seat.at, ..*node }));
+        all
+    }
+}
+
+/// The lanes that could join two pieces of a cluster, the best first. The best ones leave a `title` its room above the nodes
+/// that they pass.
+fn possible_lanes(tenants: &[Tenant], shapes: &Shapes, title: f32, narrowest: f32) -> Vec<Patch> {
+    let mut pairs: Vec<(Patch, Patch)> = Vec::new();
+    for (place, one) in tenants.iter().enumerate() {
+        let own = tenants[..place].iter().filter(|other| other.room.cluster == one.room.cluster);
+        let apart = own.filter(|other| !shapes.are_in_one_piece(&one.room, &other.room));
+        pairs.extend(apart.map(|other| (one.room, other.room)));
+    }
+    pairs.sort_by_key(|(one, other)| one.frame.centre().distance(other.frame.centre()) as i32);
+    pairs.truncate(PAIRS_MAX);
+
+    let mut lanes = Vec::new();
+    // The gap between two rows of blocks takes nothing from another cluster.
+    for &(Patch { frame, cluster }, other) in &pairs {
+        let gaps = free_rows(frame.joined(&other.frame), &[frame, other.frame], 2.0 * narrowest);
+        let is_free = |gap: &Rect| !tenants.iter().any(|it| it.room.frame.overlaps(&gap.grown(-1.0)));
+        lanes.extend(gaps.into_iter().filter(is_free).map(|frame| Patch { frame, cluster }));
+    }
+    for title in [title, 0.0] {
+        for &(Patch { frame, cluster }, other) in &pairs {
+            let both = frame.joined(&other.frame);
+            let is_in_the_way =
+                |it: &&Tenant| it.room.cluster != cluster && it.room.frame.overlaps(&both.grown(-1.0));
+            let with_title =
+                |Tenant { body, .. }: &Tenant| Rect { y: body.y - title, h: body.h + title, ..*body };
+            let bodies: Vec<Rect> = tenants.iter().filter(is_in_the_way).map(with_title).collect();
+            let mut strips = free_rows(both, &bodies, narrowest);
+            let turned_bodies: Vec<Rect> = bodies.iter().copied().map(turned).collect();
+            strips.extend(free_rows(turned(both), &turned_bodies, narrowest).into_iter().map(turned));
+            lanes.extend(strips.into_iter().map(|frame| Patch { frame, cluster }));
+        }
+    }
+    lanes
+}
+
+/// The strips across a box that touch none of the bodies and have at least this height. The highest comes first.
+fn free_rows(frame: Rect, bodies: &[Rect], height: f32) -> Vec<Rect> {
+    let mut bodies = bodies.to_vec();
+    bodies.push(Rect { y: frame.bottom(), ..frame });
+    bodies.sort_by(|a, b| a.y.total_cmp(&b.y));
+    let (mut strips, mut y) = (Vec::new(), frame.y);
+    for body in bodies {
+        let h = body.y.min(frame.bottom()) - y;
+        if h >= height {
+            strips.push(Rect { y, h, ..frame });
+        }
+        y = y.max(body.bottom());
+    }
+    strips.sort_by(|a, b| b.h.total_cmp(&a.h));
+    strips
+}
+
+/// The box with x and y swapped.
+const fn turned(Rect { x, y, w, h }: Rect) -> Rect {
+    Rect::new(y, x, h, w)
+}
+
+fn sides(border: &[Point]) -> impl Iterator<Item = (Point, Point)> {
+    border.iter().copied().zip(border.iter().copied().cycle().skip(1))
+}
+
+fn is_clockwise(border: &[Point]) -> bool {
+    sides(border).map(|(from, to)| from.x * to.y - to.x * from.y).sum::<f32>() > 0.0
+}
+
+fn ledges(border: &[Point]) -> Vec<Rect> {
+    let upper = sides(border).filter(|(from, to)| to.x > from.x + 1.0);
+    let mut ledges: Vec<Rect> =
+        upper.map(|(from, to)| Rect::new(from.x, from.y, to.x - from.x, 0.0)).collect();
+    ledges.sort_by_key(|ledge| (ledge.y as i32, ledge.x as i32));
+    ledges
+}

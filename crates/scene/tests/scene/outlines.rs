@@ -1,0 +1,216 @@
+//! Each cluster has one outline around exactly its nodes, one title, and a status that is true.
+
+use recraft_history::lesson::{Cue, Kind, Kinds};
+use recraft_protocol::config::ConfigEntry;
+use recraft_protocol::keys::{KeyRange, KeyRanges};
+use recraft_protocol::node::Node;
+use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_scene::compose::{still, still_at};
+use recraft_scene::geometry::Rect;
+use recraft_scene::hit::inside;
+use recraft_scene::scene::{Mark, Scene};
+use recraft_scene::view::View;
+use recraft_sim::command::{Command, Part};
+use recraft_sim::world::World;
+
+use crate::stage::{Stage, played};
+use crate::steps::STAGES;
+use crate::truth::each_picture;
+
+fn on_stage((width, height): (f32, f32)) -> View {
+    View { width, height, ..View::default() }
+}
+
+/// A complaint or `None` for each node and each outline.
+fn check_outlines(world: &World, scene: &Scene, found: &mut Vec<Option<String>>) {
+    let clusters = world.clusters();
+    for mark in scene.nodes() {
+        // A new member counts for its cluster before it has entered it.
+        let counts = clusters.iter().find(|view| !view.ended && view.configuration.includes(mark.id));
+        let own = world.server(mark.id).expect("it exists").node_or_disk().cluster();
+        let is: Vec<ClusterId> = own.or(counts.map(|view| view.cluster)).into_iter().collect();
+        let around = scene.hulls().filter(|hull| inside(&hull.outline, mark.at));
+        let drawn: Vec<ClusterId> = around.map(|hull| hull.cluster).collect();
+        found.push((drawn != is).then(|| format!("{} is in {is:?}, and drawn in {drawn:?}", mark.id)));
+    }
+    for hull in scene.hulls() {
+        let count = scene.hulls().filter(|other| other.cluster == hull.cluster).count();
+        found.push((count > 1).then(|| format!("{} has {count} outlines", hull.cluster)));
+    }
+}
+
+#[test]
+fn each_cluster_has_one_outline_around_exactly_its_nodes() {
+    each_picture(5_000, |step, scene, found| check_outlines(&step.world, scene, found));
+}
+
+#[test]
+fn each_of_several_clusters_has_one_title_inside_its_outline_and_a_status() {
+    each_picture(400, |step, scene, found| {
+        if step.view.board.is_some() || scene.hulls().count() < 2 {
+            return;
+        }
+        for hull in scene.hulls() {
+            let name = hull.cluster.to_string();
+            let epoch = format!("epoch {}", step.world.lineage().get(hull.cluster).expect("it exists").epoch);
+            let titles: Vec<_> = scene.titles().filter(|title| title.name == name).collect();
+            let complaint = match titles[..] {
+                [title] if title.epoch != epoch => Some("has another epoch"),
+                [title] if !title.areas().all(|area| inside(&hull.outline, area.centre())) => {
+                    Some("is outside")
+                }
+                [title] if title.status.is_some() == step.is_question => {
+                    Some("lacks its status, or has one in a question")
+                }
+                [_] if scene.keys().any(|keys| keys.name.contains(&name)) => Some("is also on the key line"),
+                [_] => None,
+                _ => Some("has not one title"),
+            };
+            found.push(complaint.map(|what| format!("{name} {what}")));
+        }
+    });
+}
+
+#[test]
+fn no_status_is_ahead_of_its_cluster() {
+    each_picture(300, |step, scene, found| {
+        let world = &step.world;
+        for title in scene.titles() {
+            let Some(status) = &title.status else { continue };
+            let nodes = || {
+                let all = world.servers().map(|server| (server.is_up(), server.node_or_disk()));
+                all.filter(|(_, node)| node.cluster() == Some(title.cluster))
+            };
+            // An earlier merge may have left its own promise in the log.
+            let has_committed = |is_it: fn(&ConfigEntry) -> bool| {
+                let last = |node: &Node| {
+                    let is_there =
+                        |at: &u64| node.log().get(*at).and_then(|it| it.config()).is_some_and(is_it);
+                    (1..=node.log().last().index).rfind(is_there)
+                };
+                let last = nodes().filter_map(|(_, node)| last(node)).max();
+                last.is_some_and(|last| nodes().any(|(_, node)| node.commit() >= last))
+            };
+            let has_leader = nodes().any(|(is_up, node)| is_up && node.is_leader());
+            let has_promised = has_committed(|entry| matches!(entry, ConfigEntry::MergePrepare(_)));
+            let is_true = match status.text.as_str() {
+                text if text.starts_with("has promised") => has_promised,
+                "is promising" => !has_promised,
+                "is splitting" => has_committed(|entry| matches!(entry, ConfigEntry::SplitJoint(_))),
+                "answers clients" | "answers" | "plans a split" => has_leader,
+                "has no leader" | "no leader" | "collects its data" => !has_leader,
+                "is ending" => world.lineage().has_ended(title.cluster),
+                "clients wait" | "votes no" => continue,
+                _ => false,
+            };
+            found.push((!is_true).then(|| format!("{} {}", title.cluster, status.text)));
+        }
+    });
+}
+
+/// Splits a cluster while some nodes are down. Returns the nodes that are not where they stood during the plan.
+fn moved_by_laggards(count: u32, parts: u32, down: &NodeSet, size: (f32, f32)) -> Vec<NodeId> {
+    let mut stage = Stage::with_leader(count);
+    stage.view = on_stage(size);
+    for node in down.iter() {
+        stage.command(Command::Crash { node });
+    }
+    stage.run_ms(1_500);
+    let bounds = ["", "h", if parts == 2 { "" } else { "p" }, ""];
+    let part = |nth: u32| Part {
+        members: (1..=count).filter(|node| (node - 1) * parts / count == nth).map(NodeId).collect(),
+        ranges: KeyRanges::of([KeyRange::new(bounds[nth as usize], bounds[nth as usize + 1])]),
+    };
+    stage.command(Command::Split { cluster: ClusterId(1), into: (0..parts).map(part).collect() });
+    let planned = stage.picture();
+    let mut scene = Scene::default();
+    for _ in 0..12 {
+        stage.run_ms(12);
+        scene = stage.picture();
+        let mut found = Vec::new();
+        check_outlines(&stage.world, &scene, &mut found);
+        assert_eq!(found.into_iter().flatten().next(), None, "{down:?} of {count} are down, at {size:?}");
+    }
+    assert_eq!(scene.hulls().count(), parts as usize + 1, "{down:?} of {count}");
+    scene
+        .nodes()
+        .filter(|node| planned.node(node.id).is_some_and(|it| it.at != node.at))
+        .map(|it| it.id)
+        .collect()
+}
+
+#[test]
+fn the_outline_of_any_two_laggards_needs_no_node_to_move() {
+    for size in STAGES {
+        for (left, right) in (1..=3).flat_map(|left| (4..=6).map(move |right| (left, right))) {
+            assert_eq!(
+                moved_by_laggards(6, 2, &NodeSet::from([left, right]), size),
+                [],
+                "n{left}, n{right}, {size:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn nodes_move_if_no_simple_outline_can_hold_them() {
+    let mut moved = Vec::new();
+    for size in [STAGES[0], STAGES[1], (390.0, 345.0)] {
+        for (count, parts, down) in [(9, 3, [1, 5, 9]), (9, 3, [2, 4, 8]), (18, 2, [5, 1, 14])] {
+            moved.extend(moved_by_laggards(count, parts, &NodeSet::from(down), size));
+        }
+    }
+    assert!(!moved.is_empty());
+}
+
+const TWO_CLUSTERS: &str = "cluster c1 of n1 n2 n3 with keys up to m\ncluster c2 of n4 n5 n6 with keys from m\nuntil everything is settled";
+
+#[test]
+fn a_story_keeps_no_room_for_what_it_never_shows() {
+    let world = played(TWO_CLUSTERS);
+    for size in STAGES {
+        let picture = |shown, used| still_at(&world, &on_stage(size), Cue { shown, used, ..Cue::default() });
+        let keys = Kinds::NONE.with(Kind::Keys);
+        let (bare, waiting, shown) =
+            (picture(Kinds::NONE, Kinds::NONE), picture(Kinds::NONE, keys), picture(keys, keys));
+        let frames = bare.hulls().map(|hull| Rect::around(&hull.outline));
+        let all = frames.reduce(|a, b| a.joined(&b)).expect("outlines");
+        let inner = Rect::new(0.0, 0.0, size.0, size.1).grown(-12.0);
+        assert!(all.contains(&inner, 0.1) && inner.contains(&all, 0.1), "{all:?}");
+        assert!(bare.unit >= if size.0 < 500.0 { 46.0 } else { 56.0 }, "{}", bare.unit);
+        assert_eq!([&bare, &waiting, &shown].map(|scene| scene.keys().count()), [0, 0, 2]);
+        assert!(waiting.nodes().eq(shown.nodes()), "no node moves when the key line appears");
+    }
+}
+
+#[test]
+fn each_voter_has_its_own_column_on_a_wide_stage_and_a_phone_has_three_in_a_row() {
+    let world = played(TWO_CLUSTERS);
+    let [wide, phone] = STAGES.map(|size| still(&world, &on_stage(size)));
+    let xs: Vec<f32> = wide.nodes().map(|node| node.at.x).collect();
+    assert!(xs.windows(2).all(|pair| pair[1] - pair[0] > 2.0 * wide.unit), "{xs:?}");
+    let ys: Vec<f32> = phone.nodes().map(|node| node.at.y).collect();
+    assert!(ys[..3] == [ys[0]; 3] && ys[3..] == [ys[3]; 3] && ys[0] < ys[3], "{ys:?}");
+}
+
+#[test]
+fn a_cut_between_clusters_runs_between_their_outlines() {
+    let world = played(
+        "nodes 6\nn1 times out\nuntil everything is settled\nsplit c1 into n1 n2 n3 with keys up to m | n4 n5 n6 with keys from m\n\
+         until c1 stage split-leaving\npartition n1 n2\nafter 2s",
+    );
+    for size in STAGES {
+        let scene = still(&world, &on_stage(size));
+        assert_eq!(scene.titles().map(|title| title.name.as_str()).collect::<Vec<_>>(), ["c2", "c1"]);
+        let cut =
+            scene.marks.iter().find_map(|mark| if let Mark::Cut(cut) = mark { Some(cut) } else { None });
+        let lines = &cut.expect("a cut").lines;
+        let mut points = lines
+            .iter()
+            .flat_map(|(from, to)| (0..=20_u8).map(|step| from.towards(*to, f32::from(step) / 20.0)));
+        assert!(
+            !lines.is_empty() && points.all(|at| scene.hulls().all(|hull| !inside(&hull.outline, at))),
+            "{lines:?}"
+        );
+    }
+}
