@@ -87,7 +87,9 @@ pub(super) fn arrows(subject: &Subject, view: &View, motion: &Motion, scene: &mu
 
 impl<'a> Count<'a> {
     fn new(subject: &'a Subject, places: &'a Places) -> Self {
-        let mut elections: Vec<&Election> = subject.elections.iter().collect();
+        // The rows of the board do not show the groups of a joint phase, so only a candidate's count makes sense there.
+        let is_clear = |election: &&Election| places.grid.is_none() || election.candidate().is_some();
+        let mut elections: Vec<&Election> = subject.elections.iter().filter(is_clear).collect();
         elections.sort_by_cached_key(|election| Reverse((term(subject, election), election.given().len())));
         elections.truncate(ELECTIONS_MAX);
         Self { subject, places, elections }

@@ -44,7 +44,7 @@ impl<'a> Slot<'a> {
         Rect { x, w, ..self.tray.frame }
     }
 
-    /// Puts the tray into a frame. The ballots stay in their columns if they can, or else have equal distances.
+    /// Puts the tray into a frame. The ballots stay in their columns if they can, or else stand in the order of their names.
     fn settle(&mut self, frame: Rect) {
         self.tray.frame = frame;
         let (from, to) = (frame.x + self.end, frame.right() - self.end);
@@ -54,6 +54,7 @@ impl<'a> Slot<'a> {
         if are_inside && ballots.windows(2).all(|pair| pair[1].x - pair[0].x >= self.pitch) {
             return;
         }
+        ballots.sort_by_key(|ballot| ballot.voter);
         let pitch = (to - from) / ballots.len() as f32;
         for (place, ballot) in ballots.iter_mut().enumerate() {
             ballot.x = from + pitch * (place as f32 + 0.5);

@@ -119,10 +119,18 @@ fn every_step_that_shows_votes_counts_them_for_each_candidate() {
     let steps =
         all().filter(|step| step.cue.shows(Kind::Votes) && !step.is_question && step.view.board.is_none());
     for step in steps {
-        for (candidate, votes) in candidates(&step.world) {
+        let time = |node| step.world.server(node).map(|server| server.node_or_disk().at());
+        let all = candidates(&step.world);
+        for &(candidate, votes) in &all {
+            let is_outdated = all.iter().any(|(rival, _)| time(*rival) > time(candidate));
             for size in STAGES {
                 seen += 1;
-                if !is_counted_once(&step.picture(size), candidate, votes) {
+                let scene = step.picture(size);
+                // A phone can lack the room for the rivals of earlier terms.
+                let is_dropped = size == STAGES[1]
+                    && is_outdated
+                    && scene.ballots().all(|it| it.candidate != Some(candidate));
+                if !is_dropped && !is_counted_once(&scene, candidate, votes) {
                     wrong.push(format!("{} at {}: {candidate}", step.name, size.0));
                 }
             }

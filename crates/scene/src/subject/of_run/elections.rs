@@ -8,8 +8,13 @@ use recraft_telling::waiting::tallies;
 
 use crate::facts::{ClusterFacts, Facts, NodeFacts, Standing};
 use crate::subject::{Election, Seeker};
+use crate::view::View;
 
-pub(super) fn all(facts: &Facts) -> Vec<Election> {
+pub(super) fn all(facts: &Facts, view: &View) -> Vec<Election> {
+    // The chances on the board are a count of their own.
+    if view.asks || view.board.is_some_and(|board| board.chances) {
+        return Vec::new();
+    }
     let mut elections: Vec<Election> = facts.nodes.iter().filter_map(of_candidate).collect();
     for cluster in &facts.clusters {
         if elections.iter().all(|election| election.cluster != cluster.id) {

@@ -72,7 +72,7 @@ impl<'a> RunSource<'a> {
             messages: messages::all(facts),
             partition: facts.partition,
             cut_links: facts.cut_links.clone(),
-            elections: if view.asks { Vec::new() } else { elections::all(facts) },
+            elections: elections::all(facts, view),
             merges: clusters::merges(facts),
             conflict: conflict(facts),
             environment: Some(world.environment()),
