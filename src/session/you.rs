@@ -29,6 +29,7 @@ use recraft_protocol::types::{Index, NodeId};
 use recraft_script::harm::{Finding, Harm};
 use recraft_sim::command::Command;
 use recraft_sim::turn::{Answer, Turn};
+use recraft_telling::harm::Told;
 use recraft_worker::Request;
 
 use super::action::YouStep;
@@ -204,6 +205,12 @@ impl Session {
             YouStep::StopSearch => self.end_search(HarmSearch::Stopped),
             YouStep::GoOn => self.play_on_after_answer(),
         }
+    }
+
+    /// The violation that the card of a wrong answer tells.
+    pub fn told_violation(&self) -> Option<Told> {
+        let choice = self.shown_choice()?;
+        Some(Told { property: choice.harm()?.property, since_us: choice.answered.moment.at_us })
     }
 
     pub(super) fn stop_being_a_node(&mut self) {

@@ -203,6 +203,15 @@ impl Ledgers {
         self.of.get(&cluster)?.record(id)
     }
 
+    pub(super) fn entry(&self, cluster: ClusterId, id: LogId) -> Option<Arc<Entry>> {
+        Some(self.record(cluster, id)?.entry)
+    }
+
+    /// The entry before this one, in every log that has it.
+    pub(super) fn previous(&self, cluster: ClusterId, id: LogId) -> Option<LogId> {
+        Some(self.record(cluster, id)?.previous())
+    }
+
     /// The content of an entry that a node of `cluster` has had.
     pub(super) fn payload(&self, cluster: ClusterId, id: LogId) -> Option<Payload> {
         Some(self.record(cluster, id)?.entry.payload.clone())

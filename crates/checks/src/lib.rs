@@ -18,6 +18,8 @@
 //! - `history`: linearizability of the responses to clients;
 //! - `store`: exactly once, and nothing lost.
 //!
+//! `deletions` checks nothing. It remembers which logs have lost committed entries.
+//!
 //! The world reports what clients do: the first request of each operation ([`Checker::asked`]) and its
 //! response ([`Checker::answered`]).
 //!
@@ -26,6 +28,7 @@
 
 mod boundaries;
 mod contradiction;
+mod deletions;
 mod findings;
 mod history;
 mod leaders;
@@ -44,7 +47,9 @@ mod store;
 mod tests;
 mod votes;
 
-use recraft_protocol::log::Log;
+use std::sync::Arc;
+
+use recraft_protocol::log::{Entry, Log};
 use recraft_protocol::machine::{Operation, Response};
 use recraft_protocol::node::Node;
 use recraft_protocol::observation::Observation;
@@ -53,6 +58,7 @@ use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, Index, LogId, Node
 use recraft_protocol::value::Value;
 
 use boundaries::Boundaries;
+use deletions::Deletions;
 use findings::{Findings, Witness};
 use history::Histories;
 use leaders::Leaders;
@@ -64,6 +70,7 @@ use store::Store;
 use votes::Votes;
 
 pub use contradiction::Contradiction;
+pub use deletions::Deletion;
 pub use findings::{Status, Violation};
 pub use history::CONFIGURATIONS_MAX;
 pub use node_view::NodeView;
@@ -125,6 +132,7 @@ pub struct Checker {
     votes: Votes,
     leaders: Leaders,
     ledgers: Ledgers,
+    deletions: Deletions,
     boundaries: Boundaries,
     ownership: Ownership,
     merges: Merges,
@@ -160,6 +168,18 @@ impl Checker {
     #[must_use]
     pub fn committed_entry(&self, cluster: ClusterId, index: Index) -> Option<LogId> {
         self.ledgers.committed_entry(cluster, index)
+    }
+
+    /// An entry that a log of this cluster has or once had.
+    #[must_use]
+    pub fn entry(&self, cluster: ClusterId, id: LogId) -> Option<Arc<Entry>> {
+        self.ledgers.entry(cluster, id)
+    }
+
+    /// The committed entries that nodes have deleted, the earliest deletion first.
+    #[must_use]
+    pub fn deletions(&self) -> &[Deletion] {
+        self.deletions.all()
     }
 
     /// The keys and values, in order, that the committed entries give.
@@ -203,7 +223,9 @@ impl Checker {
     /// Forgets the state of a node that has lost its disk, because the node can now know less than before.
     /// Its old votes still count.
     pub fn forget_node(&mut self, node: NodeId) {
-        self.seen.remove(&node);
+        if let Some(before) = self.seen.remove(&node) {
+            self.deletions.note(node, &before, |_| false, &self.ledgers);
+        }
     }
 
     /// Whether the last check of a node has seen its present state.
@@ -224,6 +246,10 @@ impl Checker {
         self.check_observations(view, lineage, &mut before);
         self.votes.check_state(view, &before, &mut self.findings);
         if let Some(cluster) = view.cluster {
+            if before.log_of == view.log_of && before.last != view.log.last() {
+                let is_kept = |entry: LogId| entry.index <= view.log.base().index || view.log.holds(entry);
+                self.deletions.note(view.node, &before, is_kept, &self.ledgers);
+            }
             self.ledgers.check_log(view, cluster, &before, &mut self.findings);
             self.leaders.check_append_only(view, &before, &mut self.findings);
             let from = if before.cluster == view.cluster { before.commit } else { 0 };

@@ -1,15 +1,17 @@
 //! Measures the time for a frame without a browser: making the picture and painting it. The brush draws
-//! nothing. `cargo run --release -p recraft-scene --example pace`
+//! nothing. Like the page, it keeps the backdrop while that stays the same.
+//! `cargo run --release -p recraft-scene --example pace`
 
 use std::hint::black_box;
 use std::time::Instant;
 
 use recraft_scene::compose::frame;
-use recraft_scene::geometry::Point;
+use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::motion::Motion;
-use recraft_scene::paint::{Brush, Face, Stroke, paint};
+use recraft_scene::paint::{Brush, Face, Layer, Stroke, paint_layer};
 use recraft_scene::palette::Ink;
-use recraft_scene::view::View;
+use recraft_scene::scene::Scene;
+use recraft_scene::view::{BoardView, View};
 use recraft_sim::command::Command;
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
@@ -47,17 +49,24 @@ impl Brush for Counter {
     fn stroke(&mut self, _: Stroke) {
         self.strokes += 1;
     }
+    fn blocks(&mut self, rects: &mut dyn Iterator<Item = Rect>, _: Ink) {
+        self.paths += rects.count() as u64;
+    }
     fn text(&mut self, text: &str, _: Point, _: Face) {
         self.words += black_box(text.len() as u64).min(1);
     }
 }
 
 fn main() {
-    for (nodes, clients) in [(5, 3), (25, 10), (100, 40)] {
+    let board = Some(BoardView::default());
+    for (nodes, clients, board) in
+        [(5, 3, None), (5, 3, board), (25, 10, None), (25, 10, board), (100, 40, None)]
+    {
         let mut world = World::new(Setup::one_cluster(nodes, 1));
         world.command(Command::Load { clients, pause_us: 2_000 }).ok();
         world.run_until(2_000_000);
-        let view = View::sized(1280.0, 620.0);
+        let view = View { board, ..View::sized(1280.0, 620.0) };
+        let (mut last, mut backdrops) = (Scene::default(), 0);
         let mut motion = Motion::new();
         let mut brush = Counter::default();
         let mut times: [Vec<f64>; 2] = Default::default();
@@ -67,8 +76,15 @@ fn main() {
             let start = Instant::now();
             let picture = frame(&world, &view, &mut motion, 1.0 / 60.0);
             let composed = Instant::now();
-            paint(&picture, &mut brush);
+            let is_kept = picture.has_backdrop_of(&last);
+            for layer in Layer::ALL {
+                if !is_kept || matches!(layer, Layer::Messages | Layer::Front) {
+                    paint_layer(&picture, layer, &mut brush);
+                }
+            }
             let painted = Instant::now();
+            backdrops += u32::from(!is_kept);
+            last = picture;
             for (place, (from, to)) in [(start, composed), (composed, painted)].into_iter().enumerate() {
                 times[place].push((to - from).as_secs_f64() * 1e6);
             }
@@ -79,7 +95,8 @@ fn main() {
         };
         let [compose, painting] = &mut times;
         println!(
-            "{nodes} nodes, {} in flight: compose {:.0} µs, paint {:.0} µs; a frame has {} path steps, {} fills and strokes, {} words",
+            "{nodes} nodes {}, {} in flight: compose {:.0} µs, paint {:.0} µs; a frame has {} path steps, {} fills and strokes, {} words; {backdrops} of {frames} frames have a new backdrop",
+            if board.is_some() { "on the board" } else { "in a ring" },
             world.flights().count(),
             median(compose),
             median(painting),

@@ -2,6 +2,8 @@
 //!
 //! The face depends only on the entry and on how the run began. So no step of a lesson changes it. Less room only makes it shorter.
 
+use std::borrow::Cow;
+
 use recraft_protocol::config::ConfigEntry;
 use recraft_protocol::log::{Entry, Payload};
 use recraft_protocol::machine::Operation;
@@ -12,6 +14,9 @@ use recraft_sim::stage::StagedEntry;
 use recraft_telling::data::written;
 use recraft_telling::node_log::brief_content;
 
+use crate::geometry::{Point, Rect};
+use crate::layout::LEAST_LETTERS;
+use crate::scene::BOLD;
 use crate::text::{clip, width};
 use crate::thing::{Presence, Thing};
 
@@ -45,6 +50,63 @@ impl CellFace {
             },
             Payload::Config(_) => Self::Value(brief_content(entry)),
         }
+    }
+
+    /// What is written. A dot and a fruit are drawn.
+    #[must_use]
+    pub fn text(&self) -> Cow<'_, str> {
+        match self {
+            Self::Dot | Self::Fruit(_) => Cow::Borrowed(""),
+            Self::Letter(letter) => letter.to_string().into(),
+            Self::Value(value) => value.into(),
+            Self::Term(term) => term.to_string().into(),
+        }
+    }
+
+    /// Its width at this text size.
+    pub(crate) fn width(&self, size: f32) -> f32 {
+        match self {
+            Self::Dot => 0.5 * size,
+            Self::Fruit(_) => 1.4 * size,
+            _ => BOLD * width(&self.text(), size),
+        }
+    }
+
+    pub(crate) fn height(&self, size: f32) -> f32 {
+        if matches!(self, Self::Fruit(_)) { self.width(size) } else { size }
+    }
+
+    /// The face in `room` pixels. A value becomes smaller than `wished` before it becomes shorter.
+    pub(crate) fn inscribed(&self, at: Point, wished: f32, room: f32) -> Option<Inscription> {
+        let least = LEAST_LETTERS.min(wished);
+        let size = wished.min((room / self.width(1.0).max(0.1)).floor());
+        let (face, size) = match self {
+            _ if size >= least => (self.clone(), size),
+            Self::Value(value) => (Self::Value(shortened(value, least, room / BOLD)), least),
+            // One bold sign can be read in a smaller size than words.
+            _ => (self.clone(), size),
+        };
+        (size >= LEAST_SIGN && face.width(size) <= room).then_some(Inscription { face, at, size })
+    }
+}
+
+/// Smaller faces are left out.
+const LEAST_SIGN: f32 = 7.0;
+
+/// A face at its place.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Inscription {
+    pub face: CellFace,
+    /// Its middle.
+    pub at: Point,
+    /// The text size.
+    pub size: f32,
+}
+
+impl Inscription {
+    #[must_use]
+    pub fn bounds(&self) -> Rect {
+        Rect::centred(self.at, self.face.width(self.size), self.face.height(self.size))
     }
 }
 
@@ -90,7 +152,7 @@ pub(crate) fn shortened(value: &str, size: f32, room: f32) -> String {
         return tight;
     }
     // A number alone would look like a term, so then the key stays.
-    let part = match tight.split_once('=') {
+    let part = match tight.split_once(['=', '+']) {
         Some((_, own)) if own.starts_with(char::is_alphabetic) => own,
         Some((key, _)) if fits(key) => key,
         _ => &tight,

@@ -11,7 +11,9 @@ use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_telling::facts as truth;
 pub use recraft_telling::facts::{ClusterFacts, NodeFacts, Standing, plain_raft};
+use recraft_telling::harm::Told;
 
+use crate::face::has_only_terms;
 use crate::kin::{Ancestry, Kin, hue_of_first, kinship};
 use crate::palette::{Ink, Tone, step_of_term};
 use crate::proposal::Proposal;
@@ -25,6 +27,8 @@ pub struct Facts<'a> {
     pub asked: Vec<&'a Key>,
     /// What the user is planning.
     pub(crate) proposal: Option<&'a Proposal>,
+    /// Whether the logs are rows of terms.
+    pub(crate) has_only_terms: bool,
 }
 
 impl<'a> Deref for Facts<'a> {
@@ -48,7 +52,13 @@ impl<'a> Facts<'a> {
         let mut ancestries = ancestries(world.lineage());
         ancestries.extend(planned(world, proposal));
         let truth = truth::Facts::of(world);
-        Self { asked: truth.asked_keys(), truth, kin: kinship(&ancestries), proposal }
+        let has_only_terms = has_only_terms(world.setup());
+        Self { asked: truth.asked_keys(), truth, kin: kinship(&ancestries), proposal, has_only_terms }
+    }
+
+    /// Alarms only the nodes of this violation.
+    pub fn tell(&mut self, told: Told) {
+        self.truth.tell(told);
     }
 
     /// Shows this key before those that clients asked for, if a node has it.

@@ -85,6 +85,8 @@ pub enum Ink {
     Down,
     /// The selection, and the items that a caption is about.
     Accent,
+    /// The word beside the node that the reader is.
+    You,
     /// A violated safety property, or a cut network.
     Alarm,
     /// The background of a text that says that clients wait.
@@ -180,6 +182,7 @@ pub fn rgb(ink: Ink, theme: Theme) -> Rgb {
         Ink::Idle => [(0.91, 0.004, 265.0), (0.28, 0.004, 265.0), (0.9, 0.0, 265.0), (0.25, 0.0, 265.0)],
         Ink::Down => [(0.56, 0.006, 265.0), (0.60, 0.006, 265.0), (0.46, 0.006, 265.0), (0.74, 0.006, 265.0)],
         Ink::Accent => [(0.66, 0.17, 58.0), (0.82, 0.16, 76.0), (0.52, 0.15, 50.0), (0.87, 0.17, 86.0)],
+        Ink::You => [(0.48, 0.14, 52.0), (0.82, 0.16, 76.0), (0.41, 0.12, 50.0), (0.87, 0.17, 86.0)],
         Ink::Patience => [(0.96, 0.045, 85.0), (0.3, 0.05, 85.0), (0.97, 0.04, 85.0), (0.2, 0.05, 85.0)],
         Ink::PatienceLine => [(0.6, 0.12, 75.0), (0.75, 0.12, 80.0), (0.45, 0.1, 70.0), (0.85, 0.12, 85.0)],
         Ink::PatienceWord => [(0.46, 0.1, 75.0), (0.86, 0.11, 85.0), (0.36, 0.08, 70.0), (0.92, 0.1, 90.0)],
@@ -232,8 +235,9 @@ mod tests {
     fn words_on_stage_and_hulls_can_be_read() {
         for (theme, min_contrast, _) in THEMES {
             let backgrounds: Vec<Ink> = every_cluster_ink(Tone::Tint).chain([Ink::Stage]).collect();
-            let words: Vec<Ink> =
-                every_cluster_ink(Tone::Word).chain([Ink::Text, Ink::Muted, Ink::PatienceWord]).collect();
+            let words: Vec<Ink> = every_cluster_ink(Tone::Word)
+                .chain([Ink::Text, Ink::Muted, Ink::PatienceWord, Ink::You])
+                .collect();
             for &background in &backgrounds {
                 for &word in &words {
                     let contrast = rgb(word, theme).contrast(rgb(background, theme));

@@ -12,7 +12,7 @@ use crate::scene::{
     Ballot, BallotForm, Ballots, Bridge, Cell, ClientMark, Cut, Face, Fare, FlightMark, Hull, Keys, Link,
     LinkKind, Look, Mark, NodeMark, Pip, Pips, Scene, Seam, Strip, Tray, Voice,
 };
-use crate::scene::{BoardCell, BoardMark, CellKind, CellTerms, RowMark, Values};
+use crate::scene::{BoardCell, BoardMark, CellKind, CellTerms, HarmMark, Loss, RowMark, Words};
 use crate::thing::{Presence, Thing};
 use recraft_sim::requests::Requests;
 use recraft_telling::glyph::Glyph;
@@ -66,6 +66,7 @@ impl Sampler {
             Sign::Joint => self.joint(),
             Sign::Ballots => self.ballots(),
             Sign::Believed | Sign::Fold => return self.board(sign),
+            Sign::LostEntry | Sign::Survivor => return self.harm(sign),
             Sign::Follows => self.link(LinkKind::Follows),
             Sign::Keys => return self.keys(),
             Sign::Bridge => self.bridge(),
@@ -152,27 +153,36 @@ impl Sampler {
     fn board(&self, sign: Sign) -> Vec<Mark> {
         let size = self.size;
         let ink = Ink::cluster(self.hue, 0, Tone::Solid);
-        let cell = |kind, (x, w): (f32, f32)| BoardCell::new(kind, x * size, w * size, ink);
-        let cells = match sign {
-            Sign::Fold => {
-                vec![BoardCell { text: "1–9".into(), ..cell(CellKind::Fold { unfolds: 9 }, (0.08, 0.84)) }]
-            }
-            _ => vec![cell(CellKind::Entry, (0.08, 0.36)), cell(CellKind::Entry, (0.56, 0.36))],
+        let frame = |x: f32, w: f32| Rect::new(x * size, 0.28 * size, w * size, 0.4 * size);
+        let cells = if sign == Sign::Fold {
+            let frame = frame(0.08, 0.84);
+            let notes = vec![Words::new("…", frame.centre(), 0.3 * size, Ink::Text)];
+            vec![BoardCell { notes, ..BoardCell::new(CellKind::Fold { unfolds: 9 }, frame, ink) }]
+        } else {
+            [0.08, 0.56].map(|x| BoardCell::new(CellKind::Entry, frame(x, 0.36), ink)).into()
         };
         let row = RowMark {
             node: NodeId(1),
-            frame: Rect::new(0.0, 0.28 * size, size, 0.4 * size),
+            frame: frame(0.0, 1.0),
             letters: 0.3 * size,
-            value_letters: 0.0,
             below: 0.24 * size,
             texts: Vec::new(),
             cells,
-            values: Values::None,
+            is_long: false,
+            steps_back: false,
             next: (sign == Sign::Believed).then_some(0.74 * size),
             matched: (sign == Sign::Believed).then_some((0.08 * size, 0.44 * size)),
             votes: None,
         };
         vec![Mark::Board(BoardMark::Row(row))]
+    }
+
+    fn harm(&self, sign: Sign) -> Vec<Mark> {
+        let frame = Rect::square(self.centre(), 0.46 * self.size);
+        let face = CellFace::Value("x=2".into());
+        let loss = (sign == Sign::LostEntry).then(|| Loss::within(frame, &face, 0.2 * self.size));
+        let frame = if loss.is_some() { frame } else { frame.grown(-0.16 * self.size) };
+        vec![Mark::Harm(HarmMark { node: NodeId(1), index: 1, frame, loss })]
     }
 
     fn link(&self, kind: LinkKind) -> Mark {

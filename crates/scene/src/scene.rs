@@ -7,6 +7,7 @@
 mod ballots;
 mod board;
 mod find;
+mod harm;
 mod hush;
 mod layers;
 mod light;
@@ -14,7 +15,8 @@ mod room;
 mod signs;
 
 pub use ballots::{Ballot, BallotForm, Ballots, Tray, VoteArrow};
-pub use board::{Band, BoardCell, BoardMark, CellKind, CheckMark, Crown, RowMark, Symbol, Values, VotesMark};
+pub use board::{Band, BoardCell, BoardMark, CellKind, CheckMark, Crown, RowMark, Symbol, VotesMark};
+pub use harm::{HarmMark, Loss};
 pub use light::Light;
 pub(crate) use room::BOLD;
 
@@ -70,6 +72,7 @@ pub enum Mark {
     Pips(Pips),
     Words(Words),
     Broken(Broken),
+    Harm(HarmMark),
     Loose(Loose),
     /// With reduced motion: a ring around data that has just changed, with its middle and its radius.
     Changed(Point, f32),
@@ -436,7 +439,7 @@ pub struct Broken {
     pub parted: f32,
 }
 
-/// A thing that is neither in a node nor in a log: it falls out of one, or it is lost.
+/// A thing that is neither in a node nor in a log: it falls out of one.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Loose {
     pub thing: Thing,

@@ -46,8 +46,6 @@ pub enum Presence {
     Coming,
     /// There is no value any more.
     Gone,
-    /// A client was told that it is saved, but it is lost.
-    Lost,
 }
 
 /// A key with its value.

@@ -3,6 +3,7 @@
 use recraft_history::lesson::Shown;
 use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_sim::flight::FlightId;
+pub use recraft_telling::harm::Told;
 pub use recraft_telling::target::Target;
 use serde::{Deserialize, Serialize};
 
@@ -74,6 +75,8 @@ pub struct View {
     pub large: bool,
     /// Whether the run stands still for a caption. Then a swarm of messages is thinned out to those that matter.
     pub tidy: bool,
+    /// The violation that a text beside the picture tells. Then only its nodes have red rings.
+    pub told: Option<Told>,
     /// `None` shows the nodes in rings.
     pub board: Option<BoardView>,
 }

@@ -175,17 +175,6 @@ impl<'a> Facts<'a> {
         })
     }
 
-    /// The lost writes that this node has carried out, each with its entry.
-    #[must_use]
-    pub fn lost_writes(&self, node: &NodeFacts<'a>) -> Vec<(&'a Operation, LogId)> {
-        let lost = |(client, request): (ClientId, &'a Request)| {
-            let entry = self.lost_entry(client, request)?;
-            let operation = &request.operation;
-            (*value(node, operation.key())? == *written(operation)?.as_str()).then_some((operation, entry))
-        };
-        self.requests.iter().filter_map(lost).collect()
-    }
-
     /// The entry of a write that the client was told is saved, if a leader lacks it, and no running node of its cluster has
     /// it any more.
     #[must_use]

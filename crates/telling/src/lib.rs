@@ -7,6 +7,7 @@
 //! - [`situation`] says what each cluster does or lacks. [`reach`] computes what prevents an election.
 //! - [`chances`] computes who could win an election, and which entries could disappear.
 //! - [`committed`] says which entries are committed, whichever node knows it, and which of them are lost.
+//! - [`harm`] says which logs have lost a committed entry through a violation, and which still have it.
 //! - [`data`] says what clients ask and get, and what each node keeps.
 //! - [`doing`] says in a few words what each group of nodes needs or does.
 //! - [`now`] describes the present state in two sentences, and [`waiting`] says what each cluster waits for. Both
@@ -25,6 +26,7 @@ mod digest;
 pub mod doing;
 pub mod facts;
 pub mod glyph;
+pub mod harm;
 mod loyalty;
 pub mod node_log;
 pub mod now;

@@ -85,7 +85,7 @@ fn compare_own_row(node: NodeId, session: &Session) {
     let outline = Outline::of(session);
     let (_, known) = outline.alone.as_ref().expect("the outline has the node");
     let row = scene.rows().find(|row| row.node == node).expect("the board has the node");
-    let terms: Vec<&str> = row.cells.iter().map(|cell| cell.text.as_str()).collect();
+    let terms: Vec<String> = row.cells.iter().filter_map(|cell| Some(cell.term?.to_string())).collect();
     assert!(outline.clusters.is_empty() && known.contains(&terms.join(" ")), "{terms:?}: {known}");
 }
 
@@ -127,10 +127,10 @@ fn the_outline_names_a_lost_write_where_the_stage_shows_it() {
     let mut session = Session::new(Preset::Five, 1);
     session.load(report.run, report.world.now_us());
     let scene = still(session.world(), &View::sized(1200.0, 700.0));
-    let drawn = scene.marks.iter().filter(|mark| matches!(mark, Mark::Loose(_))).count();
+    let drawn = scene.harm().filter(|harm| harm.loss.is_some()).count();
     let outline = Outline::of(&session);
     let nodes = outline.clusters.iter().flat_map(|cluster| &cluster.nodes);
-    let named = nodes.filter(|node| node.line().contains("its log no longer has")).count();
+    let named = nodes.filter(|node| node.line().contains("has lost the committed entry")).count();
     assert!(drawn > 0 && named == drawn, "{drawn} drawn, {named} named");
 }
 

@@ -390,7 +390,7 @@ fn a_level_is_shared_as_this_game() {
 #[test]
 fn the_sheet_of_a_level_shows_only_what_the_node_knows() {
     let has_entries = |scene: &Scene, node: NodeId| {
-        scene.rows().any(|row| row.node == node && row.cells.iter().any(|cell| !cell.text.is_empty()))
+        scene.rows().any(|row| row.node == node && row.cells.iter().any(|cell| cell.term.is_some()))
     };
     for name in names_in(Part::Levels) {
         let mut lab = Lab::of_course(&name, Edition::LATEST, 7);

@@ -36,7 +36,10 @@ impl Outline {
             let alone = Some((server.id(), knowledge(me, turn.as_ref()).join(" ")));
             return Self { alone, flights: Some(0), has_inspector: true, ..Self::default() };
         }
-        let facts = Facts::of(world);
+        let mut facts = Facts::of(world);
+        if let Some(told) = session.told_violation() {
+            facts.tell(told);
+        }
         let asked = facts.asked_keys();
         let is_moving = session.playback().is_moving();
         let item = |id: NodeId| node(world, &facts, &asked, facts.node(id)?, is_moving);
@@ -114,9 +117,7 @@ fn data<'a>(facts: &Facts<'a>, asked: &[&'a Key], node: &NodeFacts<'a>) -> Vec<S
     {
         details.push(t!("counts as a member of {cluster}, but has no data", cluster));
     }
-    for (operation, _) in facts.lost_writes(node) {
-        details.push(t!("its log no longer has “{operation}”", operation));
-    }
+    details.extend(facts.harmed_entries().iter().filter_map(|harmed| harmed.words(node.id)));
     details
 }
 

@@ -89,6 +89,7 @@ impl Stage {
             large: page.places.presenting,
             tidy: page.session.has_lesson() && !playback.is_moving(),
             board: self.board(page),
+            told: page.session.told_violation(),
         };
         let selection = page.session.selection();
         if self.preview.is_some() {

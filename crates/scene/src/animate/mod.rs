@@ -235,6 +235,7 @@ fn identity(mark: &Mark) -> (String, Point) {
         Mark::Bridge(bridge) => (format!("bridge {} {}", bridge.ends.0, bridge.ends.1), Point::default()),
         Mark::Pips(pips) => (format!("votes {}", pips.cluster), Point::default()),
         Mark::Broken(broken) => ("broken".to_owned(), broken.at),
+        Mark::Harm(harm) => (format!("harm {} {}", harm.node, harm.index), harm.frame.centre()),
         Mark::Loose(loose) => (format!("loose {}", loose.thing.value), loose.at),
         Mark::Changed(..) | Mark::Wait(_) => (format!("{:?}", discriminant(mark)), Point::default()),
         Mark::Region(..) => ("region".to_owned(), Point::default()),

@@ -1,12 +1,17 @@
 //! Chooses the indexes that get a column of their own. The others are folded: a column stands for a whole stretch.
 
+use recraft_history::lesson::Shown;
 use recraft_protocol::types::Index;
 
-use crate::layout::SMALL;
+use crate::face::CellFace;
+use crate::layout::{LEAST_LETTERS, SMALL};
+use crate::scene::Loss;
+use crate::subject::Harm;
 use crate::text::width;
 use crate::view::{Target, View};
 
 use super::grid::Grid;
+use super::headings::heading_size;
 use super::{Board, Content, Row};
 
 /// The largest number of columns, on a wide stage and on a narrow one.
@@ -14,8 +19,17 @@ const COLUMNS_MAX: usize = 16;
 const COLUMNS_MAX_NARROW: usize = 12;
 /// Short logs leave room for this many columns, so that cells keep their size while the first entries come.
 const LEAST_COLUMNS: usize = 5;
+const LEAST_COLUMNS_NARROW: usize = 4;
+/// The width of a column for a value such as "x=2", in pixels.
+const SHORT_VALUE: f32 = 2.5 * LEAST_LETTERS;
+/// Logs that are folded anyway have this width for each value on a wide stage, relative to the text size.
+const LONG_VALUE: f32 = 4.6;
+/// A column with a lost entry has this many shares of the free room more than the others.
+const LOST_SHARES: f32 = 1.3;
 /// The largest width of a cell, relative to the text size.
-const WIDEST: f32 = 8.5;
+const WIDEST: f32 = 10.0;
+/// A search for a step of a split or a merge goes back so many entries.
+const SEARCHED: usize = 64;
 /// So many columns stay for the ends of the logs while a fold is open.
 const BESIDE_UNFOLDED: usize = 6;
 
@@ -25,6 +39,8 @@ pub(super) struct Column {
     pub last: Index,
     pub x: f32,
     pub w: f32,
+    /// The part of the width for an entry that some log has lost, or 0.
+    pub lost: f32,
 }
 
 impl Column {
@@ -47,6 +63,8 @@ pub(super) struct Columns {
     pub all: Vec<Column>,
     /// The width of each cell for a cluster that merged before index 1.
     pub merged: f32,
+    /// The room between two cells.
+    pub gap: f32,
     /// How many entries an open fold shows.
     window: Index,
     unfolded: Option<Index>,
@@ -54,31 +72,50 @@ pub(super) struct Columns {
 
 impl Columns {
     /// First finds the room and the least width of a column, then chooses the columns, and at last shares out what is left.
-    pub(super) fn of(board: &Board<'_>, grid: &Grid, view: &View) -> Self {
+    pub(super) fn of(board: &Board<'_>, harm: &[Harm], grid: &Grid, view: &View) -> Self {
         let letters = grid.letters;
-        let most = if view.width < SMALL { COLUMNS_MAX_NARROW } else { COLUMNS_MAX };
+        let is_narrow = view.width < SMALL;
+        let harmed = || harm.iter().filter(|harm| board.rows().any(|row| harm.concerns(row.node)));
+        let most = if is_narrow { COLUMNS_MAX_NARROW } else { COLUMNS_MAX };
         let bands = board.groups.iter().flat_map(|group| &group.bands).map(|band| band.last);
         let ends = board.rows().map(|row| row.last.max(row.progress.map_or(0, |progress| progress.next)));
-        let end = ends.chain(bands).max().unwrap_or(0).max(1) + room_to_write(view);
+        let end = ends.chain(bands).chain(harmed().map(|harm| harm.index)).max().unwrap_or(0).max(1)
+            + room_to_write(view);
         let names = board.rows().flat_map(|row| &row.merged).map(|(name, _)| width(&name.text, letters));
-        let merged = names.reduce(f32::max).map_or(0.0, |name| name + 0.7 * letters);
+        let merged = names.reduce(f32::max).map_or(0.0, |name| name + 1.1 * letters);
         let left =
             grid.logs_left + merged * board.rows().map(|row| row.merged.len()).max().unwrap_or(0) as f32;
         let room = (grid.logs_right - left).max(1.0);
 
         let terms = board.rows().filter_map(|row| (row.entry)(row.last)?.term);
         let digits = terms.max().map_or(0.0, |term| 1.13 * width(&term.to_string(), letters));
+        let heading = heading_size(letters, view);
         // The least width of a column with one index.
-        let single = digits.max(width(&end.to_string(), letters))
-            + if view.width < SMALL { 0.15 } else { 0.3 } * letters;
-        let need = |&(first, last): &(Index, Index)| {
-            if first == last { single } else { width(&board.span(first, last), letters) + 0.6 * letters }
+        let mut single =
+            digits.max(width(&end.to_string(), heading)) + if is_narrow { 0.2 } else { 0.4 } * letters;
+        if board.has_values() {
+            single = single.max(SHORT_VALUE);
+        }
+        let is_lost = |&(first, last): &(Index, Index)| {
+            first == last && harmed().any(|harm| harm.index == first && !harm.lost_by.is_empty())
+        };
+        let lost = Loss::least_width(LEAST_LETTERS) + 0.3 * letters;
+        let needed_by_all =
+            || (1..=end).map(|index| if is_lost(&(index, index)) { single + lost } else { single });
+        let is_whole = end <= most as Index && needed_by_all().sum::<f32>() <= room;
+        if !is_whole && !is_narrow && board.has_values() {
+            single = single.max(LONG_VALUE * letters);
+        }
+        let need = |span: &(Index, Index)| match *span {
+            _ if is_lost(span) => single + lost,
+            (first, last) if first == last => single,
+            (first, last) => width(&board.span(first, last), heading) + 0.6 * letters,
         };
         let fits =
             |spans: &[(Index, Index)]| spans.len() <= most && spans.iter().map(need).sum::<f32>() <= room;
         let window = (most.min((room / single) as usize).saturating_sub(BESIDE_UNFOLDED)).max(1) as Index;
         let unfolded = view.board.and_then(|board| board.unfolded);
-        let spans = if end <= most as Index && end as f32 * single <= room {
+        let spans = if is_whole {
             (1..=end).map(|index| (index, index)).collect()
         } else {
             // Not all indexes have room. The earlier a wish comes, the surer is its column.
@@ -86,21 +123,32 @@ impl Columns {
             let is_held =
                 |index: &Index| board.rows().any(|row| (row.snapshot + 1..=row.last).contains(index));
             let latest = (1..end).rev().take(most).filter(is_held);
-            choose(end, looked_at(board, view).chain(open).chain(important(board, end)).chain(latest), fits)
+            let asked = harmed().map(|harm| harm.index).chain(looked_at(board, view)).chain(open);
+            // The first harm has its column, even if all others must become narrower.
+            let spans = choose(vec![(1, end)], harmed().map(|harm| harm.index).take(1), |_| true);
+            choose(spans, asked.chain(important(board, end)).chain(latest), fits)
         };
 
         let needed: f32 = spans.iter().map(need).sum();
+        let losses = spans.iter().filter(|span| is_lost(span)).count();
         // Columns that short logs do not need yet get their share, too.
-        let slots = spans.len().max(LEAST_COLUMNS.min((room / single) as usize));
-        let free = room - needed - single * (slots - spans.len()) as f32;
-        let more = (free / slots as f32).min(WIDEST * letters - single);
+        let least = if is_narrow { LEAST_COLUMNS_NARROW } else { LEAST_COLUMNS };
+        let empty = least.min((room / single) as usize).saturating_sub(spans.len() + 2 * losses) as f32;
+        let shares = spans.len() as f32 + empty + LOST_SHARES * losses as f32;
+        let more = ((room - needed - single * empty) / shares).min(WIDEST * letters - single);
         let mut x = left;
         let column = |span: &(Index, Index)| {
-            let w = (need(span) + more).max(1.0);
+            let lost = if is_lost(span) { lost + LOST_SHARES * more } else { 0.0 };
+            let w = (need(span) + more + if is_lost(span) { LOST_SHARES * more } else { 0.0 }).max(1.0);
             x += w;
-            Column { first: span.0, last: span.1, x: x - w, w }
+            Column { first: span.0, last: span.1, x: x - w, w, lost: lost.clamp(0.0, w) }
         };
-        Self { all: spans.iter().map(column).collect(), merged, window, unfolded }
+        let gap = (0.08 * (single + more)).min(0.55 * letters).max(2.0);
+        Self { all: spans.iter().map(column).collect(), merged, gap, window, unfolded }
+    }
+
+    pub(super) fn are_folded(&self) -> bool {
+        self.all.iter().any(Column::is_fold)
     }
 
     pub(super) fn at(&self, index: Index) -> Option<&Column> {
@@ -123,13 +171,12 @@ impl Columns {
     }
 }
 
-/// The stretches from 1 to `end`. Each wish gets a column of its own, if all columns still fit then.
+/// Divides these stretches. Each wish gets a column of its own, if all columns still fit then.
 fn choose(
-    end: Index,
+    mut spans: Vec<(Index, Index)>,
     wishes: impl Iterator<Item = Index>,
     fits: impl Fn(&[(Index, Index)]) -> bool,
 ) -> Vec<(Index, Index)> {
-    let mut spans = vec![(1, end)];
     for index in wishes {
         let is_folded = |&(first, last): &(Index, Index)| first < last && (first..=last).contains(&index);
         let Some(place) = spans.iter().position(is_folded) else { continue };
@@ -144,11 +191,35 @@ fn choose(
     spans
 }
 
-/// The selected entry, and the one that the selected message or the reader's turn asks about.
+/// The selected entry, those that a caption names, and the one that the selected message or the reader's turn asks about.
 fn looked_at(board: &Board<'_>, view: &View) -> impl Iterator<Item = Index> {
     let entry = if let Some(Target::Entry(_, id)) = view.selection { Some(id.index) } else { None };
     let asked: Vec<Index> = board.veils.iter().map(|veil| veil.first).filter(|first| *first > 1).collect();
-    entry.into_iter().chain(board.check.map(|check| check.index)).chain(asked)
+    let named: Vec<Index> = named_indexes(board).chain(named_letters(board)).collect();
+    entry.into_iter().chain(named).chain(board.check.map(|check| check.index)).chain(asked)
+}
+
+pub(super) fn named_indexes<'a>(board: &'a Board<'_>) -> impl Iterator<Item = Index> + 'a {
+    board
+        .cue
+        .named
+        .iter()
+        .filter_map(|shown| if let Shown::Index(index) = shown { Some(*index) } else { None })
+}
+
+/// The indexes of the entries whose letters a caption names. They are near the ends of the logs.
+fn named_letters(board: &Board<'_>) -> Vec<Index> {
+    let mut indexes = Vec::new();
+    for shown in &board.cue.named {
+        let Shown::Sign(sign) = shown else { continue };
+        for row in board.rows() {
+            let has_it = |index: &Index| {
+                (row.entry)(*index).is_some_and(|entry| board.face(&entry) == CellFace::Letter(sign.letter()))
+            };
+            indexes.extend((1..=row.last).rev().take(SEARCHED).find(has_it));
+        }
+    }
+    indexes
 }
 
 /// The indexes at which something begins or ends, the most important first.
@@ -169,7 +240,7 @@ fn important(board: &Board<'_>, end: Index) -> Vec<Index> {
             (row.entry)(*index)
                 .is_some_and(|entry| matches!(entry.content, Content::Of(it) if it.config().is_some()))
         };
-        all.extend((1..last).rev().take(64).find(changes));
+        all.extend((1..last).rev().take(SEARCHED).find(changes));
     }
     all
 }
@@ -197,12 +268,12 @@ mod tests {
     #[test]
     fn wishes_get_columns_while_there_is_room() {
         let wishes = [100, 41, 99, 98, 7, 97];
-        let spans = choose(100, wishes.into_iter(), |spans| spans.len() <= 7);
+        let spans = choose(vec![(1, 100)], wishes.into_iter(), |spans| spans.len() <= 7);
         assert_eq!(spans, [(1, 40), (41, 41), (42, 96), (97, 97), (98, 98), (99, 99), (100, 100)]);
     }
 
     #[test]
     fn wishes_outside_the_logs_change_nothing() {
-        assert_eq!(choose(30, [0, 31].into_iter(), |_| true), [(1, 30)]);
+        assert_eq!(choose(vec![(1, 30)], [0, 31].into_iter(), |_| true), [(1, 30)]);
     }
 }

@@ -1,11 +1,13 @@
 //! Where the rows of the board belong. This depends only on who stands where, so no election and no entry moves a node.
 
+use recraft_history::lesson::Kind;
 use recraft_protocol::types::NodeId;
 use recraft_words::t;
 
 use crate::camera::Camera;
 use crate::geometry::{Bow, Point, Rect, pt};
-use crate::layout::{LEAST_LETTERS, Places, Plan, SMALL, Spot, is_wide, seats_in_row};
+use crate::layout::{LEAST_LETTERS, NOTE, Places, Plan, SMALL, Spot, is_wide, seats_in_row};
+use crate::scene::BOLD;
 use crate::text::width;
 use crate::view::View;
 
@@ -16,14 +18,20 @@ const LETTERS: f32 = 21.0;
 const LETTERS_LARGE: f32 = 26.0;
 /// The distance between two rows, relative to the text size. The text shrinks until the rows have the first one.
 const LEAST_PITCH: f32 = 2.3;
-const MOST_PITCH: f32 = 3.8;
+const MOST_PITCH: f32 = 4.6;
+/// On a narrow stage, the text is small, but there is much height.
+const MOST_PITCH_NARROW: f32 = 6.2;
 /// The height of a line of text, and of the row of clients, relative to the text size.
 pub(super) const LINE: f32 = 1.3;
 const CLIENTS: f32 = 2.5;
 /// The room around the rows of a group, and between two groups, relative to the text size.
-pub(super) const PAD: f32 = 0.25;
-/// The height of the note about changed rules, in pixels.
-const FOOTNOTE: f32 = 58.0;
+pub(super) const PAD: f32 = 0.35;
+/// The room around the board, in pixels.
+const MARGIN: f32 = 12.0;
+/// A lower stage has no height to spare: not for the whole margin, and not for a second line below the rows.
+const LOW: f32 = 400.0;
+/// The room on the left of the nodes on a narrow stage, in pixels. It holds the word "down".
+const GUTTER_NARROW: f32 = 46.0;
 /// On a small stage, the logs need the whole width. So the toolbar is a row below them, at most this high.
 const TOOLBAR: f32 = 58.0;
 /// A narrower stage shows votes only to a reader who is a node.
@@ -41,10 +49,14 @@ pub(crate) struct Seating {
     hides_clusters: bool,
     /// The largest number of voters, if the board shows who can win.
     voters: Option<usize>,
-    /// The number of characters of the longest term, and of the longest vote.
-    longest_term: usize,
-    longest_vote: usize,
-    has_footnote: bool,
+    /// The number of characters of the longest term, and of the longest vote. `None` if no step shows their column.
+    longest_term: Option<usize>,
+    longest_vote: Option<usize>,
+    footnotes: usize,
+    /// The width of the longest title, relative to the text size.
+    widest_title: f32,
+    /// Whether some step has marks that need a name below the rows.
+    has_keys: bool,
     /// Whether crowns stand in the place of the messages.
     has_crowns: bool,
     /// Whether the reader is a node.
@@ -61,13 +73,17 @@ pub struct Grid {
     /// The left edge of the nodes. Messages travel between it and the edge of the hulls.
     pub(super) nodes: f32,
     /// The middles of the columns for terms and votes.
-    pub(super) term: f32,
+    pub(super) term: Option<f32>,
     pub(super) vote: Option<f32>,
     /// The left and right ends of the room for cells.
     pub(super) logs_left: f32,
     pub(super) logs_right: f32,
     /// Whether there is room for a row of votes after the logs.
     pub(super) has_pips: bool,
+    /// Whether titles have a line of their own. Otherwise, they stand before the headings.
+    pub(super) has_title_lines: bool,
+    /// The number of lines below the rows, for the names of bands and for the keys.
+    pub(super) foot_lines: usize,
     /// The middle of the line with spare nodes and hidden clusters, and where the clusters begin.
     pub(super) foot: Point,
     /// The distance between two rows.
@@ -82,6 +98,8 @@ impl Seating {
         let voters = board.groups.iter().map(|group| group.rows.len()).max();
         let shows_chances = view.board.is_some_and(|board| board.chances) && !view.asks;
         let counted = board.rows().filter_map(|row| row.chance).map(|votes| votes.of).max();
+        let titles = board.groups.iter().map(|group| BOLD * width(&group.name.text, 1.0));
+        let named_below = [Kind::Band, Kind::Differences, Kind::Progress];
         Self {
             groups: board
                 .groups
@@ -91,9 +109,11 @@ impl Seating {
             spares: board.spares.clone(),
             hides_clusters: !board.hidden.is_empty(),
             voters: if shows_chances { voters.max(counted) } else { None },
-            longest_term: longest(|row| row.term.len()),
-            longest_vote: longest(|row| row.vote.chars().count()).max(3),
-            has_footnote: board.has_footnote,
+            longest_term: board.cue.uses(Kind::Terms).then(|| longest(|row| row.term.len())),
+            longest_vote: board.cue.uses(Kind::Votes).then(|| longest(|row| row.vote.chars().count()).max(3)),
+            footnotes: board.footnotes,
+            widest_title: titles.fold(0.0, f32::max),
+            has_keys: board.veils.is_empty() && named_below.into_iter().any(|kind| board.cue.uses(kind)),
             has_crowns: view.board.is_some_and(|board| board.crowning.is_some()),
             has_you: view.board.is_some_and(|board| board.you.is_some()),
             is_large: view.large,
@@ -102,14 +122,14 @@ impl Seating {
 
     /// The part of the stage that nothing covers.
     fn area(&self, view: &View) -> Rect {
-        let margin = if view.width < SMALL { 4.0 } else { 12.0 };
+        let margin = if view.height < LOW { MARGIN / 2.0 } else { MARGIN };
         let (column, row) = match view.covered.corner {
             (width, _) if is_wide((view.width, view.height)) && view.width >= SMALL => (width, 0.0),
             (_, height) => (0.0, height.min(TOOLBAR)),
         };
-        let top = view.covered.top.max(0.6 * margin);
-        let bottom = row.max(if self.has_footnote { FOOTNOTE } else { 0.6 * margin });
-        Rect::new(margin, top, view.width - margin - column.max(margin), view.height - top - bottom)
+        let top = view.covered.top.max(margin);
+        let bottom = row.max(margin).max(self.footnotes as f32 * NOTE + margin / 2.0);
+        Rect::new(MARGIN, top, view.width - MARGIN - column.max(MARGIN), view.height - top - bottom)
     }
 
     /// The places of everything. `plan` has the clients.
@@ -119,28 +139,41 @@ impl Seating {
         let has_foot = self.hides_clusters || !self.spares.is_empty();
         let rows = (self.groups.iter().map(Vec::len).sum::<usize>() + usize::from(has_foot)).max(1) as f32;
         let clients = if plan.has_clients() { CLIENTS } else { 0.0 };
-        // The height of everything but the rows, relative to the text size.
-        let others = clients + LINE + self.groups.len() as f32 * (LINE + 3.0 * PAD);
-        // A row with twelve cells needs so many letters, without and with the votes.
-        let ems = if self.voters.is_some() { 46.0 } else { 34.0 };
+        let has_title_lines = self.has_title_lines(is_narrow);
+        let foot_lines = match self.has_keys {
+            false => 0,
+            true if is_narrow && view.height >= LOW => 2,
+            true => 1,
+        };
+        // The height of a hull above its rows, and of everything but the rows, relative to the text size.
+        let head = PAD + if has_title_lines { 2.0 } else { 1.0 } * LINE;
+        let others = clients + foot_lines as f32 * LINE + self.groups.len() as f32 * (head + 2.0 * PAD) - PAD;
+        // A row with twelve cells needs so many letters.
+        let ems = match self.voters {
+            Some(_) => 46.0,
+            None if is_narrow => 26.0,
+            None => 34.0,
+        };
         let most = if self.is_large { LETTERS_LARGE } else { LETTERS }.min(view.width / ems);
         let letters = most.min(area.h / (others + rows * LEAST_PITCH)).max(LEAST_LETTERS).floor();
-        let pitch = ((area.h - others * letters) / rows).clamp(2.0, MOST_PITCH * letters);
-        let radius = (0.42 * pitch).min(if is_narrow { 1.1 } else { 1.4 } * letters);
-        let mut grid = self.across(area, letters, radius, is_narrow);
-        grid.pitch = pitch;
+        let most_pitch = if is_narrow { MOST_PITCH_NARROW } else { MOST_PITCH };
+        let pitch = ((area.h - others * letters) / rows).clamp(2.0, most_pitch * letters);
+        let radius = (if self.has_you { 0.36 } else { 0.4 } * pitch).min(1.3 * letters);
+        let mut grid =
+            Grid { pitch, has_title_lines, foot_lines, ..self.across(area, letters, radius, is_narrow) };
 
         let top = area.y + (area.h - others * letters - rows * pitch).max(0.0) / 2.0;
         let mut places = Places { radius, title_size: letters, word_size: letters, ..Places::default() };
-        let mut y = top + (clients + LINE) * letters;
+        let mut y = top + clients * letters;
         for group in &self.groups {
-            y += (PAD + LINE) * letters;
+            y += head * letters;
             for &node in group {
                 places.spots.push(Spot { node, at: pt(grid.nodes + radius, y + pitch / 2.0), radius });
                 y += pitch;
             }
             y += 2.0 * PAD * letters;
         }
+        y += (foot_lines as f32 * LINE - PAD) * letters;
         let step = (2.4 * radius).min((grid.right - grid.nodes) / (self.spares.len() + 1) as f32);
         grid.foot = pt(grid.nodes + radius, y + pitch / 2.0);
         for &node in &self.spares {
@@ -152,27 +185,33 @@ impl Seating {
         Places { grid: Some(grid), ..places }
     }
 
+    /// The room on the left of the nodes on a wide stage, relative to the text size.
+    const fn gutter(&self) -> f32 {
+        if self.has_crowns { 3.2 } else { 5.0 }
+    }
+
+    /// Whether the titles are too wide to stand above the nodes and the room on their left.
+    fn has_title_lines(&self, is_narrow: bool) -> bool {
+        self.widest_title > 0.0 && (is_narrow || self.widest_title > self.gutter() + 2.6)
+    }
+
     /// The grid from left to right.
     fn across(&self, area: Rect, letters: f32, radius: f32, is_narrow: bool) -> Grid {
-        let nodes = area.x
-            + if is_narrow {
-                2.0
-            } else if self.has_crowns {
-                3.2
-            } else {
-                5.0
-            } * letters;
-        let mut x = nodes + 2.0 * radius + 0.2 * letters;
-        let has_votes = area.w >= WITH_VOTES || self.has_you;
+        let nodes = area.x + if is_narrow { GUTTER_NARROW } else { self.gutter() * letters };
+        let mut x = nodes + 2.0 * radius + if is_narrow { 0.45 } else { 0.7 } * letters;
+        if !self.has_title_lines(is_narrow) {
+            x = x.max(area.x + (self.widest_title + 0.7) * letters);
+        }
+        let longest_vote = self.longest_vote.filter(|_| area.w >= WITH_VOTES || self.has_you);
         let mut column = |title: &str, characters: usize| {
-            // On a narrow stage, the title reaches over the nodes.
-            let title = if is_narrow && !has_votes { 0.0 } else { width(title, letters) + 0.7 * letters };
-            let wide = (0.62 * letters * characters as f32 + 0.2 * letters).max(title);
+            // On a narrow stage, the headings reach over the nodes.
+            let title = if is_narrow { 0.0 } else { width(title, letters) + 0.3 * letters };
+            let wide = (0.55 * letters * characters as f32 + 0.2 * letters).max(title);
             x += wide;
             x - wide / 2.0
         };
-        let term = column(t!("term"), self.longest_term);
-        let vote = has_votes.then(|| column(t!("vote"), self.longest_vote));
+        let term = self.longest_term.map(|characters| column(t!("term"), characters));
+        let vote = longest_vote.map(|characters| column(t!("vote"), characters));
         let pips = |voters: usize| {
             (voters as f32 + 1.0) * PIP_PITCH * letters + 1.15 * width(t!("can win"), letters)
         };
@@ -182,7 +221,7 @@ impl Seating {
             Some(voters) => width(&format!("{voters}/{voters} ✓"), letters) + 0.6 * letters,
             None => 0.0,
         };
-        let edge = if is_narrow { 0.25 } else { 0.6 } * letters;
+        let edge = if is_narrow { 0.45 } else { 0.8 } * letters;
         Grid {
             left: area.x,
             right: area.right(),
@@ -206,7 +245,7 @@ impl Grid {
             left: x(self.left),
             right: x(self.right),
             nodes: x(self.nodes),
-            term: x(self.term),
+            term: self.term.map(x),
             vote: self.vote.map(x),
             logs_left: x(self.logs_left),
             logs_right: x(self.logs_right),
@@ -219,7 +258,7 @@ impl Grid {
 
     /// The height of a cell. Below it, there is room for what a leader believes.
     pub(super) fn cell_height(&self) -> f32 {
-        0.74 * self.pitch
+        0.77 * self.pitch
     }
 
     /// The text size in a row. It is below [`LEAST_LETTERS`] only if the rows are too many to be read.
@@ -235,8 +274,11 @@ impl Grid {
     /// The way between two places: an arc on the left of the nodes. Longer ways go further out, and ways upwards stay inside
     /// those downwards.
     pub(crate) fn way(&self, from: WayEnd, to: WayEnd, lane: u32) -> Bow {
-        let (from, to) = (from.at.minus(pt(from.gap, 0.0)), to.at.minus(pt(to.gap, 0.0)));
-        let rows = (to.y - from.y).abs() / self.pitch;
+        // It meets a node at a slant, and so passes the word beside it.
+        let slant = pt(-0.8, 0.6_f32.copysign(to.at.y - from.at.y));
+        let (from, to) =
+            (from.at.plus(slant.times(from.gap)), to.at.plus(pt(slant.x, -slant.y).times(to.gap)));
+        let rows = ((to.y - from.y).abs() / self.pitch).ceil();
         // The share of the room on the left that the arc takes.
         let share = rows / (rows + 1.6) * if to.y < from.y { 0.8 } else { 1.15 } + 0.08 * lane as f32;
         let out = share.min(1.0) * (self.nodes - self.left - 1.5 * self.message_size());

@@ -9,9 +9,12 @@
 //! A [`Board`] is plain data, so a run (`of_run`) and the log of another cluster (`of_log`) can both fill it. Nodes,
 //! messages and clients are the same marks as in the ring, at other places.
 
+mod cells;
 mod columns;
 mod frames;
 pub(crate) mod grid;
+mod harm;
+mod headings;
 mod of_log;
 mod of_node;
 mod of_run;
@@ -21,13 +24,21 @@ mod worksheet;
 
 use std::sync::Arc;
 
+use recraft_history::lesson::Cue;
+use recraft_protocol::log::Payload;
 use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet, Term};
+use recraft_sim::stage::staged_client;
+use recraft_telling::node_log::brief_content;
 
-use crate::layout::Places;
+use crate::face::CellFace;
+use crate::facts::Facts;
+use crate::motion::Motion;
 use crate::palette::Ink;
 use crate::scene::Scene;
+use crate::subject::Harm;
 use crate::view::{Target, View};
 
+use cells::Lettering;
 use columns::Columns;
 pub(crate) use of_node::Knowledge;
 pub use of_run::leader_among;
@@ -57,8 +68,12 @@ pub(crate) struct Board<'a> {
     pub leader: Option<String>,
     /// The leader whose `nextIndex` and `matchIndex` the rows have.
     pub leader_of_progress: Option<NodeId>,
-    /// Whether the corner of the stage names changed rules.
-    pub has_footnote: bool,
+    /// The number of lines below the board that name changed rules.
+    pub footnotes: usize,
+    /// Which marks are there, and which entries are lit.
+    pub cue: Cue,
+    /// The run. The log of another cluster has none.
+    pub facts: Option<&'a Facts<'a>>,
     /// What the program of a log adds to each index.
     pub index_shift: i64,
     /// The rows of which the reader knows only a part, or nothing.
@@ -99,13 +114,14 @@ pub(crate) struct CommittedRange {
     pub first: Index,
     pub last: Index,
     pub hue: u16,
-    /// The texts above it, the longest first.
+    /// The texts below it, the longest first.
     pub labels: Vec<String>,
     pub ends_epoch: bool,
 }
 
 pub(crate) struct Row<'a> {
     pub node: NodeId,
+    pub is_down: bool,
     pub term: String,
     pub vote: String,
     /// The clusters that merged before index 1, each with whether the node has its data.
@@ -134,7 +150,21 @@ pub(crate) struct Entry {
     pub target: Option<Target>,
 }
 
-/// What an entry says. It becomes a text only if there is room.
+impl Entry {
+    const UNKNOWN: Self =
+        Self { term: None, ink: Ink::Muted, content: Content::Unknown, differs: false, target: None };
+
+    /// What a client has asked for during the run.
+    fn value_of_client(&self) -> Option<String> {
+        let (Content::Of(entry), Some(Target::Entry(cluster, _))) = (&self.content, self.target) else {
+            return None;
+        };
+        let Payload::Command(command) = &entry.payload else { return None };
+        (command.client != staged_client(cluster)).then(|| brief_content(entry))
+    }
+}
+
+/// What an entry says. It becomes a face only if the entry has a cell.
 pub(crate) enum Content {
     Of(Arc<recraft_protocol::log::Entry>),
     Text(Arc<str>),
@@ -174,6 +204,20 @@ impl Board<'_> {
         if first == last { first.to_string() } else { format!("{first}–{last}") }
     }
 
+    fn face(&self, entry: &Entry) -> CellFace {
+        match (&entry.content, self.facts, entry.term) {
+            (Content::Of(entry), Some(facts), _) => CellFace::of(entry, facts.requests, facts.has_only_terms),
+            (Content::Text(text), ..) => CellFace::Value(text.to_string()),
+            (_, _, Some(term)) if !self.has_values() => CellFace::Term(term),
+            _ => CellFace::Value("?".into()),
+        }
+    }
+
+    /// Whether the faces are values, as far as the entries have any. Otherwise, they can be terms.
+    fn has_values(&self) -> bool {
+        self.facts.is_some_and(|facts| !facts.has_only_terms)
+    }
+
     fn veil(&self, node: NodeId) -> Option<&Veil> {
         self.veils.iter().find(|veil| veil.node == node)
     }
@@ -196,31 +240,37 @@ impl Board<'_> {
         }
     }
 
-    /// Adds everything but nodes, messages and clients. `y_of` says where the row of a node is now, and has no answer while
-    /// the node is on its way from the ring.
-    pub(crate) fn draw(
-        &self,
-        places: &Places,
-        view: &View,
-        y_of: &dyn Fn(NodeId) -> Option<f32>,
-        scene: &mut Scene,
-    ) {
-        let Some(grid) = &places.grid else { return };
+    /// Adds everything but messages and clients to a scene that has the nodes. The rows appear when the nodes have come from the
+    /// ring.
+    pub(crate) fn draw(&self, harm: &[Harm], motion: &Motion, view: &View, scene: &mut Scene) {
+        let Some(grid) = &motion.seen().grid else { return };
+        scene.leave_only_names(grid.letters);
         let place =
-            |group: &Group<'_>| group.rows.iter().map(|row| y_of(row.node)).collect::<Option<Vec<f32>>>();
+            |group: &Group<'_>| group.rows.iter().map(|row| motion.row_of(row.node)).collect::<Option<_>>();
         let Some(ys) = self.groups.iter().map(place).collect::<Option<Vec<_>>>() else { return };
-        let placed = PlacedBoard { board: self, grid, columns: Columns::of(self, grid, view), ys, view };
+        let columns = Columns::of(self, harm, grid, view);
+        let lettering = Lettering::of(grid, view);
+        let placed = PlacedBoard { board: self, harm, grid, columns, lettering, ys, view };
+        // A renderer keeps the picture of the nodes and of all that is behind them. So nothing there may change with each entry.
+        let ground = placed.ground(scene);
+        scene.marks.splice(0..0, ground);
+        let rows = placed.rows(scene);
         placed.frames(scene);
+        placed.headings(&rows, scene);
         placed.you(scene);
-        placed.rows(scene);
+        placed.cut(scene);
+        placed.add_rows(rows, scene);
+        placed.harm(scene);
     }
 }
 
 /// A board with its geometry.
 struct PlacedBoard<'a> {
     board: &'a Board<'a>,
+    harm: &'a [Harm],
     grid: &'a grid::Grid,
     columns: Columns,
+    lettering: Lettering,
     /// The middle of each row of each group.
     ys: Vec<Vec<f32>>,
     view: &'a View,

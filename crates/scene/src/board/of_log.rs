@@ -107,6 +107,7 @@ fn row<'a>(source: &'a LogSource<'_>, id: NodeId, node: &'a NodeState, cluster: 
     };
     Row {
         node: id,
+        is_down: node.up == Some(false),
         term: node.term.map_or_else(|| "?".into(), |term| term.term.to_string()),
         vote: match node.vote {
             Some(Vote::For(other)) => source.names.get(other.place()).cloned().unwrap_or_default(),

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use recraft_history::lesson::Cue;
 use recraft_protocol::config::Stage;
 use recraft_protocol::log::Entry as LogEntry;
 use recraft_protocol::message::Body;
@@ -13,11 +14,12 @@ use recraft_sim::world::World;
 use recraft_words::t;
 
 use crate::facts::Facts;
-use crate::geometry::{Rect, pt};
+use crate::geometry::Rect;
 use crate::palette::{Ink, Tone};
-use crate::scene::{BoardMark, Mark, Scene, Words};
+use crate::scene::{BoardMark, Mark, Scene};
 use crate::view::View;
 
+use super::frames::ALARM_RING;
 use super::of_run::name;
 use super::{Board, Content, Entry, Group, NO_VOTE, PlacedBoard, Row, Veil};
 
@@ -48,9 +50,9 @@ impl<'a> Knowledge<'a> {
         }
     }
 
-    pub(crate) fn board<'b>(&'b self, facts: &'b Facts<'b>) -> Board<'b> {
+    pub(crate) fn board<'b>(&'b self, facts: &'b Facts<'b>, cue: &Cue) -> Board<'b> {
         let me = self.me();
-        let mut board = Board::default();
+        let mut board = Board { cue: cue.clone(), facts: Some(facts), ..Board::default() };
         let first_key = |node| match &me.configuration().stage {
             Stage::SplitEntering(plan) | Stage::SplitLeaving(plan) => {
                 Some(plan.sub_of(node)?.ranges.ranges().first()?.start.as_str())
@@ -86,6 +88,7 @@ impl<'a> Knowledge<'a> {
         let whole = move |own: &Arc<LogEntry>| entry(own.id.at.term, Content::Of(own.clone()));
         let mut row = Row {
             node,
+            is_down: false,
             term: String::new(),
             vote: String::new(),
             merged: Vec::new(),
@@ -137,22 +140,25 @@ impl<'a> Knowledge<'a> {
 }
 
 impl PlacedBoard<'_> {
-    /// Marks the row of the reader, and what they do not know of the other rows.
+    pub(super) fn is_you(&self, node: NodeId) -> bool {
+        self.view.board.and_then(|board| board.you).is_some_and(|you| you.node == node)
+    }
+
+    /// Marks the node of the reader, and what they do not know of the other rows.
     pub(super) fn you(&self, scene: &mut Scene) {
         let grid = self.grid;
-        let you = self.view.board.and_then(|board| board.you);
-        let gap = 0.3 * grid.letters;
-        let thick = 0.45 * grid.cell_height();
+        let gap = self.columns.gap / 2.0;
+        let thick = (0.45 * grid.cell_height()).min(grid.letters);
         for (row, y) in self.placed() {
-            if you.is_some_and(|you| you.node == row.node) {
-                let left = grid.left + 3.0;
-                let high = grid.pitch - 2.0;
-                let frame = Rect::new(left, y - high / 2.0, grid.right - 3.0 - left, high);
-                let size = 0.8 * grid.letters;
-                // Cells would cover it further right, and titles above.
-                let at = pt(f32::midpoint(grid.term, grid.vote.unwrap_or(grid.term)), frame.y + high);
-                let label = Words { bold: true, ..Words::new(t!("you"), at, size.max(11.0), Ink::Text) };
-                scene.marks.push(Mark::Board(BoardMark::You(frame, label)));
+            if let Some(node) = scene.node(row.node).filter(|node| self.is_you(node.id)) {
+                // A red ring is inside.
+                let ring = (0.2 * node.radius).max(3.5) + if node.alarmed { ALARM_RING } else { 0.0 };
+                let mut label = self.beside(node, t!("you"), ring, Ink::You);
+                if row.is_down {
+                    label.at.y -= 0.5 * label.size;
+                }
+                let (at, radius) = (node.at, node.radius + ring);
+                scene.marks.push(Mark::Board(BoardMark::You { at, radius, label }));
             }
             let Some(veil) = self.board.veil(row.node) else { continue };
             let is_shown = veil.first <= row.last;

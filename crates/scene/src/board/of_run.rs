@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use recraft_checks::lineage::ClusterRecord;
+use recraft_history::lesson::{Cue, Kind, Shown};
 use recraft_protocol::message::{Body, Message};
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{ClusterId, Index, NodeId};
@@ -13,7 +14,7 @@ use recraft_words::t;
 
 use crate::facts::{Facts, NodeFacts, Standing};
 use crate::palette::{Ink, Tone};
-use crate::subject::of_run::split_plan;
+use crate::subject::of_run::{RULES_MAX, split_plan};
 use crate::view::{Target, View};
 
 use super::{
@@ -37,13 +38,15 @@ pub fn leader_among(world: &World, targets: &[Target]) -> Option<NodeId> {
 }
 
 impl<'a> Board<'a> {
-    pub(crate) fn of_run(world: &World, facts: &'a Facts<'a>, view: &View) -> Self {
+    pub(crate) fn of_run(world: &World, facts: &'a Facts<'a>, view: &View, cue: &Cue) -> Self {
         let mut board = Self {
             sides: facts.partition.map(<[_]>::to_vec).unwrap_or_default(),
             cut_links: facts.cut_links.clone(),
             check: selected_flight(facts, view).and_then(check_of),
-            has_footnote: world.changed_rules().is_some()
-                || world.settings().mistakes.iter().next().is_some(),
+            footnotes: usize::from(world.changed_rules().is_some())
+                + world.settings().mistakes.iter().take(RULES_MAX).count(),
+            cue: cue.clone(),
+            facts: Some(facts),
             ..Self::default()
         };
         let mut seated = Vec::new();
@@ -54,7 +57,10 @@ impl<'a> Board<'a> {
             }
         }
         seated.sort_by(|a, b| a.0.cmp(&b.0));
-        let leader_of_progress = leader_of_progress(facts, view);
+        // A cluster has one outline, also if its last nodes will enter different subclusters.
+        let order: Vec<ClusterId> = seated.iter().map(|(rank, _)| rank.cluster).collect();
+        seated.sort_by_key(|(rank, _)| order.iter().position(|cluster| *cluster == rank.cluster));
+        let leader_of_progress = leader_of_progress(facts, view, cue);
         board.leader_of_progress = leader_of_progress.map(|leader| leader.id);
         for same in seated.chunk_by(|a, b| a.0.cluster == b.0.cluster) {
             let cluster = same[0].0.cluster;
@@ -98,7 +104,7 @@ fn rank<'a>(facts: &'a Facts<'a>, node: NodeId, cluster: ClusterId) -> Rank<'a> 
 pub(super) fn name(facts: &Facts, cluster: ClusterId, with_epoch: bool) -> ClusterName {
     let text = match facts.lineage.get(cluster) {
         _ if !facts.is_titled() => String::new(),
-        Some(record) if with_epoch => t!("{cluster}, epoch {epoch}", cluster, epoch = record.epoch),
+        Some(record) if with_epoch => format!("{cluster} · {}", t!("epoch {epoch}", epoch = record.epoch)),
         _ => cluster.to_string(),
     };
     ClusterName { cluster, text, hue: facts.hue(cluster) }
@@ -122,8 +128,8 @@ fn bands(facts: &Facts, cluster: ClusterId) -> Vec<CommittedRange> {
         // The first entry of a merged cluster is committed from the start, without any leader.
         let last = facts.checks.ever_committed(cluster).max(Index::from(record.parents.len() > 1));
         let labels = if ends_epoch {
-            let ended = t!("{cluster}, epoch {epoch}: committed, and ended", cluster, epoch = record.epoch);
-            vec![ended, name(facts, cluster, true).text, cluster.to_string()]
+            let epoch = record.epoch;
+            vec![t!("committed in epoch {epoch}", epoch), t!("epoch {epoch}", epoch)]
         } else {
             vec![t!("committed").into()]
         };
@@ -163,6 +169,7 @@ fn row<'a>(facts: &'a Facts<'a>, view: &View, node: &'a NodeFacts<'a>, cluster: 
     let chance = if shows_chances { facts.chance(node.id) } else { None };
     Row {
         node: node.id,
+        is_down,
         term: node.at.term.to_string(),
         vote: node.disk.voted_for.map_or_else(|| NO_VOTE.into(), |vote| vote.to_string()),
         merged: merged(facts, node, cluster),
@@ -216,12 +223,16 @@ fn selected_nodes(facts: &Facts, view: &View) -> Vec<NodeId> {
 }
 
 /// The leader whose `nextIndex` and `matchIndex` the board shows.
-fn leader_of_progress<'a>(facts: &'a Facts<'a>, view: &View) -> Option<&'a NodeFacts<'a>> {
-    if view.asks {
+fn leader_of_progress<'a>(facts: &'a Facts<'a>, view: &View, cue: &Cue) -> Option<&'a NodeFacts<'a>> {
+    if view.asks || !cue.shows(Kind::Progress) {
         return None;
     }
     let nodes = selected_nodes(facts, view).into_iter().chain(view.board.and_then(|board| board.captioned));
-    nodes.filter_map(|node| facts.node(node)).find(|node| node.standing == Standing::Leader)
+    let only = match &facts.clusters[..] {
+        [cluster] if cue.names(Shown::Kind(Kind::Progress)) => cluster.leader,
+        _ => None,
+    };
+    nodes.chain(only).filter_map(|node| facts.node(node)).find(|node| node.standing == Standing::Leader)
 }
 
 fn progress(leader: &NodeFacts, follower: &NodeFacts) -> Option<Progress> {

@@ -1,6 +1,8 @@
 //! The board in words, for screen readers.
 
+use recraft_history::lesson::Cue;
 use recraft_sim::world::World;
+use recraft_telling::harm::HarmedEntry;
 use recraft_telling::words::lists::entries;
 use recraft_telling::words::turn::knowledge;
 use recraft_words::t;
@@ -18,7 +20,8 @@ pub fn in_words(world: &World, view: &View) -> Vec<String> {
         return knowledge(known.me(), known.turn.as_ref());
     }
     let facts = Facts::of(world);
-    let board = Board::of_run(world, &facts, view);
+    let board = Board::of_run(world, &facts, view, &Cue::default());
+    let harm = facts.harmed_entries();
     let mut lines = Vec::new();
     for group in &board.groups {
         for band in &group.bands {
@@ -28,12 +31,12 @@ pub fn in_words(world: &World, view: &View) -> Vec<String> {
                 lines.push(line);
             }
         }
-        lines.extend(group.rows.iter().map(line));
+        lines.extend(group.rows.iter().map(|row| line(row, &harm)));
     }
     lines
 }
 
-fn line(row: &Row<'_>) -> String {
+fn line(row: &Row<'_>, harm: &[HarmedEntry]) -> String {
     let vote =
         if row.vote == NO_VOTE { t!("no vote").into() } else { t!("voted for {node}", node = &row.vote) };
     let progress =
@@ -44,5 +47,6 @@ fn line(row: &Row<'_>) -> String {
     });
     let differs = first_difference(row).map(|index| t!("differs from entry {index} on", index));
     let parts = [Some(t!("last index {index}", index = row.last)), Some(vote), differs, progress, chance];
-    format!("{}: {}", row.node, parts.into_iter().flatten().collect::<Vec<_>>().join("; "))
+    let harm = harm.iter().filter_map(|harmed| harmed.words(row.node));
+    format!("{}: {}", row.node, harm.chain(parts.into_iter().flatten()).collect::<Vec<_>>().join("; "))
 }

@@ -12,25 +12,20 @@ use crate::view::{BoardView, View};
 #[must_use]
 pub fn worksheet(world: &World, view: &View, cue: Cue) -> [Scene; 2] {
     let board = BoardView { has_room_to_write: true, ..BoardView::default() };
-    let mut now = still_at(world, &View { board: Some(board), ..*view }, cue);
+    let mut now = still_at(world, &View { board: Some(board), terms: true, ..*view }, cue);
     now.hush();
     let mut afterwards = now.clone();
     for mark in &mut now.marks {
         if let Mark::Board(BoardMark::Row(row)) = mark {
-            row.cells.retain(|cell| cell.kind != CellKind::Missing || !cell.text.is_empty());
+            row.cells.retain(|cell| cell.kind != CellKind::Missing || !cell.notes.is_empty());
         }
     }
     afterwards.marks.retain_mut(|mark| match mark {
         Mark::Board(BoardMark::Row(row)) => {
             row.texts.clear();
             for cell in &mut row.cells {
-                *cell = BoardCell::new(CellKind::Missing, cell.x + 1.0, cell.w - 2.0, Ink::Muted);
+                *cell = BoardCell::new(CellKind::Missing, cell.frame, Ink::Muted);
             }
-            true
-        }
-        Mark::Board(BoardMark::Head(_, texts)) => {
-            // Only the titles of bands are bold and in the middle of something.
-            texts.retain(|words| !(words.bold && words.align == crate::scene::Align::Middle));
             true
         }
         Mark::Node(node) => {
@@ -40,7 +35,7 @@ pub fn worksheet(world: &World, view: &View, cue: Cue) -> [Scene; 2] {
             node.alarmed = false;
             true
         }
-        Mark::Hull(_) => true,
+        Mark::Hull(_) | Mark::Board(BoardMark::Head(..)) => true,
         _ => false,
     });
     [now, afterwards]

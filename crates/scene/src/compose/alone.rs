@@ -16,9 +16,8 @@ pub(super) fn as_one_node_knows_it(
     motion: &Motion,
 ) -> Scene {
     let mut scene = Scene::lit(subject, view, motion.seen().radius);
-    board.draw(motion.seen(), view, &|node| motion.row_of(node), &mut scene);
     nodes::nodes(subject, view, motion, &mut scene);
-    scene.leave_only_names(motion.seen());
+    board.draw(&subject.harm, motion, view, &mut scene);
     for mark in &mut scene.marks {
         if let Mark::Node(node) = mark {
             hide_the_unknown(node, subject, viewpoint);

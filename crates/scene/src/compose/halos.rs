@@ -71,6 +71,11 @@ fn shapes(shown: Shown, scene: &Scene) -> Vec<(HaloShape, Ink)> {
             (Mark::Keys(keys), Shown::Kind(Kind::Keys)) => {
                 shapes.push((HaloShape::Frame(keys.frame), own(keys.hue)));
             }
+            (Mark::Board(mark), _) => {
+                shapes.extend(
+                    mark.frames_meant_by(shown).into_iter().map(|it| (HaloShape::Frame(it), Ink::Muted)),
+                );
+            }
             (Mark::Strip(strip), _) => {
                 let means_all = matches!(shown, Shown::Kind(Kind::Entries | Kind::Band | Kind::Differences));
                 let meant = strip.cells.iter().filter(|cell| means_all || cell.is_meant_by(shown));

@@ -128,7 +128,7 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     ballots::ballots(subject, motion, &mut scene, &mut placer);
     pointers::pointers(&scene, &mut placer);
     broken::broken(subject, motion, &scene, &mut placer);
-    lost::lost(subject, &mut scene);
+    lost::lost(subject, &mut scene, &mut placer);
     captions::captions(subject, view, motion, &mut scene);
     changed::changed_rules(subject, view, &mut scene);
     placer.place(view, motion, &mut scene);
@@ -142,10 +142,9 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
 fn on_board(subject: &Subject, board: &Board, view: &View, motion: &mut Motion) -> Scene {
     let mut scene = Scene::lit(subject, view, motion.seen().radius);
     let mut placer = Placer::default();
-    board.draw(motion.seen(), view, &|node| motion.row_of(node), &mut scene);
     lines::cut_links(&board.cut_links, motion, &mut scene);
     nodes::nodes(subject, view, motion, &mut scene);
-    scene.leave_only_names(motion.seen());
+    board.draw(&subject.harm, motion, view, &mut scene);
     clients::clients(subject, view, motion, &mut placer);
     flights::flights(subject, view, motion, &mut scene);
     scene.sink_messages();

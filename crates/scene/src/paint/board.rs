@@ -3,23 +3,28 @@
 use recraft_words::t;
 
 use crate::board::grid::PIP_PITCH;
+use crate::face::CellFace;
 use crate::geometry::{Point, Rect, pt};
 use crate::palette::{Ink, Tone};
-use crate::scene::{
-    Align, BOLD, Band, BoardCell, BoardMark, CellKind, Crown, RowMark, Symbol, Values, VotesMark,
-};
+use crate::scene::{Align, BOLD, Band, BoardCell, BoardMark, CellKind, Crown, RowMark, Symbol, VotesMark};
 use crate::text::width;
 
-use super::logs::diamond;
+use super::faces::{corner, inscription};
 use super::words::words;
-use super::{Brush, Face, Stroke};
+use super::{Brush, Face, Faint, Stroke};
 
 /// Smaller texts are left out.
 const READABLE: f32 = 7.0;
+/// A filled cell that steps back is paler than other marks, so that its grey text can be read.
+const FAINT_FILL: f32 = 0.5;
 
 pub(super) fn mark(mark: &BoardMark, brush: &mut dyn Brush) {
     match mark {
         BoardMark::Band(own) => band(own, brush),
+        &BoardMark::Lit { frame, hue, .. } => {
+            brush.plate(frame, 1.3 * corner(frame), Ink::cluster(hue, 2, Tone::Tint), 1.0);
+            brush.stroke(Stroke::new(Ink::cluster(hue, 0, Tone::Solid), 1.5).alpha(0.45));
+        }
         BoardMark::Head(_, texts) => texts.iter().for_each(|text| words(text, brush)),
         BoardMark::Key(own, name) => {
             symbol(*own, name.at.minus(pt(name.size, 0.0)), name.size, brush);
@@ -39,7 +44,7 @@ pub(super) fn mark(mark: &BoardMark, brush: &mut dyn Brush) {
                 words(note, brush);
             }
         }
-        BoardMark::Side(letter) => words(letter, brush),
+        BoardMark::Side(own) | BoardMark::Foot(own) => words(own, brush),
         &BoardMark::Hidden { cluster, frame, hue, size } => {
             brush.plate(frame, 0.4 * size, Ink::cluster(hue, 2, Tone::Tint), 1.0);
             brush.stroke(Stroke::new(Ink::cluster(hue, 4, Tone::Line), 1.5));
@@ -51,13 +56,12 @@ pub(super) fn mark(mark: &BoardMark, brush: &mut dyn Brush) {
             );
         }
         BoardMark::Crown(own) => crown(own, brush),
-        BoardMark::You(frame, label) => {
-            brush.begin();
-            brush.pill(*frame, 0.2 * frame.h);
-            brush.stroke(Stroke::new(Ink::Accent, 2.5));
-            let ground = label.bounds().grown(0.15 * label.size);
-            brush.plate(ground, 0.4 * ground.h, Ink::OnSolid, 1.0);
-            brush.stroke(Stroke::new(Ink::Accent, 1.5));
+        BoardMark::You { at, radius, label } => {
+            brush.ring(*at, *radius, Stroke::new(Ink::Accent, (0.1 * radius).clamp(2.5, 3.5)));
+            words(label, brush);
+        }
+        BoardMark::Down { frame, label, .. } => {
+            brush.plate(*frame, corner(*frame), Ink::Idle, 1.0);
             words(label, brush);
         }
         BoardMark::Veil(frame) => brush.plate(*frame, frame.h / 2.0, Ink::Muted, 0.18),
@@ -71,17 +75,18 @@ fn accent(frame: Rect, brush: &mut dyn Brush) {
 }
 
 fn band(band: &Band, brush: &mut dyn Brush) {
-    let [upper_left, upper_right, lower_right, _] = band.frame.corners();
-    // A band can cross the hulls of other clusters, and must not take their colours.
-    brush.plate(band.frame, 0.0, Ink::cluster(band.hue, 2, Tone::Tint), 1.0);
-    brush.fill(Ink::cluster(band.hue, 0, Tone::Solid), 0.27);
+    let [_, upper_right, lower_right, _] = band.frame.corners();
     brush.begin();
-    brush.line(upper_left, upper_right);
-    brush.stroke(Stroke::new(Ink::cluster(band.hue, 2, Tone::Word), 2.5));
+    brush.pill(band.frame, if band.ends_epoch { 4.0 } else { corner(band.frame) });
+    if band.is_inherited {
+        // It must not take the colour of the subcluster.
+        brush.fill(Ink::cluster(band.hue, 2, Tone::Tint), 1.0);
+    }
+    brush.fill(Ink::cluster(band.hue, 0, Tone::Solid), if band.steps_back { 0.1 } else { 0.2 });
     if band.ends_epoch {
         brush.begin();
         brush.line(upper_right, lower_right);
-        brush.stroke(Stroke::new(Ink::Text, 4.0));
+        brush.stroke(Stroke::new(Ink::Text, 3.0));
     }
 }
 
@@ -91,7 +96,7 @@ fn symbol(symbol: Symbol, at: Point, size: f32, brush: &mut dyn Brush) {
             let frame = Rect::new(at.x - 0.7 * size, at.y - 0.45 * size, 1.4 * size, 0.9 * size);
             brush.plate(frame, 2.0, Ink::OnSolid, 1.0);
             brush.stroke(Stroke::new(Ink::Muted, 1.0));
-            hatch(frame, Ink::Muted, brush);
+            hatch(frame.grown(-1.5), Ink::Muted, brush);
         }
         Symbol::NextIndex => triangle(at.minus(pt(0.0, 0.3 * size)), 0.6 * size, brush),
         Symbol::MatchIndex => bar(at.x - 0.7 * size, at.x + 0.6 * size, at.y, 0.18 * size, brush),
@@ -112,31 +117,50 @@ fn bar(from: f32, to: f32, y: f32, width: f32, brush: &mut dyn Brush) {
 
 /// Diagonal lines in a box.
 fn hatch(frame: Rect, ink: Ink, brush: &mut dyn Brush) {
-    let step = (0.24 * frame.h).clamp(5.0, 11.0);
-    let frame = frame.grown(-1.5);
+    const STEP: f32 = 7.0;
     brush.begin();
-    for nth in 1..((frame.w + frame.h) / step).ceil() as u32 {
-        let way = step * nth as f32;
+    for nth in 1..((frame.w + frame.h) / STEP).ceil() as u32 {
+        let way = STEP * nth as f32;
         let (across, down) = (way.min(frame.w), way.min(frame.h));
         brush.line(pt(frame.x + across, frame.y + way - across), pt(frame.x + way - down, frame.y + down));
     }
-    brush.stroke(Stroke::new(ink, (0.2 * step).max(1.2)).alpha(0.55));
+    brush.stroke(Stroke::new(ink, 1.5).alpha(0.8));
 }
 
 fn row(row: &RowMark, brush: &mut dyn Brush) {
-    for cells in row.cells.chunk_by(|_, next| next.joins) {
-        boxes(row, cells, brush);
+    let look = |cell: &BoardCell| (cell.kind, cell.ink, cell.is_filled, cell.steps_back);
+    for cells in row.cells.chunk_by(|cell, next| row.is_long && look(cell) == look(next)) {
+        Faint::when(cells[0].steps_back, brush, |brush| block(cells, brush));
     }
+    for cell in row.cells.iter().filter(|cell| cell.differs) {
+        let ink = if cell.is_filled && !cell.steps_back { Ink::OnSolid } else { Ink::Muted };
+        Faint::when(cell.steps_back, brush, |brush| hatch(cell.hatching(), ink, brush));
+    }
+    // A change of font takes longer than a text, so all faces come first.
+    for cell in &row.cells {
+        let Some(face) = &cell.face else { continue };
+        if cell.steps_back && face.face != CellFace::Dot {
+            inscription(face, Ink::Muted, false, &mut Faint(brush));
+        } else {
+            inscription(face, if cell.steps_back { Ink::Muted } else { cell.text_ink() }, true, brush);
+        }
+    }
+    for cell in &row.cells {
+        for note in cell.notes.iter().filter(|note| note.size >= READABLE) {
+            Faint::when(cell.steps_back, brush, |brush| words(note, brush));
+        }
+        if cell.is_selected {
+            accent(cell.frame.grown(1.5), brush);
+        }
+    }
+    Faint::when(row.steps_back, brush, |brush| beside_cells(row, brush));
+}
+
+/// The term, the vote, the chances, and what a leader believes.
+fn beside_cells(row: &RowMark, brush: &mut dyn Brush) {
     if row.letters >= READABLE {
         for text in &row.texts {
             words(text, brush);
-        }
-        // A change of font takes longer than a text, so all terms come first.
-        for cell in &row.cells {
-            cell_text(row, cell, brush);
-        }
-        for cell in &row.cells {
-            value(row, cell, brush);
         }
         if let Some(own) = &row.votes {
             votes(row, own, brush);
@@ -144,104 +168,39 @@ fn row(row: &RowMark, brush: &mut dyn Brush) {
     }
     let bottom = row.frame.bottom();
     let room = row.below;
-    for cell in &row.cells {
-        if cell.is_config && (cell.value.is_empty() || row.values == Values::None) {
-            brush.begin();
-            brush.polygon(&diamond(pt(cell.x + cell.w / 2.0, bottom), (0.6 * room).min(0.35 * row.letters)));
-            brush.fill(Ink::OnSolid, 1.0);
-            brush.stroke(Stroke::new(cell.ink, 1.5));
-        }
-        if cell.is_selected {
-            accent(row.frame_of(cell).grown(1.5), brush);
-        }
-    }
     if let Some((from, to)) = row.matched {
-        bar(from, to, bottom + 0.33 * room, (0.22 * room).clamp(1.5, 4.5), brush);
+        bar(from, to, bottom + 0.33 * room, (0.22 * room).clamp(1.5, 3.5), brush);
     }
     if let Some(x) = row.next {
-        triangle(pt(x, bottom), (0.85 * room).min(0.7 * row.letters), brush);
+        triangle(pt(x, bottom), (0.8 * room).min(0.7 * row.letters), brush);
     }
 }
 
-/// The boxes of cells that touch.
-fn boxes(row: &RowMark, cells: &[BoardCell], brush: &mut dyn Brush) {
-    let around =
-        |cells: &[BoardCell]| Some(row.frame_of(cells.first()?).joined(&row.frame_of(cells.last()?)));
-    let Some(frame) = around(cells) else { return };
-    let ink = cells[0].ink;
-    let corner = 0.12 * frame.h;
-    let line = (0.055 * frame.h).clamp(1.2, 2.5);
-    if cells[0].kind == CellKind::Missing {
+/// Cells with the same look as one shape, with lines between them. A canvas draws this much faster than many round shapes.
+fn block(cells: &[BoardCell], brush: &mut dyn Brush) {
+    let (Some(first), Some(last)) = (cells.first(), cells.last()) else { return };
+    let (frame, ink) = (first.frame.joined(&last.frame), first.ink);
+    let corner = corner(first.frame);
+    if first.kind == CellKind::Missing {
         brush.begin();
-        brush.pill(frame, corner);
+        cells.iter().for_each(|cell| brush.pill(cell.frame, corner));
         brush.stroke(Stroke::new(ink, 1.5).dashed(2.0, 4.0));
         return;
     }
-    let filled_count = cells.iter().take_while(|cell| cell.is_filled).count();
-    brush.plate(frame, corner, if filled_count == cells.len() { ink } else { Ink::OnSolid }, 1.0);
-    brush.stroke(Stroke::new(ink, line));
-    if filled_count < cells.len()
-        && let Some(filled) = around(&cells[..filled_count])
-    {
-        brush.plate(filled, corner, ink, 1.0);
+    if first.is_filled {
+        brush.plate(frame, corner, ink, if first.steps_back { FAINT_FILL } else { 1.0 });
+    } else {
+        let line = (0.04 * frame.h).clamp(1.2, 2.2);
+        brush.plate(frame.grown(-line / 2.0), corner, Ink::OnSolid, 1.0);
+        brush.stroke(Stroke::new(ink, line));
     }
-    let (filled, open) = cells.split_at(filled_count);
-    for (cells, ink) in [(filled, Ink::OnSolid), (open, ink)] {
-        for cell in cells.iter().filter(|cell| cell.differs) {
-            hatch(row.frame_of(cell), if cell.is_filled { Ink::OnSolid } else { Ink::Muted }, brush);
-        }
-        if cells.iter().any(|cell| cell.joins) {
-            brush.begin();
-            for cell in cells.iter().filter(|cell| cell.joins) {
-                brush.line(pt(cell.x, frame.y + 2.0 * line), pt(cell.x, frame.bottom() - 2.0 * line));
-            }
-            brush.stroke(Stroke::new(ink, 1.0).alpha(0.6));
-        }
-    }
-}
-
-fn has_value(row: &RowMark, cell: &BoardCell) -> bool {
-    row.values != Values::None && !cell.value.is_empty()
-}
-
-/// Writes in a cell. On a hatched cell, the text has a ground.
-fn write(cell: &BoardCell, text: &str, at: Point, face: Face, brush: &mut dyn Brush) {
-    if cell.differs {
-        let wide = (BOLD * width(text, face.size)).min(cell.w - 4.0);
-        let ground = Rect::new(at.x - wide / 2.0, at.y - 0.48 * face.size, wide, 0.96 * face.size);
-        brush.plate(ground, 0.3 * face.size, if cell.is_filled { cell.ink } else { Ink::OnSolid }, 1.0);
-    }
-    brush.text(text, at, Face { ink: if cell.is_filled { Ink::OnSolid } else { face.ink }, ..face });
-}
-
-fn cell_text(row: &RowMark, cell: &BoardCell, brush: &mut dyn Brush) {
-    let middle = row.frame_of(cell).centre();
-    let size = row.letters;
-    let at = match row.values {
-        Values::Below if has_value(row, cell) => middle.minus(pt(0.0, 0.52 * row.value_letters)),
-        Values::Beside if has_value(row, cell) => {
-            pt(cell.x + 0.4 * size + BOLD * width(&cell.text, size) / 2.0, middle.y)
-        }
-        _ => middle,
-    };
-    let face = Face { bold: cell.kind == CellKind::Entry, ..Face::middle(Ink::Text, size) };
-    if let Some(sign) = cell.sign {
-        write(cell, &format!("{}{sign}", cell.text), at, face, brush);
-    } else if !cell.text.is_empty() {
-        write(cell, &cell.text, at, face, brush);
-    }
-}
-
-fn value(row: &RowMark, cell: &BoardCell, brush: &mut dyn Brush) {
-    let middle = row.frame_of(cell).centre();
-    let size = row.letters;
-    let aside = match row.values {
-        Values::Below => pt(0.0, 0.5 * size),
-        _ => pt(0.25 * size + BOLD * width(&cell.text, size) / 2.0, 0.0),
-    };
-    if has_value(row, cell) {
-        let ink = if cell.is_noop { Ink::Muted } else { Ink::Text };
-        write(cell, &cell.value, middle.plus(aside), Face::middle(ink, row.value_letters), brush);
+    if cells.len() > 1 {
+        let between = |pair: &[BoardCell]| Rect {
+            x: f32::midpoint(pair[0].frame.right(), pair[1].frame.x).round(),
+            w: 1.0,
+            ..frame
+        };
+        brush.blocks(&mut cells.windows(2).map(between), if first.is_filled { Ink::OnSolid } else { ink });
     }
 }
 

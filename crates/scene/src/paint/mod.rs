@@ -7,9 +7,11 @@
 mod ballots;
 mod board;
 mod clients;
+mod faces;
 mod faint;
 mod glyphs;
 mod halos;
+mod harm;
 mod headers;
 mod hulls;
 mod lines;
@@ -286,6 +288,7 @@ fn draw_single(scene: &Scene, mark: &Mark, brush: &mut dyn Brush) {
         Mark::Pips(pips) => words::pips(pips, brush),
         Mark::Words(said) => words::words(said, brush),
         Mark::Broken(broken) => things::broken(broken, brush),
+        Mark::Harm(harm) => harm::harm(harm, brush),
         Mark::Loose(loose) => things::loose(loose, brush),
         Mark::Changed(at, radius) => brush.ring(*at, *radius, Stroke::new(Ink::Text, 2.5)),
         Mark::Wait(wait) => words::wait(wait, brush),

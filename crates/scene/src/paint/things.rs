@@ -184,11 +184,6 @@ fn draw_fruit(fruit: Fruit, thing: &Thing, place: Place, brush: &mut dyn Brush) 
             brush.line(place.at.minus(corner), place.at.plus(corner));
             return brush.stroke(Stroke::new(place.ghost, pen).alpha(alpha));
         }
-        Presence::Lost => {
-            brush.fill(Ink::OnSolid, alpha);
-            return brush
-                .stroke(Stroke::new(Ink::Alarm, 1.5 * pen).dashed(2.0 * pen, 2.4 * pen).alpha(alpha));
-        }
         Presence::Kept | Presence::Open => {}
     }
     brush.stroke(Stroke::new(Ink::OnSolid, 0.2 * place.size).alpha(alpha));
@@ -256,7 +251,6 @@ fn label(thing: &Thing, place: Place, brush: &mut dyn Brush) {
         Presence::Kept | Presence::Gone => line,
         Presence::Open => Stroke { ink: Ink::Muted, ..line },
         Presence::Coming => line.dashed(3.0 * pen, 3.0 * pen),
-        Presence::Lost => Stroke { ink: Ink::Alarm, ..line }.dashed(3.0 * pen, 3.0 * pen),
     });
     if thing.presence == Presence::Gone {
         brush.begin();

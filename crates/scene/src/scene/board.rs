@@ -1,11 +1,12 @@
 //! The marks of the board, apart from nodes, messages, clients and hulls.
 
-use recraft_protocol::types::{ClusterId, Index, NodeId};
+use recraft_history::lesson::{Kind, Shown};
+use recraft_protocol::types::{ClusterId, Index, NodeId, Term};
 use recraft_telling::words::legend::Mark as Sign;
 
 use crate::board::Votes;
-use crate::geometry::{Point, Rect};
-use crate::layout::Places;
+use crate::face::{CellFace, Inscription};
+use crate::geometry::{Point, Rect, pt};
 use crate::palette::Ink;
 use crate::view::Target;
 
@@ -14,8 +15,17 @@ use super::{Mark, Scene, Words};
 #[derive(Clone, Debug, PartialEq)]
 pub enum BoardMark {
     Band(Band),
-    /// The titles and indexes above the rows of a cluster.
+    /// The ground of a column that a caption names, or in which a violation has done harm.
+    Lit {
+        cluster: ClusterId,
+        index: Index,
+        frame: Rect,
+        hue: u16,
+    },
+    /// The title, the headings and the indexes above the rows of a cluster.
     Head(ClusterId, Vec<Words>),
+    /// The name of a band.
+    Foot(Words),
     /// A symbol with its name.
     Key(Symbol, Words),
     Row(RowMark),
@@ -32,8 +42,18 @@ pub enum BoardMark {
         size: f32,
     },
     Crown(Crown),
-    /// The frame around the row of the node that the reader is, and its label.
-    You(Rect, Words),
+    /// The ring around the node that the reader is, and the word beside it.
+    You {
+        at: Point,
+        radius: f32,
+        label: Words,
+    },
+    /// The grey ground of the row of a node that is down, and the word beside the node.
+    Down {
+        node: NodeId,
+        frame: Rect,
+        label: Words,
+    },
     /// A part of a log that the reader does not know.
     Veil(Rect),
 }
@@ -45,6 +65,9 @@ pub struct Band {
     pub frame: Rect,
     pub hue: u16,
     pub ends_epoch: bool,
+    /// Whether it is in the hull of a subcluster of its cluster.
+    pub is_inherited: bool,
+    pub steps_back: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,26 +84,20 @@ pub struct RowMark {
     pub frame: Rect,
     /// The text size.
     pub letters: f32,
-    pub value_letters: f32,
     /// The room between this row and the next one.
     pub below: f32,
     /// The term and the vote.
     pub texts: Vec<Words>,
     pub cells: Vec<BoardCell>,
-    pub values: Values,
+    /// Whether the logs are too long to be shown whole. Then neighbouring cells of one term are drawn as one block.
+    pub is_long: bool,
+    /// Whether its term, its vote and what a leader believes about it are drawn faintly.
+    pub steps_back: bool,
     /// The middle of the column of `nextIndex`.
     pub next: Option<f32>,
     /// The ends of the line up to `matchIndex`.
     pub matched: Option<(f32, f32)>,
     pub votes: Option<VotesMark>,
-}
-
-/// Where cells have their values, relative to their terms.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Values {
-    None,
-    Beside,
-    Below,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -101,45 +118,56 @@ pub struct BoardCell {
     pub kind: CellKind,
     /// Its first and last entry. Both are 0 if it has none.
     pub indexes: (Index, Index),
-    pub x: f32,
-    pub w: f32,
+    pub frame: Rect,
     pub ink: Ink,
-    /// The term of an entry, or what another kind of cell stands for.
-    pub text: String,
-    pub value: String,
-    /// Whether it touches the cell before it, because both have the same term.
-    pub joins: bool,
+    /// The term of its entry, if it has one entry and the term is known.
+    pub term: Option<Term>,
+    /// `None` if it is not one entry, or has no room.
+    pub face: Option<Inscription>,
+    /// The term in its corner, or what another kind of cell stands for.
+    pub notes: Vec<Words>,
     /// Whether the node knows that it is committed. The cell of a merged cluster is filled if the node has its data.
     pub is_filled: bool,
     /// Whether it differs from the committed entry, or from that of the leader. Then it is hatched.
     pub differs: bool,
-    pub is_noop: bool,
-    pub is_config: bool,
-    /// The letter of a step of a split or a merge. It follows the term where the name of the step has no room.
-    pub sign: Option<char>,
+    pub steps_back: bool,
     pub is_selected: bool,
     pub target: Option<Target>,
 }
 
 impl BoardCell {
-    pub(crate) const fn new(kind: CellKind, x: f32, w: f32, ink: Ink) -> Self {
+    pub(crate) const fn new(kind: CellKind, frame: Rect, ink: Ink) -> Self {
         Self {
             kind,
             indexes: (0, 0),
-            x,
-            w,
+            frame,
             ink,
-            text: String::new(),
-            value: String::new(),
-            joins: false,
+            term: None,
+            face: None,
+            notes: Vec::new(),
             is_filled: false,
             differs: false,
-            is_noop: false,
-            is_config: false,
-            sign: None,
+            steps_back: false,
             is_selected: false,
             target: None,
         }
+    }
+
+    /// The part that is hatched if it differs: beside its texts, or above them if that is more.
+    #[must_use]
+    pub fn hatching(&self) -> Rect {
+        let inside = self.frame.grown(-(0.07 * self.frame.h).clamp(1.5, 4.0));
+        let notes = self.notes.iter().map(Words::bounds);
+        let written = notes.chain(self.face.as_ref().map(Inscription::bounds)).reduce(|a, b| a.joined(&b));
+        let Some(written) = written else { return inside };
+        let beside = Rect { w: (written.x - 2.0 - inside.x).min(inside.h).max(0.0), ..inside };
+        let above = Rect { h: (written.y - inside.y).max(0.0), ..inside };
+        if beside.w * beside.h > above.w * above.h { beside } else { above }
+    }
+
+    /// The colour of what is written on it.
+    pub(crate) const fn text_ink(&self) -> Ink {
+        if self.is_filled { Ink::OnSolid } else { Ink::Text }
     }
 }
 
@@ -170,13 +198,6 @@ pub struct Crown {
     pub is_refused: bool,
 }
 
-impl RowMark {
-    #[must_use]
-    pub const fn frame_of(&self, cell: &BoardCell) -> Rect {
-        Rect { x: cell.x, w: cell.w, ..self.frame }
-    }
-}
-
 impl BoardMark {
     /// Removes what would answer a question. Returns whether anything is left.
     pub(super) fn hush(&mut self) -> bool {
@@ -202,7 +223,8 @@ impl BoardMark {
                 CellKind::Entry if cell.is_filled => Sign::Committed,
                 CellKind::Entry => Sign::Uncommitted,
             };
-            [Some(kind), cell.differs.then_some(Sign::Outvoted)]
+            let has_letter = cell.face.as_ref().is_some_and(|it| matches!(it.face, CellFace::Letter(_)));
+            [Some(kind), cell.differs.then_some(Sign::Outvoted), has_letter.then_some(Sign::ConfigCell)]
         };
         match self {
             Self::Band(band) => {
@@ -220,12 +242,35 @@ impl BoardMark {
         }
     }
 
+    /// The parts of the mark that these words of a caption mean.
+    pub(crate) fn frames_meant_by(&self, shown: Shown) -> Vec<Rect> {
+        let is_meant = |cell: &&BoardCell| match shown {
+            Shown::Index(index) => cell.indexes == (index, index),
+            Shown::Sign(sign) => {
+                cell.face.as_ref().is_some_and(|it| it.face == CellFace::Letter(sign.letter()))
+            }
+            Shown::Kind(Kind::Entries) => cell.kind == CellKind::Entry,
+            Shown::Kind(Kind::Differences) => cell.differs,
+            _ => false,
+        };
+        match (self, shown) {
+            (Self::Band(band), Shown::Kind(Kind::Band)) => vec![band.frame],
+            (Self::Row(row), Shown::Kind(Kind::Progress)) => {
+                let triangle = |x| Rect::square(pt(x, row.frame.bottom() + row.below / 2.0), row.below / 2.0);
+                row.next.map(triangle).into_iter().collect()
+            }
+            (Self::Row(row), _) => row.cells.iter().filter(is_meant).map(|cell| cell.frame).collect(),
+            _ => Vec::new(),
+        }
+    }
+
     /// The parts of the mark that no label may cover.
     pub(crate) fn areas(&self) -> Vec<Rect> {
         match self {
             Self::Row(row) => vec![row.frame],
             Self::Head(_, texts) => texts.iter().map(Words::bounds).collect(),
-            Self::Key(_, words) | Self::Side(words) | Self::You(_, words) => vec![words.bounds()],
+            Self::Key(_, words) | Self::Side(words) | Self::Foot(words) => vec![words.bounds()],
+            Self::You { label, .. } | Self::Down { label, .. } => vec![label.bounds()],
             _ => Vec::new(),
         }
     }
@@ -235,10 +280,14 @@ impl BoardMark {
         let (name, y) = match self {
             Self::Band(band) => (format!("band {}", band.cluster), 0.0),
             Self::Head(cluster, _) => (format!("head {cluster}"), 0.0),
-            Self::Key(_, words) | Self::Side(words) => (format!("key {}", words.text), 0.0),
+            Self::Lit { cluster, index, .. } => (format!("lit {cluster} {index}"), 0.0),
+            Self::Down { node, frame, .. } => (format!("down {node}"), frame.y),
+            Self::Key(_, words) | Self::Side(words) | Self::Foot(words) => {
+                (format!("key {}", words.text), 0.0)
+            }
             Self::Row(row) => (format!("row {}", row.node), row.frame.y),
             Self::Hidden { cluster, .. } => (format!("hidden {cluster}"), 0.0),
-            Self::You(frame, _) => ("you".to_owned(), frame.y),
+            Self::You { at, .. } => ("you".to_owned(), at.y),
             Self::Veil(frame) => (format!("veil {} {}", frame.x, frame.y), 0.0),
             Self::Check(_) | Self::Line(_) | Self::Crown(_) => ("check".to_owned(), 0.0),
         };
@@ -253,11 +302,10 @@ impl Scene {
     }
 
     /// On the board, the rows have the terms and the data of the nodes.
-    pub(crate) fn leave_only_names(&mut self, places: &Places) {
-        let Some(grid) = places.grid else { return };
+    pub(crate) fn leave_only_names(&mut self, size: f32) {
         for mark in &mut self.marks {
             if let Mark::Node(node) = mark {
-                node.name_size = Some(grid.letters);
+                node.name_size = Some(size);
                 node.things = Vec::new();
                 node.parts = Vec::new();
                 node.below.clear();
@@ -274,7 +322,7 @@ impl Scene {
     #[must_use]
     pub fn cell_at(&self, p: Point) -> Option<&BoardCell> {
         let point = Rect::square(p, 0.0);
-        self.rows().find_map(|row| row.cells.iter().find(|cell| row.frame_of(cell).contains(&point, 1.0)))
+        self.rows().find_map(|row| row.cells.iter().find(|cell| cell.frame.contains(&point, 1.0)))
     }
 
     /// The entry, the hidden cluster or the node of the crown at this point.

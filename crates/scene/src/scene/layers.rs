@@ -79,13 +79,22 @@ mod tests {
 
     use crate::compose::frame;
     use crate::motion::Motion;
-    use crate::view::View;
+    use crate::view::{BoardView, View};
 
     #[test]
     fn the_backdrop_stays_while_clients_write() {
+        stays(View::sized(1440.0, 560.0));
+    }
+
+    #[test]
+    fn the_backdrop_of_the_board_stays_while_clients_write() {
+        stays(View { board: Some(BoardView::default()), ..View::sized(1440.0, 560.0) });
+    }
+
+    fn stays(view: View) {
         let mut world = World::new(Preset::FiveByFive.run(1).setup);
         world.command(Command::Load { clients: 20, pause_us: 30_000 }).unwrap();
-        let (view, mut motion) = (View::sized(1440.0, 560.0), Motion::new());
+        let mut motion = Motion::new();
         let mut next = || {
             world.run_until(world.now_us() + 16_000);
             frame(&world, &view, &mut motion, 0.016)

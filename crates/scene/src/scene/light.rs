@@ -50,6 +50,9 @@ impl Light {
         for node in subject.nodes.iter().filter(|node| node.is_alarmed) {
             light.nodes.insert(node.id);
         }
+        for harm in &subject.harm {
+            light.nodes = light.nodes.union(&harm.lost_by);
+        }
         for (leader, _) in subject.conflict.iter().flatten() {
             light.nodes.insert(*leader);
         }
@@ -100,6 +103,10 @@ impl Light {
     #[must_use]
     pub const fn dims(&self) -> bool {
         self.dims
+    }
+
+    pub(crate) const fn chooses_nodes(&self) -> bool {
+        self.chooses_nodes
     }
 
     #[must_use]
@@ -173,6 +180,7 @@ impl Scene {
         let names_all = !self.light.chooses_nodes
             && !names_entries(&self.cue)
             && self.cue.names(Shown::Kind(Kind::Entries));
-        self.light.node_steps_back(node) && !names_all && !self.is_cell_named(node, cell)
+        let is_harmed = || self.harm().any(|harm| (harm.node, harm.index) == (node, cell.index));
+        self.light.node_steps_back(node) && !names_all && !self.is_cell_named(node, cell) && !is_harmed()
     }
 }

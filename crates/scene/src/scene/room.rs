@@ -24,6 +24,7 @@ impl Mark {
             Self::Pips(pips) => vec![pips.bounds()],
             Self::Words(words) => vec![words.bounds()],
             Self::Broken(broken) => vec![Rect::centred(broken.at, 1.1 * broken.size, 1.05 * broken.size)],
+            Self::Harm(harm) => vec![harm.frame],
             Self::Loose(loose) => vec![Rect::square(loose.at, 0.5 * loose.size)],
             Self::Switch(at, size) => vec![Rect::centred(*at, 2.4 * size, 1.4 * size)],
             _ => Vec::new(),

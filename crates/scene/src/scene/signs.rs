@@ -48,6 +48,9 @@ fn add(signs: &mut SmallSet<Sign>, mark: &Mark) {
             signs.extend(matches!(flight.fare, Fare::Broken(_)).then_some(Sign::Lost));
             signs.extend(flight.selected.then_some(Sign::Selected));
         }
+        Mark::Harm(harm) => {
+            _ = signs.insert(if harm.loss.is_some() { Sign::LostEntry } else { Sign::Survivor })
+        }
         Mark::Keys(_) => _ = signs.insert(Sign::Keys),
         Mark::Bridge(_) => _ = signs.insert(Sign::Bridge),
         Mark::Pips(_) => _ = signs.insert(Sign::Pips),

@@ -64,6 +64,8 @@ pub(crate) struct Subject<'a> {
     pub merges: Vec<Merge>,
     /// Two leaders with different values of one key.
     pub conflict: Option<[(NodeId, Thing); 2]>,
+    /// The committed entries that a violation is about, the most important first.
+    pub harm: Vec<Harm>,
     /// Regions and disks.
     pub environment: Option<&'a Environment>,
     /// The names of the rules that the user has rewritten. `None` if the protocol has its own rules.
@@ -161,8 +163,23 @@ pub(crate) struct Log<'a> {
     pub commit: Index,
     /// The entry at an index, if the node has one.
     pub entry: Box<dyn Fn(Index) -> Option<Entry> + 'a>,
-    /// The writes that a client was told are saved, and that this log has lost, each with its former index.
-    pub lost: Vec<(Index, Thing)>,
+}
+
+/// A committed entry that a violation is about.
+pub(crate) struct Harm {
+    pub index: Index,
+    pub face: CellFace,
+    /// The nodes that had it, and no longer have it.
+    pub lost_by: NodeSet,
+    pub kept_by: NodeSet,
+    /// Whether it is certain that only one node still has it.
+    pub is_last_copy: bool,
+}
+
+impl Harm {
+    pub(crate) fn concerns(&self, node: NodeId) -> bool {
+        self.lost_by.contains(node) || self.kept_by.contains(node)
+    }
 }
 
 #[derive(Default)]

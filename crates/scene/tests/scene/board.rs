@@ -1,14 +1,16 @@
 //! The board: the logs as rows.
 
+use recraft_history::lesson::{Cue, Kind, Kinds, Shown};
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_scene::board::{in_words, worksheet};
-use recraft_scene::compose::{frame, still};
+use recraft_scene::compose::{frame, still, still_at};
+use recraft_scene::face::CellFace;
 use recraft_scene::geometry::Rect;
 use recraft_scene::hit::hit;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::{Band, BoardCell, BoardMark, CellKind, Mark, RowMark, Scene, Words};
 use recraft_scene::svg::svg;
-use recraft_scene::view::{BoardView, Target, View};
+use recraft_scene::view::{BoardView, Target, View, You};
 use recraft_script::library::Entry;
 use recraft_sim::world::World;
 use recraft_telling::node_log::NodeLog;
@@ -34,17 +36,38 @@ fn row(scene: &Scene, node: u32) -> &RowMark {
     scene.rows().find(|row| row.node == NodeId(node)).expect("it has a row")
 }
 
-/// The texts of the cells. A star follows one that differs, and a plus one that the node knows to be committed.
+/// The term of an entry, the indexes of a fold, or the text of another cell.
+fn name(cell: &BoardCell) -> String {
+    match (cell.kind, cell.term) {
+        (CellKind::Fold { .. }, _) => format!("{}–{}", cell.indexes.0, cell.indexes.1),
+        (_, Some(term)) => term.to_string(),
+        _ => cell.notes.first().map(|note| note.text.clone()).unwrap_or_default(),
+    }
+}
+
+/// The names of the cells. A star follows one that differs, and a plus one that the node knows to be committed.
 fn read(row: &RowMark) -> String {
     let text = |cell: &BoardCell| {
         format!(
             "{}{}{}",
-            cell.text,
+            name(cell),
             if cell.differs { "*" } else { "" },
             if cell.is_filled { "+" } else { "" }
         )
     };
     row.cells.iter().filter(|cell| cell.kind != CellKind::Missing).map(text).collect::<Vec<_>>().join(" ")
+}
+
+/// What is written in each cell: its face, and then its notes.
+fn written(row: &RowMark) -> Vec<String> {
+    let all = |cell: &BoardCell| {
+        let face = cell
+            .face
+            .iter()
+            .map(|it| if it.face == CellFace::Dot { "•".into() } else { it.face.text().into() });
+        face.chain(cell.notes.iter().map(|note| note.text.clone())).collect::<Vec<String>>().join(" | ")
+    };
+    row.cells.iter().map(all).collect()
 }
 
 fn bands(scene: &Scene) -> Vec<&Band> {
@@ -57,7 +80,8 @@ fn bands(scene: &Scene) -> Vec<&Band> {
 fn texts(scene: &Scene) -> Vec<&Words> {
     let of = |mark| match mark {
         &BoardMark::Head(_, ref texts) | &BoardMark::Row(RowMark { ref texts, .. }) => texts.iter().collect(),
-        BoardMark::Key(_, words) | BoardMark::Side(words) => vec![words],
+        BoardMark::Key(_, words) | BoardMark::Side(words) | BoardMark::Foot(words) => vec![words],
+        BoardMark::You { label, .. } | BoardMark::Down { label, .. } => vec![label],
         _ => Vec::new(),
     };
     scene.board().flat_map(of).collect()
@@ -89,8 +113,7 @@ fn holds_the_logs(scene: &Scene, world: &World, what: &str) {
             let (first, last) = cell.indexes;
             assert_eq!(first, next, "{what}: {}", row.node);
             assert_eq!(cell.is_filled, last <= node.commit(), "{what}: {} at {last}", row.node);
-            let is_in_band =
-                bands(scene).iter().any(|band| band.frame.grown(0.5).overlaps(&row.frame_of(cell)));
+            let is_in_band = bands(scene).iter().any(|band| band.frame.grown(0.5).overlaps(&cell.frame));
             let is_sound = world.checks().first_violation().is_none();
             assert!(
                 is_in_band || !cell.is_filled || !is_sound,
@@ -98,8 +121,8 @@ fn holds_the_logs(scene: &Scene, world: &World, what: &str) {
                 row.node
             );
             if cell.kind == CellKind::Entry {
-                let term = log.at(first).map(|page| page.entry.id.at.term.to_string());
-                assert_eq!(Some(&cell.text), term.as_ref(), "{what}: {} at {first}", row.node);
+                let term = log.at(first).map(|page| page.entry.id.at.term);
+                assert_eq!(cell.term, term, "{what}: {} at {first}", row.node);
             }
             next = last + 1;
         }
@@ -108,8 +131,26 @@ fn holds_the_logs(scene: &Scene, world: &World, what: &str) {
 }
 
 fn nothing_overlaps(scene: &Scene, what: &str) {
-    let cells =
-        scene.rows().flat_map(|row| row.cells.iter().map(|cell| (cell.text.clone(), row.frame_of(cell))));
+    let cells = scene.rows().flat_map(|row| row.cells.iter().map(|cell| (name(cell), cell.frame)));
+    for cell in scene.rows().flat_map(|row| &row.cells) {
+        let notes = cell.notes.iter().map(|note| note.bounds().grown(-0.12 * note.size));
+        let own: Vec<Rect> = notes.chain(cell.face.iter().map(|face| face.bounds().grown(-0.5))).collect();
+        for (nth, area) in own.iter().enumerate() {
+            let is_hatched = cell.differs && cell.hatching().overlaps(area);
+            let is_clear = !is_hatched && own[..nth].iter().all(|other| !other.overlaps(area));
+            assert!(cell.frame.contains(area, 0.5) && is_clear, "{what}: {cell:?}");
+        }
+        assert!(
+            cell.kind != CellKind::Entry || cell.face.is_some() || cell.frame.h < 14.0,
+            "{what}: {cell:?}"
+        );
+    }
+    let mut clusters: Vec<ClusterId> = scene.hulls().map(|hull| hull.cluster).collect();
+    clusters.sort_unstable();
+    assert!(clusters.windows(2).all(|pair| pair[0] != pair[1]), "{what}: {clusters:?}");
+    for frame in scene.hulls().map(|hull| Rect::around(&hull.outline)) {
+        assert!(frame.x >= 12.0 && frame.right() <= scene.width - 12.0, "{what}: {frame:?}");
+    }
     let nodes = scene.nodes().map(|node| (node.name.clone(), Rect::square(node.at, node.radius)));
     let words =
         texts(scene).into_iter().map(|words| (words.text.clone(), words.bounds().grown(-0.12 * words.size)));
@@ -132,7 +173,9 @@ fn every_step_of_every_scenario_is_a_true_board_without_overlaps() {
         let (mut world, mut done) = (World::new(script.run.setup.clone()), 0);
         for (step, at) in script.beats.iter().map(|beat| beat.at).chain([script.end]).enumerate() {
             done = script.run.play_to(&mut world, done, at);
-            for (size, chances) in [(HALL, true), ((760.0, 400.0), false), (PHONE, false)] {
+            for (size, chances) in
+                [(HALL, true), ((760.0, 400.0), false), ((390.0, 600.0), false), (PHONE, false)]
+            {
                 let board = Some(BoardView { chances, ..BoardView::default() });
                 let scene = still(&world, &View { board, ..view(size) });
                 let what = format!("{}, step {step}, {size:?}", entry.name());
@@ -152,7 +195,7 @@ fn the_band_of_lesson_6_stays_through_crashes() {
     for place in 0..script.beats.len() {
         let scene = still(&at_beat(&script, place), &view(HALL));
         let end = bands(&scene).first().map_or(0.0, |band| band.frame.right());
-        let inside = || scene.rows().flat_map(|row| &row.cells).filter(|cell| cell.x < end);
+        let inside = || scene.rows().flat_map(|row| &row.cells).filter(|cell| cell.frame.x < end);
         let length = inside().map(|cell| cell.indexes.1).max().unwrap_or(0);
         assert!(length >= before, "step {place}: {length} after {before}");
         unknown += inside().filter(|cell| !cell.is_filled).count();
@@ -170,11 +213,13 @@ fn a_selected_append_marks_the_cells_that_the_follower_compares() {
     let check =
         scene.board().find_map(|mark| if let BoardMark::Check(check) = mark { Some(check) } else { None });
     let check = check.expect("there is a mark");
-    let marked =
-        |frame: &Rect| scene.cell_at(frame.centre()).map(|cell| (cell.indexes.0, cell.text.as_str()));
-    assert_eq!(check.frames.iter().map(marked).collect::<Vec<_>>(), [Some((10, "6")), Some((10, "3"))]);
+    let marked = |frame: &Rect| scene.cell_at(frame.centre()).map(|cell| (cell.indexes.0, cell.term));
+    assert_eq!(
+        check.frames.iter().map(marked).collect::<Vec<_>>(),
+        [Some((10, Some(6))), Some((10, Some(3)))]
+    );
     let eleventh = &row(&scene, 5).cells[10];
-    assert!(row(&scene, 7).next.is_some_and(|x| (eleventh.x..eleventh.x + eleventh.w).contains(&x)));
+    assert!(row(&scene, 7).next.is_some_and(|x| (eleventh.frame.x..eleventh.frame.right()).contains(&x)));
     assert!(still(&world, &view(HALL)).rows().all(|row| row.next.is_none()), "only on request");
 }
 
@@ -186,6 +231,7 @@ fn long_logs_fold_around_their_first_difference_and_a_click_unfolds_them() {
     ));
     let scene = still(&world, &view(HALL));
     assert_eq!(read(row(&scene, 2)), "1–39 1 2* 2* 2*");
+    assert!(["…", "39 entries"].contains(&written(row(&scene, 2))[0].as_str()), "a fold is not a term");
     assert!(row(&scene, 1).cells.len() == 16 && read(row(&scene, 1)).ends_with("3 3 3"));
     assert!(row(&still(&world, &view(PHONE)), 1).cells.len() <= 12);
     let CellKind::Fold { unfolds } = row(&scene, 2).cells[0].kind else { panic!("it begins with a fold") };
@@ -203,23 +249,138 @@ fn after_a_split_the_rows_part_and_a_lagging_node_stays_in_the_old_cluster() {
     );
     let scene = still(&world, &view((1280.0, 620.0)));
     assert_eq!(scene.hulls().map(|hull| hull.cluster.0).collect::<Vec<_>>(), [2, 3, 1]);
-    let bands: Vec<&Band> = bands(&scene).into_iter().rev().collect();
+    let bands = bands(&scene);
     assert_eq!(
         bands.iter().map(|band| (band.cluster.0, band.ends_epoch)).collect::<Vec<_>>(),
-        [(1, true), (2, false), (3, false)]
+        [(2, false), (1, true), (3, false), (1, true), (1, true)]
     );
-    assert!(scene.rows().all(|row| bands[0].frame.overlaps(&row.frame)), "the old log is common to all");
+    let has_old_band = |row: &RowMark| bands.iter().any(|it| it.ends_epoch && it.frame.overlaps(&row.frame));
+    assert!(scene.rows().all(has_old_band), "the old log is common to all");
+    let titles = texts(&scene).into_iter().map(|words| words.text.as_str()).filter(|text| text.contains('·'));
+    assert_eq!(titles.collect::<Vec<_>>(), ["c2 · epoch 1", "c3 · epoch 1", "c1 · epoch 0"]);
     assert_eq!((read(row(&scene, 1)).as_str(), read(row(&scene, 6)).as_str()), ("1+ 1+ 1+ 0+", "1+"));
     assert_ne!(row(&scene, 1).cells[3].ink, row(&scene, 4).cells[3].ink);
     assert!(scene.marks.iter().any(|mark| matches!(mark, Mark::Cut(_))));
 }
 
 #[test]
-fn without_room_for_their_names_the_steps_of_a_split_keep_their_letters() {
+fn the_steps_of_a_split_have_their_letters_on_every_stage() {
     let script = script("watch-a-split");
-    for (width, joint) in [(390.0, ">C_joint<"), (320.0, ">1J<")] {
+    for width in [1280.0, 390.0, 320.0] {
         let picture = svg(&still(&script.run.world_at(script.beats[4].at), &view((width, 500.0))));
-        assert_eq!([joint, ">1N<"].map(|cell| picture.matches(cell).count()), [6, 6], "{width}");
+        assert_eq!([">J<", ">N<"].map(|cell| picture.matches(cell).count()), [6, 6], "{width}");
+    }
+}
+
+const WITH_VALUES: &str = "nodes 3
+    n1 starts as leader, with term 3, log 1 1(door = open) 3(x = 2), committed 1
+    n2 starts with log 1 1(door = open) 2(x = 7)
+    n3 starts with log 1
+    hold everything\n";
+
+#[test]
+fn a_cell_keeps_its_face_and_has_its_term_in_the_corner() {
+    let world = played(WITH_VALUES);
+    let corner = |scene: &Scene| row(scene, 1).cells[0].notes[0].size;
+    let [plain, large] = [false, true].map(|terms| still(&world, &View { terms, ..view(HALL) }));
+    for scene in [&plain, &large] {
+        assert_eq!(written(row(scene, 1)), ["• | term 1", "door = open | term 1", "x = 2 | term 3"]);
+    }
+    assert!(corner(&large) > corner(&plain));
+    assert!(written(row(&still(&world, &view((390.0, 600.0))), 1))[1].starts_with("open"));
+    assert_eq!(written(row(&still(&played(SLIDE_29), &view(HALL)), 3)), ["1", "1", "1", "4"]);
+}
+
+#[test]
+fn a_question_about_logs_has_the_term_of_each_entry() {
+    let mut asked = 0;
+    for step in crate::steps::all().filter(|step| step.is_question && step.view.board.is_some()) {
+        for size in crate::steps::STAGES {
+            let scene = step.picture(size);
+            for cell in scene.rows().flat_map(|row| &row.cells).filter(|cell| cell.kind == CellKind::Entry) {
+                let term = cell.term.expect("a run knows its terms");
+                let is_face =
+                    cell.face.as_ref().is_some_and(|it| it.face == CellFace::Term(term) && it.size >= 13.0);
+                let is_note =
+                    cell.notes.iter().any(|it| it.text.ends_with(&term.to_string()) && it.size >= 13.0);
+                let is_enough = if step.name.starts_with("practice") { is_face } else { is_face || is_note };
+                let is_excused = scene.harm().any(|harm| harm.index == cell.indexes.0)
+                    || (!step.view.terms && (cell.frame.h < 32.0 || scene.rows().any(|row| row.is_long)));
+                assert!(is_enough || is_excused, "{} {size:?}: {cell:?}", step.name);
+                asked += 1;
+            }
+        }
+    }
+    assert!(asked > 500, "{asked}");
+}
+
+#[test]
+fn each_kind_of_mark_waits_for_its_cue() {
+    let world = played(WITH_VALUES);
+    let board = Some(BoardView { captioned: Some(NodeId(1)), ..BoardView::default() });
+    let kinds = [Kind::Band, Kind::Differences, Kind::Progress, Kind::Terms, Kind::Votes];
+    let there = |shown: Kinds| {
+        let scene = still_at(&world, &View { board, ..view(HALL) }, Cue { shown, ..Cue::default() });
+        let says = |text: &str| texts(&scene).iter().any(|words| words.text.starts_with(text));
+        let own = row(&scene, 2);
+        let marks = [
+            !bands(&scene).is_empty(),
+            own.cells.iter().any(|cell| cell.differs),
+            own.next.is_some(),
+            own.texts.iter().any(|words| words.text == "3"),
+            row(&scene, 1).texts.iter().any(|words| words.text == "n1"),
+        ];
+        assert_eq!(
+            ["committed", "differs", "nextIndex", "term", "vote"].map(says),
+            marks,
+            "each has its name"
+        );
+        marks
+    };
+    assert_eq!(there(Kinds::ALL), [true; 5]);
+    for kind in kinds {
+        assert_eq!(there(Kinds::NONE.with(kind)), kinds.map(|other| other == kind), "{kind:?}");
+    }
+}
+
+#[test]
+fn what_a_caption_does_not_name_steps_back() {
+    let world = played(WITH_VALUES);
+    let picture = |named: &[Shown]| {
+        still_at(&world, &view(HALL), Cue { named: named.to_vec(), dims: true, ..Cue::default() })
+    };
+    let lit = |named: &[Shown]| -> Vec<(u32, u64)> {
+        let of = |row: &RowMark| -> Vec<_> {
+            row.cells
+                .iter()
+                .filter(|cell| !cell.steps_back)
+                .map(|cell| (row.node.0, cell.indexes.0))
+                .collect()
+        };
+        picture(named).rows().flat_map(of).collect()
+    };
+    let (n2, second) = (Shown::Node(NodeId(2)), Shown::Index(2));
+    assert_eq!(lit(&[]).len(), 7);
+    assert_eq!(lit(&[n2]), [(2, 1), (2, 2), (2, 3)]);
+    assert_eq!(lit(&[second]), [(1, 2), (2, 2)]);
+    assert_eq!(lit(&[n2, second]), [(2, 2)]);
+    assert!(texts(&picture(&[second])).iter().any(|words| words.text == "entry 2"));
+}
+
+#[test]
+fn a_crashed_row_says_down_and_the_row_of_the_reader_says_you() {
+    let board = Some(BoardView {
+        you: Some(You { node: NodeId(3), sees_only_own_node: false }),
+        ..BoardView::default()
+    });
+    for size in [HALL, PHONE, (390.0, 600.0)] {
+        let scene = still(&played(&format!("{WITH_VALUES}crash n2")), &View { board, ..view(size) });
+        for (text, node) in [("down", 2), ("you", 3)] {
+            let node = scene.node(NodeId(node)).expect("it is there");
+            let words = texts(&scene).into_iter().find(|words| words.text == text).expect("it is written");
+            assert!((words.at.y - node.at.y).abs() < 1.0 && words.bounds().right() < node.at.x - node.radius);
+        }
+        nothing_overlaps(&scene, "down and you");
     }
 }
 

@@ -37,8 +37,7 @@ fn broken(scene: &Scene) -> Option<[&str; 2]> {
 }
 
 fn lost_things(scene: &Scene) -> usize {
-    let is_lost = |mark: &&Mark| matches!(mark, Mark::Loose(it) if it.thing.presence == Presence::Lost);
-    scene.marks.iter().filter(is_lost).count()
+    scene.harm().filter(|harm| harm.loss.is_some()).count()
 }
 
 pub(crate) const STALE: &str = "seed 9\nnodes 5\nset mistake read-from-deposed-leader\nuntil everything is settled\n\

@@ -9,6 +9,7 @@ mod crossing;
 mod data;
 mod failures;
 mod gestures;
+mod harm;
 mod labels;
 mod light;
 mod outlines;

@@ -73,7 +73,7 @@ fn body_in(mark: &Mark, area: Rect) -> Option<String> {
             cells.any(|cell| cell.overlaps(&area)).then(|| format!("the log of {}", strip.node))
         }
         Mark::Board(BoardMark::Row(row)) => {
-            let mut cells = row.cells.iter().map(|cell| Rect { x: cell.x, w: cell.w, ..row.frame });
+            let mut cells = row.cells.iter().map(|cell| cell.frame);
             cells.any(|cell| cell.overlaps(&area)).then(|| format!("the row of {}", row.node))
         }
         _ => None,

@@ -31,8 +31,11 @@ fn other_rows_have_only_what_the_message_says() {
                 let log = world.server(row.node).expect("a node").node_or_disk().log();
                 let real: Vec<_> =
                     known.map(|index| (index, log.id(index).map(|id| id.at.term.to_string()))).collect();
-                let shown: Vec<_> =
-                    row.cells.iter().map(|cell| (cell.indexes.0, Some(cell.text.clone()))).collect();
+                let shown: Vec<_> = row
+                    .cells
+                    .iter()
+                    .map(|cell| (cell.indexes.0, cell.term.map(|term| term.to_string())))
+                    .collect();
                 assert_eq!(shown, real, "{} in {}", row.node, game.name());
                 assert!(row.cells.iter().all(|cell| !cell.differs && (row.node == node || !cell.is_filled)));
             }

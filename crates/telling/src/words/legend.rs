@@ -68,6 +68,10 @@ pub enum Mark {
     Lost,
     Selected,
     Violated,
+    /// A committed entry that a log has lost.
+    LostEntry,
+    /// The red edge around a copy of such an entry.
+    Survivor,
     Client,
     Message(Glyph),
 }
@@ -188,8 +192,18 @@ fn nodes_and_logs() -> [Item; 16] {
     ]
 }
 
-fn board() -> [Item; 3] {
+fn board() -> [Item; 5] {
     [
+        item(
+            Mark::LostEntry,
+            t!("Lost entry"),
+            t!("Crossed out, with “lost!”. The entry was committed, and this log had it."),
+        ),
+        item(
+            Mark::Survivor,
+            t!("Surviving copy"),
+            t!("A red edge. This entry was committed, but a leader or another node has a different one."),
+        ),
         item(
             Mark::Outvoted,
             t!("Conflicting entry"),
@@ -208,7 +222,7 @@ fn board() -> [Item; 3] {
             Mark::Fold,
             t!("Many entries in one cell"),
             t!(
-                "“1–40” stands for these entries. Click it to see them. A grey block is a snapshot. A cluster’s name before index 1 is the data from a merge."
+                "A column such as “1–40” stands for these entries. Click its cell to see them. A grey block is a snapshot. A cluster’s name before index 1 is the data from a merge."
             ),
         ),
     ]

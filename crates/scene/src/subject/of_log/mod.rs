@@ -2,6 +2,7 @@
 
 mod clients;
 mod elections;
+mod harm;
 mod messages;
 
 use recraft_protocol::types::{ClusterId, Index, NodeId};
@@ -72,6 +73,7 @@ impl<'a> LogSource<'a> {
             elections: elections::all(self),
             messages: messages::all(self),
             cut_links: self.states().flat_map(cuts).collect(),
+            harm: harm::lost_entry(self).into_iter().collect(),
             board: view.board.is_some().then(|| Board::of_log(self, view)),
             ..Subject::default()
         }
@@ -188,7 +190,7 @@ impl<'a> LogSource<'a> {
             // The node has an entry there, even if no line has named it.
             Some(Entry { origin: self.origin(node, state.log.term(index)), ..Entry::default() })
         };
-        Log { last, snapshot, commit: state.commit.unwrap_or(0), entry: Box::new(entry), lost: Vec::new() }
+        Log { last, snapshot, commit: state.commit.unwrap_or(0), entry: Box::new(entry) }
     }
 
     /// The origin of an entry or a message of this node. A node without a cluster has the colour of the first one.

@@ -1,5 +1,6 @@
 //! Tests pictures of logs.
 
+use recraft_trace::rules::{Broken, Rule};
 use recraft_trace::{Source, open};
 
 use crate::compose::{Logged, logged};
@@ -164,4 +165,26 @@ fn a_candidate_has_only_the_votes_of_its_own_term() {
     let scene = logged(&moment, &View::sized(900.0, 500.0));
     let trays = scene.ballots().flat_map(|ballots| &ballots.trays);
     assert_eq!(trays.map(|tray| tray.sentence.as_str()).collect::<Vec<_>>(), ["2 votes, needs 3"]);
+}
+
+#[test]
+fn a_committed_entry_that_a_node_overwrites_is_lost_in_its_row() {
+    let state = |t: u32, node: &str, term: u32, value: &str, commit: u32| {
+        let log = format!(r#""log":[{{"index":1,"term":{term},"value":"{value}"}}]"#);
+        format!(r#"{{"t":{t},"node":"{node}","event":"state","term":{term},{log},"commit":{commit}}}"#)
+    };
+    let lines = [state(0, "a", 1, "x = 1", 1), state(1, "b", 1, "x = 1", 0), state(2, "b", 2, "x = 7", 0)];
+    let text =
+        format!("{{\"raft-trace\":1,\"nodes\":[\"a\",\"b\",\"c\"],\"unit\":\"us\"}}\n{}", lines.join("\n"));
+    let trace = open(&[Source { name: "log", text: &text }]).unwrap();
+    let broken = Broken { rule: Rule::CommittedStays, what: String::new(), events: vec![0, 2] };
+    let view = View { board: Some(crate::view::BoardView::default()), ..View::sized(1280.0, 500.0) };
+    let marks = |event| {
+        let scene = logged(
+            &Logged { trace: &trace, event, share: 0.0, selected: None, broken: Some(&broken) },
+            &view,
+        );
+        scene.harm().map(|harm| (harm.node.0, harm.loss.is_some())).collect::<Vec<_>>()
+    };
+    assert_eq!((marks(1), marks(2)), (vec![], vec![(0, false), (1, true)]));
 }

@@ -14,22 +14,23 @@ use recraft_protocol::types::NodeId;
 use recraft_sim::turn::Answer;
 use recraft_sim::world::World;
 use recraft_telling::doing::Doing;
+use recraft_telling::harm::HarmedEntry;
 use recraft_telling::words::settings::missing_rule;
 
 use crate::board::{Board, Knowledge};
-use crate::face::has_only_terms;
+use crate::face::CellFace;
 use crate::facts::Facts;
 use crate::motion::Motion;
 use crate::proposal::Proposal;
 use crate::thing::{Presence, Thing};
 use crate::view::View;
 
-use super::{Role, Subject, Turn, Viewpoint};
+use super::{Harm, Role, Subject, Turn, Viewpoint};
 
 pub(crate) use groups::split_plan;
 
 /// At most this many rules that are off are named.
-const RULES_MAX: usize = 3;
+pub(crate) const RULES_MAX: usize = 3;
 
 /// A run at one moment. It keeps what the subject refers to.
 pub(crate) struct RunSource<'a> {
@@ -53,6 +54,9 @@ impl<'a> RunSource<'a> {
         if let Some(key) = motion.chosen_key() {
             facts.show_key(key);
         }
+        if let Some(told) = view.told {
+            facts.tell(told);
+        }
         Self { world, view, facts, knowledge: Knowledge::of(world, view), cue: motion.cue().clone() }
     }
 
@@ -60,7 +64,7 @@ impl<'a> RunSource<'a> {
         let Self { world, view, facts, knowledge, cue } = self;
         let mut subject = Subject {
             now_us: facts.now_us,
-            nodes: nodes::all(facts, has_only_terms(world.setup())),
+            nodes: nodes::all(facts),
             clusters: clusters::all(facts, view),
             groups: groups::all(facts),
             is_titled: facts.is_titled(),
@@ -75,6 +79,8 @@ impl<'a> RunSource<'a> {
             elections: elections::all(facts, view),
             merges: clusters::merges(facts),
             conflict: conflict(facts),
+            // No node can see that a rule is broken.
+            harm: if knowledge.is_none() { harm(facts) } else { Vec::new() },
             environment: Some(world.environment()),
             changed_rules: world.changed_rules().map(|rules| rules.rules().map(Rule::name).collect()),
             missing_rules: world.settings().mistakes.iter().take(RULES_MAX).map(missing_rule).collect(),
@@ -97,8 +103,8 @@ impl<'a> RunSource<'a> {
     fn board(&self) -> Option<Board<'_>> {
         self.view.board?;
         Some(match &self.knowledge {
-            Some(knowledge) => knowledge.board(&self.facts),
-            None => Board::of_run(self.world, &self.facts, self.view),
+            Some(knowledge) => knowledge.board(&self.facts, &self.cue),
+            None => Board::of_run(self.world, &self.facts, self.view, &self.cue),
         })
     }
 }
@@ -106,6 +112,17 @@ impl<'a> RunSource<'a> {
 fn conflict(facts: &Facts) -> Option<[(NodeId, Thing); 2]> {
     let (key, values) = facts.torn(&facts.asked)?;
     Some(values.map(|(leader, value)| (leader, Thing::of_value(facts.requests, key, value, Presence::Kept))))
+}
+
+fn harm(facts: &Facts) -> Vec<Harm> {
+    let harm = |harmed: HarmedEntry| Harm {
+        index: harmed.entry.id.index,
+        face: CellFace::of(&harmed.entry, facts.requests, facts.has_only_terms),
+        lost_by: harmed.lost_by,
+        kept_by: harmed.kept_by,
+        is_last_copy: harmed.is_last_copy,
+    };
+    facts.harmed_entries().into_iter().map(harm).collect()
 }
 
 fn viewpoint(knowledge: &Knowledge<'_>, facts: &Facts) -> Viewpoint {

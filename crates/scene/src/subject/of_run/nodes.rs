@@ -5,18 +5,18 @@ use recraft_protocol::log::Payload;
 use recraft_protocol::node as protocol;
 use recraft_protocol::settings::Reads;
 use recraft_protocol::types::{ClusterId, Index, NodeId};
-use recraft_telling::data::{Held, written};
+use recraft_telling::data::Held;
 
 use crate::face::CellFace;
 use crate::facts::{Facts, NodeFacts, Standing};
 use crate::subject::{Entry, Log, Node, Origin, Role};
-use crate::thing::{Presence, Thing};
+use crate::thing::Thing;
 
-pub(super) fn all<'a>(facts: &'a Facts<'a>, has_only_terms: bool) -> Vec<Node<'a>> {
-    facts.nodes.iter().map(|one| node(facts, one, has_only_terms)).collect()
+pub(super) fn all<'a>(facts: &'a Facts<'a>) -> Vec<Node<'a>> {
+    facts.nodes.iter().map(|one| node(facts, one)).collect()
 }
 
-fn node<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>, has_only_terms: bool) -> Node<'a> {
+fn node<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>) -> Node<'a> {
     let held = facts.held(node, &facts.asked);
     let can_time_out = matches!(node.standing, Standing::Follower { .. } | Standing::Candidate { .. });
     let has_lease =
@@ -30,7 +30,7 @@ fn node<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>, has_only_terms: bool)
         epoch: node.at.epoch,
         term: Some(node.at.term.into()),
         follows: follows(facts, node),
-        log: Some(log(facts, node, has_only_terms)),
+        log: Some(log(facts, node)),
         things: held.iter().map(|(key, held)| Thing::held(facts.requests, key, held)).collect(),
         more_things: facts.held_besides(node, &facts.asked, &held),
         timer: if can_time_out { node.timer } else { None },
@@ -81,23 +81,16 @@ fn parts(facts: &Facts, node: &NodeFacts, held: &[(&Key, Held)]) -> Vec<(Cluster
     decision.participants.iter().map(|part| (part.cluster, has(part.cluster))).collect()
 }
 
-fn log<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>, has_only_terms: bool) -> Log<'a> {
-    let mut lost = Vec::new();
-    for (operation, entry) in facts.lost_writes(node) {
-        if let Some(value) = written(operation) {
-            lost.push((entry.index, Thing::new(facts.requests, operation.key(), value, Presence::Lost)));
-        }
-    }
+fn log<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>) -> Log<'a> {
     Log {
         last: node.log.last().index,
         snapshot: node.log.base().index,
         commit: node.commit,
-        entry: Box::new(move |index| entry(facts, node, index, has_only_terms)),
-        lost,
+        entry: Box::new(move |index| entry(facts, node, index)),
     }
 }
 
-fn entry<'a>(facts: &Facts<'a>, node: &NodeFacts<'a>, index: Index, has_only_terms: bool) -> Option<Entry> {
+fn entry<'a>(facts: &Facts<'a>, node: &NodeFacts<'a>, index: Index) -> Option<Entry> {
     let cluster = node.cluster?;
     let entry = facts.entry(node, index)?;
     let key =
@@ -109,7 +102,11 @@ fn entry<'a>(facts: &Facts<'a>, node: &NodeFacts<'a>, index: Index, has_only_ter
         origin: Some(Origin { cluster: facts.owner(cluster, entry.id.at.epoch), term: entry.id.at.term }),
         is_config: entry.config().is_some(),
         ends_epoch: entry.ends_epoch(),
-        face: Some(if is_load { CellFace::Dot } else { CellFace::of(entry, facts.requests, has_only_terms) }),
+        face: Some(if is_load {
+            CellFace::Dot
+        } else {
+            CellFace::of(entry, facts.requests, facts.has_only_terms)
+        }),
         is_outvoted: facts.is_outvoted(cluster, entry.id),
         is_foreign: !is_load && key.is_some_and(|key| !is_own(key)),
     })
