@@ -35,6 +35,7 @@ const MARGIN: f32 = 4.0;
 enum Length {
     Full,
     Brief,
+    Shortest,
 }
 
 /// The elections of a picture.
@@ -102,7 +103,7 @@ impl<'a> Count<'a> {
         let x = |election: &Election| anchor(self.places, election).centre().x.round() as i32;
         elections.sort_by_key(|election| (x(election), election.candidate()));
         let size = limited(TEXT * strip.h, LEAST_LETTERS, TEXT_MAX);
-        let (above, below) = (0.08 * strip.h, Tray::SENTENCE * size + 1.0);
+        let (above, below) = (0.11 * strip.h, Tray::SENTENCE * size + 1.0);
         let row = Rect { y: strip.y + above, h: strip.h - above - below, ..strip };
         let is_named = self.elections.len() > 1;
         let attempt = |(length, form)| {
@@ -118,7 +119,7 @@ impl<'a> Count<'a> {
             trays::arranged(elections.iter().map(ballots).collect(), strip)
         };
         let forms = [BallotForm::NameBeside, BallotForm::NameInside];
-        [Length::Full, Length::Brief]
+        [Length::Full, Length::Brief, Length::Shortest]
             .into_iter()
             .flat_map(|length| forms.map(|form| (length, form)))
             .find_map(attempt)
@@ -219,12 +220,13 @@ fn sentence(seeker: Seeker, tally: &Tally, length: Length) -> String {
         (Seeker::Candidate { is_pre_vote: true, .. }, Length::Full) => {
             tn!(have, "{count} pre-vote, needs {need}", "{count} pre-votes, needs {need}", need)
         }
-        (Seeker::Candidate { .. }, Length::Brief) if have >= need => t!("enough").to_owned(),
-        (Seeker::Candidate { .. }, Length::Brief) => tn!(need - have, "{count} missing", "{count} missing"),
+        (Seeker::Candidate { .. }, _) if have >= need => t!("enough").to_owned(),
+        (Seeker::Candidate { .. }, _) => tn!(need - have, "{count} missing", "{count} missing"),
         (Seeker::NewLeader, Length::Full) => t!("a new leader needs {need}", need),
         (Seeker::CandidateWithPlan, Length::Full) => t!("a candidate with J needs {need}", need),
-        (Seeker::NewLeader, Length::Brief) => t!("needs {need}", need),
+        (Seeker::NewLeader, _) => t!("needs {need}", need),
         (Seeker::CandidateWithPlan, Length::Brief) => t!("with J, needs {need}", need),
+        (Seeker::CandidateWithPlan, Length::Shortest) => t!("with J: {need}", need),
     }
 }
 

@@ -150,10 +150,12 @@ fn crowd(subject: &Subject, group: &Group, places: &Places) -> Option<Speaker> {
     Some(speaker(longest, text, Voice::Waits))
 }
 
-/// Why the clients at a door wait, if it is because there is no leader.
+/// Why the clients at a door wait, if it is because there is no leader. Where clusters have titles, their status says this.
 fn reason(subject: &Subject, group: &Group) -> String {
     match subject.cluster(group.nodes.cluster) {
-        Some(cluster) if cluster.lacks_leader => t!("{cluster} has no leader yet", cluster = cluster.name),
+        Some(cluster) if cluster.lacks_leader && !subject.is_titled => {
+            t!("{cluster} has no leader yet", cluster = cluster.name)
+        }
         _ => String::new(),
     }
 }

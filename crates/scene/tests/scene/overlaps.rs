@@ -1,10 +1,14 @@
 //! No text covers another text, a node, a crown or a cell, and none leaves the stage. This looks at what is painted, so it
 //! holds for every kind of mark.
 
+use recraft_history::lesson::Part;
+use recraft_scene::compose::still_at;
 use recraft_scene::geometry::{Point, Rect, pt};
 use recraft_scene::paint::{Face as Lettering, paint};
 use recraft_scene::scene::{Align, BoardMark, Face, Mark, Scene};
 use recraft_scene::text::width;
+use recraft_scene::view::{BoardView, View, You};
+use recraft_script::library::Entry;
 
 use crate::access::Painted;
 use crate::spanish::speak_spanish;
@@ -124,4 +128,40 @@ fn no_text_covers_anything_in_english() {
 fn no_text_covers_anything_in_spanish() {
     speak_spanish();
     no_step_has_faults();
+}
+
+/// The faults while the reader decides for a node in a level, and when the other rows have appeared.
+fn faults_at_turns() -> Vec<String> {
+    let (mut pictures, mut wrong) = (0, Vec::new());
+    let levels = Entry::all().into_iter().filter(|entry| entry.part() == Some(Part::Levels));
+    for game in levels.map(|level| level.game(1).expect("a level")) {
+        let script = &game.lesson().script;
+        for (place, beat) in script.beats.iter().enumerate() {
+            let Some(node) = beat.you() else { continue };
+            let world = script.run.world_at(beat.at);
+            for sees_only_own_node in [true, false] {
+                let board =
+                    Some(BoardView { you: Some(You { node, sees_only_own_node }), ..BoardView::default() });
+                for (width, height) in STAGES {
+                    let view = View { width, height, board, tidy: true, ..View::default() };
+                    let faults = faults(&still_at(&world, &view, script.cue_at(place)));
+                    wrong.extend(
+                        faults
+                            .iter()
+                            .map(|fault| format!("{}, beat {place}, at {width}: {fault}", game.name())),
+                    );
+                    pictures += 1;
+                }
+            }
+        }
+    }
+    assert!(pictures >= 40, "only {pictures} pictures");
+    wrong
+}
+
+#[test]
+fn no_text_covers_anything_at_the_turns_of_levels() {
+    assert_eq!(faults_at_turns(), [""; 0]);
+    speak_spanish();
+    assert_eq!(faults_at_turns(), [""; 0]);
 }

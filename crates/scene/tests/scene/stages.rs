@@ -303,7 +303,7 @@ fn message_labels_do_not_cover_the_hold_symbols() {
     stage.until(|world| world.flights().count() > 0);
     stage.command(Command::Hold);
     let mut labelled = 0;
-    for flight in 1..8 {
+    for flight in 1..12 {
         _ = stage.world.command(Command::Arrive { flight: FlightId(flight) });
         stage.run_ms(4);
         let picture = stage.picture();

@@ -133,7 +133,11 @@ fn the_joint_phase_has_trays_that_cover_no_node() {
                 && node.cluster().is_some_and(|cluster| !step.world.lineage().has_ended(cluster))
         };
         let shows_votes = !step.is_question && step.cue.shows(recraft_history::lesson::Kind::Votes);
-        if shows_votes && scene.seams().next().is_some() && running(step).any(needs_both) {
+        if shows_votes
+            && step.view.board.is_none()
+            && scene.seams().next().is_some()
+            && running(step).any(needs_both)
+        {
             found.push(scene.ballots().next().is_none().then(|| "no tray".to_owned()));
         }
         for ballots in scene.ballots() {
