@@ -27,7 +27,8 @@ impl Legend {
     pub fn toggle(&mut self, page: &mut Page) {
         self.seen = if self.is_open() { None } else { Some(SmallSet::new()) };
         if self.is_open() && page.device.width() == Width::Narrow {
-            page.places.show(Tab::Inspector);
+            // This tab is open for as long as the legend is.
+            page.places.tab = Tab::Inspector;
         }
         page.places.focus(if self.is_open() { "legend-close" } else { "legend-button" });
     }

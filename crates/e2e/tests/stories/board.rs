@@ -30,9 +30,9 @@ fn a_slide_plays_after_one_paste_and_two_clicks() {
         page.wait_for_text("n6 cannot be the leader of term 8. n6 can get 3 votes, and needs 4.")?;
         page.find("#logs-play[aria-disabled]")?;
         page.wait_for_rest()?;
-        // The crown of the fourth row is in the middle of the stage's height, below the titles.
+        // The crown of the fourth row is in the middle of the stage's height.
         let [x, y, _, height] = page.find("#stage canvas")?.place()?;
-        page.click_at(x + 42.0, y + height / 2.0 + 26.0)?;
+        page.click_at(x + 42.0, y + height / 2.0)?;
         board_says(page, "n1: last index 10; voted for n4")?;
         assert!(field.value()?.contains("6 6 6 6 leader\n") && field.value()?.matches("leader").count() == 1);
         page.find("#logs-play")?.click()?;
