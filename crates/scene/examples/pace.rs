@@ -65,7 +65,7 @@ fn main() {
         let mut world = World::new(Setup::one_cluster(nodes, 1));
         world.command(Command::Load { clients, pause_us: 2_000 }).ok();
         world.run_until(2_000_000);
-        let view = View { board, ..View::sized(1280.0, 620.0) };
+        let view = View { board, runs: true, ..View::sized(1280.0, 620.0) };
         let (mut last, mut backdrops) = (Scene::default(), 0);
         let mut motion = Motion::new();
         let mut brush = Counter::default();

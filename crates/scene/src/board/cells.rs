@@ -109,8 +109,10 @@ impl PlacedBoard<'_> {
             return None;
         }
         let entry = (row.entry)(last).unwrap_or(Entry::UNKNOWN);
-        let (left, right) = (self.columns.after(first - 1).max(column.x), self.columns.after(last));
-        // A short log can begin and end in the same fold.
+        // A log can begin or end in a fold, or do both.
+        let middle = column.x + column.w / 2.0;
+        let left = if first > column.first { middle } else { column.x };
+        let right = if last < column.last { middle } else { column.right() };
         let right = if right > left { right } else { left + column.w / 4.0 };
         let mut cell = BoardCell {
             indexes: (first, last),
@@ -122,20 +124,25 @@ impl PlacedBoard<'_> {
         if column.is_fold() {
             cell.kind = CellKind::Fold { unfolds: self.columns.unfolds(column) };
             cell.steps_back = self.cell_steps_back(row, None, scene);
-            let count = tn!(last - first + 1, "{count} entry", "{count} entries");
-            return Some(self.labelled(cell, [count, "…".into()]));
+            let count =
+                (!self.board.is_racing).then(|| tn!(last - first + 1, "{count} entry", "{count} entries"));
+            return Some(self.labelled(cell, count.into_iter().chain(["…".into()])));
         }
-        let face = self.board.face(&entry);
         cell.term = entry.term;
         cell.target = entry.target;
         cell.is_selected = entry.target.is_some() && entry.target == self.view.selection;
+        // A long log says each term once.
+        let repeats = self.columns.are_folded() && before.is_some_and(|before| before.term == entry.term);
+        if self.board.is_racing && repeats && !cell.is_selected && self.harm.is_empty() {
+            cell.steps_back = self.cell_steps_back(row, None, scene);
+            return Some(cell);
+        }
+        let face = self.board.face(&entry);
         cell.steps_back = !cell.is_selected && self.cell_steps_back(row, Some((last, &face)), scene);
         if column.lost > 0.0 {
             self.write_beside_harm(&mut cell, &face, row, column);
             return Some(cell);
         }
-        // A long log says each term once.
-        let repeats = self.columns.are_folded() && before.is_some_and(|before| before.term == entry.term);
         let has_corner = needs_terms(self.view) || !(cell.steps_back || repeats);
         let area = cell.frame;
         self.write(&mut cell, &face, area, has_corner);
@@ -208,8 +215,9 @@ impl PlacedBoard<'_> {
                     let (free, tall) = (note.at.y - 0.5 * note.size, face.height(1.0));
                     let above = ((free - area.y - INSET) / tall).floor();
                     let is_beside = at.x + face.width(size) / 2.0 + INSET <= note.bounds().x;
-                    // A face that is beside the term need not become smaller.
-                    if above >= size || !is_beside {
+                    let is_far = at.x + face.width(size) / 2.0 + size <= note.bounds().x;
+                    // A face that is beside the term need not become smaller. If it is far from it, it need not move.
+                    if !is_far && (above >= size || !is_beside) {
                         size = size.min(above);
                         at.y = at.y.min(free - 0.5 * tall * size);
                     }

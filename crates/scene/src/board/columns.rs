@@ -106,10 +106,16 @@ impl Columns {
         if !is_whole && !is_narrow && board.has_values() {
             single = single.max(LONG_VALUE * letters);
         }
+        // This is asked for each wish, so it counts digits and writes no text.
+        let digit = width("0", heading);
+        let digits_of = |index: Index| {
+            let shown = board.index_shift.saturating_add_unsigned(index);
+            (shown.unsigned_abs().max(1).ilog10() + 1 + u32::from(shown < 0)) as f32
+        };
         let need = |span: &(Index, Index)| match *span {
             _ if is_lost(span) => single + lost,
             (first, last) if first == last => single,
-            (first, last) => width(&board.span(first, last), heading) + 0.6 * letters,
+            (first, last) => (digits_of(first) + 1.0 + digits_of(last)) * digit + 0.6 * letters,
         };
         let fits =
             |spans: &[(Index, Index)]| spans.len() <= most && spans.iter().map(need).sum::<f32>() <= room;
@@ -122,7 +128,7 @@ impl Columns {
             let open = unfolded.into_iter().flat_map(|last| (last.saturating_sub(window - 1)..=last).rev());
             let is_held =
                 |index: &Index| board.rows().any(|row| (row.snapshot + 1..=row.last).contains(index));
-            let latest = (1..end).rev().take(most).filter(is_held);
+            let latest = (1..end).rev().take(most.min((room / single) as usize)).filter(is_held);
             let asked = harmed().map(|harm| harm.index).chain(looked_at(board, view)).chain(open);
             // The first harm has its column, even if all others must become narrower.
             let spans = choose(vec![(1, end)], harmed().map(|harm| harm.index).take(1), |_| true);

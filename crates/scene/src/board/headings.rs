@@ -114,9 +114,9 @@ impl PlacedBoard<'_> {
     fn foot(&self, rows: &[RowMark], scene: &mut Scene) {
         let grid = self.grid;
         let Some(group) = self.board.groups.last() else { return };
-        let y = self.bottom_of_rows(self.board.groups.len() - 1) + 0.42 * LINE * grid.letters;
+        let y = self.bottom_of_rows(self.board.groups.len() - 1) + 0.56 * LINE * grid.letters;
         let has_own_line = grid.foot_lines > 1;
-        let keys_y = if has_own_line { y + 1.35 * LINE * grid.letters } else { y };
+        let keys_y = if has_own_line { y + 1.25 * LINE * grid.letters } else { y };
         let edge = grid.right - if has_own_line { 0.0 } else { 0.9 * grid.letters };
         let mut right = edge;
         for (symbol, text) in self.keys(rows) {

@@ -70,6 +70,8 @@ pub(crate) struct Board<'a> {
     pub leader_of_progress: Option<NodeId>,
     /// The number of lines below the board that name changed rules.
     pub footnotes: usize,
+    /// Whether entries pass too fast to be read. Then only the first cell of each term is written on.
+    pub is_racing: bool,
     /// Which marks are there, and which entries are lit.
     pub cue: Cue,
     /// The run. The log of another cluster has none.

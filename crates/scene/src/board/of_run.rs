@@ -45,6 +45,7 @@ impl<'a> Board<'a> {
             check: selected_flight(facts, view).and_then(check_of),
             footnotes: usize::from(world.changed_rules().is_some())
                 + world.settings().mistakes.iter().take(RULES_MAX).count(),
+            is_racing: view.runs && !view.slow && facts.is_under_load(),
             cue: cue.clone(),
             facts: Some(facts),
             ..Self::default()

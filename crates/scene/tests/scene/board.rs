@@ -460,3 +460,14 @@ fn screen_readers_get_what_the_board_adds() {
         "n6: last index 7; voted for n1; differs from entry 6 on; nextIndex 11, matchIndex 0; cannot win with 3 of 7 votes"
     );
 }
+
+#[test]
+fn values_that_race_by_are_written_only_during_a_pause() {
+    let world = played("nodes 5\nload 3 clients, pausing 5ms\nafter 2s");
+    let faces = |runs, slow| {
+        let scene = still(&world, &View { runs, slow, ..view(HALL) });
+        row(&scene, 1).cells.iter().filter(|cell| cell.face.is_some()).count()
+    };
+    assert!(faces(true, false) <= 1 && faces(false, true) > 5);
+    assert_eq!(faces(true, true), faces(false, true), "slow motion can be read");
+}

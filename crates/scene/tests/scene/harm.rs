@@ -110,30 +110,6 @@ fn shows_the_overwritten_rows(mistake: &Mistake, value: &str, what: &str) {
             assert_eq!(faults(&scene), [""; 0], "{what} {size:?}");
         }
         assert_eq!(lost(&still(after, &ring(size)), 2), overwritten, "{what}: in the ring");
-        if let Ok(folder) = std::env::var("HARM_PICTURES") {
-            let mut named: Vec<Shown> =
-                [3].iter().chain(&overwritten).map(|it| Shown::Node(NodeId(*it))).collect();
-            named.push(Shown::Index(2));
-            let kinds = Kinds::NONE.with(Kind::Terms);
-            let cue = Cue { named, dims: true, shown: kinds, used: kinds, ..Cue::default() };
-            std::fs::write(format!("{folder}/{what}.{}.svg", size.0), svg(&still_at(after, &view, cue)))
-                .unwrap();
-            let theme = recraft_scene::palette::Theme::Dark;
-            std::fs::write(
-                format!("{folder}/ring {what}.{}.svg", size.0),
-                svg(&still(after, &View { theme, ..ring(size) })),
-            )
-            .unwrap();
-            let own = Some(BoardView {
-                you: Some(You { node: NodeId(3), sees_only_own_node: true }),
-                ..BoardView::default()
-            });
-            std::fs::write(
-                format!("{folder}/own {what}.{}.svg", size.0),
-                svg(&still(&mistake.worlds[0], &View { theme, board: own, asks: true, ..ring(size) })),
-            )
-            .unwrap();
-        }
     }
 }
 
