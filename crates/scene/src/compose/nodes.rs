@@ -31,7 +31,9 @@ pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut
         let is_selected = node.is_in_focus || view.selection == Some(Target::Node(node.id));
         let steps_back = scene.light.node_steps_back(node.id);
         let shows_term = view.terms || is_selected || (subject.cue.shows(Kind::Terms) && !steps_back);
-        let badge = badge(subject, view, node, shows_term);
+        // On the board, the row has the term.
+        let badge =
+            if subject.board.is_some() { Badge::default() } else { badge(subject, view, node, shows_term) };
         scene.marks.push(Mark::Node(NodeMark {
             id: node.id,
             name: node.name.clone(),

@@ -49,7 +49,7 @@ fn add(signs: &mut SmallSet<Sign>, mark: &Mark) {
             signs.extend(flight.selected.then_some(Sign::Selected));
         }
         Mark::Harm(harm) => {
-            _ = signs.insert(if harm.loss.is_some() { Sign::LostEntry } else { Sign::Survivor })
+            signs.insert(if harm.loss.is_some() { Sign::LostEntry } else { Sign::Survivor });
         }
         Mark::Keys(_) => _ = signs.insert(Sign::Keys),
         Mark::Bridge(_) => _ = signs.insert(Sign::Bridge),
