@@ -56,9 +56,9 @@ impl Heading<'_> {
         // The outline of one small node has room only for the name, or not even for this.
         for ledge in self.ledges().take(2) {
             let name = Title { epoch: String::new(), ..self.title(Point::default(), LEAST_LETTERS) };
-            let half = name.room().w / 2.0 + 2.0;
+            let half = name.room().w / 2.0 + 0.3 * self.places.corner;
             for x in [ledge.x + half, ledge.right() - half] {
-                choices.push(Title { at: pt(x, ledge.y + 0.7 * LEAST_LETTERS), ..name.clone() });
+                choices.push(Title { at: pt(x, ledge.y + 0.8 * LEAST_LETTERS), ..name.clone() });
             }
         }
         let frame = self.outline.frame;
@@ -113,11 +113,15 @@ impl Heading<'_> {
             // An oval has no corner, but the middle of its ring is free.
             titles.push(self.title(self.outline.frame.centre(), self.places.title_size));
         }
-        for size in [self.places.title_size, LEAST_LETTERS] {
+        for (size, down) in [
+            (self.places.title_size, margin.y),
+            (LEAST_LETTERS, margin.y),
+            (LEAST_LETTERS, 0.9 * LEAST_LETTERS),
+        ] {
             let wide = self.title(Point::default(), size).room().w;
             for ledge in self.ledges() {
                 let left = margin.x.min((ledge.w - wide) / 2.0);
-                titles.push(self.title(pt(ledge.x + left + wide / 2.0, ledge.y + margin.y), size));
+                titles.push(self.title(pt(ledge.x + left + wide / 2.0, ledge.y + down), size));
             }
         }
         for spot in own.take(NODES_MAX) {
@@ -128,7 +132,7 @@ impl Heading<'_> {
         titles
     }
 
-    /// The places for a status inside the outline: below the title, at the right end of a ledge, or at the lower edge.
+    /// The places for a status inside the outline: below the title, at the right end of a ledge, or farther down.
     fn statuses(&self, title: &Title, text: &str) -> Vec<Status> {
         let size = (0.86 * title.size).max(LEAST_LETTERS + 1.0).min(title.size);
         let status = |at: Point, align: Align| Status { text: text.to_owned(), at, align, size };
@@ -136,11 +140,13 @@ impl Heading<'_> {
         let wide = status(title.at, Align::Start).room().w;
         let at_the_end = |ledge: Rect| {
             let right = margin.x.min((ledge.w - wide) / 2.0);
-            status(pt(ledge.right() - right, ledge.y + margin.y), Align::End)
+            let y = if (title.at.y - ledge.y).abs() < margin.y { title.at.y } else { ledge.y + margin.y };
+            status(pt(ledge.right() - right, y), Align::End)
         };
         let mut statuses: Vec<Status> = self.ledges().map(at_the_end).collect();
         let below = status(pt(room.x, title.at.y + LINE * title.size), Align::Start);
         statuses.insert(if self.has_two_lines() { 0 } else { statuses.len() }, below);
+        statuses.push(status(pt(room.x, self.outline.frame.centre().y), Align::Start));
         statuses.push(status(pt(title.at.x, self.outline.frame.bottom() - size), Align::Middle));
         let beside_title = Rect { w: room.w + 0.5 * size, ..room };
         statuses.retain(|status| self.holds(status.room()) && !status.room().overlaps(&beside_title));

@@ -22,6 +22,8 @@ pub(super) struct Columns {
     pub(super) foot: f32,
     /// The distance between the sides of a block and the area of its nodes.
     pub(super) margin: f32,
+    /// The height between two rows of nodes. A cluster that has nodes only in the lower row has its title there.
+    pub(super) between_rows: f32,
     /// The largest radius of a node's ring.
     pub(super) most: f32,
     pub(super) reach: Reach,
@@ -83,7 +85,13 @@ impl Columns {
         let (radius, cells) = best;
         let Spacing { title, lane, .. } = self.spacing;
         let corner = (0.72 * radius).min(2.0 * lane + 6.0);
-        let mut places = Places { radius, title_band: title, corner, ..Places::default() };
+        let mut places = Places {
+            radius,
+            title_band: title,
+            between_rows: self.between_rows,
+            corner,
+            ..Places::default()
+        };
         let blocks = groups.iter().zip(&cells).flat_map(|(group, own)| group.blocks.iter().zip(own));
         for (number, (block, cell)) in blocks.enumerate() {
             let seats = self.seats(block.nodes.len(), self.field(cell), radius, number % 2 == 1);
@@ -141,7 +149,7 @@ impl Columns {
     fn radius_in(&self, rows: usize, count: usize, field: Rect) -> f32 {
         let wide = 2.0 * self.reach.side * count.div_ceil(rows) as f32;
         let high = (self.reach.up + self.reach.down) * rows as f32;
-        (field.w / wide).min(field.h / high)
+        (field.w / wide).min((field.h - self.between_rows * (rows - 1) as f32) / high)
     }
 
     fn largest(&self, count: usize, field: Rect) -> f32 {
@@ -152,8 +160,9 @@ impl Columns {
     /// single column is a zigzag, and its neighbours are mirrored.
     fn seats(&self, count: usize, field: Rect, radius: f32, mirrored: bool) -> Vec<Point> {
         let rows = (1..=count).find(|&rows| self.radius_in(rows, count, field) >= radius).unwrap_or(1);
-        let (across, down) = (field.w / count.div_ceil(rows).max(1) as f32, field.h / rows as f32);
-        let lift = (self.reach.down - self.reach.up) * radius / 2.0;
+        let across = field.w / count.div_ceil(rows).max(1) as f32;
+        let down = (field.h + self.between_rows) / rows as f32;
+        let lift = ((self.reach.down - self.reach.up) * radius + self.between_rows) / 2.0;
         let room = (field.w / 2.0 - LOG * radius).max(0.0);
         let aside = if rows == count && count > 1 {
             (ASIDE * radius).max(ASIDE_WIDE * field.w).min(room)

@@ -107,6 +107,8 @@ pub struct Places {
     pub(crate) tiles: Vec<Rect>,
     /// The height for the title of a cluster, above its nodes.
     pub(crate) title_band: f32,
+    /// The height for a title between two rows of nodes.
+    pub(crate) between_rows: f32,
     /// The radius of an outline's corners.
     pub(crate) corner: f32,
     pub seats: Vec<Seat>,
@@ -173,8 +175,8 @@ pub const LEAST_LETTERS: f32 = 13.0;
 /// With more nodes than this, the stage shows no logs.
 const CROWD: usize = 40;
 
-/// More nodes than this need the room that ballots would take.
-const VOTERS_MAX: usize = 9;
+/// More nodes than this need the room that ballots, and titles between their rows, would take.
+const FEW: usize = 9;
 
 /// A stage that is narrower than this has less room between its items.
 pub(crate) const SMALL: f32 = 500.0;
@@ -378,9 +380,19 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
     } else {
         let in_columns = |head: Head, spacing: Spacing| {
             let margin = if size.0 < SMALL { 3.0 } else { 10.0 };
+            let between_rows = if count <= FEW && size.1 >= LOW { 2.0 * LEAST_LETTERS } else { 0.0 };
             let stacks = size.0 < SMALL && size.1 >= STACKS;
-            let columns =
-                Columns { area, stacks, spacing, head: head.total(), foot: below, margin, most, reach };
+            let columns = Columns {
+                area,
+                stacks,
+                spacing,
+                head: head.total(),
+                foot: below,
+                margin,
+                between_rows,
+                most,
+                reach,
+            };
             Places { head, ..whole(columns.places(&plan.groups)) }
         };
         let blocks = plan.groups.iter().map(|group| group.blocks.len()).sum();
@@ -438,7 +450,9 @@ fn spacings(width: f32, blocks: usize, title_size: f32) -> [Spacing; 4] {
 }
 
 fn add_outlines(plan: &Plan, reach: Reach, places: &mut Places) {
-    let middle = |spot: &Spot| reach.footprint(spot.at, spot.radius).centre();
+    // Most of the room between two rows belongs to the lower one.
+    let up = pt(0.0, 0.35 * places.between_rows);
+    let middle = |spot: &Spot| reach.footprint(spot.at, spot.radius).centre().minus(up);
     let rooms_of = |block: &Rect| {
         let seats: Vec<Point> = places.spots.iter().map(middle).filter(|at| block.holds(*at)).collect();
         rooms::divide(*block, &seats, places.radius)
@@ -452,7 +466,7 @@ fn add_outlines(plan: &Plan, reach: Reach, places: &mut Places) {
 
 /// The lower part of the area, if the stage has room for the ballots of so many nodes.
 fn ballot_strip(area: Rect, (width, height): (f32, f32), count: usize) -> Option<Rect> {
-    if height < LOW || count > VOTERS_MAX {
+    if height < LOW || count > FEW {
         return None;
     }
     let h = if width < SMALL { 56.0 } else { 76.0 };

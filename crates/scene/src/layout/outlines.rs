@@ -102,10 +102,12 @@ impl Shaper<'_> {
     }
 
     fn shapes(&self, spots: &[Spot], places: &Places) -> Shapes {
-        let node = self.reach.footprint(Point::default(), places.radius);
-        let slack =
-            self.rooms.iter().map(|room| (room.w - node.w).min(room.h - node.h)).fold(f32::MAX, f32::min);
-        let inset = limited(slack / 2.0 - CLEAR, 2.0, INSET_MAX);
+        let slack = |spot: &Spot| {
+            let room = self.rooms.iter().find(|room| room.holds(spot.at))?;
+            let node = self.reach.footprint(spot.at, spot.radius);
+            Some(((room.w - node.w) / 2.0).min(room.bottom() - node.bottom()))
+        };
+        let inset = limited(spots.iter().filter_map(slack).fold(f32::MAX, f32::min) - CLEAR, 2.0, INSET_MAX);
         let tenant = |spot: &Spot| {
             let frame = *self.rooms.iter().find(|room| room.holds(spot.at))?;
             let body = self.reach.footprint(spot.at, spot.radius).grown(inset + CLEAR);

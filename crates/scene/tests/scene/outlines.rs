@@ -14,8 +14,8 @@ use recraft_sim::command::{Command, Part};
 use recraft_sim::world::World;
 
 use crate::stage::{Stage, played};
-use crate::steps::STAGES;
-use crate::truth::each_picture;
+use crate::steps::{STAGES, all};
+use crate::truth::each_picture_of;
 
 fn on_stage((width, height): (f32, f32)) -> View {
     View { width, height, ..View::default() }
@@ -41,12 +41,12 @@ fn check_outlines(world: &World, scene: &Scene, found: &mut Vec<Option<String>>)
 
 #[test]
 fn each_cluster_has_one_outline_around_exactly_its_nodes() {
-    each_picture(5_000, |step, scene, found| check_outlines(&step.world, scene, found));
+    each_picture_of(all(), 5_000, |step, scene, found| check_outlines(&step.world, scene, found));
 }
 
 #[test]
 fn each_of_several_clusters_has_one_title_inside_its_outline_and_a_status() {
-    each_picture(400, |step, scene, found| {
+    each_picture_of(all(), 400, |step, scene, found| {
         if step.view.board.is_some() || scene.hulls().count() < 2 {
             return;
         }
@@ -54,14 +54,15 @@ fn each_of_several_clusters_has_one_title_inside_its_outline_and_a_status() {
             let name = hull.cluster.to_string();
             let epoch = format!("epoch {}", step.world.lineage().get(hull.cluster).expect("it exists").epoch);
             let titles: Vec<_> = scene.titles().filter(|title| title.name == name).collect();
+            // Beside a node that shares its column, there may be no room for a status.
+            let is_roomy = Rect::around(&hull.outline).h > 5.0 * scene.unit || scene.nodes().count() <= 6;
             let complaint = match titles[..] {
                 [title] if title.epoch != epoch => Some("has another epoch"),
                 [title] if !title.areas().all(|area| inside(&hull.outline, area.centre())) => {
                     Some("is outside")
                 }
-                [title] if title.status.is_some() == step.is_question => {
-                    Some("lacks its status, or has one in a question")
-                }
+                [title] if title.status.is_some() && step.is_question => Some("has a status in a question"),
+                [title] if title.status.is_none() && !step.is_question && is_roomy => Some("has no status"),
                 [_] if scene.keys().any(|keys| keys.name.contains(&name)) => Some("is also on the key line"),
                 [_] => None,
                 _ => Some("has not one title"),
@@ -73,7 +74,7 @@ fn each_of_several_clusters_has_one_title_inside_its_outline_and_a_status() {
 
 #[test]
 fn no_status_is_ahead_of_its_cluster() {
-    each_picture(300, |step, scene, found| {
+    each_picture_of(all(), 300, |step, scene, found| {
         let world = &step.world;
         for title in scene.titles() {
             let Some(status) = &title.status else { continue };

@@ -14,11 +14,18 @@ use crate::steps::{STAGES, Step, all};
 
 /// Asks `check` about both pictures of each step. It adds a complaint or `None` for each case that it has looked at, and
 /// there must be at least `cases`.
-pub(crate) fn each_picture(cases: usize, check: impl Fn(&Step, &Scene, &mut Vec<Option<String>>)) {
+fn each_picture(cases: usize, check: impl Fn(&Step, &Scene, &mut Vec<Option<String>>)) {
+    // What a caption leaves out must be true as well.
+    each_picture_of(all().map(|step| Step { cue: Cue::default(), ..step }), cases, check);
+}
+
+pub(crate) fn each_picture_of(
+    steps: impl Iterator<Item = Step>,
+    cases: usize,
+    check: impl Fn(&Step, &Scene, &mut Vec<Option<String>>),
+) {
     let (mut seen, mut wrong) = (0, Vec::new());
-    for mut step in all() {
-        // What a caption leaves out must be true as well.
-        step.cue = Cue::default();
+    for step in steps {
         for size in STAGES {
             let mut found = Vec::new();
             check(&step, &step.picture(size), &mut found);
