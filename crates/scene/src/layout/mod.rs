@@ -378,9 +378,8 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
         let bands = regions::Bands { area, head: head.total(), title, below, word: scale.word, most, reach };
         whole(bands.places(&plan.groups, &plan.regions))
     } else {
-        let in_columns = |head: Head, spacing: Spacing| {
+        let in_columns = |head: Head, spacing: Spacing, between_rows: f32| {
             let margin = if size.0 < SMALL { 3.0 } else { 10.0 };
-            let between_rows = if count <= FEW && size.1 >= LOW { 2.0 * LEAST_LETTERS } else { 0.0 };
             let stacks = size.0 < SMALL && size.1 >= STACKS;
             let columns = Columns {
                 area,
@@ -397,12 +396,14 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
         };
         let blocks = plan.groups.iter().map(|group| group.blocks.len()).sum();
         let [roomy @ .., tight] = spacings(size.0, blocks, scale.title);
-        let mut largest = in_columns(head, tight);
+        let between_rows = if count <= FEW && size.1 >= LOW { 2.0 * LEAST_LETTERS } else { 0.0 };
+        // Only on a narrow stage is there no room for a title beside a node.
+        let mut largest = in_columns(head, tight, if size.0 < SMALL { between_rows } else { 0.0 });
         if !plan.has_clients() && size.1 < LOW {
             // A low stage cannot afford an empty row.
-            largest = in_columns(Head { state: 0.0, ..head }, tight);
+            largest = in_columns(Head { state: 0.0, ..head }, tight, 0.0);
         }
-        let mut roomy = roomy.into_iter().map(|spacing| in_columns(head, spacing));
+        let mut roomy = roomy.into_iter().map(|spacing| in_columns(head, spacing, between_rows));
         roomy.find(|places| places.radius >= FOR_SPACING * largest.radius).unwrap_or(largest)
     };
     // A node stays in the column of its region.
