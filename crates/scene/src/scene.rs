@@ -464,11 +464,13 @@ pub struct Wait {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Title {
     pub cluster: ClusterId,
-    /// The middle of its line.
+    /// The middle of its name and its epoch.
     pub at: Point,
     pub name: String,
     /// Empty if it is unknown.
     pub epoch: String,
+    /// Whether the epoch is below the name, because the outline is narrow.
+    pub is_stacked: bool,
     pub status: Option<Status>,
     pub hue: u16,
     /// The text size.

@@ -14,6 +14,8 @@ use super::parting::{Line, Parting, Site, Tile, outside};
 const CLEAR: f32 = 1.2;
 /// The radius of the ring around a node that is cut off alone. Its log is inside. In radii of the node.
 const RING: f32 = 1.86;
+/// In a block, titles and other outlines are near, so the ring is only around the node itself.
+const RING_IN_BLOCK: f32 = 1.2;
 /// The smallest distance between the ring and the upper edge of the stage, in pixels.
 const RING_MARGIN: f32 = 3.0;
 
@@ -115,6 +117,9 @@ pub(super) fn cut(subject: &Subject, motion: &Motion, division: Option<&Division
         let (at, radius) = motion.at(node)?;
         let cluster = subject.node(node)?.member_of?;
         let idle = subject.without_quorum(cluster).iter().any(|side| side.contains(node));
+        if !motion.seen().blocks.is_empty() {
+            return Some(CutRing { at, radius: RING_IN_BLOCK * radius, idle });
+        }
         // At the upper edge of the stage, the ring moves down a little, so that it is not cut off.
         let hidden = (RING - 0.1) * radius + RING_MARGIN - at.y;
         let down = 0.1 * radius + hidden.clamp(0.0, 0.4 * radius);

@@ -121,7 +121,7 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     flights::flights(subject, view, motion, &mut scene);
     scene.sink_messages();
     headers::key_line(subject, view, motion, &mut scene);
-    titles::titles(subject, view, motion.seen(), &mut placer);
+    titles::titles(subject, view, motion, &mut placer);
     bridge::bridges(subject, motion.seen(), &mut placer);
     headers::title_of_spares(subject, view, motion, &mut scene);
     regions::names(subject, motion, &mut scene);

@@ -6,6 +6,7 @@ use recraft_words::t;
 use crate::geometry::{Point, Rect, pt};
 use crate::hit::inside;
 use crate::layout::{LEAST_LETTERS, Outline, Places, Reach};
+use crate::motion::Motion;
 use crate::scene::{Align, Mark, Status, Title};
 use crate::subject::{Cluster, Subject};
 use crate::text::clip;
@@ -18,18 +19,33 @@ const LINE: f32 = 1.25;
 /// A cluster with many nodes has its title above one of the first.
 const NODES_MAX: usize = 4;
 
-pub(super) fn titles(subject: &Subject, view: &View, places: &Places, placer: &mut Placer) {
-    let stage = Rect::new(0.0, 0.0, view.width, view.height);
-    for outline in places.outlines.iter().filter(|outline| stage.overlaps(&outline.frame)) {
-        let Some(cluster) = subject.cluster(outline.cluster) else { continue };
-        let first = places.outlines.iter().find(|other| other.cluster == cluster.id);
-        if (subject.has_titles() || subject.cue.writes_cluster_name) && first == Some(outline) {
-            placer.offer(
-                Rank::Title,
-                Heading { cluster, outline, places, view }.choices().into_iter().map(Mark::Title),
-            );
-        }
+pub(super) fn titles(subject: &Subject, view: &View, motion: &Motion, placer: &mut Placer) {
+    if !subject.has_titles() && !subject.cue.writes_cluster_name {
+        return;
     }
+    let places = motion.seen();
+    let stage = Rect::new(0.0, 0.0, view.width, view.height);
+    let mut titled = Vec::new();
+    for (outline, (id, now)) in places.outlines.iter().zip(motion.hulls()) {
+        let Some(cluster) = subject.cluster(id) else { continue };
+        if titled.contains(&id) || !stage.overlaps(&outline.frame) {
+            continue;
+        }
+        titled.push(id);
+        // A title travels with the corner of an outline that changes.
+        let now = Rect::around(&now);
+        let aside = pt(now.x - outline.frame.x, now.y - outline.frame.y);
+        let choices = Heading { cluster, outline, places, view }.choices();
+        placer.offer(Rank::Title, choices.into_iter().map(|title| Mark::Title(moved(title, aside))));
+    }
+}
+
+fn moved(mut title: Title, by: Point) -> Title {
+    title.at = title.at.plus(by);
+    if let Some(status) = &mut title.status {
+        status.at = status.at.plus(by);
+    }
+    title
 }
 
 struct Heading<'a> {
@@ -45,7 +61,10 @@ impl Heading<'_> {
         let bare = self.bare_titles();
         let texts = self.cluster.doing.as_ref().map(Doing::texts).unwrap_or_default();
         let mut choices = Vec::new();
-        for title in bare.iter().take(3) {
+        // A wide box has a band for its title. Other shapes need more tries.
+        let is_wide_box =
+            self.outline.ledges.len() == 1 && self.outline.frame.w > 16.0 * self.places.title_size;
+        for title in bare.iter().take(if is_wide_box { 3 } else { bare.len() }) {
             for text in &texts {
                 for status in self.statuses(title, text) {
                     choices.push(Title { status: Some(status), ..title.clone() });
@@ -75,6 +94,7 @@ impl Heading<'_> {
             at,
             name: clip(&cluster.name, size, (0.75 * self.outline.frame.w).max(4.0 * size)),
             epoch: cluster.epoch.map(|epoch| t!("epoch {epoch}", epoch)).unwrap_or_default(),
+            is_stacked: false,
             status: None,
             hue: cluster.hue,
             size,
@@ -125,28 +145,33 @@ impl Heading<'_> {
             }
         }
         for spot in own.take(NODES_MAX) {
-            let above = pt(0.0, Reach::FULL.up * spot.radius + 0.7 * LEAST_LETTERS);
-            titles.push(self.title(spot.at.minus(above), LEAST_LETTERS));
+            // The higher place leaves a line for the status.
+            for lines in [0.7 + LINE, 0.7] {
+                let above = pt(0.0, Reach::FULL.up * spot.radius + lines * LEAST_LETTERS);
+                titles.push(self.title(spot.at.minus(above), LEAST_LETTERS));
+            }
+        }
+        for ledge in self.ledges().take(2) {
+            let at = pt(ledge.centre().x, ledge.y + 1.6 * LEAST_LETTERS);
+            titles.push(Title { is_stacked: true, ..self.title(at, LEAST_LETTERS) });
         }
         titles.retain(|title| self.holds(title.room()));
         titles
     }
 
-    /// The places for a status inside the outline: below the title, at the right end of a ledge, or farther down.
+    /// The places for a status inside the outline: below the title, at the right end of its line, or at the lower edge.
     fn statuses(&self, title: &Title, text: &str) -> Vec<Status> {
         let size = (0.86 * title.size).max(LEAST_LETTERS + 1.0).min(title.size);
         let status = |at: Point, align: Align| Status { text: text.to_owned(), at, align, size };
         let (margin, room) = (self.margin(), title.room());
         let wide = status(title.at, Align::Start).room().w;
         let at_the_end = |ledge: Rect| {
-            let right = margin.x.min((ledge.w - wide) / 2.0);
-            let y = if (title.at.y - ledge.y).abs() < margin.y { title.at.y } else { ledge.y + margin.y };
-            status(pt(ledge.right() - right, y), Align::End)
+            status(pt(ledge.right() - margin.x.min((ledge.w - wide) / 2.0), title.at.y), Align::End)
         };
-        let mut statuses: Vec<Status> = self.ledges().map(at_the_end).collect();
-        let below = status(pt(room.x, title.at.y + LINE * title.size), Align::Start);
+        let is_above = |ledge: &Rect| (0.0..=margin.y + 1.0).contains(&(title.at.y - ledge.y));
+        let mut statuses: Vec<Status> = self.ledges().filter(is_above).map(at_the_end).collect();
+        let below = status(pt(room.x, room.bottom() + (LINE - 0.6) * title.size), Align::Start);
         statuses.insert(if self.has_two_lines() { 0 } else { statuses.len() }, below);
-        statuses.push(status(pt(room.x, self.outline.frame.centre().y), Align::Start));
         statuses.push(status(pt(title.at.x, self.outline.frame.bottom() - size), Align::Middle));
         let beside_title = Rect { w: room.w + 0.5 * size, ..room };
         statuses.retain(|status| self.holds(status.room()) && !status.room().overlaps(&beside_title));

@@ -64,9 +64,12 @@ fn data(keys: &Keys, ink: Ink, brush: &mut dyn Brush) {
 pub(super) fn title(title: &Title, brush: &mut dyn Brush) {
     let ink = Ink::cluster(title.hue, 2, Tone::Word);
     let face = Face { size: title.size, bold: false, align: Align::Start, ink };
-    let from = pt(title.room().x, title.at.y);
+    let room = title.room();
+    let from = pt(room.x, room.y + 0.6 * title.size);
     brush.text(&title.name, from, face.bold());
-    if !title.epoch.is_empty() {
+    if title.is_stacked {
+        brush.text(&title.epoch, from.plus(pt(0.0, 1.1 * title.size)), face);
+    } else if !title.epoch.is_empty() {
         brush.text(&title.after_name(), from.plus(pt(title.width_of_name(), 0.0)), face);
     }
     if let Some(status) = &title.status {

@@ -160,7 +160,7 @@ impl Keys {
         let half = (width(&from, self.size) / 2.0 + 0.4 * self.size).max(self.frame.h / 2.0) + arrows;
         let x = self.grip.map_or(self.frame.x, |grip| grip.x);
         // At the edge of the stage, the whole letter stays visible.
-        let x = if self.frame.x >= 0.0 { x.max(half) } else { x };
+        let x = if self.frame.x >= 0.0 { x.max(half + 8.0) } else { x };
         Some((from, Rect::new(x - half, self.frame.y, 2.0 * half, self.frame.h)))
     }
 }
@@ -169,6 +169,13 @@ impl Title {
     /// The approximate area of the name and the epoch.
     #[must_use]
     pub fn room(&self) -> Rect {
+        if self.is_stacked {
+            return Rect::centred(
+                self.at,
+                self.width_of_name().max(width(&self.epoch, self.size)),
+                2.3 * self.size,
+            );
+        }
         let wide = self.width_of_name() + width(&self.after_name(), self.size);
         Rect::new(self.at.x - wide / 2.0, self.at.y - 0.6 * self.size, wide, 1.2 * self.size)
     }
