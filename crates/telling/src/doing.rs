@@ -29,8 +29,10 @@ pub enum Doing {
     VotesNo,
     /// It has come from a merge, and no node can lead before it has all data.
     Collects,
-    /// The clusters that follow it have begun, but some nodes are still in it.
+    /// The clusters that follow it have begun, but most of its nodes are still in it.
     Ends,
+    /// Only lagging nodes are left in it.
+    HasEnded,
 }
 
 impl Doing {
@@ -38,6 +40,10 @@ impl Doing {
     pub fn of(facts: &Facts, cluster: &ClusterFacts) -> Self {
         if facts.refused.contains(&cluster.id) {
             return Self::VotesNo;
+        }
+        let members = facts.lineage.get(cluster.id).map_or(0, |record| record.members.len());
+        if facts.lineage.has_ended(cluster.id) && 2 * cluster.nodes.len() <= members {
+            return Self::HasEnded;
         }
         if cluster.leader.is_none() {
             return without_leader(facts, cluster);
@@ -79,6 +85,7 @@ impl Doing {
             Self::VotesNo => all(&[t!("votes no")]),
             Self::Collects => all(&[t!("collects its data")]),
             Self::Ends => all(&[t!("is ending")]),
+            Self::HasEnded => all(&[t!("has ended")]),
         }
     }
 }

@@ -95,7 +95,7 @@ pub struct Cue {
     pub shown: Kinds,
     /// The kinds of marks that are there at some step. They keep their room, so that the nodes need not move.
     pub used: Kinds,
-    /// Whether the text calls a cluster by its name. Then even a plain Raft cluster needs a title.
+    /// Whether this text or an earlier one calls a cluster by its name. Then even a plain Raft cluster needs a title.
     pub writes_cluster_name: bool,
 }
 
@@ -159,7 +159,7 @@ impl Script {
             pointed: None,
             shown: self.kinds_at(place),
             used,
-            writes_cluster_name: caption.is_some_and(writes_cluster_name),
+            writes_cluster_name: self.beats.iter().take(place.saturating_add(1)).any(writes_cluster_name),
         }
     }
 

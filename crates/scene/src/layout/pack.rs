@@ -5,7 +5,7 @@ use crate::geometry::{Point, Rect, pt};
 
 use super::groups::NodeGroup;
 use super::ring::{even, ring};
-use super::{Home, Outline, Places, Reach, Spot};
+use super::{FEW, Home, Outline, Places, Reach, Spot};
 
 /// The sizes that a cluster needs, in addition to its nodes.
 pub(super) struct Room {
@@ -26,6 +26,8 @@ const FLATTEST: f32 = 1.6;
 /// The same limit on a low stage, where nodes can only be large side by side.
 const FLATTEST_LOW: f32 = 2.8;
 const HIGHEST: f32 = 1.12;
+/// The room for large terms below the cells of a log, in radii.
+const TERMS: f32 = 0.25;
 
 /// The distance between a hull and the ellipse of its nodes, in radii. There must be room for the ring, the
 /// crown and the log.
@@ -96,7 +98,9 @@ fn candidates(count: usize, field: Rect, room: &Room, radius: f32) -> Option<(Po
     }
     let (wide, high) = (field.w / 2.0, field.h / 2.0);
     let free = |places: &[Point]| {
-        let boxes: Vec<Rect> = places.iter().map(|&at| room.reach.footprint(at, radius)).collect();
+        let reach =
+            if count <= FEW { Reach { down: room.reach.down + TERMS, ..room.reach } } else { room.reach };
+        let boxes: Vec<Rect> = places.iter().map(|&at| reach.footprint(at, radius)).collect();
         boxes.iter().enumerate().all(|(i, a)| boxes[..i].iter().all(|b| !a.overlaps(b)))
     };
     let found = |half: Point, places: Vec<Point>| free(&places).then_some((half, places));

@@ -28,7 +28,8 @@ fn clusters(sizes: &[u32]) -> Stage {
     Stage::of(Setup { clusters: sizes.iter().enumerate().map(cluster).collect(), ..Setup::one_cluster(1, 7) })
 }
 
-/// The diameter of a node, and the percentage of the stage that the clusters cover.
+/// The diameter of a node, and the percentage of the stage that the clusters cover. The ballots and the arrow of a merge
+/// have much of the rest.
 type Sizes = (f32, f32);
 
 /// A width and a height.

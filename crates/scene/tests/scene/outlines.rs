@@ -100,7 +100,7 @@ fn no_status_is_ahead_of_its_cluster() {
                 "is splitting" => has_committed(|entry| matches!(entry, ConfigEntry::SplitJoint(_))),
                 "answers clients" | "answers" | "plans a split" => has_leader,
                 "has no leader" | "no leader" | "collects its data" => !has_leader,
-                "is ending" => world.lineage().has_ended(title.cluster),
+                "is ending" | "has ended" => world.lineage().has_ended(title.cluster),
                 "clients wait" | "votes no" => continue,
                 _ => false,
             };
