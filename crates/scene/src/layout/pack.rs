@@ -26,8 +26,10 @@ const FLATTEST: f32 = 1.6;
 /// The same limit on a low stage, where nodes can only be large side by side.
 const FLATTEST_LOW: f32 = 2.8;
 const HIGHEST: f32 = 1.12;
-/// The room for large terms below the cells of a log, in radii.
+/// The room for large terms below the cells of a log, in radii. In a flat ring, a crown can be right below them.
 const TERMS: f32 = 0.25;
+/// Nodes with a smaller radius cannot afford this room.
+const LARGE: f32 = 40.0;
 
 /// The distance between a hull and the ellipse of its nodes, in radii. There must be room for the ring, the
 /// crown and the log.
@@ -98,8 +100,9 @@ fn candidates(count: usize, field: Rect, room: &Room, radius: f32) -> Option<(Po
     }
     let (wide, high) = (field.w / 2.0, field.h / 2.0);
     let free = |places: &[Point]| {
+        let has_terms = room.is_low && count <= FEW && radius > LARGE;
         let reach =
-            if count <= FEW { Reach { down: room.reach.down + TERMS, ..room.reach } } else { room.reach };
+            if has_terms { Reach { down: room.reach.down + TERMS, ..room.reach } } else { room.reach };
         let boxes: Vec<Rect> = places.iter().map(|&at| reach.footprint(at, radius)).collect();
         boxes.iter().enumerate().all(|(i, a)| boxes[..i].iter().all(|b| !a.overlaps(b)))
     };

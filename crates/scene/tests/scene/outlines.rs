@@ -54,8 +54,9 @@ fn each_of_several_clusters_has_one_title_inside_its_outline_and_a_status() {
             let name = hull.cluster.to_string();
             let epoch = format!("epoch {}", step.world.lineage().get(hull.cluster).expect("it exists").epoch);
             let titles: Vec<_> = scene.titles().filter(|title| title.name == name).collect();
-            // Beside a node that shares its column, there may be no room for a status.
-            let is_roomy = Rect::around(&hull.outline).h > 5.0 * scene.unit || scene.nodes().count() <= 6;
+            // The outline of one node among many may have no room for a status.
+            let frame = Rect::around(&hull.outline);
+            let is_roomy = (frame.w > 100.0 && frame.h > 5.0 * scene.unit) || scene.nodes().count() <= 6;
             let complaint = match titles[..] {
                 [title] if title.epoch != epoch => Some("has another epoch"),
                 [title] if !title.areas().all(|area| inside(&hull.outline, area.centre())) => {
