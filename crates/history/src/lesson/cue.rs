@@ -123,6 +123,12 @@ impl Cue {
         self.used.has(kind) || self.shown.has(kind)
     }
 
+    /// Whether the lesson shows only what it names.
+    #[must_use]
+    pub fn is_sparing(&self) -> bool {
+        self.used != Kinds::ALL
+    }
+
     #[must_use]
     pub fn names(&self, shown: Shown) -> bool {
         self.named.contains(&shown)
@@ -172,6 +178,9 @@ impl Script {
     /// Whether the terms are large at this beat: the latest text that says what it shows has asked for them.
     #[must_use]
     pub fn shows_terms_at(&self, place: usize) -> bool {
+        if matches!(&self.marks, Marks::Named(kept) if kept.contains(&Kind::Terms)) {
+            return true;
+        }
         let mut before = self.beats.iter().take(place.saturating_add(1)).rev();
         let latest =
             before.find(|beat| matches!(beat.says, Says::Caption { .. }) || !beat.shows().is_empty());

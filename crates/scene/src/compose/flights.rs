@@ -21,6 +21,9 @@ const TOGETHER_US: u64 = 4_000;
 /// The number of lanes for messages between the same two ends.
 const LANES: u32 = 5;
 
+/// In a lesson, a message on hold stays this share of its way from both ends, so that no node hides it.
+const HELD_FROM_END: f32 = 0.25;
+
 /// A reader can look at so many messages beside a caption.
 const TIDY_MAX: usize = 6;
 
@@ -213,7 +216,15 @@ impl Traffic<'_> {
         let fare = self.fare(message);
         // The cross of a lost message stays clear of both ends.
         let true_share = if fare == Fare::Flying { message.share } else { message.share.clamp(0.08, 0.94) };
-        let share = if view.reduced_motion && fare == Fare::Flying { 0.5 } else { true_share };
+        // A lesson holds messages to play step by step. Its captions say so, and no sign need cover a node for it.
+        let is_held_by_lesson = message.is_held && subject.cue.is_sparing() && !self.is_looked_at(message);
+        let share = if view.reduced_motion && fare == Fare::Flying {
+            0.5
+        } else if message.is_held && subject.cue.is_sparing() {
+            true_share.clamp(HELD_FROM_END, 1.0 - HELD_FROM_END)
+        } else {
+            true_share
+        };
         let dragged_to = self.dragged_to(message);
         let own = Some(Target::Flight(message.id));
         let contents = (message.contents)();
@@ -242,7 +253,7 @@ impl Traffic<'_> {
                 || message.is_in_focus
                 || self.is_looked_at(message)
                 || dragged_to.is_some(),
-            held: message.is_held,
+            held: message.is_held && !is_held_by_lesson,
             selected: view.selection == own || is_the_point(message),
             hovered: view.hover == own,
         }

@@ -26,6 +26,9 @@ const WIDEST_PITCH: f32 = 0.415;
 const PITCH_ALONE: f32 = 0.52;
 const WIDEST_PITCH_ALONE: f32 = 0.62;
 
+/// While all logs are short, their cells are larger, but not larger than this many cells would be.
+const FEWEST_CELLS: f32 = 4.0;
+
 /// If the reader must compare terms, logs up to this length are shown whole, with smaller cells.
 const WHOLE_MAX: Index = 9;
 /// The greatest width of such a log, in radii.
@@ -39,11 +42,18 @@ pub(super) fn logs(subject: &Subject, view: &View, motion: &Motion, scene: &mut 
     let mut room = room(&places);
     if subject.clusters.iter().filter(|cluster| cluster.log_end.is_some()).count() != 1 {
         room = room.min(room_in_hulls(&places, scene));
+        if !subject.cue.is_sparing() {
+            // Beside other clusters and all their marks, a log grows only until it can be read.
+            room = room.min(LEGIBLE_PITCH * (STRIP_CELLS + 1) as f32);
+        }
     }
+    let in_use = subject.clusters.iter().filter(|cluster| cluster.log_end.is_some());
+    let longest = in_use.map(|cluster| motion.log_end(cluster.id)).fold(0.0, f32::max);
+    let cells = longest.clamp(FEWEST_CELLS, STRIP_CELLS as f32);
     for node in &subject.nodes {
         let Some((at, radius)) = motion.at(node.id) else { continue };
         if is_wanted(subject, view, node) && scene.frame().overlaps(&Rect::square(at, 2.5 * radius)) {
-            let strip = strip(subject, node, Site { at, radius, room }, view, motion);
+            let strip = strip(subject, node, Site { at, radius, room, cells }, view, motion);
             scene.marks.extend(strip.map(Mark::Strip));
         }
     }
@@ -60,6 +70,8 @@ struct Site {
     at: Point,
     radius: f32,
     room: f32,
+    /// The number of cells that share this room.
+    cells: f32,
 }
 
 /// How wide a log can be, so that it touches neither another log nor another node. These are the places and
@@ -81,9 +93,9 @@ fn room(places: &[(Point, f32)]) -> f32 {
     pairs.map(|(one, other)| between(one, other)).fold(f32::MAX, f32::min)
 }
 
-/// How wide a log can be without leaving its hull. Beside other clusters, it grows only until its terms can be read.
+/// How wide a log can be without leaving its hull.
 fn room_in_hulls(places: &[(Point, f32)], scene: &Scene) -> f32 {
-    let mut room = LEGIBLE_PITCH * (STRIP_CELLS + 1) as f32;
+    let mut room = f32::MAX;
     for hull in scene.hulls().map(|hull| Rect::around(&hull.outline)) {
         for (at, _) in places.iter().filter(|(at, _)| hull.contains(&Rect::square(*at, 0.0), 0.0)) {
             room = room.min(2.0 * (at.x - hull.x).min(hull.right() - at.x));
@@ -149,15 +161,15 @@ struct Row {
 }
 
 impl Row {
-    fn of(Site { at, radius, room }: Site, end: f32, most: u64) -> Self {
+    fn of(Site { at, radius, room, cells }: Site, end: f32, most: u64) -> Self {
         // Some room stays free between two logs.
-        let alone = (0.95 * room / STRIP_CELLS as f32).min(WIDEST_PITCH_ALONE * radius);
+        let alone = (0.95 * room / cells).min(WIDEST_PITCH_ALONE * radius);
         let legible =
             if LEGIBLE_PITCH <= WIDEST_PITCH * radius { LEGIBLE_PITCH } else { LEGIBLE_PITCH.min(alone) };
         let pitch = (PITCH * radius).max(legible).max(alone.min(PITCH_ALONE * radius));
         // A row with more cells than usual may grow up to this width. Then its cells shrink.
-        let whole = (STRIP_CELLS as f32 * pitch).max((0.95 * room).min(WHOLE_WIDTH * radius));
-        let pitch = pitch.min(whole / most as f32);
+        let whole = (cells * pitch).max((0.95 * room).min(WHOLE_WIDTH * radius));
+        let pitch = if most > STRIP_CELLS { pitch.min(whole / most as f32) } else { pitch };
         let width = pitch * end.min(most as f32);
         // A long log has dots before it. Without room beside the row, its first cell gives way, so that neighbours do not
         // touch.

@@ -1,6 +1,6 @@
 //! Draws nodes, with the data that they have.
 
-use recraft_history::lesson::Kind;
+use recraft_history::lesson::{Kind, Shown};
 use recraft_protocol::types::{ClusterId, EpochTerm};
 use recraft_telling::words::lists::time_in_brief;
 use recraft_words::t;
@@ -48,7 +48,7 @@ pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut
             face: face(node.role, node.term.filter(|_| shows_term), motion.crowned(node.id)),
             hue: subject.hue(node.cluster.unwrap_or(ClusterId(0))),
             idle: without_quorum.any(|side| side.contains(node.id)),
-            ring: node.timer.filter(|_| subject.cue.shows(Kind::Timers)),
+            ring: timer(subject, node),
             parts: node.parts.iter().map(|&(cluster, has_data)| (subject.hue(cluster), has_data)).collect(),
             pulling: node.is_pulling,
             paused: node.is_paused,
@@ -57,6 +57,15 @@ pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut
             alarmed: node.is_alarmed,
         }));
     }
+}
+
+/// A timer that is on hold has no ring, unless the caption is about timers.
+fn timer(subject: &Subject, node: &Node) -> Option<f32> {
+    if !subject.cue.shows(Kind::Timers) {
+        return None;
+    }
+    let is_explained = subject.cue.names(Shown::Kind(Kind::Timers)) && node.role == Role::Follower;
+    node.timer.or(is_explained.then_some(1.0))
 }
 
 fn badge(subject: &Subject, view: &View, node: &Node, shows_term: bool) -> Badge {

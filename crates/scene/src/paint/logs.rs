@@ -17,7 +17,7 @@ const LEAST_CELL: f32 = 9.0;
 const LEAST_WITH_LARGE_TERM: f32 = 16.0;
 const LEAST_WITH_SMALL_TERM: f32 = 27.0;
 /// Lower cells have no round corners if they are filled. You would hardly see them, and a stage with small cells has many.
-const LEAST_ROUND: f32 = 20.0;
+const LEAST_ROUND: f32 = 16.0;
 /// The radius of a cell's corners, relative to its height.
 const CORNER: f32 = 0.22;
 
