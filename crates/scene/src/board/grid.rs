@@ -1,6 +1,6 @@
 //! Where the rows of the board belong. This depends only on who stands where, so no election and no entry moves a node.
 
-use recraft_history::lesson::Kind;
+use recraft_history::lesson::{Kind, Kinds};
 use recraft_protocol::types::NodeId;
 use recraft_words::t;
 
@@ -34,7 +34,7 @@ const LOW: f32 = 400.0;
 const GUTTER_NARROW: f32 = 46.0;
 /// On a small stage, the logs need the whole width. So the toolbar is a row below them, at most this high.
 const TOOLBAR: f32 = 58.0;
-/// A narrower stage shows votes only to a reader who is a node.
+/// A narrower stage shows votes only to a reader who is a node, and in a lesson that chooses its marks.
 const WITH_VOTES: f32 = 600.0;
 /// With more voters, their number stands in the place of their row.
 const PIPS_MAX: usize = 9;
@@ -61,6 +61,8 @@ pub(crate) struct Seating {
     has_crowns: bool,
     /// Whether the reader is a node.
     has_you: bool,
+    /// Whether a lesson has only the kinds of marks that it names.
+    chooses_marks: bool,
     is_large: bool,
 }
 
@@ -116,6 +118,7 @@ impl Seating {
             has_keys: board.veils.is_empty() && named_below.into_iter().any(|kind| board.cue.uses(kind)),
             has_crowns: view.board.is_some_and(|board| board.crowning.is_some()),
             has_you: view.board.is_some_and(|board| board.you.is_some()),
+            chooses_marks: board.cue.used != Kinds::ALL,
             is_large: view.large,
         }
     }
@@ -202,7 +205,8 @@ impl Seating {
         if !self.has_title_lines(is_narrow) {
             x = x.max(area.x + (self.widest_title + 0.7) * letters);
         }
-        let longest_vote = self.longest_vote.filter(|_| area.w >= WITH_VOTES || self.has_you);
+        let longest_vote =
+            self.longest_vote.filter(|_| area.w >= WITH_VOTES || self.has_you || self.chooses_marks);
         let mut column = |title: &str, characters: usize| {
             // On a narrow stage, the headings reach over the nodes.
             let title = if is_narrow { 0.0 } else { width(title, letters) + 0.3 * letters };
@@ -215,7 +219,9 @@ impl Seating {
         let pips = |voters: usize| {
             (voters as f32 + 1.0) * PIP_PITCH * letters + 1.15 * width(t!("can win"), letters)
         };
-        let has_pips = self.voters.is_some_and(|voters| voters <= PIPS_MAX && pips(voters) < 0.33 * area.w);
+        // On a narrow stage, the logs need that room.
+        let has_pips = !is_narrow
+            && self.voters.is_some_and(|voters| voters <= PIPS_MAX && pips(voters) < 0.33 * area.w);
         let chances = match self.voters {
             Some(voters) if has_pips => pips(voters) + letters,
             Some(voters) => width(&format!("{voters}/{voters} ✓"), letters) + 0.6 * letters,
