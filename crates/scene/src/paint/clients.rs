@@ -29,12 +29,20 @@ struct Speech {
 }
 
 pub(super) fn client(client: &ClientMark, brush: &mut dyn Brush) {
-    person(client, brush);
-    let Some(Speech { name_x, bubble: frame, size, why }) = client.speech() else { return };
+    let Some(Speech { name_x, bubble: frame, size, why }) = client.speech() else {
+        return person(client, brush);
+    };
     let (y, full) = (client.at.y, client.letters());
+    let name = Face::middle(Ink::Text, 0.9 * full).bold();
+    let is_short = !client.name.is_empty() && width(&client.name, name.size) < 1.6 * client.size;
     if let Some(x) = name_x {
-        let face = Face { size: 0.9 * full, bold: true, align: Align::Start, ink: Ink::Text };
-        brush.text(&client.name, pt(x, y + 0.05 * full), face);
+        person(client, brush);
+        brush.text(&client.name, pt(x, y + 0.05 * full), Face { align: Align::Start, ..name });
+    } else if is_short && !client.selected {
+        // There is room for only one of them, and captions use the name.
+        brush.text(&client.name, client.at, name);
+    } else {
+        person(client, brush);
     }
     bubble(pt(frame.x, y), frame.w, full, client.voice, brush);
     let mut left = frame.x + EDGES * full / 2.0;

@@ -7,6 +7,7 @@ use recraft_scene::geometry::Rect;
 use recraft_scene::scene::{Mark, Scene, Voice};
 use recraft_scene::view::View;
 
+use crate::access::painted;
 use crate::failures::STALE;
 use crate::stage::{Stage, at_beat, played, script, split_into_thirds};
 use crate::steps::{STAGES, all};
@@ -46,13 +47,21 @@ fn only_a_client_with_a_wrong_answer_shows_without_being_named() {
 }
 
 #[test]
-fn a_client_that_a_caption_names_has_room_to_speak() {
+fn a_client_that_a_caption_names_has_its_name_and_room_to_speak() {
     let mut seen = 0;
     for step in all().filter(|step| step.cue.named.iter().any(|it| matches!(it, Shown::Client(_)))) {
         for scene in STAGES.map(|size| step.picture(size)) {
             for client in scene.clients().filter(|client| step.cue.names(Shown::Client(client.id))) {
                 seen += 1;
-                assert!(!client.says.is_empty(), "{} at {}: {}", step.name, scene.width, client.id);
+                let texts = painted(&scene, |mark| *mark == Mark::Client(client.clone())).texts;
+                let has_name = client.name.is_empty() || texts.iter().any(|(text, ..)| *text == client.name);
+                assert!(
+                    has_name && !client.says.is_empty(),
+                    "{} at {}: {}",
+                    step.name,
+                    scene.width,
+                    client.id
+                );
             }
         }
     }
