@@ -4,6 +4,7 @@
 //! stop for Tab. The arrow keys lead to the others.
 
 use recraft_history::lesson::{Kind, Phrase, Shown, pieces, read_links};
+use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_scene::palette::{Theme, Tone};
 use recraft_telling::doing::Joint;
@@ -151,7 +152,7 @@ fn look_of_node(id: NodeId, session: &Session) -> Look {
     let Some(server) = session.world().server(id) else { return Look::Grey };
     // The reader's node cannot know which other nodes are down.
     let node = if session.sees_only_own_node() { Some(server.node_or_disk()) } else { server.node() };
-    match node.and_then(|node| node.cluster()) {
+    match node.and_then(Node::cluster) {
         Some(cluster) => look_of_cluster(cluster, session),
         None => Look::Grey,
     }

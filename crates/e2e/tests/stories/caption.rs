@@ -82,7 +82,7 @@ fn the_picture_keeps_its_size_while_the_run_plays() {
             page.script::<()>(
                 "window.heights = [];
                  new MutationObserver(() => {
-                     if (document.querySelector('.transport.moving'))
+                     if (document.querySelector('#lesson.between, #dare-try[aria-disabled]'))
                          heights.push(document.querySelector('#stage').getBoundingClientRect().height);
                  }).observe(document.body, { subtree: true, childList: true, attributes: true });",
             )?;
@@ -103,24 +103,24 @@ fn the_picture_keeps_its_size_while_the_run_plays() {
 fn a_name_points_at_its_thing_with_the_mouse_and_the_keyboard() {
     for scheme in Scheme::ALL {
         in_each_browser_as(&Look { scheme, ..Look::default() }, |page| {
-            page.open_as_is("scenario=watch-a-split&step=4")?;
-            page.find("#dare-try")?.click()?;
-            let [x, y, width, height] = page.find("#dare .named")?.place()?;
+            open_at(page, MERGE, 4)?;
+            let names = page.all(".named")?;
+            let [x, y, width, height] = names[0].place()?;
             page.expect_accessible("names in a caption")?;
             page.hover_at(1.0, 1.0)?;
             let quiet = still_picture(page)?;
             page.hover_at(x + width / 2.0, y + height / 2.0)?;
             let pointed = still_picture(page)?;
-            assert!(pointed != quiet, "n6 has no halo");
+            assert!(pointed != quiet, "the first name lights nothing");
             page.hover_at(1.0, 1.0)?;
             assert!(still_picture(page)? == quiet, "the halo stays");
 
             assert_eq!(page.all(".named[tabindex='0']")?.len(), 1);
             page.find(".named[tabindex='0']")?.focus()?;
             assert!(still_picture(page)? == pointed, "the focus does not point");
-            (0..3).try_for_each(|_| page.press(key::RIGHT))?;
-            assert_eq!(page.focused()?.text()?, "n3");
-            assert!(![quiet, pointed].contains(&still_picture(page)?), "n3 has no halo");
+            page.press(key::RIGHT)?;
+            assert_eq!(page.focused()?.text()?, names[1].text()?);
+            assert!(![quiet, pointed].contains(&still_picture(page)?), "the second name lights nothing");
             Ok(())
         });
     }
