@@ -23,12 +23,14 @@ pub(super) struct Room {
 const SMALLEST: f32 = 3.0;
 /// The limits for the width and the height of an ellipse, relative to the other side.
 const FLATTEST: f32 = 1.6;
-/// The same limit on a low stage, where nodes can only be large side by side.
-const FLATTEST_LOW: f32 = 2.8;
+/// The same limit on a low stage, where logs need more room beside the nodes.
+const FLATTEST_LOW: f32 = 2.2;
+/// Large nodes leave their logs enough room in an even flatter ring.
+const FLATTEST_LARGE: f32 = 2.8;
 const HIGHEST: f32 = 1.12;
 /// The room for large terms below the cells of a log, in radii. In a flat ring, a crown can be right below them.
 const TERMS: f32 = 0.25;
-/// Nodes with a smaller radius cannot afford this room.
+/// The radius from which nodes count as large.
 const LARGE: f32 = 40.0;
 
 /// The distance between a hull and the ellipse of its nodes, in radii. There must be room for the ring, the
@@ -74,6 +76,10 @@ fn largest(count: usize, cell: Rect, room: &Room) -> f32 {
     if fits(high) {
         return high;
     }
+    // Large nodes have other rules, so they can fit although slightly smaller ones do not.
+    if high > LARGE + 1.0 && fits(LARGE + 1.0) {
+        low = LARGE + 1.0;
+    }
     for _ in 0..9 {
         let middle = (low + high) / 2.0;
         if fits(middle) {
@@ -116,7 +122,13 @@ fn candidates(count: usize, field: Rect, room: &Room, radius: f32) -> Option<(Po
                 .or_else(|| found(upright, vec![upright.times(-1.0), upright]))
         }
         _ => {
-            let flattest = if room.is_low { FLATTEST_LOW } else { FLATTEST };
+            let flattest = if !room.is_low {
+                FLATTEST
+            } else if radius > LARGE {
+                FLATTEST_LARGE
+            } else {
+                FLATTEST_LOW
+            };
             let half = pt(wide.min(flattest * high), high.min(HIGHEST * wide));
             let rings = match count {
                 0..=11 => 1,
