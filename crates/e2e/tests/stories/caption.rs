@@ -87,7 +87,7 @@ fn the_picture_keeps_its_size_while_the_run_plays() {
                  }).observe(document.body, { subtree: true, childList: true, attributes: true });",
             )?;
             page.find(button)?.click()?;
-            page.find("#lesson[data-place='4'], #dare .named")?;
+            page.find("#lesson[data-place='4'], #dare .as-and")?;
             let heights: Vec<f64> = page.script("return heights;")?;
             assert!(!heights.is_empty(), "{button}: the run has not played");
             assert!(
