@@ -6,6 +6,7 @@
 //! each question. The page plays the run on its own history from beat to beat. A beat is a [`Moment`], so you can
 //! go to it from anywhere, forwards or backwards.
 
+mod code;
 mod cue;
 mod names;
 
@@ -13,7 +14,6 @@ use std::fmt;
 
 use recraft_protocol::types::{ClientId, ClusterId, Index, NodeId};
 use recraft_sim::run::Run;
-use recraft_sim::{code_of_choice, code_of_record};
 
 use crate::Moment;
 
@@ -247,22 +247,3 @@ impl fmt::Display for Link {
         }
     }
 }
-
-code_of_record!(Script { run, beats, end, layout, marks });
-code_of_record!(Beat { at, says });
-code_of_choice!(Says {
-    0 => Caption { text, phrases, shows, see },
-    1 => Question { text, choices, you, shows },
-    2 => Answer { text, because, whys },
-});
-code_of_choice!(Link { 0 => Lesson(name), 1 => Scenario(name), 2 => View(name), 3 => SideRoad { name, button } });
-code_of_choice!(Shown {
-    0 => Node(node),
-    1 => Cluster(cluster),
-    2 => Client(client),
-    3 => Kind(kind),
-    4 => Layout(layout),
-    5 => Sign(sign),
-    6 => Index(index),
-});
-code_of_choice!(Layout { 0 => Ring, 1 => Logs, 2 => Chances });

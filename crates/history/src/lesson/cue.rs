@@ -209,7 +209,6 @@ fn writes_cluster_name(beat: &Beat) -> bool {
     beat.pieces().iter().any(is_name)
 }
 
-code_of_choice!(Marks { 0 => All, 1 => Named(kept) });
 code_of_choice!(Kind {
     0 => Entries,
     1 => Votes,

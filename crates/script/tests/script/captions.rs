@@ -152,3 +152,11 @@ fn messages_that_a_text_names_are_on_their_way() {
     });
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
+
+#[test]
+fn the_script_of_each_lesson_comes_back_from_its_code() {
+    for entry in recraft_script::library::Entry::all() {
+        let script = &entry.lesson().script;
+        assert_eq!(recraft_sim::code::read_own(&recraft_sim::code::write(script)).as_ref(), Ok(script));
+    }
+}

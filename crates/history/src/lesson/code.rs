@@ -1,0 +1,146 @@
+//! The code of a script. A browser tab stores the script of a written scenario, so what earlier versions wrote stays
+//! readable: a number keeps its meaning, and what is new gets a new number.
+
+use recraft_sim::code::{Code, Reader, Unreadable, write_number};
+use recraft_sim::{code_of_choice, code_of_record};
+
+use super::{Beat, Kind, Layout, Link, Marks, Says, Script, Shown};
+
+/// In the place of a layout: the script shows only what it names. Its layout and the kinds that it keeps follow.
+const ONLY_NAMED: u64 = 3;
+
+impl Code for Script {
+    fn write(&self, out: &mut Vec<u8>) {
+        let Self { run, beats, end, layout, marks } = self;
+        run.write(out);
+        beats.write(out);
+        end.write(out);
+        match marks {
+            Marks::All => layout.write(out),
+            Marks::Named(kept) => {
+                write_number(ONLY_NAMED, out);
+                layout.write(out);
+                kept.write(out);
+            }
+        }
+    }
+
+    fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        let (run, beats, end) = (Code::read(from)?, Code::read(from)?, Code::read(from)?);
+        let (layout, marks) = match from.number()? {
+            ONLY_NAMED => (Code::read(from)?, Marks::Named(Code::read(from)?)),
+            number => (Layout::numbered(number)?, Marks::All),
+        };
+        Ok(Self { run, beats, end, layout, marks })
+    }
+}
+
+impl Layout {
+    const fn numbered(number: u64) -> Result<Self, Unreadable> {
+        match number {
+            0 => Ok(Self::Ring),
+            1 => Ok(Self::Logs),
+            2 => Ok(Self::Chances),
+            other => Err(Unreadable::Kind(other)),
+        }
+    }
+}
+
+impl Code for Layout {
+    fn write(&self, out: &mut Vec<u8>) {
+        let number = match self {
+            Self::Ring => 0,
+            Self::Logs => 1,
+            Self::Chances => 2,
+        };
+        write_number(number, out);
+    }
+
+    fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        Self::numbered(from.number()?)
+    }
+}
+
+impl Code for Says {
+    fn write(&self, out: &mut Vec<u8>) {
+        match self {
+            Self::Answer { text, because, whys } => {
+                write_number(2, out);
+                text.write(out);
+                because.write(out);
+                whys.write(out);
+            }
+            Self::Caption { text, phrases, shows, see } => {
+                write_number(3, out);
+                text.write(out);
+                shows.write(out);
+                see.write(out);
+                phrases.write(out);
+            }
+            Self::Question { text, choices, you, shows } => {
+                write_number(4, out);
+                text.write(out);
+                choices.write(out);
+                you.write(out);
+                shows.write(out);
+            }
+        }
+    }
+
+    fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        // 0 and 1 are the forms without their last field.
+        Ok(match from.number()? {
+            number @ (0 | 3) => Self::Caption {
+                text: Code::read(from)?,
+                shows: Code::read(from)?,
+                see: Code::read(from)?,
+                phrases: if number == 0 { Vec::new() } else { Code::read(from)? },
+            },
+            number @ (1 | 4) => Self::Question {
+                text: Code::read(from)?,
+                choices: Code::read(from)?,
+                you: Code::read(from)?,
+                shows: if number == 1 { Vec::new() } else { Code::read(from)? },
+            },
+            2 => {
+                Self::Answer { text: Code::read(from)?, because: Code::read(from)?, whys: Code::read(from)? }
+            }
+            other => return Err(Unreadable::Kind(other)),
+        })
+    }
+}
+
+impl Code for Shown {
+    fn write(&self, out: &mut Vec<u8>) {
+        let mut numbered = |number: u64, write: &dyn Fn(&mut Vec<u8>)| {
+            write_number(number, out);
+            write(out);
+        };
+        match self {
+            Self::Node(node) => numbered(0, &|out| node.write(out)),
+            Self::Cluster(cluster) => numbered(1, &|out| cluster.write(out)),
+            Self::Client(client) => numbered(2, &|out| client.write(out)),
+            Self::Layout(layout) => numbered(4, &|out| layout.write(out)),
+            Self::Sign(sign) => numbered(5, &|out| sign.write(out)),
+            Self::Index(index) => numbered(6, &|out| index.write(out)),
+            Self::Kind(kind) => numbered(7, &|out| kind.write(out)),
+        }
+    }
+
+    fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        Ok(match from.number()? {
+            0 => Self::Node(Code::read(from)?),
+            1 => Self::Cluster(Code::read(from)?),
+            2 => Self::Client(Code::read(from)?),
+            3 => Self::Kind(Kind::Terms),
+            4 => Self::Layout(Code::read(from)?),
+            5 => Self::Sign(Code::read(from)?),
+            6 => Self::Index(Code::read(from)?),
+            7 => Self::Kind(Code::read(from)?),
+            other => return Err(Unreadable::Kind(other)),
+        })
+    }
+}
+
+code_of_record!(Beat { at, says });
+code_of_choice!(Link { 0 => Lesson(name), 1 => Scenario(name), 2 => View(name), 3 => SideRoad { name, button } });
