@@ -85,8 +85,8 @@ fn badge(subject: &Subject, view: &View, node: &Node, shows_term: bool) -> Badge
             Badge { full: text.to_owned(), brief: String::new() }
         }
         Role::Down | Role::Spare => Badge::default(),
-        Role::Learner => Badge { full: t!("learner").to_owned(), ..term(subject, view, node) },
-        _ if shows_term => term(subject, view, node),
+        Role::Learner => Badge { full: t!("learner").to_owned(), ..term(subject, node) },
+        _ if shows_term => term(subject, node),
         _ => Badge::default(),
     }
 }
@@ -102,20 +102,15 @@ fn value_in_words(view: &View, node: &Node) -> String {
     }
 }
 
-fn term(subject: &Subject, view: &View, node: &Node) -> Badge {
+fn term(subject: &Subject, node: &Node) -> Badge {
     let Some(term) = node.term else { return Badge { full: t!("term ?").to_owned(), brief: String::new() } };
     let epoch = node.epoch;
-    // Plain Raft has no epochs.
-    if view.terms && subject.is_titled {
-        let brief = time_in_brief(EpochTerm::new(epoch, term as u32));
-        return Badge { full: t!("epoch {epoch}, term {term}", epoch, term), brief };
-    }
     // The title of a cluster tells its epoch. If it cannot, the node does.
     let is_epoch_told = node.cluster.is_some_and(|cluster| subject.epoch(cluster).is_some());
     if epoch > 0 && !is_epoch_told {
         return Badge {
             full: t!("epoch {epoch}, term {term}", epoch, term),
-            brief: format!("E{epoch} T{term}"),
+            brief: time_in_brief(EpochTerm::new(epoch, term as u32)),
         };
     }
     Badge { full: t!("term {term}", term), brief: t!("T{term}", term) }

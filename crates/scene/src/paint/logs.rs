@@ -156,9 +156,9 @@ fn faces(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
         let large = (0.62 * strip.h).max(LEAST_LETTERS.min(strip.h));
         match (&cell.face, cell.term) {
             (None, _) => {}
+            (Some(CellFace::Letter(letter)), _) => write(&letter.to_string(), large),
             (_, Some(term)) if has_only_terms => write(&term.to_string(), large),
             (Some(CellFace::Term(term)), _) => write(&term.to_string(), large),
-            (Some(CellFace::Letter(letter)), _) => write(&letter.to_string(), large),
             (Some(CellFace::Dot), _) => dots.push((ink_on(cell), Rect::square(middle, 0.09 * strip.h))),
             (Some(CellFace::Value(_)), _) if cell.config => {
                 brush.begin();

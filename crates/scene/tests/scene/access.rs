@@ -180,7 +180,7 @@ fn on_request_all_nodes_and_cells_show_their_terms() {
         }
         for mark in scene.nodes() {
             let term = world.server(mark.id).unwrap().node_or_disk().at().term;
-            let forms = [format!("epoch 1, term {term}"), format!("E1 T{term}")];
+            let forms = [format!("term {term}"), format!("T{term}")];
             assert!(
                 node(&scene, mark.id).texts.iter().any(|(text, ..)| forms.contains(text)),
                 "{} {size:?}",
