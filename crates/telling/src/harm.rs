@@ -53,20 +53,28 @@ impl Facts<'_> {
     pub fn harmed_entries(&self) -> Vec<HarmedEntry> {
         let named: Vec<(ClusterId, Index)> = self.checks.violations().filter_map(place_of).collect();
         let deletions = self.checks.deletions().iter();
+        // A deleted entry that the node has got again is not harmed. The last ones are the most likely to be lost.
         let beside = deletions
             .filter(|deletion| named.iter().any(|&(cluster, index)| deletion.includes(cluster, index)))
-            .flat_map(|deletion| (deletion.first..=deletion.last).map(|index| (deletion.cluster, index)));
-        let mut places = Vec::new();
+            .flat_map(|deletion| {
+                (deletion.first..=deletion.last)
+                    .rev()
+                    .take(ENTRIES_MAX)
+                    .map(|index| (deletion.cluster, index))
+            });
+        let mut harmed: Vec<HarmedEntry> = Vec::new();
+        let mut seen = Vec::new();
         for place in named.iter().copied().chain(beside) {
-            if places.len() == ENTRIES_MAX {
+            if harmed.len() == ENTRIES_MAX {
                 break;
             }
-            if !places.contains(&place) {
-                places.push(place);
+            if seen.contains(&place) {
+                continue;
             }
+            seen.push(place);
+            let found = self.harmed_entry(place.0, place.1);
+            harmed.extend(found.filter(|entry| named.contains(&place) || !entry.lost_by.is_empty()));
         }
-        let mut harmed: Vec<HarmedEntry> =
-            places.into_iter().filter_map(|(cluster, index)| self.harmed_entry(cluster, index)).collect();
         harmed.sort_by_key(|harmed| harmed.entry.payload == Payload::Noop);
         harmed
     }

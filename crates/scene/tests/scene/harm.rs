@@ -205,3 +205,18 @@ fn screen_readers_hear_the_harm() {
     assert!(lines[2].starts_with("n2: has lost the committed entry 2 (x = 1); "), "{lines:?}");
     assert!(lines[3].starts_with("n3: last index 2"), "{lines:?}");
 }
+
+#[test]
+fn entries_that_a_node_has_got_again_are_not_harmed() {
+    let writes = "k1 puts x = 1\nuntil k1 is answered\n".repeat(9);
+    let world = played(&format!(
+        "seed 3\nnodes 3\nuntil c1 has a leader\n{writes}until everything is settled
+        cut off n3
+        k1 puts apple = red\nuntil k1 is answered
+        k1 puts plum = blue\nuntil k1 is answered
+        crash n1\nn2 loses its disk\nrestart n2\nreconnect n3\nn3 times out\nafter 1s"
+    ));
+    let scene = still(&world, &board((1400.0, 400.0)));
+    assert_eq!((lost(&scene, 11), lost(&scene, 12)), (vec![2], vec![2]));
+    assert!((1..=10).all(|index| copies(&scene, index).is_empty()));
+}
