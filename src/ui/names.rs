@@ -4,6 +4,7 @@
 //! stop for Tab. The arrow keys lead to the others.
 
 use recraft_history::lesson::{Kind, Phrase, Shown, pieces, read_links};
+use recraft_protocol::config::Stage;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_scene::palette::{Theme, Tone};
@@ -81,7 +82,12 @@ impl Names<'_> {
     }
 
     pub fn paragraph_with(self, text: &str, phrases: &[Phrase]) -> Element {
-        let pieces = pieces(text, phrases);
+        let mut pieces = pieces(text, phrases);
+        if !has_letters(self.session) {
+            for piece in pieces.iter_mut().filter(|piece| matches!(piece.names, Some(Shown::Sign(_)))) {
+                piece.names = None;
+            }
+        }
         let first = pieces.iter().position(|piece| piece.names.is_some());
         let parts = pieces.iter().enumerate().map(|(place, piece)| match piece.names {
             Some(shown) => self.name(piece.text, shown, Some(place) == first).into(),
@@ -131,6 +137,14 @@ fn go_to_other_name(event: KeyboardEvent) {
     // Elsewhere, these keys move through time.
     event.prevent_default();
     focus_sibling(&event, onward);
+}
+
+/// Whether an entry can have a letter. In a single cluster that does not split, “N” is only a word.
+fn has_letters(session: &Session) -> bool {
+    let world = session.world();
+    let splits =
+        |node: &Node| matches!(node.configuration().stage, Stage::SplitEntering(_) | Stage::SplitLeaving(_));
+    world.lineage().iter().count() > 1 || world.servers().any(|server| splits(server.node_or_disk()))
 }
 
 /// How these words look, which name this thing.

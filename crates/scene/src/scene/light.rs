@@ -5,10 +5,13 @@ use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_sim::flight::{Endpoint, FlightId};
 
 use crate::face::CellFace;
-use crate::subject::Subject;
+use crate::subject::{Log, Subject};
 use crate::view::{Target, View};
 
 use super::{Cell, LinkKind, Mark, Scene, Voice};
+
+/// A letter is looked for among so many entries at the end of each log.
+const SEARCHED: u64 = 16;
 
 /// The things on the stage that keep their full colour. By default, these are all.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -39,7 +42,7 @@ impl Light {
         light.chooses_nodes = !light.nodes.is_empty();
         let clients = subject.clients.iter().map(|client| client.id);
         light.clients = clients.clone().filter(|id| cue.names(Shown::Client(*id))).collect();
-        light.dims = light.chooses_nodes || !light.clients.is_empty() || names_entries(cue);
+        light.dims = light.chooses_nodes || !light.clients.is_empty() || has_named_entry(subject);
         if light.clients.is_empty() && cue.names(Shown::Kind(Kind::Clients)) {
             light.clients = clients.collect();
         }
@@ -123,6 +126,20 @@ impl Light {
     pub fn cluster_steps_back(&self, cluster: ClusterId) -> bool {
         self.dims && !self.clusters.contains(&cluster)
     }
+}
+
+/// Whether some log has an entry that the caption names. “N” can also be a number of nodes.
+fn has_named_entry(subject: &Subject) -> bool {
+    let has = |log: &Log, shown: &Shown| match *shown {
+        Shown::Index(index) => (log.entry)(index).is_some(),
+        Shown::Sign(sign) => {
+            let mut latest = (log.last.saturating_sub(SEARCHED)..=log.last).filter_map(&log.entry);
+            latest.any(|entry| entry.face == Some(CellFace::Letter(sign.letter())))
+        }
+        _ => false,
+    };
+    let mut logs = subject.nodes.iter().filter_map(|node| node.log.as_ref());
+    logs.any(|log| subject.cue.named.iter().any(|shown| has(log, shown)))
 }
 
 fn names_entries(cue: &Cue) -> bool {

@@ -63,7 +63,13 @@ fn names_links_and_showing_light_their_things() {
 
 #[test]
 fn nothing_steps_back_without_a_name_on_the_stage_or_in_a_question() {
-    for lines in ["say \"Look.\"", "say \"c9 comes later.\"", "ask \"Does n2 lead?\""] {
+    for lines in [
+        "say \"Look.\"",
+        "say \"c9 comes later.\"",
+        "say \"N nodes\"",
+        "say \"No.\" showing entry 99",
+        "ask \"Does n2 lead?\"",
+    ] {
         assert!(!picture(CALM, lines).light.dims(), "{lines}");
     }
 }
