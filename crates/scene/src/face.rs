@@ -151,9 +151,10 @@ pub(crate) fn shortened(value: &str, size: f32, room: f32) -> String {
     if fits(&tight) {
         return tight;
     }
-    // A number alone would look like a term, so then the key stays.
+    // A number alone would look like a term, so its sign stays. The key is the last choice, because all its writes look equal.
     let part = match tight.split_once(['=', '+']) {
         Some((_, own)) if own.starts_with(char::is_alphabetic) => own,
+        Some((key, _)) if fits(&tight[key.len()..]) => &tight[key.len()..],
         Some((key, _)) if fits(key) => key,
         _ => &tight,
     };

@@ -154,6 +154,16 @@ impl<'a> Count<'a> {
         let size = limited(self.places.word_size, LEAST_LETTERS, TEXT_MAX);
         let anchor = anchor(self.places, election);
         let mut choices = Vec::new();
+        if election.tallies.len() > 1 && !self.places.crowded {
+            // Without ballots, only the names tell which group a sentence is about.
+            let mut whole = self.mark(election, Length::Full, true, size);
+            for (tray, tally) in whole.trays.iter_mut().zip(self.tallies(election)) {
+                let names: Vec<String> = tally.of.iter().map(|voter| self.name(voter)).collect();
+                tray.sentence = format!("{} ({})", tray.sentence, names.join(", "));
+            }
+            let whole = in_a_row(whole);
+            choices.extend(along_edges(stage, whole.bounds()).map(|at| moved(whole.clone(), at)));
+        }
         for length in [Length::Full, Length::Brief] {
             // On the board, and in a crowd, a label would be as near to other nodes.
             if self.places.grid.is_none() && !self.places.crowded {

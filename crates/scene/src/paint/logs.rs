@@ -166,8 +166,9 @@ fn faces(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
                 brush.fill(ink_on(cell), 1.0);
             }
             (Some(CellFace::Value(value)), _) => {
+                // The text may shrink a little: that is better than to lose the value.
                 let size = LEAST_LETTERS.min(strip.h);
-                write(&shortened(value, size, (cell.w - 2.0) / BOLD), size);
+                write(&shortened(value, 0.85 * size, cell.w - 3.0), size);
             }
             (Some(CellFace::Fruit(fruit)), _) => {
                 let place = Place::new(middle, 0.76 * strip.h, 0.9 * cell.w);
