@@ -82,7 +82,7 @@ impl Doing {
             Self::WaitsFor(cluster) => {
                 vec![t!("has promised, waits for {cluster}", cluster), t!("has promised").to_owned()]
             }
-            Self::VotesNo => all(&[t!("votes no")]),
+            Self::VotesNo => all(&[t!("has voted no")]),
             Self::Collects => all(&[t!("collects its data")]),
             Self::Ends => all(&[t!("is ending")]),
             Self::HasEnded => all(&[t!("has ended")]),

@@ -282,7 +282,7 @@ fn a_vote_against_a_merge_is_shown_briefly() {
     let remove = NodeSet::from_iter([others[0]]);
     stage.command(Command::ChangeMembers { cluster: ClusterId(3), add: NodeSet::new(), remove });
     stage.command(Command::Merge { coordinator: ClusterId(2), others: vec![ClusterId(3)], members: None });
-    let says_no = |picture: &Scene| states(picture)[1] == "votes no";
+    let says_no = |picture: &Scene| states(picture)[1] == "has voted no";
     assert!(!says_no(&stage.picture()));
     stage.until(|world| world.events().any(|event| sentence(event).text.contains(" votes no on ")));
     assert!(says_no(&stage.picture()));

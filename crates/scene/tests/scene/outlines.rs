@@ -102,7 +102,7 @@ fn no_status_is_ahead_of_its_cluster() {
                 "answers clients" | "answers" | "plans a split" => has_leader,
                 "has no leader" | "no leader" | "collects its data" => !has_leader,
                 "is ending" | "has ended" => world.lineage().has_ended(title.cluster),
-                "clients wait" | "votes no" => continue,
+                "clients wait" | "has voted no" => continue,
                 _ => false,
             };
             found.push((!is_true).then(|| format!("{} {}", title.cluster, status.text)));
