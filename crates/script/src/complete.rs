@@ -119,7 +119,7 @@ mod tests {
     use crate::grammar::nodes::VERBS;
 
     /// Earlier versions allowed these names, so they stay allowed.
-    const MAY_BE_NAMES: &[&str] = &["terms", "then", "see", "in", "for", "any", "every", "ring", "chances"];
+    const MAY_BE_NAMES: &[&str] = &["then", "see", "in", "for", "any", "every", "ring", "chances", "entry"];
 
     const HEAD: &str = "recraft scenario 1\nnodes 3\nuntil c1 has a leader\nlet boss be the leader of c1\n";
 
@@ -176,7 +176,9 @@ mod tests {
                 words(line).iter().filter(|word| word.chars().all(char::is_alphabetic) && *word != "boss")
             {
                 let named = parse(&format!("{HEAD}let {word} be n1"));
-                assert!(named.is_err() || MAY_BE_NAMES.contains(&word.as_str()), "{line}{word}");
+                // Older scenarios can have given the word for a kind of marks to a node. Then it means the node.
+                let is_kind = recraft_history::lesson::Kind::WORDS.iter().any(|(kind, _)| kind == word);
+                assert!(named.is_err() || is_kind || MAY_BE_NAMES.contains(&word.as_str()), "{line}{word}");
             }
         }
     }

@@ -495,19 +495,15 @@ fn the_link_for_students_says_that_each_gets_another_game() {
 
 #[test]
 fn a_picture_of_an_open_question_hides_what_the_stage_hides() {
-    let view = View {
-        captions: false,
-        board: Some(recraft_scene::view::BoardView::default()),
-        ..View::sized(900.0, 500.0)
-    };
-    let marks_differences = |scene: &Scene| scene.rows().any(|row| row.cells.iter().any(|cell| cell.differs));
-    let mut lab = Lab::of_course(LESSON, Edition::LATEST, 0);
+    let view = View { captions: false, ..View::sized(900.0, 500.0) };
+    let tells_a_status = |scene: &Scene| scene.titles().any(|title| title.status.is_some());
+    let mut lab = Lab::of_course("17-merging-clusters", Edition::LATEST, 0);
     let mut hidden = 0;
     for question in lab.questions() {
         lab.go_to(question);
         let cue = lab.session.lesson().expect("a lesson").cue();
         let mut on_stage = recraft_scene::compose::still_at(lab.session.world(), &view, cue);
-        hidden += usize::from(marks_differences(&on_stage));
+        hidden += usize::from(tells_a_status(&on_stage));
         on_stage.hush();
         assert_eq!(svg(&picture(lab.stage(), &view)), svg(&on_stage));
     }

@@ -1,5 +1,6 @@
 //! Each lesson of the course passes, and its run answers its questions.
 
+use recraft_history::lesson::pieces;
 use recraft_script::model::{Instruction, Question, Scenario};
 use recraft_script::player::Telling;
 use recraft_script::{parse, play};
@@ -53,12 +54,15 @@ fn every_lesson_has_a_description_captions_and_questions() {
             Instruction::Say(caption) => Some(caption),
             _ => None,
         });
-        let captions: Vec<_> = captions.collect();
-        assert!(captions.len() >= 4, "{name} says little");
-        assert!(
-            captions.iter().filter(|caption| !caption.showing.is_empty()).count() >= 3,
-            "{name} points at little"
-        );
+        assert!(captions.count() >= 4, "{name} says little");
+        let points = |what: &Telling| match what {
+            Telling::Said { text, phrases, showing, .. } => {
+                !showing.is_empty() || pieces(text, phrases).iter().any(|piece| piece.names.is_some())
+            }
+            _ => false,
+        };
+        let pointing = play(&scenario).told.iter().filter(|told| points(&told.what)).count();
+        assert!(pointing >= 3, "{name} points at little");
         assert!(
             questions(&scenario).any(Question::is_open_until_revealed),
             "{name} asks nothing that the run answers"

@@ -73,7 +73,8 @@ fn badge(subject: &Subject, view: &View, node: &Node, shows_term: bool) -> Badge
         if node.has_lease {
             return Badge { full: t!("has a lease").to_owned(), brief: t!("lease").to_owned() };
         }
-        if !node.things.is_empty() && !(shows_term && stands_out(subject, node)) {
+        let has_term_beside_data = shows_term && !node.things.is_empty() && stands_out(subject, node);
+        if !node.things.is_empty() && !has_term_beside_data {
             return Badge { full: value_in_words(view, node), brief: String::new() };
         }
     }

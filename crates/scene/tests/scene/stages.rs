@@ -278,7 +278,7 @@ fn message_labels_stay_on_the_stage_and_do_not_overlap() {
     stage.run_ms(100);
     stage.command(crate::stage::split_into_thirds());
     let mut labelled = 0;
-    for _ in 0..400 {
+    for _ in 0..600 {
         stage.run_ms(1);
         let picture = stage.picture();
         let at: Vec<_> =

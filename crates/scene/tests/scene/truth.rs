@@ -7,6 +7,7 @@ use recraft_scene::face::CellFace;
 use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::scene::{Face, Look, Mark, Scene, Strip};
 use recraft_scene::thing::Presence;
+use recraft_scene::view::View;
 use recraft_sim::server::Server;
 
 use crate::stage::played;
@@ -48,7 +49,10 @@ fn running(step: &Step) -> impl Iterator<Item = &Node> {
 
 #[test]
 fn a_node_shows_or_counts_each_value_that_a_client_has_written() {
-    each_picture(2_000, |step, scene, found| {
+    // On the board, the rows have the data.
+    let in_rings =
+        all().map(|step| Step { cue: Cue::default(), view: View { board: None, ..step.view }, ..step });
+    each_picture_of(in_rings, 2_000, |step, scene, found| {
         for node in running(step).filter(|node| node.cluster().is_some() && node.exchange().is_none()) {
             let has = step
                 .world
@@ -199,7 +203,7 @@ fn a_practice_question_shows_the_logs_whole() {
 }
 
 fn picture(text: &str) -> Scene {
-    recraft_scene::compose::still(&played(text), &recraft_scene::view::View::sized(1100.0, 700.0))
+    recraft_scene::compose::still(&played(text), &View::sized(1100.0, 700.0))
 }
 
 #[test]
