@@ -209,7 +209,7 @@ impl Seating {
             self.longest_vote.filter(|_| area.w >= WITH_VOTES || self.has_you || self.chooses_marks);
         let mut column = |title: &str, characters: usize| {
             // On a narrow stage, the headings reach over the nodes.
-            let title = if is_narrow { 0.0 } else { width(title, letters) + 0.3 * letters };
+            let title = if is_narrow { 0.0 } else { width(title, letters) + 0.9 * letters };
             let wide = (0.55 * letters * characters as f32 + 0.2 * letters).max(title);
             x += wide;
             x - wide / 2.0

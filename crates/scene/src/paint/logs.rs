@@ -16,6 +16,8 @@ const LEAST_CELL: f32 = 9.0;
 /// From these heights on, a cell has room for a large term beside its face, and for a small one.
 const LEAST_WITH_LARGE_TERM: f32 = 16.0;
 const LEAST_WITH_SMALL_TERM: f32 = 27.0;
+/// On a lower cell, the plate of a large term would cover the face. There the term stands below the cell.
+const LEAST_WITH_PLATE: f32 = 23.0;
 /// Lower cells have no round corners if they are filled. You would hardly see them, and a stage with small cells has many.
 const LEAST_ROUND: f32 = 16.0;
 /// The radius of a cell's corners, relative to its height.
@@ -147,7 +149,8 @@ fn faces(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
     let has_only_terms = strip.terms == CellTerms::Large && strip.h < LEAST_WITH_LARGE_TERM;
     let mut dots: Vec<(Ink, Rect)> = Vec::new();
     for cell in cells.iter().filter(|cell| is_whole(strip, cell)) {
-        let aside = if has_corner_term(strip, cell) { 0.1 * strip.h } else { 0.0 };
+        let aside =
+            if has_corner_term(strip, cell) && strip.h >= LEAST_WITH_PLATE { 0.1 * strip.h } else { 0.0 };
         let middle = pt(cell.x + cell.w / 2.0, strip.y + strip.h / 2.0 - aside);
         let mut write = |text: &str, wished: f32| {
             let size = wished.min((cell.w - 2.0) / width(text, 1.0));
@@ -200,6 +203,11 @@ fn corner_term(strip: &Strip, cell: &Cell, brush: &mut dyn Brush) {
         return;
     }
     let size = LEAST_LETTERS.min((cell.w - 4.0) / (BOLD * width(&text, 1.0)));
+    if strip.h < LEAST_WITH_PLATE {
+        let at = pt(cell.x + cell.w / 2.0, corner.y + 0.55 * size);
+        brush.text(&text, at, Face::middle(Ink::Text, size).bold());
+        return;
+    }
     let (w, h) = ((BOLD * width(&text, size) + 4.0).max(size), size + 1.0);
     let plate = Rect::new(corner.x - w, corner.y - 0.4 * h, w, h);
     brush.plate(plate, 4.0, Ink::OnSolid, 1.0);
