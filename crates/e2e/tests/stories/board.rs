@@ -105,7 +105,7 @@ fn the_worksheet_and_the_code_of_a_level_lead_to_the_same_game() {
             Ok(link.split_once('?').map_or_else(String::new, |(_, query)| query.to_owned()))
         };
         page.open("lesson=level-2-whose-log&seed=7&step=2&present=1")?;
-        let question = page.find("#you[data-shows=turn] .caption-text")?.text()?;
+        let question = page.find("#you[data-shows=turn] .caption-text.question")?.text()?;
         page.press("q")?;
         let code = link_of("#moment-code")?;
         page.press("q")?;
@@ -116,7 +116,7 @@ fn the_worksheet_and_the_code_of_a_level_lead_to_the_same_game() {
         let solution = link_of("#worksheet")?;
 
         page.open(&code)?;
-        assert_eq!(page.find("#you[data-shows=turn] .caption-text")?.text()?, question);
+        assert_eq!(page.find("#you[data-shows=turn] .caption-text.question")?.text()?, question);
         page.open(&solution)?;
         page.wait_for_text("Answer: Vote for it")
     });
