@@ -6,7 +6,7 @@ use crate::geometry::{Point, Rect, pt};
 use crate::layout::LEAST_LETTERS;
 use crate::text::{clip, width};
 
-use super::{Align, Bridge, FlightMark, Keys, Mark, NodeMark, Pips, Status, Title, Words};
+use super::{Align, Bridge, CellTerms, FlightMark, Keys, Mark, NodeMark, Pips, Status, Title, Words};
 
 impl Mark {
     /// The parts of the mark that no label may cover. The disc of a node is round, so it is not among them.
@@ -42,7 +42,9 @@ impl Mark {
             }
             Self::Strip(strip) => {
                 let (first, last) = (strip.cells.first()?, strip.cells.last()?);
-                Some(Rect::new(first.x, strip.y, last.x + last.w - first.x, 1.2 * strip.h))
+                // Large terms stand out below their cells.
+                let below = if strip.terms == CellTerms::Large { 1.1 * LEAST_LETTERS } else { 0.2 * strip.h };
+                Some(Rect::new(first.x, strip.y, last.x + last.w - first.x, strip.h + below))
             }
             _ => None,
         }

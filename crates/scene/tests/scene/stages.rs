@@ -278,7 +278,11 @@ fn message_labels_stay_on_the_stage_and_do_not_overlap() {
     stage.run_ms(100);
     stage.command(crate::stage::split_into_thirds());
     let mut labelled = 0;
-    for _ in 0..600 {
+    for ms in 0..600 {
+        if ms == 400 {
+            // An election after the split.
+            stage.command(Command::Timeout { node: NodeId(5) });
+        }
         stage.run_ms(1);
         let picture = stage.picture();
         let at: Vec<_> =
