@@ -44,7 +44,7 @@ impl Kind {
     ];
 }
 
-/// A set of kinds.
+/// A set of kinds, as bits, so that a cue is cheap to copy in each frame.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Kinds(u16);
 

@@ -1,6 +1,6 @@
 //! Where the rows of the board belong. This depends only on who stands where, so no election and no entry moves a node.
 
-use recraft_history::lesson::{Kind, Kinds};
+use recraft_history::lesson::Kind;
 use recraft_protocol::types::NodeId;
 use recraft_words::t;
 
@@ -118,7 +118,7 @@ impl Seating {
             has_keys: board.veils.is_empty() && named_below.into_iter().any(|kind| board.cue.uses(kind)),
             has_crowns: view.board.is_some_and(|board| board.crowning.is_some()),
             has_you: view.board.is_some_and(|board| board.you.is_some()),
-            chooses_marks: board.cue.used != Kinds::ALL,
+            chooses_marks: board.cue.is_sparing(),
             is_large: view.large,
         }
     }

@@ -120,7 +120,7 @@ fn strip(subject: &Subject, node: &Node, site: Site, view: &View, motion: &Motio
         (false, true) if !subject.is_under_load => CellTerms::Small,
         (false, _) => CellTerms::Hidden,
     };
-    let committed = cluster.committed.filter(|_| subject.cue.shows(Kind::Band));
+    let committed = if subject.cue.shows(Kind::Band) { cluster.committed } else { None };
     let mut strip = Strip {
         node: node.id,
         y: site.at.y + TOP * site.radius,

@@ -45,7 +45,7 @@ pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut
             more: if steps_back { 0 } else { node.more_things },
             at,
             radius,
-            face: face(node.role, node.term.filter(|_| shows_term), motion.crowned(node.id)),
+            face: face(node.role, if shows_term { node.term } else { None }, motion.crowned(node.id)),
             hue: subject.hue(node.cluster.unwrap_or(ClusterId(0))),
             idle: without_quorum.any(|side| side.contains(node.id)),
             ring: timer(subject, node),
@@ -65,7 +65,10 @@ fn timer(subject: &Subject, node: &Node) -> Option<f32> {
         return None;
     }
     let is_explained = subject.cue.names(Shown::Kind(Kind::Timers)) && node.role == Role::Follower;
-    node.timer.or(is_explained.then_some(1.0))
+    if node.timer.is_none() && is_explained {
+        return Some(1.0);
+    }
+    node.timer
 }
 
 fn badge(subject: &Subject, view: &View, node: &Node, shows_term: bool) -> Badge {

@@ -193,7 +193,10 @@ fn faces(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
 }
 
 fn corner_term(strip: &Strip, cell: &Cell, brush: &mut dyn Brush) {
-    let Some(term) = cell.term.filter(|_| has_corner_term(strip, cell)) else { return };
+    if !has_corner_term(strip, cell) {
+        return;
+    }
+    let Some(term) = cell.term else { return };
     let text = term.to_string();
     let corner = pt(cell.x + cell.w, strip.y + strip.h);
     if strip.terms == CellTerms::Small {

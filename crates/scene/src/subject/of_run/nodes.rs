@@ -95,7 +95,7 @@ fn entry<'a>(facts: &Facts<'a>, node: &NodeFacts<'a>, index: Index) -> Option<En
     let entry = facts.entry(node, index)?;
     let key =
         if let Payload::Command(command) = &entry.payload { Some(command.operation.key()) } else { None };
-    // Nobody can read the values of a load, and they would hide the few that the reader follows.
+    // The values of a load change too fast to read, and would hide the few that the reader follows.
     let is_load = key.is_some_and(|key| !facts.asked.contains(&key)) && facts.is_under_load();
     let is_own = |key: &Key| node.node.is_none_or(|node| node.machine().ranges.contains(key));
     Some(Entry {
