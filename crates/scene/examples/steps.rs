@@ -1,21 +1,33 @@
 //! Draws every step of lessons, stories and practice questions as the page does, to check them against their captions.
 //!
 //! `cargo run -p recraft-scene --example steps -- FOLDER [NAME…]` writes `NAME.STEP.wide.svg`, `NAME.STEP.phone.svg`, and the
-//! caption as `NAME.STEP.txt`.
+//! caption as `NAME.STEP.txt`. With `--spanish` or `--dark` among the names, the pictures are in Spanish or in the dark theme.
 
 use std::collections::BTreeSet;
 use std::error::Error;
 use std::fs;
 use std::path::Path;
 
+use recraft_scene::palette::Theme;
 use recraft_scene::svg::svg;
 
+#[path = "../tests/scene/spanish.rs"]
+mod spanish;
 #[path = "../tests/scene/steps.rs"]
 mod steps;
 
 fn main() -> Result<(), Box<dyn Error>> {
     let folder = std::env::args().nth(1).ok_or("say into which folder")?;
-    let names: Vec<String> = std::env::args().skip(2).collect();
+    let (options, names): (Vec<String>, Vec<String>) =
+        std::env::args().skip(2).partition(|it| it.starts_with("--"));
+    let mut theme = Theme::Light;
+    for option in options {
+        match option.as_str() {
+            "--spanish" => spanish::speak_spanish(),
+            "--dark" => theme = Theme::Dark,
+            _ => return Err(format!("{option} is not an option. Use --spanish or --dark").into()),
+        }
+    }
     let mut written = BTreeSet::new();
     for mut step in
         steps::all().filter(|step| names.is_empty() || names.iter().any(|name| step.name.contains(name)))
@@ -24,6 +36,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         if !written.insert(step.name.clone()) {
             step.name.insert_str(0, "second-");
         }
+        step.view.theme = theme;
         let file = |ending: &str| Path::new(&folder).join(format!("{}.{ending}", step.name));
         fs::write(file("txt"), &step.text)?;
         for (size, word) in steps::STAGES.into_iter().zip(["wide.svg", "phone.svg"]) {
