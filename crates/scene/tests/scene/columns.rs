@@ -53,12 +53,12 @@ const STAGES: [(&str, Lengths, Lengths, [Sizes; 4]); 6] = [
     ),
     ("820×1180", (820.0, 780.0), (166.0, 46.0), [(155.0, 70.0), (123.0, 70.0), (123.0, 68.0), (83.0, 69.0)]),
     // Two clusters are always above each other here, so there are two key lines.
-    ("390×844", (390.0, 332.0), (0.0, 0.0), [(70.0, 72.0), (51.0, 72.0), (60.0, 77.0), (0.0, 0.0)]),
+    ("390×844", (390.0, 332.0), (0.0, 0.0), [(70.0, 72.0), (51.0, 72.0), (60.0, 77.0), (36.0, 74.0)]),
     (
         "390×844 with few controls",
         (390.0, 497.0),
         (0.0, 0.0),
-        [(0.0, 0.0), (0.0, 0.0), (0.0, 0.0), (49.0, 72.0)],
+        [(87.0, 57.0), (51.0, 52.0), (66.0, 66.0), (49.0, 72.0)],
     ),
 ];
 
@@ -94,12 +94,14 @@ fn clusters_stand_below_their_keys_in_order() {
     for pair in keys.windows(2) {
         assert!((pair[0].frame.right() - pair[1].frame.x).abs() < 0.1, "no gap and no overlap");
     }
-    for keys in keys {
+    // Half of each gap between two outlines belongs to the piece above them.
+    let beyond = [(0.0, 11.0), (11.0, 11.0), (11.0, 0.0)];
+    for (keys, beyond) in keys.into_iter().zip(beyond) {
         let hull = picture.hulls().find(|hull| hull.cluster == keys.cluster).expect("its hull");
         let hull = Rect::around(&hull.outline);
         assert!(keys.frame.bottom() < hull.y, "{keys:?} {hull:?}");
         let (left, right) = (hull.x - keys.frame.x, keys.frame.right() - hull.right());
-        assert!((-0.1..=52.0).contains(&left) && (-0.1..=52.0).contains(&right), "{keys:?} {hull:?}");
+        assert_eq!((left.round(), right.round()), beyond, "{keys:?} {hull:?}");
     }
 }
 
