@@ -39,6 +39,11 @@ pub(crate) fn rounded(corners: &[Point], radius: f32) -> Vec<Point> {
     outline
 }
 
+/// The beginning and the end of each piece of a closed line.
+pub(crate) fn sides(border: &[Point]) -> impl Iterator<Item = (Point, Point)> {
+    border.iter().copied().zip(border.iter().copied().cycle().skip(1))
+}
+
 /// An outline that changes gradually.
 #[derive(Clone, Debug)]
 pub(crate) struct Morph {

@@ -13,6 +13,7 @@ use recraft_sim::setup::Setup;
 use recraft_sim::stage::StagedEntry;
 use recraft_telling::data::written;
 use recraft_telling::node_log::brief_content;
+use recraft_telling::words::reconfiguration::config_letter;
 
 use crate::geometry::{Point, Rect};
 use crate::layout::LEAST_LETTERS;
@@ -22,7 +23,7 @@ use crate::thing::{Presence, Thing};
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum CellFace {
-    /// A no-op entry.
+    /// A no-op entry, or the first entry of a merged cluster. Neither asks a node to do anything.
     Dot,
     /// A step of a split or a merge.
     Letter(char),
@@ -48,6 +49,7 @@ impl CellFace {
                 Some(fruit) => Self::Fruit(fruit),
                 None => Self::Value(brief_content(entry)),
             },
+            Payload::Config(_) if matches!(entry.config(), Some(ConfigEntry::Genesis(_))) => Self::Dot,
             Payload::Config(_) => Self::Value(brief_content(entry)),
         }
     }
@@ -86,7 +88,10 @@ impl CellFace {
             // One bold sign can be read in a smaller size than words.
             _ => (self.clone(), size),
         };
-        (size >= LEAST_SIGN && face.width(size) <= room).then_some(Inscription { face, at, size })
+        if size < LEAST_SIGN || face.width(size) > room {
+            return None;
+        }
+        Some(Inscription { face, at, size })
     }
 }
 
@@ -112,18 +117,11 @@ impl Inscription {
 
 fn fruit(operation: &Operation, requests: &Requests) -> Option<Thing> {
     let thing = Thing::new(requests, operation.key(), written(operation)?, Presence::Kept);
-    thing.fruit.is_some().then_some(thing)
+    if thing.fruit.is_some() { Some(thing) } else { None }
 }
 
-/// The letter for a step of a split or a merge. The legend explains them.
-pub(crate) const fn letter(entry: &ConfigEntry) -> Option<char> {
-    match entry {
-        ConfigEntry::SplitJoint(_) => Some('J'),
-        ConfigEntry::SplitNew(_) | ConfigEntry::MergeNew(_) => Some('N'),
-        ConfigEntry::MergePrepare(_) => Some('P'),
-        ConfigEntry::MergeAbort { .. } => Some('A'),
-        _ => None,
-    }
+pub(crate) fn letter(entry: &ConfigEntry) -> Option<char> {
+    config_letter(entry)?.chars().next()
 }
 
 /// Whether the run begins with logs that are rows of terms, as on a slide: no entry was given a value.
@@ -139,6 +137,11 @@ fn says_nothing(entry: &StagedEntry, index: usize) -> bool {
         Some(Operation::Put { value, .. }) => *value.as_str() == format!("{}.{index}", entry.term),
         Some(_) => false,
     }
+}
+
+/// The width in which [`shortened`] need not cut the written value itself.
+pub(crate) fn least_width(value: &str, size: f32) -> f32 {
+    width(value.split_once(" = ").map_or(value, |(_, own)| own), size)
 }
 
 /// The longest form of a value that has room: "door = open", "door=open", "open", "op…" or "o".

@@ -517,6 +517,8 @@ fn seen(places: &Places, camera: Camera, size: (f32, f32)) -> Places {
     for seat in &mut seen.seats {
         seat.at = camera.seen(seat.at, size);
     }
+    seen.clearance.aside *= camera.scale;
+    seen.clearance.below *= camera.scale;
     seen.ballots = places.ballots.map(|strip| seen_rect(strip, camera, size));
     seen.grid = places.grid.map(|grid| grid.seen(camera, size));
     let words = camera.scale.sqrt().sqrt();

@@ -72,7 +72,6 @@ impl Sampler {
             Sign::Bridge => self.bridge(),
             Sign::Severed => self.link(LinkKind::Severed),
             Sign::Hull => Mark::Hull(hull),
-            Sign::Sealed => Mark::Hull(Hull { sealed: true, ..hull }),
             Sign::Proposed => return vec![Mark::Hull(hull), self.seam()],
             Sign::Pips => self.pips(),
             Sign::Cut => return vec![Mark::Hull(hull), self.cut()],
@@ -200,7 +199,6 @@ impl Sampler {
             idle: Vec::new(),
             selected: false,
             hovered: false,
-            sealed: false,
         }
     }
 

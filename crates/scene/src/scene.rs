@@ -91,8 +91,6 @@ pub struct Hull {
     pub idle: Vec<Vec<Point>>,
     pub selected: bool,
     pub hovered: bool,
-    /// Whether its data does not change any more. Then it has a double line.
-    pub sealed: bool,
 }
 
 /// A soft edge around something that a caption names.
@@ -503,10 +501,10 @@ pub struct Bridge {
     pub size: f32,
 }
 
-/// A word below a cell, with a short line to it.
+/// A word below or beside a cell, with a short line to it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Pointer {
-    /// The middle of the cell's lower edge.
+    /// The middle of the cell's edge that faces the word.
     pub from: Point,
     pub words: Words,
 }

@@ -18,7 +18,7 @@ use crate::facts::{Facts, NodeFacts, Standing};
 use crate::words::lists::duration;
 
 /// A node shows at most this many keys.
-pub const KEYS_MAX: usize = 3;
+pub const KEYS_MAX: usize = 4;
 /// If a client waits longer than this, all clients say how long they waited, in microseconds.
 pub const LONG_US: u64 = 100_000;
 /// How many entries are searched for a value that the node has not carried out.

@@ -130,16 +130,16 @@ fn superseded(facts: &Facts, cluster: &ClusterFacts, members: &[&NodeFacts]) -> 
     }))
 }
 
-/// The epoch has ended, but some nodes have not crossed its boundary.
+/// The epoch has ended, but some nodes have not crossed its boundary. The status above this text says how far the end has come.
 fn left_behind(facts: &Facts, cluster: &ClusterFacts, members: &[&NodeFacts]) -> Waiting {
     let count = cluster.nodes.len();
     let destination = |node| std::iter::successors(Some(cluster.id), |&from| facts.heir(from, node)).last();
     let to: SmallSet<ClusterId> = cluster.nodes.iter().filter_map(destination).collect();
     if count > 3 {
         return Waiting::plain(t!(
-            "{cluster} has ended: {count} nodes still have to leave it",
-            cluster = cluster.id,
-            count
+            "{count} nodes still have to leave {cluster}",
+            count,
+            cluster = cluster.id
         ));
     }
     let how = if members.iter().all(|node| node.standing == Standing::Down) {
@@ -151,10 +151,10 @@ fn left_behind(facts: &Facts, cluster: &ClusterFacts, members: &[&NodeFacts]) ->
     };
     Waiting::plain(tn!(
         count,
-        "{cluster} has ended: {nodes} still has to move to {heirs}; {how}",
-        "{cluster} has ended: {nodes} still have to move to {heirs}; {how}",
-        cluster = cluster.id,
+        "{nodes} still has to move from {cluster} to {heirs}; {how}",
+        "{nodes} still have to move from {cluster} to {heirs}; {how}",
         nodes = all_of(cluster.nodes.iter()),
+        cluster = cluster.id,
         heirs = all_of(to.iter()),
         how
     ))

@@ -105,7 +105,6 @@ impl PlacedBoard<'_> {
             idle: Vec::new(),
             selected: self.view.selection == own,
             hovered: self.view.hover == own,
-            sealed: false,
         })
     }
 

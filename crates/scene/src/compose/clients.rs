@@ -60,11 +60,13 @@ pub(super) fn clients(subject: &Subject, view: &View, motion: &Motion, placer: &
         };
         let whole = mark.area().w.min(seat.room);
         let rooms = [seat.room].into_iter().chain(NARROWER.map(|share| share * whole));
-        let forms: Vec<ClientMark> =
-            rooms.map(|room| fitted(ClientMark { room, ..mark.clone() }, has_times)).collect();
+        let mut forms: Vec<Mark> =
+            rooms.map(|room| Mark::Client(fitted(ClientMark { room, ..mark.clone() }, has_times))).collect();
         // Messages fly to a client even if it has no room to speak. Harm is never silent.
-        let silent = (rank != Rank::Harm).then(|| ClientMark { says: Vec::new(), ..mark });
-        placer.offer(rank, forms.into_iter().chain(silent).map(Mark::Client));
+        if rank != Rank::Harm {
+            forms.push(Mark::Client(ClientMark { says: Vec::new(), ..mark }));
+        }
+        placer.offer(rank, forms);
     }
 }
 
@@ -74,8 +76,10 @@ fn rank(subject: &Subject, client: ClientId, voice: Voice) -> Option<Rank> {
         Some(Rank::Harm)
     } else if subject.cue.names(Shown::Client(client)) {
         Some(Rank::Named)
+    } else if subject.cue.shows(Kind::Clients) {
+        Some(Rank::Client)
     } else {
-        subject.cue.shows(Kind::Clients).then_some(Rank::Client)
+        None
     }
 }
 
@@ -103,8 +107,7 @@ pub(super) fn answers(subject: &Subject, motion: &Motion, scene: &mut Scene) {
         let bow = clear_bow(node, client, 0.0, &places.spots);
         Some(Mark::Trace(Trace::Answer(Bow::between(node, client, 1.1 * radius, 1.4 * places.voice(), bow))))
     };
-    let is_wrong = |client: &Client| client.speech.as_ref().is_some_and(|speech| speech.is_wrong);
-    let is_shown = |client: &&Client| subject.cue.shows(Kind::Clients) || is_wrong(client);
+    let is_shown = |client: &&Client| subject.cue.shows(Kind::Clients) || client.is_wronged();
     let mut clients: Vec<&Client> = subject.clients.iter().filter(is_shown).collect();
     // In this order, a new request does not change which line is on top.
     clients.sort_by_key(|client| client.id);

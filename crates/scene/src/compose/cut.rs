@@ -44,7 +44,7 @@ impl Division {
         let others = sides.iter().filter(|side| !is_alone(side)).enumerate();
         let sites: Vec<(NodeId, Site)> = others.flat_map(place).collect();
         let count = sites.iter().map(|(_, site)| site.side).max().unwrap_or(0) + 1;
-        let parting = (count > 1).then(|| parting(subject, motion, &sites, CLEAR * unit));
+        let parting = if count > 1 { Some(parting(subject, motion, &sites, CLEAR * unit)) } else { None };
         Some(Self { alone, parting, sites })
     }
 

@@ -23,6 +23,8 @@ const LANES: u32 = 5;
 
 /// In a lesson, a message on hold stays this share of its way from both ends, so that no node hides it.
 const HELD_FROM_END: f32 = 0.25;
+/// At a caption, any other message is just clear of the nodes. In halves of its size.
+const CLEAR_OF_END: f32 = 1.8;
 
 /// A reader can look at so many messages beside a caption.
 const TIDY_MAX: usize = 6;
@@ -220,8 +222,11 @@ impl Traffic<'_> {
         let is_held_by_lesson = message.is_held && subject.cue.is_sparing() && !self.is_looked_at(message);
         let share = if view.reduced_motion && fare == Fare::Flying {
             0.5
-        } else if message.is_held && subject.cue.is_sparing() {
+        } else if message.is_held && (view.tidy || subject.cue.is_sparing()) {
             true_share.clamp(HELD_FROM_END, 1.0 - HELD_FROM_END)
+        } else if view.tidy {
+            let clear = (CLEAR_OF_END * self.size / path.from.distance(path.to).max(1.0)).min(0.5);
+            limited(true_share, clear, 1.0 - clear)
         } else {
             true_share
         };
@@ -290,9 +295,10 @@ impl Traffic<'_> {
         if message.is_in_focus {
             return false;
         }
-        // A moving message gets its text when it is clear of the nodes. A message of a log has no speed: it
-        // may stay next to a node for many events, and would have no text for all of them.
-        let is_in_sight = message.way_us.is_none() || (0.1..0.92).contains(&share);
+        // A moving message gets its text when it is clear of the nodes, as all are at a caption. A message of a log has no
+        // speed: it may stay next to a node for many events, and would have no text for all of them.
+        let is_at_caption = self.view.tidy && !message.is_idle;
+        let is_in_sight = is_at_caption || message.way_us.is_none() || (0.1..0.92).contains(&share);
         let has_room = self.fare(message) == Fare::Flying && is_in_sight;
         // If clients speak, they and their data say what routine messages are about.
         let is_explained = self.subject.shows_data && is_routine(message.glyph);

@@ -1,13 +1,15 @@
 //! Draws the outlines of clusters, and the seams of clusters that will split.
 
+use crate::contour::sides;
 use crate::geometry::{Point, Rect, pt};
 use crate::layout::Home;
 use crate::motion::Motion;
 use crate::scene::{Hull, Mark, Scene, Seam};
-use crate::subject::Subject;
+use crate::subject::{Group, Subject};
 use crate::view::{Target, View};
 
 use super::cut::{Division, idle};
+use super::parting::Line;
 
 pub(super) fn hulls(
     subject: &Subject,
@@ -20,7 +22,6 @@ pub(super) fn hulls(
         if !scene.frame().overlaps(&Rect::around(&outline)) {
             continue;
         }
-        let cluster = subject.cluster(id);
         scene.marks.push(Mark::Hull(Hull {
             cluster: id,
             idle: idle(subject, id, &outline, division),
@@ -28,21 +29,30 @@ pub(super) fn hulls(
             hue: subject.hue(id),
             selected: view.selection == Some(Target::Cluster(id)),
             hovered: view.hover == Some(Target::Cluster(id)),
-            sealed: cluster.is_some_and(|cluster| cluster.is_sealed),
         }));
     }
     seams(subject, motion, scene);
 }
 
-/// The lines between the future subclusters of each cluster that splits.
+/// The lines between the future subclusters of each cluster that splits. A line stays as long as most nodes on both of its
+/// sides are in the old cluster.
 fn seams(subject: &Subject, motion: &Motion, scene: &mut Scene) {
     let places = motion.seen();
     // First the nodes sort themselves. Only then, the lines appear between them.
     for cluster in subject.clusters.iter().filter(|cluster| motion.is_shaped(cluster.id)) {
-        let groups = motion.groups().iter().zip(&places.homes);
-        let parts = groups.filter(|(group, _)| group.shell == cluster.id && group.cluster != cluster.id);
-        let homes: Vec<&Home> = parts.map(|(_, home)| home).collect();
-        let lines: Vec<(Point, Point)> = homes.windows(2).map(|pair| border(pair[0], pair[1])).collect();
+        let Some(outline) = places.outlines.iter().find(|outline| outline.cluster == cluster.id) else {
+            continue;
+        };
+        let is_part = |group: &Group| {
+            group.nodes.cluster != cluster.id
+                && (group.nodes.shell == cluster.id || group.resident == cluster.id)
+        };
+        let mut lines = Vec::new();
+        for (groups, homes) in subject.groups.windows(2).zip(places.homes.windows(2)) {
+            if groups.iter().all(is_part) {
+                lines.extend(across(border(&homes[0], &homes[1]), &outline.points));
+            }
+        }
         if !lines.is_empty() {
             scene.marks.push(Mark::Seam(Seam {
                 cluster: cluster.id,
@@ -53,8 +63,25 @@ fn seams(subject: &Subject, motion: &Motion, scene: &mut Scene) {
     }
 }
 
+/// The part of a level or upright line from its first to its last crossing with an outline.
+fn across((from, to): Line, outline: &[Point]) -> Option<Line> {
+    let offset = |at: Point| at.minus(from).dot(to.minus(from).left());
+    let mut crossings = Vec::new();
+    for (one, next) in sides(outline) {
+        let (here, there) = (offset(one), offset(next));
+        if (here < 0.0) != (there < 0.0) {
+            crossings.push(one.towards(next, here / (here - there)));
+        }
+    }
+    if crossings.is_empty() {
+        return None;
+    }
+    let [first, _, last, _] = Rect::around(&crossings).corners();
+    Some((first, last))
+}
+
 /// The line in the gap between a group and the next one, which is beside it or in the next row.
-fn border(one: &Home, next: &Home) -> (Point, Point) {
+fn border(one: &Home, next: &Home) -> Line {
     let both = one.frame.joined(&next.frame);
     if one.cell.y == next.cell.y {
         let x = f32::midpoint(one.frame.right(), next.frame.x);

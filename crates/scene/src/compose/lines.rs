@@ -5,11 +5,13 @@ use recraft_protocol::types::{ClusterId, NodeId};
 
 use crate::board::grid::WayEnd;
 use crate::geometry::Bow;
+use crate::hit::inside;
+use crate::layout::Outline;
 use crate::motion::Motion;
 use crate::scene::{Link, LinkKind, Mark, Scene};
 use crate::subject::Subject;
 
-use super::ways::clear_bow;
+use super::ways::{clear_bow, way_inside};
 
 pub(super) fn follows(subject: &Subject, motion: &Motion, scene: &mut Scene) {
     if !subject.cue.shows(Kind::Followers) {
@@ -35,7 +37,15 @@ fn link(motion: &Motion, scene: &mut Scene, ends: (NodeId, NodeId), kind: LinkKi
     let places = motion.seen();
     let path = match places.grid {
         Some(grid) => grid.way(WayEnd { at: from, gap: from_radius }, WayEnd { at: to, gap: to_radius }, 0),
-        None => Bow::between(from, to, from_radius, to_radius, clear_bow(from, to, 0.0, &places.spots)),
+        None => {
+            let bow = clear_bow(from, to, 0.0, &places.spots);
+            let even = Bow::between(from, to, from_radius, to_radius, bow);
+            let is_left =
+                |outline: &&Outline| inside(&outline.points, from) && !inside(&outline.points, even.at(0.5));
+            // A straight line costs no search.
+            let left = if bow == 0.0 { None } else { places.outlines.iter().find(is_left) };
+            left.and_then(|outline| way_inside(from, to, &places.spots, &outline.points)).unwrap_or(even)
+        }
     };
     scene.marks.push(Mark::Link(Link { ends, path, kind, hue }));
 }

@@ -5,9 +5,9 @@ use std::ops::Range;
 use recraft_history::lesson::Kind;
 use recraft_protocol::types::Index;
 
-use crate::face::CellFace;
+use crate::face::{CellFace, least_width};
 use crate::geometry::{Point, Rect};
-use crate::layout::LEAST_LETTERS;
+use crate::layout::{Clearance, LEAST_LETTERS};
 use crate::motion::{Motion, STRIP_CELLS};
 use crate::palette::{Ink, Tone};
 use crate::scene::{Cell, CellTerms, Look, Mark, Scene, Strip};
@@ -33,30 +33,51 @@ const FEWEST_CELLS: f32 = 4.0;
 const WHOLE_MAX: Index = 9;
 /// The greatest width of such a log, in radii.
 const WHOLE_WIDTH: f32 = 3.2;
+/// The greatest width of a log whose cells grow for their values, in radii.
+const VALUES_WIDTH: f32 = 4.0;
+/// The part of a pitch that a value cannot use, and the least distance between a cell and an outline. In pixels.
+const AROUND_VALUE: f32 = 4.0;
+const TO_OUTLINE: f32 = 3.0;
+/// The gap between two cells takes one pixel.
+const LEAST_PITCH: f32 = 2.0;
 
 pub(super) fn logs(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
     if motion.seen().crowded {
         return;
     }
     let places: Vec<(Point, f32)> = subject.nodes.iter().filter_map(|node| motion.at(node.id)).collect();
-    let mut room = room(&places);
-    if subject.clusters.iter().filter(|cluster| cluster.log_end.is_some()).count() != 1 {
-        room = room.min(room_in_hulls(&places, scene));
-        if !subject.cue.is_sparing() {
-            // Beside other clusters and all their marks, a log grows only until it can be read.
-            room = room.min(LEGIBLE_PITCH * (STRIP_CELLS + 1) as f32);
-        }
+    let mut room = room(&places).min(2.0 * motion.seen().clearance.aside);
+    // A reader who has asked for the terms needs cells that are large enough for them, even if they touch an outline.
+    let clearance = if view.terms { Clearance::default() } else { motion.seen().clearance };
+    let in_use = || subject.clusters.iter().filter(|cluster| cluster.log_end.is_some());
+    if in_use().count() != 1 && !subject.cue.is_sparing() {
+        // Beside other clusters and all their marks, a log grows only until it can be read.
+        room = room.min(LEGIBLE_PITCH * (STRIP_CELLS + 1) as f32);
     }
-    let in_use = subject.clusters.iter().filter(|cluster| cluster.log_end.is_some());
-    let longest = in_use.map(|cluster| motion.log_end(cluster.id)).fold(0.0, f32::max);
+    let longest = in_use().map(|cluster| motion.log_end(cluster.id)).fold(0.0, f32::max);
     let cells = longest.clamp(FEWEST_CELLS, STRIP_CELLS as f32);
+    let value_pitch = value_pitch(subject);
     for node in &subject.nodes {
         let Some((at, radius)) = motion.at(node.id) else { continue };
         if is_wanted(subject, view, node) && scene.frame().overlaps(&Rect::square(at, 2.5 * radius)) {
-            let strip = strip(subject, node, Site { at, radius, room, cells }, view, motion);
-            scene.marks.extend(strip.map(Mark::Strip));
+            let site = Site { at, radius, room, clearance, cells, value_pitch };
+            scene.marks.extend(strip(subject, node, site, view, motion).map(Mark::Strip));
         }
     }
+}
+
+/// The pitch at which no value at the end of the longest log is cut.
+fn value_pitch(subject: &Subject) -> f32 {
+    let longest = subject.nodes.iter().filter_map(|node| node.log.as_ref()).max_by_key(|log| log.last);
+    // Under load, the cells would change their width all the time.
+    let (Some(log), false) = (longest, subject.is_under_load) else { return 0.0 };
+    let mut pitch: f32 = 0.0;
+    for index in log.last.saturating_sub(STRIP_CELLS) + 1..=log.last {
+        if let Some(Entry { face: Some(CellFace::Value(value)), is_config: false, .. }) = (log.entry)(index) {
+            pitch = pitch.max(least_width(&value, LEAST_LETTERS) + AROUND_VALUE);
+        }
+    }
+    pitch
 }
 
 /// A selected node shows its log even before a caption has named the entries.
@@ -70,8 +91,11 @@ struct Site {
     at: Point,
     radius: f32,
     room: f32,
+    clearance: Clearance,
     /// The number of cells that share this room.
     cells: f32,
+    /// The pitch that the values in the cells need.
+    value_pitch: f32,
 }
 
 /// How wide a log can be, so that it touches neither another log nor another node. These are the places and
@@ -91,17 +115,6 @@ fn room(places: &[(Point, f32)]) -> f32 {
     let pairs =
         places.iter().enumerate().flat_map(|(nth, one)| places[..nth].iter().map(move |it| (one, it)));
     pairs.map(|(one, other)| between(one, other)).fold(f32::MAX, f32::min)
-}
-
-/// How wide a log can be without leaving its hull.
-fn room_in_hulls(places: &[(Point, f32)], scene: &Scene) -> f32 {
-    let mut room = f32::MAX;
-    for hull in scene.hulls().map(|hull| Rect::around(&hull.outline)) {
-        for (at, _) in places.iter().filter(|(at, _)| hull.contains(&Rect::square(*at, 0.0), 0.0)) {
-            room = room.min(2.0 * (at.x - hull.x).min(hull.right() - at.x));
-        }
-    }
-    room
 }
 
 /// The last cells of a node's log. Equal indexes are in the same column for all nodes of the cluster.
@@ -124,7 +137,7 @@ fn strip(subject: &Subject, node: &Node, site: Site, view: &View, motion: &Motio
     let mut strip = Strip {
         node: node.id,
         y: site.at.y + TOP * site.radius,
-        h: row.pitch - row.gap,
+        h: row.height,
         cells: Vec::new(),
         terms,
         band: committed.map(|last| (last, Ink::cluster(cluster.hue, 0, Tone::Solid))),
@@ -158,25 +171,35 @@ struct Row {
     /// The distance between the left edges of two cells, and the room between them.
     pitch: f32,
     gap: f32,
+    height: f32,
 }
 
 impl Row {
-    fn of(Site { at, radius, room, cells }: Site, end: f32, most: u64) -> Self {
+    fn of(Site { at, radius, room, clearance, cells, value_pitch }: Site, end: f32, most: u64) -> Self {
         // Some room stays free between two logs.
         let alone = (0.95 * room / cells).min(WIDEST_PITCH_ALONE * radius);
         let legible =
             if LEGIBLE_PITCH <= WIDEST_PITCH * radius { LEGIBLE_PITCH } else { LEGIBLE_PITCH.min(alone) };
         let pitch = (PITCH * radius).max(legible).max(alone.min(PITCH_ALONE * radius));
+        let above_outline = (clearance.below - TOP * radius - TO_OUTLINE).max(PITCH * radius);
+        let between_outlines = (2.0 * (clearance.aside - TO_OUTLINE) / cells).max(LEAST_PITCH);
+        let pitch = pitch.min(above_outline).min(between_outlines);
         // A row with more cells than usual may grow up to this width. Then its cells shrink.
         let whole = (cells * pitch).max((0.95 * room).min(WHOLE_WIDTH * radius));
         let pitch = if most > STRIP_CELLS { pitch.min(whole / most as f32) } else { pitch };
+        let gap = (pitch * 0.07).max(1.0);
+        let height = pitch - gap;
+        // Cells become wider than high only if that saves their values.
+        let is_room_for_values =
+            value_pitch * cells.max(end.min(most as f32)) <= (0.95 * room).min(VALUES_WIDTH * radius);
+        let pitch = if is_room_for_values { pitch.max(value_pitch) } else { pitch };
         let width = pitch * end.min(most as f32);
-        // A long log has dots before it. Without room beside the row, its first cell gives way, so that neighbours do not
-        // touch.
-        let is_tight = room < (most + 1) as f32 * pitch;
+        // A long log has dots before it. Without room beside the row, its first cell gives way, so that they touch
+        // neither a neighbour nor the outline.
+        let is_tight = room < (most + 1) as f32 * pitch || 2.0 * clearance.aside < (most + 2) as f32 * pitch;
         let dots = if is_tight { (end - most as f32).clamp(0.0, 1.0) * pitch } else { 0.0 };
         let (left, right) = (at.x - width / 2.0 + dots, at.x + width / 2.0);
-        Self { end, most, left, right, pitch, gap: (pitch * 0.07).max(1.0) }
+        Self { end, most, left, right, pitch, gap, height }
     }
 
     fn first(&self) -> Index {

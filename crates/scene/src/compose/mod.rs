@@ -126,7 +126,7 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     headers::title_of_spares(subject, view, motion, &mut scene);
     regions::names(subject, motion, &mut scene);
     ballots::ballots(subject, motion, &mut scene, &mut placer);
-    pointers::pointers(&scene, &mut placer);
+    pointers::pointers(subject, &scene, &mut placer);
     broken::broken(subject, motion, &scene, &mut placer);
     lost::lost(subject, &mut scene, &mut placer);
     captions::captions(subject, view, motion, &mut scene);
@@ -134,6 +134,7 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     placer.place(view, motion, &mut scene);
     motion.show_changes(subject.now_us, view, dt_s, &mut scene);
     cut::avoid_words(&mut scene);
+    titles::clear_of_arrows(&mut scene);
     traces::traces(subject, view, motion, &mut scene);
     scene
 }

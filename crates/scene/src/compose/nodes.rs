@@ -46,7 +46,7 @@ pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut
             at,
             radius,
             face: face(node.role, if shows_term { node.term } else { None }, motion.crowned(node.id)),
-            hue: subject.hue(node.cluster.unwrap_or(ClusterId(0))),
+            hue: subject.hue(node.cluster.or(node.member_of).unwrap_or(ClusterId(0))),
             idle: without_quorum.any(|side| side.contains(node.id)),
             ring: timer(subject, node),
             parts: node.parts.iter().map(|&(cluster, has_data)| (subject.hue(cluster), has_data)).collect(),

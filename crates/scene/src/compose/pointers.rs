@@ -1,34 +1,42 @@
-//! Writes a word below a cell whose letter the caption names, such as "promise" below P.
+//! Writes a word at a cell with a letter that the caption names, such as "promise" at P.
 
-use recraft_history::lesson::{Shown, Sign};
+use recraft_history::lesson::Shown;
 use recraft_words::t;
 
-use crate::geometry::pt;
+use crate::face::CellFace;
+use crate::geometry::{Point, pt};
+use crate::hit::inside;
 use crate::layout::LEAST_LETTERS;
 use crate::palette::Ink;
 use crate::scene::{Align, Cell, Face, Mark, Pointer, Scene, Strip, Words};
+use crate::subject::Subject;
 
 use super::labels::{Placer, Rank};
 
-pub(super) fn pointers(scene: &Scene, placer: &mut Placer) {
+/// The length of the line between a cell and a word beside it, in pixels.
+const BESIDE: f32 = 9.0;
+
+pub(super) fn pointers(subject: &Subject, scene: &Scene, placer: &mut Placer) {
     if !scene.light.dims() {
         return;
     }
-    for (sign, word) in [(Sign::Joint, t!("plan")), (Sign::Promise, t!("promise"))] {
-        if !scene.cue.names(Shown::Sign(sign)) {
-            continue;
-        }
-        // One word is enough: at a node that the caption names, or else at a leader.
-        let is_leader =
-            |strip: &Strip| scene.node(strip.node).is_some_and(|it| matches!(it.face, Face::Leader { .. }));
-        let mut strips: Vec<&Strip> = scene.strips().collect();
-        strips.sort_by_key(|strip| (!scene.cue.names(Shown::Node(strip.node)), !is_leader(strip)));
+    // One word is enough: at a node that the caption names, or else at a leader.
+    let is_leader =
+        |strip: &Strip| scene.node(strip.node).is_some_and(|it| matches!(it.face, Face::Leader { .. }));
+    let mut strips: Vec<&Strip> = scene.strips().collect();
+    strips.sort_by_key(|strip| (!scene.cue.names(Shown::Node(strip.node)), !is_leader(strip)));
+    let new = if subject.merges.is_empty() { t!(in "entry": "end") } else { t!("decision") };
+    for (letter, word) in
+        [('J', t!("plan")), ('P', t!("promise")), ('N', new), ('A', t!(in "entry": "cancel"))]
+    {
         let mut choices = Vec::new();
-        for strip in strips {
-            let is_meant =
-                |cell: &&Cell| cell.is_meant_by(Shown::Sign(sign)) && scene.is_cell_named(strip.node, cell);
+        for strip in &strips {
+            let is_meant = |cell: &&Cell| {
+                cell.face == Some(CellFace::Letter(letter)) && scene.is_cell_named(strip.node, cell)
+            };
             if let Some(cell) = strip.cells.iter().rfind(is_meant) {
-                choices.extend(below(strip, cell, word));
+                let free = around(strip, cell, word).into_iter().filter(|it| !crosses_outline(it, scene));
+                choices.extend(free.map(Mark::Pointer));
             }
         }
         // The caption says the same, so a title is more important.
@@ -36,13 +44,28 @@ pub(super) fn pointers(scene: &Scene, placer: &mut Placer) {
     }
 }
 
-fn below(strip: &Strip, cell: &Cell, word: &str) -> [Mark; 3] {
+fn crosses_outline(pointer: &Pointer, scene: &Scene) -> bool {
+    let corners = pointer.words.bounds().corners();
+    scene.hulls().any(|hull| {
+        let is_cell_inside = inside(&hull.outline, pointer.from);
+        corners.iter().any(|corner| inside(&hull.outline, *corner) != is_cell_inside)
+    })
+}
+
+/// The places below a cell, and then the one to its right.
+fn around(strip: &Strip, cell: &Cell, word: &str) -> [Pointer; 4] {
     let size = (0.55 * strip.h).clamp(LEAST_LETTERS, 15.0);
-    let from = pt(cell.x + cell.w / 2.0, strip.y + strip.h + 2.0);
-    let y = strip.y + 1.2 * strip.h + 4.0 + 0.6 * size;
-    let pointer = |(align, x)| {
-        let words = Words { align, bold: true, ..Words::new(word, pt(x, y), size, Ink::Text) };
-        Mark::Pointer(Pointer { from, words })
+    let pointer = |from: Point, at: Point, align: Align| Pointer {
+        from,
+        words: Words { align, bold: true, ..Words::new(word, at, size, Ink::Text) },
     };
-    [(Align::Middle, from.x), (Align::End, cell.x + cell.w), (Align::Start, cell.x)].map(pointer)
+    let bottom = pt(cell.x + cell.w / 2.0, strip.y + strip.h + 2.0);
+    let right = pt(cell.x + cell.w + 2.0, strip.y + strip.h / 2.0);
+    let y = strip.y + 1.2 * strip.h + 4.0 + 0.6 * size;
+    [
+        pointer(bottom, pt(bottom.x, y), Align::Middle),
+        pointer(bottom, pt(cell.x + cell.w, y), Align::End),
+        pointer(bottom, pt(cell.x, y), Align::Start),
+        pointer(right, right.plus(pt(BESIDE, 0.0)), Align::Start),
+    ]
 }

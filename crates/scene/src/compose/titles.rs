@@ -7,7 +7,7 @@ use crate::geometry::{Point, Rect, pt};
 use crate::hit::inside;
 use crate::layout::{LEAST_LETTERS, Outline, Places, Reach};
 use crate::motion::Motion;
-use crate::scene::{Align, Mark, Status, Title};
+use crate::scene::{Align, Mark, Scene, Status, Title};
 use crate::subject::{Cluster, Subject};
 use crate::text::clip;
 use crate::view::View;
@@ -18,6 +18,8 @@ use super::labels::{Placer, Rank};
 const LINE: f32 = 1.25;
 /// A cluster with many nodes has its title above one of the first.
 const NODES_MAX: usize = 4;
+/// So many points of an arrow are nearer to each other than a title is high.
+const ARROW_POINTS: u8 = 60;
 
 pub(super) fn titles(subject: &Subject, view: &View, motion: &Motion, placer: &mut Placer) {
     if !subject.has_titles() && !subject.cue.writes_cluster_name {
@@ -37,6 +39,20 @@ pub(super) fn titles(subject: &Subject, view: &View, motion: &Motion, placer: &m
         let aside = pt(now.x - outline.frame.x, now.y - outline.frame.y);
         let choices = Heading { cluster, outline, places, view }.choices();
         placer.offer(Rank::Title, choices.into_iter().map(|title| Mark::Title(moved(title, aside))));
+    }
+}
+
+/// Removes the arrows of votes if one crosses a title or a status. The ballots say the same, and with only some of the
+/// arrows, a vote would seem to be missing.
+pub(super) fn clear_of_arrows(scene: &mut Scene) {
+    let crosses = |mark: &Mark| {
+        let Mark::VoteArrow(arrow) = mark else { return false };
+        let mut points =
+            (0..=ARROW_POINTS).map(|step| arrow.path.at(f32::from(step) / f32::from(ARROW_POINTS)));
+        points.any(|at| scene.titles().flat_map(Title::areas).any(|area| area.holds(at)))
+    };
+    if scene.marks.iter().any(crosses) {
+        scene.marks.retain(|mark| !matches!(mark, Mark::VoteArrow(_)));
     }
 }
 

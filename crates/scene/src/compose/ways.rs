@@ -1,7 +1,8 @@
 //! Bends lines and the ways of messages around the nodes between their ends. A line that passes behind a node would look
 //! like two lines that meet there.
 
-use crate::geometry::Point;
+use crate::geometry::{Bow, Point};
+use crate::hit::inside;
 use crate::layout::Spot;
 
 /// Among more nodes, there is no free way.
@@ -11,6 +12,8 @@ const CLEAR: f32 = 1.08;
 /// A way may bend more or less in steps of this size, in radii, and by this many steps to each side.
 const BEND: f32 = 0.2;
 const BENDS_MAX: u8 = 18;
+/// An uneven way is checked at so many points.
+const SAMPLES: u8 = 20;
 
 /// The bow nearest to `wished` with which the way between two points touches none of the other nodes.
 pub(super) fn clear_bow(from: Point, to: Point, wished: f32, nodes: &[Spot]) -> f32 {
@@ -32,4 +35,31 @@ pub(super) fn clear_bow(from: Point, to: Point, wished: f32, nodes: &[Spot]) -> 
     };
     let bends = (0..=BENDS_MAX).flat_map(|steps| [BEND, -BEND].map(|bend| bend * f32::from(steps)));
     bends.skip(1).map(|bend| wished + bend * radius).find(is_clear).unwrap_or(wished)
+}
+
+/// Another way between the middles of two nodes, for one whose even bow would leave its outline. It bends most near one
+/// end, where a neighbour is in the way. `None` if no such way is free and inside.
+pub(super) fn way_inside(from: Point, to: Point, nodes: &[Spot], outline: &[Point]) -> Option<Bow> {
+    if nodes.len() > NODES_MAX {
+        return None;
+    }
+    let radius = nodes.first()?.radius;
+    let aside = to.minus(from).direction().left();
+    let is_free = |at: Point| {
+        let is_touched = |node: &Spot| node.at.distance(at) < CLEAR * radius;
+        let is_end = |node: &Spot| node.at.distance(from).min(node.at.distance(to)) < radius;
+        nodes.iter().all(|node| !is_touched(node) || is_end(node)) && inside(outline, at)
+    };
+    for steps in 1..=BENDS_MAX {
+        for (share, side) in [(0.0, 1.0), (0.0, -1.0), (1.0, 1.0), (1.0, -1.0)] {
+            let control =
+                from.towards(to, share).plus(aside.times(side * 2.0 * BEND * f32::from(steps) * radius));
+            let rim = |middle: Point| middle.plus(control.minus(middle).direction().times(radius));
+            let way = Bow { from: rim(from), control, to: rim(to) };
+            if (1..SAMPLES).all(|step| is_free(way.at(f32::from(step) / f32::from(SAMPLES)))) {
+                return Some(way);
+            }
+        }
+    }
+    None
 }

@@ -55,7 +55,7 @@ pub(super) fn seats(plan: &Plan, places: &Places) -> Vec<Seat> {
             here.sort_unstable();
         }
         let count = here.len() + usize::from(is_crowded && !below);
-        let slot = row.w / count.max(if is_oval { most } else { 1 }) as f32;
+        let slot = row.w / count.max(1) as f32;
         let room = slot.min(LONG_SPEECH * voice);
         let y = row.y + head.key + 0.5 * head.state;
         let left = |place: usize| {

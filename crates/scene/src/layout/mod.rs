@@ -10,6 +10,7 @@
 //! The same structure always has the same places. Nodes change their seats only for a partition ([`sides`]), or if no
 //! simple outline can hold their cluster. Nothing moves because of a new leader or a message.
 
+mod clearance;
 mod columns;
 mod doors;
 mod groups;
@@ -31,6 +32,7 @@ use crate::geometry::{Point, Rect, pt};
 use crate::subject::{Client, Group, Subject};
 use crate::view::{Covered, View};
 
+pub(crate) use clearance::Clearance;
 use columns::{Columns, Spacing};
 pub use doors::{Guest, Seat};
 
@@ -78,9 +80,14 @@ impl Head {
             _ if view.large => (36.0, 55.0),
             _ => (26.0, 40.0),
         };
-        Self {
-            key: if plan.uses.keys { key + Self::KEY_GAP } else { 0.0 },
-            state: if plan.uses.clients { state } else { 0.0 },
+        let key = if plan.uses.keys { key + Self::KEY_GAP } else { 0.0 };
+        let state = if plan.uses.clients { state } else { 0.0 };
+        // A story hardly ever shows both at once, so they share one row. The clients of a ring are beside it anyway.
+        match plan.upper_row {
+            _ if plan.is_ring() || state == 0.0 => Self { key, state },
+            UpperRow::Both => Self { key, state },
+            UpperRow::Clients => Self { key: 0.0, state },
+            UpperRow::Keys => Self { key, state: state - key },
         }
     }
 
@@ -111,6 +118,8 @@ pub struct Places {
     pub(crate) between_rows: f32,
     /// The radius of an outline's corners.
     pub(crate) corner: f32,
+    /// The room for logs inside the outlines. An oval sets no limit.
+    pub(crate) clearance: Clearance,
     pub seats: Vec<Seat>,
     pub head: Head,
     /// The strip for ballots, below all outlines. `None` if the stage cannot afford it, or if no votes are shown.
@@ -188,6 +197,8 @@ const FLAT_RING: f32 = 485.0;
 
 /// The height of a line that names a rule which is off.
 pub(crate) const NOTE: f32 = 22.0;
+/// The background of such a line must not cover the outline above it.
+const ABOVE_NOTES: f32 = 3.0;
 
 /// From this height on, a narrow stage has two groups above each other.
 const STACKS: f32 = 300.0;
@@ -271,6 +282,7 @@ pub struct Plan {
     /// Whether there are clients that send requests all the time.
     loaded: bool,
     uses: Uses,
+    upper_row: UpperRow,
     /// Whether clusters have titles.
     titled: bool,
     /// Whether there are captions below the clusters.
@@ -294,6 +306,27 @@ impl Uses {
             clients: (subject.knows_keys || !subject.clients.is_empty()) && cue.uses(Kind::Clients),
             entries: cue.uses(Kind::Entries),
             votes: subject.knows_keys && cue.uses(Kind::Votes),
+        }
+    }
+}
+
+/// What needs the room above the clusters now.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+enum UpperRow {
+    #[default]
+    Both,
+    Keys,
+    Clients,
+}
+
+impl UpperRow {
+    fn of(subject: &Subject) -> Self {
+        if !subject.cue.shows(Kind::Keys) && !subject.is_proposing_split() {
+            Self::Clients
+        } else if subject.cue.shows(Kind::Clients) || subject.clients.iter().any(Client::is_wronged) {
+            Self::Both
+        } else {
+            Self::Keys
         }
     }
 }
@@ -325,6 +358,7 @@ pub(crate) fn plan(subject: &Subject, captions: bool) -> Plan {
         notes: subject.rule_notes(),
         loaded: subject.is_under_load,
         uses: Uses::of(subject),
+        upper_row: UpperRow::of(subject),
         titled: subject.has_titles(),
         captions,
         groups,
@@ -349,7 +383,9 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
         area.h -= lift;
         beside.y -= lift;
     }
-    area.h = area.h.min(size.1 - NOTE * plan.notes as f32 - area.y);
+    if plan.notes > 0 {
+        area.h = area.h.min(size.1 - NOTE * plan.notes as f32 - ABOVE_NOTES - area.y);
+    }
     let count = plan.groups.iter().map(NodeGroup::len).sum::<usize>();
     let ballots =
         if plan.uses.votes && plan.regions.is_empty() { ballot_strip(area, size, count) } else { None };

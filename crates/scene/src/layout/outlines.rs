@@ -6,10 +6,11 @@
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeId};
 
-use crate::contour::rounded;
+use crate::contour::{rounded, sides};
 use crate::geometry::{Point, Rect, limited};
 use crate::hit::inside;
 
+use super::clearance::corner_radius;
 use super::patchwork::{Patch, Patchwork};
 use super::{Places, Reach, Spot};
 
@@ -36,6 +37,8 @@ const INSET_MAX: f32 = 11.0;
 /// The narrowest lane, and the distance between a node and its outline beside a lane. In pixels.
 const LANE: f32 = 7.0;
 const CLEAR: f32 = 3.0;
+/// The further distance between a log and its outline, if a lane can afford it. In radii.
+const BELOW_LOG: f32 = 0.3;
 /// At most this many pairs of rooms are tried for a lane.
 const PAIRS_MAX: usize = 12;
 
@@ -88,6 +91,13 @@ impl Shaper<'_> {
                 }
             }
         }
+        if self.reach == Reach::FULL {
+            for (_, border) in &shapes.borders {
+                places.clearance.add(border, &places.spots);
+                // All outlines have the same radius, because they lie in each other's corners.
+                places.corner = corner_radius(border, &places.spots, places.corner);
+            }
+        }
         let pieces = shapes.borders.into_iter().filter(|(_, border)| is_clockwise(border));
         let outline = |(cluster, border): (ClusterId, Vec<Point>)| Outline {
             ledges: ledges(&border),
@@ -127,7 +137,7 @@ impl Shaper<'_> {
         let mut lanes: Vec<Patch> = Vec::new();
         let mut shapes = with(&lanes);
         while !shapes.broken().is_empty() {
-            let candidates = possible_lanes(&tenants, &shapes, places.title_band, LANE + inset);
+            let candidates = possible_lanes(&tenants, &shapes, places, LANE + inset);
             let mut tried = candidates.into_iter().map(|lane| (lane, with(&[&lanes[..], &[lane]].concat())));
             let Some((lane, better)) = tried.find(|(_, it)| it.broken().len() < shapes.broken().len()) else {
                 break;
@@ -171,9 +181,9 @@ impl Shaper<'_> {
     }
 }
 
-/// The lanes that could join two pieces of a cluster, the best first. The best ones leave a `title` its room above the nodes
-/// that they pass.
-fn possible_lanes(tenants: &[Tenant], shapes: &Shapes, title: f32, narrowest: f32) -> Vec<Patch> {
+/// The lanes that could join two pieces of a cluster, the best first. The best ones leave room for a title above the nodes
+/// that they pass, and for large cells below them.
+fn possible_lanes(tenants: &[Tenant], shapes: &Shapes, places: &Places, narrowest: f32) -> Vec<Patch> {
     let mut pairs: Vec<(Patch, Patch)> = Vec::new();
     for (place, one) in tenants.iter().enumerate() {
         let own = tenants[..place].iter().filter(|other| other.room.cluster == one.room.cluster);
@@ -190,7 +200,7 @@ fn possible_lanes(tenants: &[Tenant], shapes: &Shapes, title: f32, narrowest: f3
         let is_free = |gap: &Rect| !tenants.iter().any(|it| it.room.frame.overlaps(&gap.grown(-1.0)));
         lanes.extend(gaps.into_iter().filter(is_free).map(|frame| Patch { frame, cluster }));
     }
-    for title in [title, 0.0] {
+    for title in [places.title_band, 0.0] {
         for &(Patch { frame, cluster }, other) in &pairs {
             let both = frame.joined(&other.frame);
             let is_in_the_way =
@@ -199,6 +209,10 @@ fn possible_lanes(tenants: &[Tenant], shapes: &Shapes, title: f32, narrowest: f3
                 |Tenant { body, .. }: &Tenant| Rect { y: body.y - title, h: body.h + title, ..*body };
             let bodies: Vec<Rect> = tenants.iter().filter(is_in_the_way).map(with_title).collect();
             let mut strips = free_rows(both, &bodies, narrowest);
+            for strip in strips.iter_mut().filter(|strip| strip.y > both.y) {
+                let spare = limited(strip.h - 2.0 * narrowest, 0.0, BELOW_LOG * places.radius);
+                *strip = Rect { y: strip.y + spare, h: strip.h - spare, ..*strip };
+            }
             let turned_bodies: Vec<Rect> = bodies.iter().copied().map(turned).collect();
             strips.extend(free_rows(turned(both), &turned_bodies, narrowest).into_iter().map(turned));
             lanes.extend(strips.into_iter().map(|frame| Patch { frame, cluster }));
@@ -227,10 +241,6 @@ fn free_rows(frame: Rect, bodies: &[Rect], height: f32) -> Vec<Rect> {
 /// The box with x and y swapped.
 const fn turned(Rect { x, y, w, h }: Rect) -> Rect {
     Rect::new(y, x, h, w)
-}
-
-fn sides(border: &[Point]) -> impl Iterator<Item = (Point, Point)> {
-    border.iter().copied().zip(border.iter().copied().cycle().skip(1))
 }
 
 fn is_clockwise(border: &[Point]) -> bool {

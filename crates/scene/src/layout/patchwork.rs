@@ -150,11 +150,14 @@ fn take_border(edges: &mut Vec<Edge>) -> Vec<Edge> {
     loop {
         let step = HEADINGS[last.heading];
         let end = (last.from.0 + step.0, last.from.1 + step.1);
+        if end == border[0].from {
+            break;
+        }
         // Where two cells touch only with their corners, a right turn stays with the same cell.
         let next = [1, 0, 3].into_iter().find_map(|turn| {
             edges.iter().position(|edge| edge.from == end && edge.heading == (last.heading + turn) % 4)
         });
-        let Some(next) = next.filter(|_| end != border[0].from) else { break };
+        let Some(next) = next else { break };
         last = edges.remove(next);
         border.push(last);
     }

@@ -24,9 +24,6 @@ fn hull(hull: &Hull, brush: &mut dyn Brush) {
         brush.stroke(Stroke::new(Ink::Accent, LINE + 8.0));
     } else if hull.hovered {
         brush.stroke(Stroke::new(Ink::Text, LINE + 3.0).alpha(0.6));
-    } else if hull.sealed {
-        brush.stroke(Stroke { width: 5.0 * LINE, ..line });
-        brush.stroke(Stroke::new(Ink::Stage, 3.5 * LINE));
     }
     brush.fill(Ink::cluster(hull.hue, 2, Tone::Tint), 1.0);
     if !hull.idle.is_empty() {

@@ -300,7 +300,8 @@ impl NodeMark {
             [Thing { fruit: None, .. }] => (0.72 * r, 1.5 * r),
             [_] => (if is_roomy { 0.72 } else { 0.8 } * r, 1.5 * r),
             [_, _] => (0.6 * r, 0.66 * r),
-            _ => (0.47 * r, 0.5 * r),
+            [_, _, _] => (0.47 * r, 0.5 * r),
+            _ => (0.39 * r, 0.41 * r),
         };
         let x = (nth as f32 - (things.len() as f32 - 1.0) / 2.0) * pitch;
         (self.at.plus(pt(x, if is_roomy { 0.05 } else { 0.26 } * r)), size, 0.98 * pitch)

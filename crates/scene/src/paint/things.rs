@@ -224,7 +224,11 @@ fn label(thing: &Thing, place: Place, brush: &mut dyn Brush) {
     // The text becomes smaller before it becomes shorter.
     let fitting = (room - edge) / (BOLD * width(&thing.value, 1.0)).max(0.1);
     let size = (LABEL * high).min(fitting.max(LEAST_LETTERS.min(LABEL * high)));
-    let text = clip(&thing.value, size, (room - edge) / BOLD);
+    let mut text = clip(&thing.value, size, (room - edge) / BOLD);
+    if text == "…" {
+        // With dots alone, all values would look equal.
+        text = thing.initial().value;
+    }
     let wide = (BOLD * width(&text, size) + edge).clamp(1.15 * high, room);
     let frame = Rect::new(at.x - wide / 2.0, at.y - high / 2.0, wide, high);
     let ([a, b, c, d], cut) = (frame.corners(), 0.3 * high);

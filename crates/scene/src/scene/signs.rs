@@ -20,7 +20,6 @@ fn add(signs: &mut SmallSet<Sign>, mark: &Mark) {
     match mark {
         Mark::Hull(hull) => {
             signs.insert(Sign::Hull);
-            signs.extend(hull.sealed.then_some(Sign::Sealed));
             signs.extend(hull.selected.then_some(Sign::Selected));
         }
         Mark::Board(mark) => signs.extend(mark.signs()),

@@ -11,7 +11,6 @@ pub(crate) struct Election {
     pub tallies: Vec<Tally>,
 }
 
-/// Who needs the votes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Seeker {
     Candidate {

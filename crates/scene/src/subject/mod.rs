@@ -215,8 +215,6 @@ pub(crate) struct Cluster {
     pub lacks_leader: bool,
     /// The sides whose nodes can neither elect a leader nor commit an entry.
     pub without_quorum: Vec<NodeSet>,
-    /// Whether its data does not change any more, because it merges.
-    pub is_sealed: bool,
     /// Its status. `None` also if no title would show it.
     pub doing: Option<Doing>,
     /// Whether a split of this cluster, if there is one, could still be forgotten.
@@ -237,7 +235,6 @@ impl Cluster {
             committed: None,
             lacks_leader: false,
             without_quorum: Vec::new(),
-            is_sealed: false,
             doing: None,
             can_forget_split: false,
             waiting: None,
@@ -314,6 +311,13 @@ pub(crate) struct Client<'a> {
     pub is_waiting: bool,
     /// `None` for a client that comes later, and only needs its place.
     pub speech: Option<Speech>,
+}
+
+impl Client<'_> {
+    /// Whether its answer breaks a rule. That is harm, so such a client is always shown.
+    pub(crate) fn is_wronged(&self) -> bool {
+        self.speech.as_ref().is_some_and(|speech| speech.is_wrong)
+    }
 }
 
 #[derive(Default)]

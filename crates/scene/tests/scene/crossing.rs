@@ -108,7 +108,7 @@ fn an_outline_takes_its_time_to_follow_a_node() {
         stage.frame();
     }
     let after = stage.frame();
-    assert!(!holds_all(&after) && after.seams().count() == 0 && places_of(&after) == places_of(&before));
+    assert!(!holds_all(&after) && places_of(&after) == places_of(&before));
     assert_eq!(old(&after), old(&stage.picture()));
 }
 

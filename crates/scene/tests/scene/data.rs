@@ -5,11 +5,13 @@ use recraft_protocol::types::{ClientId, NodeId};
 use recraft_scene::compose::still;
 use recraft_scene::geometry::pt;
 use recraft_scene::hit::key_at;
-use recraft_scene::scene::{NodeMark, Scene};
+use recraft_scene::paint::paint;
+use recraft_scene::scene::{Mark, NodeMark, Part, Scene};
 use recraft_scene::thing::{Presence, Thing};
 use recraft_scene::view::View;
 use recraft_sim::command::Command;
 
+use crate::access::Painted;
 use crate::stage::{Stage, at_beat, leader, played, script, split_into_thirds};
 
 pub(crate) fn write(client: u32, key: &str, value: &str) -> Command {
@@ -102,7 +104,9 @@ fn a_deleted_value_is_shown_as_none_and_a_missing_key_not_at_all() {
 #[test]
 fn a_key_on_the_key_line_can_be_chosen_for_the_nodes() {
     let mut stage = Stage::with_leader(3);
-    for (key, value) in [("door", "open"), ("kiwi", "green"), ("plum", "blue"), ("quince", "yellow")] {
+    let values =
+        [("door", "open"), ("kiwi", "green"), ("lamp", "on"), ("plum", "blue"), ("quince", "yellow")];
+    for (key, value) in values {
         stage.command(write(1, key, value));
         stage.run_ms(300);
     }
@@ -174,4 +178,41 @@ fn clients_without_room_are_a_crowd_only_while_they_wait() {
     assert_eq!(unnamed(&mut stage), 1);
     stage.run_ms(500);
     assert_eq!((unnamed(&mut stage), stage.picture().clients().count()), (0, 2));
+}
+
+#[test]
+fn after_the_merge_of_its_lesson_each_node_shows_all_four_fruits() {
+    let lesson = script("17-merging-clusters");
+    let scene = still(&at_beat(&lesson, lesson.beats.len() - 1), &View::sized(390.0, 600.0));
+    let shown: Vec<_> = scene.nodes().map(|node| (node.things.len(), node.more)).collect();
+    assert_eq!(shown, [(4, 0); 6]);
+}
+
+#[test]
+fn cells_become_wider_before_they_cut_a_value() {
+    let world = played("nodes 3\nuntil c1 has a leader\nk1 puts door = open\nuntil everything is settled");
+    for (width, height) in [(1100.0, 400.0), (1100.0, 700.0), (390.0, 600.0)] {
+        let mut brush = Painted::default();
+        let scene = still(&world, &View::sized(width, height));
+        paint(&scene.with_only(scene.strips().cloned().map(Mark::Strip).collect()), &mut brush);
+        let whole = brush.texts.iter().filter(|(text, ..)| text.ends_with("open"));
+        assert_eq!(whole.count(), 3, "{width}×{height}");
+    }
+}
+
+#[test]
+fn a_message_names_an_entry_of_a_split_by_the_letter_of_its_cell() {
+    let mut stage = Stage::with_leader(9);
+    stage.run_ms(200);
+    stage.command(split_into_thirds());
+    stage.run_ms(5);
+    let labels: Vec<String> = stage.picture().flights().filter_map(|flight| flight.label.clone()).collect();
+    assert_eq!(labels, ["J"]);
+}
+
+#[test]
+fn a_client_that_is_alone_has_the_whole_row_for_its_request() {
+    let scene = still(&at_beat(&script("raft-in-five-minutes"), 4), &View::sized(390.0, 600.0));
+    let first = scene.clients().next().and_then(|client| client.says.first());
+    assert_eq!(first, Some(&Part::Word("write seat".to_owned())));
 }

@@ -162,3 +162,23 @@ fn no_cell_changes_its_face_during_a_lesson() {
     }
     assert!(seen_again > 1_000, "{seen_again}");
 }
+
+#[test]
+fn a_letter_that_a_caption_names_has_a_word() {
+    let words = [
+        ("15-splitting-a-cluster.06", "plan"),
+        ("15-splitting-a-cluster.11", "end"),
+        ("17-merging-clusters.04", "promise"),
+        ("17-merging-clusters.08", "decision"),
+        ("23-puzzle-the-impatient-participant.06", "cancel"),
+    ];
+    let steps: Vec<_> =
+        steps::all().filter(|step| words.iter().any(|(name, _)| step.name == *name)).collect();
+    assert_eq!(steps.len(), words.len());
+    for (step, (name, word)) in steps.iter().zip(words) {
+        for size in STAGES {
+            let is_it = |mark: &Mark| matches!(mark, Mark::Pointer(pointer) if pointer.words.text == word);
+            assert!(step.picture(size).marks.iter().any(is_it), "{name} at {size:?}");
+        }
+    }
+}

@@ -6,15 +6,15 @@ use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_scene::compose::{still, still_at};
-use recraft_scene::geometry::Rect;
+use recraft_scene::geometry::{Rect, pt};
 use recraft_scene::hit::inside;
 use recraft_scene::scene::{Mark, Scene};
 use recraft_scene::view::View;
 use recraft_sim::command::{Command, Part};
 use recraft_sim::world::World;
 
-use crate::stage::{Stage, played};
-use crate::steps::{STAGES, all};
+use crate::stage::{Stage, at_beat, played, script};
+use crate::steps::{STAGES, Step, all};
 use crate::truth::each_picture_of;
 
 fn on_stage((width, height): (f32, f32)) -> View {
@@ -214,5 +214,89 @@ fn a_cut_between_clusters_runs_between_their_outlines() {
             !lines.is_empty() && points.all(|at| scene.hulls().all(|hull| !inside(&hull.outline, at))),
             "{lines:?}"
         );
+    }
+}
+
+/// A step in the rings, as its lesson shows it.
+fn in_rings() -> impl Iterator<Item = Step> {
+    all().filter(|step| step.view.board.is_none())
+}
+
+#[test]
+fn no_outline_of_several_crosses_a_cell() {
+    each_picture_of(in_rings(), 500, |step, scene, found| {
+        // Cells with large terms keep their size.
+        if scene.hulls().count() < 2 || step.view.terms {
+            return;
+        }
+        for strip in scene.strips() {
+            let Some(node) = scene.node(strip.node) else { continue };
+            let Some(own) = scene.hulls().find(|hull| inside(&hull.outline, node.at)) else { continue };
+            // The corners of a cell are round.
+            let y = strip.y + strip.h - 1.0;
+            let mut corners = strip.cells.iter().flat_map(|it| [pt(it.x + 1.0, y), pt(it.x + it.w - 1.0, y)]);
+            let is_crossed = corners.any(|corner| !inside(&own.outline, corner));
+            found.push(is_crossed.then(|| format!("the log of {}", node.id)));
+        }
+    });
+}
+
+#[test]
+fn the_seam_stays_inside_the_old_cluster_until_a_subcluster_has_left_it() {
+    let lesson = script("15-splitting-a-cluster");
+    for size in STAGES {
+        // Only n1 has left c1.
+        let scene = still(&at_beat(&lesson, 14), &on_stage(size));
+        let old = scene.hulls().find(|hull| hull.cluster == ClusterId(1)).expect("c1");
+        let lines: Vec<_> = scene.seams().flat_map(|seam| seam.lines.clone()).collect();
+        let [(from, to)] = lines[..] else { panic!("{lines:?}") };
+        assert_eq!(scene.hulls().count(), 2);
+        assert!([0.02, 0.5, 0.98].iter().all(|share| inside(&old.outline, from.towards(to, *share))));
+        assert_eq!(still(&at_beat(&lesson, 17), &on_stage(size)).seams().count(), 0);
+    }
+}
+
+#[test]
+fn the_line_of_a_follower_stays_inside_a_plain_outline() {
+    let world = played(&format!(
+        "{TWO_CLUSTERS}\nmerge c1 with c2\nuntil clusters c3 within 5s\nuntil everything is settled"
+    ));
+    let mut lines = 0;
+    for size in [(760.0, 440.0), (960.0, 500.0), (1280.0, 620.0), STAGES[0], STAGES[1]] {
+        let scene = still(&world, &on_stage(size));
+        let outline = &scene.hulls().next().expect("c3").outline;
+        for link in scene.links() {
+            assert!(inside(outline, link.path.at(0.5)), "{:?} at {size:?}", link.ends);
+            lines += 1;
+        }
+    }
+    assert_eq!(lines, 25);
+}
+
+#[test]
+fn no_arrow_of_a_vote_crosses_a_title_or_a_status() {
+    each_picture_of(in_rings(), 20, |_, scene, found| {
+        for mark in &scene.marks {
+            let Mark::VoteArrow(arrow) = mark else { continue };
+            let is_crossed =
+                |area: Rect| (0..=40_u8).any(|step| area.holds(arrow.path.at(f32::from(step) / 40.0)));
+            let crossed = scene.titles().find(|title| title.areas().any(is_crossed));
+            found.push(crossed.map(|title| format!("the vote of {} crosses {}", arrow.voter, title.name)));
+        }
+    });
+}
+
+#[test]
+fn keys_and_clients_that_are_shown_in_turn_share_one_row() {
+    let world = played(&format!("{TWO_CLUSTERS}\nk1 puts apple = red\nuntil everything is settled"));
+    let (keys, clients) = (Kinds::NONE.with(Kind::Keys), Kinds::NONE.with(Kind::Clients));
+    for size in STAGES {
+        let places = |shown, used| {
+            let scene = still_at(&world, &on_stage(size), Cue { shown, used, ..Cue::default() });
+            scene.nodes().map(|node| node.at).collect::<Vec<_>>()
+        };
+        for shown in [Kinds::NONE, keys, clients] {
+            assert_eq!(places(shown, keys.with(Kind::Clients)), places(clients, clients));
+        }
     }
 }

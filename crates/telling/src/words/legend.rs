@@ -49,8 +49,6 @@ pub enum Mark {
     Proposed,
     /// What a new leader needs during a split.
     Joint,
-    /// A cluster whose data does not change any more.
-    Sealed,
     /// The line that shows which cluster owns which keys.
     Keys,
     /// The merge snapshots that a node has.
@@ -228,7 +226,7 @@ fn board() -> [Item; 5] {
     ]
 }
 
-fn clusters_and_faults() -> [Item; 17] {
+fn clusters_and_faults() -> [Item; 16] {
     [
         item(Mark::Follows, t!("Follows"), t!("A thin line from a follower to its leader.")),
         item(
@@ -269,7 +267,6 @@ fn clusters_and_faults() -> [Item; 17] {
                 "An arrow between two clusters. Its word is the question of the coordinator, the answer, or the decision."
             ),
         ),
-        item(Mark::Sealed, t!("Sealed"), t!("A double line. The data of this cluster no longer changes.")),
         item(
             Mark::Keys,
             t!("Key line"),

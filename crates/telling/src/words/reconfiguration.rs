@@ -143,6 +143,18 @@ pub fn config_short(entry: &ConfigEntry) -> &'static str {
     }
 }
 
+/// The letter that stands for a step of a split or a merge on the stage. The legend explains them.
+#[must_use]
+pub const fn config_letter(entry: &ConfigEntry) -> Option<&'static str> {
+    match entry {
+        ConfigEntry::SplitJoint(_) => Some("J"),
+        ConfigEntry::SplitNew(_) | ConfigEntry::MergeNew(_) => Some("N"),
+        ConfigEntry::MergePrepare(_) => Some("P"),
+        ConfigEntry::MergeAbort { .. } => Some("A"),
+        _ => None,
+    }
+}
+
 /// The name of a step of a membership change.
 #[must_use]
 pub const fn step_name(step: MembershipStep) -> &'static str {

@@ -1,5 +1,6 @@
 //! The committed entry that a node has lost, if the log proves it.
 
+use recraft_protocol::types::NodeSet;
 use recraft_trace::event::Entry;
 use recraft_trace::rules::Rule;
 use recraft_trace::state::NodeState;
@@ -29,7 +30,7 @@ pub(super) fn lost_entry(source: &LogSource<'_>) -> Option<Harm> {
     Some(Harm {
         index: entry.index,
         face: entry.value.as_ref().map_or(CellFace::Term(term), |value| CellFace::Value(value.to_string())),
-        lost_by: is_still_lost.then_some(id(node)).into_iter().collect(),
+        lost_by: if is_still_lost { NodeSet::from_iter([id(node)]) } else { NodeSet::new() },
         kept_by: keepers.map(|(node, _)| id(node)).collect(),
         // A log rarely shows all entries of all nodes.
         is_last_copy: false,

@@ -34,8 +34,6 @@ fn with_nodes(facts: &Facts, cluster: &ClusterFacts, view: &View) -> Cluster {
         committed: Some(facts.committed_up_to(id)),
         lacks_leader: cluster.leader.is_none(),
         without_quorum: if view.asks { Vec::new() } else { facts.without_quorum(id) },
-        is_sealed: matches!(cluster.configuration.stage, Stage::MergeLeaving(_))
-            && !facts.lineage.has_ended(id),
         can_forget_split: !has_agreed_to_split(facts, cluster),
         waiting: if has_rings && view.captions { waiting_for(facts, id) } else { None },
         ..named(facts, id)

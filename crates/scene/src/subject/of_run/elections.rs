@@ -49,6 +49,8 @@ fn in_joint_consensus(facts: &Facts, cluster: &ClusterFacts) -> Option<Election>
     }
     let mut running = cluster.nodes.iter().filter_map(|node| facts.node(node)?.node).peekable();
     let tallies = tallies(&running.peek()?.election_quorum(), &NodeSet::new());
-    let is_known = running.all(|node| node.configuration().stage == *stage);
-    is_known.then_some(Election { cluster: cluster.id, seeker: Seeker::NewLeader, tallies })
+    if running.any(|node| node.configuration().stage != *stage) {
+        return None;
+    }
+    Some(Election { cluster: cluster.id, seeker: Seeker::NewLeader, tallies })
 }
