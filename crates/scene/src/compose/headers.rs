@@ -14,6 +14,8 @@ use crate::view::{Grip, View};
 
 /// A longer key is shortened, so that it leaves room for others. Relative to the text size.
 const KEY_EMS: f32 = 8.0;
+/// The room for the number of the keys that are left out.
+const COUNT_EMS: f32 = 2.0;
 
 pub(super) fn key_line(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
     if !subject.has_key_line() {
@@ -117,11 +119,14 @@ fn grip(view: &View, group: &Group, piece: &Keys) -> Option<KeyGrip> {
 
 /// Puts as many keys on a piece of the key line as have room, and counts the others.
 fn add_values(piece: &mut Keys, service: &Service) {
-    let mut room = piece.frame.w - width(&piece.name, piece.size) - 5.0 * piece.size;
+    let mut room = piece.frame.w - width(&piece.name, piece.size) - 3.0 * piece.size;
     let mut shown: Vec<&KeyValue> = Vec::new();
     for value in &service.values {
         room -= width(value.key, piece.size).min(KEY_EMS * piece.size) + 2.4 * piece.size;
-        if room <= 0.0 {
+        // The last of all keys can have the room of the count.
+        let is_last = shown.len() + 1 == service.values.len() && service.stored <= service.values.len();
+        let for_count = if is_last { 0.0 } else { COUNT_EMS * piece.size };
+        if room <= for_count {
             break;
         }
         shown.push(value);

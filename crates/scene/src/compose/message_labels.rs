@@ -115,13 +115,15 @@ const fn is_looked_at(flight: &FlightMark) -> bool {
     flight.selected || flight.hovered
 }
 
-/// The order of importance: messages that you select or point at, then configuration changes. Heartbeats are last.
+/// The order of importance: messages that you select or point at, then configuration changes, then refusals, because only
+/// the label gives their reason. Heartbeats are last.
 const fn rank(flight: &FlightMark) -> u8 {
     match flight.glyph {
         _ if is_looked_at(flight) => 0,
         _ if flight.news => 1,
-        Glyph::Heartbeat => 3,
-        _ => 2,
+        Glyph::VoteRefused => 2,
+        Glyph::Heartbeat => 4,
+        _ => 3,
     }
 }
 

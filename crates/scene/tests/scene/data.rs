@@ -186,6 +186,7 @@ fn after_the_merge_of_its_lesson_each_node_shows_all_four_fruits() {
     let scene = still(&at_beat(&lesson, lesson.beats.len() - 1), &View::sized(390.0, 600.0));
     let shown: Vec<_> = scene.nodes().map(|node| (node.things.len(), node.more)).collect();
     assert_eq!(shown, [(4, 0); 6]);
+    assert_eq!(scene.keys().map(|keys| (keys.things.len(), keys.more)).collect::<Vec<_>>(), [(4, 0)]);
 }
 
 #[test]
