@@ -83,7 +83,7 @@ pub enum Ink {
     Idle,
     /// Nodes that are down, and unknown facts.
     Down,
-    /// The selection, and the items that a caption is about.
+    /// The selection, and the node that the reader is.
     Accent,
     /// The word beside the node that the reader is.
     You,

@@ -40,8 +40,10 @@ fn link(motion: &Motion, scene: &mut Scene, ends: (NodeId, NodeId), kind: LinkKi
         None => {
             let bow = clear_bow(from, to, 0.0, &places.spots);
             let even = Bow::between(from, to, from_radius, to_radius, bow);
-            let is_left =
-                |outline: &&Outline| inside(&outline.points, from) && !inside(&outline.points, even.at(0.5));
+            let is_left = |outline: &&Outline| {
+                let holds = |at| inside(&outline.points, at);
+                holds(from) && holds(to) && !holds(even.at(0.5))
+            };
             // A straight line costs no search.
             let left = if bow == 0.0 { None } else { places.outlines.iter().find(is_left) };
             left.and_then(|outline| way_inside(from, to, &places.spots, &outline.points)).unwrap_or(even)
