@@ -27,9 +27,11 @@ pub fn script(report: Report) -> Script {
 /// students have time to think.
 fn beats_of(told: Told, usual: Layout) -> Vec<Beat> {
     let says = match told.what {
-        Telling::Said { text, phrases, showing, layout, see } => {
-            let shows = showing.into_iter().chain((layout != usual).then_some(Shown::Layout(layout)));
-            vec![Says::Caption { text, phrases, shows: shows.collect(), see }]
+        Telling::Said { text, phrases, showing: mut shows, layout, see } => {
+            if layout != usual {
+                shows.push(Shown::Layout(layout));
+            }
+            vec![Says::Caption { text, phrases, shows, see }]
         }
         Telling::Asked(question) => {
             let choices = question.choices.into_iter().map(|choice| choice.text).collect();

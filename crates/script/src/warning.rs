@@ -1,6 +1,7 @@
-//! What is probably wrong in a scenario that can still be played: a start state that no cluster can reach, and a name
-//! in braces that no line gives.
+//! What is probably wrong in a scenario that can still be played: a start state that no cluster can reach, a name
+//! in braces that no line gives, and a link that leads nowhere.
 
+use recraft_history::lesson::{link_targets, named_by_link};
 use recraft_words::t;
 
 use crate::model::{Instruction, RIGHT, Step, WRONG};
@@ -17,22 +18,14 @@ pub(crate) fn of_names(steps: &[Step]) -> Vec<Warning> {
     let mut given = Vec::new();
     let mut warnings = Vec::new();
     for Step { line, instruction } in steps {
-        let texts: Vec<&String> = match instruction {
-            Instruction::Name { name, .. } => {
-                given.push(name.as_str());
-                continue;
+        match instruction {
+            Instruction::Name { name, .. } => given.push(name.as_str()),
+            Instruction::Ask(question) if question.choices.iter().any(|choice| choice.among.is_some()) => {
+                given.extend([RIGHT, WRONG]);
             }
-            Instruction::Say(caption) => vec![&caption.text],
-            Instruction::Ask(question) => {
-                if question.choices.iter().any(|choice| choice.among.is_some()) {
-                    given.extend([RIGHT, WRONG]);
-                }
-                let choices = question.choices.iter().map(|choice| &choice.text);
-                choices.chain([&question.text]).chain(&question.because).collect()
-            }
-            Instruction::Reveal { because } => because.iter().collect(),
-            _ => continue,
-        };
+            _ => {}
+        }
+        let texts = texts_of(instruction);
         for name in texts.into_iter().flat_map(|text| in_braces(text)).filter(|name| !given.contains(name)) {
             let what = t!("no line before this one gives the name `{name}`. Add `let {name} be …`", name);
             let warning = Warning { line: *line, what };
@@ -42,6 +35,42 @@ pub(crate) fn of_names(steps: &[Step]) -> Vec<Warning> {
         }
     }
     warnings
+}
+
+/// The links that readers would see with their brackets. Only a scenario that shows what it names is asked: in older ones,
+/// brackets are text.
+pub(crate) fn of_links(steps: &[Step]) -> Vec<Warning> {
+    let mut warnings = Vec::new();
+    for Step { line, instruction } in steps {
+        let mut warn = |what| warnings.push(Warning { line: *line, what });
+        if let Instruction::Say(caption) = instruction {
+            for target in link_targets(&caption.text) {
+                // A name in braces becomes a node only during the run.
+                if named_by_link(target).is_none() && in_braces(target).next().is_none() {
+                    warn(t!(
+                        "the link to `{target}` names nothing on the stage. Write a target such as `n1`, `J`, `entry 2` or `votes`",
+                        target
+                    ));
+                }
+            }
+        } else if texts_of(instruction).iter().any(|text| link_targets(text).next().is_some()) {
+            warn(t!("links work only in `say`. Remove the brackets").to_owned());
+        }
+    }
+    warnings
+}
+
+/// The texts that readers see.
+fn texts_of(instruction: &Instruction) -> Vec<&String> {
+    match instruction {
+        Instruction::Say(caption) => vec![&caption.text],
+        Instruction::Ask(question) => {
+            let choices = question.choices.iter().map(|choice| &choice.text);
+            choices.chain([&question.text]).chain(&question.because).collect()
+        }
+        Instruction::Reveal { because } => because.iter().collect(),
+        _ => Vec::new(),
+    }
 }
 
 /// The words in braces. `{n1}` and `{a, b}` are sets, not names.

@@ -50,22 +50,29 @@ pub fn read_links(written: &str) -> (String, Vec<Phrase>) {
     let mut parts = written.split('[');
     text.push_str(parts.next().unwrap_or_default());
     for part in parts {
-        let Some(Link { words, names, rest }) = Link::at_start_of(part) else {
+        if let Some(Link { words, target, rest }) = Link::at_start_of(part)
+            && let Some(names) = named_by_link(target)
+        {
+            phrases.push(Phrase { start: text.len(), end: text.len() + words.len(), names });
+            text.push_str(words);
+            text.push_str(rest);
+        } else {
             text.push('[');
             text.push_str(part);
-            continue;
-        };
-        phrases.push(Phrase { start: text.len(), end: text.len() + words.len(), names });
-        text.push_str(words);
-        text.push_str(rest);
+        }
     }
     (text, phrases)
+}
+
+/// What stands in the round brackets of each link, even if it is nothing on the stage.
+pub fn link_targets(written: &str) -> impl Iterator<Item = &str> {
+    written.split('[').skip(1).filter_map(Link::at_start_of).map(|link| link.target)
 }
 
 /// What follows an opening bracket: `words](target)rest`.
 struct Link<'a> {
     words: &'a str,
-    names: Shown,
+    target: &'a str,
     rest: &'a str,
 }
 
@@ -73,12 +80,13 @@ impl<'a> Link<'a> {
     fn at_start_of(text: &'a str) -> Option<Self> {
         let (words, after) = text.split_once(']')?;
         let (target, rest) = after.strip_prefix('(')?.split_once(')')?;
-        let names = target_of_link(target)?;
-        (!words.is_empty()).then_some(Self { words, names, rest })
+        if words.is_empty() { None } else { Some(Self { words, target, rest }) }
     }
 }
 
-fn target_of_link(target: &str) -> Option<Shown> {
+/// The thing on the stage that the target of a link means.
+#[must_use]
+pub fn named_by_link(target: &str) -> Option<Shown> {
     if let Some(index) = target.strip_prefix("entry ") {
         return index.parse().ok().map(Shown::Index);
     }
@@ -94,7 +102,11 @@ fn name(word: &str) -> Option<Shown> {
     if digits.is_empty() {
         return Sign::ALL.into_iter().find(|sign| sign.letter() == first).map(Shown::Sign);
     }
-    let number = digits.parse().ok().filter(|_| digits.bytes().all(|byte| byte.is_ascii_digit()))?;
+    // `parse` alone would accept "n+1".
+    if !digits.bytes().all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
+    let number = digits.parse().ok()?;
     match first {
         'n' => Some(Shown::Node(NodeId(number))),
         'c' => Some(Shown::Cluster(ClusterId(number))),

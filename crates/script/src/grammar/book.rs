@@ -244,6 +244,9 @@ impl Book {
         let mut warnings: Vec<_> =
             start::impossible(&self.scenario.setup).into_iter().map(at_its_line).collect();
         warnings.extend(warning::of_names(&self.scenario.steps));
+        if self.scenario.shows_only_named {
+            warnings.extend(warning::of_links(&self.scenario.steps));
+        }
         warnings.extend(of_data);
         warnings.sort_by_key(|warning| warning.line);
         warnings

@@ -90,3 +90,20 @@ fn random_faults_from_each_start_state_of_the_library_are_safe() {
         }
     }
 }
+
+#[test]
+fn a_link_that_leads_nowhere_gets_a_warning_if_the_scenario_shows_only_what_it_names() {
+    let steps = "nodes 3\nlet old be n1
+        say \"[It]({old}) needs [two](votes) [on the left](vote), for [x](entry two) in log[3].\"
+        ask \"Is [this](entry 2) committed?\"";
+    let advice = "names nothing on the stage. Write a target such as `n1`, `J`, `entry 2` or `votes`";
+    assert_eq!(
+        warnings(&format!("show only what is named\n{steps}")),
+        [
+            format!("5: the link to `vote` {advice}"),
+            format!("5: the link to `entry two` {advice}"),
+            "6: links work only in `say`. Remove the brackets".to_owned(),
+        ]
+    );
+    assert_eq!(warnings(steps), [""; 0]);
+}
