@@ -225,10 +225,6 @@ fn meaning_on_paper(item: legend::Item, has_other_clusters: bool) -> String {
                 fold.to_owned()
             }
         }
-        Mark::ConfigCell => t!(
-            "A cell with a diamond below it. J is C_joint, N is C_new, P is the promise to merge, C_TX, and A is C_abort."
-        )
-        .to_owned(),
         _ => item.meaning.to_owned(),
     }
 }

@@ -27,6 +27,8 @@ pub enum CellFace {
     Dot,
     /// A step of a split or a merge.
     Letter(char),
+    /// Any other change of the configuration.
+    Diamond,
     Fruit(Thing),
     /// What the entry says, such as "x = 2".
     Value(String),
@@ -50,25 +52,30 @@ impl CellFace {
                 None => Self::Value(brief_content(entry)),
             },
             Payload::Config(_) if matches!(entry.config(), Some(ConfigEntry::Genesis(_))) => Self::Dot,
-            Payload::Config(_) => Self::Value(brief_content(entry)),
+            Payload::Config(_) => Self::Diamond,
         }
     }
 
-    /// What is written. A dot and a fruit are drawn.
+    /// What is written. A dot, a diamond and a fruit are drawn.
     #[must_use]
     pub fn text(&self) -> Cow<'_, str> {
         match self {
-            Self::Dot | Self::Fruit(_) => Cow::Borrowed(""),
+            Self::Dot | Self::Diamond | Self::Fruit(_) => Cow::Borrowed(""),
             Self::Letter(letter) => letter.to_string().into(),
             Self::Value(value) => value.into(),
             Self::Term(term) => term.to_string().into(),
         }
     }
 
+    pub(crate) const fn is_config(&self) -> bool {
+        matches!(self, Self::Letter(_) | Self::Diamond)
+    }
+
     /// Its width at this text size.
     pub(crate) fn width(&self, size: f32) -> f32 {
         match self {
             Self::Dot => 0.5 * size,
+            Self::Diamond => size,
             Self::Fruit(_) => 1.4 * size,
             _ => BOLD * width(&self.text(), size),
         }

@@ -132,7 +132,6 @@ impl Sampler {
             look: if place == 0 && sign != Sign::Band { Look::Committed } else { look },
             ink: Ink::cluster(self.hue, 0, Tone::Solid),
             term: None,
-            config: sign == Sign::ConfigCell && place == 1,
             boundary: sign == Sign::Boundary && place == 0,
             face: (sign == Sign::ConfigCell && place == 1).then_some(CellFace::Letter('J')),
             is_foreign: false,

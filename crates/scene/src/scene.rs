@@ -199,8 +199,6 @@ pub struct Cell {
     pub ink: Ink,
     /// The term of its entry, if it is known.
     pub term: Option<Term>,
-    /// Whether its entry changes the configuration.
-    pub config: bool,
     /// Whether its entry ends an epoch.
     pub boundary: bool,
     /// What it says. `None` if the node lacks the entry, or nothing is known of it.

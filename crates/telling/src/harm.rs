@@ -97,9 +97,11 @@ impl Facts<'_> {
                 may_be_in_snapshot = true;
             }
         }
+        if lost_by.is_empty() && kept_by.is_empty() {
+            return None;
+        }
         let is_last_copy = kept_by.len() == 1 && !lost_by.is_empty() && !may_be_in_snapshot;
-        let is_shown = !lost_by.is_empty() || !kept_by.is_empty();
-        is_shown.then_some(HarmedEntry { cluster, entry, lost_by, kept_by, is_last_copy })
+        Some(HarmedEntry { cluster, entry, lost_by, kept_by, is_last_copy })
     }
 
     fn has_deleted(&self, node: &NodeFacts, cluster: ClusterId, entry: &Entry) -> bool {

@@ -97,6 +97,8 @@ pub struct Cue {
     pub used: Kinds,
     /// Whether this text or an earlier one calls a cluster by its name. Then even a plain Raft cluster needs a title.
     pub writes_cluster_name: bool,
+    /// Whether the lesson shows only what it names. It is the same at all its steps.
+    pub is_sparing: bool,
 }
 
 impl Default for Cue {
@@ -108,6 +110,7 @@ impl Default for Cue {
             shown: Kinds::ALL,
             used: Kinds::ALL,
             writes_cluster_name: false,
+            is_sparing: false,
         }
     }
 }
@@ -123,10 +126,10 @@ impl Cue {
         self.used.has(kind) || self.shown.has(kind)
     }
 
-    /// Whether the lesson shows only what it names.
+    /// Whether the author has chosen this kind for this step. A question without `showing` has all kinds, but has chosen none.
     #[must_use]
-    pub fn is_sparing(&self) -> bool {
-        self.used != Kinds::ALL
+    pub fn asks_for(&self, kind: Kind) -> bool {
+        self.shown != Kinds::ALL && self.shows(kind)
     }
 
     #[must_use]
@@ -166,6 +169,7 @@ impl Script {
             shown: self.kinds_at(place),
             used,
             writes_cluster_name: self.beats.iter().take(place.saturating_add(1)).any(writes_cluster_name),
+            is_sparing: true,
         }
     }
 

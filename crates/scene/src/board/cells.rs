@@ -43,7 +43,8 @@ impl Lettering {
         let least = if view.large { HALL_LETTERS.min(letters) } else { LEAST_LETTERS };
         let share = if needs_terms(view) { 0.85 } else { 0.6 };
         let corner = (share * letters).min(0.36 * h).max(least).floor();
-        Self { face, corner: (h >= corner + least + 3.0 * INSET).then_some(corner) }
+        let has_second_line = h >= corner + least + 3.0 * INSET;
+        Self { face, corner: if has_second_line { Some(corner) } else { None } }
     }
 }
 
@@ -75,20 +76,20 @@ impl PlacedBoard<'_> {
             let ink = Ink::cluster(name.hue, 0, Tone::Solid);
             let kind = if *is_held { CellKind::Merged } else { CellKind::Missing };
             let cell = BoardCell::new(kind, self.frame_between(x, x + w, y), ink);
-            cells.push(self.labelled(BoardCell { is_filled: *is_held, ..cell }, [name.text.clone()]));
+            cells.push(self.labelled(BoardCell { is_filled: *is_held, ..cell }, vec![name.text.clone()]));
         }
         if row.snapshot > 0 {
             let index = row.snapshot;
             let frame = self.frame_between(self.columns.after(0), self.columns.after(index), y);
             let cell = BoardCell { is_filled: true, ..BoardCell::new(CellKind::Snapshot, frame, Ink::Down) };
-            let texts = [t!("snapshot up to {index}", index), t!("snapshot").into(), format!("≤{index}")];
+            let texts = vec![t!("snapshot up to {index}", index), t!("snapshot").into(), format!("≤{index}")];
             cells.push(self.labelled(cell, texts));
         }
         cells
     }
 
     /// Writes the first of these texts that has room into a cell that is not one entry.
-    fn labelled(&self, mut cell: BoardCell, texts: impl IntoIterator<Item = String>) -> BoardCell {
+    fn labelled(&self, mut cell: BoardCell, texts: Vec<String>) -> BoardCell {
         let size = self.grid.row_letters();
         let text = texts.into_iter().find(|text| width(text, size) + INSET <= cell.frame.w);
         cell.notes.extend(text.map(|text| Words::new(text, cell.frame.centre(), size, cell.text_ink())));
@@ -124,9 +125,11 @@ impl PlacedBoard<'_> {
         if column.is_fold() {
             cell.kind = CellKind::Fold { unfolds: self.columns.unfolds(column) };
             cell.steps_back = self.cell_steps_back(row, None, scene);
-            let count =
-                (!self.board.is_racing).then(|| tn!(last - first + 1, "{count} entry", "{count} entries"));
-            return Some(self.labelled(cell, count.into_iter().chain(["…".into()])));
+            let mut texts = vec!["…".to_owned()];
+            if !self.board.is_racing {
+                texts.insert(0, tn!(last - first + 1, "{count} entry", "{count} entries"));
+            }
+            return Some(self.labelled(cell, texts));
         }
         cell.term = entry.term;
         cell.target = entry.target;
@@ -144,6 +147,13 @@ impl PlacedBoard<'_> {
             return Some(cell);
         }
         let has_corner = needs_terms(self.view) || !(cell.steps_back || repeats);
+        if self.board.cue.is_sparing && entry.is_of_load() && !cell.is_selected {
+            // The random commands of a load mean nothing to the reader of a lesson.
+            if has_corner && let (Some(term), Some(size)) = (cell.term, self.lettering.corner) {
+                cell.notes.extend(self.term_in_corner(&cell, term, size));
+            }
+            return Some(cell);
+        }
         let area = cell.frame;
         self.write(&mut cell, &face, area, has_corner);
         if has_corner && matches!(face, CellFace::Term(_)) {
@@ -203,9 +213,10 @@ impl PlacedBoard<'_> {
         if cell.steps_back {
             size = (FAINT * size).floor().max(size.min(LEAST_LETTERS));
         }
-        let mut face = face;
-        let term_face = cell.term.map(CellFace::Term);
-        if let Some(term) = cell.term.filter(|_| has_corner && !matches!(face, CellFace::Term(_))) {
+        if has_corner
+            && !matches!(face, CellFace::Term(_))
+            && let Some(term) = cell.term
+        {
             let note = match corner {
                 Some(corner) => self.term_in_corner(cell, term, corner),
                 None => self.term_beside(cell, term, area.right() - room, face),
@@ -227,9 +238,10 @@ impl PlacedBoard<'_> {
                     at.x -= taken / 2.0;
                 }
                 cell.notes.push(note);
-            } else if let Some(term) = term_face.as_ref().filter(|_| self.view.asks) {
+            } else if self.view.asks {
                 // The reader could not answer without the term.
-                face = term;
+                cell.face = CellFace::Term(term).inscribed(at, size, room);
+                return;
             }
         }
         cell.face = face.inscribed(at, size, room);
@@ -238,13 +250,16 @@ impl PlacedBoard<'_> {
     fn corner_words(&self, cell: &BoardCell, text: String, size: f32) -> Option<Words> {
         let frame = cell.frame;
         let bold = needs_terms(self.view) && !cell.steps_back;
-        let free = frame.w - if bold { BOLD } else { 1.0 } * width(&text, size);
+        // Cells that step back are measured like the others, so that all write their terms in the same form.
+        let free = frame.w - if needs_terms(self.view) { BOLD } else { 1.0 } * width(&text, size);
+        if free < 2.0 * INSET {
+            return None;
+        }
         let at = pt(
             frame.right() - (free / 2.0).min(0.55 * size),
             frame.bottom() - (0.07 * frame.h).clamp(INSET, 5.0) - 0.6 * size,
         );
-        let words = Words { bold, align: Align::End, ..Words::new(text, at, size, cell.text_ink()) };
-        (free >= 2.0 * INSET).then_some(words)
+        Some(Words { bold, align: Align::End, ..Words::new(text, at, size, cell.text_ink()) })
     }
 
     /// A bare number could be taken for a value.
@@ -259,7 +274,7 @@ impl PlacedBoard<'_> {
         let size = self.grid.row_letters().min(LEAST_LETTERS);
         let mut words = self.corner_words(cell, t!("T{term}", term), size)?;
         words.at.y = cell.frame.centre().y;
-        (left + face.width(size) + INSET <= words.bounds().x).then_some(words)
+        if left + face.width(size) + INSET <= words.bounds().x { Some(words) } else { None }
     }
 
     /// In rows of terms, a write of a client has its value in the corner.

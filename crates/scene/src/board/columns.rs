@@ -235,7 +235,8 @@ fn important(board: &Board<'_>, end: Index) -> Vec<Index> {
     all.extend(board.rows().filter_map(first_difference));
     all.extend(board.rows().map(|row| row.last));
     all.extend(bands().map(|band| band.last));
-    all.extend(board.rows().filter(|row| row.snapshot > 0).map(|row| row.snapshot + 1));
+    let has_entries_after_snapshot = |row: &&Row<'_>| 0 < row.snapshot && row.snapshot < row.last;
+    all.extend(board.rows().filter(has_entries_after_snapshot).map(|row| row.snapshot + 1));
     all.extend(
         board.rows().filter_map(|row| row.progress).flat_map(|progress| [progress.next, progress.matched]),
     );

@@ -62,7 +62,10 @@ impl PlacedBoard<'_> {
             for column in self.columns.all.iter().filter(|column| self.is_lit(group, column)) {
                 let frame = Rect::new(column.x, top, column.w, bottom - top);
                 let (cluster, hue) = (group.name.cluster, group.name.hue);
-                scene.marks.push(Mark::Board(BoardMark::Lit { cluster, index: column.first, frame, hue }));
+                let index = column.first;
+                let is_in_band =
+                    self.board.cue.shows(Kind::Band) && group.bands.iter().any(|band| index <= band.last);
+                scene.marks.push(Mark::Board(BoardMark::Lit { cluster, index, frame, hue, is_in_band }));
             }
         }
         self.seams(scene);

@@ -8,6 +8,7 @@ use crate::camera::Camera;
 use crate::geometry::{Bow, Point, Rect, pt};
 use crate::layout::{LEAST_LETTERS, NOTE, Places, Plan, SMALL, Spot, is_wide, seats_in_row};
 use crate::scene::BOLD;
+use crate::subject::Client;
 use crate::text::width;
 use crate::view::View;
 
@@ -59,6 +60,8 @@ pub(crate) struct Seating {
     has_keys: bool,
     /// Whether crowns stand in the place of the messages.
     has_crowns: bool,
+    /// Whether clients can be seen at some step. A wrong answer always is.
+    shows_clients: bool,
     /// Whether the reader is a node.
     has_you: bool,
     /// Whether a lesson has only the kinds of marks that it names.
@@ -90,13 +93,13 @@ pub struct Grid {
     pub(super) foot: Point,
     /// The distance between two rows.
     pub(super) pitch: f32,
-    /// The text size.
     pub(crate) letters: f32,
 }
 
 impl Seating {
-    pub(crate) fn of(board: &Board<'_>, view: &View) -> Self {
+    pub(crate) fn of(board: &Board<'_>, clients: &[Client], view: &View) -> Self {
         let longest = |text: fn(&super::Row<'_>) -> usize| board.rows().map(text).max().unwrap_or(0).max(2);
+        let if_used = |kind, characters: usize| if board.cue.uses(kind) { Some(characters) } else { None };
         let voters = board.groups.iter().map(|group| group.rows.len()).max();
         let shows_chances = view.board.is_some_and(|board| board.chances) && !view.asks;
         let counted = board.rows().filter_map(|row| row.chance).map(|votes| votes.of).max();
@@ -111,14 +114,15 @@ impl Seating {
             spares: board.spares.clone(),
             hides_clusters: !board.hidden.is_empty(),
             voters: if shows_chances { voters.max(counted) } else { None },
-            longest_term: board.cue.uses(Kind::Terms).then(|| longest(|row| row.term.len())),
-            longest_vote: board.cue.uses(Kind::Votes).then(|| longest(|row| row.vote.chars().count()).max(3)),
+            longest_term: if_used(Kind::Terms, longest(|row| row.term.len())),
+            longest_vote: if_used(Kind::Votes, longest(|row| row.vote.chars().count()).max(3)),
             footnotes: board.footnotes,
             widest_title: titles.fold(0.0, f32::max),
             has_keys: board.veils.is_empty() && named_below.into_iter().any(|kind| board.cue.uses(kind)),
             has_crowns: view.board.is_some_and(|board| board.crowning.is_some()),
+            shows_clients: board.cue.uses(Kind::Clients) || clients.iter().any(Client::is_wronged),
             has_you: view.board.is_some_and(|board| board.you.is_some()),
-            chooses_marks: board.cue.is_sparing(),
+            chooses_marks: board.cue.is_sparing,
             is_large: view.large,
         }
     }
@@ -141,7 +145,7 @@ impl Seating {
         let is_narrow = view.width < SMALL;
         let has_foot = self.hides_clusters || !self.spares.is_empty();
         let rows = (self.groups.iter().map(Vec::len).sum::<usize>() + usize::from(has_foot)).max(1) as f32;
-        let clients = if plan.has_clients() { CLIENTS } else { 0.0 };
+        let clients = if plan.has_clients() && self.shows_clients { CLIENTS } else { 0.0 };
         let has_title_lines = self.has_title_lines(is_narrow);
         let foot_lines = match self.has_keys {
             false => 0,
@@ -205,8 +209,8 @@ impl Seating {
         if !self.has_title_lines(is_narrow) {
             x = x.max(area.x + (self.widest_title + 0.7) * letters);
         }
-        let longest_vote =
-            self.longest_vote.filter(|_| area.w >= WITH_VOTES || self.has_you || self.chooses_marks);
+        let has_votes = area.w >= WITH_VOTES || self.has_you || self.chooses_marks;
+        let longest_vote = if has_votes { self.longest_vote } else { None };
         let mut column = |title: &str, characters: usize| {
             // On a narrow stage, the headings reach over the nodes.
             let title = if is_narrow { 0.0 } else { width(title, letters) + 0.9 * letters };

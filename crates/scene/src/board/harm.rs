@@ -20,7 +20,8 @@ impl PlacedBoard<'_> {
                 let is_lost = harm.lost_by.contains(row.node);
                 let right = if is_lost { column.x + column.lost } else { column.right() };
                 let frame = self.frame_between(column.x, right, y);
-                let loss = is_lost.then(|| Loss::within(frame, &harm.face, self.lettering.face));
+                let loss =
+                    if is_lost { Some(Loss::within(frame, &harm.face, self.lettering.face)) } else { None };
                 scene.marks.push(Mark::Harm(HarmMark { node: row.node, index: harm.index, frame, loss }));
             }
         }

@@ -27,6 +27,7 @@ use std::sync::Arc;
 use recraft_history::lesson::Cue;
 use recraft_protocol::log::Payload;
 use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet, Term};
+use recraft_sim::client::{FIRST_LOAD_CLIENT, MAX_CLIENTS};
 use recraft_sim::stage::staged_client;
 use recraft_telling::node_log::brief_content;
 
@@ -156,13 +157,20 @@ impl Entry {
     const UNKNOWN: Self =
         Self { term: None, ink: Ink::Muted, content: Content::Unknown, differs: false, target: None };
 
+    /// Whether one of the clients of `load` has sent it.
+    fn is_of_load(&self) -> bool {
+        let Content::Of(entry) = &self.content else { return false };
+        let Payload::Command(command) = &entry.payload else { return false };
+        (FIRST_LOAD_CLIENT.0..FIRST_LOAD_CLIENT.0 + MAX_CLIENTS).contains(&command.client.0)
+    }
+
     /// What a client has asked for during the run.
     fn value_of_client(&self) -> Option<String> {
         let (Content::Of(entry), Some(Target::Entry(cluster, _))) = (&self.content, self.target) else {
             return None;
         };
         let Payload::Command(command) = &entry.payload else { return None };
-        (command.client != staged_client(cluster)).then(|| brief_content(entry))
+        if command.client == staged_client(cluster) { None } else { Some(brief_content(entry)) }
     }
 }
 

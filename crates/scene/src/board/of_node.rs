@@ -158,7 +158,9 @@ impl PlacedBoard<'_> {
                     label.at.y -= 0.5 * label.size;
                 }
                 let (at, radius) = (node.at, node.radius + ring);
-                scene.marks.push(Mark::Board(BoardMark::You { at, radius, label }));
+                // Behind the nodes, the ring does not cross a crown.
+                let behind = scene.marks.iter().position(|mark| matches!(mark, Mark::Node(_))).unwrap_or(0);
+                scene.marks.insert(behind, Mark::Board(BoardMark::You { at, radius, label }));
             }
             let Some(veil) = self.board.veil(row.node) else { continue };
             let is_shown = veil.first <= row.last;

@@ -41,8 +41,8 @@ impl PlacedBoard<'_> {
 
     /// The middles of the columns for terms and votes, if they are there now.
     pub(super) fn term_and_vote(&self) -> [Option<f32>; 2] {
-        let cue = &self.board.cue;
-        [self.grid.term.filter(|_| cue.shows(Kind::Terms)), self.grid.vote.filter(|_| cue.shows(Kind::Votes))]
+        let if_shown = |kind, middle| if self.board.cue.shows(kind) { middle } else { None };
+        [if_shown(Kind::Terms, self.grid.term), if_shown(Kind::Votes, self.grid.vote)]
     }
 
     fn row(&self, row: &Row<'_>, y: f32, scene: &Scene) -> RowMark {

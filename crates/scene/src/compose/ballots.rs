@@ -1,5 +1,5 @@
 //! Counts the votes of each candidate, once. Its voters have their ballots in trays below the clusters. If the stage has no
-//! room for that, the count is a label beside the candidate.
+//! room for that, the count is a label beside the candidate, or in its row of the board.
 
 use std::cmp::Reverse;
 
@@ -11,7 +11,7 @@ use recraft_words::{t, tn};
 use crate::geometry::{Bow, Point, Rect, limited, pt};
 use crate::layout::{LEAST_LETTERS, Places, Reach};
 use crate::motion::Motion;
-use crate::scene::{BOLD, Ballot, BallotForm, Ballots, Mark, Scene, Tray, VoteArrow};
+use crate::scene::{BOLD, Ballot, BallotForm, Ballots, Mark, RowMark, Scene, Tray, VoteArrow};
 use crate::subject::{Election, Seeker, Subject};
 use crate::text::width;
 use crate::view::View;
@@ -33,6 +33,8 @@ const MARGIN: f32 = 4.0;
 /// How much a sentence says.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Length {
+    /// It says that the votes have arrived. The board also has the votes that are still on their way.
+    Longest,
     Full,
     Brief,
     Shortest,
@@ -58,7 +60,7 @@ pub(super) fn ballots(subject: &Subject, motion: &Motion, scene: &mut Scene, pla
     scene.marks.extend(in_strip.into_iter().map(Mark::Ballots));
     let rank = if subject.cue.names(Shown::Kind(Kind::Votes)) { Rank::Named } else { Rank::Status };
     for election in others {
-        placer.offer(rank, count.labels(election, scene.frame()).into_iter().map(Mark::Ballots));
+        placer.offer(rank, count.labels(election, scene).into_iter().map(Mark::Ballots));
     }
 }
 
@@ -150,7 +152,8 @@ impl<'a> Count<'a> {
     }
 
     /// The choices for a count that has only its sentences. Away from its candidate, it has the candidate's name.
-    fn labels(&self, election: &Election, stage: Rect) -> Vec<Ballots> {
+    fn labels(&self, election: &Election, scene: &Scene) -> Vec<Ballots> {
+        let stage = scene.frame();
         let size = limited(self.places.word_size, LEAST_LETTERS, TEXT_MAX);
         let anchor = anchor(self.places, election);
         let mut choices = Vec::new();
@@ -164,8 +167,19 @@ impl<'a> Count<'a> {
             let whole = in_a_row(whole);
             choices.extend(along_edges(stage, whole.bounds()).map(|at| moved(whole.clone(), at)));
         }
+        if let Some(row) = scene.rows().find(|row| Some(row.node) == election.candidate()) {
+            // The counts of rivals stand below each other, after the longest log.
+            let left = scene.rows().map(RowMark::end_of_log).fold(0.0, f32::max) + 2.0 * MARGIN;
+            for length in [Length::Longest, Length::Full, Length::Brief] {
+                let own = in_a_row(self.mark(election, length, false, size));
+                let w = own.bounds().w;
+                if left + w + MARGIN <= row.frame.right() {
+                    choices.push(moved(own, pt(left + w / 2.0, row.frame.centre().y)));
+                }
+            }
+        }
         for length in [Length::Full, Length::Brief] {
-            // On the board, and in a crowd, a label would be as near to other nodes.
+            // On the board, and in a crowd, a label beside the candidate would be as near to other nodes.
             if self.places.grid.is_none() && !self.places.crowded {
                 let near = in_a_row(self.mark(election, length, self.elections.len() > 1, size));
                 let places = match election.seeker {
@@ -224,16 +238,21 @@ fn term(subject: &Subject, election: &Election) -> Option<u64> {
 fn sentence(seeker: Seeker, tally: &Tally, length: Length) -> String {
     let (have, need) = (tally.have.len(), tally.need);
     match (seeker, length) {
+        (Seeker::Candidate { is_pre_vote: false, .. }, Length::Longest) => {
+            tn!(have, "{count} vote received, needs {need}", "{count} votes received, needs {need}", need)
+        }
         (Seeker::Candidate { is_pre_vote: false, .. }, Length::Full) => {
             tn!(have, "{count} vote, needs {need}", "{count} votes, needs {need}", need)
         }
-        (Seeker::Candidate { is_pre_vote: true, .. }, Length::Full) => {
+        (Seeker::Candidate { is_pre_vote: true, .. }, Length::Longest | Length::Full) => {
             tn!(have, "{count} pre-vote, needs {need}", "{count} pre-votes, needs {need}", need)
         }
         (Seeker::Candidate { .. }, _) if have >= need => t!("enough").to_owned(),
         (Seeker::Candidate { .. }, _) => tn!(need - have, "{count} missing", "{count} missing"),
-        (Seeker::NewLeader, Length::Full) => t!("a new leader needs {need}", need),
-        (Seeker::CandidateWithPlan, Length::Full) => t!("a candidate with J needs {need}", need),
+        (Seeker::NewLeader, Length::Longest | Length::Full) => t!("a new leader needs {need}", need),
+        (Seeker::CandidateWithPlan, Length::Longest | Length::Full) => {
+            t!("a candidate with J needs {need}", need)
+        }
         (Seeker::NewLeader, _) => t!("needs {need}", need),
         (Seeker::CandidateWithPlan, Length::Brief) => t!("with J, needs {need}", need),
         (Seeker::CandidateWithPlan, Length::Shortest) => t!("with J: {need}", need),

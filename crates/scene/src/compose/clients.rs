@@ -107,7 +107,10 @@ pub(super) fn answers(subject: &Subject, motion: &Motion, scene: &mut Scene) {
         let bow = clear_bow(node, client, 0.0, &places.spots);
         Some(Mark::Trace(Trace::Answer(Bow::between(node, client, 1.1 * radius, 1.4 * places.voice(), bow))))
     };
-    let is_shown = |client: &&Client| subject.cue.shows(Kind::Clients) || client.is_wronged();
+    // The line of a client that steps back would be taken for that of the named one.
+    let is_lit =
+        |client: &Client| subject.cue.shows(Kind::Clients) && !scene.light.client_steps_back(client.id);
+    let is_shown = |client: &&Client| is_lit(client) || client.is_wronged();
     let mut clients: Vec<&Client> = subject.clients.iter().filter(is_shown).collect();
     // In this order, a new request does not change which line is on top.
     clients.sort_by_key(|client| client.id);

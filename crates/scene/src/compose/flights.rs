@@ -219,10 +219,10 @@ impl Traffic<'_> {
         // The cross of a lost message stays clear of both ends.
         let true_share = if fare == Fare::Flying { message.share } else { message.share.clamp(0.08, 0.94) };
         // A lesson holds messages to play step by step. Its captions say so, and no sign need cover a node for it.
-        let is_held_by_lesson = message.is_held && subject.cue.is_sparing() && !self.is_looked_at(message);
+        let is_held_by_lesson = message.is_held && subject.cue.is_sparing && !self.is_looked_at(message);
         let share = if view.reduced_motion && fare == Fare::Flying {
             0.5
-        } else if message.is_held && (view.tidy || subject.cue.is_sparing()) {
+        } else if message.is_held && (view.tidy || subject.cue.is_sparing) {
             true_share.clamp(HELD_FROM_END, 1.0 - HELD_FROM_END)
         } else if view.tidy {
             let clear = (CLEAR_OF_END * self.size / path.from.distance(path.to).max(1.0)).min(0.5);

@@ -50,7 +50,7 @@ pub(super) fn logs(subject: &Subject, view: &View, motion: &Motion, scene: &mut 
     // A reader who has asked for the terms needs cells that are large enough for them, even if they touch an outline.
     let clearance = if view.terms { Clearance::default() } else { motion.seen().clearance };
     let in_use = || subject.clusters.iter().filter(|cluster| cluster.log_end.is_some());
-    if in_use().count() != 1 && !subject.cue.is_sparing() {
+    if in_use().count() != 1 && !subject.cue.is_sparing {
         // Beside other clusters and all their marks, a log grows only until it can be read.
         room = room.min(LEGIBLE_PITCH * (STRIP_CELLS + 1) as f32);
     }
@@ -73,7 +73,7 @@ fn value_pitch(subject: &Subject) -> f32 {
     let (Some(log), false) = (longest, subject.is_under_load) else { return 0.0 };
     let mut pitch: f32 = 0.0;
     for index in log.last.saturating_sub(STRIP_CELLS) + 1..=log.last {
-        if let Some(Entry { face: Some(CellFace::Value(value)), is_config: false, .. }) = (log.entry)(index) {
+        if let Some(Entry { face: Some(CellFace::Value(value)), .. }) = (log.entry)(index) {
             pitch = pitch.max(least_width(&value, LEAST_LETTERS) + AROUND_VALUE);
         }
     }
@@ -226,7 +226,6 @@ fn blank(index: Index, place: Range<f32>) -> Cell {
         look: Look::Missing,
         ink: Ink::Muted,
         term: None,
-        config: false,
         boundary: false,
         face: None,
         is_foreign: false,
@@ -245,7 +244,6 @@ fn fill(cell: &mut Cell, subject: &Subject, log: &Log, entry: Option<Entry>) {
     cell.look = if cell.index <= log.commit { Look::Committed } else { Look::Open };
     cell.ink = subject.ink(entry.origin, Tone::Solid);
     cell.term = entry.origin.map(|origin| origin.term);
-    cell.config = entry.is_config;
     cell.boundary = entry.ends_epoch && subject.cue.shows(Kind::Band);
     cell.face = entry.face.or(cell.term.map(CellFace::Term));
     cell.is_foreign = entry.is_foreign;

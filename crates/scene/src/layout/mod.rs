@@ -23,7 +23,7 @@ mod rooms;
 mod row;
 mod sides;
 
-use recraft_history::lesson::Kind;
+use recraft_history::lesson::{Kind, Shown};
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 
@@ -269,7 +269,7 @@ pub struct Plan {
     spares: Vec<NodeId>,
     /// The nodes of each column, if there are regions.
     regions: Vec<NodeSet>,
-    /// The user's clients, each with the number of the group that it asks. The latest request comes first.
+    /// The user's clients, each with the number of the group that it asks. Those that a caption names come first, then the latest request.
     clients: Vec<(ClientId, usize)>,
     /// Those of them that have no answer yet.
     waiting: Vec<ClientId>,
@@ -346,12 +346,14 @@ pub(crate) fn plan(subject: &Subject, captions: bool) -> Plan {
     let mut sides = subject.sides(&members);
     sides.retain(|side| side.len() > 1);
     let clients = || subject.clients.iter();
+    let is_named = |client: &&Client| subject.cue.names(Shown::Client(client.id));
+    let by_importance = clients().filter(is_named).chain(clients().filter(|client| !is_named(client)));
     Plan {
         clusters: subject.nodes.iter().filter_map(|node| Some((node.id, node.member_of?))).collect(),
         // Spare nodes, and nodes that a merge has left out.
         spares: subject.nodes.iter().map(|node| node.id).filter(|node| !members.contains(*node)).collect(),
         regions: subject.environment.map(|around| regions::of(around, &groups)).unwrap_or_default(),
-        clients: clients().map(|client| (client.id, door(client, shown))).collect(),
+        clients: by_importance.map(|client| (client.id, door(client, shown))).collect(),
         waiting: clients().filter(|client| client.is_waiting).map(|client| client.id).collect(),
         named: clients().filter_map(|client| Some((client.id, client.chosen_node?))).collect(),
         sides: sides.try_into().ok(),

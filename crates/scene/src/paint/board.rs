@@ -21,9 +21,14 @@ const FAINT_FILL: f32 = 0.5;
 pub(super) fn mark(mark: &BoardMark, brush: &mut dyn Brush) {
     match mark {
         BoardMark::Band(own) => band(own, brush),
-        &BoardMark::Lit { frame, hue, .. } => {
-            brush.plate(frame, 1.3 * corner(frame), Ink::cluster(hue, 2, Tone::Tint), 1.0);
-            brush.stroke(Stroke::new(Ink::cluster(hue, 0, Tone::Solid), 1.5).alpha(0.45));
+        &BoardMark::Lit { frame, hue, is_in_band, .. } => {
+            brush.begin();
+            brush.pill(frame, 1.3 * corner(frame));
+            if !is_in_band {
+                brush.fill(Ink::cluster(hue, 2, Tone::Tint), 1.0);
+            }
+            let alpha = if is_in_band { 0.9 } else { 0.45 };
+            brush.stroke(Stroke::new(Ink::cluster(hue, 0, Tone::Solid), 1.5).alpha(alpha));
         }
         BoardMark::Head(_, texts) => texts.iter().for_each(|text| words(text, brush)),
         BoardMark::Key(own, name) => {
@@ -139,7 +144,7 @@ fn row(row: &RowMark, brush: &mut dyn Brush) {
     // A change of font takes longer than a text, so all faces come first.
     for cell in &row.cells {
         let Some(face) = &cell.face else { continue };
-        if cell.steps_back && face.face != CellFace::Dot {
+        if cell.steps_back && !matches!(face.face, CellFace::Dot | CellFace::Diamond) {
             inscription(face, Ink::Muted, false, &mut Faint(brush));
         } else {
             inscription(face, if cell.steps_back { Ink::Muted } else { cell.text_ink() }, true, brush);

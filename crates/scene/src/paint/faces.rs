@@ -5,7 +5,7 @@ use crate::geometry::Rect;
 use crate::palette::Ink;
 
 use super::things::{Place, thing};
-use super::{Brush, Face};
+use super::{Brush, Face, diamond};
 
 /// The radius of the corners of a cell.
 pub(super) fn corner(frame: Rect) -> f32 {
@@ -16,6 +16,11 @@ pub(super) fn inscription(inscription: &Inscription, ink: Ink, bold: bool, brush
     let Inscription { at, size, .. } = *inscription;
     match &inscription.face {
         CellFace::Dot => brush.disc(at, (0.13 * size).max(2.0), ink, 1.0),
+        CellFace::Diamond => {
+            brush.begin();
+            brush.polygon(&diamond(at, 0.45 * size));
+            brush.fill(ink, 1.0);
+        }
         CellFace::Fruit(fruit) => {
             let side = inscription.face.width(size);
             thing(fruit, Place::new(at, side, side), brush);

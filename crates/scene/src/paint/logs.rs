@@ -163,7 +163,7 @@ fn faces(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
             (_, Some(term)) if has_only_terms => write(&term.to_string(), large),
             (Some(CellFace::Term(term)), _) => write(&term.to_string(), large),
             (Some(CellFace::Dot), _) => dots.push((ink_on(cell), Rect::square(middle, 0.09 * strip.h))),
-            (Some(CellFace::Value(_)), _) if cell.config => {
+            (Some(CellFace::Diamond), _) => {
                 brush.begin();
                 brush.polygon(&diamond(middle, 0.26 * strip.h));
                 brush.fill(ink_on(cell), 1.0);

@@ -15,7 +15,7 @@ pub struct Ballots {
     pub hue: u16,
     /// One for each majority that is needed, from left to right. The word AND is between them.
     pub trays: Vec<Tray>,
-    /// The text size.
+    /// The size of the sentences and names. All other lengths follow from it.
     pub size: f32,
 }
 

@@ -21,6 +21,8 @@ pub enum BoardMark {
         index: Index,
         frame: Rect,
         hue: u16,
+        /// Then it has only an edge. A ground would hide that its entry is committed.
+        is_in_band: bool,
     },
     /// The title, the headings and the indexes above the rows of a cluster.
     Head(ClusterId, Vec<Words>),
@@ -82,7 +84,7 @@ pub struct RowMark {
     pub node: NodeId,
     /// It is as high as the cells.
     pub frame: Rect,
-    /// The text size.
+    /// The size of the term, the vote and the chances.
     pub letters: f32,
     /// The room between this row and the next one.
     pub below: f32,
@@ -98,6 +100,14 @@ pub struct RowMark {
     /// The ends of the line up to `matchIndex`.
     pub matched: Option<(f32, f32)>,
     pub votes: Option<VotesMark>,
+}
+
+impl RowMark {
+    /// The right edge of its last cell. Without cells, it is that of its texts.
+    pub(crate) fn end_of_log(&self) -> f32 {
+        let texts = self.texts.iter().map(|text| text.bounds().right());
+        texts.chain(self.cells.iter().map(|cell| cell.frame.right())).fold(self.frame.x, f32::max)
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -223,8 +233,8 @@ impl BoardMark {
                 CellKind::Entry if cell.is_filled => Sign::Committed,
                 CellKind::Entry => Sign::Uncommitted,
             };
-            let has_letter = cell.face.as_ref().is_some_and(|it| matches!(it.face, CellFace::Letter(_)));
-            [Some(kind), cell.differs.then_some(Sign::Outvoted), has_letter.then_some(Sign::ConfigCell)]
+            let is_config = cell.face.as_ref().is_some_and(|it| it.face.is_config());
+            [Some(kind), cell.differs.then_some(Sign::Outvoted), is_config.then_some(Sign::ConfigCell)]
         };
         match self {
             Self::Band(band) => {
@@ -267,7 +277,9 @@ impl BoardMark {
     /// The parts of the mark that no label may cover.
     pub(crate) fn areas(&self) -> Vec<Rect> {
         match self {
-            Self::Row(row) => vec![row.frame],
+            Self::Row(row) if row.votes.is_some() => vec![row.frame],
+            Self::Row(row) => vec![Rect { w: row.end_of_log() - row.frame.x, ..row.frame }],
+            Self::Check(check) => check.note.iter().map(Words::bounds).collect(),
             Self::Head(_, texts) => texts.iter().map(Words::bounds).collect(),
             Self::Key(_, words) | Self::Side(words) | Self::Foot(words) => vec![words.bounds()],
             Self::You { label, .. } | Self::Down { label, .. } => vec![label.bounds()],

@@ -1,14 +1,19 @@
 //! Takes the answers out of a picture while a question is open.
 
+use recraft_history::lesson::Kind;
+
 use super::{Mark, Scene};
 
 impl Scene {
     /// Removes votes, quorums, and the texts about what clusters wait for. Places and past events stay
-    /// visible.
+    /// visible. So do the votes of candidates, if the question names them as its evidence.
     pub fn hush(&mut self) {
+        let keeps_votes = self.cue.asks_for(Kind::Votes);
         self.marks.retain_mut(|mark| match mark {
             Mark::Board(mark) => mark.hush(),
-            Mark::Pips(_) | Mark::Ballots(_) | Mark::VoteArrow(_) => false,
+            Mark::Pips(_) => false,
+            Mark::Ballots(ballots) => keeps_votes && ballots.candidate.is_some(),
+            Mark::VoteArrow(_) => keeps_votes,
             // Bold texts are names. Other texts about a cluster say what it waits for.
             Mark::Words(words) => words.about.is_none() || words.bold,
             Mark::Title(title) => {

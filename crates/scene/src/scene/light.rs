@@ -117,6 +117,10 @@ impl Light {
         self.dims && !self.nodes.contains(node)
     }
 
+    pub(crate) fn client_steps_back(&self, client: ClientId) -> bool {
+        self.dims && !self.clients.contains(&client)
+    }
+
     #[must_use]
     pub fn message_steps_back(&self, message: FlightId) -> bool {
         self.dims && !self.messages.contains(&message)
@@ -176,7 +180,7 @@ impl Scene {
             }
             Mark::VoteArrow(arrow) => light.node_steps_back(arrow.voter),
             Mark::Keys(_) => !cue.names(Shown::Kind(Kind::Keys)),
-            Mark::Client(client) => client.voice != Voice::Wrong && !light.clients.contains(&client.id),
+            Mark::Client(client) => client.voice != Voice::Wrong && light.client_steps_back(client.id),
             Mark::Flight(flight) => !flight.hovered && light.message_steps_back(flight.id),
             Mark::Swarm(swarm) => swarm.specks.iter().all(|speck| light.message_steps_back(speck.id)),
             Mark::Link(link) => link.kind == LinkKind::Follows && !cue.names(Shown::Kind(Kind::Followers)),

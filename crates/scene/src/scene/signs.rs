@@ -4,6 +4,8 @@ use recraft_protocol::table::SmallSet;
 
 use recraft_telling::words::legend::Mark as Sign;
 
+use crate::face::CellFace;
+
 use super::{Face, Fare, LinkKind, Look, Mark, NodeMark, Scene, Strip};
 
 impl Scene {
@@ -78,7 +80,9 @@ fn add_log(signs: &mut SmallSet<Sign>, strip: &Strip) {
         });
         signs.extend(strip.band.filter(|(last, _)| cell.index <= *last).map(|_| Sign::Band));
         signs.extend(cell.is_outvoted.then_some(Sign::Outvoted));
-        signs.extend(cell.config.then_some(Sign::ConfigCell));
+        if cell.face.as_ref().is_some_and(CellFace::is_config) {
+            signs.insert(Sign::ConfigCell);
+        }
         signs.extend(cell.boundary.then_some(Sign::Boundary));
     }
 }

@@ -185,7 +185,6 @@ impl Harm {
 #[derive(Default)]
 pub(crate) struct Entry {
     pub origin: Option<Origin>,
-    pub is_config: bool,
     pub ends_epoch: bool,
     /// `None` if only its term is known.
     pub face: Option<CellFace>,

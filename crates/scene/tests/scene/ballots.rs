@@ -86,7 +86,7 @@ fn rivals_have_their_names_and_their_terms_if_these_differ() {
 }
 
 #[test]
-fn ballots_wait_until_they_are_shown_and_go_in_a_question() {
+fn ballots_wait_until_they_are_shown_and_stay_only_in_a_question_that_names_them() {
     let counts = |scene: &Scene| {
         scene.marks.iter().filter(|it| matches!(it, Mark::Ballots(_) | Mark::VoteArrow(_))).count()
     };
@@ -94,7 +94,9 @@ fn ballots_wait_until_they_are_shown_and_go_in_a_question() {
     let mut scene = picture(Kinds::NONE.with(Kind::Votes));
     assert_eq!((counts(&picture(Kinds::NONE)), counts(&scene)), (0, 4), "the ballots, and three arrows");
     scene.hush();
-    assert_eq!(counts(&scene), 0);
+    let mut unasked = picture(Kinds::ALL);
+    unasked.hush();
+    assert_eq!((counts(&scene), counts(&unasked)), (4, 0));
 }
 
 /// Each candidate with the votes that have reached it.

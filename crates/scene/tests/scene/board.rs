@@ -471,3 +471,58 @@ fn values_that_race_by_are_written_only_during_a_pause() {
     assert!(faces(true, false) <= 1 && faces(false, true) > 5);
     assert_eq!(faces(true, true), faces(false, true), "slow motion can be read");
 }
+
+fn step(name: &str) -> crate::steps::Step {
+    crate::steps::all().find(|step| step.name == name).expect("a known step")
+}
+
+#[test]
+fn a_change_of_members_is_a_diamond_as_in_the_ring() {
+    let scene = step("11-changing-members-the-wrong-way.10").picture(HALL);
+    assert_eq!(row(&scene, 1).cells[1].face.as_ref().map(|it| &it.face), Some(&CellFace::Diamond));
+}
+
+#[test]
+fn a_lesson_does_not_write_the_commands_of_a_load() {
+    let mut step = step("10-snapshots.07");
+    assert_eq!(written(row(&step.picture(HALL), 1))[1..], ["term 2", "", "", "", "", "last = one"]);
+    step.cue = Cue::default();
+    assert!(row(&step.picture(HALL), 1).cells[1..].iter().all(|cell| cell.face.is_some()));
+}
+
+#[test]
+fn a_lit_column_does_not_hide_the_band() {
+    let is_in_band = |name| {
+        let of = |mark: &BoardMark| {
+            if let BoardMark::Lit { is_in_band, .. } = mark { Some(*is_in_band) } else { None }
+        };
+        step(name).picture(HALL).board().find_map(of)
+    };
+    assert_eq!(["04-replication.08", "04-replication.10"].map(is_in_band), [Some(true), Some(false)]);
+}
+
+#[test]
+fn the_client_that_a_caption_names_gets_the_only_seat() {
+    let scene = step("04-replication.16").picture((390.0, 600.0));
+    let name = |mark: &Mark| if let Mark::Client(client) = mark { Some(client.name.clone()) } else { None };
+    assert_eq!(scene.marks.iter().filter_map(name).collect::<Vec<_>>(), ["k2"]);
+}
+
+#[test]
+fn each_count_is_in_the_row_of_its_candidate() {
+    let world = played("nodes 5\nhold everything\nfire election timer of n1\nfire election timer of n4");
+    for size in crate::steps::STAGES {
+        let scene = still(&world, &view(size));
+        assert_eq!(scene.ballots().count(), 2);
+        for ballots in scene.ballots() {
+            let own = row(&scene, ballots.candidate.expect("a candidate").0);
+            assert!(own.frame.contains(&ballots.bounds(), 0.0), "{size:?}: {ballots:?}");
+        }
+    }
+}
+
+#[test]
+fn clients_that_a_level_never_shows_take_no_room() {
+    let rows = |name| step(name).picture(HALL).rows().map(|row| row.frame).collect::<Vec<_>>();
+    assert_eq!(rows("level-3-follower.07"), rows("level-3-follower.09"), "a client writes between them");
+}

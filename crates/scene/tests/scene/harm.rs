@@ -219,4 +219,8 @@ fn entries_that_a_node_has_got_again_are_not_harmed() {
     let scene = still(&world, &board((1400.0, 400.0)));
     assert_eq!((lost(&scene, 11), lost(&scene, 12)), (vec![2], vec![2]));
     assert!((1..=10).all(|index| copies(&scene, index).is_empty()));
+    for size in STAGES {
+        let scene = still(&world, &ring(size));
+        assert_eq!((lost(&scene, 11), lost(&scene, 12)), (vec![2], vec![2]), "in the ring at {size:?}");
+    }
 }

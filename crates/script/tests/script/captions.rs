@@ -160,3 +160,15 @@ fn the_script_of_each_lesson_comes_back_from_its_code() {
         assert_eq!(recraft_sim::code::read_own(&recraft_sim::code::write(script)).as_ref(), Ok(script));
     }
 }
+
+#[test]
+fn a_question_that_shows_everything_leaves_the_lesson_sparing() {
+    let is_sparing = |head: &str| {
+        let text = format!("recraft scenario 1\n{head}nodes 3\nsay \"One.\"\nask \"Two?\"");
+        let script = recraft_script::lesson::script(recraft_script::play(
+            &recraft_script::parse(&text).expect("valid"),
+        ));
+        [0, 1].map(|place| script.cue_at(place).is_sparing)
+    };
+    assert_eq!((is_sparing("show only what is named\n"), is_sparing("")), ([true; 2], [false; 2]));
+}

@@ -100,7 +100,6 @@ fn entry<'a>(facts: &Facts<'a>, node: &NodeFacts<'a>, index: Index) -> Option<En
     let is_own = |key: &Key| node.node.is_none_or(|node| node.machine().ranges.contains(key));
     Some(Entry {
         origin: Some(Origin { cluster: facts.owner(cluster, entry.id.at.epoch), term: entry.id.at.term }),
-        is_config: entry.config().is_some(),
         ends_epoch: entry.ends_epoch(),
         face: Some(if is_load {
             CellFace::Dot
