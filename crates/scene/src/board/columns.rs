@@ -130,8 +130,9 @@ impl Columns {
                 |index: &Index| board.rows().any(|row| (row.snapshot + 1..=row.last).contains(index));
             let latest = (1..end).rev().take(most.min((room / single) as usize)).filter(is_held);
             let asked = harmed().map(|harm| harm.index).chain(looked_at(board, view)).chain(open);
-            // The first harm has its column, even if all others must become narrower.
-            let spans = choose(vec![(1, end)], harmed().map(|harm| harm.index).take(1), |_| true);
+            // The first harm and the first named entry have their columns, even if all others must become narrower.
+            let sure = harmed().map(|harm| harm.index).take(1).chain(named_indexes(board).take(1));
+            let spans = choose(vec![(1, end)], sure, |_| true);
             choose(spans, asked.chain(important(board, end)).chain(latest), fits)
         };
 

@@ -526,3 +526,24 @@ fn clients_that_a_level_never_shows_take_no_room() {
     let rows = |name| step(name).picture(HALL).rows().map(|row| row.frame).collect::<Vec<_>>();
     assert_eq!(rows("level-3-follower.07"), rows("level-3-follower.09"), "a client writes between them");
 }
+
+#[test]
+fn no_step_folds_an_entry_that_its_caption_names() {
+    // The longer word for "lost!" leaves the other columns less room.
+    crate::spanish::speak_spanish();
+    let mut seen = 0;
+    for step in crate::steps::all().filter(|step| step.view.board.is_some()) {
+        for shown in &step.cue.named {
+            let Shown::Index(index) = *shown else { continue };
+            let scene = step.picture((390.0, 600.0));
+            let mut cells = scene.rows().flat_map(|row| &row.cells);
+            assert!(
+                cells.any(|cell| cell.kind == CellKind::Entry && cell.indexes.0 == index),
+                "{}",
+                step.name
+            );
+            seen += 1;
+        }
+    }
+    assert!(seen > 15, "{seen}");
+}
