@@ -104,8 +104,7 @@ fn a_filled_cell_is_what_its_node_knows_and_the_band_covers_all_of_them() {
 
 #[test]
 fn the_band_outlasts_crashes_and_shows_which_entries_conflict() {
-    let mut step =
-        all().find(|step| step.text.contains("The entries on the band are safe")).expect("lesson 6");
+    let mut step = all().find(|step| step.text.contains("Committed entries are safe")).expect("lesson 6");
     (step.cue, step.view.board) = (Cue::default(), None);
     let scene = step.picture(STAGES[0]);
     assert!(scene.strips().all(|strip| strip.band.is_some_and(|(last, _)| last == 3)));
