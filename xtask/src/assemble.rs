@@ -81,7 +81,8 @@ fn program(link: &Element, form: Form, folder: &Path) -> Outcome<Program> {
     if let Some(level) = link.get_attribute("data-wasm-opt")
         && form == Form::Release
     {
-        optimise(&folder.join(&program.wasm), &level)?;
+        let options = link.get_attribute("data-wasm-opt-params").unwrap_or_default();
+        optimise(&folder.join(&program.wasm), &level, &options)?;
     }
     Ok(program)
 }
@@ -98,7 +99,7 @@ fn with_hash(program: &Program, folder: &Path) -> Outcome<Program> {
     Ok(names)
 }
 
-fn optimise(wasm: &Path, level: &str) -> Outcome {
+fn optimise(wasm: &Path, level: &str, options: &str) -> Outcome {
     if !setup::is_optimising() {
         eprintln!(
             "wasm-opt is missing, so the program is about a third larger. Install npm, and build again."
@@ -106,7 +107,9 @@ fn optimise(wasm: &Path, level: &str) -> Outcome {
         return Ok(());
     }
     eprintln!("Making it smaller (this can take minutes, without any output)");
-    run_aside(command("wasm-opt").arg("--output").arg(wasm).arg(format!("-O{level}")).arg(wasm))
+    let mut wasm_opt = command("wasm-opt");
+    wasm_opt.arg("--output").arg(wasm).arg(format!("-O{level}")).arg(wasm);
+    run_aside(wasm_opt.args(options.split_whitespace()))
 }
 
 /// Does what Trunk does for a tag that names a file.
