@@ -68,9 +68,12 @@ pub(super) fn logs(subject: &Subject, view: &View, motion: &Motion, scene: &mut 
 
 /// The pitch at which no value at the end of the longest log is cut.
 fn value_pitch(subject: &Subject) -> f32 {
+    if subject.is_under_load {
+        // The cells would change their width all the time.
+        return 0.0;
+    }
     let longest = subject.nodes.iter().filter_map(|node| node.log.as_ref()).max_by_key(|log| log.last);
-    // Under load, the cells would change their width all the time.
-    let (Some(log), false) = (longest, subject.is_under_load) else { return 0.0 };
+    let Some(log) = longest else { return 0.0 };
     let mut pitch: f32 = 0.0;
     for index in log.last.saturating_sub(STRIP_CELLS) + 1..=log.last {
         if let Some(Entry { face: Some(CellFace::Value(value)), .. }) = (log.entry)(index) {

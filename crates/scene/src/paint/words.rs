@@ -45,7 +45,8 @@ pub(super) fn words(words: &Words, brush: &mut dyn Brush) {
 
 pub(super) fn pointer(pointer: &Pointer, brush: &mut dyn Brush) {
     brush.begin();
-    let (from, word) = (pointer.from, pointer.words.bounds());
+    let from = pointer.from;
+    let word = pointer.words.bounds();
     brush.line(from, pt(from.x.max(word.x - 2.0), from.y.max(word.y)));
     brush.stroke(Stroke::new(Ink::Text, 1.5));
     words(&pointer.words, brush);
