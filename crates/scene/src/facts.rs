@@ -5,8 +5,10 @@ use std::ops::Deref;
 use recraft_checks::lineage::{ClusterRecord, Lineage};
 use recraft_protocol::config::{SplitPlan, Stage};
 use recraft_protocol::keys::Key;
+use recraft_protocol::log::{Entry, Payload};
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, Term};
+use recraft_sim::client::{FIRST_LOAD_CLIENT, MAX_CLIENTS};
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_telling::facts as truth;
@@ -74,6 +76,14 @@ impl<'a> Facts<'a> {
     /// Whether some clients send requests all the time.
     pub(crate) fn is_under_load(&self) -> bool {
         self.clients.iter().any(|client| client.under_load)
+    }
+
+    /// Whether an entry is a random command of a load, which may have ended since. The name of its client is not enough,
+    /// because the user's clients can have the same names.
+    pub(crate) fn is_of_load(&self, entry: &Entry) -> bool {
+        let Payload::Command(command) = &entry.payload else { return false };
+        let clients = FIRST_LOAD_CLIENT.0..FIRST_LOAD_CLIENT.0 + MAX_CLIENTS;
+        clients.contains(&command.client.0) && !self.asked.contains(&command.operation.key())
     }
 
     /// The colour of a cluster, as a hue in degrees. An unknown cluster gets the first colour.

@@ -147,7 +147,7 @@ impl PlacedBoard<'_> {
             return Some(cell);
         }
         let has_corner = needs_terms(self.view) || !(cell.steps_back || repeats);
-        if self.board.cue.is_sparing && entry.is_of_load() && !cell.is_selected {
+        if self.board.cue.is_sparing && self.board.is_of_load(&entry) && !cell.is_selected {
             // The random commands of a load mean nothing to the reader of a lesson.
             if has_corner && let (Some(term), Some(size)) = (cell.term, self.lettering.corner) {
                 cell.notes.extend(self.term_in_corner(&cell, term, size));

@@ -27,7 +27,6 @@ use std::sync::Arc;
 use recraft_history::lesson::Cue;
 use recraft_protocol::log::Payload;
 use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet, Term};
-use recraft_sim::client::{FIRST_LOAD_CLIENT, MAX_CLIENTS};
 use recraft_sim::stage::staged_client;
 use recraft_telling::node_log::brief_content;
 
@@ -157,13 +156,6 @@ impl Entry {
     const UNKNOWN: Self =
         Self { term: None, ink: Ink::Muted, content: Content::Unknown, differs: false, target: None };
 
-    /// Whether one of the clients of `load` has sent it.
-    fn is_of_load(&self) -> bool {
-        let Content::Of(entry) = &self.content else { return false };
-        let Payload::Command(command) = &entry.payload else { return false };
-        (FIRST_LOAD_CLIENT.0..FIRST_LOAD_CLIENT.0 + MAX_CLIENTS).contains(&command.client.0)
-    }
-
     /// What a client has asked for during the run.
     fn value_of_client(&self) -> Option<String> {
         let (Content::Of(entry), Some(Target::Entry(cluster, _))) = (&self.content, self.target) else {
@@ -221,6 +213,11 @@ impl Board<'_> {
             (_, _, Some(term)) if !self.has_values() => CellFace::Term(term),
             _ => CellFace::Value("?".into()),
         }
+    }
+
+    fn is_of_load(&self, entry: &Entry) -> bool {
+        let Content::Of(entry) = &entry.content else { return false };
+        self.facts.is_some_and(|facts| facts.is_of_load(entry))
     }
 
     /// Whether the faces are values, as far as the entries have any. Otherwise, they can be terms.

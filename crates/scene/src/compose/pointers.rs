@@ -25,22 +25,32 @@ pub(super) fn pointers(subject: &Subject, scene: &Scene, placer: &mut Placer) {
         |strip: &Strip| scene.node(strip.node).is_some_and(|it| matches!(it.face, Face::Leader { .. }));
     let mut strips: Vec<&Strip> = scene.strips().collect();
     strips.sort_by_key(|strip| (!scene.cue.names(Shown::Node(strip.node)), !is_leader(strip)));
-    let new = if subject.merges.is_empty() { t!(in "entry": "end") } else { t!("decision") };
-    for (letter, word) in
-        [('J', t!("plan")), ('P', t!("promise")), ('N', new), ('A', t!(in "entry": "cancel"))]
-    {
+    for letter in ['J', 'P', 'N', 'A'] {
         let mut choices = Vec::new();
         for strip in &strips {
             let is_meant = |cell: &&Cell| {
                 cell.face == Some(CellFace::Letter(letter)) && scene.is_cell_named(strip.node, cell)
             };
             if let Some(cell) = strip.cells.iter().rfind(is_meant) {
+                let word = word(subject, strip, cell, letter);
                 let free = around(strip, cell, word).into_iter().filter(|it| !crosses_outline(it, scene));
                 choices.extend(free.map(Mark::Pointer));
             }
         }
         // The caption says the same, so a title is more important.
         placer.offer(Rank::Status, choices);
+    }
+}
+
+fn word(subject: &Subject, strip: &Strip, cell: &Cell, letter: char) -> &'static str {
+    let log = subject.node(strip.node).and_then(|node| node.log.as_ref());
+    let decides_merge = log.and_then(|log| (log.entry)(cell.index)).is_some_and(|entry| entry.decides_merge);
+    match letter {
+        'N' if !decides_merge => t!(in "entry": "end"),
+        'N' => t!("decision"),
+        'J' => t!("plan"),
+        'P' => t!("promise"),
+        _ => t!(in "entry": "cancel"),
     }
 }
 

@@ -186,6 +186,8 @@ impl Harm {
 pub(crate) struct Entry {
     pub origin: Option<Origin>,
     pub ends_epoch: bool,
+    /// Whether it is the N of a merge, and not that of a split.
+    pub decides_merge: bool,
     /// `None` if only its term is known.
     pub face: Option<CellFace>,
     /// Whether another entry is committed at its index.

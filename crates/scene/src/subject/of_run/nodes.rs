@@ -1,5 +1,6 @@
 //! The nodes of a run, with their data and their logs.
 
+use recraft_protocol::config::ConfigEntry;
 use recraft_protocol::keys::Key;
 use recraft_protocol::log::Payload;
 use recraft_protocol::node as protocol;
@@ -96,11 +97,12 @@ fn entry<'a>(facts: &Facts<'a>, node: &NodeFacts<'a>, index: Index) -> Option<En
     let key =
         if let Payload::Command(command) = &entry.payload { Some(command.operation.key()) } else { None };
     // The values of a load change too fast to read, and would hide the few that the reader follows.
-    let is_load = key.is_some_and(|key| !facts.asked.contains(&key)) && facts.is_under_load();
+    let is_load = facts.is_of_load(entry);
     let is_own = |key: &Key| node.node.is_none_or(|node| node.machine().ranges.contains(key));
     Some(Entry {
         origin: Some(Origin { cluster: facts.owner(cluster, entry.id.at.epoch), term: entry.id.at.term }),
         ends_epoch: entry.ends_epoch(),
+        decides_merge: matches!(entry.config(), Some(ConfigEntry::MergeNew(_))),
         face: Some(if is_load {
             CellFace::Dot
         } else {
