@@ -1,4 +1,4 @@
-//! Things: the look of a key with its value. Five keys are fruit, and all others are labels with the value on them.
+//! Things: the look of a key with its value. Eight keys are fruit, and all others are labels with the value on them.
 //! So you see at once which nodes have the same value.
 
 use recraft_protocol::keys::Key;
@@ -17,7 +17,10 @@ const ON_FRUIT: usize = 2;
 pub enum Fruit {
     Apple,
     Banana,
+    Cherry,
     Kiwi,
+    Lemon,
+    Pear,
     Plum,
     Quince,
 }
@@ -27,7 +30,10 @@ impl Fruit {
         match key {
             "apple" => Some(Self::Apple),
             "banana" => Some(Self::Banana),
+            "cherry" => Some(Self::Cherry),
             "kiwi" => Some(Self::Kiwi),
+            "lemon" => Some(Self::Lemon),
+            "pear" => Some(Self::Pear),
             "plum" => Some(Self::Plum),
             "quince" => Some(Self::Quince),
             _ => None,
