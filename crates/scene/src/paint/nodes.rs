@@ -296,6 +296,10 @@ impl NodeMark {
     pub(crate) fn place_of(&self, things: &[Thing], nth: usize) -> (Point, f32, f32) {
         let r = self.radius;
         let is_roomy = self.has_line_below_data();
+        if !is_roomy && matches!(things, [Thing { fruit: None, .. }, Thing { fruit: None, .. }]) {
+            // Side by side, two labels would have room for only one letter each.
+            return (self.at.plus(pt(0.0, 0.45 * r * nth as f32)), 0.6 * r, 1.2 * r);
+        }
         let (size, pitch) = match things {
             [Thing { fruit: None, .. }] => (0.72 * r, 1.5 * r),
             [_] => (if is_roomy { 0.72 } else { 0.8 } * r, 1.5 * r),

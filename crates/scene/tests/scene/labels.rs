@@ -1,16 +1,20 @@
 //! The labels that the placer moves: those of messages, of clients and of cells.
 
 use recraft_history::lesson::{Cue, Kinds, Shown, Sign};
+use recraft_protocol::config::Stage as ConfigStage;
 use recraft_protocol::table::Table;
+use recraft_protocol::types::ClusterId;
 use recraft_scene::compose::still_at;
 use recraft_scene::geometry::Rect;
 use recraft_scene::scene::{Mark, Scene, Voice};
 use recraft_scene::view::View;
+use recraft_sim::command::Command;
 
 use crate::access::painted;
 use crate::failures::STALE;
-use crate::stage::{Stage, at_beat, played, script, split_into_thirds};
+use crate::stage::{Stage, at_beat, leader, played, script, split_into_thirds, three_clusters};
 use crate::steps::{STAGES, all};
+use crate::truth::each_picture_of;
 
 fn view((width, height): (f32, f32)) -> View {
     View { width, height, ..View::default() }
@@ -68,16 +72,46 @@ fn a_client_that_a_caption_names_has_its_name_and_room_to_speak() {
     assert!(seen > 50, "{seen}");
 }
 
+fn words_at_cells(scene: Scene) -> Vec<String> {
+    let text = |mark: Mark| if let Mark::Pointer(it) = mark { Some(it.words.text) } else { None };
+    scene.marks.into_iter().filter_map(text).collect()
+}
+
 #[test]
 fn a_letter_that_a_caption_names_gets_one_word() {
     let world = at_beat(&script("watch-a-split"), 3);
     let words = |named: Vec<Shown>| -> Vec<String> {
-        let scene = still_at(&world, &view(STAGES[0]), Cue { named, dims: true, ..Cue::default() });
-        let text = |mark: Mark| if let Mark::Pointer(it) = mark { Some(it.words.text) } else { None };
-        scene.marks.into_iter().filter_map(text).collect()
+        words_at_cells(still_at(&world, &view(STAGES[0]), Cue { named, dims: true, ..Cue::default() }))
     };
     assert_eq!(words(vec![Shown::Sign(Sign::Joint)]), ["plan"]);
     assert_eq!(words(vec![Shown::Sign(Sign::Promise)]), [""; 0]);
+}
+
+#[test]
+fn the_word_at_n_depends_on_its_entry() {
+    let mut stage = three_clusters();
+    stage.command(Command::Merge { coordinator: ClusterId(2), others: vec![ClusterId(3)], members: None });
+    stage.until(|world| {
+        world.cluster(ClusterId(2)).is_some_and(|it| matches!(it.stage(), ConfigStage::MergeLeaving(_)))
+    });
+    for (cluster, word) in [(2, "decision"), (4, "end")] {
+        let node = leader(&stage.world, cluster).expect("a leader");
+        let named = vec![Shown::Node(node), Shown::Sign(Sign::New)];
+        let scene =
+            still_at(&stage.world, &view((1440.0, 800.0)), Cue { named, dims: true, ..Cue::default() });
+        assert_eq!(words_at_cells(scene), [word]);
+    }
+}
+
+#[test]
+fn the_nodes_of_lessons_about_seats_and_fruit_cut_no_value() {
+    let names = ["01-what-consensus-is-for", "15-splitting-a-cluster", "figure-3"];
+    let steps = all().filter(|step| names.iter().any(|name| step.name.starts_with(name)));
+    each_picture_of(steps, 100, |_, scene, found| {
+        for (text, ..) in painted(scene, |mark| matches!(mark, Mark::Node(_))).texts {
+            found.push(text.ends_with('…').then_some(text));
+        }
+    });
 }
 
 #[test]
