@@ -186,7 +186,7 @@ impl Sampler {
     fn link(&self, kind: LinkKind) -> Mark {
         let (from, to) = (pt(self.size * 0.08, self.size * 0.7), pt(self.size * 0.92, self.size * 0.3));
         let path = Bow::between(from, to, 0.0, 0.0, 0.0);
-        Mark::Link(Link { ends: (NodeId(1), NodeId(2)), path, kind, hue: self.hue })
+        Mark::Link(Link { ends: (NodeId(1), NodeId(2)), path, gap: None, kind, hue: self.hue })
     }
 
     fn hull(&self) -> Hull {

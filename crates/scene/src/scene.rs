@@ -151,8 +151,21 @@ pub enum LinkKind {
 pub struct Link {
     pub ends: (NodeId, NodeId),
     pub path: Bow,
+    /// The shares of the path between which it is not drawn, because a text is there.
+    pub gap: Option<[f32; 2]>,
     pub kind: LinkKind,
     pub hue: u16,
+}
+
+impl Link {
+    /// The parts of the path that are drawn.
+    pub fn pieces(&self) -> impl Iterator<Item = Bow> + use<> {
+        let pieces = match self.gap {
+            Some([from, to]) => [Some(self.path.stretch(0.0, from)), Some(self.path.stretch(to, 1.0))],
+            None => [Some(self.path), None],
+        };
+        pieces.into_iter().flatten()
+    }
 }
 
 /// The state of an entry in a log.

@@ -4,14 +4,19 @@ use recraft_history::lesson::Kind;
 use recraft_protocol::types::{ClusterId, NodeId};
 
 use crate::board::grid::WayEnd;
-use crate::geometry::Bow;
+use crate::geometry::{Bow, Rect};
 use crate::hit::inside;
 use crate::layout::Outline;
 use crate::motion::Motion;
-use crate::scene::{Link, LinkKind, Mark, Scene};
+use crate::scene::{Link, LinkKind, Mark, Scene, Title};
 use crate::subject::Subject;
 
 use super::ways::{clear_bow, way_inside};
+
+/// So many points of a line are nearer to each other than a title is high.
+const POINTS: u8 = 60;
+/// The distance between a title and the ends of a line that it interrupts, in pixels.
+const AROUND_TITLE: f32 = 4.0;
 
 pub(super) fn follows(subject: &Subject, motion: &Motion, scene: &mut Scene) {
     if !subject.cue.shows(Kind::Followers) {
@@ -28,6 +33,25 @@ pub(super) fn follows(subject: &Subject, motion: &Motion, scene: &mut Scene) {
 pub(super) fn cut_links(links: &[(NodeId, NodeId)], motion: &Motion, scene: &mut Scene) {
     for &ends in links {
         link(motion, scene, ends, LinkKind::Severed, 0);
+    }
+}
+
+/// Interrupts the lines of followers where they would cross a title or a status.
+pub(super) fn avoid_titles(scene: &mut Scene) {
+    let areas: Vec<Rect> =
+        scene.titles().flat_map(Title::areas).map(|area| area.grown(AROUND_TITLE)).collect();
+    for mark in &mut scene.marks {
+        let Mark::Link(Link { path, gap, kind: LinkKind::Follows, .. }) = mark else { continue };
+        // Hardly any line comes near a title.
+        let reach = Rect::around(&[path.from, path.control, path.to]).grown(1.0);
+        if !areas.iter().any(|area| area.overlaps(&reach)) {
+            continue;
+        }
+        let share = |step: u8| f32::from(step) / f32::from(POINTS);
+        let is_covered = |step: &u8| areas.iter().any(|area| area.holds(path.at(share(*step))));
+        let Some(first) = (1..POINTS).find(is_covered) else { continue };
+        let last = (first..POINTS).rfind(is_covered).unwrap_or(first);
+        *gap = Some([share(first - 1), share(last + 1)]);
     }
 }
 
@@ -49,5 +73,5 @@ fn link(motion: &Motion, scene: &mut Scene, ends: (NodeId, NodeId), kind: LinkKi
             left.and_then(|outline| way_inside(from, to, &places.spots, &outline.points)).unwrap_or(even)
         }
     };
-    scene.marks.push(Mark::Link(Link { ends, path, kind, hue }));
+    scene.marks.push(Mark::Link(Link { ends, path, gap: None, kind, hue }));
 }

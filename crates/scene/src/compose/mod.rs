@@ -134,6 +134,7 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     placer.place(view, motion, &mut scene);
     motion.show_changes(subject.now_us, view, dt_s, &mut scene);
     cut::avoid_words(&mut scene);
+    lines::avoid_titles(&mut scene);
     titles::clear_of_arrows(&mut scene);
     traces::traces(subject, view, motion, &mut scene);
     scene

@@ -22,8 +22,10 @@ pub(super) fn cut(cut: &Cut, brush: &mut dyn Brush) {
 pub(super) fn link(link: &Link, unit: f32, brush: &mut dyn Brush) {
     let line = Ink::cluster(link.hue, 4, Tone::Line);
     brush.begin();
-    brush.move_to(link.path.from);
-    brush.quad_to(link.path.control, link.path.to);
+    for piece in link.pieces() {
+        brush.move_to(piece.from);
+        brush.quad_to(piece.control, piece.to);
+    }
     match link.kind {
         // If there are very many nodes, these lines must be thin and pale.
         LinkKind::Follows if unit < 18.0 => brush.stroke(Stroke::new(line, 1.0).alpha(0.16)),
