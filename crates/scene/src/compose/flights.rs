@@ -61,7 +61,9 @@ pub(super) fn only(
     }
     let size = motion.seen().grid.map_or((scene.unit * 0.2).max(5.5), |grid| grid.message_size());
     let is_crowded = shown.len() as f32 > (CROWD * scene.unit).clamp(24.0, 110.0);
-    let traffic = Traffic { subject, view, motion, size, is_crowded };
+    let frames = motion.seen().outlines.iter().map(|outline| outline.frame);
+    let area = frames.reduce(|all, frame| all.joined(&frame)).unwrap_or_default().grown(-size);
+    let traffic = Traffic { subject, view, motion, size, area, is_crowded };
     let mut lanes = Lanes::default();
     let mut announced = SmallSet::new();
     let mut crowd = Crowd::new(size);
@@ -149,6 +151,8 @@ struct Traffic<'a> {
     motion: &'a Motion,
     /// Half of the size of a symbol.
     size: f32,
+    /// The box around all outlines. Beyond it are the keys, the clients and the ballots.
+    area: Rect,
     is_crowded: bool,
 }
 
@@ -162,7 +166,14 @@ impl Traffic<'_> {
         }
         let wished =
             limited(from.at.distance(to.at) * 0.07, 1.3 * self.size, 34.0) + lane as f32 * 2.4 * self.size;
-        Some(Bow::between(from.at, to.at, from.gap, to.gap, clear_bow(from.at, to.at, wished, &places.spots)))
+        let bent = |bow: f32| Bow::between(from.at, to.at, from.gap, to.gap, bow);
+        let clear = clear_bow(from.at, to.at, wished, &places.spots);
+        if !self.area.holds(from.at) || !self.area.holds(to.at) {
+            return Some(bent(clear));
+        }
+        // A message rather passes behind a node than leaves the clusters.
+        let is_inside = |way: &Bow| [0.3, 0.5, 0.7].iter().all(|share| self.area.holds(way.at(*share)));
+        Some([clear, wished, wished / 2.0].into_iter().map(bent).find(is_inside).unwrap_or_else(|| bent(0.0)))
     }
 
     fn place(&self, end: Endpoint, other: Endpoint) -> Option<WayEnd> {
