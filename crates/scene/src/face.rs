@@ -148,7 +148,15 @@ fn says_nothing(entry: &StagedEntry, index: usize) -> bool {
 
 /// The width in which [`shortened`] need not cut the written value itself.
 pub(crate) fn least_width(value: &str, size: f32) -> f32 {
-    width(value.split_once(" = ").map_or(value, |(_, own)| own), size)
+    let Some((key, own)) = [" = ", " := ", " + "].iter().find_map(|sign| value.split_once(sign)) else {
+        return width(value, size);
+    };
+    if own.starts_with(char::is_alphabetic) {
+        return width(own, size);
+    }
+    // A number keeps its sign, and a key of one letter.
+    let before = if key.len() == 1 { "x=" } else { "=" };
+    width(before, size) + width(own, size)
 }
 
 /// The longest form of a value that has room: "door = open", "door=open", "open", "op…" or "o".

@@ -6,7 +6,7 @@ use recraft_history::lesson::Kind;
 use recraft_protocol::types::Index;
 
 use crate::face::{CellFace, least_width};
-use crate::geometry::{Point, Rect};
+use crate::geometry::{Point, Rect, limited};
 use crate::layout::{Clearance, LEAST_LETTERS};
 use crate::motion::{Motion, STRIP_CELLS};
 use crate::palette::{Ink, Tone};
@@ -17,6 +17,8 @@ use crate::view::{Target, View};
 /// The distance from the middle of a node to its log, in radii. The ring around a selected node fits between
 /// them.
 const TOP: f32 = 1.15;
+/// The same distance if an outline is right below the log.
+const LEAST_TOP: f32 = 1.04;
 /// The distance between the left edges of two cells, in radii.
 const PITCH: f32 = 0.385;
 /// The same distance in pixels that is needed to write the terms, if there is enough room.
@@ -35,9 +37,13 @@ const WHOLE_MAX: Index = 9;
 const WHOLE_WIDTH: f32 = 3.2;
 /// The greatest width of a log whose cells grow for their values, in radii.
 const VALUES_WIDTH: f32 = 4.0;
+/// With smaller letters, a value stays whole in this share of the pitch that it needs.
+const SQUEEZED: f32 = 0.9;
 /// The part of a pitch that a value cannot use, and the least distance between a cell and an outline. In pixels.
 const AROUND_VALUE: f32 = 4.0;
 const TO_OUTLINE: f32 = 3.0;
+/// How far large terms stand out below their cells, in pixels.
+const TERMS_BELOW: f32 = 0.9 * LEAST_LETTERS;
 /// The gap between two cells takes one pixel.
 const LEAST_PITCH: f32 = 2.0;
 
@@ -45,10 +51,16 @@ pub(super) fn logs(subject: &Subject, view: &View, motion: &Motion, scene: &mut 
     if motion.seen().crowded {
         return;
     }
-    let places: Vec<(Point, f32)> = subject.nodes.iter().filter_map(|node| motion.at(node.id)).collect();
-    let mut room = room(&places).min(2.0 * motion.seen().clearance.aside);
-    // A reader who has asked for the terms needs cells that are large enough for them, even if they touch an outline.
-    let clearance = if view.terms { Clearance::default() } else { motion.seen().clearance };
+    let members = subject.nodes.iter().filter(|node| node.member_of.is_some());
+    let places: Vec<(Point, f32)> = members.filter_map(|node| motion.at(node.id)).collect();
+    let mut clearance = motion.seen().clearance;
+    if view.terms {
+        clearance.aside *= clearance.share_at_terms;
+        clearance.below -= TERMS_BELOW;
+    }
+    // A reader who has asked for the terms needs cells that are large enough for them, however near an outline is.
+    let least_pitch = if view.terms { LEGIBLE_PITCH } else { LEAST_PITCH };
+    let mut room = room(&places).min((2.0 * clearance.aside).max(least_pitch * STRIP_CELLS as f32));
     let in_use = || subject.clusters.iter().filter(|cluster| cluster.log_end.is_some());
     if in_use().count() != 1 && !subject.cue.is_sparing {
         // Beside other clusters and all their marks, a log grows only until it can be read.
@@ -60,7 +72,7 @@ pub(super) fn logs(subject: &Subject, view: &View, motion: &Motion, scene: &mut 
     for node in &subject.nodes {
         let Some((at, radius)) = motion.at(node.id) else { continue };
         if is_wanted(subject, view, node) && scene.frame().overlaps(&Rect::square(at, 2.5 * radius)) {
-            let site = Site { at, radius, room, clearance, cells, value_pitch };
+            let site = Site { at, radius, room, clearance, least_pitch, cells, value_pitch };
             scene.marks.extend(strip(subject, node, site, view, motion).map(Mark::Strip));
         }
     }
@@ -95,6 +107,8 @@ struct Site {
     radius: f32,
     room: f32,
     clearance: Clearance,
+    /// No outline makes the pitch smaller than this.
+    least_pitch: f32,
     /// The number of cells that share this room.
     cells: f32,
     /// The pitch that the values in the cells need.
@@ -111,7 +125,9 @@ fn room(places: &[(Point, f32)]) -> f32 {
             // The two logs are side by side.
             ..0.7 => across,
             // The log of the upper node is beside the lower node.
-            0.7..2.85 => 2.0 * (across - 1.15 * radius),
+            0.7..2.65 => 2.0 * (across - 1.15 * radius),
+            // It is only beside its crown.
+            2.65..2.85 => 2.0 * (across - 0.7 * radius),
             _ => f32::MAX,
         }
     };
@@ -137,9 +153,11 @@ fn strip(subject: &Subject, node: &Node, site: Site, view: &View, motion: &Motio
         (false, _) => CellTerms::Hidden,
     };
     let committed = if subject.cue.shows(Kind::Band) { cluster.committed } else { None };
+    let above_outline = site.clearance.below - row.height - TO_OUTLINE;
+    let top = limited(above_outline, LEAST_TOP * site.radius, TOP * site.radius);
     let mut strip = Strip {
         node: node.id,
-        y: site.at.y + TOP * site.radius,
+        y: site.at.y + top,
         h: row.height,
         cells: Vec::new(),
         terms,
@@ -178,24 +196,27 @@ struct Row {
 }
 
 impl Row {
-    fn of(Site { at, radius, room, clearance, cells, value_pitch }: Site, end: f32, most: u64) -> Self {
+    fn of(
+        Site { at, radius, room, clearance, least_pitch, cells, value_pitch }: Site,
+        end: f32,
+        most: u64,
+    ) -> Self {
         // Some room stays free between two logs.
         let alone = (0.95 * room / cells).min(WIDEST_PITCH_ALONE * radius);
         let legible =
             if LEGIBLE_PITCH <= WIDEST_PITCH * radius { LEGIBLE_PITCH } else { LEGIBLE_PITCH.min(alone) };
         let pitch = (PITCH * radius).max(legible).max(alone.min(PITCH_ALONE * radius));
         let above_outline = (clearance.below - TOP * radius - TO_OUTLINE).max(PITCH * radius);
-        let between_outlines = (2.0 * (clearance.aside - TO_OUTLINE) / cells).max(LEAST_PITCH);
-        let pitch = pitch.min(above_outline).min(between_outlines);
+        let between_outlines = 2.0 * (clearance.aside - TO_OUTLINE) / cells;
+        let pitch = pitch.min(above_outline.min(between_outlines).max(least_pitch));
         // A row with more cells than usual may grow up to this width. Then its cells shrink.
         let whole = (cells * pitch).max((0.95 * room).min(WHOLE_WIDTH * radius));
         let pitch = if most > STRIP_CELLS { pitch.min(whole / most as f32) } else { pitch };
         let gap = (pitch * 0.07).max(1.0);
         let height = pitch - gap;
         // Cells become wider than high only if that saves their values.
-        let is_room_for_values =
-            value_pitch * cells.max(end.min(most as f32)) <= (0.95 * room).min(VALUES_WIDTH * radius);
-        let pitch = if is_room_for_values { pitch.max(value_pitch) } else { pitch };
+        let widest = (0.95 * room).min(VALUES_WIDTH * radius) / limited(end.ceil(), 1.0, most as f32);
+        let pitch = if widest >= SQUEEZED * value_pitch { pitch.max(value_pitch.min(widest)) } else { pitch };
         let width = pitch * end.min(most as f32);
         // A long log has dots before it. Without room beside the row, its first cell gives way, so that they touch
         // neither a neighbour nor the outline.

@@ -2,11 +2,19 @@
 
 use crate::contour::sides;
 use crate::geometry::{Point, pt};
+use crate::hit::inside;
 
 use super::{Reach, Spot};
 
 /// Sharper corners would not look like those of a cluster.
 const LEAST_CORNER: f32 = 10.0;
+
+/// The distance from the middle of a node to the lower edge of its log, and to that of large terms. In radii.
+const LOG: f32 = 1.64;
+pub(super) const LOG_WITH_TERMS: f32 = 1.8;
+
+/// The room for a log that can be read: half of its width, and its height from the rim of its node. In pixels.
+const LEGIBLE: Point = pt(57.0, 28.0);
 
 /// The least distances from the middle of a node to an outline, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -14,15 +22,48 @@ pub(crate) struct Clearance {
     /// To the left or right, at the height of its log.
     pub(crate) aside: f32,
     pub(crate) below: f32,
+    /// The share of `aside` that is left at the height of large terms. An oval is narrower there.
+    pub(crate) share_at_terms: f32,
 }
 
 impl Default for Clearance {
     fn default() -> Self {
-        Self { aside: f32::INFINITY, below: f32::INFINITY }
+        Self { aside: f32::INFINITY, below: f32::INFINITY, share_at_terms: 1.0 }
     }
 }
 
 impl Clearance {
+    /// The room in an oval. On a small stage, a log rather touches it than becomes too small to read.
+    pub(super) fn in_oval(border: &[Point], spots: &[Spot]) -> Self {
+        let aside_at = |depth: f32| {
+            let of_spot = |spot: &Spot| {
+                let low = spot.at.plus(pt(0.0, depth * spot.radius));
+                let aside = if inside(border, low) { distance_aside(border, low) } else { 0.0 };
+                aside.max(Reach::FULL.side * spot.radius).max(LEGIBLE.x)
+            };
+            spots.iter().map(of_spot).fold(f32::MAX, f32::min)
+        };
+        let below = |spot: &Spot| {
+            let is_below = |at: &&Point| at.y > spot.at.y && (at.x - spot.at.x).abs() < spot.radius;
+            let distances = border.iter().filter(is_below).map(|at| at.y - spot.at.y);
+            distances.fold(f32::INFINITY, f32::min).max(spot.radius + LEGIBLE.y)
+        };
+        let aside = aside_at(LOG);
+        Self {
+            aside,
+            below: spots.iter().map(below).fold(f32::INFINITY, f32::min),
+            share_at_terms: aside_at(LOG_WITH_TERMS) / aside,
+        }
+    }
+
+    /// Takes the round corners of an outline into account. They come nearer to a wide log than its sides do.
+    pub(super) fn add_corners(&mut self, outline: &[Point], spots: &[Spot]) {
+        for spot in spots {
+            let aside = distance_aside(outline, spot.at.plus(pt(0.0, Reach::FULL.down * spot.radius)));
+            self.aside = self.aside.min(aside.max(Reach::FULL.side * spot.radius));
+        }
+    }
+
     /// Takes a border with right angles into account.
     pub(super) fn add(&mut self, border: &[Point], spots: &[Spot]) {
         for spot in spots {
@@ -39,6 +80,13 @@ impl Clearance {
             }
         }
     }
+}
+
+/// The distance from a point to the nearest part of a border at its left or right.
+fn distance_aside(border: &[Point], at: Point) -> f32 {
+    let crossed = sides(border).filter(|(from, to)| (at.y < from.y) != (at.y < to.y));
+    let crossings = crossed.map(|(from, to)| from.towards(to, (at.y - from.y) / (to.y - from.y)));
+    crossings.map(|crossing| (crossing.x - at.x).abs()).fold(f32::INFINITY, f32::min)
 }
 
 /// The largest radius up to `wished` with which no corner of this border cuts the corner of a log.

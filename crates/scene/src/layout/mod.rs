@@ -15,6 +15,7 @@ mod columns;
 mod doors;
 mod groups;
 mod outlines;
+mod oval;
 mod pack;
 mod patchwork;
 pub(crate) mod regions;
@@ -118,7 +119,7 @@ pub struct Places {
     pub(crate) between_rows: f32,
     /// The radius of an outline's corners.
     pub(crate) corner: f32,
-    /// The room for logs inside the outlines. An oval sets no limit.
+    /// The room for logs inside the outlines.
     pub(crate) clearance: Clearance,
     pub seats: Vec<Seat>,
     pub head: Head,
@@ -410,7 +411,8 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
         };
         // Clients cost no height if there is room for them in the corners above the oval.
         let low = packed(head.key);
-        if doors::has_free_corners(&low) { low } else { packed(head.total()) }
+        let ring = if doors::has_free_corners(&low) { low } else { packed(head.total()) };
+        if reach == Reach::FULL { oval::around_logs(ring, area, below) } else { ring }
     } else if !plan.regions.is_empty() {
         let title = if plan.titled { TIGHT_TITLE * scale.title } else { 0.0 };
         let bands = regions::Bands { area, head: head.total(), title, below, word: scale.word, most, reach };

@@ -104,6 +104,11 @@ impl Shaper<'_> {
             ..Outline::of(cluster, rounded(&border, places.corner))
         };
         let mut outlines: Vec<Outline> = pieces.map(outline).collect();
+        if self.reach == Reach::FULL {
+            for outline in &outlines {
+                places.clearance.add_corners(&outline.points, &places.spots);
+            }
+        }
         let first_seat = |outline: &Outline| {
             self.rooms.iter().position(|room| inside(&outline.points, room.centre())).unwrap_or(usize::MAX)
         };
@@ -210,7 +215,7 @@ fn possible_lanes(tenants: &[Tenant], shapes: &Shapes, places: &Places, narrowes
             let bodies: Vec<Rect> = tenants.iter().filter(is_in_the_way).map(with_title).collect();
             let mut strips = free_rows(both, &bodies, narrowest);
             for strip in strips.iter_mut().filter(|strip| strip.y > both.y) {
-                let spare = limited(strip.h - 2.0 * narrowest, 0.0, BELOW_LOG * places.radius);
+                let spare = limited(strip.h - narrowest, 0.0, BELOW_LOG * places.radius);
                 *strip = Rect { y: strip.y + spare, h: strip.h - spare, ..*strip };
             }
             let turned_bodies: Vec<Rect> = bodies.iter().copied().map(turned).collect();

@@ -27,8 +27,8 @@ const FLATTEST: f32 = 1.6;
 const FLATTEST_LOW: f32 = 2.2;
 /// Large nodes leave their logs enough room in an even flatter ring.
 const FLATTEST_LARGE: f32 = 2.8;
-const HIGHEST: f32 = 1.12;
-/// The room for large terms below the cells of a log, in radii. In a flat ring, a crown can be right below them.
+const HIGHEST: f32 = 1.3;
+/// The room for large terms below the cells of a log, in radii. In a flat or tall ring, a crown can be right below them.
 const TERMS: f32 = 0.25;
 /// The radius from which nodes count as large.
 const LARGE: f32 = 40.0;
@@ -106,7 +106,7 @@ fn candidates(count: usize, field: Rect, room: &Room, radius: f32) -> Option<(Po
     }
     let (wide, high) = (field.w / 2.0, field.h / 2.0);
     let free = |places: &[Point]| {
-        let has_terms = room.is_low && count <= FEW && radius > LARGE;
+        let has_terms = (room.is_low || high > wide) && count <= FEW && radius > LARGE;
         let reach =
             if has_terms { Reach { down: room.reach.down + TERMS, ..room.reach } } else { room.reach };
         let boxes: Vec<Rect> = places.iter().map(|&at| reach.footprint(at, radius)).collect();

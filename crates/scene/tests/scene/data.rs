@@ -11,7 +11,7 @@ use recraft_scene::thing::{Presence, Thing};
 use recraft_scene::view::View;
 use recraft_sim::command::Command;
 
-use crate::access::Painted;
+use crate::access::{Painted, painted};
 use crate::stage::{Stage, at_beat, leader, played, script, split_into_thirds};
 
 pub(crate) fn write(client: u32, key: &str, value: &str) -> Command {
@@ -187,6 +187,21 @@ fn after_the_merge_of_its_lesson_each_node_shows_all_four_fruits() {
     let shown: Vec<_> = scene.nodes().map(|node| (node.things.len(), node.more)).collect();
     assert_eq!(shown, [(4, 0); 6]);
     assert_eq!(scene.keys().map(|keys| (keys.things.len(), keys.more)).collect::<Vec<_>>(), [(4, 0)]);
+}
+
+#[test]
+fn cells_become_wider_for_the_value_of_a_compare_and_set() {
+    let world = at_beat(&script("01-what-consensus-is-for"), 9);
+    let scene = still(&world, &View::sized(390.0, 600.0));
+    let texts = painted(&scene, |mark| matches!(mark, Mark::Strip(_))).texts;
+    assert_eq!(texts.iter().filter(|(text, ..)| text == "ann").count(), 3);
+}
+
+#[test]
+fn five_logs_in_a_wide_ring_have_room_for_their_values() {
+    let step = crate::steps::all().find(|step| step.name == "09-reading.20").expect("a known step");
+    let texts = painted(&step.picture((1280.0, 500.0)), |mark| matches!(mark, Mark::Strip(_))).texts;
+    assert_eq!(texts.iter().filter(|(text, ..)| text == "open").count(), 5);
 }
 
 #[test]
