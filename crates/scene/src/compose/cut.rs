@@ -5,7 +5,7 @@ use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 
 use crate::geometry::{Point, Rect, pt};
 use crate::motion::Motion;
-use crate::scene::{Cut, CutRing, Mark, Scene, Title};
+use crate::scene::{CellTerms, Cut, CutRing, Mark, Scene, Title};
 use crate::subject::Subject;
 
 use super::parting::{Line, Parting, Site, Tile, outside};
@@ -144,19 +144,24 @@ fn frame(scene: &Scene, beyond: f32) -> Rect {
     Rect::new(x, y, all.right().min(stage.w) - x, all.bottom().min(stage.h) - y)
 }
 
-/// Interrupts the lines of cuts where they would cross words.
+/// Interrupts the lines of cuts and seams where they would cross words, or the terms of a log.
 pub(super) fn avoid_words(scene: &mut Scene) {
     let words: Vec<Rect> = (scene.words().map(|words| words.bounds().grown(5.0)))
         .chain(scene.titles().flat_map(Title::areas).map(|area| area.grown(3.0)))
         .chain(scene.marks.iter().filter_map(|mark| match mark {
+            Mark::Strip(strip) if strip.terms == CellTerms::Large => mark.node_area().map(|it| it.grown(2.0)),
             Mark::Pips(pips) => Some(pips.bounds().grown(3.0)),
             _ => None,
         }))
         .collect();
     for mark in &mut scene.marks {
-        let Mark::Cut(cut) = mark else { continue };
-        for room in words.iter().map(|room| room.grown(cut.width / 2.0)) {
-            cut.lines = cut.lines.iter().flat_map(|&line: &Line| outside(line, &room)).collect();
+        let (lines, width) = match mark {
+            Mark::Cut(cut) => (&mut cut.lines, cut.width),
+            Mark::Seam(seam) => (&mut seam.lines, 0.0),
+            _ => continue,
+        };
+        for room in words.iter().map(|room| room.grown(width / 2.0)) {
+            *lines = lines.iter().flat_map(|&line: &Line| outside(line, &room)).collect();
         }
     }
 }

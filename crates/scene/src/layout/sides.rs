@@ -21,7 +21,9 @@ pub(super) fn sort(spots: &mut Vec<Spot>, groups: &[NodeGroup], sides: &[NodeSet
         };
         of(1).fold(f32::MAX, f32::min) - of(0).fold(f32::MIN, f32::max)
     };
-    if directions().any(|along| gap(spots, along) > 1.0) {
+    // Among several groups, a cut without room follows the rooms of the nodes instead. It could then cut a side into pieces.
+    let least_gap = if groups.len() > 1 { spots.first().map_or(1.0, |spot| spot.radius) } else { 1.0 };
+    if directions().any(|along| gap(spots, along) > least_gap) {
         return;
     }
     let mut best = (f32::MIN, spots.clone());

@@ -96,6 +96,22 @@ fn places_of(picture: &Scene) -> Vec<Point> {
 }
 
 #[test]
+fn a_seam_stays_until_most_nodes_on_one_of_its_sides_have_left() {
+    let mut stage = splitting();
+    let mut has_outlasted_a_node = false;
+    while let Some(old) = stage.world.cluster(ClusterId(1)) {
+        let stays = |third: u32| old.nodes.iter().filter(|node| (node.0 - 1) / 3 == third).count() >= 2;
+        let expected = (0..2).filter(|third| stays(*third) && stays(third + 1)).count();
+        has_outlasted_a_node |= expected == 2 && old.nodes.len() < 9;
+        let lines: usize = stage.picture().seams().map(|seam| seam.lines.len()).sum();
+        assert_eq!(lines, expected, "with {} in c1", old.nodes);
+        stage.run_ms(1);
+    }
+    assert!(has_outlasted_a_node);
+    assert_eq!(stage.picture().seams().count(), 0);
+}
+
+#[test]
 fn an_outline_takes_its_time_to_follow_a_node() {
     let mut stage = splitting();
     let before = stage.frame();
