@@ -11,6 +11,7 @@ use recraft_scene::scene::{Mark, Scene};
 use recraft_scene::svg::svg;
 use recraft_scene::view::{Target, View};
 use recraft_script::lesson::script;
+use recraft_script::library::{Entry, library};
 use recraft_script::{parse, play};
 
 use crate::stage::{at_beat, played};
@@ -161,6 +162,13 @@ fn no_cell_changes_its_face_during_a_lesson() {
         }
     }
     assert!(seen_again > 1_000, "{seen_again}");
+}
+
+#[test]
+fn each_story_of_the_library_shows_only_what_it_names() {
+    for entry in library(Entry::all()).iter().filter(|entry| entry.beats() > 0 && !entry.is_earlier()) {
+        assert!(entry.lesson().script.cue_at(0).is_sparing, "{}", entry.name());
+    }
 }
 
 #[test]

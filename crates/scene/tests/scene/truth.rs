@@ -3,6 +3,7 @@
 use recraft_history::lesson::Cue;
 use recraft_protocol::config::{ConfigEntry, Stage};
 use recraft_protocol::node::{Node, Role};
+use recraft_scene::compose::still;
 use recraft_scene::face::CellFace;
 use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::scene::{Face, Look, Mark, Scene, Strip};
@@ -202,7 +203,7 @@ fn a_practice_question_shows_the_logs_whole() {
 }
 
 fn picture(text: &str) -> Scene {
-    recraft_scene::compose::still(&played(text), &View::sized(1100.0, 700.0))
+    still(&played(text), &View::sized(1100.0, 700.0))
 }
 
 #[test]
@@ -251,6 +252,10 @@ fn labels_claim_only_what_has_happened() {
         let picture = recraft_scene::svg::svg(&scene(name));
         assert!(picture.contains(right) && !picture.contains(wrong), "{name}");
     }
-    let served = |name| scene(name).keys().filter(|keys| keys.served).count();
+    let served = |name: &str| {
+        let step = steps.iter().find(|step| step.name == name).expect(name);
+        // Its captions do not name the keys.
+        still(&step.world, &View::sized(1280.0, 500.0)).keys().filter(|keys| keys.served).count()
+    };
     assert_eq!(["split-votes-from-every-group.01", "split-votes-from-every-group.02"].map(served), [3, 0]);
 }
