@@ -17,7 +17,7 @@ use crate::facts::{ClusterFacts, Facts, NodeFacts, Standing};
 use crate::reach::Obstacle;
 use crate::situation::{Candidate, Situation, candidates, members, running};
 use crate::words::lists::{all_of, any_of, missing, still_asked};
-use crate::words::reconfiguration::config_short;
+use crate::words::reconfiguration::config_on_stage;
 
 /// If there are more votes than this, the stage shows only those of one candidate.
 const ROW_MAX: usize = 30;
@@ -238,7 +238,7 @@ fn under_a_leader(
     }
     match &leader.configuration().stage {
         Stage::MergePrepared(plan) => Some(prepared(cluster.id, leader, plan)),
-        Stage::SplitEntering(_) => Some(Waiting::plain(t!("C_joint is committed: C_new is next"))),
+        Stage::SplitEntering(_) => Some(Waiting::plain(t!("J is committed: N is next"))),
         Stage::Joint { new: target, .. } | Stage::Changing { target } => {
             Some(Waiting::plain(t!("next step: members {target}", target)))
         }
@@ -253,7 +253,7 @@ fn entry_to_commit(
     quorum: &Quorum,
 ) -> Waiting {
     let holders = holders(leader, index);
-    let name = config_short(config);
+    let name = config_on_stage(config);
     let have: usize = quorum.0.iter().map(|count| count.of.intersection(&holders).len()).sum();
     let need: usize = quorum.0.iter().map(|count| count.need).sum();
     let text = match missing(quorum, &holders) {

@@ -120,7 +120,7 @@ const MESSAGES: [(&str, IsMeant); 3] = [
     ("vote", |body| matches!(body, Body::VoteGranted)),
     ("answer", |body| matches!(body, Body::AppendAccepted { .. } | Body::AppendRefused { .. })),
     (
-        "C_new",
+        "N is",
         |body| matches!(body, Body::Append { entries, .. } if entries.iter().any(|entry| entry.ends_epoch())),
     ),
 ];

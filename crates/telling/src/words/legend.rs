@@ -252,7 +252,7 @@ fn clusters_and_faults() -> [Item; 16] {
             Mark::Proposed,
             t!("Subcluster"),
             t!(
-                "The cluster splits along this line. It is dashed while the split is proposed, and solid when C_joint is committed."
+                "The cluster splits along this line. It is dashed while the split is proposed, and solid when J is committed."
             ),
         ),
         item(

@@ -13,7 +13,7 @@ use crate::glyph::Glyph;
 use super::lists::{entries, short_time};
 use super::log::client_result;
 use super::manager;
-use super::reconfiguration::{config_letter, config_short};
+use super::reconfiguration::config_on_stage;
 use super::refusals::{abort_reason, append_refusal, refusal, vote_refusal};
 
 /// The name of messages with this symbol.
@@ -190,7 +190,7 @@ pub fn carried_change(cargo: &Cargo) -> Option<&'static str> {
         return None;
     };
     let change = entries.iter().rev().find_map(|entry| entry.config())?;
-    Some(config_letter(change).unwrap_or_else(|| config_short(change)))
+    Some(config_on_stage(change))
 }
 
 fn entries_label(list: &[std::sync::Arc<Entry>]) -> String {

@@ -155,6 +155,11 @@ pub const fn config_letter(entry: &ConfigEntry) -> Option<&'static str> {
     }
 }
 
+/// The name of a configuration entry on the stage and above it: its letter, if its cell has one.
+pub(crate) fn config_on_stage(entry: &ConfigEntry) -> &'static str {
+    config_letter(entry).unwrap_or_else(|| config_short(entry))
+}
+
 /// The name of a step of a membership change.
 #[must_use]
 pub const fn step_name(step: MembershipStep) -> &'static str {
