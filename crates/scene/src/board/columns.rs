@@ -3,9 +3,9 @@
 use recraft_history::lesson::Shown;
 use recraft_protocol::types::Index;
 
-use crate::face::CellFace;
+use crate::face::{CellFace, least_width};
 use crate::layout::{LEAST_LETTERS, SMALL};
-use crate::scene::Loss;
+use crate::scene::{BOLD, Loss};
 use crate::subject::Harm;
 use crate::text::width;
 use crate::view::{Target, View};
@@ -22,6 +22,9 @@ const LEAST_COLUMNS: usize = 5;
 const LEAST_COLUMNS_NARROW: usize = 4;
 /// The width of a column for a value such as "x=2", in pixels.
 const SHORT_VALUE: f32 = 2.5 * LEAST_LETTERS;
+/// The width of a column for a dot, a letter or a fruit with its term, and the part of a column that a value cannot use.
+const SIGN: f32 = 2.0 * LEAST_LETTERS;
+const AROUND_VALUE: f32 = 8.0;
 /// Logs that are folded anyway have this width for each value on a wide stage, relative to the text size.
 const LONG_VALUE: f32 = 4.6;
 /// A column with a lost entry has this many shares of the free room more than the others.
@@ -93,7 +96,11 @@ impl Columns {
         // The least width of a column with one index.
         let mut single =
             digits.max(width(&end.to_string(), heading)) + if is_narrow { 0.2 } else { 0.4 } * letters;
+        let mut fitted = None;
         if board.has_values() {
+            if is_narrow && end <= most as Index && harmed().next().is_none() {
+                fitted = fitted_widths(board, end, single.max(SIGN), room);
+            }
             single = single.max(SHORT_VALUE);
         }
         let is_lost = |&(first, last): &(Index, Index)| {
@@ -102,7 +109,7 @@ impl Columns {
         let lost = Loss::least_width(LEAST_LETTERS) + 0.3 * letters;
         let needed_by_all =
             || (1..=end).map(|index| if is_lost(&(index, index)) { single + lost } else { single });
-        let is_whole = end <= most as Index && needed_by_all().sum::<f32>() <= room;
+        let is_whole = fitted.is_some() || (end <= most as Index && needed_by_all().sum::<f32>() <= room);
         if !is_whole && !is_narrow && board.has_values() {
             single = single.max(LONG_VALUE * letters);
         }
@@ -114,7 +121,7 @@ impl Columns {
         };
         let need = |span: &(Index, Index)| match *span {
             _ if is_lost(span) => single + lost,
-            (first, last) if first == last => single,
+            (first, last) if first == last => fitted.as_ref().map_or(single, |all| all[first as usize - 1]),
             (first, last) => (digits_of(first) + 1.0 + digits_of(last)) * digit + 0.6 * letters,
         };
         let fits =
@@ -176,6 +183,28 @@ impl Columns {
         let is_later = self.unfolded.is_some_and(|open| open < fold.first);
         if is_later { fold.last.min(fold.first + self.window - 1) } else { fold.last }
     }
+}
+
+/// The width that each index needs for its own faces, so that dots and letters leave their room to the values. `None` if
+/// equal columns are wide enough, or if even these widths have no room.
+fn fitted_widths(board: &Board<'_>, end: Index, sign: f32, room: f32) -> Option<Vec<f32>> {
+    if end < LEAST_COLUMNS_NARROW as Index {
+        return None;
+    }
+    let of_face = |face: CellFace| match face {
+        CellFace::Value(value) => (BOLD * least_width(&value, LEAST_LETTERS) + AROUND_VALUE).max(SHORT_VALUE),
+        _ => sign,
+    };
+    let of_index = |index: Index| {
+        let entries = board.rows().filter_map(|row| (row.entry)(index));
+        entries.map(|entry| of_face(board.face(&entry))).fold(sign, f32::max)
+    };
+    let widths: Vec<f32> = (1..=end).map(of_index).collect();
+    let widest = widths.iter().copied().fold(SHORT_VALUE, f32::max);
+    if widest * end as f32 <= room || widths.iter().sum::<f32>() > room {
+        return None;
+    }
+    Some(widths)
 }
 
 /// Divides these stretches. Each wish gets a column of its own, if all columns still fit then.

@@ -491,6 +491,38 @@ fn a_lesson_does_not_write_the_commands_of_a_load() {
 }
 
 #[test]
+fn a_client_of_a_lesson_is_no_load_whatever_its_name() {
+    let world = played("nodes 3\nuntil c1 has a leader\nk101 puts door = open\nuntil everything is settled");
+    let scene = still_at(&world, &view(HALL), Cue { is_sparing: true, ..Cue::default() });
+    assert_eq!(written(row(&scene, 1))[1], "door = open | term 1");
+}
+
+#[test]
+fn on_a_phone_dots_and_letters_leave_their_room_to_the_values() {
+    let scene = step("19-who-catches-up-and-how.13").picture(crate::steps::STAGES[1]);
+    let faces = row(&scene, 9).cells.iter().filter_map(|cell| cell.face.as_ref());
+    assert_eq!(faces.filter(|it| matches!(it.face, CellFace::Fruit(_))).count(), 1);
+    assert_eq!(written(row(&scene, 9))[2], "white | term 1");
+}
+
+/// Without its hatching, such an entry would look committed. A question hides the hatching, and harm has its own marks.
+#[test]
+fn no_caption_shows_the_band_behind_another_entry_without_its_hatching() {
+    let mut wrong = Vec::new();
+    for mut step in crate::steps::all().filter(|step| !step.cue.shows(Kind::Differences)) {
+        step.cue = step.cue.showing(Kind::Differences);
+        let scene = step.picture(HALL);
+        let is_in_band =
+            |cell: &BoardCell| bands(&scene).iter().any(|band| band.frame.holds(cell.frame.centre()));
+        let has_harm = scene.marks.iter().any(|mark| matches!(mark, Mark::Harm(_)));
+        if !has_harm && scene.rows().flat_map(|row| &row.cells).any(|cell| cell.differs && is_in_band(cell)) {
+            wrong.push(step.name);
+        }
+    }
+    assert_eq!(wrong, [""; 0]);
+}
+
+#[test]
 fn a_lit_column_does_not_hide_the_band() {
     let is_in_band = |name| {
         let of = |mark: &BoardMark| {
