@@ -182,7 +182,8 @@ impl Rect {
     }
 
     /// The corners, clockwise from the upper left.
-    pub(crate) fn corners(&self) -> [Point; 4] {
+    #[must_use]
+    pub fn corners(&self) -> [Point; 4] {
         [
             pt(self.x, self.y),
             pt(self.right(), self.y),

@@ -12,6 +12,8 @@ mod gestures;
 mod harm;
 mod labels;
 mod light;
+mod lines;
+mod names;
 mod outlines;
 mod overlaps;
 mod places;

@@ -1,0 +1,37 @@
+//! The entries of splits and merges have one name each: the letter that their cells show.
+
+use recraft_protocol::mistakes::Mistake;
+use recraft_scene::compose::still;
+use recraft_scene::view::View;
+use recraft_telling::words::settings::missing_rule;
+
+use crate::access::painted;
+use crate::steps::all;
+
+/// Whether a text has a name of the paper, other than to introduce its letter.
+fn has_second_name(text: &str) -> bool {
+    let names = [("J", "C_joint"), ("N", "C_new"), ("P", "C_TX"), ("A", "C_abort")];
+    names.iter().any(|(letter, name)| text.replace(&format!("{letter} ({name})"), "").contains(name))
+}
+
+#[test]
+fn captions_and_questions_call_an_entry_by_its_letter() {
+    let wrong: Vec<String> = all().filter(|step| has_second_name(&step.text)).map(|step| step.name).collect();
+    assert_eq!(wrong, [""; 0]);
+}
+
+#[test]
+fn figures_call_an_entry_by_its_letter() {
+    for step in all().filter(|step| step.name.contains("split") || step.name.contains("merg")) {
+        for (text, ..) in painted(&still(&step.world, &View::sized(760.0, 400.0)), |_| true).texts {
+            assert!(!has_second_name(&text), "{}: {text}", step.name);
+        }
+    }
+}
+
+#[test]
+fn a_rule_that_is_off_calls_an_entry_by_its_letter() {
+    for mistake in Mistake::ALL {
+        assert!(!has_second_name(missing_rule(mistake)), "{mistake:?}");
+    }
+}
