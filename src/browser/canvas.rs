@@ -195,9 +195,9 @@ impl Brush for CanvasBrush<'_> {
         self.context.stroke();
     }
 
-    fn blocks(&mut self, rects: &mut dyn Iterator<Item = Rect>, ink: Ink) {
+    fn blocks(&mut self, rects: &mut dyn Iterator<Item = Rect>, ink: Ink, alpha: f32) {
         self.fill_ink(ink);
-        self.alpha(1.0);
+        self.alpha(alpha);
         for Rect { x, y, w, h } in rects {
             self.context.fill_rect(x.into(), y.into(), w.into(), h.into());
         }

@@ -49,7 +49,7 @@ impl Brush for Counter {
     fn stroke(&mut self, _: Stroke) {
         self.strokes += 1;
     }
-    fn blocks(&mut self, rects: &mut dyn Iterator<Item = Rect>, _: Ink) {
+    fn blocks(&mut self, rects: &mut dyn Iterator<Item = Rect>, _: Ink, _: f32) {
         self.paths += rects.count() as u64;
     }
     fn text(&mut self, text: &str, _: Point, _: Face) {

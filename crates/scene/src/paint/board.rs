@@ -17,6 +17,10 @@ use super::{Brush, Face, Faint, Stroke};
 const READABLE: f32 = 7.0;
 /// A filled cell that steps back is paler than other marks, so that its grey text can be read.
 const FAINT_FILL: f32 = 0.5;
+/// The edge of a lower cell would fill it, and an open entry would look committed. So such a row is a plain bar, and its open
+/// entries have this opacity.
+const LEAST_HOLLOW: f32 = 4.0;
+const THIN_OPEN_FILL: f32 = 0.35;
 
 pub(super) fn mark(mark: &BoardMark, brush: &mut dyn Brush) {
     match mark {
@@ -192,8 +196,17 @@ fn block(cells: &[BoardCell], brush: &mut dyn Brush) {
         brush.stroke(Stroke::new(ink, 1.5).dashed(2.0, 4.0));
         return;
     }
+    let alpha = if first.steps_back { FAINT_FILL } else { 1.0 };
+    if frame.h < LEAST_HOLLOW {
+        brush.blocks(
+            &mut std::iter::once(frame),
+            ink,
+            if first.is_filled { alpha } else { THIN_OPEN_FILL * alpha },
+        );
+        return;
+    }
     if first.is_filled {
-        brush.plate(frame, corner, ink, if first.steps_back { FAINT_FILL } else { 1.0 });
+        brush.plate(frame, corner, ink, alpha);
     } else {
         let line = (0.04 * frame.h).clamp(1.2, 2.2);
         brush.plate(frame.grown(-line / 2.0), corner, Ink::OnSolid, 1.0);
@@ -205,7 +218,11 @@ fn block(cells: &[BoardCell], brush: &mut dyn Brush) {
             w: 1.0,
             ..frame
         };
-        brush.blocks(&mut cells.windows(2).map(between), if first.is_filled { Ink::OnSolid } else { ink });
+        brush.blocks(
+            &mut cells.windows(2).map(between),
+            if first.is_filled { Ink::OnSolid } else { ink },
+            1.0,
+        );
     }
 }
 

@@ -5,7 +5,7 @@ use crate::face::{CellFace, shortened};
 use crate::geometry::{Point, Rect, pt};
 use crate::layout::LEAST_LETTERS;
 use crate::palette::Ink;
-use crate::scene::{BOLD, Cell, CellTerms, Look, Scene, Strip};
+use crate::scene::{BOLD, Cell, CellTerms, Look, Mark, Scene, Strip};
 use crate::text::width;
 
 use super::things::{Place, thing};
@@ -23,18 +23,34 @@ const LEAST_ROUND: f32 = 16.0;
 /// The radius of a cell's corners, relative to its height.
 const CORNER: f32 = 0.22;
 
-pub(super) fn strip(scene: &Scene, strip: &Strip, brush: &mut dyn Brush) {
-    let steps_back = |cell: &Cell| scene.cell_steps_back(strip.node, cell);
-    let is_all_back = strip.cells.iter().all(steps_back);
-    Faint::when(is_all_back, brush, |brush| band(strip, brush));
-    for cells in strip.cells.chunk_by(|one, other| steps_back(one) == steps_back(other)) {
-        Faint::when(steps_back(&cells[0]), brush, |brush| {
-            bodies(strip, cells, brush);
-            hatching(strip, cells, brush);
-            faces(strip, cells, brush);
-            boundaries(strip, cells, brush);
-        });
+/// Draws one part of all logs, then the next part, because a change of colour takes longer than a cell.
+pub(super) fn strips(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {
+    let strips =
+        || marks.iter().filter_map(|mark| if let Mark::Strip(strip) = mark { Some(strip) } else { None });
+    // Neighbouring cells that are all lit, or all step back.
+    let mut stretches = Vec::new();
+    for strip in strips() {
+        let steps_back = |cell: &Cell| scene.cell_steps_back(strip.node, cell);
+        Faint::when(strip.cells.iter().all(steps_back), brush, |brush| band(strip, brush));
+        for cells in strip.cells.chunk_by(|one, other| steps_back(one) == steps_back(other)) {
+            stretches.push((strip, cells));
+        }
     }
+    for part in [bodies, hatching, faces, boundaries] {
+        for &(strip, cells) in &stretches {
+            Faint::when(scene.cell_steps_back(strip.node, &cells[0]), brush, |brush| {
+                part(strip, cells, brush)
+            });
+        }
+    }
+    for strip in strips() {
+        around_cells(scene, strip, brush);
+    }
+}
+
+/// The edges of named cells, the terms, and the sign for earlier entries.
+fn around_cells(scene: &Scene, strip: &Strip, brush: &mut dyn Brush) {
+    let steps_back = |cell: &Cell| scene.cell_steps_back(strip.node, cell);
     for cell in strip.cells.iter().filter(|cell| scene.is_cell_named(strip.node, cell)) {
         brush.begin();
         brush.pill(Rect::new(cell.x, strip.y, cell.w, strip.h), CORNER * strip.h);
@@ -57,7 +73,7 @@ fn bodies(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
         let same;
         (same, rest) = rest.split_at(run);
         if first.look == Look::Committed && strip.h < LEAST_ROUND {
-            brush.blocks(&mut same.iter().map(body), first.ink);
+            brush.blocks(&mut same.iter().map(body), first.ink, 1.0);
             continue;
         }
         brush.begin();
@@ -89,7 +105,8 @@ fn band(strip: &Strip, brush: &mut dyn Brush) {
     let aside = 0.04 * strip.h;
     let beyond = (0.2 * strip.h).max(3.0);
     let wide = last.x + last.w - first.x + 2.0 * aside;
-    brush.plate(Rect::new(first.x - aside, strip.y - beyond, wide, strip.h + 2.0 * beyond), 0.0, ink, 0.33);
+    let area = Rect::new(first.x - aside, strip.y - beyond, wide, strip.h + 2.0 * beyond);
+    brush.blocks(&mut std::iter::once(area), ink, 0.33);
 }
 
 fn hatching(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
@@ -111,18 +128,30 @@ fn more_before(strip: &Strip, brush: &mut dyn Brush) {
         return;
     }
     let Some(first) = strip.cells.first().filter(|cell| cell.index > 1) else { return };
-    let size = (0.68 * strip.h).max(LEAST_LETTERS);
-    let (text, size) = if first.index <= 10 && first.look != Look::Missing {
-        (format!("+{}", first.index - 1), (0.5 * strip.h).max(LEAST_LETTERS))
-    } else {
-        ("…".to_owned(), size)
-    };
-    // In the font of the terms: a change of font takes longer than the text.
-    brush.text(
-        &text,
-        pt(first.x - 0.8 * size, strip.y + strip.h / 2.0),
-        Face::middle(Ink::Muted, size).bold(),
-    );
+    let before = |distance: f32| pt(first.x - distance, strip.y + strip.h / 2.0);
+    if first.index <= 10 && first.look != Look::Missing {
+        let size = (0.5 * strip.h).max(LEAST_LETTERS);
+        // In the font of the terms: a change of font takes longer than the text.
+        brush.text(
+            &format!("+{}", first.index - 1),
+            before(0.8 * size),
+            Face::middle(Ink::Muted, size).bold(),
+        );
+        return;
+    }
+    // Unlike a text, these dots shrink with the cells, so they never reach the neighbour's log.
+    let areas = [0.25, 0.5, 0.75].map(|share| Rect::square(before(share * strip.h), 0.065 * strip.h));
+    dots(strip, &mut areas.into_iter(), Ink::Muted, brush);
+}
+
+fn dots(strip: &Strip, areas: &mut dyn Iterator<Item = Rect>, ink: Ink, brush: &mut dyn Brush) {
+    if strip.h < LEAST_ROUND {
+        brush.blocks(areas, ink, 1.0);
+        return;
+    }
+    brush.begin();
+    areas.for_each(|dot| brush.circle(dot.centre(), dot.w / 2.0));
+    brush.fill(ink, 1.0);
 }
 
 fn ink_on(cell: &Cell) -> Ink {
@@ -147,7 +176,7 @@ fn has_corner_term(strip: &Strip, cell: &Cell) -> bool {
 fn faces(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
     // A reader who has asked for the terms gets them, even if there is no room for both.
     let has_only_terms = strip.terms == CellTerms::Large && strip.h < LEAST_WITH_LARGE_TERM;
-    let mut dots: Vec<(Ink, Rect)> = Vec::new();
+    let mut dotted: Vec<(Ink, Rect)> = Vec::new();
     for cell in cells.iter().filter(|cell| is_whole(strip, cell)) {
         let aside =
             if has_corner_term(strip, cell) && strip.h >= LEAST_WITH_PLATE { 0.1 * strip.h } else { 0.0 };
@@ -162,7 +191,7 @@ fn faces(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
             (Some(CellFace::Letter(letter)), _) => write(&letter.to_string(), large),
             (_, Some(term)) if has_only_terms => write(&term.to_string(), large),
             (Some(CellFace::Term(term)), _) => write(&term.to_string(), large),
-            (Some(CellFace::Dot), _) => dots.push((ink_on(cell), Rect::square(middle, 0.09 * strip.h))),
+            (Some(CellFace::Dot), _) => dotted.push((ink_on(cell), Rect::square(middle, 0.09 * strip.h))),
             (Some(CellFace::Diamond), _) => {
                 brush.begin();
                 brush.polygon(&diamond(middle, 0.26 * strip.h));
@@ -180,15 +209,8 @@ fn faces(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
             }
         }
     }
-    for same in dots.chunk_by(|one, other| one.0 == other.0) {
-        let ink = same[0].0;
-        if strip.h < LEAST_ROUND {
-            brush.blocks(&mut same.iter().map(|(_, dot)| *dot), ink);
-            continue;
-        }
-        brush.begin();
-        same.iter().for_each(|(_, dot)| brush.circle(dot.centre(), dot.w / 2.0));
-        brush.fill(ink, 1.0);
+    for same in dotted.chunk_by(|one, other| one.0 == other.0) {
+        dots(strip, &mut same.iter().map(|(_, dot)| *dot), same[0].0, brush);
     }
 }
 

@@ -125,10 +125,10 @@ pub trait Brush {
     }
 
     /// Fills rectangles. Without a GPU, a canvas does this much faster than it fills a path.
-    fn blocks(&mut self, rects: &mut dyn Iterator<Item = Rect>, ink: Ink) {
+    fn blocks(&mut self, rects: &mut dyn Iterator<Item = Rect>, ink: Ink, alpha: f32) {
         self.begin();
         rects.for_each(|rect| self.rect(rect));
-        self.fill(ink, 1.0);
+        self.fill(ink, alpha);
     }
 }
 
@@ -238,27 +238,39 @@ pub fn paint(scene: &Scene, brush: &mut dyn Brush) {
 
 pub fn paint_layer(scene: &Scene, layer: Layer, brush: &mut dyn Brush) {
     let layers = scene.layers();
-    let marks = match layer {
-        Layer::Ground => layers.ground,
-        Layer::Messages => layers.messages,
-        Layer::Nodes => layers.nodes,
+    match layer {
+        Layer::Ground => draw(scene, layers.ground, brush),
+        Layer::Messages => draw(scene, layers.messages, brush),
+        Layer::Nodes => {
+            draw(scene, layers.nodes, brush);
+            for label in layers.steady_labels() {
+                draw(scene, std::slice::from_ref(label), brush);
+            }
+        }
         Layer::Front => {
             nodes::moving(scene, layers.nodes, brush);
-            layers.front
+            for changing in layers.front.split(Mark::is_steady) {
+                draw(scene, changing, brush);
+            }
         }
-    };
-    draw(scene, marks, brush);
+    }
 }
 
 fn draw(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {
-    // All hulls are next to each other in the list, and so are all nodes. Each group is drawn together.
+    // All hulls are next to each other in the list, and so are all nodes and all logs. Each group is drawn together.
     let is_group = |a: &Mark, b: &Mark| {
-        matches!((a, b), (Mark::Hull(_), Mark::Hull(_)) | (Mark::Node(_), Mark::Node(_)))
+        matches!(
+            (a, b),
+            (Mark::Hull(_), Mark::Hull(_))
+                | (Mark::Node(_), Mark::Node(_))
+                | (Mark::Strip(_), Mark::Strip(_))
+        )
     };
     for marks in marks.chunk_by(is_group) {
         match &marks[0] {
             Mark::Hull(_) => hulls::hulls(scene, marks, brush),
             Mark::Node(_) => nodes::nodes(scene, marks, brush),
+            Mark::Strip(_) => logs::strips(scene, marks, brush),
             mark => Faint::when(scene.steps_back(mark), brush, |brush| draw_single(scene, mark, brush)),
         }
     }
@@ -275,7 +287,7 @@ fn draw_single(scene: &Scene, mark: &Mark, brush: &mut dyn Brush) {
         Mark::Region(frame, is_down) => regions::region(*frame, *is_down, brush),
         Mark::Cut(cut) => lines::cut(cut, brush),
         Mark::Link(link) => lines::link(link, scene.unit, brush),
-        Mark::Strip(strip) => logs::strip(scene, strip, brush),
+        Mark::Strip(_) => logs::strips(scene, std::slice::from_ref(mark), brush),
         Mark::Node(_) => nodes::nodes(scene, std::slice::from_ref(mark), brush),
         Mark::Client(client) => clients::client(client, brush),
         Mark::Swarm(swarm) => glyphs::swarm(swarm, brush),

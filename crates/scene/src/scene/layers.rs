@@ -1,7 +1,7 @@
-//! The layers of a picture. Clusters and nodes stay the same from frame to frame, so a renderer can keep them.
+//! The layers of a picture. Clusters, nodes and some labels stay the same from frame to frame, so a renderer can keep them.
 //! Messages fly between them. Logs change all the time under load, so they are in front.
 
-use super::{Fare, Mark, NodeMark, Scene};
+use super::{Fare, Mark, NodeMark, Scene, Voice};
 
 /// The marks of a picture, from the back to the front.
 pub(crate) struct Layers<'a> {
@@ -9,7 +9,26 @@ pub(crate) struct Layers<'a> {
     pub(crate) ground: &'a [Mark],
     pub(crate) messages: &'a [Mark],
     pub(crate) nodes: &'a [Mark],
+    /// Its [steady](Mark::is_steady) marks are painted with the nodes.
     pub(crate) front: &'a [Mark],
+}
+
+impl Layers<'_> {
+    pub(crate) fn steady_labels(&self) -> impl Iterator<Item = &Mark> {
+        self.front.iter().filter(|mark| mark.is_steady())
+    }
+}
+
+impl Mark {
+    /// Whether this is a label that seldom changes. Labels cover nothing, so it does not matter that logs are painted later.
+    pub(crate) fn is_steady(&self) -> bool {
+        match self {
+            Self::Title(_) | Self::Keys(_) => true,
+            // A single client counts milliseconds, and so does a crowd that waits.
+            Self::Client(client) => client.name.is_empty() && client.voice == Voice::Calm,
+            _ => false,
+        }
+    }
 }
 
 const fn is_message(mark: &Mark) -> bool {
@@ -58,6 +77,7 @@ impl Scene {
             && (&self.cue, &self.light) == (&other.cue, &other.light)
             && same(own.ground, others.ground)
             && same(own.nodes, others.nodes)
+            && own.steady_labels().eq(others.steady_labels())
     }
 }
 
@@ -77,8 +97,9 @@ mod tests {
     use recraft_sim::presets::Preset;
     use recraft_sim::world::World;
 
-    use crate::compose::frame;
+    use crate::compose::{frame, still};
     use crate::motion::Motion;
+    use crate::scene::Mark;
     use crate::view::{BoardView, View};
 
     #[test]
@@ -89,6 +110,19 @@ mod tests {
     #[test]
     fn the_backdrop_of_the_board_stays_while_clients_write() {
         stays(View { board: Some(BoardView::default()), ..View::sized(1440.0, 560.0) });
+    }
+
+    #[test]
+    fn a_new_title_needs_a_new_backdrop() {
+        let world = World::new(Preset::FiveByFive.run(1).setup);
+        let before = still(&world, &View::sized(1440.0, 560.0));
+        let mut after = before.clone();
+        for mark in &mut after.marks {
+            if let Mark::Title(title) = mark {
+                title.epoch = "epoch 1".into();
+            }
+        }
+        assert!(!after.has_backdrop_of(&before));
     }
 
     fn stays(view: View) {
