@@ -60,13 +60,11 @@ pub(super) fn clients(subject: &Subject, view: &View, motion: &Motion, placer: &
         };
         let whole = mark.area().w.min(seat.room);
         let rooms = [seat.room].into_iter().chain(NARROWER.map(|share| share * whole));
-        let mut forms: Vec<Mark> =
-            rooms.map(|room| Mark::Client(fitted(ClientMark { room, ..mark.clone() }, has_times))).collect();
         // Messages fly to a client even if it has no room to speak. Harm is never silent.
-        if rank != Rank::Harm {
-            forms.push(Mark::Client(ClientMark { says: Vec::new(), ..mark }));
-        }
-        placer.offer(rank, forms);
+        let silent =
+            if rank == Rank::Harm { None } else { Some(ClientMark { says: Vec::new(), ..mark.clone() }) };
+        let speaking = rooms.map(move |room| fitted(ClientMark { room, ..mark.clone() }, has_times));
+        placer.offer_lazily(rank, speaking.chain(silent).map(Mark::Client));
     }
 }
 

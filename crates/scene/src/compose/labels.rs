@@ -9,7 +9,6 @@ use crate::motion::Motion;
 use crate::scene::{Mark, Scene};
 use crate::view::View;
 
-use super::message_labels;
 use super::space::Space;
 
 /// The number of places that are tried on each side of the middle of a line.
@@ -28,25 +27,32 @@ pub(super) enum Rank {
     Client,
 }
 
-struct Label {
+struct Label<'a> {
     rank: Rank,
-    choices: Vec<Mark>,
+    choices: Box<dyn Iterator<Item = Mark> + 'a>,
 }
 
 /// Collects the labels of a picture.
 #[derive(Default)]
-pub(super) struct Placer {
-    labels: Vec<Label>,
+pub(super) struct Placer<'a> {
+    labels: Vec<Label<'a>>,
 }
 
-impl Placer {
+impl<'a> Placer<'a> {
     /// Adds a label. At most one of its choices gets into the picture.
     pub(super) fn offer(&mut self, rank: Rank, choices: impl IntoIterator<Item = Mark>) {
-        self.labels.push(Label { rank, choices: choices.into_iter().collect() });
+        let choices: Vec<Mark> = choices.into_iter().collect();
+        self.offer_lazily(rank, choices.into_iter());
     }
 
-    /// Adds the labels to the scene, around all that is in it.
-    pub(super) fn place(mut self, view: &View, motion: &mut Motion, scene: &mut Scene) {
+    /// The same for choices that do not read the scene. Each is made only if those before it are not free. Nearly always, the
+    /// first one is.
+    pub(super) fn offer_lazily(&mut self, rank: Rank, choices: impl Iterator<Item = Mark> + 'a) {
+        self.labels.push(Label { rank, choices: Box::new(choices) });
+    }
+
+    /// Adds the labels to the scene, around all that is in it. Returns what is left for the labels of messages.
+    pub(super) fn place(mut self, view: &View, motion: &Motion, scene: &mut Scene) -> Space {
         let mut space = Space::around(scene, view, motion);
         // Labels of the same rank keep their order.
         self.labels.sort_by_key(|label| label.rank);
@@ -56,20 +62,23 @@ impl Placer {
                 scene.marks.push(mark);
             }
         }
-        message_labels::place(space, view, motion.label_sides(), scene);
+        space
     }
 }
 
-fn choose(Label { rank, mut choices }: Label, space: &Space) -> Option<Mark> {
-    let is_free = |mark: &Mark| mark.areas().iter().all(|area| space.is_free(area));
-    if let Some(free) = choices.iter().position(is_free) {
-        return Some(choices.swap_remove(free));
+fn choose(Label { rank, choices }: Label, space: &Space) -> Option<Mark> {
+    let mut blocked = Vec::new();
+    for mark in choices {
+        if mark.areas().iter().all(|area| space.is_free(area)) {
+            return Some(mark);
+        }
+        blocked.push(mark);
     }
     if !matches!(rank, Rank::Harm | Rank::Title) {
         return None;
     }
     let covered = |mark: &Mark| mark.areas().iter().map(|area| space.covered_by(area)).sum::<f32>();
-    let weighed = choices.into_iter().map(|mark| (covered(&mark), mark));
+    let weighed = blocked.into_iter().map(|mark| (covered(&mark), mark));
     weighed.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, mark)| mark)
 }
 
@@ -100,7 +109,7 @@ mod tests {
                 places.iter().map(|&x| Mark::Words(Words::new(text, pt(x, 50.0), 14.0, Ink::Text))),
             );
         }
-        placer.place(&view, &mut Motion::new(), &mut scene);
+        placer.place(&view, &Motion::new(), &mut scene);
         scene.words().map(|words| format!("{} {}", words.text, words.at.x)).collect()
     }
 

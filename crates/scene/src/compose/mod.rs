@@ -131,7 +131,8 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     lost::lost(subject, &mut scene, &mut placer);
     captions::captions(subject, view, motion, &mut scene);
     changed::changed_rules(subject, view, &mut scene);
-    placer.place(view, motion, &mut scene);
+    let space = placer.place(view, motion, &mut scene);
+    message_labels::place(space, view, motion.label_sides(), &mut scene);
     motion.show_changes(subject.now_us, view, dt_s, &mut scene);
     cut::avoid_words(&mut scene);
     lines::avoid_titles(&mut scene);
@@ -152,7 +153,8 @@ fn on_board(subject: &Subject, board: &Board, view: &View, motion: &mut Motion) 
     scene.sink_messages();
     changed::changed_rules(subject, view, &mut scene);
     ballots::ballots(subject, motion, &mut scene, &mut placer);
-    placer.place(view, motion, &mut scene);
+    let space = placer.place(view, motion, &mut scene);
+    message_labels::place(space, view, motion.label_sides(), &mut scene);
     traces::traces(subject, view, motion, &mut scene);
     scene
 }

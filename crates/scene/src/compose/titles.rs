@@ -1,5 +1,7 @@
 //! Writes the title of each cluster, and its status, inside its outline.
 
+use std::iter::once_with;
+
 use recraft_telling::doing::Doing;
 use recraft_words::t;
 
@@ -21,7 +23,7 @@ const NODES_MAX: usize = 4;
 /// So many points of an arrow are nearer to each other than a title is high.
 const ARROW_POINTS: u8 = 60;
 
-pub(super) fn titles(subject: &Subject, view: &View, motion: &Motion, placer: &mut Placer) {
+pub(super) fn titles<'a>(subject: &'a Subject, view: &'a View, motion: &'a Motion, placer: &mut Placer<'a>) {
     if !subject.has_titles() && !subject.cue.writes_cluster_name {
         return;
     }
@@ -38,18 +40,19 @@ pub(super) fn titles(subject: &Subject, view: &View, motion: &Motion, placer: &m
         let now = Rect::around(&now);
         let aside = pt(now.x - outline.frame.x, now.y - outline.frame.y);
         let choices = Heading { cluster, outline, places, view }.choices();
-        placer.offer(Rank::Title, choices.into_iter().map(|title| Mark::Title(moved(title, aside))));
+        placer.offer_lazily(Rank::Title, choices.map(move |title| Mark::Title(moved(title, aside))));
     }
 }
 
 /// Removes the arrows of votes if one crosses a title or a status. The ballots say the same, and with only some of the
 /// arrows, a vote would seem to be missing.
 pub(super) fn clear_of_arrows(scene: &mut Scene) {
+    let areas: Vec<Rect> = scene.titles().flat_map(Title::areas).collect();
     let crosses = |mark: &Mark| {
         let Mark::VoteArrow(arrow) = mark else { return false };
         let mut points =
             (0..=ARROW_POINTS).map(|step| arrow.path.at(f32::from(step) / f32::from(ARROW_POINTS)));
-        points.any(|at| scene.titles().flat_map(Title::areas).any(|area| area.holds(at)))
+        points.any(|at| areas.iter().any(|area| area.holds(at)))
     };
     if scene.marks.iter().any(crosses) {
         scene.marks.retain(|mark| !matches!(mark, Mark::VoteArrow(_)));
@@ -64,6 +67,7 @@ fn moved(mut title: Title, by: Point) -> Title {
     title
 }
 
+#[derive(Clone, Copy)]
 struct Heading<'a> {
     cluster: &'a Cluster,
     outline: &'a Outline,
@@ -73,22 +77,29 @@ struct Heading<'a> {
 
 impl Heading<'_> {
     /// The forms and places of the title, the best first. Its status is left out before its epoch is.
-    fn choices(&self) -> Vec<Title> {
-        let bare = self.bare_titles();
-        let texts = self.cluster.doing.as_ref().map(Doing::texts).unwrap_or_default();
-        let mut choices = Vec::new();
+    fn choices(self) -> impl Iterator<Item = Title> {
         // A wide box has a band for its title. Other shapes need more tries.
         let is_wide_box =
             self.outline.ledges.len() == 1 && self.outline.frame.w > 16.0 * self.places.title_size;
-        for title in bare.iter().take(if is_wide_box { 3 } else { bare.len() }) {
-            for text in &texts {
-                for status in self.statuses(title, text) {
-                    choices.push(Title { status: Some(status), ..title.clone() });
-                }
+        let tries = if is_wide_box { 3 } else { usize::MAX };
+        let with_status = self.bare_titles().take(tries).flat_map(move |title| self.with_status(&title));
+        with_status.chain(self.bare_titles()).chain(once_with(move || self.last_resorts()).flatten())
+    }
+
+    /// This title with each form and place of its status.
+    fn with_status(&self, title: &Title) -> Vec<Title> {
+        let mut choices = Vec::new();
+        for text in self.cluster.doing.as_ref().map(Doing::texts).unwrap_or_default() {
+            for status in self.statuses(title, &text) {
+                choices.push(Title { status: Some(status), ..title.clone() });
             }
         }
-        choices.extend(bare);
-        // The outline of one small node has room only for the name, or not even for this.
+        choices
+    }
+
+    /// The outline of one small node has room only for the name, or not even for this.
+    fn last_resorts(&self) -> Vec<Title> {
+        let mut choices = Vec::new();
         for ledge in self.ledges().take(2) {
             let name = Title { epoch: String::new(), ..self.title(Point::default(), LEAST_LETTERS) };
             let half = name.room().w / 2.0 + 0.3 * self.places.corner;
@@ -141,25 +152,33 @@ impl Heading<'_> {
     }
 
     /// The titles without a status that are inside the outline: below a ledge, or else above a node.
-    fn bare_titles(&self) -> Vec<Title> {
-        let margin = self.margin();
-        let own = self.places.spots.iter().filter(|spot| inside(&self.outline.points, spot.at));
-        let mut titles = Vec::new();
+    fn bare_titles(self) -> impl Iterator<Item = Title> {
+        let groups = [Self::large_titles, Self::small_titles];
+        groups.into_iter().flat_map(move |group| group(&self)).filter(move |title| self.holds(title.room()))
+    }
+
+    fn large_titles(&self) -> Vec<Title> {
         if self.outline.ledges.is_empty() {
             // An oval has no corner, but the middle of its ring is free.
-            titles.push(self.title(self.outline.frame.centre(), self.places.title_size));
+            return vec![self.title(self.outline.frame.centre(), self.places.title_size)];
         }
-        for (size, down) in [
-            (self.places.title_size, margin.y),
-            (LEAST_LETTERS, margin.y),
-            (LEAST_LETTERS, 0.9 * LEAST_LETTERS),
-        ] {
-            let wide = self.title(Point::default(), size).room().w;
-            for ledge in self.ledges() {
-                let left = margin.x.min((ledge.w - wide) / 2.0);
-                titles.push(self.title(pt(ledge.x + left + wide / 2.0, ledge.y + down), size));
-            }
-        }
+        self.below_ledges(self.places.title_size, self.margin().y)
+    }
+
+    fn below_ledges(&self, size: f32, down: f32) -> Vec<Title> {
+        let title = self.title(Point::default(), size);
+        let wide = title.room().w;
+        let below = |ledge: Rect| {
+            let left = self.margin().x.min((ledge.w - wide) / 2.0);
+            Title { at: pt(ledge.x + left + wide / 2.0, ledge.y + down), ..title.clone() }
+        };
+        self.ledges().map(below).collect()
+    }
+
+    fn small_titles(&self) -> Vec<Title> {
+        let mut titles = self.below_ledges(LEAST_LETTERS, self.margin().y);
+        titles.extend(self.below_ledges(LEAST_LETTERS, 0.9 * LEAST_LETTERS));
+        let own = self.places.spots.iter().filter(|spot| inside(&self.outline.points, spot.at));
         for spot in own.take(NODES_MAX) {
             // The higher place leaves a line for the status.
             for lines in [0.7 + LINE, 0.7] {
@@ -171,7 +190,6 @@ impl Heading<'_> {
             let at = pt(ledge.centre().x, ledge.y + 1.6 * LEAST_LETTERS);
             titles.push(Title { is_stacked: true, ..self.title(at, LEAST_LETTERS) });
         }
-        titles.retain(|title| self.holds(title.room()));
         titles
     }
 
