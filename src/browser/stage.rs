@@ -1,5 +1,7 @@
 //! The canvas of the stage, with its size in device pixels.
 
+use std::ops::Range;
+
 use recraft_scene::paint::Layer;
 use recraft_scene::scene::Scene;
 use recraft_scene::spacetime::Diagram;
@@ -70,6 +72,13 @@ impl Stage {
     /// The last measured size of the canvas, in CSS pixels.
     pub const fn size(&self) -> (f64, f64) {
         self.size
+    }
+
+    /// The heights that can be seen of a canvas that scrolls in its parent, in CSS pixels.
+    pub fn heights_in_view(&self) -> Range<f32> {
+        let Some(parent) = self.canvas.parent_element() else { return 0.0..self.size.1 as f32 };
+        let top = parent.scroll_top() as f32;
+        top..top + parent.client_height() as f32
     }
 
     /// Draws a picture at the resolution of the device.

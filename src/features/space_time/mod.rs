@@ -59,14 +59,20 @@ impl Canvas {
         let theme = page.device.palette();
         let Some(stage) = &self.surface else { return };
         self.waited_ms += real_ms;
-        if real_ms > 0.0 && page.playback().is_playing() && self.waited_ms < EVERY_MS {
+        let plays = real_ms > 0.0 && page.playback().is_playing();
+        if plays && self.waited_ms < EVERY_MS {
             return;
         }
         self.waited_ms = 0.0;
         let (width, height) = stage.size();
         let size = (width as f32, height as f32);
         self.diagram = page.diagram(size, theme, self.hover);
-        stage.draw_diagram(&self.diagram);
+        if plays {
+            // Of many lanes, few are in view. If the user scrolls, the next drawing follows in a moment.
+            stage.draw_diagram(&self.diagram.part(stage.heights_in_view()));
+        } else {
+            stage.draw_diagram(&self.diagram);
+        }
     }
 
     /// Handles a pointer event. Returns whether the panels must be updated.

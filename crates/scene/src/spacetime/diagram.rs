@@ -1,5 +1,7 @@
 //! Computes the places of everything in a space-time diagram.
 
+use std::ops::Range;
+
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::flight::{Endpoint, FlightId};
@@ -41,6 +43,8 @@ pub const LINES_MAX: usize = 1_200;
 const TERM_PX: f32 = 64.0;
 /// The smallest distance between two symbols on the same lane.
 const SIGN_PX: f32 = 4.0;
+/// No name or symbol reaches farther above or below its lane.
+const REACH_PX: f32 = 12.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lane {
@@ -138,6 +142,21 @@ pub struct Diagram {
 }
 
 impl Diagram {
+    /// The same diagram, with only what can be seen between these distances from its top.
+    #[must_use]
+    pub fn part(&self, heights: Range<f32>) -> Self {
+        let near = heights.start - REACH_PX..heights.end + REACH_PX;
+        let mut part = self.clone();
+        part.lanes.retain(|lane| near.contains(&lane.y));
+        part.bands.retain(|band| near.contains(&band.from.y));
+        part.signs.retain(|sign| near.contains(&sign.at.y));
+        part.lines.retain(|line| {
+            let end = line.onward.unwrap_or(line.to);
+            line.from.y.min(end.y) < near.end && line.from.y.max(end.y) >= near.start
+        });
+        part
+    }
+
     /// Gives everything in a chronicle its place, and leaves out what has no room.
     pub(super) fn draw(chronicle: &Chronicle<'_>, look: &Look<'_>) -> Self {
         let plan = Plan::new(chronicle, look);

@@ -88,10 +88,11 @@ fn lines(all: &[Line], brush: &mut dyn Brush) {
     let look = |line: &Line| (line.chosen, line.dim, line.weight, line.hue);
     for group in all.chunk_by(|a, b| look(a) == look(b)) {
         let first = &group[0];
+        // Without a GPU, lines of one pixel are drawn several times faster than wider ones. So only rare messages are wider.
         let (width, alpha) = match first.weight {
             _ if first.chosen => (2.5, 1.0),
             Weight::Routine => (1.0, 0.45),
-            Weight::Entries => (1.2, 0.8),
+            Weight::Entries => (1.0, 0.95),
             Weight::Story => (1.8, 1.0),
         };
         let alpha = if first.dim && !first.chosen { alpha * DIM } else { alpha };
@@ -209,20 +210,25 @@ fn names(diagram: &Diagram, brush: &mut dyn Brush) {
     for lane in &diagram.lanes {
         name(lane, brush);
     }
+    // A change of font takes longer than a text, so the bold names come last.
+    for lane in &diagram.lanes {
+        let Some(cluster) = lane.group else { continue };
+        let face = Face { align: Align::Start, ..Face::middle(name_ink(lane), 11.0) }.bold();
+        brush.text(&cluster.to_string(), pt(6.0, lane.y), face);
+    }
+}
+
+fn name_ink(lane: &Lane) -> Ink {
+    lane.hue.map_or(Ink::Muted, |(hue, step)| Ink::cluster(hue, step, Tone::Word))
 }
 
 fn name(lane: &Lane, brush: &mut dyn Brush) {
-    let ink = lane.hue.map_or(Ink::Muted, |(hue, step)| Ink::cluster(hue, step, Tone::Word));
-    let face = |size| Face { align: Align::End, ..Face::middle(ink, size) };
+    let face = |size| Face { align: Align::End, ..Face::middle(name_ink(lane), size) };
     brush.text(
         &lane.name,
         pt(NAMES - 10.0, lane.y),
         if lane.selected { face(12.0).bold() } else { face(12.0) },
     );
-    if let Some(cluster) = lane.group {
-        let face = Face { align: Align::Start, ..Face::middle(ink, 11.0) }.bold();
-        brush.text(&cluster.to_string(), pt(6.0, lane.y), face);
-    }
     if lane.selected {
         brush.begin();
         brush.line(pt(NAMES - 6.0, lane.y - 6.0), pt(NAMES - 6.0, lane.y + 6.0));

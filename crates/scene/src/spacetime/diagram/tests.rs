@@ -95,3 +95,24 @@ fn the_axis_has_at_least_two_well_spaced_times() {
         assert!(diagram.ticks.len() >= 2, "{span_us}: {:?}", diagram.ticks);
     }
 }
+
+#[test]
+fn a_part_has_its_lanes_and_all_messages_that_cross_them() {
+    let (world, lives) = world(900_000, 2);
+    let whole = Diagram::of(&world, &lives, &look(0.0, 1_000_000.0));
+    let mut left_out = 0;
+    for (place, lane) in whole.lanes.iter().enumerate() {
+        let part = whole.part(lane.y - 5.0..lane.y + 5.0);
+        assert_eq!(part.lanes, std::slice::from_ref(lane));
+        assert!(part.signs.iter().eq(whole.signs.iter().filter(|sign| sign.at.y == lane.y)));
+        assert!(part.bands.iter().eq(whole.bands.iter().filter(|band| band.from.y == lane.y)));
+        let place_of = |end| if let Endpoint::Node(node) = end { node.0 as usize - 1 } else { 5 };
+        for line in &whole.lines {
+            let sent = world.traffic().get(line.id).unwrap();
+            let [from, to] = [sent.from, sent.to].map(place_of);
+            assert_eq!(part.lines.contains(line), (from.min(to)..=from.max(to)).contains(&place));
+        }
+        left_out += whole.lines.len() - part.lines.len();
+    }
+    assert!(left_out > 0);
+}
