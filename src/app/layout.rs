@@ -348,6 +348,7 @@ impl App {
         let events = || {
             component::<Events>(events::Props {
                 feed: panels.feed.clone(),
+                rushes: self.page.session.rushes(),
                 selection: self.page.session.selection(),
                 on: self.page.on.clone(),
             })

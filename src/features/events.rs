@@ -18,10 +18,14 @@ use crate::ui::words::milliseconds;
 
 /// How many lines the list shows at most.
 const SHOWN_MAX: usize = 100;
+/// While events rush by, the lines out of view are gone before you can scroll to them. But they would take most of the time.
+const RUSHING_MAX: usize = 30;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub feed: Feed,
+    /// Whether the events come too fast to read.
+    pub rushes: bool,
     pub selection: Option<Selection>,
     pub on: Callback<Msg>,
 }
@@ -71,8 +75,9 @@ impl Rows {
 pub fn Events(props: &Props) -> Html {
     let filter = use_state(Filter::default);
     let rows = use_mut_ref(Rows::default);
+    let most = if props.rushes && filter.kinds.is_empty() { RUSHING_MAX } else { SHOWN_MAX };
     let lines: Vec<&Rc<Line>> =
-        props.feed.lines.iter().rev().filter(|line| filter.shows(line)).take(SHOWN_MAX).collect();
+        props.feed.lines.iter().rev().filter(|line| filter.shows(line)).take(most).collect();
     rows.borrow_mut().give(&lines.iter().map(|line| line.event.seq).collect::<Vec<_>>());
     div("events")
         .child(filters(&filter, &props.feed.kinds))

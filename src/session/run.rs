@@ -332,6 +332,12 @@ impl Session {
         &self.record.feed
     }
 
+    /// Whether the run plays under load, so fast that a few seconds replace all lines of the event list.
+    pub fn rushes(&self) -> bool {
+        const FAST: f64 = 0.1;
+        self.playback.is_playing() && self.playback.speed.factor() >= FAST && self.world().load().clients > 0
+    }
+
     /// The colour of a cluster, as a hue in degrees.
     pub fn hue_of(&self, cluster: ClusterId) -> u16 {
         self.record.hue_of(cluster)

@@ -10,6 +10,7 @@ use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
 use recraft_telling::data::Says;
 use recraft_telling::facts::{Facts, NodeFacts, Standing};
+use recraft_telling::harm::HarmedEntry;
 use recraft_telling::node_log::NodeLog;
 use recraft_telling::words::environment::span;
 use recraft_telling::words::lists::{all_of, duration, missing};
@@ -41,8 +42,9 @@ impl Outline {
             facts.tell(told);
         }
         let asked = facts.asked_keys();
+        let harm = facts.harmed_entries();
         let is_moving = session.playback().is_moving();
-        let item = |id: NodeId| node(world, &facts, &asked, facts.node(id)?, is_moving);
+        let item = |id: NodeId| node(world, &facts, &asked, &harm, facts.node(id)?, is_moving);
         let client = |mut says: Says| {
             if is_moving {
                 // A counter would change too fast to read.
@@ -72,10 +74,12 @@ fn node<'a>(
     world: &World,
     facts: &Facts<'a>,
     asked: &[&'a Key],
+    harm: &[HarmedEntry],
     node: &NodeFacts<'a>,
     is_moving: bool,
 ) -> Option<NodeItem> {
     let mut details = data(facts, asked, node);
+    details.extend(harm.iter().filter_map(|harmed| harmed.words(node.id)));
     details.extend(connections(facts, node));
     if let Some(region) = world.environment().region_of(node.id) {
         details.push(t!("in the region {name}", name = region.name));
@@ -117,7 +121,6 @@ fn data<'a>(facts: &Facts<'a>, asked: &[&'a Key], node: &NodeFacts<'a>) -> Vec<S
     {
         details.push(t!("counts as a member of {cluster}, but has no data", cluster));
     }
-    details.extend(facts.harmed_entries().iter().filter_map(|harmed| harmed.words(node.id)));
     details
 }
 
