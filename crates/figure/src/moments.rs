@@ -40,14 +40,14 @@ pub fn moment_or_end(report: &Report, at_us: Option<u64>) -> Moment {
 pub(crate) fn captions(report: &Report, from_us: u64, to_us: u64) -> Vec<Caption> {
     let script = script(report.clone());
     let mut said = Vec::new();
-    for (place, beat) in script.beats.iter().enumerate() {
+    for (place, (beat, cue)) in script.beats.iter().zip(script.cues()).enumerate() {
         if let Says::Caption { text, .. } = &beat.says
             && (from_us..=to_us).contains(&beat.at.at_us)
         {
             said.push(Caption {
                 at: beat.at,
                 text: text.clone(),
-                cue: script.cue_at(place),
+                cue,
                 terms: script.shows_terms_at(place),
                 layout: script.layout_at(place),
             });

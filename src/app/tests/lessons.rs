@@ -5,6 +5,8 @@ use std::rc::Rc;
 
 use recraft_history::lesson::{Lesson, Link, Says};
 use recraft_protocol::types::NodeId;
+use recraft_scene::compose::still_at;
+use recraft_scene::view::View;
 
 use super::suggestions;
 use crate::features::lessons::course::english;
@@ -340,6 +342,29 @@ fn on_side_road(session: &mut Session) -> usize {
     }
     assert!(card(session).ends_side_road() && session.world().checks().first_violation().is_some());
     place
+}
+
+#[test]
+fn no_node_moves_when_a_side_road_begins() {
+    let places = |session: &Session| {
+        let scene = still_at(session.world(), &View::sized(1280.0, 500.0), card(session).cue());
+        scene.nodes().map(|node| (node.at, node.radius)).collect::<Vec<_>>()
+    };
+    let mut lessons = english();
+    lessons.push(scenario("watch-a-split").unwrap().lesson().clone());
+    let mut roads = 0;
+    for lesson in lessons {
+        for (place, beat) in lesson.script.beats.iter().enumerate() {
+            let Some((name, _)) = beat.side_road() else { continue };
+            let mut session = begin(&lesson);
+            session.play_lesson(lesson.clone(), place);
+            let before = places(&session);
+            assert!(session.take_side_road(&scenario(name).unwrap().lesson().script));
+            assert_eq!(places(&session), before, "{name}");
+            roads += 1;
+        }
+    }
+    assert!(roads >= 2);
 }
 
 #[test]

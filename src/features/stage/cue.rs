@@ -30,9 +30,9 @@ pub fn cue_of_film(activity: &Activity, session: &Session, now_us: u64) -> Cue {
         Some(card) if !card.left => {
             let script = &card.lesson.script;
             let place = script.beats.iter().rposition(|beat| beat.at.at_us <= now_us);
-            script.cue_after(place.unwrap_or(0))
+            card.cue_at(place.unwrap_or(0)).playing()
         }
-        _ => cue(activity, session, Theme::Light).unlit().showing(Kind::Messages),
+        _ => cue(activity, session, Theme::Light).playing(),
     }
 }
 

@@ -14,6 +14,7 @@ use super::side_road::Fork;
 #[derive(Clone, Debug, PartialEq)]
 pub struct LessonCard {
     pub lesson: Rc<Lesson>,
+    cues: Rc<[Cue]>,
     /// The number of the shown beat. The number of beats means the end.
     pub place: usize,
     /// Whether the user has left the script by changing the run.
@@ -68,15 +69,20 @@ impl LessonCard {
 
     /// What this step asks of the picture.
     pub fn cue(&self) -> Cue {
-        let script = &self.lesson.script;
+        let cue = self.cue_at(self.place);
         if self.left {
             // The reader must see what their own faults cause.
-            script.cue_after(self.place).showing(Kind::Votes)
+            cue.playing().showing(Kind::Votes)
         } else if self.is_between || (self.moving && self.asks()) {
-            script.cue_after(self.place)
+            cue.playing()
         } else {
-            script.cue_at(self.place)
+            cue
         }
+    }
+
+    /// What the script asks of the picture while the run stands at this place.
+    pub fn cue_at(&self, place: usize) -> Cue {
+        self.cues.get(place).or(self.cues.last()).cloned().unwrap_or_default()
     }
 
     /// Whether the latest caption asks for the terms of all nodes and entries.
@@ -156,6 +162,7 @@ impl Session {
         let moving = !left && self.playback.is_moving();
         Some(LessonCard {
             lesson: player.lesson.clone(),
+            cues: player.cues.clone(),
             place: player.reading.place,
             left,
             moving,

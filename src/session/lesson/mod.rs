@@ -25,7 +25,7 @@ mod steps;
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Beat, Lesson, Says};
+use recraft_history::lesson::{Beat, Cue, Lesson, Says};
 use recraft_history::{BranchId, Moment};
 
 use super::Session;
@@ -42,6 +42,8 @@ pub(super) use reading::Reading;
 #[derive(Clone, Debug, PartialEq)]
 pub struct LessonPlayer {
     pub(super) lesson: Rc<Lesson>,
+    /// The cue of each place. Each frame needs one, and to make one reads all captions.
+    cues: Rc<[Cue]>,
     pub(super) reading: Reading,
     /// Where the reader was at the last [`Event::BeatReached`](super::Event::BeatReached).
     reported: Option<Position>,
@@ -56,8 +58,9 @@ pub struct LessonPlayer {
 }
 
 impl LessonPlayer {
-    const fn new(lesson: Rc<Lesson>, branch: BranchId, place: usize) -> Self {
+    fn new(lesson: Rc<Lesson>, branch: BranchId, place: usize) -> Self {
         Self {
+            cues: lesson.script.cues().into(),
             lesson,
             reading: Reading::new(branch, place),
             reported: None,

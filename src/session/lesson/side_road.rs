@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use recraft_history::Moment;
-use recraft_history::lesson::{Lesson, Script};
+use recraft_history::lesson::{Cue, Lesson, Script};
 
 use crate::session::{Action, LessonStep, Session};
 
@@ -54,6 +54,9 @@ impl LessonPlayer {
         // For the reader, it is a part of the lesson.
         let lesson = Lesson { script: Script { end: last.at, ..side.clone() }, ..(*self.lesson).clone() };
         let mut aside = Self::new(Rc::new(lesson), self.reading.branch, shared.saturating_sub(1));
+        // The marks of the lesson keep their room, so that the nodes stay where they are.
+        let used = self.cues.first()?.used;
+        aside.cues = aside.cues.iter().map(|cue| Cue { used: cue.used.union(used), ..cue.clone() }).collect();
         aside.home = Some(Box::new(Home { player: self.clone(), shared, rewinds: None }));
         Some(aside)
     }

@@ -62,7 +62,8 @@ impl Kinds {
         self.0 & 1 << kind as u16 != 0
     }
 
-    const fn union(self, other: Self) -> Self {
+    #[must_use]
+    pub const fn union(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 }
@@ -149,34 +150,48 @@ impl Cue {
     pub fn unlit(self) -> Self {
         Self { named: Vec::new(), dims: false, ..self }
     }
+
+    /// The cue while the run plays from this step to the next one. No mark appears before its caption.
+    #[must_use]
+    pub fn playing(self) -> Self {
+        self.unlit().showing(Kind::Messages)
+    }
 }
 
 impl Script {
-    /// The cue while the run stands at this beat. At the end of the lesson, the marks of the last beat stay.
+    /// The cue while the run stands at each beat, and one more for the end, where the marks of the last beat stay.
     #[must_use]
-    pub fn cue_at(&self, place: usize) -> Cue {
-        let caption = self.beats.get(place).filter(|beat| matches!(beat.says, Says::Caption { .. }));
-        if self.marks == Marks::All {
-            // Its author has chosen what is lit with `showing` alone.
-            let named = caption.map(|beat| beat.shows().to_vec()).unwrap_or_default();
-            return Cue { named, ..Cue::default() };
-        }
+    pub fn cues(&self) -> Vec<Cue> {
         let used = (0..self.beats.len()).map(|place| self.kinds_at(place)).fold(Kinds::NONE, Kinds::union);
-        Cue {
-            named: caption.map(Beat::named).unwrap_or_default(),
-            dims: caption.is_some(),
-            pointed: None,
-            shown: self.kinds_at(place),
-            used,
-            writes_cluster_name: self.beats.iter().take(place.saturating_add(1)).any(writes_cluster_name),
-            is_sparing: true,
+        let mut has_written_name = false;
+        let mut cues = Vec::new();
+        for place in 0..=self.beats.len() {
+            let beat = self.beats.get(place);
+            let caption = beat.filter(|beat| matches!(beat.says, Says::Caption { .. }));
+            if self.marks == Marks::All {
+                // Its author has chosen what is lit with `showing` alone.
+                let named = caption.map(|beat| beat.shows().to_vec()).unwrap_or_default();
+                cues.push(Cue { named, ..Cue::default() });
+                continue;
+            }
+            has_written_name |= beat.is_some_and(writes_cluster_name);
+            cues.push(Cue {
+                named: caption.map(Beat::named).unwrap_or_default(),
+                dims: caption.is_some(),
+                pointed: None,
+                shown: self.kinds_at(place),
+                used,
+                writes_cluster_name: has_written_name,
+                is_sparing: true,
+            });
         }
+        cues
     }
 
-    /// The cue while the run plays from this beat to the next one. No mark appears before its caption.
+    /// One of the [cues](Self::cues). This reads all captions, so keep them if you need many.
     #[must_use]
-    pub fn cue_after(&self, place: usize) -> Cue {
-        self.cue_at(place).unlit().showing(Kind::Messages)
+    pub fn cue_at(&self, place: usize) -> Cue {
+        self.cues().swap_remove(place.min(self.beats.len()))
     }
 
     /// Whether the terms are large at this beat: the latest text that says what it shows has asked for them.
