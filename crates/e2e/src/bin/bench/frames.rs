@@ -1,4 +1,5 @@
-//! Measures the script time of each frame. The page records it as `recraft-frame`.
+//! Measures the script time of each frame, which the page records as `recraft-frame`. The frames per second also show the time
+//! in which the browser lays out the page and fills in the pixels.
 
 use std::path::Path;
 use std::thread;
@@ -61,24 +62,28 @@ pub fn measure(page: &Page, seconds: u64, beside: Option<&Path>, table: &mut Tab
         let mut rounds = Vec::new();
         let mut ratios = Vec::new();
         let mut against_other = Vec::new();
+        let mut rates_of_other = Vec::new();
         for _ in 0..ROUNDS {
             let time = Duration::from_secs(seconds) / ROUNDS as u32;
             let ring = frames(page, &page.url(), size.query, time)?;
             let board = frames(page, &page.url(), &format!("{}&layout=logs", size.query), time)?;
             if let Some(other) = &other {
                 let theirs = frames(page, &other.url(), size.query, time)?;
-                against_other.push(quantile(ring.clone(), 0.5) / quantile(theirs, 0.5));
+                against_other.push(ring.ms(0.5) / theirs.ms(0.5));
+                rates_of_other.push(theirs.per_second);
             }
-            ratios.push(quantile(board, 0.5) / quantile(ring.clone(), 0.5));
+            ratios.push(board.ms(0.5) / ring.ms(0.5));
             rounds.push(ring);
         }
         let mut add = |which: &str, share: f64, goal| {
-            let values: Vec<f64> = rounds.iter().map(|frames| quantile(frames.clone(), share)).collect();
+            let values: Vec<f64> = rounds.iter().map(|frames| frames.ms(share)).collect();
             table.add(Row::of(&format!("a frame, {} under load, {which}", size.what), &values, "ms", goal));
         };
         add("median", 0.5, Goal::Under(size.median_ms));
         add("95 of 100 under", 0.95, size.p95_ms.map_or(Goal::None, Goal::Under));
         add("longest", 1.0, Goal::None);
+        let rates: Vec<f64> = rounds.iter().map(|frames| frames.per_second).collect();
+        table.add(Row::of(&format!("frames, {}", size.what), &rates, "per second", Goal::None));
         table.add(Row::of(
             &format!("a frame, {}, the board against the ring", size.what),
             &ratios,
@@ -88,12 +93,26 @@ pub fn measure(page: &Page, seconds: u64, beside: Option<&Path>, table: &mut Tab
         if other.is_some() {
             let what = format!("a frame, {}, against the other page", size.what);
             table.add(Row::of(&what, &against_other, "times", Goal::None));
+            let what = format!("frames, {}, of the other page", size.what);
+            table.add(Row::of(&what, &rates_of_other, "per second", Goal::None));
         }
     }
     Ok(())
 }
 
-fn frames(page: &Page, url: &str, query: &str, time: Duration) -> Outcome<Vec<f64>> {
+struct Frames {
+    script_ms: Vec<f64>,
+    per_second: f64,
+}
+
+impl Frames {
+    /// The script time that is enough for this share of the frames.
+    fn ms(&self, share: f64) -> f64 {
+        quantile(self.script_ms.clone(), share)
+    }
+}
+
+fn frames(page: &Page, url: &str, query: &str, time: Duration) -> Outcome<Frames> {
     page.go_to(&format!("{url}?{query}&panels=1"))?;
     thread::sleep(WARM_UP);
     page.script::<()>("performance.clearMeasures();")?;
@@ -102,7 +121,8 @@ fn frames(page: &Page, url: &str, query: &str, time: Duration) -> Outcome<Vec<f6
         thread::sleep(time);
         let frames: Vec<f64> = page.script(FRAMES)?;
         if frames.len() >= ENOUGH {
-            return Ok(frames);
+            let per_second = frames.len() as f64 / began.elapsed().as_secs_f64();
+            return Ok(Frames { script_ms: frames, per_second });
         }
         if began.elapsed() > PATIENCE {
             return Err(Failure::new("the page measured too few frames").at(query).advice(
