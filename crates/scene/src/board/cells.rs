@@ -115,11 +115,15 @@ impl PlacedBoard<'_> {
         let left = if first > column.first { middle } else { column.x };
         let right = if last < column.last { middle } else { column.right() };
         let right = if right > left { right } else { left + column.w / 4.0 };
+        // Without its hatching, it would look like the committed entry.
+        let contradicts_band = entry.differs && self.is_in_band(row, last);
+        let differs = contradicts_band || (entry.differs && self.board.cue.shows(Kind::Differences));
         let mut cell = BoardCell {
             indexes: (first, last),
+            contradicts_band,
             is_filled: last <= row.commit,
             // Beside a lost entry, hatching would say nothing new.
-            differs: entry.differs && self.board.cue.shows(Kind::Differences) && column.lost <= 0.0,
+            differs: differs && column.lost <= 0.0,
             ..BoardCell::new(CellKind::Entry, self.frame_between(left, right, y), entry.ink)
         };
         if column.is_fold() {
@@ -160,6 +164,12 @@ impl PlacedBoard<'_> {
             self.write_value_in_corner(&mut cell, &entry);
         }
         Some(cell)
+    }
+
+    /// Whether the picture has a band behind this index of a row.
+    fn is_in_band(&self, row: &Row<'_>, index: Index) -> bool {
+        let own = self.board.groups.iter().filter(|group| group.rows.iter().any(|it| it.node == row.node));
+        self.board.cue.shows(Kind::Band) && own.flat_map(|group| &group.bands).any(|band| index <= band.last)
     }
 
     /// In a column with a lost entry, that entry is on the left in all rows, and the one that replaces it on the right.

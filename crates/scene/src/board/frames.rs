@@ -31,7 +31,9 @@ impl PlacedBoard<'_> {
             let high = f32::midpoint(grid.pitch, grid.cell_height());
             let frame =
                 Rect::new(grid.left + inset, y - high / 2.0, grid.right - grid.left - 2.0 * inset, high);
-            let mut label = self.beside(node, t!("down"), ALARM_RING, Ink::Muted);
+            let ring = if node.alarmed { ALARM_RING } else { 0.0 };
+            // In bold, the word would cross the outline on a phone.
+            let mut label = Words { bold: false, ..self.beside(node, t!("down"), ring, Ink::Muted) };
             if self.is_you(row.node) {
                 label.at.y += 0.5 * label.size;
             }

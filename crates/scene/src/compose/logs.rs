@@ -271,5 +271,7 @@ fn fill(cell: &mut Cell, subject: &Subject, log: &Log, entry: Option<Entry>) {
     cell.boundary = entry.ends_epoch && subject.cue.shows(Kind::Band);
     cell.face = entry.face.or(cell.term.map(CellFace::Term));
     cell.is_foreign = entry.is_foreign;
-    cell.is_outvoted = entry.is_outvoted && subject.cue.shows(Kind::Differences);
+    // In the band, it would look like the committed entry without its hatching.
+    cell.is_outvoted =
+        entry.is_outvoted && (subject.cue.shows(Kind::Differences) || subject.cue.shows(Kind::Band));
 }

@@ -182,7 +182,7 @@ fn faces(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
             if has_corner_term(strip, cell) && strip.h >= LEAST_WITH_PLATE { 0.1 * strip.h } else { 0.0 };
         let middle = pt(cell.x + cell.w / 2.0, strip.y + strip.h / 2.0 - aside);
         let mut write = |text: &str, wished: f32| {
-            let size = wished.min((cell.w - 2.0) / width(text, 1.0));
+            let size = wished.min((cell.w - 2.0) / (BOLD * width(text, 1.0)));
             brush.text(text, middle, Face::middle(ink_on(cell), size).bold());
         };
         let large = (0.62 * strip.h).max(LEAST_LETTERS.min(strip.h));

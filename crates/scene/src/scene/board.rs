@@ -140,6 +140,8 @@ pub struct BoardCell {
     pub is_filled: bool,
     /// Whether it differs from the committed entry, or from that of the leader. Then it is hatched.
     pub differs: bool,
+    /// Whether it stands in the band, although another entry is committed there.
+    pub contradicts_band: bool,
     pub steps_back: bool,
     pub is_selected: bool,
     pub target: Option<Target>,
@@ -157,6 +159,7 @@ impl BoardCell {
             notes: Vec::new(),
             is_filled: false,
             differs: false,
+            contradicts_band: false,
             steps_back: false,
             is_selected: false,
             target: None,
@@ -209,19 +212,18 @@ pub struct Crown {
 }
 
 impl BoardMark {
-    /// Removes what would answer a question. Returns whether anything is left.
-    pub(super) fn hush(&mut self) -> bool {
+    /// Removes what would answer a question.
+    pub(super) fn hush(&mut self) {
         match self {
             Self::Row(row) => {
                 for cell in &mut row.cells {
-                    cell.differs = false;
+                    cell.differs &= cell.contradicts_band;
                 }
                 row.votes = None;
             }
             Self::Check(check) => check.note = None,
             _ => {}
         }
-        !matches!(self, Self::Key(Symbol::Differs, _))
     }
 
     /// The symbols of the legend in this mark.

@@ -2,15 +2,21 @@
 
 use recraft_history::lesson::Kind;
 
-use super::{Mark, Scene};
+use super::{BoardMark, Mark, Scene, Symbol};
 
 impl Scene {
     /// Removes votes, quorums, and the texts about what clusters wait for. Places and past events stay
     /// visible. So do the votes of candidates, if the question names them as its evidence.
     pub fn hush(&mut self) {
         let keeps_votes = self.cue.asks_for(Kind::Votes);
+        let keeps_hatching =
+            self.rows().flat_map(|row| &row.cells).any(|cell| cell.differs && cell.contradicts_band);
         self.marks.retain_mut(|mark| match mark {
-            Mark::Board(mark) => mark.hush(),
+            Mark::Board(BoardMark::Key(Symbol::Differs, _)) => keeps_hatching,
+            Mark::Board(mark) => {
+                mark.hush();
+                true
+            }
             Mark::Pips(_) => false,
             Mark::Ballots(ballots) => keeps_votes && ballots.candidate.is_some(),
             Mark::VoteArrow(_) => keeps_votes,

@@ -579,3 +579,21 @@ fn no_step_folds_an_entry_that_its_caption_names() {
     }
     assert!(seen > 15, "{seen}");
 }
+
+#[test]
+fn an_overwritten_entry_in_the_band_is_hatched_even_during_a_question() {
+    let step = crate::steps::all().find(|step| step.name == "06-the-commit-rule.17").unwrap();
+    assert!(step.is_question);
+    let scene = step.picture(crate::steps::STAGES[0]);
+    let hatched = |node| row(&scene, node).cells.iter().map(|cell| cell.differs).collect::<Vec<_>>();
+    assert_eq!(hatched(1), [false, true, true]);
+    assert_eq!(hatched(2), [false; 3]);
+
+    let phone = step.picture(crate::steps::STAGES[1]);
+    let down = phone.marks.iter().find_map(|mark| match mark {
+        Mark::Board(BoardMark::Down { label, .. }) => Some(label.bounds()),
+        _ => None,
+    });
+    let outline = &phone.hulls().next().unwrap().outline;
+    assert!(outline.iter().any(|at| at.x + 2.0 < down.unwrap().x), "the word stays inside the outline");
+}
