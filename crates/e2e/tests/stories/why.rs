@@ -265,3 +265,31 @@ fn animations_end_soon_with_reduced_motion() {
         Ok(())
     });
 }
+
+/// Whether the lowest node of the diagram has its name, in the red of c5.
+const HAS_LOWEST_LANE: &str = "
+    const canvas = document.querySelector('.spacetime canvas');
+    const copy = Object.assign(document.createElement('canvas'), { width: canvas.width, height: 60 }).getContext('2d');
+    copy.drawImage(canvas, 0, 60 - canvas.height);
+    const names = copy.getImageData(0, 0, 50, 60).data;
+    return names.some((red, at) => at % 4 === 0 && red - names[at + 1] > 60 && names[at + 2] > names[at + 1]);";
+
+#[test]
+fn what_is_out_of_view_under_load_is_there_after_a_scroll_or_a_pause() {
+    in_each_browser(|page| {
+        let scroll = |px: u32| {
+            page.script::<()>(&format!("document.querySelector('.spacetime .plot').scrollTop = {px};"))
+        };
+        let lines = || page.script::<usize>("return document.querySelectorAll('.events .line').length;");
+        page.open("preset=five-by-five&seed=1&load=20&play=1&speed=1")?;
+        wait_for_clock(page, "many events", |now| now > 2_000.0)?;
+        assert_eq!(lines()?, 30);
+        scroll(1_000)?;
+        page.wait_until("the lane that is now in view", || page.script(HAS_LOWEST_LANE))?;
+        scroll(0)?;
+        page.wait_until("a diagram without it", || Ok(!page.script::<bool>(HAS_LOWEST_LANE)?))?;
+        page.find("#play")?.click()?;
+        page.wait_until("all lanes", || page.script(HAS_LOWEST_LANE))?;
+        page.wait_until("all lines", || Ok(lines()? == 100))
+    });
+}
