@@ -8,7 +8,8 @@ use crate::palette::Ink;
 use crate::scene::{BoardCell, BoardMark, CellKind, Face, Mark, Scene};
 use crate::view::{BoardView, View};
 
-/// Both pictures have the same columns, with some more for new entries. Neither says which entries differ.
+/// Both pictures have the same columns, with some more for new entries. Neither says which entries differ, unless the
+/// question names the band.
 #[must_use]
 pub fn worksheet(world: &World, view: &View, cue: Cue) -> [Scene; 2] {
     let board = BoardView { has_room_to_write: true, ..BoardView::default() };

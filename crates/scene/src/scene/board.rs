@@ -213,11 +213,11 @@ pub struct Crown {
 
 impl BoardMark {
     /// Removes what would answer a question.
-    pub(super) fn hush(&mut self) {
+    pub(super) fn hush(&mut self, names_band: bool) {
         match self {
             Self::Row(row) => {
                 for cell in &mut row.cells {
-                    cell.differs &= cell.contradicts_band;
+                    cell.differs &= names_band && cell.contradicts_band;
                 }
                 row.votes = None;
             }

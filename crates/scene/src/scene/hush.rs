@@ -6,15 +6,16 @@ use super::{BoardMark, Mark, Scene, Symbol};
 
 impl Scene {
     /// Removes votes, quorums, and the texts about what clusters wait for. Places and past events stay
-    /// visible. So do the votes of candidates, if the question names them as its evidence.
+    /// visible. So do the votes of candidates and the hatching in the band, if the question names them as its evidence.
     pub fn hush(&mut self) {
         let keeps_votes = self.cue.asks_for(Kind::Votes);
-        let keeps_hatching =
-            self.rows().flat_map(|row| &row.cells).any(|cell| cell.differs && cell.contradicts_band);
+        let names_band = self.cue.asks_for(Kind::Band);
+        let keeps_hatching = names_band
+            && self.rows().flat_map(|row| &row.cells).any(|cell| cell.differs && cell.contradicts_band);
         self.marks.retain_mut(|mark| match mark {
             Mark::Board(BoardMark::Key(Symbol::Differs, _)) => keeps_hatching,
             Mark::Board(mark) => {
-                mark.hush();
+                mark.hush(names_band);
                 true
             }
             Mark::Pips(_) => false,

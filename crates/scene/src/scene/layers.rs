@@ -20,7 +20,8 @@ impl Layers<'_> {
 }
 
 impl Mark {
-    /// Whether this is a label that seldom changes. Labels cover nothing, so it does not matter that logs are painted later.
+    /// Whether this is a label that seldom changes. The front is painted over it. Of that, only a message that stands out can
+    /// reach it, because labels keep clear of all else.
     pub(crate) fn is_steady(&self) -> bool {
         match self {
             Self::Title(_) | Self::Keys(_) => true,

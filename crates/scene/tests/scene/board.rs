@@ -505,21 +505,34 @@ fn on_a_phone_dots_and_letters_leave_their_room_to_the_values() {
     assert_eq!(written(row(&scene, 9))[2], "white | term 1");
 }
 
-/// Without its hatching, such an entry would look committed. A question hides the hatching, and harm has its own marks.
+/// n3 has two entries in the place of committed ones.
+const OUTVOTED: &str = "nodes 3
+    n1 starts with term 3, log 1 3 3, committed 3
+    n2 starts with term 3, log 1 3 3, committed 3
+    n3 starts with term 2, log 1 2 2, committed 1\n";
+
+fn hatched_cells(scene: &Scene) -> usize {
+    let on_board = scene.rows().flat_map(|row| &row.cells).filter(|cell| cell.differs);
+    let in_rings = scene.strips().flat_map(|strip| &strip.cells).filter(|cell| cell.is_outvoted);
+    on_board.count() + in_rings.count()
+}
+
+/// Without its hatching, such an entry would look committed.
 #[test]
-fn no_caption_shows_the_band_behind_another_entry_without_its_hatching() {
-    let mut wrong = Vec::new();
-    for mut step in crate::steps::all().filter(|step| !step.cue.shows(Kind::Differences)) {
-        step.cue = step.cue.showing(Kind::Differences);
-        let scene = step.picture(HALL);
-        let is_in_band =
-            |cell: &BoardCell| bands(&scene).iter().any(|band| band.frame.holds(cell.frame.centre()));
-        let has_harm = scene.marks.iter().any(|mark| matches!(mark, Mark::Harm(_)));
-        if !has_harm && scene.rows().flat_map(|row| &row.cells).any(|cell| cell.differs && is_in_band(cell)) {
-            wrong.push(step.name);
-        }
+fn the_band_comes_with_the_hatching_of_other_entries_in_it() {
+    let world = played(OUTVOTED);
+    let cue = Cue { shown: Kinds::NONE.with(Kind::Entries), ..Cue::default() };
+    for view in [view(HALL), View::sized(HALL.0, HALL.1)] {
+        assert_eq!(hatched_cells(&still_at(&world, &view, cue.clone())), 0);
+        assert_eq!(hatched_cells(&still_at(&world, &view, cue.clone().showing(Kind::Band))), 2);
     }
-    assert_eq!(wrong, [""; 0]);
+}
+
+#[test]
+fn a_worksheet_does_not_say_which_entries_in_the_band_differ() {
+    let [now, _] = worksheet(&played(OUTVOTED), &view(HALL), Cue::default());
+    assert_eq!(hatched_cells(&now), 0);
+    assert!(!svg(&now).contains("differs"));
 }
 
 #[test]
@@ -581,8 +594,8 @@ fn no_step_folds_an_entry_that_its_caption_names() {
 }
 
 #[test]
-fn an_overwritten_entry_in_the_band_is_hatched_even_during_a_question() {
-    let step = crate::steps::all().find(|step| step.name == "06-the-commit-rule.17").unwrap();
+fn a_question_that_names_the_band_keeps_its_hatching() {
+    let step = step("06-the-commit-rule.17");
     assert!(step.is_question);
     let scene = step.picture(crate::steps::STAGES[0]);
     let hatched = |node| row(&scene, node).cells.iter().map(|cell| cell.differs).collect::<Vec<_>>();
