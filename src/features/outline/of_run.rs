@@ -14,7 +14,7 @@ use recraft_telling::harm::HarmedEntry;
 use recraft_telling::node_log::NodeLog;
 use recraft_telling::words::environment::span;
 use recraft_telling::words::lists::{all_of, duration, missing};
-use recraft_telling::words::reconfiguration::config_short;
+use recraft_telling::words::reconfiguration::{config_letter, config_short};
 use recraft_telling::words::turn::knowledge;
 use recraft_telling::words::{messages, roles};
 use recraft_words::{t, tn};
@@ -197,7 +197,11 @@ fn log(facts: &Facts, node: &NodeFacts) -> impl Iterator<Item = String> {
     let is_compacted = first > 1 && facts.entry(node, first - 1).is_none();
     let snapshot = is_compacted.then(|| t!("snapshot up to entry {index}", index = first - 1));
     let term = |entry: &&Entry| match entry.config() {
-        Some(config) => format!("{} ({})", entry.id.at.term, config_short(config)),
+        Some(config) => match config_letter(config) {
+            // Captions use the letter, and events the name.
+            Some(letter) => format!("{} ({letter}, {})", entry.id.at.term, config_short(config)),
+            None => format!("{} ({})", entry.id.at.term, config_short(config)),
+        },
         None => entry.id.at.term.to_string(),
     };
     let terms = entries.iter().map(term).collect::<Vec<_>>().join(" ");
