@@ -14,6 +14,8 @@ use crate::waiting::{Tally, tallies};
 pub enum Doing {
     /// Its clients get responses.
     Answers,
+    /// Its leader has not yet committed an entry of its own term, so it has not answered any client.
+    HasLeader,
     LacksLeader,
     /// It has a leader, but this leader cannot answer.
     ClientsWait,
@@ -63,6 +65,7 @@ impl Doing {
                 _ => Self::HasPromised,
             },
             _ if cluster.configuration.is_leaving() => Self::ClientsWait,
+            _ if !has_committed_in_own_term(facts, cluster) => Self::HasLeader,
             _ => Self::Answers,
         }
     }
@@ -73,6 +76,7 @@ impl Doing {
         let all = |texts: &[&str]| texts.iter().map(|&text| text.to_owned()).collect();
         match *self {
             Self::Answers => all(&[t!("answers clients"), t!("answers")]),
+            Self::HasLeader => all(&[t!("has a leader")]),
             Self::LacksLeader => all(&[t!("has no leader"), t!("no leader")]),
             Self::ClientsWait => all(&[t!("clients wait")]),
             Self::PlansSplit => all(&[t!("plans a split")]),
@@ -88,6 +92,11 @@ impl Doing {
             Self::HasEnded => all(&[t!("has ended")]),
         }
     }
+}
+
+fn has_committed_in_own_term(facts: &Facts, cluster: &ClusterFacts) -> bool {
+    let Some(leader) = cluster.leader.and_then(|leader| facts.node(leader)) else { return false };
+    leader.log.id(leader.commit).is_some_and(|entry| entry.at == leader.at)
 }
 
 fn without_leader(facts: &Facts, cluster: &ClusterFacts) -> Doing {

@@ -61,9 +61,10 @@ pub(super) fn place(mut space: Space, view: &View, sides: &mut LabelSides, scene
     for flight in flights {
         let Some(mut text) = flight.label.take() else { continue };
         let is_wanted = is_looked_at(flight) || view.labels == Labels::All;
-        // Messages that say the same have one label.
+        // Messages that say the same have one label. But votes can go to different candidates, so only ballots count them.
+        let is_vote = flight.glyph == Glyph::Vote;
         let count = counts.get(&text).copied().unwrap_or(1);
-        if count > 1 && !is_wanted {
+        if count > 1 && !is_wanted && !is_vote {
             text = format!("{count} \u{d7} {text}");
         }
         let fate = before.get(&flight.id).copied();
@@ -78,7 +79,7 @@ pub(super) fn place(mut space: Space, view: &View, sides: &mut LabelSides, scene
         let side = if is_wanted {
             let covered = |side: &Side| space.covered_by(&area(*side));
             choices().find(is_free).or_else(|| choices().min_by(|a, b| covered(a).total_cmp(&covered(b))))
-        } else if shown.contains(&text) || (view.runs && fate == Some(Fate::Displaced)) {
+        } else if (shown.contains(&text) && !is_vote) || (view.runs && fate == Some(Fate::Displaced)) {
             None
         } else {
             choices().find(is_free)

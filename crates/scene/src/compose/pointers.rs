@@ -27,11 +27,16 @@ pub(super) fn pointers(subject: &Subject, scene: &Scene, placer: &mut Placer) {
     strips.sort_by_key(|strip| (!scene.cue.names(Shown::Node(strip.node)), !is_leader(strip)));
     for letter in ['J', 'P', 'N', 'A'] {
         let mut choices = Vec::new();
+        let mut first_look = None;
         for strip in &strips {
             let is_meant = |cell: &&Cell| {
                 cell.face == Some(CellFace::Letter(letter)) && scene.is_cell_named(strip.node, cell)
             };
             if let Some(cell) = strip.cells.iter().rfind(is_meant) {
+                // The caption may say that the entry is committed. Then the word must not move to a hollow cell.
+                if *first_look.get_or_insert(cell.look) != cell.look {
+                    continue;
+                }
                 let word = word(subject, strip, cell, letter);
                 let free = around(strip, cell, word).into_iter().filter(|it| !crosses_outline(it, scene));
                 choices.extend(free.map(Mark::Pointer));

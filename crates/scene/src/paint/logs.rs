@@ -18,6 +18,8 @@ const LEAST_WITH_LARGE_TERM: f32 = 16.0;
 const LEAST_WITH_SMALL_TERM: f32 = 27.0;
 /// On a lower cell, the plate of a large term would cover the face. There the term stands below the cell.
 const LEAST_WITH_PLATE: f32 = 23.0;
+/// Before lower cells, a number would reach the neighbour's log.
+const LEAST_WITH_COUNT: f32 = 15.0;
 /// Lower cells have no round corners if they are filled. You would hardly see them, and a stage with small cells has many.
 const LEAST_ROUND: f32 = 16.0;
 /// The radius of a cell's corners, relative to its height.
@@ -129,7 +131,7 @@ fn more_before(strip: &Strip, brush: &mut dyn Brush) {
     }
     let Some(first) = strip.cells.first().filter(|cell| cell.index > 1) else { return };
     let before = |distance: f32| pt(first.x - distance, strip.y + strip.h / 2.0);
-    if first.index <= 10 && first.look != Look::Missing {
+    if first.index <= 10 && first.look != Look::Missing && strip.h >= LEAST_WITH_COUNT {
         let size = (0.5 * strip.h).max(LEAST_LETTERS);
         // In the font of the terms: a change of font takes longer than the text.
         brush.text(

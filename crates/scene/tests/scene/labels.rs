@@ -132,3 +132,21 @@ fn the_broken_apple_covers_no_log() {
         }
     }
 }
+
+fn wide_picture_of(name: &str) -> recraft_scene::scene::Scene {
+    crate::steps::all().find(|step| step.name == name).unwrap().picture(crate::steps::STAGES[0])
+}
+
+#[test]
+fn votes_for_different_candidates_are_not_added_up() {
+    let scene = wide_picture_of("split-vote.02");
+    let labels = scene.flights().filter_map(|flight| flight.label.as_deref());
+    assert_eq!(labels.filter(|label| label.contains("yes")).collect::<Vec<_>>(), ["yes", "yes"]);
+}
+
+#[test]
+fn a_cluster_answers_clients_only_after_its_leader_has_committed() {
+    let status = |name| wide_picture_of(name).titles().next().unwrap().status.clone().unwrap().text;
+    assert_eq!(status("17-merging-clusters.13"), "has a leader");
+    assert_eq!(status("17-merging-clusters.15"), "answers clients");
+}

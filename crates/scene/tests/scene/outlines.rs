@@ -99,7 +99,7 @@ fn no_status_is_ahead_of_its_cluster() {
                 text if text.starts_with("has promised") => has_promised,
                 "is promising" => !has_promised,
                 "is splitting" => has_committed(|entry| matches!(entry, ConfigEntry::SplitJoint(_))),
-                "answers clients" | "answers" | "plans a split" => has_leader,
+                "answers clients" | "answers" | "has a leader" | "plans a split" => has_leader,
                 "has no leader" | "no leader" | "collects its data" => !has_leader,
                 "is ending" | "has ended" => world.lineage().has_ended(title.cluster),
                 "clients wait" | "has voted no" => continue,
