@@ -41,7 +41,7 @@ pub(super) fn strips(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {
     for part in [bodies, hatching, faces, boundaries] {
         for &(strip, cells) in &stretches {
             Faint::when(scene.cell_steps_back(strip.node, &cells[0]), brush, |brush| {
-                part(strip, cells, brush)
+                part(strip, cells, brush);
             });
         }
     }
