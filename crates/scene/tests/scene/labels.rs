@@ -133,8 +133,8 @@ fn the_broken_apple_covers_no_log() {
     }
 }
 
-fn wide_picture_of(name: &str) -> recraft_scene::scene::Scene {
-    crate::steps::all().find(|step| step.name == name).unwrap().picture(crate::steps::STAGES[0])
+fn wide_picture_of(name: &str) -> Scene {
+    all().find(|step| step.name == name).unwrap().picture(STAGES[0])
 }
 
 #[test]
