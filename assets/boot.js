@@ -102,21 +102,31 @@ const show = (text, where) => {
   // The same text again would be painted again.
   if (place && place.textContent !== text) place.textContent = text;
 };
-const chosenTheme = () => {
+/** @param {string} key */
+const recall = (key) => {
   try {
-    return options.get("theme") ?? localStorage.getItem("recraft-theme");
+    return localStorage.getItem(key);
   } catch {
     // The browser does not allow storage.
     return null;
   }
 };
+// The program decides what the page begins with (src/app/start.rs). This only chooses what stands there until then.
+const asksForNothing = !embedded && location.hash === "" && [...options.keys()].every((name) => /^(lang|theme|utm_.*)$/.test(name));
+const isFirstScreen = asksForNothing && recall("recraft-sandbox") === null;
+document.querySelector(isFirstScreen ? ".placeholder[hidden]" : ".placeholder.first")?.remove();
+document.querySelector(".placeholder")?.removeAttribute("hidden");
+const posterName = () => {
+  if (isFirstScreen) return innerWidth < innerHeight ? "first-tall" : "first-wide";
+  if (asksForNothing) return "five";
+  return options.get("scenario") ?? options.get("story");
+};
 // The first moment of the run, until the program has started: of a linked scenario, or of the cluster with which the lab begins. The build names
 // the pictures that there are.
 const showFirstMoment = () => {
-  const theme = chosenTheme();
+  const theme = options.get("theme") ?? recall("recraft-theme");
   if (theme) document.documentElement.dataset.theme = theme;
-  const isStart = location.search === "" && location.hash === "";
-  const name = isStart ? (innerWidth < innerHeight ? "first-tall" : "first-wide") : (options.get("scenario") ?? options.get("story"));
+  const name = posterName();
   const stage = document.querySelector(".placeholder-stage");
   if (!stage || !document.body.dataset.posters?.split(" ").includes(name)) return undefined;
   const picture = new Image();
@@ -124,25 +134,23 @@ const showFirstMoment = () => {
   const isDark = theme === "dark" || (theme !== "light" && matchMedia("(prefers-color-scheme: dark)").matches);
   picture.src = `posters/${name}.${isDark ? "dark" : "light"}.svg`;
   stage.append(picture);
-  if (isStart) stage.append(earlyPlay());
   return new Promise((done) => {
     picture.addEventListener("load", () => requestAnimationFrame(() => setTimeout(done)));
     // A hidden page is never painted.
     setTimeout(done, document.hidden ? 0 : 1000);
   });
 };
-// The button with which a visitor starts the first run. The program is told of an early press when it is there.
+// The button that leads into the course. The program is told of an early press when it is there.
 let isPressed = false;
-const earlyPlay = () => {
-  const play = document.createElement("button");
-  play.className = "placeholder-play";
-  play.textContent = t("Play");
-  play.addEventListener("click", () => {
-    isPressed = !isPressed;
-    play.setAttribute("aria-pressed", String(isPressed));
-    play.textContent = isPressed ? t("Starting…") : t("Play");
+const earlyButton = () => {
+  const button = document.createElement("button");
+  button.className = "first-button";
+  button.textContent = recall("recraft-lessons-latest") === null ? t("Be n3, and vote") : t("Continue");
+  button.addEventListener("click", () => {
+    isPressed = true;
+    button.textContent = t("Starting…");
   });
-  return play;
+  return button;
 };
 /** @type {(text: string, values?: Record<string, unknown>) => string} */
 let t = (text, values) => text.replace("{error}", () => String(values?.error));
@@ -156,11 +164,15 @@ try {
   } else {
     document.title = t("Raft simulator – ReCraft Lab");
     show(t("Watch, control, break and understand Raft and ReCraft: a whole cluster runs the real protocol in your browser."), "lead");
+    show(t("Raft: five computers,"), "title");
+    show(t("one apple."), "apple");
+    show(t("They keep the same data, even when two of them crash. Could you be one of them?"), "words");
     show(t("Loading…"), "text");
+    document.querySelector(".first-ways")?.append(earlyButton());
     // The program must not delay the picture, either.
     await Promise.all([showFirstMoment(), firstPaint()]);
     await start(compile(), language.words());
-    if (isPressed) document.getElementById("begin")?.click();
+    if (isPressed) document.getElementById("start")?.click();
     // What is needed without a network is fetched when the reader no longer waits for anything.
     if (location.protocol !== "blob:") setTimeout(() => keepForLater().catch(() => {}), 3000);
   }

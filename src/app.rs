@@ -8,6 +8,7 @@
 mod caption;
 mod dialogs;
 mod dock;
+mod doors;
 mod embedding;
 mod events;
 mod frame;
@@ -16,14 +17,15 @@ mod keys;
 mod language;
 mod layout;
 mod log;
-mod menu;
 mod panels;
 mod refresh;
+mod sandbox_menu;
 mod scrolling;
 mod search;
 mod start;
 #[cfg(test)]
 mod tests;
+mod tools;
 mod views;
 
 use std::cell::Cell;
@@ -35,6 +37,7 @@ use yew::prelude::*;
 use crate::browser::{self, FocusKeeper, Listener};
 use crate::features::editor::Editor;
 use crate::features::explorer::Explorer;
+use crate::features::first_screen::FirstScreen;
 use crate::features::hall::hands::Hands;
 use crate::features::legend::Legend;
 use crate::features::lessons::Lessons;
@@ -48,7 +51,6 @@ use crate::features::start_logs::StartLogs;
 use crate::features::tasks::hand_in::HandIn;
 use crate::features::teachers::Teachers;
 use crate::features::timeline::Scrubbing;
-use crate::features::tour::Tour;
 use crate::features::what_if::WhatIf;
 use crate::features::you::You;
 use crate::msg::{Dialog, Msg, SharingMsg, StageMsg, Tab};
@@ -86,7 +88,7 @@ pub struct App {
     what_if: WhatIf,
     you: You,
     sharing: Sharing,
-    tour: Tour,
+    first_screen: FirstScreen,
     start_logs: StartLogs,
     hands: Hands,
     legend: Legend,
@@ -174,6 +176,11 @@ impl App {
     /// Handles a message. Returns whether the page must be rendered.
     fn handle(&mut self, msg: Msg) -> bool {
         let changed = !matches!(msg, Msg::Frame(_)) && self.hear_events();
+        if self.page.is_first_screen() && doors::needs_sandbox(&msg) {
+            self.leave_first_screen();
+            self.pass_on(msg);
+            return true;
+        }
         self.pass_on(msg) | changed
     }
 
@@ -242,7 +249,8 @@ impl App {
             Msg::Lessons(msg) => self.lessons.update(msg, page, self.hand_in.works()),
             Msg::Log(msg) => self.reader.update(msg, page, &self.stage),
             Msg::Present(presenting) => self.present(presenting),
-            Msg::Tour(msg) => self.tour.update(msg, page),
+            Msg::FirstScreen(msg) => self.first_screen.update(msg, page),
+            Msg::Sandbox => self.enter_sandbox(),
             Msg::OtherLayout => page.choose_layout(page.layout() == Layout::Ring),
             Msg::StartLogs(msg) => self.start_logs.update(msg, page),
             Msg::Hands(answer, hands) => self.hands.raise(page.session.lesson().as_ref(), answer, hands),

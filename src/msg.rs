@@ -14,10 +14,10 @@ use crate::work::Sent;
 
 pub use crate::activity::StartAt;
 pub use features::{
-    DiagramMsg, EditorMsg, ExplorerMsg, HandInMsg, LessonsMsg, Linked, LogMsg, MarksMsg, Pane, RulesMsg,
-    RunOfCase, SharingMsg, Sheet, StageMsg, StartLogsMsg, TeachersMsg, TourMsg, Waits, WhatIfMsg,
+    DiagramMsg, EditorMsg, ExplorerMsg, FirstScreenMsg, HandInMsg, LessonsMsg, Linked, LogMsg, MarksMsg,
+    Pane, RulesMsg, RunOfCase, SharingMsg, Sheet, StageMsg, StartLogsMsg, TeachersMsg, Waits, WhatIfMsg,
 };
-pub use places::{Dialog, Tab};
+pub use places::{Chapter, Dialog, Tab};
 
 #[derive(Clone, Debug)]
 pub enum Msg {
@@ -72,7 +72,9 @@ pub enum Msg {
     /// News of the search for the harm of an answer.
     Harm(Box<Sent>),
     Teachers(TeachersMsg),
-    Tour(TourMsg),
+    FirstScreen(FirstScreenMsg),
+    /// Go to the Sandbox.
+    Sandbox,
     /// Open or close the legend.
     Legend,
     /// Turn the rings into the board, or back.

@@ -30,11 +30,15 @@ use crate::session::{LessonCard, LogSession, Session};
 pub use crate::session::Event;
 pub use arrival::Arrival;
 pub use open::{Activities, Opened, Visit};
+#[cfg(test)]
+pub use opening::FIRST_SEED;
 pub use opening::{Opening, Setting, StartAt};
 pub use question_link::{QuestionLink, Seed};
 pub use way_back::{Kept, Returned, Shelves};
 
 pub enum Activity {
+    /// The cluster that runs by itself when the address asks for nothing.
+    FirstScreen,
     /// The user's own run: from a preset, or from a link.
     Free,
     /// A run that the lab has made or found, or that is left after its captions or its task were closed.
@@ -117,7 +121,12 @@ impl Activity {
             Self::Course(name) => Some(format!("lesson={name}")),
             Self::Library(name) => Some(format!("scenario={name}")),
             Self::Practice(question) => Some(format!("practice={}", question.link)),
-            Self::Free | Self::Example | Self::Written(_) | Self::Work { .. } | Self::Log(_) => None,
+            Self::FirstScreen
+            | Self::Free
+            | Self::Example
+            | Self::Written(_)
+            | Self::Work { .. }
+            | Self::Log(_) => None,
         }
     }
 
@@ -127,7 +136,8 @@ impl Activity {
             Self::Written(written) if session.has_lesson() || session.has_task() => {
                 Some(Handout::Scenario { text: session.origin.text.as_deref()?, edition: written.edition() })
             }
-            Self::Free
+            Self::FirstScreen
+            | Self::Free
             | Self::Example
             | Self::Library(_)
             | Self::Written(_)
@@ -142,7 +152,12 @@ impl Activity {
         match self {
             Self::Course(name) => Some(name.clone()),
             Self::Library(_) | Self::Written(_) => Some(session.title().to_string()),
-            Self::Free | Self::Example | Self::Practice(_) | Self::Work { .. } | Self::Log(_) => None,
+            Self::FirstScreen
+            | Self::Free
+            | Self::Example
+            | Self::Practice(_)
+            | Self::Work { .. }
+            | Self::Log(_) => None,
         }
     }
 
@@ -213,14 +228,18 @@ impl Activity {
 
     /// Whether the user would miss this run. Only their own run has a seed that they may never find again.
     fn has_work(&self, session: &Session) -> bool {
-        session.is_changed() || (matches!(self, Self::Free) && session.is_played())
+        match self {
+            Self::FirstScreen => false,
+            Self::Free => session.is_changed() || session.is_played(),
+            _ => session.is_changed(),
+        }
     }
 
     /// Whether `next` is only another one of the same: the next question, or the next version of a text. Then it is no step
     /// for the browser's Back button.
     fn is_renewed_by(&self, next: &Self) -> bool {
         match (self, next) {
-            (Self::Free, Self::Free)
+            (Self::Free, Self::Free | Self::FirstScreen)
             | (Self::Example, Self::Example)
             | (Self::Practice(_), Self::Practice(_)) => true,
             (Self::Written(old), Self::Written(new)) => [old.asker, new.asker] == [Asker::Author; 2],

@@ -22,8 +22,14 @@ use super::{Activity, Asker, Question, Written};
 /// A moment can be this much later than the end of its scenario, in microseconds.
 const AHEAD_US: u64 = 60_000_000;
 
+/// With this seed, the first election has a winner, and it is not n3.
+pub const FIRST_SEED: u64 = 7;
+
 /// A request to open an activity, with everything that this needs.
 pub enum Opening {
+    FirstScreen,
+    /// The run of the first screen at its moment, as the user's own.
+    Sandbox,
     Preset {
         preset: Preset,
         seed: u64,
@@ -109,6 +115,18 @@ impl Opening {
         let mut session = before.blank();
         let mut problem = None;
         let (activity, title) = match self {
+            Self::FirstScreen => {
+                session.start(Preset::Five, FIRST_SEED);
+                session.act(Action::SetAutoSpeed);
+                (Activity::FirstScreen, None)
+            }
+            Self::Sandbox => {
+                session.load(before.history().run(), before.world().now_us());
+                if before.playback().is_playing() {
+                    session.act(Action::TogglePlay);
+                }
+                (Activity::Free, None)
+            }
             Self::Preset { preset, seed } => {
                 session.start(preset, seed);
                 // The protocol settings stay for the next run, unless they came from a scenario.

@@ -10,7 +10,7 @@ use crate::session::{LogSession, Saved, Session};
 
 use super::{Activities, Activity, Asker, Kept, Question, Visit, Written};
 
-/// It must go up with each change of the code below, and of that of [`Saved`].
+/// It must go up when the code below, or that of [`Saved`], can no longer read an earlier text.
 const VERSION: u64 = 1;
 
 impl Activities {
@@ -99,4 +99,5 @@ code_of_choice!(Activity {
     5 => Practice(question),
     6 => Work { student, of },
     7 => Log(log),
+    8 => FirstScreen,
 });

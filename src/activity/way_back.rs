@@ -68,6 +68,7 @@ impl Activity {
         let named = |shelf, name| entry_for(setup, shelf, name);
         Some(match self {
             Self::Free | Self::Example | Self::Log(_) => return None,
+            Self::FirstScreen => Opening::FirstScreen,
             Self::Course(name) => Opening::Course { entry: named(shelves.course, name)?, place: 0 },
             Self::Library(name) => Opening::Library(named(shelves.library, name)?),
             Self::Written(written) => Opening::Written(written.clone(), StartAt::Beginning),

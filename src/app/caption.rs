@@ -1,15 +1,18 @@
 //! The card below the picture: the caption of a lesson, or the turn of a reader who is a node.
 
+use recraft_script::library::Entry;
 use yew::prelude::*;
 
+use crate::activity::Activity;
 use crate::browser;
 use crate::features::lessons::card::{self, After, Around};
+use crate::features::lessons::map;
 use crate::features::lessons::stairs::Stairs;
 use crate::features::stage::view::tools;
-use crate::features::{dare, introductions, practice, you};
+use crate::features::{dare, practice, you};
 use crate::session::LessonCard;
 use crate::ui::caption::Addition;
-use crate::ui::element::Element;
+use crate::ui::element::{Element, fragment};
 use crate::ui::names::Names;
 
 use super::App;
@@ -96,7 +99,16 @@ impl App {
         };
         let links = self.lessons.links(card, activity);
         let task = self.lessons.task_after(card, activity);
-        card::lesson(card, heading, self.after(), &links, self.addition(card, names), task, around)
+        let next = self.lessons.next(activity);
+        card::lesson(
+            card,
+            heading,
+            self.after(next.as_deref()),
+            &links,
+            self.addition(card, names),
+            task,
+            around,
+        )
     }
 
     fn addition(&self, card: &LessonCard, names: Names<'_>) -> Addition {
@@ -110,21 +122,33 @@ impl App {
         if let Some(stairs) = Stairs::of(card, names.session) {
             return Addition::of_text(stairs.draw(names.theme));
         }
-        you::level::below(&self.you, card, names.on)
+        if card.is_over()
+            && let Some(chapter) = self.lessons.finished_chapter(activity)
+        {
+            return map::end_of_chapter(chapter, names.on);
+        }
+        let mut addition = you::level::below(&self.you, card, names.on)
             .or_else(|| practice::view::below(&self.lessons.practice, card, activity, names.on))
-            .unwrap_or_default()
+            .unwrap_or_default();
+        // Practice has no end, so each answer offers the way back to the path.
+        if self.lessons.practice.is_of_chapter(activity) && !card.asks() {
+            let onward = map::continue_button(&self.lessons, names.on).id("leave-practice");
+            addition.buttons = fragment().child(addition.buttons).child(onward).into();
+        }
+        addition
     }
 
-    fn after(&self) -> After<'_> {
-        let activity = self.page.activity();
-        match self.lessons.next(activity) {
-            _ if activity.question().is_some() => After::Question,
-            Some(next) => After::Next(next),
-            None if self.page.embedded.is_some() && activity.is_scenario() => After::Again,
-            None if introductions::is(activity, introductions::RAFT) => After::Split,
-            None if introductions::is(activity, introductions::SPLIT) => After::TryIt,
-            None if !activity.is_scenario() => After::Lessons,
-            None => After::Scenarios,
+    fn after<'a>(&self, next: Option<&'a Entry>) -> After<'a> {
+        if let Some(next) = next {
+            return After::Next(next);
+        }
+        match self.page.activity() {
+            Activity::Practice(_) => After::Question,
+            activity if self.page.embedded.is_some() && activity.is_scenario() => After::Again,
+            Activity::Library(_) => After::Scenarios,
+            // A teacher's own lesson belongs to another course than ours.
+            Activity::Written(_) => After::TryIt,
+            _ => After::Map,
         }
     }
 }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::features::editor::view::writing;
 use crate::features::environment::environment;
 use crate::features::help;
-use crate::features::lessons::list::course;
+use crate::features::lessons::map::map;
 use crate::features::log_reader::asking;
 use crate::features::marks::view::marks;
 use crate::features::scenarios;
@@ -19,11 +19,13 @@ use crate::features::teachers::view::teachers;
 use crate::features::what_if::view::what_if;
 use crate::msg::Dialog;
 use crate::ui::dialog::dialog;
-use crate::ui::element::component;
+use crate::ui::element::{component, div, fragment};
 use crate::ui::memo::memo;
 
 use super::App;
-use super::menu::menu;
+use super::doors::{Room, doors};
+use super::sandbox_menu::{earlier_runs, sandbox_menu};
+use super::tools::tools;
 
 impl App {
     pub fn dialog(&self) -> Html {
@@ -31,12 +33,8 @@ impl App {
         let on = &self.page.on;
         let switches = || settings::Props { settings: *self.page.session.world().settings(), on: on.clone() };
         let body = match open {
-            Dialog::Menu => menu(
-                &self.header_props(),
-                &self.panels.playback,
-                &self.panels.timeline,
-                &self.page.activities,
-            ),
+            Dialog::Tools => self.tools(),
+            Dialog::Sandbox => self.sandbox_menu(),
             Dialog::Trace => {
                 asking(&self.reader, self.page.activities.last_log().map(|kept| kept.visit.number), on)
             }
@@ -49,7 +47,7 @@ impl App {
             Dialog::Writing => writing(&self.editor.writing, &self.lessons, on),
             Dialog::WhatIf => what_if(&self.what_if, on),
             Dialog::Environment => environment(&self.page.session, on),
-            Dialog::Course => course(&self.lessons, on),
+            Dialog::Course => map(&self.lessons, self.page.device.palette(), on),
             Dialog::HandIn => hand_in(&self.hand_in, on),
             Dialog::Marks => marks(&self.marks, on),
             Dialog::Teachers => teachers(&self.teachers, &self.lessons, on),
@@ -58,6 +56,29 @@ impl App {
             Dialog::Worksheet => worksheet(&self.sharing.form, &self.page),
             Dialog::Library => memo(scenarios::list, on.clone()),
         };
-        dialog(open.title(), on, body)
+        let has_doors = open == Dialog::Course && self.page.embedded.is_none();
+        dialog(open.title(), has_doors.then(|| doors(Room::Map, on)), on, body)
+    }
+
+    fn sandbox_menu(&self) -> Html {
+        sandbox_menu(
+            &self.header_props(),
+            &self.panels.playback,
+            &self.panels.timeline,
+            &self.page.activities,
+        )
+    }
+
+    fn tools(&self) -> Html {
+        let page = &self.page;
+        let tools = fragment().child(tools(&self.header_props()));
+        if page.is_sandbox() {
+            tools.into()
+        } else if page.session.has_lesson() || page.session.has_task() {
+            // The door Sandbox would close them, but a reader needs Undo and the speed here, too.
+            tools.child(self.sandbox_menu()).into()
+        } else {
+            tools.child(div("menu").child(earlier_runs(&page.activities, &page.on))).into()
+        }
     }
 }

@@ -8,7 +8,7 @@ use crate::features::sharing::LinkOutcome;
 use crate::msg::{Dialog, LessonsMsg};
 use crate::page::places::DialogEvent;
 
-use super::App;
+use super::{App, doors};
 
 impl App {
     /// Returns whether there were any. Frames leave their events for later, so call this before anything opens.
@@ -50,6 +50,7 @@ impl App {
             self.hands = Default::default();
             self.reader.begin_again(page);
             self.what_if.hear_opened(page);
+            self.first_screen.hear_opened(page);
         }
         if matches!(event, Event::BeatReached | Event::Changed) {
             // A name that disappears does not say that the pointer has left it.
@@ -65,10 +66,17 @@ impl App {
     fn hear_dialog(&mut self, event: DialogEvent) {
         self.sharing.stop_recording(&mut self.page);
         self.what_if.hear_dialog(event, &mut self.page);
+        self.first_screen.hear_dialog(event, &mut self.page);
         let DialogEvent::Opened(dialog) = event else { return };
         match dialog {
             Dialog::Share | Dialog::Code | Dialog::Worksheet => self.sharing.begin(&mut self.page),
-            Dialog::Course | Dialog::Search => self.lessons.fetch(&self.page),
+            Dialog::Course => {
+                if self.page.embedded.is_none() {
+                    doors::return_to_sandbox(false);
+                }
+                self.lessons.open_map(&self.page);
+            }
+            Dialog::Search => self.lessons.fetch(&self.page),
             Dialog::HandIn => self.hand_in.open(&self.page, self.lessons.practice.work()),
             Dialog::Marks => {
                 self.lessons.fetch(&self.page);

@@ -101,6 +101,9 @@ impl App {
         if session.playback().is_full() && !was_full {
             self.page.pass_on_complaint();
         }
+        if moved {
+            self.first_screen.follow(&mut self.page);
+        }
         moved
     }
 

@@ -1,18 +1,20 @@
-//! The header: the name of the lab, the start of the run, its seed, the result of the safety checks, the
-//! theme and help.
+//! The header: the name of the lab and the three doors. With all panels, it also has the start of the run, its seed, the
+//! result of the safety checks, the theme and help.
 
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::{show_choice, value_of};
 use crate::features::help::help_button;
-use crate::msg::{Dialog, Msg, Tab, WhatIfMsg};
+use crate::msg::{Dialog, Msg, Tab};
 use crate::session::Preset;
 use crate::session::link::Theme;
 use crate::session::preset::{named, title};
 use crate::ui::element::{button, div, el, span};
 use crate::ui::icon::{Icon, mark};
 use crate::ui::press::{icon_button, press, word_button};
+
+use super::doors::{Room, doors};
 
 #[derive(Clone, PartialEq)]
 pub struct Props {
@@ -27,81 +29,53 @@ pub struct Props {
     pub dark: bool,
     /// Whether all panels are shown.
     pub panels: bool,
+    pub room: Room,
     /// Whether a log is on the stage in place of the run.
     pub log: bool,
     /// Whether a story, a lesson or a level is on the stage.
     pub story: bool,
-    /// The title and the progress of the caption below the stage. They replace the buttons that the menu has, too.
+    /// The title and the progress of the caption below the stage.
     pub heading: Option<Html>,
     pub on: Callback<Msg>,
 }
 
 pub fn header(props: &Props) -> Html {
-    let name = el("h1")
-        .class("brand")
-        .child(mark())
-        .child(span("brand-name").child("ReCraft Lab"))
-        .child(span("tagline").child(t!("Play with Raft and ReCraft")));
+    let on = &props.on;
+    let name = el("h1").class("brand").child(mark()).child(span("brand-name").child("ReCraft Lab"));
     let bar = el("header").class("header").child(name);
-    let quiet = |id: &'static str, name: &'static str, title: &'static str, msg: Msg| {
-        button("button quiet").id(id).title(title).on_click(press(&props.on, msg)).child(name)
-    };
-    let title = t!("Show or hide all panels (V)");
-    let panels =
-        quiet("panels", t!("Panels"), title, Msg::Panels(!props.panels)).truth("aria-pressed", props.panels);
-    let title = t!("Menu: search, share, settings and help");
-    let menu = quiet("menu-button", t!("Menu"), title, Msg::Open(Some(Dialog::Menu)));
+    let panels = button("button quiet")
+        .id("panels")
+        .title(t!("Show or hide all panels (V)"))
+        .truth("aria-pressed", props.panels)
+        .on_click(press(on, Msg::Panels(!props.panels)))
+        .child(t!("Panels"));
     if !props.panels || props.log {
-        let title = t!("Open the log of your own Raft cluster, and see which rule was broken first");
-        let log = quiet("open-log", t!("Open…"), title, Msg::Open(Some(Dialog::Trace)));
         return bar
             .child(props.heading.clone())
             .child(span("gap"))
             .child(((props.violations > 0 || props.has_lost) && !props.log).then(|| verdict(props)))
-            .child(props.heading.is_none().then_some(log))
-            .child(lessons(props))
-            .child((!props.log && props.heading.is_none()).then(|| what_if(props)))
-            .child((!props.log).then_some(panels))
-            .child(menu)
+            .child((props.room == Room::Sandbox).then_some(panels))
+            .child(doors(props.room, on))
             .into();
     }
-    bar.child(presets(props))
+    let share = word_button(
+        "button",
+        Icon::Share,
+        t!("Share"),
+        t!("Share this run as a link, picture, video or file"),
+    )
+    .id("share-button")
+    .on_click(press(on, Msg::Open(Some(Dialog::Share))));
+    bar.class("full")
+        .child(presets(props))
         .child(seed(props))
-        .child(lessons(props))
-        .child(what_if(props))
         .child(span("gap"))
         .child(verdict(props))
-        .child(
-            word_button(
-                "button",
-                Icon::Share,
-                t!("Share"),
-                t!("Share this run as a link, picture, video or file"),
-            )
-            .id("share-button")
-            .on_click(press(&props.on, Msg::Open(Some(Dialog::Share)))),
-        )
+        .child(share)
         .child(theme_button("theme", props))
-        .child(help_button(&props.on))
+        .child(help_button(on))
         .child(panels)
-        .child(menu)
-        .into()
-}
-
-fn what_if(props: &Props) -> Html {
-    button("button")
-        .id("what-if-button")
-        .title(t!("Play this run with hundreds of seeds, and compare settings, victims and moments"))
-        .on_click(press(&props.on, Msg::WhatIf(WhatIfMsg::OfRun)))
-        .child(t!("What if?"))
-        .into()
-}
-
-fn lessons(props: &Props) -> Html {
-    let title = t!("Lessons: a step-by-step course with questions");
-    word_button("button", Icon::NodeLog, t!("Lessons"), title)
-        .id("lessons-button")
-        .on_click(press(&props.on, Msg::Open(Some(Dialog::Course))))
+        .child(doors(props.room, on))
         .into()
 }
 
@@ -191,7 +165,7 @@ pub fn verdict(props: &Props) -> Html {
     }
 }
 
-/// The button that changes the theme. It is in the header and in the menu.
+/// The button that changes the theme. It is in the header and in Tools.
 pub fn theme_button(id: &'static str, props: &Props) -> Html {
     // The first press must visibly change the page. So it chooses the opposite of the system's theme.
     let (icon, next, label) = match (props.theme, props.dark) {

@@ -10,7 +10,7 @@ use crate::browser::{KeyPress, focus};
 use crate::features::hall::bar::{WRITE, handle_remote_key};
 use crate::features::outline::view::first_stop;
 use crate::features::you;
-use crate::msg::{Dialog, StageMsg, StartLogsMsg, TourMsg};
+use crate::msg::{Dialog, FirstScreenMsg, StageMsg, StartLogsMsg};
 use crate::page::device::Device;
 use crate::session::{Action, Selection, Travel, acts};
 
@@ -48,6 +48,15 @@ impl App {
             }
             (None, _) if self.start_logs.draft().is_none() => {}
             _ => return,
+        }
+        if self.page.is_first_screen() {
+            match key.as_str() {
+                " " => return self.first_screen.update(FirstScreenMsg::TogglePlay, &mut self.page),
+                "escape" | "?" | "search" | "o" => {}
+                // Who knows a shortcut wants the simulator. Keys such as the arrows can be an attempt to scroll.
+                shortcut if shortcut.chars().count() == 1 => self.leave_first_screen(),
+                _ => return,
+            }
         }
         if self.page.places.dialog.is_none() && self.press_in_lesson(&key) {
             return;
@@ -120,8 +129,6 @@ impl App {
             // The line is gone, and nothing else closes.
         } else if self.page.session.draft_by_hand().is_some() {
             self.page.act(Action::Edit(None));
-        } else if self.tour.is_open() {
-            self.tour.update(TourMsg::End, &mut self.page);
         } else if self.page.places.presenting {
             self.present(false);
         } else if self.page.session.editor().is_some() {

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::app::embedding::bar::embed_bar;
 use crate::features::events::{self, Events};
 use crate::features::explorer::view as explorer;
+use crate::features::first_screen::view::first_screen;
 use crate::features::hall::bar as hall;
 use crate::features::inspector::cards::Inspected;
 use crate::features::inspector::view as inspector;
@@ -16,10 +17,11 @@ use crate::features::introductions;
 use crate::features::legend;
 use crate::features::now::now;
 use crate::features::offers::view::offers;
+use crate::features::outline::model::Outline;
 use crate::features::outline::view as outline;
 use crate::features::rules::view as rules;
 use crate::features::settings::view as settings;
-use crate::features::stage::view::{draws_from, stage};
+use crate::features::stage::view::{draws_from, plain_stage, stage};
 use crate::features::start_logs::model::Draft;
 use crate::features::start_logs::view as start_logs;
 use crate::features::tasks::card::task;
@@ -27,17 +29,18 @@ use crate::features::tasks::tools::{all_tools, tools};
 use crate::features::timeline::branches::later_note;
 use crate::features::timeline::transport;
 use crate::features::what_if::view::watched;
-use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
+use crate::msg::{Dialog, FirstScreenMsg, LessonsMsg, Msg, Tab};
 use crate::page::device::Width;
 use crate::page::embed::Embed;
 use crate::page::lesson_closed;
-use crate::session::{TaskCard, YouCard};
+use crate::session::{Action, Selection, TaskCard, YouCard};
 use crate::ui::element::{Element, button, component, div, el, fragment, p, section, text};
 use crate::ui::memo::memo;
 use crate::ui::notice::notice;
 use crate::ui::press::{leave_presenter_view, press};
 
 use super::dock::{self, tab_on};
+use super::doors::Room;
 use super::{App, header};
 
 impl App {
@@ -47,6 +50,9 @@ impl App {
         }
         if let Some(options) = &self.page.embedded {
             return self.embedded_page(options);
+        }
+        if self.page.is_first_screen() {
+            return self.first_page();
         }
         if let Some(draft) = self.start_logs.draft() {
             return self.editor_of_logs(draft);
@@ -73,7 +79,6 @@ impl App {
                     .class_if("calm", !self.page.places.panels)
                     .class_if("captioned", self.page.has_caption_below())
                     .class_if("reading", self.only_reads())
-                    .attr("data-hint", self.tour.hint().map(|hint| hint.at))
                     .attr("inert", self.page.places.dialog.is_some())
                     .child(memo(header::header, header::Props { heading, ..self.header_props() }))
                     .child(self.notes())
@@ -93,6 +98,36 @@ impl App {
             )
             .child(self.dialog())
             .into()
+    }
+
+    fn first_page(&self) -> Html {
+        let on = &self.page.on;
+        // In the outline, Enter does what a click does on the stage.
+        let crashes = on.filter_reform(|msg| match msg {
+            Msg::Act(Action::Select(Some(Selection::Node(node)))) => {
+                Some(Msg::FirstScreen(FirstScreenMsg::CrashOrRestart(node)))
+            }
+            _ => None,
+        });
+        let outline = outline::outline(&outline::Props {
+            outline: Rc::new(Outline {
+                has_inspector: false,
+                clients: Vec::new(),
+                flights: None,
+                messages: Vec::new(),
+                ..(*self.panels.outline).clone()
+            }),
+            on: Callback::from(move |msg| _ = crashes.emit(msg)),
+            ..self.outline_props()
+        });
+        let above =
+            fragment().child(outline).child(self.page.notice.as_ref().map(|text| notice(text, false, on)));
+        let stage = plain_stage(&self.stage, &self.page, above.into());
+        let page = div("app calm")
+            .attr("inert", self.page.places.dialog.is_some())
+            .child(memo(header::header, self.header_props()))
+            .child(first_screen(stage, self.lessons.progress.has_begun(), &self.page));
+        fragment().child(page).child(self.dialog()).into()
     }
 
     /// Whether a card says what happens, instead of the headline.
@@ -121,7 +156,7 @@ impl App {
         // Beside a task, there is always a panel.
         let has_more = if has_task { width == Width::Narrow } else { !panels };
         let more = has_more.then_some(self.page.places.more);
-        Some(offers(self.panels.offers.as_ref(), more, has_task || self.is_telling(), &self.page.on))
+        Some(offers(self.panels.offers.as_ref(), more, &self.page.on))
     }
 
     /// Whether the inspector lies on the stage while it is needed, instead of having a column.
@@ -190,7 +225,8 @@ impl App {
             has_lost: self.panels.has_lost,
             theme: self.page.device.theme,
             dark: self.page.device.is_dark(),
-            panels: self.page.places.panels,
+            panels: self.page.places.panels && !self.page.is_first_screen(),
+            room: if self.page.is_sandbox() { Room::Sandbox } else { Room::Other },
             log: !self.page.has_run(),
             story: self.page.tells_story(),
             heading: None,
@@ -211,7 +247,7 @@ impl App {
         if self.page.activity().hides_the_answer(&self.page.session) {
             return Html::default();
         }
-        now(&self.panels.now, self.tour.hint(), self.stage.tip_for_tool(&self.page), &self.page.on)
+        now(&self.panels.now, self.stage.tip_for_tool(&self.page))
     }
 
     pub fn narration(&self) -> Html {
@@ -238,14 +274,17 @@ impl App {
     }
 
     pub fn outline(&self) -> Html {
-        let props = outline::Props {
+        memo(outline::outline, self.outline_props())
+    }
+
+    fn outline_props(&self) -> outline::Props {
+        outline::Props {
             outline: self.panels.outline.clone(),
             selection: self.page.watched().selection,
             now_us: self.panels.timeline.now_us,
             playing: self.panels.playback.is_playing(),
             on: self.page.on.clone(),
-        };
-        memo(outline::outline, props)
+        }
     }
 
     pub fn stage(&self) -> Html {
@@ -263,7 +302,7 @@ impl App {
     }
 
     fn task(&self, card: &TaskCard) -> Html {
-        let next = self.lessons.next_after_task(self.page.activity());
+        let next = self.lessons.next(self.page.activity());
         let (name, leads) = match next {
             Some(next) => (
                 t!("Next: {lesson}", lesson = next.title()),
@@ -271,10 +310,8 @@ impl App {
             ),
             None => (t!("More tasks").to_owned(), Msg::Open(Some(Dialog::Course))),
         };
-        let after = self
-            .page
-            .embedded
-            .is_none()
+        // A teacher's own task belongs to another course than ours.
+        let after = (self.page.embedded.is_none() && self.page.activity().needs_course())
             .then(|| button("button").id("task-next").on_click(press(&self.page.on, leads)).child(name));
         let tools =
             self.page.embedded.is_some().then(|| all_tools(card, &self.panels.inspected, &self.page.on));
@@ -327,7 +364,15 @@ impl App {
         if let (Some(task), Inspected::Nothing(card)) = (&panels.task, &panels.inspected) {
             return tools(task, card, &self.page.on);
         }
-        memo(
+        let is_node_of_story =
+            self.page.tells_story() && matches!(self.page.session.selection(), Some(Selection::Node(_)));
+        let to_sandbox = is_node_of_story.then(|| {
+            button("button to-sandbox")
+                .id("to-sandbox")
+                .on_click(press(&self.page.on, Msg::Sandbox))
+                .child(t!("Open in Sandbox"))
+        });
+        let card = memo(
             inspector::inspector,
             inspector::Props {
                 inspected: panels.inspected.clone(),
@@ -339,7 +384,8 @@ impl App {
                 theme: self.page.device.palette(),
                 on: self.page.on.clone(),
             },
-        )
+        );
+        fragment().child(card).child(to_sandbox).into()
     }
 
     fn dock(&self, width: Width) -> Html {

@@ -32,7 +32,6 @@ impl App {
         let has_changed = self.compute_panels();
         self.embedding.report(&mut self.page);
         self.stage.show_waits_of(self.panels.lesson.as_ref(), &self.page);
-        self.tour.advance(&mut self.page, self.panels.offers.as_ref());
         self.narrate();
         let has_new_symbol = self.legend.add_symbols_of(&self.stage.scene);
         has_changed || has_moved || has_new_symbol
@@ -48,10 +47,11 @@ impl App {
         has_changed
     }
 
-    /// One voice at a time: a lesson speaks for itself.
+    /// One voice at a time: a lesson and the first screen speak for themselves.
     fn narrate(&mut self) {
         let lines = &self.panels.feed.lines;
-        if self.panels.lesson.as_ref().is_some_and(|card| !card.left) || self.panels.you.is_some() {
+        let is_on_script = self.panels.lesson.as_ref().is_some_and(|card| !card.left);
+        if is_on_script || self.panels.you.is_some() || self.page.is_first_screen() {
             self.page.narrator.skip(lines);
         } else if !self.page.playback().is_moving() && std::mem::take(&mut self.page.has_travelled) {
             self.page.narrator.arrive(lines);

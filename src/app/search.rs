@@ -11,7 +11,7 @@ use recraft_telling::words::settings::{mistake_meaning, mistake_title};
 use recraft_words::t;
 
 use crate::app::App;
-use crate::app::menu::about;
+use crate::app::sandbox_menu::about;
 use crate::features::environment::controls;
 use crate::features::offers::model::running;
 use crate::features::search::Entry;
@@ -24,9 +24,8 @@ use crate::session::preset::title;
 use crate::session::{Action, Preset, Selection, Travel};
 
 /// The dialogs that the search offers, in this order.
-const DIALOGS: [Dialog; 11] = [
+const DIALOGS: [Dialog; 10] = [
     Dialog::Trace,
-    Dialog::Course,
     Dialog::Writing,
     Dialog::Protocol,
     Dialog::Mistakes,
@@ -64,6 +63,7 @@ impl App {
             ..named(Dialog::Teachers.title(), t!("Page"), Msg::Open(Some(Dialog::Teachers)))
         });
         entries.extend(experiments());
+        entries.extend(self.doors_and_views());
         entries.extend(self.page.activities.runs().map(|kept| Entry {
             title: kept.run.title().into(),
             about: about(kept),
@@ -95,6 +95,42 @@ impl App {
         Rc::new(entries)
     }
 
+    fn doors_and_views(&self) -> Vec<Entry> {
+        let entry = |title: &str, about: &str, does| Entry {
+            title: title.into(),
+            about: about.into(),
+            kind: t!("Page"),
+            does,
+        };
+        let open = |dialog| Msg::Open(Some(dialog));
+        let mut entries = vec![
+            entry(t!("Learn"), t!("Stories, levels, lessons, tasks and practice"), open(Dialog::Course)),
+            entry(t!("Practice"), t!("Practise everything"), Msg::Lessons(LessonsMsg::PractiseChapter(None))),
+            entry(t!("Sandbox"), t!("The simulator with all its controls"), Msg::Sandbox),
+            entry(
+                t!("Tools"),
+                t!("For engineers, teachers and authors. Search and help"),
+                open(Dialog::Tools),
+            ),
+            entry(t!("Theme and language"), "", Msg::OpenAt(Dialog::Tools, "menu-theme".into())),
+        ];
+        if self.page.has_run() {
+            entries.extend([
+                entry(
+                    t!("Panels"),
+                    t!("Show or hide all panels (V)"),
+                    Msg::Panels(!self.header_props().panels),
+                ),
+                entry(t!("Present"), t!("A large picture for the projector"), Msg::Present(true)),
+                entry(t!("Legend"), t!("What am I looking at?"), Msg::Legend),
+            ]);
+        }
+        if self.page.has_run() && !self.page.places.panels {
+            entries.push(entry(t!("Speed and seed"), "", open(Dialog::Sandbox)));
+        }
+        entries
+    }
+
     fn actions(&self) -> Vec<Entry> {
         let session = &self.page.session;
         let playing = session.playback().is_playing();
@@ -104,6 +140,7 @@ impl App {
             act(t!("Skip ahead"), "", Action::SkipAhead),
             act(t!("Go to the beginning"), "", Action::Travel(Travel::Start)),
             act(t!("Undo"), "", Action::Travel(Travel::Undo)),
+            act(t!("Redo"), "", Action::Travel(Travel::Redo)),
         ];
         let clusters = running(session);
         all.extend(

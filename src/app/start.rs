@@ -5,16 +5,16 @@ use recraft_sim::command::Command;
 use recraft_words::t;
 use yew::Callback;
 
-use crate::activity::Arrival;
+use crate::activity::{Arrival, Opening};
 use crate::app::embedding::Embedding;
 use crate::browser::{self, Listener, Stopwatch, on_key};
 use crate::features::lessons::Lessons;
 use crate::features::rules::RuleBook;
 use crate::features::sharing::{self, Sharing};
 use crate::features::tasks::hand_in::HandIn;
-use crate::features::tour;
 use crate::features::you::You;
 use crate::msg::{LessonsMsg, Msg, Tab};
+use crate::page::browser_tab::options;
 use crate::page::device::Device;
 use crate::page::places::Places;
 use crate::page::{Page, embed, library};
@@ -23,7 +23,7 @@ use crate::session::{Action, Session, measure};
 
 use super::frame::Clock;
 use super::panels::Panels;
-use super::{App, keys};
+use super::{App, doors, keys};
 
 /// How long the clients of a link's load wait between requests.
 const LOAD_PAUSE_US: u64 = 30_000;
@@ -45,9 +45,10 @@ pub fn app(on: &Callback<Msg>) -> App {
         measure::history(start.preset, measure::HISTORY_EVENTS, browser::timed);
     }
     let mut session = session(&start);
-    session.origin.awaits_client = embedded.is_none() && is_first_screen(&start, &query);
+    let is_plain = embedded.is_none() && problems.is_empty() && asks_for_nothing(&start, &query);
+    session.origin.awaits_client = is_plain;
     let embedding = embedded.as_ref().map(|options| Embedding::new(options, on)).unwrap_or_default();
-    let places = Places::new(start.panels, start.present, tour::was_shown());
+    let places = Places::new(start.panels, start.present);
     let mut page = Page::new(session, places, embedded, on.clone());
     page.places.logs = start.logs;
     page.activities.await_arrival(Arrival::of(&start));
@@ -86,7 +87,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         rules: RuleBook::stored(),
         what_if: Default::default(),
         sharing: Sharing::new(on, plays_on && stored.is_none()),
-        tour: Default::default(),
+        first_screen: Default::default(),
         start_logs: Default::default(),
         hands: Default::default(),
         legend: Default::default(),
@@ -102,20 +103,22 @@ pub fn app(on: &Callback<Msg>) -> App {
         }),
         page,
     };
+    app.lessons.is_assigned = app.page.embedded.is_some() || (browser::is_framed() && !is_plain);
     match stored {
         Some(visit) => {
             // The address has had its effect before the reload. Its clients must not make a second run.
             app.page.session = app.page.session.blank();
             app.page.activities.await_arrival(Arrival::default());
             app.what_if.restore(&app.page, visit);
+            app.lessons.practice.restore(&app.page);
             app.go_back(visit);
             app.refresh();
         }
+        None if is_plain && !doors::returns_to_sandbox() => {
+            app.page.open(Opening::FirstScreen);
+            app.refresh();
+        }
         None => app.open_address(&start),
-    }
-    if app.page.embedded.is_none() && is_first_visit(&start) {
-        app.tour.begin();
-        app.refresh();
     }
     app
 }
@@ -149,15 +152,11 @@ fn play(start: &Start, session: &mut Session) {
 }
 
 /// Whether the address asks for no run. A link that names the default preset does.
-fn is_first_screen(start: &Start, query: &str) -> bool {
-    let is_plain = *start == Start { theme: start.theme, ..Start::default() };
-    is_plain && !query.contains("preset") && !sharing::is_expected()
-}
-
-/// Whether this is a first visit without a link. A reader who follows a link wants to see its content, not
-/// the tour.
-fn is_first_visit(start: &Start) -> bool {
-    *start == Start::default() && !sharing::is_expected() && !tour::was_shown()
+fn asks_for_nothing(start: &Start, query: &str) -> bool {
+    let has_defaults = *start == Start { theme: start.theme, ..Start::default() };
+    let names_default =
+        options(query).any(|option| ["preset", "play", "load"].iter().any(|name| option.starts_with(name)));
+    has_defaults && !names_default && !sharing::is_expected()
 }
 
 impl App {

@@ -8,7 +8,7 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::features::help::sign;
-use crate::msg::{Dialog, Msg, Tab, TourMsg};
+use crate::msg::{Dialog, Msg, Tab};
 use crate::page::Page;
 use crate::page::device::Width;
 use crate::ui::element::{button, el, p};
@@ -72,8 +72,7 @@ pub fn legend(props: &Props) -> Html {
         .child(el("ul").class("legend").children(items.map(|item| sign(&item, props.theme))))
         .child(
             p("row")
-                .child(offer(t!("All symbols, terms and shortcuts"), Msg::Open(Some(Dialog::Help))))
-                .child(offer(t!("Take the tour"), Msg::Tour(TourMsg::Start))),
+                .child(offer(t!("All symbols, terms and shortcuts"), Msg::Open(Some(Dialog::Help)))),
         )
         .into()
 }

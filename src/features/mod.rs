@@ -9,6 +9,7 @@ pub mod editor;
 pub mod environment;
 pub mod events;
 pub mod explorer;
+pub mod first_screen;
 pub mod hall;
 pub mod help;
 pub mod inspector;
@@ -34,7 +35,6 @@ pub mod start_logs;
 pub mod tasks;
 pub mod teachers;
 pub mod timeline;
-pub mod tour;
 pub mod what_if;
 pub mod you;
 

@@ -5,6 +5,7 @@ use recraft_experiment::export::Format;
 use recraft_history::lesson::Shown;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::rules::Rule;
+use recraft_protocol::types::NodeId;
 use recraft_scene::hand::Pointer;
 use recraft_search::form::Form;
 use recraft_share::Bad;
@@ -23,8 +24,14 @@ pub enum LessonsMsg {
     Fetched(Option<String>),
     /// Add the captions if the run on the stage is that of a lesson or a scenario.
     Recognise,
-    /// Start the lesson with this name, at the beat where the reader stopped.
+    /// Start the stop or the task with this name, at the beat where the reader stopped.
     Begin(String),
+    /// Start the stop that comes next for this reader.
+    Continue,
+    /// Open this chapter on the map.
+    ShowChapter(super::Chapter),
+    /// Ask the practice questions of one chapter from now on, or those of all.
+    PractiseChapter(Option<super::Chapter>),
     /// Bring back the visit with this number, which needs the lessons.
     GoBack(u32),
     /// Ask a practice question: the next one, the next one of a kind, or the one that a link names.
@@ -239,10 +246,9 @@ pub enum Sheet {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TourMsg {
-    /// The user has asked for the tour.
-    Start,
-    End,
+pub enum FirstScreenMsg {
+    TogglePlay,
+    CrashOrRestart(NodeId),
 }
 
 /// The messages about the log of another cluster.
@@ -347,7 +353,7 @@ pub enum StartLogsMsg {
     Close,
     Type(String),
     /// Make this node the leader, or take its crown away.
-    Crown(recraft_protocol::types::NodeId),
+    Crown(NodeId),
     Term(recraft_protocol::types::Term),
     Play,
 }

@@ -1,4 +1,4 @@
-//! The places that a user can open: the tabs below the stage, and the dialogs.
+//! The places that a user can open: the tabs below the stage, the chapters of the map, and the dialogs.
 
 use recraft_words::t;
 
@@ -74,10 +74,30 @@ impl Tab {
     }
 }
 
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Chapter {
+    #[default]
+    Elect,
+    Copy,
+    Keep,
+    Members,
+    Split,
+    Merge,
+}
+
+impl Chapter {
+    pub const ALL: [Self; 6] = [Self::Elect, Self::Copy, Self::Keep, Self::Members, Self::Split, Self::Merge];
+
+    pub const fn number(self) -> usize {
+        self as usize + 1
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dialog {
-    /// Commands for the page and the whole run.
-    Menu,
+    Tools,
+    /// Commands for the whole run.
+    Sandbox,
     /// The search for everything that the page can do.
     Search,
     /// The log of another cluster.
@@ -95,6 +115,7 @@ pub enum Dialog {
     /// The QR code of this moment, on the whole screen.
     Code,
     Worksheet,
+    /// The map. It covers the whole page.
     Course,
     Writing,
     /// The student's name, and the code for the teacher.
@@ -106,9 +127,24 @@ pub enum Dialog {
 }
 
 impl Dialog {
+    /// Whether it changes or shares the run on the stage.
+    pub const fn is_about_run(self) -> bool {
+        matches!(
+            self,
+            Self::Sandbox
+                | Self::Protocol
+                | Self::Mistakes
+                | Self::Environment
+                | Self::Share
+                | Self::Code
+                | Self::Worksheet
+        )
+    }
+
     pub fn title(self) -> &'static str {
         match self {
-            Self::Menu => t!("Menu"),
+            Self::Tools => t!("Tools"),
+            Self::Sandbox => t!("Sandbox"),
             Self::Search => t!("Search"),
             Self::Trace => t!("Open a Raft log"),
             Self::Help => t!("Symbols, terms and shortcuts"),
@@ -120,7 +156,7 @@ impl Dialog {
             Self::Share => t!("Share this run"),
             Self::Code => t!("QR code of this moment"),
             Self::Worksheet => t!("Print a worksheet"),
-            Self::Course => t!("Lessons"),
+            Self::Course => t!("Learn"),
             Self::Writing => t!("Write a lesson"),
             Self::HandIn => t!("Hand in your work"),
             Self::Marks => t!("Mark hand-ins"),

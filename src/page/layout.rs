@@ -3,6 +3,8 @@
 
 use recraft_history::lesson::Layout;
 
+use crate::activity::Activity;
+
 use super::Page;
 
 impl Page {
@@ -13,6 +15,15 @@ impl Page {
             (Some(true), Layout::Ring) => Layout::Logs,
             (_, own) => own,
         }
+    }
+
+    pub const fn is_first_screen(&self) -> bool {
+        matches!(self.activity(), Activity::FirstScreen)
+    }
+
+    /// Whether the stage has a run without captions or a task, with which the user can do anything.
+    pub fn is_sandbox(&self) -> bool {
+        self.has_run() && !self.is_first_screen() && !self.session.has_lesson() && !self.session.has_task()
     }
 
     /// Whether a story, a lesson or a level is on the stage.

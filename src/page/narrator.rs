@@ -35,8 +35,6 @@ enum Next {
 pub struct Narrator {
     heard: u64,
     waiting: Vec<Rc<Line>>,
-    /// What the tour suggests. It comes after the events that led to it.
-    hint: Option<String>,
     next: Next,
     timer: Option<Timeout>,
     /// The content of the live region.
@@ -54,10 +52,6 @@ impl Narrator {
         if self.take(lines) {
             self.wait(Next::AfterPause, PAUSE_MS, on);
         }
-    }
-
-    pub fn suggest(&mut self, hint: String) {
-        self.hint = Some(hint);
     }
 
     /// Announces the last event at the moment to which the user has gone, however small it is.
@@ -78,7 +72,7 @@ impl Narrator {
         self.heard = lines.last().map_or(self.heard, |line| line.event.seq);
         self.waiting.extend(fresh.iter().filter(|line| line.is_major() || is_urgent(line)).cloned());
         match self.next {
-            Next::Open => !self.waiting.is_empty() || self.hint.is_some(),
+            Next::Open => !self.waiting.is_empty(),
             // New events do not restart the pause. Otherwise, a busy run would never be announced.
             Next::AfterPause => false,
             Next::AfterReading => fresh.iter().any(|line| is_urgent(line)),
@@ -96,7 +90,7 @@ impl Narrator {
     fn announce(&mut self) -> Option<u32> {
         self.next = Next::Open;
         let events = sentences(&std::mem::take(&mut self.waiting)).into_iter().map(|text| text + ".");
-        let text = events.chain(self.hint.take()).reduce(|text, more| text + " " + &more)?;
+        let text = events.reduce(|text, more| text + " " + &more)?;
         self.say(&text);
         Some(WORD_MS * text.split(' ').count() as u32)
     }
@@ -216,11 +210,10 @@ mod tests {
     }
 
     #[test]
-    fn a_hint_comes_after_the_events_and_a_repeated_text_is_read_again() {
+    fn a_repeated_text_is_read_again() {
         let (mut narrator, mut session) = (Narrator::default(), Session::new(Preset::Five, 7));
-        narrator.suggest("Now crash it.".into());
         let text = heard(&mut narrator, &mut session, 1_000_000);
-        assert!(text.contains("becomes leader") && text.ends_with(". Now crash it."), "{text}");
+        assert!(text.contains("becomes leader"), "{text}");
         narrator.say(&text);
         assert_ne!(narrator.text, text);
     }

@@ -120,7 +120,7 @@ impl Page {
         }
         self.begin_again();
         self.enter_address(false);
-        let says = if !self.has_run() || self.session.has_lesson() || self.session.has_task() {
+        let says = if !self.is_sandbox() {
             None
         } else if closes_log {
             Some(t!("The log is closed. The run is as you left it."))

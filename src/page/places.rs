@@ -50,20 +50,14 @@ pub enum DialogEvent {
 }
 
 impl Places {
-    /// What a link asks for, or else the stored choice. Without both, readers who have seen the tour get all
-    /// panels.
-    pub fn new(panels: Option<bool>, presenting: bool, has_seen_tour: bool) -> Self {
+    /// What a link asks for, or else the stored choice.
+    pub fn new(panels: Option<bool>, presenting: bool) -> Self {
         let is_asked_for = panels == Some(true) && !browser::is_embedded();
         let panels = if browser::is_embedded() {
             // An embedded lab has no panels, and must not change the reader's choice for the whole page.
             false
         } else {
-            let remembered = browser::recall(PANELS_KEY).map(|kept| kept == "on");
-            let shown = panels.or(remembered).unwrap_or(has_seen_tour);
-            if panels.is_none() && remembered.is_none() {
-                remember(shown);
-            }
-            shown
+            panels.unwrap_or_else(|| browser::recall(PANELS_KEY).is_some_and(|kept| kept == "on"))
         };
         Self { collapsed: !panels, panels, other_panels: is_asked_for, presenting, ..Self::default() }
     }

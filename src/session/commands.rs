@@ -39,7 +39,7 @@ impl Session {
         self.catch_up_with_cursor();
     }
 
-    /// On the first screen, a client writes by itself as soon as the leader can answer. So visitors see what the cluster is
+    /// In the first run, a client writes by itself as soon as the leader can answer. So visitors see what the cluster is
     /// for. If the user has acted before, it stays away.
     pub(super) fn let_first_client_come(&mut self) {
         self.origin.awaits_client = self.origin.awaits_client && !self.is_changed();
@@ -159,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn on_the_first_screen_one_client_writes_by_itself() {
+    fn in_the_first_run_one_client_writes_by_itself() {
         for seed in 1..=5 {
             let mut session = Session::new(Preset::Five, seed);
             session.origin.awaits_client = true;

@@ -58,7 +58,7 @@ pub struct Origin {
     pub task: Option<Box<TaskPlayer>>,
     /// How many commands the run had when it was opened.
     pub(super) commands: usize,
-    /// Whether this is the first screen, to which a client will come by itself.
+    /// Whether a visit begins with this run in the Sandbox, so that a client will come by itself.
     pub awaits_client: bool,
 }
 

@@ -64,8 +64,8 @@ const IN_WEBKIT: [&str; 13] = [
     "smoke::the_page_opens_on_a_phone_in_dark_colours",
     "smoke::the_page_opens_without_errors",
     "time::buttons_keys_and_pointer_can_reach_any_moment",
-    "tour::a_link_opens_its_run_without_the_tour",
-    "tour::one_key_shows_all_panels_and_the_page_remembers_them",
+    "sandbox::a_link_opens_its_run_without_the_first_screen",
+    "sandbox::one_key_shows_all_panels_and_the_page_remembers_them",
     "worker::all_workers_of_a_search_share_one_copy_of_their_program",
 ];
 

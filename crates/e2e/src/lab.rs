@@ -2,10 +2,27 @@
 
 use xtask::failure::Outcome;
 
+use crate::element::Element;
 use crate::key;
 use crate::page::Page;
 
 impl Page {
+    /// Opens Tools, and presses an entry.
+    pub fn open_tool(&self, entry: &str) -> Outcome {
+        self.find("#menu-button")?.click()?;
+        self.find(entry)?.click()
+    }
+
+    /// Opens the map at the chapter of a stop or a task, and returns its button.
+    pub fn find_on_map(&self, name: &str) -> Outcome<Element<'_>> {
+        self.find("#lessons-button")?.click()?;
+        self.find(".chapters")?;
+        let path: String =
+            self.script(&format!("return document.getElementById('lesson-{name}').closest('.path').id;"))?;
+        self.find(&format!("[aria-controls='{path}']"))?.click()?;
+        self.find(&format!(".path:not([hidden]) #lesson-{name}"))
+    }
+
     /// Selects a node, a cluster, a client or a message in the outline with the keyboard, and waits for its
     /// card.
     pub fn select(&self, name: &str) -> Outcome {

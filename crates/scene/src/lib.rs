@@ -58,6 +58,7 @@ pub mod cutting;
 pub mod face;
 pub mod facts;
 pub mod film;
+pub mod first_screen;
 pub mod geometry;
 pub mod hand;
 pub mod hit;

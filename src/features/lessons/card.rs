@@ -42,16 +42,22 @@ const SHORT_MAX: usize = 48;
 #[derive(Clone, Copy)]
 pub enum After<'a> {
     Next(&'a Entry),
-    Lessons,
+    /// Open the map.
+    Map,
     Scenarios,
     /// Ask the next practice question.
     Question,
-    /// Open the introduction that shows a split.
-    Split,
     /// Close the captions, so that the reader goes on with the run.
     TryIt,
     /// Start again, because an embedded scenario has nothing after it.
     Again,
+}
+
+impl After<'_> {
+    /// On the path, the main button leads to the next stop, and a task is optional.
+    const fn is_on_path(self) -> bool {
+        matches!(self, Self::Next(_))
+    }
 }
 
 /// The task that follows a lesson.
@@ -146,7 +152,7 @@ pub fn lesson(
                 .child((!is_dared).then(|| says(card, activity, after, has_task, names)))
                 .child(addition.text),
         )
-        .child(if card.is_over() { task.map(|task| now_you(task, on)) } else { None })
+        .child(if card.is_over() { task.map(|task| now_you(task, after, on)) } else { None })
         .child(choices(card, hands, on))
         .child(div("besides").child(addition.buttons).child(other_ways(card, after, around)))
         .child((!links.is_empty()).then(|| see(links, on)))
@@ -165,11 +171,10 @@ fn other_ways(card: &LessonCard, after: After<'_>, around: Around<'_>) -> Elemen
                 .child(Icon::Backward.draw())
                 .child(t!("Back to “{title}”", title = kept.run.title()))
         }))
-        .child((matches!(after, After::Split) && card.is_over()).then(|| {
-            fragment()
-                .child(introductions::way_to_levels("be-a-node", t!("You are n3: be a node yourself"), on))
-                .child(try_it("button", on))
-        }))
+        .child(
+            (card.is_over() && after.is_on_path() && around.activity.is_scenario())
+                .then(|| try_it("button", on)),
+        )
         .child(hands_in.then(|| {
             button("button")
                 .id("lesson-hand-in")
@@ -209,11 +214,12 @@ fn see(links: &[(Link, String)], on: &Callback<Msg>) -> Html {
     el("ul").class("see").label(t!("See also")).children(links.iter().enumerate().map(one)).into()
 }
 
-fn now_you(task: NowYou, on: &Callback<Msg>) -> Html {
+fn now_you(task: NowYou, after: After<'_>, on: &Callback<Msg>) -> Html {
     div("now-you")
         .child(p("caption-text").child(el("strong").child(t!("Now you: "))).child(task.text))
         .child(
-            button("button primary")
+            button("button")
+                .class_if("primary", !after.is_on_path())
                 .id("lesson-task")
                 .on_click(press(on, task.begin))
                 .child(t!("Start the task"))
@@ -316,6 +322,7 @@ fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
             p("caption-text").child(t!("This scenario has no captions. Press Play to run it."))
         }
         _ if lesson.script.you_at(0).is_some() => p("asks").child(t!("You have finished this level.")),
+        _ if introductions::has(activity) => p("asks").child(t!("This is the end of the story.")),
         _ if activity.is_scenario() => p("asks").child(t!("This is the end of the scenario.")),
         _ => p("asks").child(t!("You have finished this lesson.")),
     };
@@ -327,14 +334,11 @@ fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
             )
         }))
         .child(
-            (!has_task
-                && lesson.script.you_at(0).is_none()
-                && !matches!(after, After::Again | After::Split | After::TryIt))
-            .then(|| {
-                p("aside").child(t!(
-                    "Now try it yourself: crash something, and see whether all this is still true."
-                ))
-            }),
+            (!has_task && lesson.script.you_at(0).is_none() && !matches!(after, After::Again | After::TryIt))
+                .then(|| {
+                    p("aside")
+                        .child(t!("Now try it yourself: crash a node, cut the network, and go back in time."))
+                }),
         )
         .into()
 }
@@ -418,7 +422,7 @@ fn ways(card: &LessonCard, after: After<'_>, has_task: bool, around: Around<'_>)
     };
     // Until the reader has won the dare, the main button is one of its own.
     let is_dared = card.left && dare::is_open(card, activity) && !dare::Outcome::of(session.world()).is_won();
-    let is_primary = !(undecided || is_dared || over && has_task);
+    let is_primary = !(undecided || is_dared || over && has_task && !after.is_on_path());
     let way = || button("button way").class_if("primary", is_primary).id(FORWARD);
     // “Next question” comes by itself, and a late click on “Skip” in the same place would lose the explanation.
     let skips_aside = matches!(after, After::Question) && card.moving;
@@ -437,20 +441,16 @@ fn ways(card: &LessonCard, after: After<'_>, has_task: bool, around: Around<'_>)
             .child(word.to_owned())
             .child((!card.left).then(|| Icon::Forward.draw())),
         After::Next(next) => way()
-            .title(t!("Go to the next lesson (Enter)"))
+            .title(t!("Continue (Enter)"))
             .on_click(press(on, Msg::Lessons(LessonsMsg::Begin(next.name().into()))))
             .child(t!("Next: {lesson}", lesson = next.title()))
             .child(Icon::Forward.draw()),
         After::Scenarios => {
             way().on_click(press(on, Msg::Open(Some(Dialog::Library)))).child(t!("More scenarios…"))
         }
-        After::Split => way()
-            .on_click(press(on, Msg::OpenScenario(introductions::SPLIT.into())))
-            .child(t!("Watch a cluster split"))
-            .child(Icon::Forward.draw()),
         After::TryIt => try_it("button way primary", on),
-        After::Lessons | After::Question => {
-            way().on_click(press(on, Msg::Open(Some(Dialog::Course)))).child(t!("All lessons"))
+        After::Map | After::Question => {
+            way().on_click(press(on, Msg::Open(Some(Dialog::Course)))).child(t!("Open the map"))
         }
         After::Again => way().on_click(act(on, Action::Lesson(LessonStep::Again))).child(t!("Start again")),
     };

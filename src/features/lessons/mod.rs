@@ -2,7 +2,8 @@
 
 pub mod card;
 pub mod course;
-pub mod list;
+pub mod map;
+mod progress;
 mod report;
 pub mod stairs;
 mod standing;
@@ -17,19 +18,22 @@ use recraft_words::t;
 
 use crate::activity::{Activity, Opening, Shelves};
 use crate::browser;
-use crate::msg::{LessonsMsg, Msg, Tab};
+use crate::msg::{Chapter, LessonsMsg, Msg, Tab};
 use crate::page::Page;
 use crate::page::library::{scenario, scenario_with, unknown};
 use crate::session::{Action, LessonCard, LessonStep, TaskStep};
 
 use card::NowYou;
-use course::{Progress, lesson_of, task_of};
+use course::{STORIES, chapter_of, stop_after, stop_of};
+use progress::Progress;
 use standing::Standing;
 
 use crate::features::practice::Practice;
 
 /// The storage key of the reader's progress.
 const PROGRESS_KEY: &str = "recraft-lessons";
+/// The storage key of the stop that the reader has opened last.
+const LATEST_KEY: &str = "recraft-lessons-latest";
 
 /// The lessons, and whether they are loaded.
 #[derive(Default)]
@@ -48,6 +52,11 @@ pub struct Lessons {
     pub shelf: Shelf,
     pub progress: Progress,
     pub practice: Practice,
+    /// The chapter whose path the map shows.
+    open_chapter: Chapter,
+    /// Whether a page around the lab has chosen the lesson, as a learning platform does. Then each lesson leads to the one
+    /// with the next number, and not along the path.
+    pub is_assigned: bool,
     /// The seed of the first level that begins, if the address has one.
     pub seed: Option<u64>,
     /// The edition of the first lesson that begins, if the address has one.
@@ -65,8 +74,28 @@ pub struct Lessons {
 impl Lessons {
     /// Restores the reader's progress.
     pub fn stored() -> Self {
-        let progress = browser::recall(PROGRESS_KEY).as_deref().map(Progress::read).unwrap_or_default();
-        Self { progress, practice: Practice::stored(), shown: (0, f64::NEG_INFINITY), ..Self::default() }
+        let mut lessons =
+            Self { practice: Practice::stored(), shown: (0, f64::NEG_INFINITY), ..Self::default() };
+        lessons.read_progress();
+        lessons
+    }
+
+    /// Adds what the browser has stored. Another tab can have stored more.
+    fn read_progress(&mut self) {
+        let Some(stored) = browser::recall(PROGRESS_KEY) else { return };
+        self.progress.add(&stored);
+        for story in STORIES.into_iter().filter_map(scenario) {
+            self.progress.adopt(story.title(), story.name());
+        }
+        let latest = browser::recall(LATEST_KEY);
+        self.progress.latest = course::path().find(|&stop| Some(stop) == latest.as_deref());
+    }
+
+    /// The map opens at the chapter of what comes next.
+    pub fn open_map(&mut self, page: &Page) {
+        self.fetch(page);
+        self.read_progress();
+        self.open_chapter = self.progress.next_stop().and_then(chapter_of).unwrap_or_default();
     }
 
     /// `works` is what the reader has done so far.
@@ -80,6 +109,14 @@ impl Lessons {
             }
             LessonsMsg::Recognise => self.recognise(page),
             LessonsMsg::Begin(name) => self.begin(&name, page),
+            LessonsMsg::Continue => match self.progress.next_stop() {
+                Some(stop) => self.begin(stop, page),
+                None => self.practice.begin(None, page, works),
+            },
+            LessonsMsg::ShowChapter(chapter) => self.open_chapter = chapter,
+            LessonsMsg::PractiseChapter(chapter) => {
+                self.practice.begin(chapter.map(course::stops), page, works)
+            }
             LessonsMsg::GoBack(number) => {
                 page.go_back(
                     number,
@@ -97,7 +134,7 @@ impl Lessons {
             self.shelf = Shelf::Missing;
             if waiting.is_some_and(|waiting| !matches!(waiting, LessonsMsg::Recognise)) {
                 page.refuse(t!(
-                    "The lessons could not be loaded. Check your connection, then open “Lessons” again."
+                    "The lessons could not be loaded. Check your connection, then open “Learn” again."
                 ));
             }
             return;
@@ -145,6 +182,11 @@ impl Lessons {
         self.all().iter().find(|entry| entry.name() == name)
     }
 
+    /// A stop or a task.
+    fn entry(&self, name: &str) -> Option<Rc<Entry>> {
+        if STORIES.contains(&name) { scenario(name) } else { self.named(name).cloned() }
+    }
+
     /// The lessons, scenarios and views to which the shown caption links, with their titles.
     pub fn links(&self, card: &LessonCard, activity: &Activity) -> Vec<(Link, String)> {
         if !card.asks()
@@ -153,6 +195,10 @@ impl Lessons {
         {
             let link = Link::Lesson(lesson.to_owned());
             return vec![(link.clone(), self.title_of(&link))];
+        }
+        if card.is_over() && self.next(activity).is_some() {
+            // The end of a stop has one way on.
+            return Vec::new();
         }
         card.links().into_iter().map(|link| (link.clone(), self.title_of(link))).collect()
     }
@@ -180,16 +226,21 @@ impl Lessons {
     }
 
     fn begin(&mut self, name: &str, page: &mut Page) {
+        if STORIES.contains(&name) {
+            let place = self.progress.place(name);
+            if page.open_library(name) && place > 0 && page.embedded.is_none() {
+                page.act(Action::Lesson(LessonStep::To(place)));
+            }
+            return;
+        }
         let seed = self.seed.take().unwrap_or_else(browser::fresh_seed);
         let edition = self.edition.take().unwrap_or(Edition::LATEST);
         let Some(entry) = self.named(name) else {
             if page.embedded.is_some() {
                 return page.refuse(unknown(name, self.all()));
             }
-            return page.refuse(t!(
-                "There is no lesson called “{name}”. Open “Lessons” to see the full list.",
-                name
-            ));
+            return page
+                .refuse(t!("There is no lesson called “{name}”. Open “Learn” to see all lessons.", name));
         };
         page.open(Opening::of_course(entry, edition, seed, self.progress.place(name)));
     }
@@ -220,27 +271,27 @@ impl Lessons {
         if let Some(text) = &card.task {
             return Some(NowYou { text: text.to_string(), begin: Msg::Act(Action::Task(TaskStep::Begin)) });
         }
-        let name = task_of(activity.name_in_course()?)?;
+        let name = *course::tasks(activity.name_in_course()?).first()?;
         let text = self.named(name)?.scenario().task.as_ref()?.text.clone();
         Some(NowYou { text, begin: Msg::Lessons(LessonsMsg::Begin(name.into())) })
     }
 
-    /// The lesson after the one on the stage.
-    pub fn next(&self, activity: &Activity) -> Option<&Rc<Entry>> {
-        self.next_to(activity.name_in_course()?)
+    /// What follows the stop or the task on the stage.
+    pub fn next(&self, activity: &Activity) -> Option<Rc<Entry>> {
+        let stop = stop_of(activity)?;
+        if !self.is_assigned {
+            return self.entry(stop_after(stop)?);
+        }
+        let next = self.all().iter().skip_while(|lesson| lesson.name() != stop).nth(1);
+        next.filter(|lesson| lesson.part() != Some(Part::Tasks)).cloned()
     }
 
-    /// The lesson after the one to which the task on the stage belongs.
-    pub fn next_after_task(&self, activity: &Activity) -> Option<&Rc<Entry>> {
-        let number = lesson_of(activity.name_in_course()?)?;
-        let lesson = self.all().iter().find(|lesson| lesson.name().starts_with(number))?;
-        self.next_to(lesson.name())
-    }
-
-    fn next_to(&self, name: &str) -> Option<&Rc<Entry>> {
-        let lessons = self.all();
-        let place = lessons.iter().position(|lesson| lesson.name() == name)?;
-        lessons.get(place + 1).filter(|lesson| lesson.part() != Some(Part::Tasks))
+    /// The chapter that ends with the stop on the stage, if the reader has done all its stops.
+    pub fn finished_chapter(&self, activity: &Activity) -> Option<Chapter> {
+        let stop = stop_of(activity)?;
+        let chapter = chapter_of(stop)?;
+        let is_last = course::stops(chapter).last() == Some(&stop);
+        (is_last && !self.is_assigned && self.progress.has_finished(chapter)).then_some(chapter)
     }
 
     /// Handles a key during a lesson. Returns whether the key does anything.

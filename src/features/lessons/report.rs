@@ -9,8 +9,9 @@ use crate::msg::Tab;
 use crate::page::Page;
 use crate::session::{Action, LessonCard, LessonStep, YouStep};
 
+use super::course::{STORIES, stop_of};
 use super::standing::Standing;
-use super::{Lessons, PROGRESS_KEY, Shelf};
+use super::{LATEST_KEY, Lessons, PROGRESS_KEY, Shelf};
 
 /// For this long after the card has changed, clicks on an answer are ignored. They were meant for the Next
 /// button, which was there before.
@@ -53,10 +54,14 @@ impl Lessons {
         if !counts {
             return;
         }
-        let Some(name) = page.activity().counts_as(&page.session) else { return };
-        // Another tab can have stored more.
-        if let Some(stored) = browser::recall(PROGRESS_KEY) {
-            self.progress.add(&stored);
+        let stop = stop_of(page.activity());
+        // Unlike its title, the name of a story is the same in each language.
+        let story = stop.filter(|stop| STORIES.contains(stop)).map(str::to_owned);
+        let Some(name) = story.or_else(|| page.activity().counts_as(&page.session)) else { return };
+        self.read_progress();
+        if stop == Some(&name) && stop != self.progress.latest && page.embedded.is_none() {
+            self.progress.latest = stop;
+            browser::remember(LATEST_KEY, stop);
         }
         if self.progress.note(&name.replace(['=', ';'], " "), place, end) {
             browser::remember(PROGRESS_KEY, Some(&self.progress.write()));

@@ -1,22 +1,20 @@
-//! The row below the stage. It has links to two short introductions. After the first election, it has things to try.
+//! The row below the stage. After the first election, it has things to try.
 
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::features::introductions;
 use crate::msg::Msg;
 use crate::session::acts::Act;
-use crate::ui::element::{button, div, fragment, span};
+use crate::ui::element::{button, div, span};
 use crate::ui::press::{acting_once, press};
 
 use super::model::Offers;
 
-/// `more` says whether the panel with more things to try is open. It is `None` if this panel is always open. Before the
-/// first election, the row has the links to the introductions, unless the reader `has_task`.
-pub fn offers(offers: Option<&Offers>, more: Option<bool>, has_task: bool, on: &Callback<Msg>) -> Html {
+/// `more` says whether the panel with more things to try is open. It is `None` if this panel is always open.
+pub fn offers(offers: Option<&Offers>, more: Option<bool>, on: &Callback<Msg>) -> Html {
     let row = div("tries").id("offers").role("group").label(t!("Try this"));
     let Some(offers) = offers else {
-        return row.child((!has_task).then(|| fragment().children(introductions::links(on)))).into();
+        return row.into();
     };
     let one = |id: &'static str, act: &Act| {
         let (long, short) = (span("long").child(&act.title), span("short").child(&act.name));

@@ -20,12 +20,16 @@ use quiz::Taking;
 
 /// The storage key of the boxes.
 const KEY: &str = "recraft-practice";
+/// The name under which the tab stores [`Practice::lessons`].
+const LESSONS: &str = "practised-lessons";
 
 #[derive(Default)]
 pub struct Practice {
     /// The templates, in the order of the course.
     pub kinds: Vec<Entry>,
     boxes: Boxes,
+    /// The lessons about which the next questions are. Empty means all.
+    lessons: Vec<String>,
     /// What the questions of this visit looked like.
     seen: Vec<u64>,
     /// The quiz that a teacher's link asks for.
@@ -42,6 +46,37 @@ impl Practice {
         self.kinds.iter().map(Entry::name).collect()
     }
 
+    /// The kinds from which the next question comes.
+    fn chosen_names(&self) -> Vec<&str> {
+        let is_chosen = |kind: &&Entry| {
+            kind.scenario().after.as_ref().is_some_and(|lesson| self.lessons.contains(lesson))
+        };
+        let chosen: Vec<&str> = self.kinds.iter().filter(is_chosen).map(Entry::name).collect();
+        if chosen.is_empty() { self.names() } else { chosen }
+    }
+
+    /// Whether the question on the stage is one of a chapter.
+    pub fn is_of_chapter(&self, activity: &Activity) -> bool {
+        !self.lessons.is_empty() && activity.question().is_some_and(|question| question.in_quiz.is_none())
+    }
+
+    /// Begins to ask about these lessons, or about all.
+    pub fn begin(&mut self, lessons: Option<&[&str]>, page: &mut Page, works: &[Work]) {
+        if lessons.is_some() {
+            // Its answers are stored, and its link goes on after them.
+            self.quiz = None;
+        }
+        self.lessons = lessons.unwrap_or_default().iter().map(|&lesson| lesson.to_owned()).collect();
+        page.remember_beside(LESSONS, &self.lessons.join(" "));
+        self.ask(None, page, works);
+    }
+
+    /// Call this after a reload.
+    pub fn restore(&mut self, page: &Page) {
+        self.lessons =
+            page.recall_beside(LESSONS).unwrap_or_default().split_whitespace().map(str::to_owned).collect();
+    }
+
     /// Takes the quiz that a link names like this, if it is one. It goes on after its answers in `works`.
     fn take_quiz(&mut self, link: &str, works: &[Work]) -> Result<bool, String> {
         let (of, Some(quiz)) = (format!("{NAME}{link}"), Quiz::read(link)) else { return Ok(false) };
@@ -55,6 +90,10 @@ impl Practice {
 
     /// Opens a question: the next one, the next one of a kind, or what a link names.
     pub fn ask(&mut self, wanted: Option<&str>, page: &mut Page, works: &[Work]) {
+        if wanted.is_some() && !self.lessons.is_empty() {
+            self.lessons.clear();
+            page.remember_beside(LESSONS, "");
+        }
         let begins = match wanted.map_or(Ok(false), |wanted| self.take_quiz(wanted, works)) {
             Ok(begins) => begins,
             Err(why) => return page.refuse(why),
@@ -93,8 +132,9 @@ impl Practice {
         {
             return Some((entry, named.write(), named.question(entry)?));
         }
-        let entry =
-            wanted.and_then(kind).or_else(|| kind(self.boxes.next(&self.names(), browser::today())?))?;
+        let entry = wanted
+            .and_then(kind)
+            .or_else(|| kind(self.boxes.next(&self.chosen_names(), browser::today())?))?;
         let (seed, question) = new_question(&entry.text(), browser::fresh_seed(), &self.seen)?;
         Some((
             entry,

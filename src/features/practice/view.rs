@@ -8,12 +8,11 @@ use crate::msg::{Dialog, LessonsMsg, Msg};
 use crate::session::{Action, LessonCard, LessonStep};
 use crate::ui::caption::Addition;
 use crate::ui::element::{button, div, fragment, p, text};
-use crate::ui::icon::Icon;
 use crate::ui::press::{act, press};
 
 use super::Practice;
 
-/// At the top of the lessons.
+/// At the end of the map.
 pub fn start(practice: &Practice, on: &Callback<Msg>) -> Html {
     let names = practice.names();
     if names.is_empty() {
@@ -21,11 +20,10 @@ pub fn start(practice: &Practice, on: &Callback<Msg>) -> Html {
     }
     div("practise")
         .child(
-            button("button primary")
+            button("button")
                 .id("practise")
-                .on_click(press(on, Msg::Lessons(LessonsMsg::Practise(None))))
-                .child(t!("Practice"))
-                .child(Icon::Forward.draw()),
+                .on_click(press(on, Msg::Lessons(LessonsMsg::PractiseChapter(None))))
+                .child(t!("Practise everything")),
         )
         .child(p("dim small").child(tn!(
             practice.boxes.known(&names),
@@ -50,7 +48,7 @@ pub fn below(
                 .on_click(act(on, Action::Lesson(LessonStep::Replay)))
                 .child(t!("Watch it again"))
         });
-        let names = practice.names();
+        let names = practice.chosen_names();
         let score = (!card.asks() && practice.quiz.is_none()).then(|| {
             let count = practice.boxes.known(&names);
             let all = names.len();

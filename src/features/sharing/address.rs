@@ -223,6 +223,7 @@ impl<'a> OnStage<'a> {
             | Activity::Example
             | Activity::Written(_)
             | Activity::Work { .. }
+            | Activity::FirstScreen
             | Activity::Log(_) => return None,
         }
         Some(address)

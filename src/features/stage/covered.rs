@@ -26,7 +26,7 @@ struct Sizes {
     all_buttons: f32,
     /// What **Heal** adds to its long side.
     heal_button: f32,
-    /// The width and height of the toolbar on the first screen, where its buttons have words. They include **Heal**, so that
+    /// The width and height of the toolbar without the panels, where its buttons have words. They include **Heal**, so that
     /// the stage does not move when the user cuts the network.
     column_with_words: (f32, f32),
     row_with_words: (f32, f32),

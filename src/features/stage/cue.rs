@@ -12,6 +12,9 @@ use crate::session::{Choice, LessonCard, Selection, Session, YouCard};
 
 /// The cue of the stage at this moment.
 pub fn cue(activity: &Activity, session: &Session, theme: Theme) -> Cue {
+    if matches!(activity, Activity::FirstScreen) {
+        return recraft_scene::first_screen::cue();
+    }
     // The card of the session, not the one in the panels: the panels change only after the picture.
     let Some(card) = session.lesson() else { return Cue::default() };
     let mut cue = if card.left { outside_the_script(&card, activity, session) } else { card.cue() };

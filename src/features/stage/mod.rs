@@ -49,6 +49,8 @@ pub struct Stage {
     pub hand: Hand,
     /// Whether the dragged message was put on hold for the drag.
     holds_for_drag: bool,
+    /// The node of the first screen on which the pointer went down.
+    pressed: Option<NodeId>,
     /// The line that the user has drawn through a cluster, until they choose what it means.
     line: Option<DrawnLine>,
     /// While the user moves a border of a planned split: the key at which the border was before.

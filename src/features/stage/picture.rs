@@ -3,6 +3,7 @@
 use recraft_history::lesson::{Cue, Layout, Part};
 use recraft_scene::board::leader_among;
 use recraft_scene::compose::{frame_with, logged};
+use recraft_scene::first_screen;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;
 use recraft_scene::view::{BoardView, Covered, Labels, Target, View, You};
@@ -10,7 +11,7 @@ use recraft_sim::world::World;
 
 use crate::activity::Activity;
 use crate::browser;
-use crate::features::introductions::shows_waits;
+use crate::features::introductions::{YOU, shows_waits};
 use crate::page::Page;
 use crate::session::{LessonCard, Session};
 
@@ -91,6 +92,9 @@ impl Stage {
             board: self.board(page),
             told: page.session.told_violation(),
         };
+        if page.is_first_screen() {
+            return first_screen::view(&view);
+        }
         let selection = page.session.selection();
         if self.preview.is_some() {
             // The run and its buttons are hidden.
@@ -142,8 +146,14 @@ impl Stage {
         }
     }
 
-    /// Moves the buttons of the selected message beside the message.
+    /// Moves the buttons of the selected message beside the message, and the ring of the first screen around its node.
     pub fn pin(&self, page: &Page) {
+        if page.is_first_screen()
+            && let Some(node) = self.scene.node(YOU)
+        {
+            browser::set_variable("maybe-you", "--at", &format!("{}px {}px", node.at.x, node.at.y));
+            browser::set_variable("maybe-you", "--node", &format!("{}px", node.radius));
+        }
         let Some(Target::Flight(id)) = page.session.selected_on_stage() else { return };
         let mark = self.scene.flights().find(|flight| flight.id == id);
         let size = (f64::from(self.scene.width), f64::from(self.scene.height));

@@ -5,12 +5,12 @@ use recraft_scene::cutting::Landing;
 use recraft_scene::geometry::Point;
 use recraft_scene::hand::{Gesture, Phase, Pointer, Pull};
 use recraft_scene::hit::key_at;
-use recraft_scene::scene::CellKind;
+use recraft_scene::scene::{CellKind, NodeMark};
 use recraft_scene::view::Target;
 use recraft_sim::command::Command;
 use recraft_sim::flight::{Flight, FlightId};
 
-use crate::msg::{Msg, StartLogsMsg};
+use crate::msg::{FirstScreenMsg, Msg, StartLogsMsg};
 use crate::page::Page;
 use crate::session::Action;
 use crate::session::draft::{Draft, Redraft};
@@ -36,6 +36,9 @@ impl Change {
 
 impl Stage {
     pub fn point(&mut self, phase: Phase, pointer: Pointer, page: &mut Page) -> Change {
+        if page.is_first_screen() {
+            return self.point_on_first_screen(phase, pointer, page);
+        }
         let was_whole = self.hand.camera.is_whole();
         if phase == Phase::Down {
             self.border_began_at = None;
@@ -97,6 +100,28 @@ impl Stage {
             }
         }
         Change::Run
+    }
+
+    /// Here, only the nodes react, and nothing can be dragged.
+    fn point_on_first_screen(&mut self, phase: Phase, pointer: Pointer, page: &Page) -> Change {
+        let is_under_pointer = |node: &&NodeMark| node.at.distance(pointer.at) <= node.radius;
+        let node = self.scene.nodes().find(is_under_pointer).map(|node| node.id);
+        match phase {
+            Phase::Down => self.pressed = node,
+            Phase::Up => {
+                if let Some(pressed) = self.pressed.take().filter(|&pressed| Some(pressed) == node) {
+                    page.on.emit(Msg::FirstScreen(FirstScreenMsg::CrashOrRestart(pressed)));
+                }
+            }
+            Phase::Move | Phase::Gone => {}
+        }
+        let hover = if phase == Phase::Gone { None } else { node.map(Target::Node) };
+        if hover == self.hand.hover {
+            return Change::Nothing;
+        }
+        self.hand.hover = hover;
+        page.frames.request();
+        Change::View
     }
 
     /// Cancels the current drag. Returns whether there was one.

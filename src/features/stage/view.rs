@@ -31,6 +31,12 @@ pub fn stage_to_watch(stage: &Stage, page: &Page, above: Html) -> Html {
     div("stage").id("stage").child(picture(stage, page, true)).child(above).child(tools).into()
 }
 
+/// The stage of the first screen. It has no tools, and no zoom.
+pub fn plain_stage(stage: &Stage, page: &Page, above: Html) -> Html {
+    let you = span("maybe-you").id("maybe-you").attr("aria-hidden", "true").child(span("").child(t!("you?")));
+    div("stage").id("stage").child(canvas(stage, &page.on)).child(you).child(above).into()
+}
+
 /// The stage of a run. `above` is shown on top of the canvas.
 pub fn stage(stage: &Stage, page: &Page, above: Html) -> Html {
     let Page { on, session, .. } = page;
@@ -86,11 +92,6 @@ fn board_in_words(stage: &Stage, page: &Page) -> Option<Element> {
 fn picture(stage: &Stage, page: &Page, scrolls: bool) -> Element {
     let on = &page.on;
     let hand = &stage.hand;
-    let point = |phase: Phase| on.reform(move |event: PointerEvent| Msg::Point(phase, pressed(&event)));
-    let onpointerdown = send(on, |event: PointerEvent| {
-        capture(&event);
-        (event.button() == 0).then(|| Msg::Point(Phase::Down, pressed(&event)))
-    });
     let turn = send(on, move |event: WheelEvent| {
         if scrolls && !event.ctrl_key() {
             return None;
@@ -104,20 +105,25 @@ fn picture(stage: &Stage, page: &Page, scrolls: bool) -> Element {
         .role("group")
         .on_key_down(zoom_keys(hand, on))
         .label(t!("Stage. Press plus or minus to zoom, the arrow keys to move, and 0 to fit everything to the screen"))
-        .child(
-            el("canvas")
-                .node_ref(stage.canvas.clone())
-                .attr("aria-hidden", "true")
-                .class_if("over", hand.hover.is_some())
-                .attr("title", stage.tip(page))
-                .class_if("cutting", hand.cutting)
-                .on_pointer_down(onpointerdown)
-                .on_pointer_move(point(Phase::Move))
-                .on_pointer_up(point(Phase::Up))
-                .on_wheel(turn)
-                .on_pointer_cancel(point(Phase::Gone))
-                .on_pointer_leave(point(Phase::Gone)),
-        )
+        .child(canvas(stage, on).attr("title", stage.tip(page)).on_wheel(turn))
+}
+
+fn canvas(stage: &Stage, on: &Callback<Msg>) -> Element {
+    let point = |phase: Phase| on.reform(move |event: PointerEvent| Msg::Point(phase, pressed(&event)));
+    let onpointerdown = send(on, |event: PointerEvent| {
+        capture(&event);
+        (event.button() == 0).then(|| Msg::Point(Phase::Down, pressed(&event)))
+    });
+    el("canvas")
+        .node_ref(stage.canvas.clone())
+        .attr("aria-hidden", "true")
+        .class_if("over", stage.hand.hover.is_some())
+        .class_if("cutting", stage.hand.cutting)
+        .on_pointer_down(onpointerdown)
+        .on_pointer_move(point(Phase::Move))
+        .on_pointer_up(point(Phase::Up))
+        .on_pointer_cancel(point(Phase::Gone))
+        .on_pointer_leave(point(Phase::Gone))
 }
 
 /// Lets a line of the scissors begin beside the canvas, for example in the text above it.

@@ -4,16 +4,16 @@ use recraft_history::lesson::Part;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::features::introductions::way_to_levels;
-use crate::msg::Msg;
+use crate::msg::{LessonsMsg, Msg};
 use crate::session::LessonCard;
 use crate::ui::caption::Addition;
-use crate::ui::element::{div, el, p};
+use crate::ui::element::{button, div, el, p};
+use crate::ui::press::press;
 
 use super::You;
 use super::card::other_answer;
 
-pub const LEVELS: usize = 5;
+pub const LEVELS: usize = 6;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Score {
@@ -54,18 +54,19 @@ fn end(you: &You, card: &LessonCard, on: &Callback<Msg>) -> Addition {
     let Score { right, all } = Score::of(card);
     let score = el("strong").child(t!("{right} of {all} right at the first try.", right, all));
     let mut end = div("level-end").child(p("came").id("level-score").child(score));
-    let is_last = number(card) == Some(&LEVELS.to_string());
-    if !is_last {
-        return Addition::of_text(end.into());
-    }
-    if you.scores.len() == LEVELS {
+    let Some(number) = number(card) else { return Addition::of_text(end.into()) };
+    let again = button("button")
+        .id("level-again")
+        .on_click(press(on, Msg::Lessons(LessonsMsg::Begin(card.lesson.name.clone()))))
+        .child(t!("Play another game"));
+    if number == LEVELS.to_string() && you.scores.len() == LEVELS {
         let right: usize = you.scores.values().map(|score| score.right).sum();
         let all: usize = you.scores.values().map(|score| score.all).sum();
         end = end.child(p("came").id("game-score").child(t!(
-            "In all five levels: {right} of {all}.",
+            "In all six levels: {right} of {all}.",
             right,
             all
         )));
     }
-    Addition { text: end.into(), buttons: way_to_levels("level-again", t!("Play another game"), on).into() }
+    Addition { text: end.into(), buttons: again.into() }
 }

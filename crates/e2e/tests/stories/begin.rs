@@ -83,7 +83,7 @@ fn a_resize_redraws_the_stage_of_a_paused_run() {
 #[test]
 fn a_grey_button_says_why_it_does_not_work() {
     in_each_browser(|page| {
-        page.open_as_is("preset=five&seed=3&panels=0&tour=0")?;
+        page.open_as_is("preset=five&seed=3&panels=0")?;
         page.find("#begin")?.click()?;
         page.find("#offer-fault:not([aria-disabled])")?;
         let [x, y, width, height] = page.find("#offer-fault")?.place()?;

@@ -8,7 +8,7 @@ type At = (f64, f64);
 /// Opens a run with a leader, as on a first visit, and returns the place of the stage: left, top, width, height.
 fn open(page: &Page, size: Size) -> Outcome<[f64; 4]> {
     page.resize(size)?;
-    page.open_as_is("preset=figure-3&seed=3&speed=1&play=1&panels=0&tour=0")?;
+    page.open_as_is("preset=figure-3&seed=3&speed=1&play=1&panels=0")?;
     page.leader("c1")?;
     page.find("#offer-split:not([aria-disabled])")?;
     stage(page)
@@ -72,7 +72,7 @@ fn every_line_has_the_same_buttons_and_can_begin_in_the_text_above_the_stage() {
         for (size, drag) in ways {
             page.resize(size)?;
             // There is no leader yet.
-            page.open_as_is("preset=five&seed=3&panels=0&tour=0")?;
+            page.open_as_is("preset=five&seed=3&panels=0")?;
             let place = stage(page)?;
             let [left, top, width, height] = page.find("#now-what")?.place()?;
             page.find("#scissors")?.click()?;

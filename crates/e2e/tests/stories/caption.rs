@@ -129,14 +129,13 @@ fn a_name_points_at_its_thing_with_the_mouse_and_the_keyboard() {
 #[test]
 fn the_panels_wait_during_a_lesson_and_come_back() {
     in_each_browser(|page| {
-        page.open_as_is("preset=three&seed=1&panels=0&tour=0")?;
+        page.open_as_is("preset=three&seed=1&panels=0")?;
         page.press("v")?;
         page.find(".dock")?;
-        page.find("#lessons-button")?.click()?;
-        page.find("#lesson-02-leader-election")?.click()?;
+        page.find_on_map("02-leader-election")?.click()?;
         page.find("#lesson")?;
         assert!(page.all(".dock, #side, #offers")?.is_empty() && !page.find("#transport")?.is_shown()?);
-        page.find("#panels")?.click()?;
+        page.open_tool("#menu-panels")?;
         page.find(".dock")?;
         assert!(page.find("#transport")?.is_shown()?);
         page.find("#panels")?.click()?;

@@ -259,8 +259,8 @@ fn a_phone_shows_views_as_tabs_and_speeds_as_menu() {
 #[test]
 fn typed_text_stays_while_the_run_plays() {
     in_each_browser(|page| {
-        page.open_as_is("preset=five&seed=5&play=1&panels=0&tour=0")?;
-        page.by_role("button", "Menu")?.click()?;
+        page.open_as_is("preset=five&seed=5&play=1&panels=0")?;
+        page.by_role("button", "Sandbox")?.click()?;
         let seed = page.find("#seed")?;
         seed.type_text("4")?;
         let before = page.find("#now-what")?.text()?;

@@ -19,9 +19,10 @@ fn in_figure(page: &Page, number: usize, script: &str) -> Outcome {
 }
 
 #[test]
-fn the_first_screen_leads_to_the_essay_and_its_dare_can_be_won() {
+fn the_map_leads_to_the_essay_and_its_dare_can_be_won() {
     in_each_browser(|page| {
         page.open_as_is("")?;
+        page.find_on_map("watch-a-split")?;
         page.find("#start-essay")?.click()?;
         page.wait_until("the pictures for readers without scripts", || {
             let script =

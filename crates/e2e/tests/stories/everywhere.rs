@@ -37,14 +37,15 @@ fn audit_while_open(page: &Page, opens: &str, there: &str, closes: &str, what: &
 
 fn check_sheets(page: &Page) -> Outcome {
     for (opens, there, what) in [
-        ("#menu-button", "#menu-search", "the menu"),
+        ("#menu-button", "#menu-search", "the tools"),
+        ("#sandbox-button", "#menu-library", "the menu of the Sandbox"),
         ("#help-button", "#language", "help"),
         ("#share-button", "#run-link", "sharing"),
-        ("#lessons-button", "#write-lesson", "the course"),
+        ("#lessons-button", "#continue", "the map"),
     ] {
         audit_while_open(page, opens, there, "#sheet-close", what)?;
     }
-    click(page, "#lessons-button")?;
+    click(page, "#menu-button")?;
     audit_while_open(page, "#write-lesson", "#writing", "#sheet-close", "the desk")?;
     show_inspector(page)?;
     page.press(key::ESCAPE)?;

@@ -59,18 +59,18 @@ fn hurry_to(page: &Page, words: &str) -> Outcome {
 }
 
 #[test]
-fn the_first_screen_leads_to_raft_and_then_to_a_split() {
+fn the_stories_of_raft_and_of_a_split_can_be_read_to_their_ends() {
     in_each_browser(|page| {
         for size in [Size::DESKTOP, Size::PHONE] {
             page.resize(size)?;
-            page.open_as_is("panels=0&tour=0")?;
-            page.find("#start-raft")?.click()?;
+            page.open_as_is("panels=0")?;
+            page.find_on_map("raft-in-five-minutes")?.click()?;
             let read = read_to_the_end(page)?;
             for text in texts::of("raft-in-five-minutes") {
                 assert!(read.contains(&text), "“{text}” is missing: {read}");
             }
             page.expect_accessible(&format!("the end of the first introduction on a {}", size.name))?;
-            page.find("#lesson-next")?.click()?;
+            page.open_as_is("scenario=watch-a-split")?;
             let story = story();
             page.wait_for_text(&story[0])?;
             for (before, (words, button)) in story.iter().zip(BUTTONS).enumerate() {
@@ -100,11 +100,10 @@ fn the_first_screen_leads_to_raft_and_then_to_a_split() {
 }
 
 #[test]
-fn the_menu_opens_the_split() {
+fn the_map_opens_the_split() {
     in_each_browser(|page| {
-        page.open_as_is("panels=0&tour=0")?;
-        page.find("#menu-button")?.click()?;
-        page.by_role("button", "Split and merge clusters")?.click()?;
+        page.open_as_is("panels=0")?;
+        page.find_on_map("watch-a-split")?.click()?;
         page.wait_for_text(&story()[0])?;
         page.press("n")?;
         page.by_role("button", "Cut it in two").map(drop)
@@ -114,7 +113,7 @@ fn the_menu_opens_the_split() {
 #[test]
 fn the_reader_fails_at_the_and_and_then_gets_two_apples() {
     in_each_browser(|page| {
-        page.open_as_is("panels=0&tour=0")?;
+        page.open_as_is("")?;
         page.find("#start-split")?.click()?;
         page.find("#lesson-next:focus")?;
         let story = story();

@@ -58,8 +58,7 @@ fn expect_work(page: &Page, time: &str) -> Outcome {
 }
 
 fn open_lesson(page: &Page, name: &str) -> Outcome {
-    page.find("#lessons-button")?.click()?;
-    page.find(&format!("#lesson-{name}"))?.click()?;
+    page.find_on_map(name)?.click()?;
     wait_until(page, &format!("location.search === '?lesson={name}'"))
 }
 
@@ -73,8 +72,8 @@ fn a_run_outlasts_a_reload_another_page_and_another_language() {
         page.open("preset=three&seed=1&load=2")?;
         assert!(page.all("#outline-n5, [data-role=down]")?.is_empty());
         reload(page)?;
-        page.find("#menu-button")?.click()?;
-        page.find("#menu-help")?;
+        page.find("#sandbox-button")?.click()?;
+        page.find("#menu-library")?;
         assert!(page.all("#earlier-runs")?.is_empty(), "a reload makes no second run");
         go(page, -1)?;
         page.find("#outline-n5")?;
@@ -203,8 +202,7 @@ fn students_get_the_link_to_what_is_on_the_stage() {
     in_each_browser(|page| {
         page.open(&format!("lesson={LESSON}&ask=number"))?;
         page.find("#lesson")?;
-        page.find("#lessons-button")?.click()?;
-        page.find("#write-lesson")?.click()?;
+        page.open_tool("#write-lesson")?;
         page.wait_for_text("No errors")?;
         page.find("#writing-play")?.click()?;
         page.find("#lesson-edit")?;
@@ -259,8 +257,8 @@ fn what_an_earlier_release_has_stored_opens_whole() {
         page.wait_for_text("Question 2 of 2 in your quiz.")?;
         page.find("#tab-rules")?.click()?;
         page.wait_until("the own rule", || Ok(page.find("#rule-code")?.value()?.contains("My own words")))?;
-        page.find("#lessons-button")?.click()?;
-        assert_eq!(page.find("#lesson-stop-a-cluster .reached")?.text()?, "Solved");
+        assert!(page.find_on_map("stop-a-cluster")?.label()?.ends_with("Solved"));
+        page.find("#map-menu-button")?.click()?;
         page.find("#write-lesson")?.click()?;
         assert!(page.find("#writing")?.value()?.ends_with("crash n2\n"));
         page.find("#writing-back")?.click()?;

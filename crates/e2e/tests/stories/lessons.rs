@@ -62,7 +62,7 @@ fn a_lesson_can_be_completed_with_the_keyboard() {
             Ok(here)
         })?;
         page.press(key::ENTER)?;
-        page.find(".course")?;
+        page.find(".chapters")?;
         page.expect_accessible("the list of lessons")?;
         page.wait_until("the way to the lesson by Tab", || {
             page.press(key::TAB)?;
@@ -101,9 +101,7 @@ fn a_lesson_can_be_completed_with_the_keyboard() {
         page.press("b")?;
         wait_for_beat(page, beats - 1)?;
         page.open("preset=three&seed=1")?;
-        page.find("#lessons-button")?.click()?;
-        let done = page.find(&format!("#lesson-{LESSON} .reached"))?.text()?;
-        assert_eq!(done, "Done", "how far one has come is remembered");
+        assert!(page.find_on_map(LESSON)?.label()?.ends_with("Done"), "how far one has come is remembered");
         Ok(())
     });
 }
@@ -220,8 +218,7 @@ fn a_user_run_returns_unchanged_after_a_lesson() {
             ])
         };
         let own = looks(page)?;
-        page.find("#lessons-button")?.click()?;
-        page.find(&format!("#lesson-{LESSON}"))?.click()?;
+        page.find_on_map(LESSON)?.click()?;
         wait_for_beat(page, 0)?;
         assert_eq!(address(page)?, format!("?lesson={LESSON}"));
         assert_eq!(page.title()?, "Electing a leader – Raft simulator – ReCraft Lab");
@@ -242,8 +239,7 @@ fn a_user_run_returns_unchanged_after_a_lesson() {
         first.click()?;
         page.wait_until("one's own run", || Ok(looks(page)? == own))?;
         // A lesson opens again after a reload.
-        page.find("#lessons-button")?.click()?;
-        page.find(&format!("#lesson-{LESSON}"))?.click()?;
+        page.find_on_map(LESSON)?.click()?;
         wait_for_beat(page, 0)?;
         next_beat(page, "n")?;
         page.script::<()>("location.reload();")?;

@@ -135,7 +135,7 @@ fn the_single_file_version_works_from_the_disk() {
         go(page, &format!("file://{}?lesson=02-leader-election", file.display()))?;
         page.find("#lesson")?;
         page.find("#lessons-button")?.click()?;
-        page.wait_until("all lessons", || Ok(page.all(".lessons button")?.len() >= 16))?;
+        page.wait_until("all lessons", || Ok(page.all(".stop")?.len() >= 16))?;
         go(page, &format!("file://{}?lesson=99-nothing", file.display()))?;
         page.wait_for_text("There is no lesson called “99-nothing”")
     });

@@ -55,8 +55,7 @@ fn a_rule_that_never_ends_hangs_nothing() {
 fn a_task_asks_for_a_rule_and_explains_a_wrong_one() {
     in_each_browser(|page| {
         page.open("preset=three&seed=1")?;
-        page.find("#lessons-button")?.click()?;
-        page.find("#lesson-write-the-vote-rule")?.click()?;
+        page.find_on_map("write-the-vote-rule")?.click()?;
         page.find("#task-rule")?.click()?;
         page.resize(Size { name: "laptop", width: 1280, height: 720 })?;
         let code = page.find("#rule-code")?;

@@ -45,8 +45,7 @@ fn code(page: &Page) -> Outcome<HandIn> {
 fn a_student_solves_a_task_watches_it_again_and_hands_it_in() {
     in_each_browser(|page| {
         page.open("preset=three&seed=1")?;
-        page.find("#lessons-button")?.click()?;
-        page.find(&format!("#lesson-{TASK}"))?.click()?;
+        page.find_on_map(TASK)?.click()?;
         wait_for(page, "data-left", "3")?;
         page.expect_accessible("a task")?;
 
@@ -91,8 +90,7 @@ fn a_student_solves_a_task_watches_it_again_and_hands_it_in() {
 
         // The browser remembers the name, the solution and the tick.
         page.open("preset=three&seed=1")?;
-        page.find("#lessons-button")?.click()?;
-        assert_eq!(page.find(&format!("#lesson-{TASK} .reached"))?.text()?, "Solved");
+        assert!(page.find_on_map(TASK)?.label()?.ends_with("Solved"));
         page.find(&format!("#lesson-{TASK}"))?.click()?;
         page.find("#task-hand-in")?.click()?;
         assert_eq!(code(page)?, right);
@@ -134,8 +132,7 @@ fn a_lesson_leads_to_its_task_and_scripts_hear_of_both() {
 fn an_author_writes_a_task_and_shares_it_without_its_solution() {
     in_each_browser(|page| {
         page.open("preset=three&seed=1")?;
-        page.find("#lessons-button")?.click()?;
-        page.find("#write-lesson")?.click()?;
+        page.open_tool("#write-lesson")?;
         page.find("#writing-begin")?.choose("Simple task")?;
         let says =
             |what: &str| page.wait_until(what, || Ok(page.find("#writing-verdict")?.text()?.contains(what)));

@@ -32,7 +32,7 @@ fn a_region_fails_in_hundreds_of_runs_and_the_worst_one_opens() {
         page.by_role("button", "Restart the region east")?;
         page.expect_accessible("regions, links and disks")?;
         page.press(key::ESCAPE)?;
-        page.find("#what-if-button")?.click()?;
+        page.open_tool("#menu-what-if")?;
         page.find("#what-if-seeds")?.choose("20 runs")?;
         page.wait_for_text("20 of 20 runs")?;
         page.find("#what-if-vary")?.choose("Election timeout")?;
@@ -93,7 +93,7 @@ fn a_ready_experiment_can_be_stopped_changed_and_brought_back() {
 fn a_reload_keeps_the_experiment_and_the_way_back_to_it() {
     in_each_browser(|page| {
         page.open("preset=five&seed=3")?;
-        page.find("#what-if-button")?.click()?;
+        page.open_tool("#menu-what-if")?;
         page.find("#what-if-seeds")?.choose("20 runs")?;
         page.wait_for_text("20 of 20 runs")?;
         page.find("#what-if-vary")?.choose("Number of nodes")?;
@@ -119,7 +119,7 @@ fn a_reload_keeps_the_experiment_and_the_way_back_to_it() {
         reload(page)?;
         page.wait_for_rest()?;
         assert!(page.all(".what-if")?.is_empty(), "a closed sheet stays closed");
-        page.find("#what-if-button")?.click()?;
+        page.open_tool("#menu-what-if")?;
         assert_eq!(verdict(page, 3)?, said);
         Ok(())
     });

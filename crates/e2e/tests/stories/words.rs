@@ -123,7 +123,7 @@ fn all_texts_of_the_views_come_from_message_files() {
             page.find(&format!("#{button}"))?.click()?;
             page.find("[role=dialog] h2")?;
             if sheet == "the lessons" {
-                page.wait_until("the lessons", || Ok(!page.all(".lessons button")?.is_empty()))?;
+                page.wait_until("the lessons", || Ok(!page.all(".stop")?.is_empty()))?;
             }
             expect_no_plain_word(page, sheet)?;
             page.press(key::ESCAPE)?;
@@ -143,8 +143,7 @@ fn wait_for(page: &Page, css: &str) -> Outcome {
 /// Opens the scenario editor in the artificial language.
 fn open_desk(page: &Page) -> Outcome {
     page.open("lang=en-XA&preset=three&seed=1")?;
-    page.find("#lessons-button")?.click()?;
-    page.find("#write-lesson")?.click()
+    page.open_tool("#write-lesson")
 }
 
 #[test]
@@ -357,18 +356,21 @@ fn header_and_controls_fit_into_every_width_in_english_and_spanish() {
 }
 
 #[test]
-fn all_tour_and_embedded_texts_come_from_message_files() {
+fn all_first_and_embedded_texts_come_from_message_files() {
     in_test_languages(&Look::default(), |page| {
         page.open("")?;
         page.script::<()>("localStorage.clear();")?;
         page.open_as_is("lang=en-XA")?;
         expect_no_plain_word(page, "the first screen")?;
-        page.find("#begin")?.click()?;
-        page.find("#hint")?;
+        page.find("#sandbox-button")?.click()?;
+        page.find("#offer-fault")?;
         page.find("#play")?.click()?;
-        expect_no_plain_word(page, "the tour")?;
+        expect_no_plain_word(page, "the Sandbox")?;
+        page.find("#sandbox-button")?.click()?;
+        expect_no_plain_word(page, "the menu of the Sandbox")?;
+        page.press(key::ESCAPE)?;
         page.find("#menu-button")?.click()?;
-        expect_no_plain_word(page, "the menu")?;
+        expect_no_plain_word(page, "the tools")?;
         page.press(key::ESCAPE)?;
         page.go_to(&format!("{}embed.html?lang=en-XA&preset=three&seed=3", page.url()))?;
         page.find("#open-in-lab")?;

@@ -1,24 +1,9 @@
-//! The first visit: one sentence, a cluster, and a tour that replaces the sentence. Also tests the legend,
-//! which explains the symbols.
+//! The Sandbox without its panels: one sentence, a cluster and a few buttons. Also tests the search and the legend.
 
 use recraft_e2e::{Outcome, Page, Size, in_each_browser, key};
 
-/// The texts of all visible buttons. Buttons without a text give an empty string.
-const BUTTONS: &str = "
-    return [...document.querySelectorAll('.app button, .app select, .app input')]
-        .filter((it) => !it.closest('.outline') && it.checkVisibility() && it.getBoundingClientRect().width > 1)
-        .map((it) => it.innerText.trim());";
-
 /// The position and size of the stage in the window.
 const STAGE: &str = "const { x, y, width, height } = document.getElementById('stage').getBoundingClientRect(); return [x, y, width, height];";
-
-fn hint(page: &Page, part: &str) -> Outcome {
-    page.wait_until(&format!("the tour to say “{part}”"), || {
-        let hints = page.all("#hint")?;
-        let Some(hint) = hints.first() else { return Ok(false) };
-        Ok(hint.text()?.contains(part))
-    })
-}
 
 /// Opens the page like a first visit.
 fn first_visit(page: &Page) -> Outcome {
@@ -27,68 +12,44 @@ fn first_visit(page: &Page) -> Outcome {
     page.open("")
 }
 
-#[test]
-fn the_first_screen_has_a_title_and_few_buttons() {
-    in_each_browser(|page| {
-        for size in Size::ALL {
-            page.resize(size)?;
-            first_visit(page)?;
-            assert_eq!(page.find("#now-what")?.text()?, "Raft: five computers keep the same data");
-            let buttons: Vec<String> = page.script(BUTTONS)?;
-            // Only the two tools on the stage are icons without a text.
-            let words = buttons.iter().filter(|word| !word.is_empty()).count();
-            assert!(buttons.len() <= 15 && buttons.len() - words <= 2, "on a {}: {buttons:?}", size.name);
-            page.expect_accessible(&format!("the first screen on a {}", size.name))?;
-        }
-        Ok(())
-    });
+/// Opens the page like a visitor who has pressed Sandbox the last time, and plays until the apple is saved.
+fn return_and_play(page: &Page) -> Outcome<[f64; 4]> {
+    first_visit(page)?;
+    page.find("#sandbox-button")?.click()?;
+    page.find("#transport")?;
+    page.open("")?;
+    let stage = page.script(STAGE)?;
+    page.find("#begin")?.click()?;
+    page.wait_for_text("apple = green")?;
+    Ok(stage)
 }
 
 #[test]
-fn the_tour_follows_the_user_and_never_moves_the_stage() {
+fn the_offers_and_a_branch_never_move_the_stage() {
     in_each_browser(|page| {
-        first_visit(page)?;
-        let before: [f64; 4] = page.script(STAGE)?;
-        let still = |what: &str| -> Outcome {
-            assert_eq!(page.script::<[f64; 4]>(STAGE)?, before, "the stage has moved: {what}");
-            Ok(())
-        };
-        page.find("#begin")?.click()?;
-        hint(page, "try a failure")?;
-        still("after the first election")?;
-        page.find("#offer-write")?.click()?;
-        still("after a write")?;
-        page.find("#offer-fault")?.click()?;
-        hint(page, "works without this node")?;
-        page.find("#offer-fault")?.click()?;
-        hint(page, "cut the network")?;
-        page.expect_accessible("the tour")?;
-        page.find("#offer-cut")?.click()?;
-        hint(page, "back in time")?;
+        let before = return_and_play(page)?;
+        for offer in ["#offer-write", "#offer-fault", "#offer-cut"] {
+            page.find(&format!("{offer}:not([aria-disabled])"))?.click()?;
+            assert_eq!(page.script::<[f64; 4]>(STAGE)?, before, "after {offer}");
+        }
         page.find("#play")?.click()?;
         page.press(key::HOME)?;
-        hint(page, "can become two")?;
         // Another command in the past starts a branch.
         page.press("1c")?;
         page.find("#branches")?;
         page.press(key::ESCAPE)?;
-        still("after a branch")?;
-        page.press(key::ESCAPE)?;
-        assert!(page.all("#hint")?.is_empty());
-        page.open("")?;
-        page.find("#begin")?.click()?;
-        page.find("#offer-fault")?;
-        assert!(page.all("#hint")?.is_empty(), "the tour is shown a second time");
+        assert_eq!(page.script::<[f64; 4]>(STAGE)?, before, "after a branch");
         Ok(())
     });
 }
 
 #[test]
-fn a_link_opens_its_run_without_the_tour() {
+fn a_link_opens_its_run_without_the_first_screen() {
     in_each_browser(|page| {
-        page.open_as_is("preset=seven&play=1&speed=1")?;
-        page.find("#offer-fault")?;
-        assert!(page.all("#hint")?.is_empty());
+        for query in ["preset=five", "seed=3", "panels=0", "play=0"] {
+            page.open_as_is(query)?;
+            page.find("#begin")?;
+        }
         Ok(())
     });
 }
@@ -100,10 +61,10 @@ fn one_key_shows_all_panels_and_the_page_remembers_them() {
         assert!(page.all("#speed")?.is_empty());
         page.press("v")?;
         page.find("#speed")?;
-        page.open("")?;
+        page.open_as_is("seed=1")?;
         page.find("#tab-explore")?;
         page.find("#panels")?.click()?;
-        page.wait_until("the first screen", || Ok(page.all("#tab-explore")?.is_empty()))
+        page.wait_until("the panels to go", || Ok(page.all("#tab-explore")?.is_empty()))
     });
 }
 
@@ -190,13 +151,9 @@ fn the_legend_explains_only_symbols_on_the_stage() {
 }
 
 #[test]
-fn on_the_first_screen_a_client_writes_and_a_split_does_not_move_the_stage() {
+fn in_the_first_run_a_client_writes_and_a_split_does_not_move_the_stage() {
     in_each_browser(|page| {
-        first_visit(page)?;
-        let before: [f64; 4] = page.script(STAGE)?;
-        page.find("#begin")?.click()?;
-        hint(page, "try a failure")?;
-        assert!(page.find("#offer-write")?.text()?.contains("apple = green"), "the apple is red already");
+        let before = return_and_play(page)?;
         page.find("#offer-split:not([aria-disabled])")?.click()?;
         page.find(".has-river")?;
         assert_eq!(page.script::<[f64; 4]>(STAGE)?, before);
@@ -238,7 +195,7 @@ fn a_finger_can_end_the_presenter_view() {
 fn a_story_that_the_keyboard_opens_continues_with_enter() {
     in_each_browser(|page| {
         first_visit(page)?;
-        page.find("#start-raft")?.focus()?;
+        page.find("#start-split")?.focus()?;
         page.press(key::ENTER)?;
         page.wait_until("the focus on Next", || {
             Ok(page.focused()?.attribute("id")?.as_deref() == Some("lesson-next"))

@@ -1,0 +1,167 @@
+//! The one way in: the first screen, the three doors, and the path through the course.
+
+use recraft_e2e::{Look, Outcome, Page, Size, in_each_browser, in_each_browser_as, key};
+
+/// The ids of all visible controls.
+const CONTROLS: &str = "
+    return [...document.querySelectorAll('.app :is(a, button, select, input)')]
+        .filter((it) => !it.closest('.outline') && it.checkVisibility())
+        .map((it) => it.id);";
+const SIX: [&str; 6] = ["lessons-button", "sandbox-button", "menu-button", "start", "start-split", "play"];
+
+/// The controls that reach beyond the window. The strip of tabs and the panes scroll by themselves.
+const TOO_WIDE: &str = "
+    return [...document.querySelectorAll('button, select, h2, h3, .clock')]
+        .filter((it) => it.checkVisibility() && !it.closest('.outline, .strip, .pane'))
+        .filter((it) => it.getBoundingClientRect().right > innerWidth + 0.5 || it.getBoundingClientRect().left < -0.5)
+        .map((it) => it.id || it.textContent);";
+
+/// Presses an answer if one is needed, or else the main button. Returns whether the chapter is done.
+const GO_ON: &str = "
+    if (document.getElementById('chapter-done')) return true;
+    const answers = [...document.querySelectorAll('#you [data-choice]')];
+    const answer = answers[Math.floor(performance.now() / 700) % answers.length];
+    (answer ?? document.getElementById('lesson-next'))?.click();
+    return false;";
+
+fn without_motion(size: Size) -> Look {
+    Look { size, reduced_motion: true, ..Look::default() }
+}
+
+fn first_visit(page: &Page) -> Outcome {
+    page.open("")?;
+    page.script::<()>("localStorage.clear();")?;
+    page.open("")
+}
+
+#[test]
+fn the_first_screen_has_six_controls_also_after_the_panels() {
+    in_each_browser(|page| {
+        first_visit(page)?;
+        page.press("v")?;
+        page.find(".dock")?;
+        for size in Size::ALL {
+            page.resize(size)?;
+            page.open("")?;
+            assert_eq!(page.script::<Vec<String>>(CONTROLS)?, SIX, "on a {}", size.name);
+            page.expect_accessible(&format!("the first screen on a {}", size.name))?;
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn the_cluster_runs_by_itself_and_rests_at_its_end_and_behind_a_dialog() {
+    in_each_browser(|page| {
+        first_visit(page)?;
+        page.find("#outline[data-playing=true]")?;
+        page.find("#lessons-button")?.click()?;
+        page.find("#outline[data-playing=false]")?;
+        page.press(key::ESCAPE)?;
+        page.wait_for_text("All five have the apple.")?;
+        page.find("#outline[data-playing=false]")?;
+        page.wait_for_rest()
+    });
+}
+
+#[test]
+fn a_finger_or_the_keyboard_crashes_a_node_and_restarts_it() {
+    in_each_browser_as(&without_motion(Size::PHONE), |page| {
+        first_visit(page)?;
+        assert!(page.find("#first-says")?.text()?.contains("All five have the apple."));
+        page.wait_for_rest()?;
+        let [x, y, width, height] = page.find("#maybe-you")?.place()?;
+        page.tap_at(x + width / 2.0, y + height / 2.0)?;
+        page.find("#outline-n3[data-role=down]")?.focus()?;
+        page.press(key::ENTER)?;
+        page.find("#first-screen #outline-n3[data-role=follower]").map(drop)
+    });
+}
+
+#[test]
+fn the_next_visit_begins_in_the_sandbox_until_the_visitor_presses_learn() {
+    in_each_browser(|page| {
+        first_visit(page)?;
+        page.find("#sandbox-button")?.click()?;
+        page.find("#offer-fault")?;
+        page.script::<()>("history.back();")?;
+        page.find("#first-screen")?;
+        page.open("")?;
+        page.find("#begin")?;
+        page.find("#lessons-button")?.click()?;
+        page.find(".chapters")?;
+        page.open("")?;
+        page.find("#first-screen").map(drop)
+    });
+}
+
+#[test]
+fn the_main_button_leads_through_the_first_chapter_on_a_phone() {
+    in_each_browser_as(&without_motion(Size::PHONE), |page| {
+        first_visit(page)?;
+        page.find("#start")?.click()?;
+        page.find("#lesson")?;
+        let heading = || page.script::<String>("return document.getElementById('heading').textContent;");
+        while page.all("#chapter-done")?.is_empty() {
+            let before = heading()?;
+            assert!(!before.contains("Replication"), "the first chapter had no end");
+            page.wait_until(&format!("the step after {before}"), || {
+                Ok(page.script::<bool>(GO_ON)? || heading()? != before)
+            })?;
+        }
+        page.find("#practise-chapter")?.click()?;
+        page.wait_until("a question", || page.script("return /practice=0[125]-/.test(location.search);"))?;
+        page.find("#lessons-button")?.click()?;
+        assert_eq!(page.find("#map-done")?.text()?, "5 of 48 done");
+        assert_eq!(page.find("#continue")?.text()?, "Continue: Replication");
+        page.find("#chapter-2[aria-expanded=true]")?;
+        page.expect_accessible("the map on a phone")?;
+        page.open("")?;
+        page.by_role("button", "Continue")?.click()?;
+        page.wait_until("lesson 4", || page.script("return location.search === '?lesson=04-replication';"))
+    });
+}
+
+#[test]
+fn a_story_leaves_its_moment_to_the_sandbox_and_continues_in_another_language() {
+    in_each_browser(|page| {
+        first_visit(page)?;
+        page.open_as_is("scenario=raft-in-five-minutes&step=5")?;
+        let now = || page.find("#outline")?.attribute("data-now-us");
+        let before = now()?;
+        page.select("n1")?;
+        page.find("#to-sandbox")?.click()?;
+        page.find("#offer-fault")?;
+        assert_eq!(now()?, before);
+        page.open_as_is("lang=es")?;
+        page.find("#lessons-button")?.click()?;
+        page.find("#continue")?.click()?;
+        page.find("#lesson[data-place='4']").map(drop)
+    });
+}
+
+#[test]
+fn nothing_is_wider_than_a_window_of_320_pixels() {
+    in_each_browser_as(&without_motion(Size { name: "small phone", width: 320, height: 568 }), |page| {
+        first_visit(page)?;
+        let expect_room = |what: &str| -> Outcome {
+            assert_eq!(page.script::<Vec<String>>(TOO_WIDE)?, [""; 0], "{what}");
+            Ok(())
+        };
+        page.open_as_is("lang=es")?;
+        for (press, appears) in [
+            ("#lessons-button", ".chapters"),
+            ("#continue", "#lesson"),
+            ("#menu-button", "#menu-help"),
+            ("#sheet-close", ".app:not([inert])"),
+            ("#lesson-close", "#sandbox-button[aria-current]"),
+            ("#sandbox-button", "#menu-undo"),
+            ("#menu-panels", ".dock"),
+        ] {
+            expect_room(&format!("before {press}"))?;
+            page.find(press)?.click()?;
+            page.find(appears)?;
+        }
+        expect_room("all panels")
+    });
+}

@@ -1,0 +1,25 @@
+//! The picture of the first screen. The page draws it, and the build draws the picture that stands there while the page loads.
+
+use recraft_history::lesson::{Cue, Kind, Kinds};
+
+use crate::view::{Covered, Labels, View};
+
+/// Only the marks that need no explanation.
+#[must_use]
+pub fn cue() -> Cue {
+    let shown = Kinds::NONE.with(Kind::Messages).with(Kind::Followers);
+    Cue { shown, used: shown, is_sparing: true, ..Cue::default() }
+}
+
+/// The same view without labels, and without the details of a node under the pointer.
+#[must_use]
+pub fn view(view: &View) -> View {
+    View {
+        hover: None,
+        labels: Labels::Few,
+        covered: Covered::default(),
+        captions: false,
+        board: None,
+        ..*view
+    }
+}

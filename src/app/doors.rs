@@ -1,0 +1,116 @@
+//! The three doors: Learn opens the map of the course, Sandbox shows a run without captions, and Tools lists all the rest.
+
+use recraft_words::t;
+use yew::prelude::*;
+
+use crate::activity::Opening;
+use crate::browser;
+use crate::msg::{Dialog, Msg, RulesMsg, StageMsg, StartLogsMsg};
+use crate::session::{Action, LessonStep, Preset, TaskStep};
+use crate::ui::element::{Element, button, el, span};
+use crate::ui::icon::Icon;
+use crate::ui::press::press;
+
+use super::App;
+
+/// The storage key that is set if the visitor has pressed Sandbox later than Learn. `assets/boot.js` reads it, too.
+const SANDBOX_KEY: &str = "recraft-sandbox";
+
+/// Whether a visit begins in the Sandbox, and not on the first screen.
+pub fn returns_to_sandbox() -> bool {
+    browser::recall(SANDBOX_KEY).is_some()
+}
+
+pub fn return_to_sandbox(returns: bool) {
+    browser::remember(SANDBOX_KEY, returns.then_some("on"));
+}
+
+/// Where the visitor is.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Room {
+    Map,
+    Sandbox,
+    Other,
+}
+
+pub fn doors(room: Room, on: &Callback<Msg>) -> Element {
+    let door = |id: &'static str, name: &'static str, title: &'static str, msg| {
+        // The map lies over the page, which has the same doors.
+        let id = if room == Room::Map { format!("map-{id}") } else { id.to_owned() };
+        button("button quiet door").id(id).title(title).on_click(press(on, msg)).child(span("").child(name))
+    };
+    let open = |dialog| Msg::Open(Some(dialog));
+    let learn = door(
+        "lessons-button",
+        t!("Learn"),
+        t!("Stories, levels, lessons, tasks and practice"),
+        open(Dialog::Course),
+    )
+    .attr("aria-current", (room == Room::Map).then_some("page"));
+    let sandbox = if room == Room::Sandbox {
+        door(
+            "sandbox-button",
+            t!("Sandbox"),
+            t!("Scenarios, settings, undo and your earlier runs"),
+            open(Dialog::Sandbox),
+        )
+        .attr("aria-current", "page")
+        .attr("aria-haspopup", "dialog")
+        .child(Icon::ChevronDown.draw())
+    } else {
+        door("sandbox-button", t!("Sandbox"), t!("The simulator with all its controls"), Msg::Sandbox)
+    };
+    let tools = door(
+        "menu-button",
+        t!("Tools"),
+        t!("For engineers, teachers and authors. Search and help"),
+        open(Dialog::Tools),
+    );
+    el("nav").class("doors").child(learn).child(sandbox).child(tools)
+}
+
+/// Whether a message needs a part of the page that the first screen does not have.
+pub fn needs_sandbox(msg: &Msg) -> bool {
+    match msg {
+        Msg::Act(action) => !matches!(action, Action::OpenOwnRun),
+        Msg::Open(Some(dialog)) | Msg::OpenAt(dialog, _) => dialog.is_about_run(),
+        Msg::Show(_)
+        | Msg::Panels(_)
+        | Msg::Present(_)
+        | Msg::Legend
+        | Msg::OtherLayout
+        | Msg::Rules(RulesMsg::Open(_))
+        | Msg::StartLogs(StartLogsMsg::Open)
+        | Msg::Stage(StageMsg::Terms) => true,
+        _ => false,
+    }
+}
+
+impl App {
+    /// The visitor has pressed Sandbox. A story or a task leaves its run there, at the same moment.
+    pub fn enter_sandbox(&mut self) {
+        return_to_sandbox(true);
+        self.lessons.stop_waiting();
+        self.page.places.open(None);
+        if self.page.is_sandbox() {
+            return;
+        }
+        if self.page.session.has_task() {
+            self.page.act(Action::Task(TaskStep::Close));
+        } else if self.page.session.has_lesson() {
+            self.page.act(Action::Lesson(LessonStep::Close));
+        } else if self.page.activities.own_run().is_some() {
+            self.go_to_own_run();
+        } else if self.page.is_first_screen() {
+            self.leave_first_screen();
+        } else {
+            self.page.start(Preset::default(), None);
+        }
+    }
+
+    /// Goes on with the run of the first screen in the Sandbox.
+    pub fn leave_first_screen(&mut self) {
+        self.page.open(Opening::Sandbox);
+        self.refresh();
+    }
+}

@@ -1,0 +1,60 @@
+//! The texts and buttons around the cluster. `index.html` has the same elements, so that nothing moves when the program starts.
+
+use recraft_words::t;
+use yew::prelude::*;
+
+use crate::features::introductions::SPLIT;
+use crate::msg::{FirstScreenMsg, LessonsMsg, Msg};
+use crate::page::Page;
+use crate::ui::element::{Element, button, div, el, p, span};
+use crate::ui::icon::Icon;
+use crate::ui::names::Names;
+use crate::ui::press::{icon_button, press};
+
+use super::model::Phase;
+
+/// `has_begun` says whether the visitor has opened a stop of the course before.
+pub fn first_screen(stage: Html, has_begun: bool, page: &Page) -> Element {
+    let heading = el("h2")
+        .child(span("").child(t!("Raft: five computers,")))
+        .child(" ")
+        .child(span("").child(t!("one apple.")));
+    let lead = t!("They keep the same data, even when two of them crash. Could you be one of them?");
+    el("main")
+        .class("first-screen")
+        .id("first-screen")
+        .child(div("first-words").child(heading).child(el("p").child(lead)))
+        .child(ways_in(has_begun, &page.on))
+        .child(div("first-stage").child(stage))
+        .child(status(page))
+}
+
+fn ways_in(has_begun: bool, on: &Callback<Msg>) -> Element {
+    let begin = button("first-button")
+        .id("start")
+        .on_click(press(on, Msg::Lessons(LessonsMsg::Continue)))
+        .child(if has_begun { t!("Continue") } else { t!("Be n3, and vote") });
+    let split = button("link")
+        .id("start-split")
+        .on_click(press(on, Msg::OpenScenario(SPLIT.into())))
+        .child(t!("Watch a cluster split"));
+    div("first-ways").child(begin).child(el("p").child(t!("Know Raft?")).child(" ").child(split))
+}
+
+fn status(page: &Page) -> Element {
+    let phase = Phase::of(page.session.world());
+    let names = Names { session: &page.session, theme: page.device.palette(), on: &page.on };
+    let hint = match phase {
+        Phase::NoMajority { .. } => t!("Press a grey computer to restart it."),
+        _ => t!("Press a computer to crash it."),
+    };
+    let clock = if page.playback().is_playing() {
+        icon_button(Icon::Pause, t!("Pause"), t!("Pause"))
+    } else {
+        icon_button(Icon::Play, t!("Play"), t!("Play"))
+    };
+    div("first-status")
+        .child(div("").id("first-says").role("status").child(names.paragraph_with(&phase.sentence(), &[])))
+        .child(p("dim").child(hint))
+        .child(clock.id("play").on_click(press(&page.on, Msg::FirstScreen(FirstScreenMsg::TogglePlay))))
+}

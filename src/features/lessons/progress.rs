@@ -1,0 +1,152 @@
+//! How far the reader has come in the course, and what comes next.
+
+use recraft_protocol::table::Table;
+
+use crate::msg::Chapter;
+
+use super::course::{path, stops};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reached {
+    Beat(usize),
+    /// The reader has seen the end at least once.
+    End,
+}
+
+/// The reader's progress in each lesson that was started. It is stored only in the browser.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Progress {
+    reached: Table<String, Reached>,
+    /// The stop that the reader has opened last.
+    pub latest: Option<&'static str>,
+}
+
+impl Progress {
+    /// Reads what [`write`](Self::write) has stored: `NAME=BEAT` or `NAME=end`, separated by semicolons.
+    /// Anything else is ignored.
+    pub fn read(kept: &str) -> Self {
+        let pairs = kept.split(';').filter_map(|pair| pair.split_once('='));
+        let reached = |text: &str| match text {
+            "end" => Some(Reached::End),
+            beat => beat.parse().ok().map(Reached::Beat),
+        };
+        let reached = pairs.filter_map(|(name, text)| Some((name.to_owned(), reached(text)?))).collect();
+        Self { reached, latest: None }
+    }
+
+    /// Takes the progress in a stored text. A finished lesson stays finished.
+    pub fn add(&mut self, kept: &str) {
+        for (name, reached) in Self::read(kept).reached.iter() {
+            if self.of(name) != Some(Reached::End) {
+                self.reached.insert(name.clone(), *reached);
+            }
+        }
+    }
+
+    pub fn write(&self) -> String {
+        let pairs = self.reached.iter().map(|(name, reached)| match reached {
+            Reached::Beat(beat) => format!("{name}={beat}"),
+            Reached::End => format!("{name}=end"),
+        });
+        pairs.collect::<Vec<_>>().join(";")
+    }
+
+    /// The progress in this lesson, if the reader has started it.
+    pub fn of(&self, name: &str) -> Option<Reached> {
+        self.reached.get(name).copied()
+    }
+
+    /// Notes that the lesson has reached this beat. `end` is the last beat. Returns whether the progress has
+    /// changed. A finished lesson stays finished.
+    pub fn note(&mut self, name: &str, beat: usize, end: usize) -> bool {
+        let now = if beat >= end { Reached::End } else { Reached::Beat(beat) };
+        let before = self.of(name);
+        if before == Some(Reached::End) || before == Some(now) {
+            return false;
+        }
+        self.reached.insert(name.to_owned(), now);
+        true
+    }
+
+    /// Takes what is stored under the title of a story, as earlier versions of the lab did it.
+    pub fn adopt(&mut self, title: &str, name: &str) {
+        if let (Some(reached), None) = (self.of(title), self.of(name)) {
+            self.reached.insert(name.to_owned(), reached);
+        }
+    }
+
+    pub fn is_done(&self, name: &str) -> bool {
+        self.of(name) == Some(Reached::End)
+    }
+
+    pub fn has_begun(&self) -> bool {
+        path().any(|stop| self.of(stop).is_some())
+    }
+
+    /// Whether all stops of the chapter are done. Tasks are optional.
+    pub fn has_finished(&self, chapter: Chapter) -> bool {
+        stops(chapter).iter().all(|stop| self.is_done(stop))
+    }
+
+    /// The stop that the reader has opened last, or else the next unfinished one. What they have skipped comes at the end.
+    pub fn next_stop(&self) -> Option<&'static str> {
+        let latest = self.latest.or_else(|| path().filter(|stop| self.of(stop).is_some()).last());
+        let onward = path().skip_while(|&stop| Some(stop) != latest);
+        onward.chain(path()).find(|stop| !self.is_done(stop))
+    }
+
+    /// The beat at which to continue. New and finished lessons start at the beginning.
+    pub fn place(&self, name: &str) -> usize {
+        match self.of(name) {
+            Some(Reached::Beat(beat)) => beat,
+            Some(Reached::End) | None => 0,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::features::introductions::{FIRST_LEVEL, RAFT, SPLIT};
+
+    #[test]
+    fn the_next_stop_is_the_started_one_or_the_next_unfinished_one() {
+        let next = |stored: &str, latest| Progress { latest, ..Progress::read(stored) }.next_stop();
+        assert_eq!(next("", None), Some(FIRST_LEVEL));
+        assert_eq!(next("level-1-one-vote=end;stop-a-cluster=0", None), Some(RAFT));
+        assert_eq!(next("05-repairing-logs=3", None), Some("05-repairing-logs"));
+        assert_eq!(next("05-repairing-logs=3;watch-a-split=2", Some(SPLIT)), Some(SPLIT));
+        assert_eq!(next("watch-a-split=end;14-epochs=end", Some(SPLIT)), Some("15-splitting-a-cluster"));
+        let last = path().last();
+        assert_eq!(next(&format!("{}=end", last.unwrap()), last), Some(FIRST_LEVEL));
+        let all: Vec<String> = path().map(|stop| format!("{stop}=end")).collect();
+        assert_eq!(next(&all.join(";"), last), None);
+    }
+
+    #[test]
+    fn a_story_that_was_stored_under_its_title_counts() {
+        let mut progress = Progress::read("All of Raft in five minutes=end");
+        assert!(!progress.has_begun());
+        progress.adopt("All of Raft in five minutes", RAFT);
+        assert!(progress.has_begun() && progress.is_done(RAFT));
+    }
+
+    #[test]
+    fn saved_progress_is_read_and_invalid_parts_are_ignored() {
+        let mut progress = Progress::default();
+        assert!(progress.note("01-a", 3, 9) && progress.note("02-b", 9, 9));
+        assert_eq!(Progress::read(&progress.write()), progress);
+        let odd = Progress::read(";=;x;01-a=3;y=-1;z=1e9;02-b=end;=");
+        assert_eq!(odd, progress);
+    }
+
+    #[test]
+    fn a_finished_lesson_stays_finished_and_opens_at_its_start() {
+        let mut progress = Progress::default();
+        assert_eq!(progress.place("a"), 0);
+        assert!(progress.note("a", 4, 9) && !progress.note("a", 4, 9));
+        assert_eq!(progress.place("a"), 4);
+        assert!(progress.note("a", 9, 9) && !progress.note("a", 2, 9));
+        assert_eq!((progress.of("a"), progress.place("a")), (Some(Reached::End), 0));
+    }
+}
