@@ -551,3 +551,19 @@ fn an_attempt_of_an_earlier_edition_goes_on_and_its_solution_can_be_watched() {
     teacher.session.reach(solution.end.at_us);
     assert!(teacher.session.task().unwrap().is_solved);
 }
+
+#[test]
+fn the_first_screen_outlasts_a_reload_and_becomes_a_run_only_in_the_sandbox() {
+    let mut lab = Lab::new(Setting::Page);
+    lab.open(Opening::FirstScreen);
+    lab.pass(400_000);
+    lab.act(crash(2));
+    let hash = lab.seen().hash;
+    lab.reload();
+    assert!(matches!(lab.activity(), Activity::FirstScreen));
+    lab.open(Opening::Sandbox);
+    assert_eq!((lab.seen().hash, lab.activities.runs().count()), (hash, 0));
+    lab.open(lab.of_course(LESSON));
+    lab.go_to_own_run();
+    assert_eq!(lab.seen().hash, hash);
+}
