@@ -112,7 +112,7 @@ const recall = (key) => {
   }
 };
 // The program decides what the page begins with (src/app/start.rs). This only chooses what stands there until then.
-const asksForNothing = !embedded && location.hash === "" && [...options.keys()].every((name) => /^(lang|theme|utm_.*)$/.test(name));
+const asksForNothing = !embedded && location.hash === "" && [...options.keys()].every((name) => /^(lang|theme|utm_.*|.*clid)$/.test(name));
 const isFirstScreen = asksForNothing && recall("recraft-sandbox") === null;
 document.querySelector(isFirstScreen ? ".placeholder[hidden]" : ".placeholder.first")?.remove();
 document.querySelector(".placeholder")?.removeAttribute("hidden");
@@ -145,7 +145,7 @@ let isPressed = false;
 const earlyButton = () => {
   const button = document.createElement("button");
   button.className = "first-button";
-  button.textContent = recall("recraft-lessons-latest") === null ? t("Be n3, and vote") : t("Continue");
+  button.textContent = /=[^0]/.test(recall("recraft-lessons") ?? "") ? t("Continue") : t("Be n3, and vote");
   button.addEventListener("click", () => {
     isPressed = true;
     button.textContent = t("Starting…");

@@ -22,13 +22,13 @@ use super::{Activity, Asker, Question, Written};
 /// A moment can be this much later than the end of its scenario, in microseconds.
 const AHEAD_US: u64 = 60_000_000;
 
-/// With this seed, the first election has a winner, and it is not n3.
-pub const FIRST_SEED: u64 = 7;
+/// With this seed, the first election has a winner at once, and so has the next one if the visitor crashes it.
+pub const FIRST_SEED: u64 = 3;
 
 /// A request to open an activity, with everything that this needs.
 pub enum Opening {
     FirstScreen,
-    /// The run of the first screen at its moment, as the user's own.
+    /// The run of the first screen, a lesson or a task at its moment, without any text.
     Sandbox,
     Preset {
         preset: Preset,
@@ -120,8 +120,12 @@ impl Opening {
                 session.act(Action::SetAutoSpeed);
                 (Activity::FirstScreen, None)
             }
+            Self::Sandbox if before.has_lesson() || before.has_task() => {
+                session = before.alone();
+                (Activity::Example, before.origin.title.clone())
+            }
             Self::Sandbox => {
-                session.load(before.history().run(), before.world().now_us());
+                session = before.alone();
                 if before.playback().is_playing() {
                     session.act(Action::TogglePlay);
                 }

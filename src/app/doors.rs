@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::activity::Opening;
 use crate::browser;
 use crate::msg::{Dialog, Msg, RulesMsg, StageMsg, StartLogsMsg};
-use crate::session::{Action, LessonStep, Preset, TaskStep};
+use crate::session::{Action, Preset};
 use crate::ui::element::{Element, button, el, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::press;
@@ -95,10 +95,8 @@ impl App {
         if self.page.is_sandbox() {
             return;
         }
-        if self.page.session.has_task() {
-            self.page.act(Action::Task(TaskStep::Close));
-        } else if self.page.session.has_lesson() {
-            self.page.act(Action::Lesson(LessonStep::Close));
+        if self.page.session.has_task() || self.page.session.has_lesson() {
+            self.page.take_run_to_sandbox();
         } else if self.page.activities.own_run().is_some() {
             self.go_to_own_run();
         } else if self.page.is_first_screen() {

@@ -74,6 +74,7 @@ impl App {
                 if self.page.embedded.is_none() {
                     doors::return_to_sandbox(false);
                 }
+                self.page.enter_map();
                 self.lessons.open_map(&self.page);
             }
             Dialog::Search => self.lessons.fetch(&self.page),

@@ -118,6 +118,7 @@ impl App {
                 ..(*self.panels.outline).clone()
             }),
             on: Callback::from(move |msg| _ = crashes.emit(msg)),
+            advice: Some(t!("Use the arrow keys to choose a node. Enter crashes it, or restarts it.")),
             ..self.outline_props()
         });
         let above =
@@ -283,6 +284,7 @@ impl App {
             selection: self.page.watched().selection,
             now_us: self.panels.timeline.now_us,
             playing: self.panels.playback.is_playing(),
+            advice: None,
             on: self.page.on.clone(),
         }
     }

@@ -104,8 +104,12 @@ impl App {
         };
         let open = |dialog| Msg::Open(Some(dialog));
         let mut entries = vec![
-            entry(t!("Learn"), t!("Stories, levels, lessons, tasks and practice"), open(Dialog::Course)),
-            entry(t!("Practice"), t!("Practise everything"), Msg::Lessons(LessonsMsg::PractiseChapter(None))),
+            entry(
+                t!("Lessons: the map of the course"),
+                t!("Learn with stories, levels, tasks and the essay"),
+                open(Dialog::Course),
+            ),
+            entry(t!("Practice"), t!("Practise everything"), Msg::Lessons(LessonsMsg::PractiseEverything)),
             entry(t!("Sandbox"), t!("The simulator with all its controls"), Msg::Sandbox),
             entry(
                 t!("Tools"),

@@ -30,8 +30,9 @@ pub enum LessonsMsg {
     Continue,
     /// Open this chapter on the map.
     ShowChapter(super::Chapter),
-    /// Ask the practice questions of one chapter from now on, or those of all.
-    PractiseChapter(Option<super::Chapter>),
+    /// Ask the practice questions of one chapter from now on.
+    PractiseChapter(super::Chapter),
+    PractiseEverything,
     /// Bring back the visit with this number, which needs the lessons.
     GoBack(u32),
     /// Ask a practice question: the next one, the next one of a kind, or the one that a link names.

@@ -12,6 +12,8 @@ use super::Page;
 
 /// How the storage keys begin. Each address that the user opens in a tab has its own.
 const KEYS: &str = "recraft-visits-";
+/// How the entry of the map ends. Before this, it names the visit behind the map.
+const MAP: &str = " map";
 /// The options of an address that stay when another activity opens.
 const LASTING: [&str; 3] = ["lang=", "theme=", "ask="];
 
@@ -25,7 +27,7 @@ pub struct BrowserTab {
 impl BrowserTab {
     /// The visit that an entry of the history names, if it is one of this page.
     fn visit_of(&self, entry: &str) -> Option<u32> {
-        entry.strip_prefix(&self.key)?.strip_prefix(' ')?.parse().ok()
+        entry.strip_prefix(&self.key)?.strip_prefix(' ')?.trim_end_matches(MAP).parse().ok()
     }
 }
 
@@ -119,6 +121,7 @@ impl Page {
         self.activities.stop_returning();
         if number == Some(self.activities.now().number) {
             self.notice = None;
+            self.places.open(None);
             self.enter_address(true);
         } else if number.is_some_and(|number| self.activities.kept(number).is_some()) {
             return number;
@@ -131,6 +134,17 @@ impl Page {
             self.enter_address(true);
         }
         None
+    }
+
+    /// The map looks like a page, so the Back button must close it. Whatever opens next takes its entry.
+    pub fn enter_map(&self) {
+        if let Some(entry) = browser::entry()
+            && self.knows_address()
+            && !entry.ends_with(MAP)
+            && !browser::is_framed()
+        {
+            browser::push_entry(&format!("{entry}{MAP}"), &browser::place());
+        }
     }
 
     /// The activity has changed, but the user has not gone anywhere.
@@ -153,7 +167,10 @@ impl Page {
         };
         let entry = format!("{} {}", tab.key, visit.number);
         // In a frame, the Back button belongs to the page around it, such as a learning platform.
-        if replaces || before.is_none_or(|before| before == entry) || browser::is_framed() {
+        if replaces
+            || before.is_none_or(|before| before == entry || before.ends_with(MAP))
+            || browser::is_framed()
+        {
             browser::replace_entry(Some(&entry), &address);
         } else {
             browser::push_entry(&entry, &address);

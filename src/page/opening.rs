@@ -1,6 +1,7 @@
 //! What the page does when another activity comes onto the stage: the keyboard focus, the dialog, and what it says. The
 //! activity itself is in [`crate::activity`].
 
+use recraft_history::lesson::Layout;
 use recraft_script::library::Entry;
 use recraft_words::t;
 use recraft_worker::PlayedScenario;
@@ -50,6 +51,17 @@ impl Page {
         }
         if let Some(problem) = problem.or(self.address_problem.take()) {
             self.complain(problem);
+        }
+    }
+
+    /// Goes on with the run of a lesson or task in the Sandbox. The browser's Back button leads to the lesson again.
+    pub fn take_run_to_sandbox(&mut self) {
+        let layout = self.layout();
+        let has_own_run = self.activities.own_run().is_some();
+        self.open(Opening::Sandbox);
+        self.choose_layout(layout != Layout::Ring);
+        if has_own_run {
+            self.offer_own_run();
         }
     }
 
@@ -157,6 +169,9 @@ impl Page {
         let is_free = matches!(self.activity(), Activity::Free | Activity::Example);
         if self.embedded.is_none() && !self.awaits_run && !is_free {
             self.places.logs = None;
+        }
+        if self.is_first_screen() {
+            self.places.presenting = false;
         }
         (self.has_opened, self.awaits_run) = (true, false);
         (self.notice, self.refused) = (None, None);

@@ -104,6 +104,13 @@ impl Session {
         }
     }
 
+    /// The same run at the same moment, paused, without its lesson or task.
+    pub fn alone(&self) -> Self {
+        let mut alone = self.blank();
+        alone.restore(self.save().alone(), self.history.clone());
+        alone
+    }
+
     /// Tells the run of this lesson, or the start of this task, from that of another version.
     fn script_hash(&self) -> u64 {
         let start = self.task.as_ref().map(|task| task.judge.start());

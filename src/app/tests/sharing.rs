@@ -322,6 +322,8 @@ fn test_of(activity: &Activity) -> Option<fn()> {
         Activity::Work { .. } => Some(a_task_is_shared_at_its_start_and_an_attempt_as_a_run),
         // The page offers none of these ways for a log. It has its own link.
         Activity::Log(_) => None,
+        // It becomes a run of the Sandbox before it is shared.
+        Activity::FirstScreen => None,
     }
 }
 

@@ -162,6 +162,15 @@ mod tests {
     }
 
     #[test]
+    fn a_crash_of_the_leader_needs_only_one_election() {
+        let (mut player, mut session) = begun();
+        player.finish(&mut session);
+        player.crash_or_restart(leader(session.world()).unwrap().id(), &mut session);
+        player.finish(&mut session);
+        assert_eq!(leader(session.world()).unwrap().at().term, 2);
+    }
+
+    #[test]
     fn the_apple_arrives_whenever_the_visitor_crashes_a_node() {
         for real_ms in (0..9_000).step_by(300) {
             for node in (1..=5).map(NodeId) {

@@ -13,7 +13,7 @@ use crate::ui::press::{icon_button, press};
 
 use super::model::Phase;
 
-/// `has_begun` says whether the visitor has opened a stop of the course before.
+/// `has_begun` says whether the visitor has read a stop of the course before.
 pub fn first_screen(stage: Html, has_begun: bool, page: &Page) -> Element {
     let heading = el("h2")
         .child(span("").child(t!("Raft: five computers,")))
@@ -36,7 +36,7 @@ fn ways_in(has_begun: bool, on: &Callback<Msg>) -> Element {
         .child(if has_begun { t!("Continue") } else { t!("Be n3, and vote") });
     let split = button("link")
         .id("start-split")
-        .on_click(press(on, Msg::OpenScenario(SPLIT.into())))
+        .on_click(press(on, Msg::Lessons(LessonsMsg::Begin(SPLIT.into()))))
         .child(t!("Watch a cluster split"));
     div("first-ways").child(begin).child(el("p").child(t!("Know Raft?")).child(" ").child(split))
 }
@@ -45,7 +45,7 @@ fn status(page: &Page) -> Element {
     let phase = Phase::of(page.session.world());
     let names = Names { session: &page.session, theme: page.device.palette(), on: &page.on };
     let hint = match phase {
-        Phase::NoMajority { .. } => t!("Press a grey computer to restart it."),
+        Phase::NoMajority { .. } => t!("Press “down” to restart that computer."),
         _ => t!("Press a computer to crash it."),
     };
     let clock = if page.playback().is_playing() {

@@ -9,6 +9,14 @@ use crate::msg::Chapter;
 /// The stops that are scenarios of the library.
 pub const STORIES: [&str; 3] = [RAFT, SPLIT, MERGE];
 
+/// The titles under which earlier versions of the lab have stored the progress in a story.
+pub const STORED_TITLES: [(&str, &str); 4] = [
+    ("All of Raft in five minutes", RAFT),
+    ("Todo Raft en cinco minutos", RAFT),
+    ("Watch a cluster split", SPLIT),
+    ("Ver cómo se divide un clúster", SPLIT),
+];
+
 /// The lessons and tasks of the course, then the scenarios with captions.
 #[cfg(test)]
 pub fn english() -> Vec<std::rc::Rc<recraft_history::lesson::Lesson>> {
@@ -75,7 +83,7 @@ pub const fn stops(chapter: Chapter) -> &'static [&'static str] {
     }
 }
 
-/// The tasks that hang below a stop. Its end offers the first one.
+/// The tasks that hang below a stop.
 pub fn tasks(stop: &str) -> &'static [&'static str] {
     match stop {
         "01-what-consensus-is-for" => &["stop-a-cluster"],
@@ -93,6 +101,17 @@ pub fn tasks(stop: &str) -> &'static [&'static str] {
         "18-when-the-coordinator-dies" => &["leave-a-cluster-waiting"],
         "19-who-catches-up-and-how" => &["catch-up-by-pull"],
         _ => &[],
+    }
+}
+
+/// The task that the end of a lesson offers. Some lessons share the task of a later one.
+pub fn offered_task(lesson: &str) -> Option<&'static str> {
+    match lesson {
+        "11-changing-members-the-wrong-way" | "12-one-at-a-time-and-joint" => Some("replace-all-members"),
+        "14-epochs" => Some("split-without-a-pause"),
+        "16-when-a-split-fails" => Some("catch-up-by-pull"),
+        "17-merging-clusters" => Some("leave-a-cluster-waiting"),
+        _ => tasks(lesson).first().copied(),
     }
 }
 

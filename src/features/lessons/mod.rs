@@ -32,7 +32,7 @@ use crate::features::practice::Practice;
 
 /// The storage key of the reader's progress.
 const PROGRESS_KEY: &str = "recraft-lessons";
-/// The storage key of the stop that the reader has opened last.
+/// The storage key of the stop that the reader has read last.
 const LATEST_KEY: &str = "recraft-lessons-latest";
 
 /// The lessons, and whether they are loaded.
@@ -84,8 +84,8 @@ impl Lessons {
     fn read_progress(&mut self) {
         let Some(stored) = browser::recall(PROGRESS_KEY) else { return };
         self.progress.add(&stored);
-        for story in STORIES.into_iter().filter_map(scenario) {
-            self.progress.adopt(story.title(), story.name());
+        for (title, story) in course::STORED_TITLES {
+            self.progress.adopt(title, story);
         }
         let latest = browser::recall(LATEST_KEY);
         self.progress.latest = course::path().find(|&stop| Some(stop) == latest.as_deref());
@@ -103,6 +103,7 @@ impl Lessons {
         match msg {
             LessonsMsg::Fetch => self.fetch(page),
             LessonsMsg::Fetched(file) => self.receive(file.as_deref(), page, works),
+            LessonsMsg::Begin(name) if STORIES.contains(&name.as_str()) => self.begin(&name, page),
             _ if !matches!(self.shelf, Shelf::Open(_)) => {
                 self.waiting = Some(msg);
                 self.fetch(page);
@@ -111,12 +112,15 @@ impl Lessons {
             LessonsMsg::Begin(name) => self.begin(&name, page),
             LessonsMsg::Continue => match self.progress.next_stop() {
                 Some(stop) => self.begin(stop, page),
-                None => self.practice.begin(None, page, works),
+                None => self.practice.begin(&[], page, works),
             },
-            LessonsMsg::ShowChapter(chapter) => self.open_chapter = chapter,
-            LessonsMsg::PractiseChapter(chapter) => {
-                self.practice.begin(chapter.map(course::stops), page, works)
+            LessonsMsg::ShowChapter(chapter) => {
+                self.open_chapter = chapter;
+                // On a small screen, this also scrolls to the path.
+                page.places.focus(format!("lesson-{}", course::stops(chapter)[0]));
             }
+            LessonsMsg::PractiseEverything => self.practice.begin(&[], page, works),
+            LessonsMsg::PractiseChapter(chapter) => self.practice.begin(course::stops(chapter), page, works),
             LessonsMsg::GoBack(number) => {
                 page.go_back(
                     number,
@@ -271,7 +275,7 @@ impl Lessons {
         if let Some(text) = &card.task {
             return Some(NowYou { text: text.to_string(), begin: Msg::Act(Action::Task(TaskStep::Begin)) });
         }
-        let name = *course::tasks(activity.name_in_course()?).first()?;
+        let name = course::offered_task(activity.name_in_course()?)?;
         let text = self.named(name)?.scenario().task.as_ref()?.text.clone();
         Some(NowYou { text, begin: Msg::Lessons(LessonsMsg::Begin(name.into())) })
     }
@@ -280,6 +284,11 @@ impl Lessons {
     pub fn next(&self, activity: &Activity) -> Option<Rc<Entry>> {
         let stop = stop_of(activity)?;
         if !self.is_assigned {
+            // A task can also follow an earlier lesson than its own. The lessons between them must not be skipped.
+            let has_offered = |latest: &&str| {
+                course::offered_task(latest).is_some_and(|task| activity.name_in_course() == Some(task))
+            };
+            let stop = self.progress.latest.filter(has_offered).unwrap_or(stop);
             return self.entry(stop_after(stop)?);
         }
         let next = self.all().iter().skip_while(|lesson| lesson.name() != stop).nth(1);

@@ -17,7 +17,7 @@ pub enum Reached {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
     reached: Table<String, Reached>,
-    /// The stop that the reader has opened last.
+    /// The stop that the reader has read last.
     pub latest: Option<&'static str>,
 }
 
@@ -79,8 +79,13 @@ impl Progress {
         self.of(name) == Some(Reached::End)
     }
 
+    /// Whether the reader has come beyond the first step.
+    fn has_read(&self, name: &str) -> bool {
+        self.of(name).is_some_and(|reached| reached != Reached::Beat(0))
+    }
+
     pub fn has_begun(&self) -> bool {
-        path().any(|stop| self.of(stop).is_some())
+        path().any(|stop| self.has_read(stop))
     }
 
     /// Whether all stops of the chapter are done. Tasks are optional.
@@ -88,9 +93,9 @@ impl Progress {
         stops(chapter).iter().all(|stop| self.is_done(stop))
     }
 
-    /// The stop that the reader has opened last, or else the next unfinished one. What they have skipped comes at the end.
+    /// The stop that the reader has read last, or else the next unfinished one. What they have skipped comes at the end.
     pub fn next_stop(&self) -> Option<&'static str> {
-        let latest = self.latest.or_else(|| path().filter(|stop| self.of(stop).is_some()).last());
+        let latest = self.latest.or_else(|| path().filter(|stop| self.has_read(stop)).last());
         let onward = path().skip_while(|&stop| Some(stop) != latest);
         onward.chain(path()).find(|stop| !self.is_done(stop))
     }
@@ -117,6 +122,7 @@ mod tests {
         assert_eq!(next("05-repairing-logs=3", None), Some("05-repairing-logs"));
         assert_eq!(next("05-repairing-logs=3;watch-a-split=2", Some(SPLIT)), Some(SPLIT));
         assert_eq!(next("watch-a-split=end;14-epochs=end", Some(SPLIT)), Some("15-splitting-a-cluster"));
+        assert_eq!(next("watch-a-split=0", None), Some(FIRST_LEVEL));
         let last = path().last();
         assert_eq!(next(&format!("{}=end", last.unwrap()), last), Some(FIRST_LEVEL));
         let all: Vec<String> = path().map(|stop| format!("{stop}=end")).collect();

@@ -59,7 +59,9 @@ impl Lessons {
         let story = stop.filter(|stop| STORIES.contains(stop)).map(str::to_owned);
         let Some(name) = story.or_else(|| page.activity().counts_as(&page.session)) else { return };
         self.read_progress();
-        if stop == Some(&name) && stop != self.progress.latest && page.embedded.is_none() {
+        // A look at the first step does not change what comes next.
+        let is_read = stop == Some(&name) && place > 0;
+        if is_read && stop != self.progress.latest && page.embedded.is_none() {
             self.progress.latest = stop;
             browser::remember(LATEST_KEY, stop);
         }

@@ -37,6 +37,8 @@ pub struct Props {
     pub selection: Option<Selection>,
     pub now_us: u64,
     pub playing: bool,
+    /// What Enter does, if it does not select.
+    pub advice: Option<&'static str>,
     pub on: Callback<Msg>,
 }
 
@@ -59,6 +61,7 @@ pub fn outline(props: &Props) -> Html {
                 "Use the arrow keys to move and Enter to select. The inspector then shows what you can do with the selected item."
             ))
         }))
+        .child(props.advice.map(|advice| p("dim small").child(advice)))
         .children(outline.clusters.iter().map(|cluster| cluster_section(cluster, &stop, props)))
         .child((!outline.spares.is_empty()).then(|| {
             el("section")

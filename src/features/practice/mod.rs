@@ -60,13 +60,11 @@ impl Practice {
         !self.lessons.is_empty() && activity.question().is_some_and(|question| question.in_quiz.is_none())
     }
 
-    /// Begins to ask about these lessons, or about all.
-    pub fn begin(&mut self, lessons: Option<&[&str]>, page: &mut Page, works: &[Work]) {
-        if lessons.is_some() {
-            // Its answers are stored, and its link goes on after them.
-            self.quiz = None;
-        }
-        self.lessons = lessons.unwrap_or_default().iter().map(|&lesson| lesson.to_owned()).collect();
+    /// Begins to ask about these lessons. Without any, it asks about all.
+    pub fn begin(&mut self, lessons: &[&str], page: &mut Page, works: &[Work]) {
+        // The answers to a quiz are stored, and its link goes on after them.
+        self.quiz = None;
+        self.lessons = lessons.iter().map(|&lesson| lesson.to_owned()).collect();
         page.remember_beside(LESSONS, &self.lessons.join(" "));
         self.ask(None, page, works);
     }

@@ -22,7 +22,7 @@ pub fn start(practice: &Practice, on: &Callback<Msg>) -> Html {
         .child(
             button("button")
                 .id("practise")
-                .on_click(press(on, Msg::Lessons(LessonsMsg::PractiseChapter(None))))
+                .on_click(press(on, Msg::Lessons(LessonsMsg::PractiseEverything)))
                 .child(t!("Practise everything")),
         )
         .child(p("dim small").child(tn!(

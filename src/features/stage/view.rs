@@ -1,5 +1,6 @@
 //! The stage: a canvas that is hidden from screen readers, and the controls on top of it.
 
+use recraft_protocol::node::Role;
 use recraft_protocol::types::ClusterId;
 use recraft_scene::board::in_words;
 use recraft_scene::hand::{Hand, Phase};
@@ -7,11 +8,13 @@ use recraft_scene::proposal::Proposal;
 use recraft_scene::view::View;
 use recraft_script::task::ActionKind;
 use recraft_sim::command::{Command, Part};
+use recraft_sim::server::Server;
 use recraft_telling::words::lists::all_of;
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use crate::browser::{capture, pressed, pressed_beside, wheel};
+use crate::features::introductions::YOU;
 use crate::msg::{Msg, StageMsg};
 use crate::page::Page;
 use crate::session::draft::Draft;
@@ -33,7 +36,14 @@ pub fn stage_to_watch(stage: &Stage, page: &Page, above: Html) -> Html {
 
 /// The stage of the first screen. It has no tools, and no zoom.
 pub fn plain_stage(stage: &Stage, page: &Page, above: Html) -> Html {
-    let you = span("maybe-you").id("maybe-you").attr("aria-hidden", "true").child(span("").child(t!("you?")));
+    // The ring would cross a crown, or the word “candidate”.
+    let node = page.session.world().server(YOU).and_then(Server::node);
+    let has_ring = node.is_none_or(|node| matches!(node.role(), Role::Follower { .. }));
+    let you = span("maybe-you")
+        .id("maybe-you")
+        .class_if("ringed", has_ring)
+        .attr("aria-hidden", "true")
+        .child(span("").child(t!("you?")));
     div("stage").id("stage").child(canvas(stage, &page.on)).child(you).child(above).into()
 }
 

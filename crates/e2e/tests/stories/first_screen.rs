@@ -57,7 +57,7 @@ fn the_cluster_runs_by_itself_and_rests_at_its_end_and_behind_a_dialog() {
         page.find("#outline[data-playing=true]")?;
         page.find("#lessons-button")?.click()?;
         page.find("#outline[data-playing=false]")?;
-        page.press(key::ESCAPE)?;
+        page.script::<()>("history.back();")?;
         page.wait_for_text("All five have the apple.")?;
         page.find("#outline[data-playing=false]")?;
         page.wait_for_rest()
@@ -133,6 +133,8 @@ fn a_story_leaves_its_moment_to_the_sandbox_and_continues_in_another_language() 
         page.find("#to-sandbox")?.click()?;
         page.find("#offer-fault")?;
         assert_eq!(now()?, before);
+        page.script::<()>("history.back();")?;
+        page.find("#lesson[data-place='4']")?;
         page.open_as_is("lang=es")?;
         page.find("#lessons-button")?.click()?;
         page.find("#continue")?.click()?;
@@ -162,6 +164,14 @@ fn nothing_is_wider_than_a_window_of_320_pixels() {
             page.find(press)?.click()?;
             page.find(appears)?;
         }
-        expect_room("all panels")
+        expect_room("all panels")?;
+        page.open_as_is("lang=es&preset=five&seed=7&play=1&speed=1&panels=0")?;
+        page.find("#offer-split")?;
+        expect_room("the offers")?;
+        page.open_as_is("lang=es&lesson=03-split-votes&step=21")?;
+        page.find(".learnt")?;
+        let [_, top, _, height] = page.find("#lesson-next")?.place()?;
+        assert!(top + height <= 568.0, "the way on is below the window");
+        Ok(())
     });
 }

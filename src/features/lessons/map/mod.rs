@@ -97,7 +97,7 @@ pub fn end_of_chapter(chapter: Chapter, on: &Callback<Msg>) -> Addition {
         t!("Chapter {number} is done: {title}.", number = chapter.number(), title = course::title(chapter));
     let practise = button("button")
         .id("practise-chapter")
-        .on_click(press(on, Msg::Lessons(LessonsMsg::PractiseChapter(Some(chapter)))))
+        .on_click(press(on, Msg::Lessons(LessonsMsg::PractiseChapter(chapter))))
         .child(t!("Practise this chapter"));
     Addition {
         text: p("came good").id("chapter-done").child(Icon::Check.draw()).child(done).into(),

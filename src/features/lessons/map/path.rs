@@ -55,12 +55,14 @@ fn item(name: &str, lessons: &Lessons, on: &Callback<Msg>) -> Option<Element> {
         Some(Part::Tasks) => Html::default(),
         Some(Part::Raft | Part::Recraft) => text(number(&entry).to_owned()),
     };
+    let about =
+        (entry.part() != Some(Part::Tasks)).then(|| el("small").class("stop-about").child(entry.about()));
     let state = lessons
         .progress
         .of(name)
         .map(|reached| span("reached").class_if("hidden-visually", is_done).child(state(&entry, reached)));
     Some(
-        stop_button(sign, words(kind(&entry), entry.title()).child(state))
+        stop_button(sign, words(kind(&entry), entry.title()).child(about).child(state))
             .id(format!("lesson-{name}"))
             .class_if("done", is_done)
             .attr("aria-current", is_next.then_some("step"))
@@ -76,7 +78,7 @@ fn number(lesson: &Entry) -> &str {
 fn kind(entry: &Entry) -> String {
     let minutes = entry.minutes();
     match entry.part() {
-        None => t!("Story, {minutes} min", minutes),
+        None => t!("Story").to_owned(),
         Some(Part::Levels) => t!("You are n3").to_owned(),
         Some(Part::Tasks) => t!("Task").to_owned(),
         Some(Part::Raft | Part::Recraft | Part::Puzzles) => {
@@ -97,7 +99,7 @@ fn state(entry: &Entry, reached: Reached) -> String {
 fn practice(chapter: Chapter, on: &Callback<Msg>) -> Element {
     let begin = stop_button(Icon::Redo.draw(), words(t!("Practice").to_owned(), t!("Questions")))
         .id(format!("practise-{}", chapter.number()))
-        .on_click(press(on, Msg::Lessons(LessonsMsg::PractiseChapter(Some(chapter)))));
+        .on_click(press(on, Msg::Lessons(LessonsMsg::PractiseChapter(chapter))));
     el("li").child(begin)
 }
 
