@@ -42,6 +42,13 @@ impl App {
         let tab = self.open_tab();
         let next = Panels::of(&mut self.page.session, &self.page.activities, tab);
         you::card::move_focus(self.panels.you.as_ref(), next.you.as_ref(), &mut self.page);
+        if let (Some(before), Some(now)) = (&self.panels.lesson, &next.lesson)
+            && before.moving
+            && !now.moving
+            && now.place != before.place
+        {
+            crate::browser::ignore_late_presses();
+        }
         let has_changed = self.panels != next;
         self.panels = next;
         has_changed

@@ -70,7 +70,7 @@ pub fn set_theme(theme: Option<&str>) {
     set_root_attribute("data-theme", theme);
 }
 
-fn set_root_attribute(name: &str, value: Option<&str>) {
+pub(super) fn set_root_attribute(name: &str, value: Option<&str>) {
     let Some(root) = document().and_then(|document| document.document_element()) else { return };
     // Fails only for invalid names, and these are valid.
     let _ = match value {

@@ -84,6 +84,10 @@ impl Page {
     }
 
     fn act(&self, source: &Value) -> Outcome {
+        // The lab ignores a press that comes faster than a person can react to a new caption.
+        self.wait_until("the caption to take presses", || {
+            self.script("return !document.querySelector(':root[data-just-arrived]');")
+        })?;
         self.command_here("input.performActions", json!({ "actions": [source] })).map(drop)
     }
 }

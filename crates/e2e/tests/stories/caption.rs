@@ -168,3 +168,24 @@ fn on_a_phone_the_reader_crashes_a_node_during_a_lesson_and_comes_back() {
         page.wait_until("the picture in its old size", || Ok((stage_height(page)? - height).abs() < 1.0))
     });
 }
+
+#[test]
+fn a_late_press_on_skip_loses_no_caption() {
+    in_each_browser(|page| {
+        open_at(page, MERGE, 4)?;
+        page.script::<()>(
+            "const skip = () => document.querySelector('#lesson-next');
+            await new Promise((arrived) => {
+                const look = () => document.querySelector('.lesson[data-place=\"4\"]') && arrived();
+                new MutationObserver(look).observe(document.body, { subtree: true, attributes: true });
+                skip().click();
+            });
+            skip().click();
+            skip().dispatchEvent(new KeyboardEvent('keydown', { key: 'n', bubbles: true }));",
+        )?;
+        page.wait_for_rest()?;
+        page.find(".lesson[data-place='4']")?;
+        page.press("n")?;
+        page.find(".lesson[data-place='5']").map(drop)
+    });
+}
