@@ -180,6 +180,8 @@ impl Activity {
     /// The layout that its author has chosen for the present moment.
     pub fn layout(&self, session: &Session) -> Layout {
         match (session.lesson(), self) {
+            // Only the ring shows the data of the nodes.
+            _ if session.shows_harm_to_clients() => Layout::Ring,
             _ if session.you().is_some() => Layout::Logs,
             (Some(card), _) => card.lesson.script.layout_at(card.place),
             (None, Self::Written(written)) => written.played.script.layout,

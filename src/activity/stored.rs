@@ -10,8 +10,8 @@ use crate::session::{LogSession, Saved, Session};
 
 use super::{Activities, Activity, Asker, Kept, Question, Visit, Written};
 
-/// It must go up when the code below, or that of [`Saved`], can no longer read an earlier text.
-const VERSION: u64 = 1;
+/// It must go up with each change of the code below, and of that of [`Saved`].
+const VERSION: u64 = 2;
 
 impl Activities {
     /// The texts to store, from the best to the shortest: everything, what the user would miss, and only the stage.
@@ -38,7 +38,7 @@ impl Activities {
         })
     }
 
-    /// Takes the visits of an earlier page as kept ones. Returns `false` if the text is damaged, or from another version.
+    /// Takes the visits of an earlier page as kept ones. Returns `false` if the text is damaged, or from a later version.
     pub fn read(&mut self, text: &str) -> bool {
         let Some((visits, kept)) = read(text) else { return false };
         self.visits = visits + 1;
@@ -52,12 +52,16 @@ fn read(text: &str) -> Option<(u32, Vec<Kept>)> {
     let bytes: Vec<u8> = text.chars().map(u8::try_from).collect::<Result<_, _>>().ok()?;
     let (bytes, _) = bytes.split_last_chunk().filter(|(bytes, sum)| checksum(bytes) == **sum)?;
     let mut from = Reader::of_own(bytes);
-    from.number().ok().filter(|version| *version == VERSION)?;
+    let read_run = match from.number().ok()? {
+        1 => Saved::read_without_role,
+        VERSION => Saved::read,
+        _ => return None,
+    };
     let visits = u32::read(&mut from).ok()?;
     let mut kept = Vec::new();
     while from.end().is_err() {
         let (visit, has_work) = <(Visit, bool)>::read(&mut from).ok()?;
-        kept.push(Kept { visit, has_work, run: Saved::read(&mut from).ok()? });
+        kept.push(Kept { visit, has_work, run: read_run(&mut from).ok()? });
     }
     Some((visits, kept))
 }

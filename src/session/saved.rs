@@ -8,7 +8,8 @@ use std::rc::Rc;
 
 use recraft_history::lesson::Script;
 use recraft_history::{BranchId, History, Restoring, SavedHistory};
-use recraft_sim::code::write_run;
+use recraft_protocol::types::NodeId;
+use recraft_sim::code::{Code, Reader, Unreadable, write_run};
 use recraft_sim::code_of_record;
 use recraft_sim::hash::StableHasher;
 
@@ -37,6 +38,8 @@ pub struct Saved {
     task: Option<Trying>,
     /// See [`Session::script_hash`].
     script_hash: u64,
+    /// The node that the user has chosen to be.
+    you: Option<NodeId>,
 }
 
 code_of_record!(Saved {
@@ -54,9 +57,31 @@ code_of_record!(Saved {
     side_road,
     task,
     script_hash,
+    you,
 });
 
 impl Saved {
+    /// Reads what the first version of the storage has: everything but the role.
+    pub fn read_without_role(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        Ok(Self {
+            history: Code::read(from)?,
+            preset: Code::read(from)?,
+            title: Code::read(from)?,
+            text: Code::read(from)?,
+            commands: Code::read(from)?,
+            awaits_client: Code::read(from)?,
+            speed: Code::read(from)?,
+            has_auto_speed: Code::read(from)?,
+            selection: Code::read(from)?,
+            compared: Code::read(from)?,
+            lesson: Code::read(from)?,
+            side_road: Code::read(from)?,
+            task: Code::read(from)?,
+            script_hash: Code::read(from)?,
+            you: None,
+        })
+    }
+
     fn preset(&self) -> Preset {
         named(&self.preset).unwrap_or_default()
     }
@@ -101,6 +126,7 @@ impl Session {
             side_road: home.and(player).map(|player| player.reading.clone()),
             task: self.task.as_ref().map(|task| task.trying.clone()),
             script_hash: self.script_hash(),
+            you: self.you.chosen,
         }
     }
 
@@ -154,6 +180,7 @@ impl Session {
         if let Some(task) = &mut self.task {
             task.judged = None;
         }
+        self.you.chosen = saved.you;
         self.catch_up_with_cursor();
         self.select(selection_of(&saved.selection));
         self.selected.leap(self.history.world());

@@ -23,7 +23,7 @@ impl Session {
         if self.rewind(real_ms) {
             return true;
         }
-        if let Some(pace) = self.lesson_pace(real_ms) {
+        if let Some(pace) = self.harm_pace().or_else(|| self.lesson_pace(real_ms)) {
             self.playback.pace(pace);
         }
         if self.playback.auto.is_some() && self.playback.is_playing() {

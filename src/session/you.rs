@@ -13,8 +13,8 @@
 //! 2. A click or a key sends [`YouStep::Answer`], which [`Session::act`] passes on to `answer_turn`.
 //! 3. In a level, the first choice counts for the score and the hand-in, like that of any lesson (`lesson/reading.rs`). After a
 //!    right answer, the level only goes on with its next beat.
-//! 4. A wrong answer in a level, and each answer in another run, becomes [`Command::Decide`] and is kept as a [`Choice`].
-//!    When the message arrives, this command replaces one rule of the node (`world/turns.rs` in `recraft_sim`).
+//! 4. A wrong answer in a level, and each answer in another run, becomes a [command](Turn::command) and is kept as a [`Choice`].
+//!    When the message arrives or the timer runs out, it replaces one rule of the node (`world/turns.rs` in `recraft_sim`).
 //! 5. A wrong answer leaves [`Event::AnsweredWrongly`]. `app/events.rs` passes it to `features::you`, which gives
 //!    [`Session::request_for_harm`] to a worker. The worker (`crates/worker/src/serve.rs`) runs the search of
 //!    `crates/script/src/player/harm.rs`.
@@ -36,13 +36,13 @@ use super::action::YouStep;
 use super::{Event, Session};
 
 /// How long the user watches each step of the harm, in real milliseconds.
-const STEP_MS: f64 = 2_000.0;
+const STEP_MS: f64 = 2_500.0;
 
 /// The part of the session that this module keeps.
 #[derive(Default)]
 pub(super) struct You {
     /// The node that the user has chosen to be. In a level, the script says it.
-    chosen: Option<NodeId>,
+    pub(super) chosen: Option<NodeId>,
     latest: Option<Choice>,
 }
 
@@ -94,12 +94,16 @@ impl Choice {
         self.answer == self.turn.right
     }
 
+    pub fn harms_clients(&self) -> bool {
+        self.harm().is_some_and(|harm| harm.for_clients.is_some())
+    }
+
     /// The harm that the search has found.
     pub fn harm(&self) -> Option<&Harm> {
         let HarmSearch::Done(finding) = &self.search else { return None };
         match &**finding {
             Finding::Harm(harm) => Some(harm),
-            Finding::NotFound { .. } => None,
+            Finding::NotFound { .. } | Finding::OnlySlow => None,
         }
     }
 }
@@ -189,6 +193,28 @@ impl Session {
         Some(self.shown_choice()?.harm()?.overwritten.as_ref()?.index)
     }
 
+    /// Whether the stage shows harm that ends with what clients notice.
+    pub fn shows_harm_to_clients(&self) -> bool {
+        self.shown_choice().is_some_and(Choice::harms_clients)
+    }
+
+    /// How many simulated microseconds pass in a real millisecond of the harm. A short step needs as long to read as a long one.
+    pub(super) fn harm_pace(&self) -> Option<f64> {
+        let choice = self.shown_choice()?;
+        let steps = &choice.harm()?.steps;
+        if self.playback.glides_to()? != steps.last()?.until_us {
+            return None;
+        }
+        let mut from_us = choice.answered.moment.at_us;
+        for step in steps {
+            if step.until_us > self.world().now_us() {
+                return Some((step.until_us - from_us) as f64 / STEP_MS);
+            }
+            from_us = step.until_us;
+        }
+        None
+    }
+
     pub(super) fn step_you(&mut self, step: YouStep) {
         match step {
             YouStep::Be(node) => {
@@ -240,7 +266,7 @@ impl Session {
                 return self.play_to_next_beat();
             }
         }
-        let command = Command::Decide { flight: turn.flight, answer };
+        let command = turn.command(answer);
         // The later commands of a story were made for the right answer, so a wrong one leaves them behind.
         let done = if is_right { self.history.act(command) } else { self.history.act_instead(command) };
         if done.is_err() {

@@ -44,6 +44,7 @@ const fn is_by_hand(command: &Command) -> bool {
         | Command::Arrive { .. }
         | Command::Deliver { .. }
         | Command::Decide { .. }
+        | Command::DecideAtTimer { .. }
         | Command::Hold
         | Command::Release => true,
         Command::Crash { .. }

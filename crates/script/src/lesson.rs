@@ -76,7 +76,7 @@ pub(crate) fn minutes(steps: &[Step]) -> u32 {
                 choices.chain([&*question.text]).chain(question.because.as_deref()).map(words).sum()
             }
             Instruction::Reveal { because } => because.as_deref().map_or(0, words),
-            Instruction::You(_) => {
+            Instruction::You { .. } => {
                 seconds += DECIDES_S;
                 continue;
             }

@@ -99,6 +99,7 @@ pub struct Player<'a> {
     silence: silence::Silence,
     /// The node for which the reader decides.
     you: Option<NodeId>,
+    asks_in_merges: bool,
     /// After this many rounds of messages, a step by hand fails.
     rounds_max: usize,
 }
@@ -190,6 +191,7 @@ impl<'a> Player<'a> {
             window: None,
             silence: silence::Silence::default(),
             you: None,
+            asks_in_merges: false,
             rounds_max: by_hand::ROUNDS_MAX,
         }
     }
@@ -307,7 +309,10 @@ impl<'a> Player<'a> {
                 let nodes = self.nodes(nodes)?;
                 self.names.insert(name.clone(), nodes.into_iter().collect());
             }
-            Instruction::You(who) => self.you = who.as_ref().map(|who| self.node(who)).transpose()?,
+            Instruction::You { node, in_merges } => {
+                self.you = node.as_ref().map(|who| self.node(who)).transpose()?;
+                self.asks_in_merges = *in_merges;
+            }
             Instruction::Say(caption) => {
                 let showing = caption.showing.iter().filter_map(|shown| self.target(shown));
                 let mut showing = showing.collect::<Result<Vec<_>, _>>()?;

@@ -225,6 +225,12 @@ pub enum Command {
         flight: FlightId,
         answer: Answer,
     },
+    /// Decide in the place of a node, the next time that this timer runs out.
+    DecideAtTimer {
+        node: NodeId,
+        timer: Timer,
+        answer: Answer,
+    },
 }
 
 /// What a command is for.
@@ -285,6 +291,7 @@ impl Command {
             | Self::SetSettings { .. }
             | Self::SetRules { .. }
             | Self::Decide { .. }
+            | Self::DecideAtTimer { .. }
             | Self::SetClock { .. }
             | Self::SetEnvironment { .. }
             | Self::SetElectionTimeout { .. } => CommandKind::Change,

@@ -1,20 +1,22 @@
-//! A person can be a node. It is their *turn* when a message arrives about which the node must decide something.
+//! A person can be a node. It is their *turn* when the node must decide something, because a message arrives or a timer
+//! runs out.
 //!
 //! A node handles a message in one step, and cannot stop halfway. So a copy of the node takes the step first, with the rules of
 //! the papers. What the copy was asked is the question, and what it answered is the right answer.
 
 use std::sync::{Arc, Mutex, PoisonError};
 
-use recraft_protocol::io::Output;
+use recraft_protocol::io::{Input, Output, Timer};
 use recraft_protocol::message::{Body, Candidacy, Message};
 use recraft_protocol::mistakes::Mistakes;
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::quorum::Count;
 use recraft_protocol::rules::{Decision, Fact, NoAnswer, Rule, Rules};
 use recraft_protocol::settings::Settings;
-use recraft_protocol::types::{Index, LogId, NodeId, NodeSet};
+use recraft_protocol::types::{ClusterId, EpochTerm, Index, LogId, NodeId, NodeSet};
 use serde::{Deserialize, Serialize};
 
+use crate::command::Command;
 use crate::flight::FlightId;
 
 /// What a person decides in the place of a rule.
@@ -28,6 +30,10 @@ pub enum Answer {
     Commit(bool),
     /// Whether the votes are enough.
     Lead(bool),
+    /// Whether a cluster decides a merge without waiting any longer. If it does not know all votes, it cancels the merge.
+    Alone(bool),
+    /// Whether a member of a merged cluster starts with the data that it has.
+    Start(bool),
 }
 
 impl Answer {
@@ -37,6 +43,8 @@ impl Answer {
             (Self::Vote(yes), Rule::Vote)
             | (Self::Accept(yes), Rule::Accepts)
             | (Self::Commit(yes), Rule::Commits)
+            | (Self::Alone(yes), Rule::DecidesMerge)
+            | (Self::Start(yes), Rule::StartsMerged)
             | (Self::Lead(yes), Rule::Wins | Rule::WinsDuringSplit) => Some(Decision::Is(yes)),
             (Self::Keep(index), Rule::Keep) => Some(Decision::Number(index)),
             _ => None,
@@ -51,16 +59,56 @@ impl Answer {
 
     #[must_use]
     pub const fn is_no(self) -> bool {
-        matches!(self, Self::Vote(false) | Self::Accept(false) | Self::Commit(false) | Self::Lead(false))
+        matches!(
+            self,
+            Self::Vote(false)
+                | Self::Accept(false)
+                | Self::Commit(false)
+                | Self::Lead(false)
+                | Self::Alone(false)
+                | Self::Start(false)
+        )
+    }
+
+    #[must_use]
+    pub const fn is_about_merge(self) -> bool {
+        matches!(self, Self::Alone(_) | Self::Start(_))
+    }
+}
+
+/// What makes the node decide.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Cause {
+    Message { flight: FlightId, message: Message },
+    Timer(Timer),
+}
+
+/// One of the clusters that have merged.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct OldCluster {
+    pub cluster: ClusterId,
+    /// Whether the node has its data.
+    pub is_here: bool,
+}
+
+impl OldCluster {
+    /// Empty unless the node collects the data of a merge.
+    #[must_use]
+    pub fn all(node: &Node) -> Vec<Self> {
+        let disk = node.durable();
+        let old = |cluster| {
+            let is_own = disk.passed.get(&cluster).is_some_and(|passed| !passed.released);
+            Self { cluster, is_here: is_own || disk.parts.contains_key(&cluster) }
+        };
+        disk.exchange.iter().flat_map(|decision| &decision.participants).map(|it| old(it.cluster)).collect()
     }
 }
 
 /// A question for the person who is a node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Turn {
-    pub flight: FlightId,
-    pub message: Message,
-    /// The node just before the message arrives.
+    pub cause: Cause,
+    /// The node just before the message arrives, or the timer runs out.
     pub me: Node,
     /// The entry that the question is about: the last one of a candidate, the one before the entries of a leader, or the one that
     /// a quorum has.
@@ -75,7 +123,7 @@ impl Turn {
         if !is_news(message, me) {
             return Vec::new();
         }
-        let asked = AskedRules::when_received(message, me);
+        let asked = AskedRules::when_handled(Input::Message(message.clone()), me);
         let questions = match message.body {
             Body::RequestVote { last, .. } => Vec::from_iter(asked.about_vote(last, me)),
             Body::Append { previous, .. } => asked.about_entries(previous, message, me),
@@ -83,16 +131,76 @@ impl Turn {
                 Vec::from_iter(asked.about_commit(message.from, matched, me))
             }
             Body::VoteGranted => Vec::from_iter(asked.about_victory(me)),
+            Body::PartSnapshot { .. } => Vec::from_iter(asked.about_merge()),
             _ => Vec::new(),
         };
         let turn = |Question { entry, right }| Self {
-            flight,
-            message: message.clone(),
+            cause: Cause::Message { flight, message: message.clone() },
             me: me.clone(),
             entry,
             right,
         };
         questions.into_iter().map(turn).collect()
+    }
+
+    /// The question that a timer asks when it runs out.
+    pub(crate) fn at_timer(timer: Timer, me: &Node) -> Option<Self> {
+        let Question { entry, right } = AskedRules::when_handled(Input::Timer(timer), me).about_merge()?;
+        Some(Self { cause: Cause::Timer(timer), me: me.clone(), entry, right })
+    }
+
+    /// The command that gives this answer.
+    #[must_use]
+    pub const fn command(&self, answer: Answer) -> Command {
+        match self.cause {
+            Cause::Message { flight, .. } => Command::Decide { flight, answer },
+            Cause::Timer(timer) => Command::DecideAtTimer { node: self.me.id(), timer, answer },
+        }
+    }
+
+    #[must_use]
+    pub const fn flight(&self) -> Option<FlightId> {
+        match self.cause {
+            Cause::Message { flight, .. } => Some(flight),
+            Cause::Timer(_) => None,
+        }
+    }
+
+    const fn message(&self) -> Option<&Message> {
+        match &self.cause {
+            Cause::Message { message, .. } => Some(message),
+            Cause::Timer(_) => None,
+        }
+    }
+
+    /// What the message says.
+    #[must_use]
+    pub fn body(&self) -> Option<&Body> {
+        self.message().map(|message| &message.body)
+    }
+
+    /// The node from which the question comes. That of a timer comes from the node itself.
+    #[must_use]
+    pub fn sender(&self) -> NodeId {
+        self.message().map_or(self.me.id(), |message| message.from)
+    }
+
+    /// The epoch and term of the sender.
+    #[must_use]
+    pub fn at(&self) -> EpochTerm {
+        self.message().map_or(self.me.at(), |message| message.at)
+    }
+
+    /// The clusters that have merged. The data in the message is here, too.
+    #[must_use]
+    pub fn old_clusters(&self) -> Vec<OldCluster> {
+        let mut all = OldCluster::all(&self.me);
+        if let Some(Body::PartSnapshot { snapshot, .. }) = self.body() {
+            for old in &mut all {
+                old.is_here |= old.cluster == snapshot.cluster;
+            }
+        }
+        all
     }
 
     /// The answers to choose from. Of a long log, only a few indexes are among them.
@@ -103,6 +211,8 @@ impl Turn {
             Answer::Accept(_) => Answer::Accept,
             Answer::Commit(_) => Answer::Commit,
             Answer::Lead(_) => Answer::Lead,
+            Answer::Alone(_) => Answer::Alone,
+            Answer::Start(_) => Answer::Start,
             Answer::Keep(right) => {
                 let first = self.entry.index;
                 let last = self.me.log().last().index;
@@ -117,8 +227,8 @@ impl Turn {
     /// The index of the last entry that a leader has sent.
     #[must_use]
     pub fn sent(&self) -> Index {
-        match &self.message.body {
-            Body::Append { entries, .. } => self.entry.index + entries.len() as Index,
+        match self.body() {
+            Some(Body::Append { entries, .. }) => self.entry.index + entries.len() as Index,
             _ => self.entry.index,
         }
     }
@@ -126,9 +236,9 @@ impl Turn {
     /// How much of its log a leader knows a node to have, after it has read the message.
     #[must_use]
     pub fn matched(&self, node: NodeId) -> Index {
-        match self.message.body {
+        match self.body() {
             _ if node == self.me.id() => self.me.log().last().index,
-            Body::AppendAccepted { matched, .. } if node == self.message.from => matched,
+            Some(&Body::AppendAccepted { matched, .. }) if node == self.sender() => matched,
             _ => known_match(&self.me, node),
         }
     }
@@ -137,9 +247,7 @@ impl Turn {
     #[must_use]
     pub fn votes(&self) -> NodeSet {
         match (self.me.role(), self.right) {
-            (Role::Candidate { votes, .. }, Answer::Lead(_)) => {
-                votes.iter().chain([self.message.from]).collect()
-            }
+            (Role::Candidate { votes, .. }, Answer::Lead(_)) => votes.iter().chain([self.sender()]).collect(),
             _ => NodeSet::new(),
         }
     }
@@ -151,16 +259,16 @@ struct Question {
     right: Answer,
 }
 
-/// What the rules of the papers were asked while a copy of the node handled a message.
+/// What the rules of the papers were asked while a copy of the node handled a message or a timer.
 struct AskedRules(Vec<Asked>);
 
 impl AskedRules {
-    fn when_received(message: &Message, me: &Node) -> Self {
+    fn when_handled(input: Input, me: &Node) -> Self {
         let mut copy = me.clone();
         // The right answer is that of the papers, even in a run with deliberate mistakes.
         copy.set_settings(Settings { mistakes: Mistakes::default(), ..*me.settings() });
         let notes = Arc::new(Notes::default());
-        copy.receive(message, &mut Output { rules: Some(notes.clone()), ..Output::default() });
+        copy.handle(input, &mut Output { rules: Some(notes.clone()), ..Output::default() });
         let mut asked = notes.0.lock().unwrap_or_else(PoisonError::into_inner);
         Self(std::mem::take(&mut asked))
     }
@@ -204,6 +312,14 @@ impl AskedRules {
         Some(Question { entry: commits.entry, right: Answer::Commit(commits.is_yes()) })
     }
 
+    fn about_merge(&self) -> Option<Question> {
+        let right = match self.first(Rule::DecidesMerge) {
+            Some(decides) => Answer::Alone(decides.is_yes()),
+            None => Answer::Start(self.first(Rule::StartsMerged)?.is_yes()),
+        };
+        Some(Question { entry: LogId::NONE, right })
+    }
+
     fn about_victory(&self, me: &Node) -> Option<Question> {
         let question = |wins| Question { entry: LogId::NONE, right: Answer::Lead(wins) };
         if let Some(wins) = self.first(Rule::WinsDuringSplit) {
@@ -241,7 +357,7 @@ fn is_news(message: &Message, me: &Node) -> bool {
             !entries.is_empty() && !is_repeated && previous.index >= me.log().base().index
         }
         Body::AppendAccepted { matched, .. } => *matched > known_match(me, message.from),
-        Body::VoteGranted => true,
+        Body::VoteGranted | Body::PartSnapshot { .. } => true,
         _ => false,
     }
 }
@@ -269,7 +385,17 @@ impl Rules for Notes {
     // A node takes other ways if it is asked for other rules.
     fn replaces(&self, rule: Rule) -> bool {
         use Rule as R;
-        matches!(rule, R::Vote | R::Accepts | R::Keep | R::Commits | R::Wins | R::WinsDuringSplit)
+        matches!(
+            rule,
+            R::Vote
+                | R::Accepts
+                | R::Keep
+                | R::Commits
+                | R::Wins
+                | R::WinsDuringSplit
+                | R::DecidesMerge
+                | R::StartsMerged
+        )
     }
 
     fn decide(&self, rule: Rule, own: Decision, facts: &[Fact<'_>]) -> Result<Decision, NoAnswer> {
@@ -283,7 +409,7 @@ impl Rules for Notes {
     }
 }
 
-/// The answers of a person for one message. The rules of the run decide the rest.
+/// The answers of a person for one message or timer. The rules of the run decide the rest.
 #[derive(Debug)]
 pub(crate) struct Answered {
     pub(crate) answers: Vec<Answer>,

@@ -196,10 +196,17 @@ impl<'a> Facts<'a> {
     /// A key for which two leaders have carried out different values, although a rule forbids it.
     #[must_use]
     pub fn torn(&self, asked: &[&'a Key]) -> Option<(&'a Key, [(NodeId, &'a Value); 2])> {
-        self.checks.violations().find(|violation| violation.property == Property::StateMachineSafety)?;
+        let is_violated = |property| self.checks.violations().any(|violation| violation.property == property);
+        let commits_differ = is_violated(Property::StateMachineSafety);
+        if !commits_differ && !is_violated(Property::ElectionSafety) {
+            return None;
+        }
+        // Two leaders of one term give their entries the same ids, so their commits look alike.
+        let are_rivals =
+            |a: &NodeFacts, b: &NodeFacts| (a.cluster, a.at, a.commit) == (b.cluster, b.at, b.commit);
         let leaders = || self.nodes.iter().filter(|node| node.standing == Standing::Leader);
         leaders().enumerate().find_map(|(place, one)| {
-            leaders().take(place).find_map(|other| {
+            leaders().take(place).filter(|other| commits_differ || are_rivals(one, other)).find_map(|other| {
                 asked.iter().find_map(|&key| {
                     let values = (value(other, key)?, value(one, key)?);
                     (values.0 != values.1).then_some((key, [(other.id, values.0), (one.id, values.1)]))

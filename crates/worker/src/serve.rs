@@ -30,7 +30,7 @@ pub fn serve(request: &[u8], answer: &mut dyn FnMut(&[u8])) {
         Ok(Request::Write { run, until_us }) => Answer::Written(write(&run, until_us)),
         Ok(Request::Line { run, at, text }) => line(&run, at, &text),
         Ok(Request::Complete { before }) => Answer::Completed(complete(&before)),
-        Ok(Request::Harm { run, node, right }) => Answer::Harm(harm::search(&run, node, right)),
+        Ok(Request::Harm { run, node, right }) => Answer::Harm(harm::judge(&run, node, right)),
         _ => Answer::Misunderstood,
     }));
 }

@@ -399,10 +399,14 @@ fn the_sheet_of_a_level_shows_only_what_the_node_knows() {
         for question in lab.questions() {
             lab.go_to(question);
             let Some(YouCard::Turn(turn)) = lab.session.you_card() else { panic!("it is a turn") };
-            let (me, sender) = (turn.me.id(), turn.message.from);
+            let (me, sender) = (turn.me.id(), turn.sender());
             let sheet = Sheet::of(lab.stage());
             assert!(sheet.role.unwrap().starts_with(&format!("You are {me}, ")), "{name}");
-            assert!(sheet.afterwards.is_none() && sheet.now.flights().count() == 1, "{name}");
+            assert!(
+                sheet.afterwards.is_none()
+                    && sheet.now.flights().count() == usize::from(turn.flight().is_some()),
+                "{name}"
+            );
             assert!(
                 gives_away(lab.stage(), lab.session.world().now_us() + 1),
                 "a recording would show the answer"

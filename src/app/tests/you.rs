@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Part, Shown};
+use recraft_history::lesson::{Layout, Part, Shown};
 use recraft_protocol::types::NodeId;
 use recraft_script::harm::{self, Finding};
 use recraft_script::library::Entry;
@@ -66,7 +66,7 @@ fn search(session: &mut Session) -> Finding {
     let Some(Request::Harm { run, node, right }) = session.request_for_harm() else {
         panic!("a wrong answer needs a search");
     };
-    let finding = harm::search(&run, node, right);
+    let finding = harm::judge(&run, node, right);
     session.show_harm(finding.clone());
     rest(session);
     finding
@@ -112,6 +112,8 @@ fn all_levels_can_be_finished_and_only_first_answers_count() {
                 assert!(
                     matches!(session.you_card(), Some(YouCard::Decided { steps, .. }) if steps == harm.steps.len())
                 );
+                let layout = Activity::Course(level.name().into()).layout(&session);
+                assert_eq!(layout == Layout::Ring, harm.for_clients.is_some());
                 // A link has the wrong answer and its harm.
                 let replayed = session.run().world_at(session.history().moment());
                 assert_eq!(replayed.state_hash(), session.world().state_hash());
@@ -243,16 +245,43 @@ fn in_any_run_right_answers_change_nothing_and_undo_asks_again() {
 }
 
 #[test]
-fn a_wrong_refusal_is_carried_out_and_shows_no_harm() {
+fn a_wrong_refusal_is_carried_out_and_is_only_slow() {
     let voter = (1..=5).map(being).find(|(_, turn)| turn.right == Answer::Vote(true));
     let (mut session, turn) = voter.expect("a node votes");
     answer(&mut session, &turn, false);
     let told = panels_of(&mut session, Tab::Events).feed.lines;
     assert!(format!("{told:?}").contains("you decided so"), "{told:?}");
-    assert_eq!(search(&mut session), Finding::NotFound { steps: harm::STEPS_MAX });
+    assert_eq!(search(&mut session), Finding::OnlySlow);
     assert_eq!(session.world().server(turn.me.id()).and_then(|server| server.durable().voted_for), None);
     assert!(matches!(
         session.history().last_command().map(|timed| &timed.command),
         Some(Command::Decide { .. })
     ));
+}
+
+#[test]
+fn a_reload_keeps_the_role_and_its_question() {
+    let (session, turn) = being(2);
+    let before = Activities::new(Setting::Page);
+    let mut after = Activities::new(Setting::Page);
+    assert!(after.read(&before.texts(&session).next().expect("a text")));
+    let mut reloaded = Session::new(Preset::Five, 1);
+    after.go_back(before.now().number, Shelves::default(), &reloaded);
+    while after.go_on(&mut reloaded).expect("it is kept") != Returned::Whole {}
+    assert_eq!(reloaded.you_card(), Some(YouCard::Turn(turn)));
+}
+
+#[test]
+fn the_first_level_neither_draws_nor_names_a_log() {
+    for (place, level) in levels().iter().enumerate() {
+        assert!(level.lesson().script.cues().iter().all(|cue| cue.hides_logs() == (place == 0)));
+    }
+    for seed in 1..=8 {
+        let game = levels()[0].game(seed).expect("a level");
+        let texts = format!("{:?}", game.lesson().script.beats);
+        assert!(
+            [" log", " entry", " index", "candidate"].iter().all(|word| !texts.contains(word)),
+            "{texts}"
+        );
+    }
 }

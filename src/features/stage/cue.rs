@@ -47,7 +47,7 @@ fn outside_the_script(card: &LessonCard, activity: &Activity, session: &Session)
             return cue.showing(Kind::Messages);
         }
         let named = verdict::words(&choice, steps).named();
-        return Cue { named, dims: choice.harm().is_some(), ..cue };
+        return Cue { named, dims: choice.harm().is_some() && !choice.harms_clients(), ..cue };
     }
     if !dare::is_open(card, activity) {
         // The reader can write a value, or wait for a timer.
@@ -68,6 +68,13 @@ fn outside_the_script(card: &LessonCard, activity: &Activity, session: &Session)
 fn of_answer(card: &LessonCard, choice: &Choice) -> Cue {
     let cue = card.cue();
     if card.lesson.script.marks == Marks::All {
+        return cue;
+    }
+    if choice.harms_clients() {
+        let shown = Kinds::NONE.with(Kind::Clients);
+        return Cue { shown, used: shown, ..cue };
+    }
+    if cue.hides_logs() && choice.harm().is_none() {
         return cue;
     }
     let mut shown = Kinds::NONE.with(Kind::Entries).with(Kind::Terms);

@@ -4,7 +4,7 @@ use recraft_script::harm::{Finding, Harm};
 use recraft_sim::turn::Answer;
 use recraft_telling::words::checks::title;
 use recraft_telling::words::lists::{all_of, sentence};
-use recraft_telling::words::turn::{correction, deed, reason};
+use recraft_telling::words::turn::{correction, deed, delay, reason};
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
@@ -21,6 +21,9 @@ pub fn words(choice: &Choice, played: usize) -> Words {
     let Some(harm) = choice.harm() else { return Words::plain(deed) };
     if let Some(step) = harm.steps.get(played) {
         return Words::plain(&step.text);
+    }
+    if let Some(noticed) = &harm.for_clients {
+        return Words::plain(format!("{deed} {noticed}"));
     }
     loss(choice, harm, &deed).unwrap_or_else(|| Words::plain(format!("{deed} {}", sentence(&harm.what))))
 }
@@ -75,6 +78,11 @@ pub fn verdict(choice: &Choice, played: usize, has_views: bool, names: Names<'_>
         HarmSearch::Done(finding) => &**finding,
     };
     match finding {
+        Finding::OnlySlow => {
+            let slow = p("came").id("no-harm").child(el("strong").child(t!("Safe, but it costs time.")));
+            let cost = format!("{} {}", words(choice, played).text, delay(turn));
+            fragment().child(slow).child(names.paragraph(&Words::plain(cost))).child(why)
+        }
         Finding::NotFound { steps } => fragment().child(caption).child(why).child(no_harm(choice, *steps)),
         Finding::Harm(harm) if played < harm.steps.len() => {
             fragment().child(p("asks").child(t!("This can happen next:"))).child(caption)

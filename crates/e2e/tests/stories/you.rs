@@ -53,8 +53,10 @@ fn a_user_can_be_a_node_of_any_run_and_stop() {
         page.select("n2")?;
         page.find("#be")?.click()?;
         page.wait_for_text("Do you vote for n1?")?;
+        crate::keeping::reload(page)?;
+        page.wait_for_text("Do you vote for n1?")?;
         page.find("#you [data-choice='1']")?.click()?;
-        page.find("#no-harm")?;
+        page.wait_for_text("Safe, but it costs time.")?;
         page.wait_for_text("n2 refuses")?;
         page.find("#lesson-next")?.click()?;
         page.find("#you [data-choice='0']")?.click()?;

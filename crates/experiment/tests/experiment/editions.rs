@@ -27,7 +27,8 @@ fn an_experiment_from_a_run_names_its_edition_and_leaves_out_the_answers_of_a_le
             without_answers(&text) && parse(&text).is_ok_and(|scenario| scenario.names_edition),
             "{text}"
         );
-        run.commands.retain(|timed| matches!(timed.command, Command::Decide { .. }));
+        run.commands
+            .retain(|timed| matches!(timed.command, Command::Decide { .. } | Command::DecideAtTimer { .. }));
         assert!(from_run(&run).contains(&format!("leaves them out: {}.", run.commands.len())));
     }
 }

@@ -2,7 +2,7 @@
 
 use recraft_sim::code_of_choice;
 
-use super::{Beat, Piece, Says, Script, Shown};
+use super::{Beat, Layout, Piece, Says, Script, Shown};
 
 /// A kind of mark that can wait until a caption names it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -100,6 +100,8 @@ pub struct Cue {
     pub writes_cluster_name: bool,
     /// Whether the lesson shows only what it names. It is the same at all its steps.
     pub is_sparing: bool,
+    /// Whether even the board has its logs only while they are named. A level about votes alone needs none.
+    pub logs_wait: bool,
 }
 
 impl Default for Cue {
@@ -112,6 +114,7 @@ impl Default for Cue {
             used: Kinds::ALL,
             writes_cluster_name: false,
             is_sparing: false,
+            logs_wait: false,
         }
     }
 }
@@ -125,6 +128,12 @@ impl Cue {
     #[must_use]
     pub const fn uses(&self, kind: Kind) -> bool {
         self.used.has(kind) || self.shown.has(kind)
+    }
+
+    /// Whether the rows of the board have only terms and votes.
+    #[must_use]
+    pub const fn hides_logs(&self) -> bool {
+        self.logs_wait && !self.shows(Kind::Entries)
     }
 
     /// Whether the author has chosen this kind for this step. A question without `showing` has all kinds, but has chosen none.
@@ -163,6 +172,7 @@ impl Script {
     #[must_use]
     pub fn cues(&self) -> Vec<Cue> {
         let used = (0..self.beats.len()).map(|place| self.kinds_at(place)).fold(Kinds::NONE, Kinds::union);
+        let logs_wait = self.you_at(0).is_some() && self.layout == Layout::Ring && !used.has(Kind::Entries);
         let mut has_written_name = false;
         let mut cues = Vec::new();
         for place in 0..=self.beats.len() {
@@ -183,6 +193,7 @@ impl Script {
                 used,
                 writes_cluster_name: has_written_name,
                 is_sparing: true,
+                logs_wait,
             });
         }
         cues

@@ -9,7 +9,7 @@ use recraft_protocol::message::Body;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_sim::flight::{Endpoint, Flight};
-use recraft_sim::turn::{Answer, Turn};
+use recraft_sim::turn::{Answer, OldCluster, Turn};
 use recraft_sim::world::World;
 use recraft_words::t;
 
@@ -45,7 +45,7 @@ impl<'a> Knowledge<'a> {
     /// Whether the reader sees a message.
     pub(crate) fn has(&self, flight: &Flight) -> bool {
         match &self.turn {
-            Some(turn) => turn.flight == flight.id,
+            Some(turn) => turn.flight() == Some(flight.id),
             None => !flight.is_held() && [flight.from, flight.to].contains(&Endpoint::Node(self.node.id())),
         }
     }
@@ -59,7 +59,7 @@ impl<'a> Knowledge<'a> {
             }
             _ => None,
         };
-        let met = self.turn.iter().map(|turn| turn.message.from).chain([me.id()]);
+        let met = self.turn.iter().map(|turn| turn.sender()).chain([me.id()]);
         let known = me.configuration().everyone().union(&met.collect());
         let mut nodes: Vec<NodeId> = known.iter().collect();
         nodes.sort_by_key(|&node| first_key(node));
@@ -107,12 +107,14 @@ impl<'a> Knowledge<'a> {
             row.snapshot = me.log().base().index;
             row.last = me.log().last().index;
             row.commit = me.commit();
+            let merged = self.turn.as_ref().map_or_else(|| OldCluster::all(me), Turn::old_clusters);
+            row.merged = merged.iter().map(|old| (name(facts, old.cluster, false), old.is_here)).collect();
             return (row, None);
         }
         let mut veil = Veil { node, first: 1, goes_on: true };
         let Some(turn) = &self.turn else { return (row, Some(veil)) };
-        if turn.message.from == node || turn.votes().contains(node) {
-            row.term = turn.message.at.term.to_string();
+        if turn.sender() == node || turn.votes().contains(node) {
+            row.term = turn.at().term.to_string();
         }
         match turn.right {
             // The follower has said that its log is the same up to there.
@@ -121,13 +123,13 @@ impl<'a> Knowledge<'a> {
                 veil.first = me.log().base().index + 1;
             }
             Answer::Lead(_) if turn.votes().contains(node) => row.vote = me.id().to_string(),
-            Answer::Vote(_) | Answer::Accept(_) | Answer::Keep(_) if turn.message.from == node => {
+            Answer::Vote(_) | Answer::Accept(_) | Answer::Keep(_) if turn.sender() == node => {
                 row.last = turn.sent();
                 veil.first = turn.entry.index.max(1);
                 veil.goes_on = !matches!(turn.right, Answer::Vote(_));
-                row.entry = Box::new(move |index: Index| match &turn.message.body {
+                row.entry = Box::new(move |index: Index| match turn.body() {
                     _ if index == turn.entry.index => Some(entry(turn.entry.at.term, Content::Unknown)),
-                    Body::Append { entries, .. } => {
+                    Some(Body::Append { entries, .. }) => {
                         entries.iter().find(|own| own.id.index == index).map(whole)
                     }
                     _ => None,

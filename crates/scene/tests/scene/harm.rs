@@ -9,7 +9,7 @@ use recraft_scene::svg::svg;
 use recraft_scene::view::{BoardView, Told, View, You};
 use recraft_script::harm::{Finding, Harm, search};
 use recraft_script::library::Entry;
-use recraft_sim::command::{Command, TimedCommand};
+use recraft_sim::command::TimedCommand;
 use recraft_sim::turn::Answer;
 use recraft_sim::world::World;
 
@@ -61,7 +61,7 @@ fn mistakes(level: &str, seed: u64, wrong: Answer) -> Vec<Mistake> {
         }
         let mut run = script.run.clone();
         run.commands.truncate(beat.at.given);
-        let command = Command::Decide { flight: turn.flight, answer: wrong };
+        let command = turn.command(wrong);
         run.commands.push(TimedCommand { at_us: beat.at.at_us, command });
         let Finding::Harm(harm) = search(&run, node, turn.right) else { continue };
         let since_us = beat.at.at_us + 1;

@@ -20,12 +20,15 @@ fn other_rows_have_only_what_the_message_says() {
                 Some(BoardView { you: Some(You { node, sees_only_own_node: true }), ..BoardView::default() });
             let scene = still(&world, &View { board, ..View::sized(390.0, 400.0) });
             turns += 1;
-            assert_eq!(scene.flights().map(|flight| flight.id).collect::<Vec<_>>(), [turn.flight]);
+            assert_eq!(
+                scene.flights().map(|flight| flight.id).collect::<Vec<_>>(),
+                Vec::from_iter(turn.flight())
+            );
             for row in scene.rows() {
                 let known = match turn.right {
                     _ if row.node == node => 1..=turn.me.log().last().index,
                     Answer::Commit(_) => 1..=turn.matched(row.node),
-                    _ if row.node == turn.message.from => turn.entry.index.max(1)..=turn.sent(),
+                    _ if row.node == turn.sender() => turn.entry.index.max(1)..=turn.sent(),
                     _ => std::ops::RangeInclusive::new(1, 0),
                 };
                 let log = world.server(row.node).expect("a node").node_or_disk().log();
@@ -39,9 +42,9 @@ fn other_rows_have_only_what_the_message_says() {
                 assert_eq!(shown, real, "{} in {}", row.node, game.name());
                 assert!(row.cells.iter().all(|cell| !cell.differs && (row.node == node || !cell.is_filled)));
             }
-            let tells = |mark: &Mark| matches!(mark, Mark::Node(it) if ![node, turn.message.from].contains(&it.id) && it.face != Face::Follower);
+            let tells = |mark: &Mark| matches!(mark, Mark::Node(it) if ![node, turn.sender()].contains(&it.id) && it.face != Face::Follower);
             assert!(!scene.marks.iter().any(tells), "{}", game.name());
         }
     }
-    assert_eq!(turns, 4 * 16);
+    assert_eq!(turns, 4 * 19);
 }

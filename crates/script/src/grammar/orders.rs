@@ -189,10 +189,22 @@ fn messages(line: &mut Line<'_>) -> Read<Order> {
     Ok(Order::Messages { handling, which })
 }
 
-/// `decide request-vote to n3: vote yes`, `decide m12: keep 2`
+/// `decide request-vote to n3: vote yes`, `decide m12: keep 2`, `decide at merge timer of n3: alone yes`
 fn decide(line: &mut Line<'_>) -> Read<Order> {
     words(line, "decide")?;
+    if has(line, "at") {
+        return Ok(Order::DecideAtTimer {
+            timer: timer_of(line)?,
+            node: chosen(line)?,
+            answer: answer(line)?,
+        });
+    }
     let which = which(line)?;
+    Ok(Order::Messages { handling: Handling::Decide(answer(line)?), which })
+}
+
+/// `: vote yes`
+fn answer(line: &mut Line<'_>) -> Read<Answer> {
     sign(line, ":")?;
     let answer = if has(line, "keep") {
         Answer::Keep(number(line, Kind::Index)?)
@@ -202,10 +214,12 @@ fn decide(line: &mut Line<'_>) -> Read<Order> {
             ("accept", Answer::Accept),
             ("commit", Answer::Commit),
             ("lead", Answer::Lead),
+            ("alone", Answer::Alone),
+            ("start", Answer::Start),
         ];
         one_word(line, &questions)?(one_word(line, &[("yes", true), ("no", false)])?)
     };
-    Ok(Order::Messages { handling: Handling::Decide(answer), which })
+    Ok(answer)
 }
 
 fn up_to(line: &mut Line<'_>) -> Read<Option<u64>> {
@@ -237,6 +251,11 @@ fn place(line: &mut Line<'_>) -> Read<Place> {
 
 fn fire(line: &mut Line<'_>) -> Read<Order> {
     words(line, "fire")?;
+    Ok(Order::Fire { timer: timer_of(line)?, node: chosen(line)? })
+}
+
+/// `election timer of`
+fn timer_of(line: &mut Line<'_>) -> Read<Timer> {
     let timers = [
         ("election", Timer::Election),
         ("heartbeat", Timer::Heartbeat),
@@ -246,7 +265,7 @@ fn fire(line: &mut Line<'_>) -> Read<Order> {
     ];
     let timer = one_word(line, &timers)?;
     words(line, "timer of")?;
-    Ok(Order::Fire { timer, node: chosen(line)? })
+    Ok(timer)
 }
 
 fn by_hand(line: &mut Line<'_>) -> Read<Order> {

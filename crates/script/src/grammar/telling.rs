@@ -149,7 +149,15 @@ fn choice(line: &mut Line<'_>) -> Read<Choice> {
 /// `you are n3`, `you are nobody`
 pub(super) fn you(line: &mut Line<'_>) -> Read<Instruction> {
     words(line, "you are")?;
-    Ok(Instruction::You(if has(line, "nobody") { None } else { Some(nodes::chosen(line)?) }))
+    if has(line, "nobody") {
+        return Ok(Instruction::You { node: None, in_merges: false });
+    }
+    let node = Some(nodes::chosen(line)?);
+    let in_merges = has_sign(line, ",");
+    if in_merges {
+        words(line, "also in merges")?;
+    }
+    Ok(Instruction::You { node, in_merges })
 }
 
 /// `reveal because "…"`

@@ -75,6 +75,12 @@ pub enum Order {
     },
     /// Let the election timers of these nodes run out.
     TimeOut(Group),
+    /// Give the answer of a node for the next time that its timer runs out.
+    DecideAtTimer {
+        timer: Timer,
+        node: Who,
+        answer: Answer,
+    },
     Fire {
         timer: Timer,
         node: Who,

@@ -75,7 +75,7 @@ impl Scenario {
     /// Whether the reader is a node in it.
     #[must_use]
     pub fn is_level(&self) -> bool {
-        self.steps.iter().any(|step| matches!(step.instruction, Instruction::You(Some(_))))
+        self.steps.iter().any(|step| matches!(step.instruction, Instruction::You { node: Some(_), .. }))
     }
 
     /// The same scenario with another seed.

@@ -42,7 +42,11 @@ pub enum Instruction {
         within_us: u64,
     },
     /// From now on, the reader decides for this node, or for none.
-    You(Option<Who>),
+    You {
+        node: Option<Who>,
+        /// Whether they also get the questions of a merge. A level must ask for them, so that saved levels keep their questions.
+        in_merges: bool,
+    },
     Say(Caption),
     Ask(Question),
     /// Show the answer to the last question.

@@ -3,6 +3,8 @@
 //! The ways consist of steps by hand, and shorter ones are tried first. A violation counts only if the same steps do not lead to it
 //! after the right answer. So a changed rule or an earlier mistake is not blamed on this answer.
 
+mod clients;
+
 use recraft_checks::{Contradiction, Property, Violation};
 use recraft_protocol::io::Timer;
 use recraft_protocol::node::Node;
@@ -32,6 +34,8 @@ pub const HARMS: [Property; 4] = [
     Property::StateMachineSafety,
     Property::BoundaryAgreement,
 ];
+/// The same after a question about a merge.
+pub const HARMS_OF_MERGE: [Property; 2] = [Property::TwoPhaseAgreement, Property::NothingLost];
 /// The longest way that is tried.
 pub const STEPS_MAX: u32 = 3;
 /// The search takes at most this many steps in all. In a large cluster, it does not get to the longest ways.
@@ -47,6 +51,8 @@ pub enum Finding {
     NotFound {
         steps: u32,
     },
+    /// The answer is safe, but it costs time.
+    OnlySlow,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -59,6 +65,8 @@ pub struct Harm {
     pub what: String,
     /// The committed entry that the last step overwrites.
     pub overwritten: Option<Overwritten>,
+    /// What clients notice after the last step, if the steps go on until they do.
+    pub for_clients: Option<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -80,8 +88,8 @@ pub struct HarmStep {
     pub until_us: u64,
 }
 
-code_of_choice!(Finding { 0 => Harm(harm), 1 => NotFound { steps } });
-code_of_record!(Harm { commands, steps, property, what, overwritten });
+code_of_choice!(Finding { 0 => Harm(harm), 1 => NotFound { steps }, 2 => OnlySlow });
+code_of_record!(Harm { commands, steps, property, what, overwritten, for_clients });
 code_of_record!(Overwritten { index, what, by, on });
 code_of_record!(HarmStep { text, until_us });
 
@@ -100,6 +108,7 @@ struct Search<'a> {
     /// The run after the right answer.
     control: Player<'a>,
     you: NodeId,
+    right: Answer,
     /// The nodes that take part.
     nodes: NodeSet,
     /// When the wrong answer took effect. Earlier violations are not its fault.
@@ -108,24 +117,46 @@ struct Search<'a> {
     tries: u32,
 }
 
-/// The last command of `run` is the wrong answer of `node`. Its message arrives in the next microsecond.
+/// Like [`search`], but it does not search where the rule proves that the answer is safe.
+///
+/// These rules only permit something: a vote, new entries, a commit, leadership, a start. Safety never depends on a node using its
+/// permission, because the message could have been lost. That proof needs the rules of the papers, and a run that is still safe.
+#[must_use]
+pub fn judge(run: &Run, node: NodeId, right: Answer) -> Finding {
+    let has_declined = !right.is_no() && !matches!(right, Answer::Keep(_));
+    if has_declined {
+        let world = run.play(run.last_command_us() + 1);
+        let follows_papers = world.changed_rules().is_none() && world.settings().mistakes.is_empty();
+        if follows_papers && world.checks().violations().next().is_none() {
+            return Finding::OnlySlow;
+        }
+    }
+    search(run, node, right)
+}
+
+/// The last command of `run` is the wrong answer of `node`. It takes effect in the next microsecond.
 #[must_use]
 pub fn search(run: &Run, node: NodeId, right: Answer) -> Finding {
     let scenario = Scenario::empty();
     let since_us = run.last_command_us() + 1;
     let mut corrected = run.clone();
-    if let Some(TimedCommand { command: Command::Decide { answer, .. }, .. }) = corrected.commands.last_mut()
+    if let Some(TimedCommand {
+        command: Command::Decide { answer, .. } | Command::DecideAtTimer { answer, .. },
+        ..
+    }) = corrected.commands.last_mut()
     {
         *answer = right;
     }
     let start = Player::after(&scenario, run.play(since_us));
     let control = Player::after(&scenario, corrected.play(since_us));
     let nodes = start.world.server(node).map(|server| server.node_or_disk().configuration().everyone());
-    let mut search = Search { control, you: node, nodes: nodes.unwrap_or_default(), since_us, tries: 0 };
+    let mut search =
+        Search { control, you: node, right, nodes: nodes.unwrap_or_default(), since_us, tries: 0 };
     for steps in 0..=STEPS_MAX {
         let mut way = Vec::new();
         if let Some(violation) = search.within(&start, steps, &mut way) {
-            return Finding::Harm(search.tell(start, &way, &violation));
+            let harm = search.tell_with_clients(&start, &way, &violation);
+            return Finding::Harm(harm.unwrap_or_else(|| search.tell(start, &way, &violation)));
         }
         if search.tries >= TRIES_MAX {
             // Only the shorter ways have been tried completely.
@@ -190,7 +221,8 @@ impl Search<'_> {
 
     fn violations<'w>(&self, world: &'w World) -> impl Iterator<Item = &'w Violation> + use<'w> {
         let since_us = self.since_us;
-        world.checks().violations().filter(move |it| it.at_us >= since_us && HARMS.contains(&it.property))
+        let harms: &[Property] = if self.right.is_about_merge() { &HARMS_OF_MERGE } else { &HARMS };
+        world.checks().violations().filter(move |it| it.at_us >= since_us && harms.contains(&it.property))
     }
 
     /// The first violation in this world, unless the same way also does harm after the right answer.
@@ -231,7 +263,14 @@ impl Search<'_> {
             }
         }
         let what = detail(&violation.what);
-        Harm { commands: player.run.commands, steps, property: violation.property, what, overwritten }
+        Harm {
+            commands: player.run.commands,
+            steps,
+            property: violation.property,
+            what,
+            overwritten,
+            for_clients: None,
+        }
     }
 }
 

@@ -28,6 +28,10 @@ impl Player<'_> {
                 self.each(nodes, |node| Command::Compact { node, up_to: *up_to })
             }
             Order::TimeOut(group) => self.each(group, |node| Command::Timeout { node }),
+            Order::DecideAtTimer { timer, node, answer } => {
+                let node = self.node(node)?;
+                self.give(Command::DecideAtTimer { node, timer: *timer, answer: *answer })
+            }
             Order::Fire { timer, node } => {
                 let node = self.node(node)?;
                 self.give(Command::FireTimer { node, timer: *timer })

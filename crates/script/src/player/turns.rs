@@ -1,6 +1,5 @@
 //! After `you are n3`, each decision of this node is a question. The run itself goes on with the right answer.
 
-use recraft_sim::command::Command;
 use recraft_telling::words::turn::{choice, question, reason, situation};
 
 use crate::model::{Choice, Question};
@@ -14,6 +13,9 @@ impl Player<'_> {
         let mut answer = None;
         self.world.run_until(due_us.saturating_sub(1));
         while let Some(turn) = self.you.and_then(|you| self.world.next_turn(you)) {
+            if turn.right.is_about_merge() && !self.asks_in_merges {
+                break;
+            }
             if let Some(answer) = answer.take() {
                 self.tell(line, answer);
             }
@@ -26,7 +28,7 @@ impl Player<'_> {
                 ..Question::default()
             };
             self.tell(line, Telling::Asked(asked));
-            if self.try_to(Command::Decide { flight: turn.flight, answer: turn.right }).is_err() {
+            if self.try_to(turn.command(turn.right)).is_err() {
                 break;
             }
             let because = Some(reason(&turn));

@@ -113,6 +113,7 @@ impl ActionKind {
             | Command::CrashRegion { .. }
             | Command::RestartRegion { .. }
             | Command::Decide { .. }
+            | Command::DecideAtTimer { .. }
             | Command::SetClock { .. }
             | Command::SetElectionTimeout { .. } => Self::Settings,
             Command::SetRules { .. } => Self::Rules,

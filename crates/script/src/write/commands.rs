@@ -72,6 +72,9 @@ pub fn command(command: &Command, present: &mut Present) -> String {
         Command::SetEnvironment { change } => super::environment::change(change),
         Command::CrashRegion { region } => format!("crash region {region}"),
         Command::RestartRegion { region } => format!("restart region {region}"),
+        Command::DecideAtTimer { node, timer, answer } => {
+            format!("decide at {timer} timer of {node}: {}", decision(*answer))
+        }
         Command::Decide { flight, answer } => format!("decide {flight}: {}", decision(*answer)),
         Command::SetSettings { settings } => {
             let mut said = settings::settings(&before.settings, settings);
@@ -90,6 +93,8 @@ fn decision(answer: Answer) -> String {
         Answer::Accept(yes) => ("accept", yes),
         Answer::Commit(yes) => ("commit", yes),
         Answer::Lead(yes) => ("lead", yes),
+        Answer::Alone(yes) => ("alone", yes),
+        Answer::Start(yes) => ("start", yes),
     };
     format!("{question} {}", if yes { "yes" } else { "no" })
 }

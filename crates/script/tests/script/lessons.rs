@@ -89,7 +89,7 @@ fn captions_point_only_to_things_that_exist_at_that_time() {
 fn moments_told(scenario: &Scenario) -> Vec<(Moment, u64)> {
     let mut player = Player::new(scenario);
     let run = play(scenario).run;
-    let is_level = scenario.steps.iter().any(|step| matches!(step.instruction, Instruction::You(_)));
+    let is_level = scenario.steps.iter().any(|step| matches!(step.instruction, Instruction::You { .. }));
     let mut moments = Vec::new();
     let mut known = 0;
     while player.step() {

@@ -4,12 +4,13 @@ use std::collections::BTreeSet;
 
 use recraft_history::lesson::{Part, Says};
 use recraft_protocol::types::NodeId;
-use recraft_script::harm::{self, Finding, HARMS};
+use recraft_script::harm::{self, Finding, HARMS, HARMS_OF_MERGE};
 use recraft_script::library::Entry;
 use recraft_script::{parse, play, write};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::run::Run;
 use recraft_sim::turn::{Answer, Turn};
+use recraft_telling::facts::Facts;
 use recraft_telling::words::turn::choice;
 
 const YOU: NodeId = NodeId(3);
@@ -18,7 +19,7 @@ const SEEDS: u64 = 200;
 fn levels() -> Vec<Entry> {
     let mut all = Entry::all();
     all.retain(|entry| entry.part() == Some(Part::Levels));
-    assert_eq!(all.len(), 5);
+    assert_eq!(all.len(), 6);
     all
 }
 
@@ -41,7 +42,7 @@ fn turns(game: &Entry) -> Vec<(Turn, Run, u64)> {
 
 fn answered(run: &Run, at_us: u64, turn: &Turn, answer: Answer) -> Run {
     let mut run = run.clone();
-    run.commands.push(TimedCommand { at_us, command: Command::Decide { flight: turn.flight, answer } });
+    run.commands.push(TimedCommand { at_us, command: turn.command(answer) });
     run
 }
 
@@ -53,7 +54,9 @@ fn with_right_answers_a_level_is_the_run_without_a_player() {
             let failures: Vec<_> =
                 with.told.iter().filter_map(|told| Some((told.line, told.failure()?))).collect();
             assert!(with.passed(), "{} with seed {}: {failures:?}", level.name(), with.run.setup.seed);
-            let without = play(&parse(&game.source().replace("you are n3", "")).unwrap());
+            let without = play(
+                &parse(&game.source().replace(", also in merges", "").replace("you are n3", "")).unwrap(),
+            );
             assert!(without.run.commands.len() < with.run.commands.len());
             assert_eq!(with.world.full_hash(), without.world.full_hash(), "{}", level.name());
         }
@@ -62,7 +65,7 @@ fn with_right_answers_a_level_is_the_run_without_a_player() {
 
 #[test]
 fn each_game_needs_a_yes_and_a_no_and_has_the_same_number_of_turns() {
-    for (level, count) in levels().iter().zip([3, 3, 5, 3, 2]) {
+    for (level, count) in levels().iter().zip([3, 3, 5, 3, 2, 3]) {
         let (mut starts, mut orders) = (BTreeSet::new(), BTreeSet::new());
         for game in games(level) {
             let turns = turns(&game);
@@ -70,10 +73,17 @@ fn each_game_needs_a_yes_and_a_no_and_has_the_same_number_of_turns() {
             assert_eq!(rights.len(), count, "{}: {rights:?}", level.name());
             let yes = |answer: &Answer| !answer.is_no() && !matches!(answer, Answer::Keep(_));
             assert!(rights.iter().any(yes) && rights.iter().any(|answer| answer.is_no()), "{rights:?}");
-            starts.insert(format!("{:?} {}", turns[0].0.me.log(), turns[0].0.message.from));
+            starts.insert(format!("{:?} {}", turns[0].0.me.log(), turns[0].0.sender()));
             orders.insert(format!("{rights:?} {}", turns[0].0.votes()));
         }
-        assert!(starts.len() >= 10 && orders.len() >= 2, "{}: {} and {orders:?}", level.name(), starts.len());
+        // The questions of a merge can come in only one order.
+        let least_orders = if level.name() == "level-6-in-a-merge" { 1 } else { 2 };
+        assert!(
+            starts.len() >= 10 && orders.len() >= least_orders,
+            "{}: {} and {orders:?}",
+            level.name(),
+            starts.len()
+        );
     }
 }
 
@@ -89,6 +99,13 @@ fn wrong_answers_do_harm(level: &Entry) {
                 // A search without a result tries every way, so a few seeds must do for these answers.
                 let is_trap = !answer.is_no()
                     && !matches!((answer, turn.right), (Answer::Keep(a), Answer::Keep(b)) if a < b && b <= turn.sent());
+                if run.setup.seed <= 3 {
+                    assert_eq!(
+                        harm::judge(&wrong, YOU, turn.right) == Finding::OnlySlow,
+                        answer.is_no(),
+                        "{name}"
+                    );
+                }
                 if !is_trap && run.setup.seed > 3 {
                     continue;
                 }
@@ -101,12 +118,31 @@ fn wrong_answers_do_harm(level: &Entry) {
                     println!(
                         "{name}: {:?} {}",
                         harm.steps.iter().map(|step| &step.text).collect::<Vec<_>>(),
-                        harm.what
+                        harm.for_clients.as_ref().unwrap_or(&harm.what)
                     );
                 }
                 wrong.commands.extend(harm.commands);
                 let end = wrong.play(harm.steps.last().map_or(at_us + 1, |step| step.until_us));
-                assert!(HARMS.contains(&harm.property) && harm.steps.len() <= 4, "{name}");
+                let harms: &[_] = if answer.is_about_merge() { &HARMS_OF_MERGE } else { &HARMS };
+                assert!(harms.contains(&harm.property) && harm.steps.len() <= 4, "{name}: {:?}", harm.steps);
+                let facts = Facts::of(&end);
+                let is_noticed = match answer {
+                    Answer::Lead(_) | Answer::Start(_) => {
+                        Some(facts.says().iter().any(|says| says.fault.is_some()))
+                    }
+                    Answer::Alone(_) => Some(facts.says().iter().any(|says| says.is_late)),
+                    _ if level.name() == "level-1-one-vote" => {
+                        Some(facts.torn(&facts.asked_keys()).is_some())
+                    }
+                    _ => None,
+                };
+                if let Some(is_noticed) = is_noticed {
+                    assert!(
+                        is_noticed && harm.for_clients.is_some(),
+                        "{name}: no client notices {:?}",
+                        harm.steps
+                    );
+                }
                 assert!(
                     end.checks().violations().any(|it| it.property == harm.property),
                     "{name}: {}",
@@ -135,6 +171,54 @@ fn wrong_answers_of_a_leader_do_harm() {
 #[test]
 fn a_wrong_count_in_a_split_does_harm() {
     wrong_answers_do_harm(&levels()[4]);
+}
+
+#[test]
+fn wrong_answers_in_a_merge_do_harm() {
+    wrong_answers_do_harm(&levels()[5]);
+}
+
+fn answers_about_merges(text: &str) -> Vec<Answer> {
+    let report = play(&parse(text).unwrap());
+    assert!(report.passed(), "{:?}", report.told);
+    assert_eq!(play(&parse(&write(&report.run, report.world.now_us())).unwrap()).run, report.run);
+    let answers = report.run.commands.iter().filter_map(|timed| match timed.command {
+        Command::Decide { answer, .. } | Command::DecideAtTimer { answer, .. } => Some(answer),
+        _ => None,
+    });
+    answers.filter(|answer| answer.is_about_merge()).collect()
+}
+
+#[test]
+fn a_timer_asks_once_in_a_merge_and_only_if_the_level_says_so() {
+    let longer = levels()[5].source().replacen("after 160ms", "after 2s", 1);
+    assert_eq!(
+        answers_about_merges(&longer),
+        [Answer::Alone(false), Answer::Start(false), Answer::Start(true)]
+    );
+    assert_eq!(answers_about_merges(&longer.replace(", also in merges", "")), []);
+}
+
+#[test]
+fn with_other_rules_a_refusal_is_not_called_safe() {
+    for rules in
+        ["", "set mistake vote-for-stale-log", "rules \"function vote(me, candidate) { return true; }\""]
+    {
+        let text = format!(
+            "recraft scenario 1\nnodes 3\n{rules}\nhold everything\nn1 times out\nyou are n3\ndeliver request-vote\nafter 30ms\n"
+        );
+        let mut run = play(&parse(&text).unwrap()).run;
+        let Some(TimedCommand { command: Command::Decide { answer, .. }, .. }) = run.commands.last_mut()
+        else {
+            panic!("n3 is asked");
+        };
+        *answer = Answer::Vote(false);
+        assert_eq!(
+            harm::judge(&run, YOU, Answer::Vote(true)) == Finding::OnlySlow,
+            rules.is_empty(),
+            "{rules}"
+        );
+    }
 }
 
 /// n5 has a longer log with an older last entry, and asks n3 for its vote.

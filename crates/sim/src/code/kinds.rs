@@ -220,10 +220,19 @@ crate::code_of_choice!(Command {
     40 => CrashRegion { region },
     41 => RestartRegion { region },
     42 => Decide { flight, answer },
+    43 => DecideAtTimer { node, timer, answer },
 });
 
 crate::code_of_record!(TimedCommand { at_us, command });
-crate::code_of_choice!(Answer { 0 => Vote(yes), 1 => Accept(yes), 2 => Keep(index), 3 => Commit(yes), 4 => Lead(yes) });
+crate::code_of_choice!(Answer {
+    0 => Vote(yes),
+    1 => Accept(yes),
+    2 => Keep(index),
+    3 => Commit(yes),
+    4 => Lead(yes),
+    5 => Alone(yes),
+    6 => Start(yes),
+});
 
 crate::code_of_record!(Region { name, nodes });
 crate::code_of_record!(LinkSetup { latency, loss_ppm, bytes_per_second });

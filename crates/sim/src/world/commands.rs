@@ -112,6 +112,7 @@ impl World {
             Command::CrashRegion { region } => self.switch_region(region, false),
             Command::RestartRegion { region } => self.switch_region(region, true),
             Command::Decide { flight, answer } => self.decide(*flight, *answer),
+            Command::DecideAtTimer { node, timer, answer } => self.decide_at_timer(*node, *timer, *answer),
         }
     }
 

@@ -61,7 +61,7 @@ impl World {
         let time = (self.now_us, &self.rng, &self.queue, &self.held, &self.paused, &self.clocks);
         let parts = (&self.servers, &self.network, &self.flights, &self.clients, &self.manager, self.load);
         let names = (&self.directory, &self.lineage, self.clusters_named, self.transactions_named);
-        let around = (&self.environment, &self.disks, &self.decided);
+        let around = (&self.environment, &self.disks, &self.decided, &self.decided_at_timers);
         stable_hash(&(
             time,
             parts,

@@ -121,6 +121,9 @@ pub struct World {
     /// The rule that has failed. Since then, the nodes decide by the rules of the papers.
     failed_rule: Option<NoAnswer>,
     decided: Vec<turns::Decided>,
+    decided_at_timers: Vec<turns::DecidedAtTimer>,
+    /// They only keep a question from coming again, so no hash has them.
+    answered_waits: Vec<turns::Wait>,
     /// Whether the present step follows the answers of a person.
     is_deciding: bool,
 }
@@ -173,6 +176,8 @@ impl World {
             rules: None,
             failed_rule: None,
             decided: Vec::new(),
+            decided_at_timers: Vec::new(),
+            answered_waits: Vec::new(),
             is_deciding: false,
             lineage,
             setup: Arc::new(setup),

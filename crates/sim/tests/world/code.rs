@@ -57,6 +57,7 @@ fn every_command() -> Vec<Command> {
         Command::CrashManager,
         Command::RestartManager,
         Command::Decide { flight, answer: recraft_sim::turn::Answer::Keep(7) },
+        Command::DecideAtTimer { node, timer: Timer::Merge, answer: recraft_sim::turn::Answer::Alone(true) },
         Command::CrashRegion { region: "east".into() },
         Command::RestartRegion { region: "east".into() },
         Command::SetEnvironment { change: recraft_sim::environment::Change::Patience { us: 9 } },

@@ -200,6 +200,12 @@ pub fn command_words(command: &Command) -> String {
         Command::SetEnvironment { change } => environment::change_words(change),
         Command::CrashRegion { region } => t!("crash the region {region}", region),
         Command::RestartRegion { region } => t!("restart the region {region}", region),
+        Command::DecideAtTimer { node, timer, answer } => t!(
+            "answer “{answer}” when a timer of {node} runs out ({timer})",
+            answer = super::turn::choice(*answer),
+            node,
+            timer = timer_words(*timer)
+        ),
         Command::Decide { flight, answer } => {
             t!("answer message {flight} with “{answer}”", flight, answer = super::turn::choice(*answer))
         }

@@ -4,7 +4,7 @@ use recraft_protocol::config::Stage;
 use recraft_protocol::message::Body;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{Index, LogId, NodeId};
-use recraft_sim::turn::{Answer, Turn};
+use recraft_sim::turn::{Answer, OldCluster, Turn};
 use recraft_words::{t, tn};
 
 use super::lists::{all_of, entries, missing, quorum, time};
@@ -15,20 +15,33 @@ pub fn role(turn: &Turn) -> String {
     match turn.right {
         Answer::Vote(_) => t!("You are {node}, a voter", node),
         Answer::Accept(_) | Answer::Keep(_) => t!("You are {node}, a follower", node),
-        Answer::Commit(_) => t!("You are {node}, the leader", node),
+        Answer::Commit(_) | Answer::Alone(_) => t!("You are {node}, the leader", node),
+        Answer::Start(_) => t!("You are {node}, in a merged cluster", node),
         Answer::Lead(_) => t!("You are {node}, a candidate", node),
     }
 }
 
-/// What the message says.
+/// What the message says, or what the node waits for.
 #[must_use]
 pub fn situation(turn: &Turn) -> String {
-    let from = turn.message.from;
-    let now = time(turn.message.at);
+    let from = turn.sender();
+    let now = time(turn.at());
     let index = turn.entry.index;
     let then = time(turn.entry.at);
     let sent = entries(index + 1, turn.sent());
     match turn.right {
+Answer::Alone(_) => t!("Your cluster has promised to merge. You have waited for the decision, but the coordinator is silent.").into(),
+Answer::Start(_) => match turn.body() {
+ Some(Body::PartSnapshot { snapshot, .. }) => t!("{from} sends you the data of {cluster}.", from, cluster = snapshot.cluster) + " " + &merged_data(&turn.old_clusters()),
+ _ => merged_data(&turn.old_clusters()) + " " + t!("Clients must wait until the merged cluster starts."),
+},
+Answer::Vote(_) if has_same_data(turn) => {
+    let asks = t!("{from} wants to lead in {now}, and asks for your vote. It has the same data as you.", from, now);
+    match turn.me.voted_for() {
+        Some(other) => asks + " " + &t!("In {then}, you voted for {other}.", then = time(turn.me.at()), other),
+        None => asks,
+    }
+}
         Answer::Vote(_) if index == 0 => {
             t!("{from} asks for your vote in {now}. Its log is empty.", from, now)
         }
@@ -79,6 +92,26 @@ pub fn situation(turn: &Turn) -> String {
     }
 }
 
+/// Whether a candidate has the log of the voter, and all of it is committed. Then a beginner need not hear of logs.
+fn has_same_data(turn: &Turn) -> bool {
+    turn.entry == turn.me.log().last() && turn.me.commit() == turn.entry.index
+}
+
+fn merged_data(clusters: &[OldCluster]) -> String {
+    let names = |is_here| all_of(clusters.iter().filter(|old| old.is_here == is_here).map(|old| old.cluster));
+    if clusters.iter().all(|old| old.is_here) {
+        t!("You have the data of {here}.", here = names(true))
+    } else if clusters.iter().any(|old| old.is_here) {
+        t!(
+            "You have the data of {here}, but that of {missing} has not arrived.",
+            here = names(true),
+            missing = names(false)
+        )
+    } else {
+        t!("The data of {missing} has not arrived.", missing = names(false))
+    }
+}
+
 fn subclusters(me: &Node) -> Option<String> {
     let (Stage::SplitEntering(plan) | Stage::SplitLeaving(plan)) = &me.configuration().stage else {
         return None;
@@ -89,11 +122,13 @@ fn subclusters(me: &Node) -> Option<String> {
 #[must_use]
 pub fn question(turn: &Turn) -> String {
     match turn.right {
-        Answer::Vote(_) => t!("Do you vote for {from}?", from = turn.message.from),
+        Answer::Vote(_) => t!("Do you vote for {from}?", from = turn.sender()),
         Answer::Accept(_) => t!("Do you accept {sent}?", sent = entries(turn.entry.index + 1, turn.sent())),
         Answer::Keep(_) => t!("Which is the last entry of your own log that you keep?").into(),
         Answer::Commit(_) => t!("Do you commit entry {index}?", index = turn.entry.index),
         Answer::Lead(_) => t!("Are you elected?").into(),
+        Answer::Alone(_) => t!("Do you decide alone, and cancel the merge?").into(),
+        Answer::Start(_) => t!("Do you start with the data that you have?").into(),
     }
 }
 
@@ -108,7 +143,11 @@ pub fn choice(answer: Answer) -> String {
         Answer::Keep(index) => t!("Entry {index}", index),
         Answer::Commit(true) => t!("Commit it").into(),
         Answer::Lead(true) => t!("Lead").into(),
-        Answer::Commit(false) | Answer::Lead(false) => t!("Wait").into(),
+        Answer::Alone(true) => t!("Cancel it").into(),
+        Answer::Start(true) => t!("Start now").into(),
+        Answer::Commit(false) | Answer::Lead(false) | Answer::Alone(false) | Answer::Start(false) => {
+            t!("Wait").into()
+        }
     }
 }
 
@@ -116,14 +155,18 @@ pub fn choice(answer: Answer) -> String {
 #[must_use]
 pub fn deed(turn: &Turn, answer: Answer) -> String {
     match answer {
-        Answer::Vote(true) => t!("You voted for {from}", from = turn.message.from),
+        Answer::Vote(true) => t!("You voted for {from}", from = turn.sender()),
         Answer::Accept(true) => t!("You accepted").into(),
         Answer::Vote(false) | Answer::Accept(false) => t!("You refused").into(),
         Answer::Keep(0) => t!("You kept nothing").into(),
         Answer::Keep(index) => t!("You kept your log up to entry {index}", index),
         Answer::Commit(true) => t!("You committed entry {index}", index = turn.entry.index),
         Answer::Lead(true) => t!("You became leader").into(),
-        Answer::Commit(false) | Answer::Lead(false) => t!("You waited").into(),
+        Answer::Alone(true) => t!("You cancelled the merge").into(),
+        Answer::Start(true) => t!("You started").into(),
+        Answer::Commit(false) | Answer::Lead(false) | Answer::Alone(false) | Answer::Start(false) => {
+            t!("You waited").into()
+        }
     }
 }
 
@@ -139,6 +182,8 @@ pub fn correction(turn: &Turn) -> String {
         Answer::Keep(index) => t!("Raft keeps the log up to entry {index} here.", index),
         Answer::Commit(true) => t!("Raft commits here.").into(),
         Answer::Commit(false) => t!("Raft waits here.").into(),
+        Answer::Alone(_) | Answer::Start(false) => t!("ReCraft waits here.").into(),
+        Answer::Start(true) => t!("ReCraft starts here.").into(),
         Answer::Lead(true) => t!("In {protocol}, you are elected now.", protocol),
         Answer::Lead(false) => t!("In {protocol}, you are not elected yet.", protocol),
     }
@@ -152,6 +197,14 @@ pub fn reason(turn: &Turn) -> String {
     let log = turn.me.log();
     match turn.right {
         Answer::Vote(_) => reason_of_vote(turn),
+        Answer::Alone(_) => t!(
+            "The coordinator relies on your promise, and may already have decided to merge. So you ask again, and serve your clients meanwhile."
+        )
+        .into(),
+        Answer::Start(false) => {
+            t!("After you start, you can become leader. Then clients would not find the missing data. So you ask for it again.").into()
+        }
+        Answer::Start(true) => t!("You have the data of every old cluster. So clients find all of it, even if you become leader.").into(),
         Answer::Accept(true) if index == 0 => t!("No entry comes before these, so nothing can differ.").into(),
         Answer::Accept(true) => {
             t!("Your entry {index} has {then}, too. So both logs are the same up to there.", index, then)
@@ -197,17 +250,43 @@ pub fn reason(turn: &Turn) -> String {
     }
 }
 
+/// What it costs to say no where the rule allows a yes.
+#[must_use]
+pub fn delay(turn: &Turn) -> String {
+    let from = turn.sender();
+    match turn.right {
+        Answer::Vote(_) => t!("{from} must win without your vote, or the nodes need a new election.", from),
+        Answer::Accept(_) | Answer::Keep(_) => t!("{from} must send these entries again.", from),
+        Answer::Commit(_) => t!("Clients wait longer for their responses.").into(),
+        Answer::Lead(_) => t!("You need one more vote now, or a new election.").into(),
+        Answer::Alone(_) | Answer::Start(_) => {
+            t!("The merged cluster must do without you for longer.").into()
+        }
+    }
+}
+
 fn reason_of_vote(turn: &Turn) -> String {
-    let from = turn.message.from;
+    let from = turn.sender();
     let theirs = turn.entry;
     let mine = turn.me.log().last();
     if let Some(other) = turn.me.voted_for()
-        && turn.me.at() == turn.message.at
+        && turn.me.at() == turn.at()
     {
         return t!(
-            "You have already voted for {other} in this term. Each node has one vote in a term, so only one candidate can get a majority.",
+            "You have already voted for {other} in this term. With one vote each, only one node can get more than half of the votes.",
             other
         );
+    }
+    if has_same_data(turn) {
+        return match turn.me.voted_for() {
+            Some(_) => t!(
+                "A new term is a new election, so you have a new vote. {from} asks for it, and has all your data.",
+                from
+            ),
+            None => {
+                t!("You have not voted in this term. {from} asks for your vote, and has all your data.", from)
+            }
+        };
     }
     let own = time(mine.at);
     let then = time(theirs.at);
@@ -254,12 +333,16 @@ pub fn knowledge(me: &Node, turn: Option<&Turn>) -> Vec<String> {
     let first =
         turn.map_or(last, |turn| turn.entry.index.min(last)).min((last + 1).saturating_sub(ENTRIES_MAX));
     let own = terms(node, (first.max(1)..=last).filter_map(|index| me.log().id(index)).collect());
-    let sent = turn.and_then(|turn| match &turn.message.body {
-        Body::Append { entries, .. } => {
-            terms(turn.message.from, entries.iter().map(|entry| entry.id).collect())
+    let sent = turn.and_then(|turn| match turn.body() {
+        Some(Body::Append { entries, .. }) => {
+            terms(turn.sender(), entries.iter().map(|entry| entry.id).collect())
         }
         _ => None,
     });
+    let situation = match turn {
+        Some(turn) => Some(situation(turn)),
+        None => me.exchange().map(|_| merged_data(&OldCluster::all(me))),
+    };
     let lines = [
         Some(match me.voted_for() {
             Some(other) => {
@@ -270,7 +353,7 @@ pub fn knowledge(me: &Node, turn: Option<&Turn>) -> Vec<String> {
         own.or_else(|| Some(t!("Your own log is empty.").into())),
         (me.commit() > 0)
             .then(|| t!("You know that the log is committed up to entry {index}.", index = me.commit())),
-        turn.map(situation),
+        situation,
         sent,
     ];
     lines.into_iter().flatten().collect()

@@ -102,10 +102,14 @@ impl<'a> RunSource<'a> {
 
     fn board(&self) -> Option<Board<'_>> {
         self.view.board?;
-        Some(match &self.knowledge {
+        let mut board = match &self.knowledge {
             Some(knowledge) => knowledge.board(&self.facts, &self.cue),
             None => Board::of_run(self.world, &self.facts, self.view, &self.cue),
-        })
+        };
+        if self.cue.hides_logs() {
+            board.hide_logs();
+        }
+        Some(board)
     }
 }
 
@@ -126,15 +130,17 @@ fn harm(facts: &Facts) -> Vec<Harm> {
 }
 
 fn viewpoint(knowledge: &Knowledge<'_>, facts: &Facts) -> Viewpoint {
-    let turn = knowledge.turn.as_ref().map(|turn| Turn {
-        message: turn.flight,
-        sender: turn.message.from,
-        role: match turn.right {
-            Answer::Vote(_) => Role::Candidate { is_pre_vote: false },
-            Answer::Accept(_) | Answer::Keep(_) => Role::Leader,
-            _ => Role::Follower,
-        },
-        term: turn.message.at.term.into(),
+    let turn = knowledge.turn.as_ref().and_then(|turn| {
+        Some(Turn {
+            message: turn.flight()?,
+            sender: turn.sender(),
+            role: match turn.right {
+                Answer::Vote(_) => Role::Candidate { is_pre_vote: false },
+                Answer::Accept(_) | Answer::Keep(_) => Role::Leader,
+                _ => Role::Follower,
+            },
+            term: turn.at().term.into(),
+        })
     });
     let seen = facts.flights.iter().filter(|flight| knowledge.has(flight));
     Viewpoint {
