@@ -11,7 +11,7 @@ const WORDS_A_MINUTE: usize = 130;
 /// The time to think about a question, in seconds.
 const THINKS_S: usize = 15;
 /// The time for all decisions of a level, in seconds. Only its run shows how many there are.
-const DECIDES_S: usize = 75;
+const DECIDES_S: usize = 130;
 /// How long the page plays the run between two beats, in seconds.
 const PLAYS_S: usize = 5;
 
@@ -63,7 +63,8 @@ pub(crate) fn beats(steps: &[Step]) -> usize {
 pub(crate) fn minutes(steps: &[Step]) -> u32 {
     let words = |text: &str| text.split_whitespace().count();
     let mut read = 0;
-    let mut seconds = 0;
+    let is_level = steps.iter().any(|step| matches!(step.instruction, Instruction::You { .. }));
+    let mut seconds = if is_level { DECIDES_S } else { 0 };
     // Whether the run has played since the last beat. The time before the first beat does not count.
     let mut has_begun = false;
     let mut plays = false;
@@ -76,11 +77,7 @@ pub(crate) fn minutes(steps: &[Step]) -> u32 {
                 choices.chain([&*question.text]).chain(question.because.as_deref()).map(words).sum()
             }
             Instruction::Reveal { because } => because.as_deref().map_or(0, words),
-            Instruction::You { .. } => {
-                seconds += DECIDES_S;
-                continue;
-            }
-            Instruction::Name { .. } | Instruction::Expect(_) => continue,
+            Instruction::Name { .. } | Instruction::Expect(_) | Instruction::You { .. } => continue,
             _ => {
                 plays = has_begun;
                 continue;

@@ -43,6 +43,7 @@ impl Facts<'_> {
             Some(violation) => match *violation.what {
                 // The node that committed the entry is only a witness.
                 Contradiction::LeaderLacksCommitted { leader, .. } => [leader].into_iter().collect(),
+                Contradiction::WrongValueAtStart { node, .. } => [node].into_iter().collect(),
                 _ => violation.nodes.iter().copied().collect(),
             },
         };

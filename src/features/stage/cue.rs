@@ -74,10 +74,10 @@ fn of_answer(card: &LessonCard, choice: &Choice) -> Cue {
         let shown = Kinds::NONE.with(Kind::Clients);
         return Cue { shown, used: shown, ..cue };
     }
-    if cue.hides_logs() && choice.harm().is_none() {
-        return cue;
+    let mut shown = Kinds::NONE.with(Kind::Terms);
+    if !cue.logs_wait || choice.harm().is_some() {
+        shown = shown.with(Kind::Entries);
     }
-    let mut shown = Kinds::NONE.with(Kind::Entries).with(Kind::Terms);
     if matches!(choice.answer, Answer::Vote(_) | Answer::Lead(_)) {
         shown = shown.with(Kind::Votes);
     }

@@ -69,6 +69,7 @@ places! {
     CrashRegion => ById("crash-region"),
     RestartRegion => ById("crash-region"),
     Decide => ById("be"),
+    DecideAtTimer => ById("be"),
 }
 
 #[test]

@@ -223,7 +223,7 @@ impl Seating {
             let title = if !is_narrow {
                 width(title, letters) + 0.9 * letters
             } else if self.hides_logs {
-                width(title, LEAST_LETTERS) + 0.4 * letters
+                width(title, LEAST_LETTERS) + 1.3 * letters
             } else {
                 0.0
             };

@@ -21,7 +21,7 @@ use crate::view::View;
 
 use super::frames::ALARM_RING;
 use super::of_run::name;
-use super::{Board, Content, Entry, Group, NO_VOTE, PlacedBoard, Row, Veil};
+use super::{Board, Content, Entry, Group, NO_VOTE, PlacedBoard, ROWS_MAX, Row, Veil};
 
 /// The node that the reader is, while the board shows only what it knows.
 pub(crate) struct Knowledge<'a> {
@@ -73,7 +73,30 @@ impl<'a> Knowledge<'a> {
             board.veils.extend(veil);
         }
         board.groups.push(Group { name: name(facts, self.cluster, true), bands: Vec::new(), rows });
+        self.add_other_clusters(facts, &mut board);
         board
+    }
+
+    /// A promise to merge names the other clusters and their members. The node knows nothing else about them.
+    fn add_other_clusters<'b>(&'b self, facts: &'b Facts<'b>, board: &mut Board<'b>) {
+        let Stage::MergePrepared(plan) = &self.me().configuration().stage else { return };
+        for other in plan.participants.iter().filter(|other| other.cluster != self.cluster) {
+            let is_seated = board.rows().any(|row| other.members.contains(row.node));
+            if is_seated || board.rows().count() + other.members.len() > ROWS_MAX {
+                continue;
+            }
+            let mut rows = Vec::new();
+            for node in other.members.iter() {
+                let (row, veil) = self.row(facts, node);
+                rows.push(row);
+                board.veils.extend(veil);
+            }
+            board.groups.push(Group { name: name(facts, other.cluster, true), bands: Vec::new(), rows });
+        }
+        // The whole board has this order, too.
+        board.groups.sort_by_key(|group| {
+            Some(plan.participant(group.name.cluster)?.ranges.ranges().first()?.start.as_str())
+        });
     }
 
     fn row<'b>(&'b self, facts: &'b Facts<'b>, node: NodeId) -> (Row<'b>, Option<Veil>) {

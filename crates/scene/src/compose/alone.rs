@@ -20,7 +20,7 @@ pub(super) fn as_one_node_knows_it(
     board.draw(&subject.harm, motion, view, &mut scene);
     for mark in &mut scene.marks {
         if let Mark::Node(node) = mark {
-            hide_the_unknown(node, subject, viewpoint);
+            hide_the_unknown(node, board, viewpoint);
         }
     }
 
@@ -43,7 +43,7 @@ pub(super) fn as_one_node_knows_it(
     scene
 }
 
-fn hide_the_unknown(node: &mut NodeMark, subject: &Subject, viewpoint: &Viewpoint) {
+fn hide_the_unknown(node: &mut NodeMark, board: &Board, viewpoint: &Viewpoint) {
     // Only someone outside the nodes can know these, even of the reader's own node.
     node.idle = false;
     node.alarmed = false;
@@ -53,8 +53,8 @@ fn hide_the_unknown(node: &mut NodeMark, subject: &Subject, viewpoint: &Viewpoin
     node.ring = None;
     node.paused = false;
     node.pulling = false;
-    if let Some(cluster) = viewpoint.cluster {
-        node.hue = subject.hue(cluster);
+    if let Some(group) = board.groups.iter().find(|group| group.rows.iter().any(|row| row.node == node.id)) {
+        node.hue = group.name.hue;
     }
     node.face = match viewpoint.turn {
         Some(turn) if turn.sender == node.id => nodes::face(turn.role, Some(turn.term), 1.0),

@@ -403,7 +403,6 @@ impl Contents {
 /// What one node can know of the others.
 pub(crate) struct Viewpoint {
     pub node: NodeId,
-    pub cluster: Option<ClusterId>,
     /// The messages that it sees.
     pub messages: Vec<FlightId>,
     /// The message about which it must decide.

@@ -139,7 +139,8 @@ fn the_red_rings_are_on_the_nodes_that_the_verdict_names() {
     let level_5 = mistakes("level-5-in-a-split", 888_182, Answer::Lead(true));
     let level_1 = mistakes("level-1-one-vote", 1, Answer::Vote(true));
     let level_4 = mistakes("level-4-leader", 1, Answer::Commit(true));
-    for Mistake { harm, told, worlds } in [&level_5[0], &level_1[0], &level_4[0]] {
+    let level_6 = mistakes("level-6-in-a-merge", 1, Answer::Start(true));
+    for Mistake { harm, told, worlds } in [&level_6[0], &level_5[0], &level_1[0], &level_4[0]] {
         let view = View { told: Some(*told), ..board(STAGES[0]) };
         let scene = still(worlds.last().expect("a world"), &view);
         assert!(scene.nodes().any(|node| node.alarmed));

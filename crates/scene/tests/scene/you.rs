@@ -34,8 +34,10 @@ fn other_rows_have_only_what_the_message_says() {
                 let log = world.server(row.node).expect("a node").node_or_disk().log();
                 let real: Vec<_> =
                     known.map(|index| (index, log.id(index).map(|id| id.at.term.to_string()))).collect();
-                let shown: Vec<_> = row
-                    .cells
+                // The data of the merged clusters stands before the first entry.
+                let merged = if row.node == node { turn.old_clusters().len() } else { 0 };
+                assert!(row.cells[..merged].iter().all(|cell| cell.indexes.0 == 0));
+                let shown: Vec<_> = row.cells[merged..]
                     .iter()
                     .map(|cell| (cell.indexes.0, cell.term.map(|term| term.to_string())))
                     .collect();

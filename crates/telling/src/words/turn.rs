@@ -36,7 +36,7 @@ Answer::Start(_) => match turn.body() {
  _ => merged_data(&turn.old_clusters()) + " " + t!("Clients must wait until the merged cluster starts."),
 },
 Answer::Vote(_) if has_same_data(turn) => {
-    let asks = t!("{from} wants to lead in {now}, and asks for your vote. It has the same data as you.", from, now);
+    let asks = t!("{from} has the same data as you, and wants to be the leader of {now}.", from, now);
     match turn.me.voted_for() {
         Some(other) => asks + " " + &t!("In {then}, you voted for {other}.", then = time(turn.me.at()), other),
         None => asks,
@@ -280,11 +280,14 @@ fn reason_of_vote(turn: &Turn) -> String {
     if has_same_data(turn) {
         return match turn.me.voted_for() {
             Some(_) => t!(
-                "A new term is a new election, so you have a new vote. {from} asks for it, and has all your data.",
+                "A new term is a new election, so you have a new vote. It counts only when it reaches {from}.",
                 from
             ),
             None => {
-                t!("You have not voted in this term. {from} asks for your vote, and has all your data.", from)
+                t!(
+                    "You had not voted in this term, and the nodes need a leader. Your vote counts only when it reaches {from}.",
+                    from
+                )
             }
         };
     }

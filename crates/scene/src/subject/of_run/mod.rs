@@ -143,10 +143,5 @@ fn viewpoint(knowledge: &Knowledge<'_>, facts: &Facts) -> Viewpoint {
         })
     });
     let seen = facts.flights.iter().filter(|flight| knowledge.has(flight));
-    Viewpoint {
-        node: knowledge.me().id(),
-        cluster: knowledge.me().cluster(),
-        messages: seen.map(|flight| flight.id).collect(),
-        turn,
-    }
+    Viewpoint { node: knowledge.me().id(), messages: seen.map(|flight| flight.id).collect(), turn }
 }
