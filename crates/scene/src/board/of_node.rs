@@ -59,7 +59,7 @@ impl<'a> Knowledge<'a> {
             }
             _ => None,
         };
-        let met = self.turn.iter().map(|turn| turn.sender()).chain([me.id()]);
+        let met = self.turn.iter().map(Turn::sender).chain([me.id()]);
         let known = me.configuration().everyone().union(&met.collect());
         let mut nodes: Vec<NodeId> = known.iter().collect();
         nodes.sort_by_key(|&node| first_key(node));

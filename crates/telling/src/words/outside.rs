@@ -6,7 +6,9 @@ use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_sim::command::{Command, CommandError, CommandKind};
 use recraft_sim::environment::{NAME_MAX, REGIONS_MAX};
 use recraft_sim::event::What;
+use recraft_sim::flight::FlightId;
 use recraft_sim::setup::{NetworkSetup, TimeSetting};
+use recraft_sim::turn::Answer;
 use recraft_words::t;
 
 use super::lists::{all_of, attempt, duration, nodes};
@@ -200,16 +202,23 @@ pub fn command_words(command: &Command) -> String {
         Command::SetEnvironment { change } => environment::change_words(change),
         Command::CrashRegion { region } => t!("crash the region {region}", region),
         Command::RestartRegion { region } => t!("restart the region {region}", region),
-        Command::DecideAtTimer { node, timer, answer } => t!(
-            "answer “{answer}” when a timer of {node} runs out ({timer})",
-            answer = super::turn::choice(*answer),
-            node,
-            timer = timer_words(*timer)
-        ),
-        Command::Decide { flight, answer } => {
-            t!("answer message {flight} with “{answer}”", flight, answer = super::turn::choice(*answer))
-        }
+        Command::DecideAtTimer { node, timer, answer } => timer_answer_words(*node, *timer, *answer),
+        Command::Decide { flight, answer } => message_answer_words(*flight, *answer),
     }
+}
+
+fn timer_answer_words(node: NodeId, timer: Timer, answer: Answer) -> String {
+    let answer = super::turn::choice(answer);
+    t!(
+        "answer “{answer}” when a timer of {node} runs out ({timer})",
+        answer,
+        node,
+        timer = timer_words(timer)
+    )
+}
+
+fn message_answer_words(flight: FlightId, answer: Answer) -> String {
+    t!("answer message {flight} with “{answer}”", flight, answer = super::turn::choice(answer))
 }
 
 fn network_words(network: &NetworkSetup) -> String {
