@@ -65,6 +65,12 @@ pub fn key_at(scene: &Scene, p: Point) -> Option<&str> {
     Some(&own.key)
 }
 
+/// Whether the manager is at this point.
+#[must_use]
+pub fn is_manager_at(scene: &Scene, p: Point) -> bool {
+    scene.manager().is_some_and(|manager| manager.frame.holds(p))
+}
+
 /// A part of the stage that the user can drag.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Handle {

@@ -520,6 +520,8 @@ fn seen(places: &Places, camera: Camera, size: (f32, f32)) -> Places {
     seen.clearance.aside *= camera.scale;
     seen.clearance.below *= camera.scale;
     seen.ballots = places.ballots.map(|strip| seen_rect(strip, camera, size));
+    seen.manager =
+        places.manager.map(|frame| Rect::centred(camera.seen(frame.centre(), size), frame.w, frame.h));
     seen.grid = places.grid.map(|grid| grid.seen(camera, size));
     let words = camera.scale.sqrt().sqrt();
     seen.title_size = places.title_size * words;

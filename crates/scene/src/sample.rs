@@ -117,6 +117,7 @@ impl Sampler {
             parts: Vec::new(),
             pulling: false,
             paused: false,
+            stopped: false,
             selected: false,
             hovered: false,
             alarmed: false,

@@ -59,6 +59,10 @@ pub enum Mark {
     Strip(Strip),
     Node(NodeMark),
     Client(ClientMark),
+    Manager(ManagerMark),
+    Tether(Tether),
+    /// A request that a node refuses: a no-entry sign, and these words after it.
+    Refusal(Words),
     Swarm(Swarm),
     Flight(FlightMark),
     Trace(Trace),
@@ -300,6 +304,8 @@ pub struct NodeMark {
     pub pulling: bool,
     /// Whether its process is paused.
     pub paused: bool,
+    /// Whether it is down because the manager has stopped it.
+    pub stopped: bool,
     pub selected: bool,
     pub hovered: bool,
     /// Whether it is involved in a violation.
@@ -323,6 +329,21 @@ pub struct ClientMark {
     pub room: f32,
     pub selected: bool,
     pub hovered: bool,
+}
+
+/// The external manager. It is a box, because it is no node.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ManagerMark {
+    pub frame: Rect,
+    pub status: &'static str,
+    pub is_down: bool,
+}
+
+/// The line from the manager to a node that it has stopped.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Tether {
+    pub from: Point,
+    pub to: Point,
 }
 
 /// A part of what a client says.

@@ -109,6 +109,7 @@ fn node_facts<'a>(server: &'a Server, world: &World) -> NodeFacts<'a> {
         parts: exchange.map(|exchange| (exchange.held, exchange.of)),
         pulling: server.is_up() && node.pulling().is_some(),
         paused: world.is_paused(server.id()),
+        stopped: world.manager().has_stopped(server.id()),
         can_commit: world.can_commit(server.id()),
         node: server.node(),
     }

@@ -35,6 +35,8 @@ pub enum Doing {
     Ends,
     /// Only lagging nodes are left in it.
     HasEnded,
+    /// The manager has stopped all its nodes.
+    IsStopped,
 }
 
 impl Doing {
@@ -42,6 +44,9 @@ impl Doing {
     pub fn of(facts: &Facts, cluster: &ClusterFacts) -> Self {
         if facts.refused.contains(&cluster.id) {
             return Self::VotesNo;
+        }
+        if cluster.nodes.iter().filter_map(|node| facts.node(node)).all(|node| node.stopped) {
+            return Self::IsStopped;
         }
         let members = facts.lineage.get(cluster.id).map_or(0, |record| record.members.len());
         if facts.lineage.has_ended(cluster.id) && 2 * cluster.nodes.len() <= members {
@@ -90,6 +95,7 @@ impl Doing {
             Self::Collects => all(&[t!("collects its data")]),
             Self::Ends => all(&[t!("is ending")]),
             Self::HasEnded => all(&[t!("has ended")]),
+            Self::IsStopped => all(&[t!("is stopped")]),
         }
     }
 }

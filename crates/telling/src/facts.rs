@@ -58,6 +58,8 @@ pub struct NodeFacts<'a> {
     pub pulling: bool,
     /// Whether its process is paused.
     pub paused: bool,
+    /// Whether it is down because the manager has stopped it.
+    pub stopped: bool,
     /// Whether it is a leader that can commit entries.
     pub can_commit: bool,
     /// `None` if the node is down.

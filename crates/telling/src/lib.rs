@@ -10,6 +10,7 @@
 //! - [`harm`] says which logs have lost a committed entry through a violation, and which still have it.
 //! - [`data`] says what clients ask and get, and what each node keeps.
 //! - [`doing`] says in a few words what each group of nodes needs or does.
+//! - [`managing`] says what the external manager does, and [`promise`] what a promise to merge has just prevented.
 //! - [`now`] describes the present state in two sentences, and [`waiting`] says what each cluster waits for. Both
 //!   are phrasings of its situation.
 //! - [`words`] says what happened, and why. It also has the legend and the names of messages and settings.
@@ -28,8 +29,10 @@ pub mod facts;
 pub mod glyph;
 pub mod harm;
 mod loyalty;
+pub mod managing;
 pub mod node_log;
 pub mod now;
+pub mod promise;
 pub mod reach;
 pub mod situation;
 pub mod target;

@@ -13,6 +13,7 @@ use recraft_sim::world::World;
 use recraft_words::{t, tn};
 
 use crate::facts::{ClusterFacts, Facts, NodeFacts, Standing};
+use crate::managing::Managing;
 use crate::reach::Obstacle;
 use crate::situation::{Candidate, Situation, members};
 use crate::waiting::waiting_for;
@@ -48,7 +49,9 @@ impl Now {
     #[must_use]
     pub fn of(world: &World) -> Self {
         let facts = Facts::of(world);
-        if let Some(now) = lost_entries(&facts).or_else(|| broken_rule(world)) {
+        if let Some(now) =
+            lost_entries(&facts).or_else(|| broken_rule(world)).or_else(|| stopped(world, &facts))
+        {
             return now;
         }
         let going_on: Vec<&ClusterFacts> =
@@ -90,6 +93,15 @@ fn lost_entries(facts: &Facts) -> Option<Now> {
     let entries = entries(*lost.start(), *lost.end());
     let what = t!("Lost for ever: {entries} of {cluster}", entries, cluster);
     Some(Now::new(what, t!("This part of the log was committed, but no disk has it any more.")))
+}
+
+/// Nobody can restart the nodes that the manager has stopped, so the usual advice would be wrong.
+fn stopped(world: &World, facts: &Facts) -> Option<Now> {
+    if !facts.nodes.iter().any(|node| node.stopped) {
+        return None;
+    }
+    let why = t!("The nodes that it has stopped do nothing until it starts them.");
+    Some(Now::new(Managing::of(world).headline(), why))
 }
 
 fn beginning(facts: &Facts) -> Now {

@@ -13,6 +13,7 @@ use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet};
 use recraft_words::{t, tn};
 
+use crate::doing::Doing;
 use crate::facts::{ClusterFacts, Facts, NodeFacts, Standing};
 use crate::reach::Obstacle;
 use crate::situation::{Candidate, Situation, candidates, members, running};
@@ -62,6 +63,9 @@ pub fn waiting_for(facts: &Facts, cluster: ClusterId) -> Option<Waiting> {
     let members = members(facts, cluster);
     Some(match Situation::of(facts, cluster) {
         Situation::Ended => left_behind(facts, cluster, &members),
+        Situation::AllDown if Doing::of(facts, cluster) == Doing::IsStopped => {
+            Waiting::plain(t!("stopped by the manager"))
+        }
         Situation::AllDown => Waiting::plain(t!("every node is down: restart one")),
         Situation::NoQuorum(obstacle) => {
             let reason = overcome(facts, &obstacle);

@@ -25,11 +25,13 @@ pub enum Kind {
     Differences,
     /// `nextIndex` and `matchIndex`.
     Progress,
+    /// The external manager. It does not wait for its name while it works or is down.
+    Manager,
 }
 
 impl Kind {
     /// Each kind with its word in the scenario language.
-    pub const WORDS: [(&'static str, Self); 11] = [
+    pub const WORDS: [(&'static str, Self); 12] = [
         ("entries", Self::Entries),
         ("votes", Self::Votes),
         ("clients", Self::Clients),
@@ -41,6 +43,7 @@ impl Kind {
         ("band", Self::Band),
         ("differences", Self::Differences),
         ("progress", Self::Progress),
+        ("manager", Self::Manager),
     ];
 }
 
@@ -251,4 +254,5 @@ code_of_choice!(Kind {
     8 => Band,
     9 => Differences,
     10 => Progress,
+    11 => Manager,
 });

@@ -238,6 +238,9 @@ fn identity(mark: &Mark) -> (String, Point) {
         Mark::Harm(harm) => (format!("harm {} {}", harm.node, harm.index), harm.frame.centre()),
         Mark::Loose(loose) => (format!("loose {}", loose.thing.value), loose.at),
         Mark::Changed(..) | Mark::Wait(_) => (format!("{:?}", discriminant(mark)), Point::default()),
+        Mark::Manager(manager) => ("manager".to_owned(), manager.frame.centre()),
+        Mark::Tether(_) => ("tether".to_owned(), Point::default()),
+        Mark::Refusal(words) => ("refusal".to_owned(), words.at),
         Mark::Region(..) => ("region".to_owned(), Point::default()),
         Mark::Words(words) => (format!("words {}", words.text), words.at),
         Mark::Seam(_) | Mark::Cut(_) | Mark::Trace(_) | Mark::Halo(_) | Mark::Switch(..) => {

@@ -181,7 +181,11 @@ impl Traffic<'_> {
             Endpoint::Node(node) => {
                 self.motion.at(node).map(|(at, radius)| WayEnd { at, gap: radius * 1.06 })
             }
-            Endpoint::Manager => None,
+            Endpoint::Manager => self
+                .motion
+                .seen()
+                .manager
+                .map(|frame| WayEnd { at: super::manager::port(frame), gap: self.size }),
             Endpoint::Client(client) => {
                 let node = if let Endpoint::Node(node) = other { Some(node) } else { None };
                 self.motion

@@ -71,6 +71,9 @@ fn shapes(shown: Shown, scene: &Scene) -> Vec<(HaloShape, Ink)> {
             (Mark::Keys(keys), Shown::Kind(Kind::Keys)) => {
                 shapes.push((HaloShape::Frame(keys.frame), own(keys.hue)));
             }
+            (Mark::Manager(manager), Shown::Kind(Kind::Manager)) => {
+                shapes.push((HaloShape::Frame(manager.frame), Ink::Muted));
+            }
             (Mark::Board(mark), _) => {
                 shapes.extend(
                     mark.frames_meant_by(shown).into_iter().map(|it| (HaloShape::Frame(it), Ink::Muted)),

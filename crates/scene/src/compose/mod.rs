@@ -20,10 +20,12 @@ mod labels;
 mod lines;
 mod logs;
 mod lost;
+mod manager;
 mod message_labels;
 mod nodes;
 mod parting;
 mod pointers;
+mod refusal;
 mod regions;
 mod space;
 mod titles;
@@ -113,6 +115,7 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     lines::follows(subject, motion, &mut scene);
     lines::cut_links(&subject.cut_links, motion, &mut scene);
     ballots::arrows(subject, view, motion, &mut scene);
+    manager::manager(subject, motion, &mut scene);
     clients::answers(subject, motion, &mut scene);
     nodes::nodes(subject, view, motion, &mut scene);
     // Draw logs after the nodes, so that no ring covers their cells.
@@ -126,6 +129,7 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     headers::title_of_spares(subject, view, motion, &mut scene);
     regions::names(subject, motion, &mut scene);
     ballots::ballots(subject, motion, &mut scene, &mut placer);
+    refusal::refusal(subject, motion, &mut placer);
     pointers::pointers(subject, &scene, &mut placer);
     broken::broken(subject, motion, &scene, &mut placer);
     lost::lost(subject, &mut scene, &mut placer);

@@ -52,6 +52,7 @@ pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut
             parts: node.parts.iter().map(|&(cluster, has_data)| (subject.hue(cluster), has_data)).collect(),
             pulling: node.is_pulling,
             paused: node.is_paused,
+            stopped: node.is_stopped,
             selected: is_selected,
             hovered: view.hover == Some(Target::Node(node.id)),
             alarmed: node.is_alarmed,

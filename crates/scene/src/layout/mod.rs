@@ -125,6 +125,8 @@ pub struct Places {
     pub head: Head,
     /// The strip for ballots, below all outlines. `None` if the stage cannot afford it, or if no votes are shown.
     pub ballots: Option<Rect>,
+    /// The box of the manager, below the clusters.
+    pub(crate) manager: Option<Rect>,
     /// The size of a cluster's title in pixels.
     pub title_size: f32,
     /// The size of small words in pixels.
@@ -282,6 +284,7 @@ pub struct Plan {
     notes: usize,
     /// Whether there are clients that send requests all the time.
     loaded: bool,
+    has_manager: bool,
     uses: Uses,
     upper_row: UpperRow,
     /// Whether clusters have titles.
@@ -360,6 +363,7 @@ pub(crate) fn plan(subject: &Subject, captions: bool) -> Plan {
         sides: sides.try_into().ok(),
         notes: subject.rule_notes(),
         loaded: subject.is_under_load,
+        has_manager: subject.manager.is_some(),
         uses: Uses::of(subject),
         upper_row: UpperRow::of(subject),
         titled: subject.has_titles(),
@@ -393,6 +397,7 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
     let ballots =
         if plan.uses.votes && plan.regions.is_empty() { ballot_strip(area, size, count) } else { None };
     area.h -= ballots.map_or(0.0, |strip| strip.h);
+    let manager = if plan.has_manager { Some(take_room_for_manager(&mut area, ballots)) } else { None };
     let crowded = count > CROWD;
     let most = if count > 6 { 0.8 * scale.ring } else { scale.ring };
     let reach = if crowded || !plan.uses.entries { Reach::COMPACT } else { Reach::FULL };
@@ -464,7 +469,20 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
     }
     places.spots.sort_by_key(|spot| spot.node);
     places.seats = doors::seats(plan, &places);
-    Places { ballots, ..places }
+    Places { ballots, manager, ..places }
+}
+
+/// The box of the manager. Stopped nodes hold no elections, so it uses the strip of the ballots if there is one. Then no node
+/// moves when it appears.
+fn take_room_for_manager(area: &mut Rect, ballots: Option<Rect>) -> Rect {
+    const WIDTH: f32 = 190.0;
+    const HEIGHT: f32 = 48.0;
+    const GAP: f32 = 14.0;
+    let bottom = ballots.unwrap_or(*area).bottom();
+    if ballots.is_none() {
+        area.h -= (HEIGHT + GAP).min(area.h / 2.0);
+    }
+    Rect::new(area.centre().x - WIDTH / 2.0, bottom - HEIGHT, WIDTH, HEIGHT)
 }
 
 /// The least height for a title, relative to its text size.

@@ -16,6 +16,7 @@ mod headers;
 mod hulls;
 mod lines;
 mod logs;
+mod manager;
 mod nodes;
 mod regions;
 mod things;
@@ -290,6 +291,9 @@ fn draw_single(scene: &Scene, mark: &Mark, brush: &mut dyn Brush) {
         Mark::Strip(_) => logs::strips(scene, std::slice::from_ref(mark), brush),
         Mark::Node(_) => nodes::nodes(scene, std::slice::from_ref(mark), brush),
         Mark::Client(client) => clients::client(client, brush),
+        Mark::Manager(mark) => manager::manager(mark, brush),
+        Mark::Tether(tether) => manager::tether(*tether, brush),
+        Mark::Refusal(said) => words::refusal(said, brush),
         Mark::Swarm(swarm) => glyphs::swarm(swarm, brush),
         Mark::Flight(flight) => glyphs::flight(flight, brush),
         Mark::Halo(halo) => halos::halo(halo, brush),

@@ -197,6 +197,7 @@ fn name(node: &NodeMark, wished: f32) -> (String, f32) {
 /// The text at the bottom of a node, in full and in brief.
 fn last_line(node: &NodeMark) -> [&str; 2] {
     match node.face {
+        Face::Down if node.stopped => [t!("stopped"), ""],
         Face::Down => [t!("down"), ""],
         _ if node.paused => [t!("paused"), ""],
         Face::Candidate if !node.needs_term => [t!("candidate"), ""],

@@ -77,3 +77,14 @@ pub(super) fn wait(wait: &Wait, brush: &mut dyn Brush) {
         brush.text(&wait.text, beside, Face { align: Align::Start, ink: Ink::OnSolid, ..face });
     }
 }
+
+/// A refusal is no harm, so it is yellow and not red.
+pub(super) fn refusal(said: &Words, brush: &mut dyn Brush) {
+    let plate = said.plate_with_sign();
+    brush.plate(plate, plate.h / 2.0, Ink::Patience, 1.0);
+    brush.stroke(Stroke::new(Ink::PatienceLine, 1.8));
+    let sign = pt(plate.x + plate.h / 2.0, said.at.y);
+    brush.disc(sign, 0.6 * said.size, Ink::Text, 1.0);
+    brush.plate(Rect::centred(sign, 0.8 * said.size, 0.22 * said.size), 0.0, Ink::Patience, 1.0);
+    words(said, brush);
+}

@@ -7,8 +7,8 @@ use crate::subject::Subject;
 use crate::view::{Target, View};
 
 use super::{
-    Ballots, Bridge, ClientMark, FlightMark, Hull, Keys, Light, Link, Mark, NodeMark, Scene, Seam, Speck,
-    Strip, Title, Words,
+    Ballots, Bridge, ClientMark, FlightMark, Hull, Keys, Light, Link, ManagerMark, Mark, NodeMark, Scene,
+    Seam, Speck, Strip, Title, Words,
 };
 
 impl Scene {
@@ -69,6 +69,11 @@ impl Scene {
 
     pub fn clients(&self) -> impl Iterator<Item = &ClientMark> {
         self.marks.iter().filter_map(|mark| if let Mark::Client(client) = mark { Some(client) } else { None })
+    }
+
+    #[must_use]
+    pub fn manager(&self) -> Option<&ManagerMark> {
+        self.marks.iter().find_map(|mark| if let Mark::Manager(it) = mark { Some(it) } else { None })
     }
 
     pub fn titles(&self) -> impl Iterator<Item = &Title> {

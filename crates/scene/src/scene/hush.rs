@@ -18,7 +18,7 @@ impl Scene {
                 mark.hush(names_band);
                 true
             }
-            Mark::Pips(_) => false,
+            Mark::Pips(_) | Mark::Refusal(_) => false,
             Mark::Ballots(ballots) => keeps_votes && ballots.candidate.is_some(),
             Mark::VoteArrow(_) => keeps_votes,
             // Bold texts are names. Other texts about a cluster say what it waits for.

@@ -16,6 +16,8 @@ impl Mark {
             Self::Strip(_) => self.node_area().into_iter().collect(),
             Self::Board(mark) => mark.areas(),
             Self::Client(client) => vec![client.area()],
+            Self::Manager(manager) => vec![manager.frame],
+            Self::Refusal(words) => vec![words.plate_with_sign()],
             Self::Keys(keys) => vec![keys.frame],
             Self::Title(title) => title.areas().collect(),
             Self::Bridge(bridge) => bridge.areas().collect(),
@@ -107,6 +109,13 @@ impl FlightMark {
 }
 
 impl Words {
+    /// The area of a plate that has a round sign before the text.
+    pub(crate) fn plate_with_sign(&self) -> Rect {
+        let text = self.bounds();
+        let sign = 1.6 * self.size;
+        Rect { x: text.x - sign, w: text.w + sign, ..text }.grown(0.35 * self.size)
+    }
+
     /// The approximate area of the text.
     #[must_use]
     pub fn bounds(&self) -> Rect {

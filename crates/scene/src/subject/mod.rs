@@ -19,6 +19,8 @@ use recraft_sim::environment::Environment;
 use recraft_sim::flight::{Endpoint, FlightId};
 use recraft_telling::doing::Doing;
 use recraft_telling::glyph::Glyph;
+use recraft_telling::managing::Managing;
+use recraft_telling::promise::Forbidden;
 use recraft_telling::waiting::Waiting;
 
 use crate::board::Board;
@@ -62,6 +64,10 @@ pub(crate) struct Subject<'a> {
     pub elections: Vec<Election>,
     /// The merges that are not complete.
     pub merges: Vec<Merge>,
+    /// What a promise to merge has just prevented.
+    pub forbidden: Option<Forbidden>,
+    /// `None` unless the manager works, is down, or is named by the caption.
+    pub manager: Option<Managing>,
     /// Two leaders with different values of one key.
     pub conflict: Option<[(NodeId, Thing); 2]>,
     /// The committed entries that a violation is about, the most important first.
@@ -105,6 +111,8 @@ pub(crate) struct Node<'a> {
     pub has_lease: bool,
     pub is_pulling: bool,
     pub is_paused: bool,
+    /// Whether it is down because the manager has stopped it.
+    pub is_stopped: bool,
     /// Whether it is involved in a violation.
     pub is_alarmed: bool,
     /// Whether the picture is about an event of this node.
@@ -131,6 +139,7 @@ impl Node<'_> {
             has_lease: false,
             is_pulling: false,
             is_paused: false,
+            is_stopped: false,
             is_alarmed: false,
             is_in_focus: false,
         }

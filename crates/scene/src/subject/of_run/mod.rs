@@ -8,13 +8,15 @@ mod messages;
 mod nodes;
 mod service;
 
-use recraft_history::lesson::Cue;
+use recraft_history::lesson::{Cue, Kind};
 use recraft_protocol::rules::Rule;
 use recraft_protocol::types::NodeId;
 use recraft_sim::turn::Answer;
 use recraft_sim::world::World;
 use recraft_telling::doing::Doing;
 use recraft_telling::harm::HarmedEntry;
+use recraft_telling::managing::Managing;
+use recraft_telling::promise::Forbidden;
 use recraft_telling::words::settings::missing_rule;
 
 use crate::board::{Board, Knowledge};
@@ -78,6 +80,8 @@ impl<'a> RunSource<'a> {
             cut_links: facts.cut_links.clone(),
             elections: elections::all(facts, view),
             merges: clusters::merges(facts),
+            forbidden: Forbidden::of(world),
+            manager: manager(world, cue),
             conflict: conflict(facts),
             // No node can see that a rule is broken.
             harm: if knowledge.is_none() { harm(facts) } else { Vec::new() },
@@ -111,6 +115,11 @@ impl<'a> RunSource<'a> {
         }
         Some(board)
     }
+}
+
+fn manager(world: &World, cue: &Cue) -> Option<Managing> {
+    let managing = Managing::of(world);
+    if managing == Managing::Idle && !cue.asks_for(Kind::Manager) { None } else { Some(managing) }
 }
 
 fn conflict(facts: &Facts) -> Option<[(NodeId, Thing); 2]> {

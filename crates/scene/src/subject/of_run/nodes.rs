@@ -39,6 +39,7 @@ fn node<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>) -> Node<'a> {
         has_lease: node.node.is_some_and(has_lease),
         is_pulling: node.pulling,
         is_paused: node.paused,
+        is_stopped: node.stopped,
         is_alarmed: facts.alarmed.contains(node.id),
         is_in_focus: false,
     }
