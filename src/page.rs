@@ -93,6 +93,11 @@ impl Page {
     /// Carries out an action of the user on what is on the stage: the log, or else the run. If it fails, a notice
     /// says why.
     pub fn act(&mut self, action: Action) {
+        self.act_exactly(self.session.as_move(action));
+    }
+
+    /// The same for a program, whose commands are no moves in a dare.
+    pub fn act_exactly(&mut self, action: Action) {
         let is_run = self.has_run();
         let layout = self.layout();
         let selects = is_run && matches!(action, Action::Select(Some(_)) | Action::Edit(Some(_)));

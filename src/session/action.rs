@@ -5,6 +5,7 @@ use recraft_history::{BranchId, Stop};
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::command::Command;
 
+use super::dare::DareStep;
 use super::draft::{Draft, Redraft};
 use super::past::LookAt;
 use super::speed::Speed;
@@ -68,11 +69,6 @@ pub enum LessonStep {
     Replay,
     /// Go to the beat with this number.
     To(usize),
-    /// Try to write two different apples during a split, on a branch of its own.
-    Dare {
-        /// Whether a new leader no longer needs votes from every group.
-        rule_off: bool,
-    },
     /// End the lesson, but keep its run.
     Close,
 }
@@ -159,6 +155,7 @@ pub enum Action {
     },
     /// Control the lesson.
     Lesson(LessonStep),
+    Dare(DareStep),
     /// Control the task.
     Task(TaskStep),
     You(YouStep),

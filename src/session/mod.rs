@@ -9,7 +9,7 @@ pub mod acts;
 pub mod branches;
 mod commands;
 pub mod compare;
-mod dare;
+pub mod dare;
 pub mod draft;
 mod event;
 pub mod extensions;

@@ -182,6 +182,7 @@ impl Session {
             }
             Action::Read { key, at } => self.ask(Operation::Get { key: key.into() }, at),
             Action::Lesson(step) => self.step_lesson(step),
+            Action::Dare(step) => self.step_dare(step),
             Action::Task(step) => self.step_task(step),
             Action::You(step) => self.step_you(step),
             // The page does this, because the run is not in this session.

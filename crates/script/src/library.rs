@@ -54,10 +54,14 @@ impl Shelf {
 }
 
 /// The shelf for each scenario. The first entry that matches the beginning of its name decides.
-const SHELVES: [(&str, Shelf); 16] = [
+const SHELVES: [(&str, Shelf); 20] = [
     ("raft-in-five-minutes", Shelf::Start),
     ("watch-a-split", Shelf::Start),
+    ("watch-a-merge", Shelf::Start),
+    ("why-a-leader-is-busy", Shelf::Splits),
     ("why-a-split-is-hard", Shelf::Splits),
+    ("why-an-epoch", Shelf::Splits),
+    ("why-no-manager", Shelf::Merges),
     ("an-old-value", Shelf::Mistakes),
     ("figure-8-mistake", Shelf::Mistakes),
     ("single-server-change-bug", Shelf::Mistakes),

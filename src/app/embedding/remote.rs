@@ -180,7 +180,7 @@ impl App {
     }
 
     fn attempt(&mut self, action: Action) -> Result<(), Refusal> {
-        self.page.act(action);
+        self.page.act_exactly(action);
         self.page.complaint().map_or(Ok(()), |complaint| Err(Refusal::impossible(complaint)))
     }
 

@@ -9,11 +9,11 @@ use recraft_scene::view::View;
 use recraft_sim::command::Command;
 
 use crate::activity::Activity;
-use crate::features::dare::PLACE;
 use crate::features::introductions::SPLIT;
 use crate::features::stage::cue::{cue, cue_of_film};
 use crate::features::stage::picture::still;
 use crate::page::library::scenario;
+use crate::session::dare::{Dare, DareStep};
 use crate::session::{Action, LessonStep, Preset, Selection, Session};
 use crate::ui::names::{Look, look};
 
@@ -39,8 +39,10 @@ fn cue_of(session: &Session) -> Cue {
 }
 
 fn try_the_dare() -> Session {
-    let mut session = naming_n1(PLACE);
-    session.act(Action::Lesson(LessonStep::Dare { rule_off: false }));
+    let mut session = naming_n1(Dare::Split.place());
+    for node in [1, 2] {
+        session.act(Action::Dare(DareStep::Pick(NodeId(node))));
+    }
     assert!(!cue_of(&session).dims, "nothing steps back while the attempt plays");
     while session.playback().is_moving() {
         session.advance(100.0);
@@ -98,7 +100,7 @@ fn a_name_has_the_colour_of_its_node_on_the_stage() {
 
 #[test]
 fn a_film_has_the_marks_of_its_story_and_lights_nothing() {
-    let session = naming_n1(PLACE);
+    let session = naming_n1(Dare::Split.place());
     let film = cue_of_film(&story(), &session, session.world().now_us());
     assert!(!film.dims && film.named.is_empty());
     assert!(film.shows(Kind::Messages) && !film.shows(Kind::Entries));

@@ -327,10 +327,10 @@ fn the_letters_of_figure_3_are_on_the_timeline_and_go_to_their_captions() {
     }
 }
 
-/// Plays a lesson up to its side road, and then to the first page of the side road.
+/// Plays a lesson up to the side road that breaks a rule, and then to the first page of the side road.
 fn on_side_road(session: &mut Session) -> usize {
     let next_step = Action::Lesson(LessonStep::Next);
-    while session.side_road_of(&next_step).is_none() {
+    while session.side_road_of(&next_step).is_none_or(|name| name == "why-a-leader-is-busy") {
         next(session);
     }
     let (place, name) = (card(session).place, session.side_road_of(&next_step).unwrap());
@@ -351,7 +351,7 @@ fn no_node_moves_when_a_side_road_begins() {
         scene.nodes().map(|node| (node.at, node.radius)).collect::<Vec<_>>()
     };
     let mut lessons = english();
-    lessons.push(scenario("watch-a-split").unwrap().lesson().clone());
+    lessons.extend(["watch-a-split", "watch-a-merge"].map(|name| scenario(name).unwrap().lesson().clone()));
     let mut roads = 0;
     for lesson in lessons {
         for (place, beat) in lesson.script.beats.iter().enumerate() {
@@ -407,8 +407,15 @@ fn a_reader_can_try_something_on_a_side_road_and_go_back_to_the_lesson() {
 }
 
 #[test]
-fn the_story_of_a_split_has_at_most_twelve_words_on_a_page() {
-    for name in ["watch-a-split", "why-a-split-is-hard"] {
+fn the_stories_of_a_split_and_a_merge_have_at_most_twelve_words_on_a_page() {
+    for name in [
+        "watch-a-split",
+        "why-a-leader-is-busy",
+        "why-a-split-is-hard",
+        "why-an-epoch",
+        "watch-a-merge",
+        "why-no-manager",
+    ] {
         for beat in &scenario(name).unwrap().lesson().script.beats {
             let Says::Caption { text, .. } = &beat.says else { panic!("{beat:?}") };
             assert!(text.split(' ').count() <= 12, "{text}");

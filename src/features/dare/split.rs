@@ -1,6 +1,6 @@
 //! In the joint phase, the story of the split dares the reader to get two apples. This says how the attempt went.
 
-use recraft_protocol::mistakes::Mistake;
+use recraft_protocol::machine::Response;
 use recraft_protocol::types::NodeId;
 use recraft_sim::world::World;
 use recraft_telling::doing::Joint;
@@ -8,26 +8,13 @@ use recraft_telling::facts::Facts;
 use recraft_telling::waiting::Tally;
 use recraft_telling::words::lists::all_of;
 use recraft_words::{t, tn};
-use yew::prelude::*;
 
-use crate::activity::Activity;
-use crate::features::introductions;
-use crate::session::{Action, LessonCard, LessonStep};
-use crate::ui::caption::Addition;
-use crate::ui::element::{button, fragment, p};
+use crate::session::LessonCard;
+use crate::session::dare::{DareStep, cut_off, is_rule_off};
+use crate::ui::element::p;
 use crate::ui::names::{Names, Words};
-use crate::ui::press::act;
 
-/// The beat of the story that stops in the joint phase.
-pub const PLACE: usize = 3;
-
-/// Whether the reader is at the dare, or has left the story there.
-pub fn is_open(card: &LessonCard, activity: &Activity) -> bool {
-    introductions::is(activity, introductions::SPLIT)
-        && card.fork.is_none()
-        && card.place == card.lesson.place_of(PLACE)
-        && !card.moving
-}
+use super::{Parts, move_button};
 
 /// What the state of the run says about the attempt.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,7 +23,8 @@ pub enum Outcome {
     TwoApples([NodeId; 2]),
     Stopped(Election),
     OneApple {
-        is_rule_off: bool,
+        /// The nodes that have confirmed a write of the attempt.
+        saved_by: Vec<NodeId>,
     },
 }
 
@@ -55,10 +43,17 @@ impl Outcome {
         if let Some((_, [(one, _), (other, _)])) = facts.torn(&facts.asked_keys()) {
             return Self::TwoApples([one, other]);
         }
+        // A leader may have dropped its apple since then, because the key belongs to the other half.
+        if let [one, other] = saved_by(world)[..]
+            && one != other
+            && world.checks().first_violation().is_some()
+        {
+            return Self::TwoApples([one, other]);
+        }
         let mut joints = facts.clusters.iter().filter_map(|cluster| Joint::of(&facts, cluster));
         match joints.find_map(|joint| Election::of(&joint)) {
             Some(election) => Self::Stopped(election),
-            None => Self::OneApple { is_rule_off: is_rule_off(world) },
+            None => Self::OneApple { saved_by: saved_by(world) },
         }
     }
 
@@ -79,12 +74,13 @@ impl Outcome {
                 other
             )),
             Self::Stopped(election) => Words::linked(&format!("{}\n{}", election.result(), election.lack())),
-            Self::OneApple { is_rule_off: true } => Words::plain(t!(
-                "Still one apple. Now any four nodes can elect a leader. Heal the network, and cut only n1 and one node of its half off."
-            )),
-            Self::OneApple { is_rule_off: false } => Words::plain(t!(
-                "There is one apple. Press “Try it”: each side then tries to elect a leader and to save its own apple."
-            )),
+            Self::OneApple { saved_by } => Words::plain(match saved_by[..] {
+                [] => t!("Still one apple: no side has saved a new one. Try another cut.").to_owned(),
+                [node] => {
+                    t!("Still one apple: only the side of {node} has saved its own. Try another cut.", node)
+                }
+                _ => t!("Still one apple. Try another cut.").to_owned(),
+            }),
         }
     }
 }
@@ -99,10 +95,14 @@ impl Election {
         })
     }
 
+    /// Without a majority of all nodes, it would also fail without the AND.
+    const fn fails_only_at_the_and(&self) -> bool {
+        2 * self.votes > self.voters
+    }
+
     fn result(&self) -> String {
         let Self { candidate: node, votes, voters, .. } = *self;
-        // Without a majority of all nodes, it would also fail without the AND.
-        if 2 * votes > voters {
+        if self.fails_only_at_the_and() {
             t!("{node} has {votes} votes of {voters}, but it fails at the [AND](votes).", node, votes, voters)
         } else {
             tn!(
@@ -128,38 +128,49 @@ impl Election {
     }
 }
 
-fn is_rule_off(world: &World) -> bool {
-    world.settings().makes(Mistake::ElectSplitWithOldQuorum)
+/// The clients of the story only read at this time, so each write belongs to the attempt.
+fn saved_by(world: &World) -> Vec<NodeId> {
+    let answers = world.requests().iter().filter_map(|(_, request)| request.answer.as_ref());
+    answers.filter(|answer| answer.response == Response::Done).map(|answer| answer.from).collect()
 }
 
-pub fn dare(card: &LessonCard, names: Names<'_>) -> Addition {
-    let Names { session, on, .. } = names;
+pub(super) fn parts(card: &LessonCard, names: Names<'_>) -> Parts {
+    let session = names.session;
     let world = session.world();
-    let plays = session.playback().is_moving();
     let outcome = Outcome::of(world);
-    let text = match (card.left, plays) {
-        (false, _) => p("aside").child(t!("Use Cut, or click a node. Or let the lab cut n1 and n2 off.")),
-        (true, true) => {
-            p("caption-text").child(t!("Each side tries to elect a leader and to save its own apple."))
-        }
-        (true, false) => names.paragraph(&outcome.words()),
+    let has_begun =
+        card.lesson.script.beats.get(card.place).is_some_and(|beat| beat.at.at_us < world.now_us());
+    let plays = session.playback().is_moving();
+    let is_paused = card.left && !plays && !session.history().is_at_head();
+    let text = if plays || is_paused {
+        p("caption-text").child(t!("Each side tries to elect a leader and to save its own apple."))
+    } else if card.left && has_begun {
+        names.paragraph(&outcome.words())
+    } else {
+        p("aside").child(t!("Press the nodes that you want to cut off."))
     };
-    let tries = |id: &'static str, rule_off: bool, word: &'static str| {
-        let tries = button("button").id(id).attr("aria-disabled", plays.then_some("true")).child(word);
-        if plays { tries } else { tries.on_click(act(on, Action::Lesson(LessonStep::Dare { rule_off }))) }
+    let button = if is_paused {
+        move_button(DareStep::Play, names).id("dare-play").class("primary").child(t!("Continue"))
+    } else {
+        let word = if is_rule_off(world) { t!("Switch the AND on") } else { t!("Switch the AND off") };
+        let is_in_the_way =
+            matches!(&outcome, Outcome::Stopped(election) if election.fails_only_at_the_and());
+        move_button(DareStep::SwitchRule, names)
+            .id("dare-off")
+            .class_if("primary", is_in_the_way && !plays)
+            .child(word)
     };
-    let can_switch_off = card.left && !is_rule_off(world);
-    let has_failed = can_switch_off && matches!(outcome, Outcome::Stopped(_));
-    let buttons = fragment()
-        .child(
-            tries("dare-try", is_rule_off(world), t!("Try it")).class_if("primary", card.left && !has_failed),
-        )
-        .child(
-            can_switch_off
-                .then(|| tries("dare-off", true, t!("Switch the AND off")).class_if("primary", has_failed)),
-        );
-    Addition {
-        text: text.id("dare").into(),
-        buttons: if outcome.is_won() { Html::default() } else { buttons.into() },
+    let hints = vec![
+        t!("With the AND, no cut works. Without it, any four nodes can elect a leader."),
+        t!("n1 needs only one more node of its half to finish the split."),
+        t!("Cut n1 and n2 off, and switch the AND off."),
+    ];
+    Parts {
+        text,
+        picked: cut_off(world),
+        label: |node| t!("Cut {node} off", node),
+        // The reader first tries it with the rule.
+        button: card.left.then_some(button),
+        hints: if outcome.is_won() { Vec::new() } else { hints },
     }
 }

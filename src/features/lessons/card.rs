@@ -383,12 +383,15 @@ fn choices(card: &LessonCard, hands: Option<&Hands>, on: &Callback<Msg>) -> Html
 }
 
 /// The name of the button that goes on. If the clusters change next, it says so.
-fn next_word(card: &LessonCard) -> &str {
+fn next_word(card: &LessonCard, has_gone_wrong: bool) -> &str {
     if let Some((_, button)) = card.side_road() {
         return button;
     }
     match card.next_command() {
-        _ if card.ends_side_road() => t!("Go back, and do it right"),
+        _ if card.ends_side_road() && has_gone_wrong => t!("Go back, and do it right"),
+        _ if card.ends_side_road() => t!("Rewind, and go on"),
+        Some(Command::CrashManager) => t!("Crash the manager"),
+        Some(Command::RestartManager) => t!("Restart the manager"),
         Some(Command::Split { .. }) => t!("Split it"),
         Some(Command::Merge { .. }) => t!("Merge them"),
         _ => t!("Next"),
@@ -418,10 +421,10 @@ fn ways(card: &LessonCard, after: After<'_>, has_task: bool, around: Around<'_>)
     } else if card.asks() {
         (t!("See what happens"), t!("Let the run show the answer (R)"))
     } else {
-        (next_word(card), t!("Continue (N)"))
+        (next_word(card, session.world().checks().first_violation().is_some()), t!("Continue (N)"))
     };
-    // Until the reader has won the dare, the main button is one of its own.
-    let is_dared = card.left && dare::is_open(card, activity) && !dare::Outcome::of(session.world()).is_won();
+    // Until the dare is done, its own buttons come first.
+    let is_dared = dare::is_open(card, activity) && !dare::is_done(session);
     let is_primary = !(undecided || is_dared || over && has_task && !after.is_on_path());
     let way = || button("button way").class_if("primary", is_primary).id(FORWARD);
     // “Next question” comes by itself, and a late click on “Skip” in the same place would lose the explanation.

@@ -17,6 +17,8 @@ pub struct Outline {
     /// The nodes of which the outline cannot say whether they are in a cluster.
     pub others: Vec<NodeItem>,
     pub clients: Vec<ClientItem>,
+    /// What the manager does, unless it is idle.
+    pub manager: Option<&'static str>,
     /// The number of messages in flight.
     pub flights: Option<usize>,
     /// Each message in flight, with its text. Empty while time passes, because the list would change too fast

@@ -11,7 +11,9 @@ use recraft_sim::world::World;
 use recraft_telling::data::Says;
 use recraft_telling::facts::{Facts, NodeFacts, Standing};
 use recraft_telling::harm::HarmedEntry;
+use recraft_telling::managing::Managing;
 use recraft_telling::node_log::NodeLog;
+use recraft_telling::promise::Forbidden;
 use recraft_telling::words::environment::span;
 use recraft_telling::words::lists::{all_of, duration, missing};
 use recraft_telling::words::reconfiguration::{config_letter, config_short};
@@ -57,7 +59,9 @@ impl Outline {
             ClusterItem { view, nodes }
         };
         let messages = world.flights().map(|flight| (flight.id, message(flight)));
+        let managing = Managing::of(world);
         Self {
+            manager: (managing != Managing::Idle).then(|| managing.headline()),
             clusters: world.clusters().into_iter().map(cluster).collect(),
             spares: session.spares().iter().filter_map(item).collect(),
             others: Vec::new(),
@@ -80,6 +84,12 @@ fn node<'a>(
 ) -> Option<NodeItem> {
     let mut details = data(facts, asked, node);
     details.extend(harm.iter().filter_map(|harmed| harmed.words(node.id)));
+    if node.stopped {
+        details.push(t!("stopped by the manager").into());
+    }
+    if let Some(forbidden) = Forbidden::of(world).filter(|forbidden| forbidden.leader == node.id) {
+        details.push(forbidden.words.into());
+    }
     details.extend(connections(facts, node));
     if let Some(region) = world.environment().region_of(node.id) {
         details.push(t!("in the region {name}", name = region.name));

@@ -71,6 +71,7 @@ pub fn outline(props: &Props) -> Html {
                 .children(outline.spares.iter().map(|node| node_button(node, &stop, props)))
         }))
         .children(outline.others.iter().map(|node| node_button(node, &stop, props)))
+        .child(outline.manager.map(|text| el("p").id("outline-manager").child(text)))
         .child(clients(&outline.clients, &stop, props))
         .child(match &outline.alone {
             Some((node, known)) => Some(item(Selection::Node(*node), known.clone(), &stop, props).into()),

@@ -8,6 +8,7 @@ use recraft_sim::turn::Answer;
 use crate::activity::Activity;
 use crate::features::dare;
 use crate::features::you::verdict;
+use crate::session::dare::Dare;
 use crate::session::{Choice, LessonCard, Selection, Session, YouCard};
 
 /// The cue of the stage at this moment.
@@ -53,11 +54,16 @@ fn outside_the_script(card: &LessonCard, activity: &Activity, session: &Session)
         // The reader can write a value, or wait for a timer.
         return card.cue().showing(Kind::Timers).showing(Kind::Clients);
     }
+    if card.dare() == Some(Dare::Merge) {
+        // The reader aims at the entries. Ballots would need room, and would move the nodes from under the pointer.
+        let cue = card.cue_at(card.place).unlit().showing(Kind::Entries);
+        return if plays { cue.playing() } else { cue };
+    }
     let cue = card.cue();
     if plays {
         return cue;
     }
-    let outcome = dare::Outcome::of(session.world());
+    let outcome = dare::split::Outcome::of(session.world());
     if outcome.is_open() {
         return cue;
     }

@@ -4,7 +4,7 @@ use recraft_protocol::types::NodeId;
 use recraft_scene::cutting::Landing;
 use recraft_scene::geometry::Point;
 use recraft_scene::hand::{Gesture, Phase, Pointer, Pull};
-use recraft_scene::hit::key_at;
+use recraft_scene::hit::{is_manager_at, key_at};
 use recraft_scene::scene::{CellKind, NodeMark};
 use recraft_scene::view::Target;
 use recraft_sim::command::Command;
@@ -12,8 +12,9 @@ use recraft_sim::flight::{Flight, FlightId};
 
 use crate::msg::{FirstScreenMsg, Msg, StartLogsMsg};
 use crate::page::Page;
-use crate::session::Action;
+use crate::session::dare::DareStep;
 use crate::session::draft::{Draft, Redraft};
+use crate::session::{Action, LessonStep};
 
 use super::Stage;
 
@@ -74,6 +75,7 @@ impl Stage {
                 return Change::of_view(self.forget_line() || was_whole != camera.is_whole());
             }
             Gesture::Seen => return Change::of_view(phase != Phase::Move),
+            Gesture::Select(_) if is_manager_at(&self.scene, pointer.at) => switch_manager(page),
             Gesture::Select(target) => match key_at(&self.scene, pointer.at) {
                 Some(key) if page.session.draft().is_none() => self.motion.choose_key(key),
                 _ => select(target, page),
@@ -81,6 +83,11 @@ impl Stage {
             Gesture::Border(border, by) => self.move_border(border, by, page),
             Gesture::Merge(one, other) => {
                 page.act(Action::Plan(Draft::merge(one, Some(other), page.session.world())));
+            }
+            // In a dare, the reader has aimed at a node, and a message has come between.
+            Gesture::Catch(_) if page.session.dare().is_some() => {
+                let aimed = self.scene.nodes().find(|node| node.at.distance(pointer.at) <= node.radius);
+                select(aimed.map(|node| Target::Node(node.id)), page);
             }
             Gesture::Catch(flight) => {
                 catch(flight, page);
@@ -191,9 +198,24 @@ fn select(target: Option<Target>, page: &mut Page) {
         Some(Target::Node(node)) if plans_split(page, node) => {
             page.act(Action::Redraft(Redraft::SendOn(node)));
         }
+        Some(Target::Node(node)) if page.session.dare().is_some() => {
+            page.act(Action::Dare(DareStep::Pick(node)));
+        }
         // A click beside the nodes must not lose what the user has planned.
         None | Some(Target::Cluster(_)) if page.session.draft().is_some() => {}
         target => page.act(Action::Select(target)),
+    }
+}
+
+/// Crashes the manager, or restarts it. If a story does the same next, the reader stays in the story.
+fn switch_manager(page: &mut Page) {
+    let is_up = page.session.world().manager().is_up();
+    let command = if is_up { Command::CrashManager } else { Command::RestartManager };
+    match page.session.lesson() {
+        Some(card) if !card.left && !card.moving && card.next_command() == Some(&command) => {
+            page.act(Action::Lesson(LessonStep::Next));
+        }
+        _ => give(page, command),
     }
 }
 

@@ -31,6 +31,8 @@ pub struct LessonCard {
     pub task: Option<Rc<str>>,
     /// Where the reader has left the lesson, if this is a side road. `lesson` then has the script of the side road.
     pub fork: Option<Fork>,
+    /// How often the reader has asked for a hint in the dare.
+    pub hints: usize,
 }
 
 impl LessonCard {
@@ -173,6 +175,7 @@ impl Session {
             right: player.right(),
             task: self.origin.task.as_ref().map(|task| task.text().into()),
             fork: player.home.as_ref().map(|home| home.fork()),
+            hints: player.hints,
         })
     }
 }

@@ -55,6 +55,8 @@ pub struct LessonPlayer {
     captions_pass: bool,
     /// The way back, if this is a side road.
     pub(super) home: Option<Box<Home>>,
+    /// How often the reader has asked for a hint in the dare.
+    pub(super) hints: usize,
 }
 
 impl LessonPlayer {
@@ -68,6 +70,7 @@ impl LessonPlayer {
             film_rests_ms: None,
             captions_pass: false,
             home: None,
+            hints: 0,
         }
     }
 

@@ -18,7 +18,6 @@ impl Session {
                 self.stop_being_a_node();
             }
             LessonStep::Choose(choice) => player.choose(choice, &mut self.outbox),
-            LessonStep::Dare { rule_off } => self.try_two_apples(rule_off),
             _ if !on_script => self.come_back(),
             LessonStep::Next if player.is_rewinding() => self.skip_rewinding(),
             LessonStep::Next if is_moving => self.hurry(),

@@ -74,7 +74,7 @@ fn every_kind_of_card_is_below_the_picture_and_in_sight() {
 fn the_picture_keeps_its_size_while_the_run_plays() {
     in_each_browser_as(&Look { size: Size::PHONE, ..Look::default() }, |page| {
         // The dare has more text and more buttons than what replaces it while the run plays.
-        for button in ["#lesson-next", "#dare-try"] {
+        for button in ["#lesson-next", "#dare-n1"] {
             page.open_as_is("scenario=watch-a-split&step=4")?;
             page.find("#dare")?;
             page.wait_for_rest()?;
@@ -82,12 +82,12 @@ fn the_picture_keeps_its_size_while_the_run_plays() {
             page.script::<()>(
                 "window.heights = [];
                  new MutationObserver(() => {
-                     if (document.querySelector('#lesson.between, #dare-try[aria-disabled]'))
+                     if (document.querySelector('#lesson.between, #dare.plays'))
                          heights.push(document.querySelector('#stage').getBoundingClientRect().height);
                  }).observe(document.body, { subtree: true, childList: true, attributes: true });",
             )?;
             page.find(button)?.click()?;
-            page.find("#lesson[data-place='4'], #dare .as-and")?;
+            page.find("#lesson[data-place='1'], #dare.caption-text:not(.plays)")?;
             let heights: Vec<f64> = page.script("return heights;")?;
             assert!(!heights.is_empty(), "{button}: the run has not played");
             assert!(

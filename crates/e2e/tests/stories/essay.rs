@@ -45,7 +45,8 @@ fn the_map_leads_to_the_essay_and_its_dare_can_be_won() {
         says(7, "The median is lower for “ReCraft")?;
         assert_eq!(page.script::<String>("return document.activeElement.localName;")?, "body");
         says(4, "two apples?")?;
-        press("#dare-try")?;
+        press("#dare-n1")?;
+        press("#dare-n2")?;
         says(4, "fails at the AND")?;
         press("#dare-off")?;
         says(4, "You win")

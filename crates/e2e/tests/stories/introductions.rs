@@ -26,8 +26,10 @@ fn read_to_the_end(page: &Page) -> Outcome<String> {
 }
 
 /// The buttons of the pages of the story about a split.
-const BUTTONS: [&str; 9] = [
+const BUTTONS: [&str; 15] = [
+    "Add clients",
     "Next",
+    "Rewind, and go on",
     "Cut it in two",
     "Go back, and do it right",
     "Next",
@@ -35,13 +37,19 @@ const BUTTONS: [&str; 9] = [
     "Next",
     "Next",
     "Next",
+    "Rewind, and go on",
+    "Next",
+    "Next",
+    "Next",
     "Merge them",
 ];
 
-/// The captions of these pages. The third one is on a side road.
+/// The captions of these pages, with those of the three side roads.
 fn story() -> Vec<String> {
     let mut pages = texts::of("watch-a-split");
-    pages.insert(2, texts::of("why-a-split-is-hard").pop().expect("a caption"));
+    pages.splice(4..4, texts::of("why-an-epoch").split_off(1));
+    pages.splice(2..2, texts::of("why-a-split-is-hard").split_off(2));
+    pages.splice(1..1, texts::of("why-a-leader-is-busy").split_off(1));
     pages
 }
 
@@ -79,7 +87,7 @@ fn the_stories_of_raft_and_of_a_split_can_be_read_to_their_ends() {
                 }
                 let count: String =
                     page.script("return document.querySelector('#heading .count').textContent;")?;
-                assert_eq!(count, format!("{} of 9", before + 1));
+                assert_eq!(count, format!("{} of 15", before + 1));
                 assert_eq!(page.find("#lesson-next")?.text()?.trim(), button);
             }
             let waits: String = page.script("return document.getElementById('waits').textContent;")?;
@@ -106,7 +114,7 @@ fn the_map_opens_the_split() {
         page.find_on_map("watch-a-split")?.click()?;
         page.wait_for_text(&story()[0])?;
         page.press("n")?;
-        page.by_role("button", "Cut it in two").map(drop)
+        page.wait_for_text(&story()[1])
     });
 }
 
@@ -117,16 +125,41 @@ fn the_reader_fails_at_the_and_and_then_gets_two_apples() {
         page.find("#start-split")?.click()?;
         page.find("#lesson-next:focus")?;
         let story = story();
-        for words in &story[1..5] {
+        for words in &story[1..7] {
             hurry_to(page, words)?;
         }
-        page.find("#dare-try")?.click()?;
+        page.find("#dare-hint")?.click()?;
+        page.wait_for_text("With the AND, no cut works.")?;
+        page.find("#dare-n1")?.click()?;
+        page.find("#dare-n2")?.click()?;
         page.wait_for_text("n6 has 4 votes of 6, but it fails at the AND.")?;
         page.expect_accessible("a failed attempt")?;
         page.find("#dare-off")?.click()?;
         page.wait_for_text("You win")?;
         assert_eq!(page.find("#verdict")?.text()?, "Which rule broke?");
         page.find("#lesson-next")?.click()?;
-        page.wait_for_text(&story[4])
+        page.wait_for_text(&story[6])
+    });
+}
+
+#[test]
+fn a_merge_outlasts_one_crash_and_a_manager_does_not() {
+    in_each_browser(|page| {
+        page.open_as_is("scenario=watch-a-merge&step=7")?;
+        page.find("#dare-play")?.click()?;
+        page.find("#dare-n4")?.focus()?;
+        page.press("Enter")?;
+        page.wait_for_text("Not stuck")?;
+        page.find("#dare-n4[aria-pressed=true]:focus")?;
+        page.expect_accessible("an attempt to stop a merge")?;
+        page.find("#lesson-next")?.click()?;
+        page.find("#lesson[data-left=false]")?;
+        for words in &texts::of("why-no-manager")[1..3] {
+            hurry_to(page, words)?;
+        }
+        let manager: String =
+            page.script("return document.getElementById('outline-manager').textContent;")?;
+        assert_eq!(manager, "The manager is down");
+        page.by_role("button", "Restart the manager").map(drop)
     });
 }

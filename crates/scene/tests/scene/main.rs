@@ -13,6 +13,7 @@ mod harm;
 mod labels;
 mod light;
 mod lines;
+mod manager;
 mod names;
 mod outlines;
 mod overlaps;
