@@ -81,7 +81,9 @@ impl App {
 
     fn kept_caption_px(&self) -> Option<f64> {
         let CaptionHeight { place, px } = self.caption_height?;
-        let is_same_step = self.panels.lesson.as_ref()?.place == place;
+        let card = self.panels.lesson.as_ref()?;
+        // On the way onto a side road and back, the place has another number.
+        let is_same_step = card.place == place || card.is_between;
         (is_same_step && self.panels.playback.is_moving()).then_some(px)
     }
 

@@ -77,7 +77,10 @@ impl Outcome {
             Self::OneApple { saved_by } => Words::plain(match saved_by[..] {
                 [] => t!("Still one apple: no side has saved a new one. Try another cut.").to_owned(),
                 [node] => {
-                    t!("Still one apple: only the side of {node} has saved its own. Try another cut.", node)
+                    t!(
+                        "Only the side of {node} has saved a new apple. To win, both sides must save one.",
+                        node
+                    )
                 }
                 _ => t!("Still one apple. Try another cut.").to_owned(),
             }),

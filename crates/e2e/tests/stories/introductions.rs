@@ -1,6 +1,6 @@
 //! The two short introductions: all of Raft, and a split that ends with the times that clients waited.
 
-use recraft_e2e::{Outcome, Page, Size, in_each_browser};
+use recraft_e2e::{Outcome, Page, Size, in_each_browser, key};
 
 use crate::texts;
 
@@ -147,8 +147,9 @@ fn a_merge_outlasts_one_crash_and_a_manager_does_not() {
     in_each_browser(|page| {
         page.open_as_is("scenario=watch-a-merge&step=7")?;
         page.find("#dare-play")?.click()?;
-        page.find("#dare-n4")?.focus()?;
-        page.press("Enter")?;
+        page.find("#dare-n3")?.focus()?;
+        page.press(key::TAB)?;
+        page.press(key::ENTER)?;
         page.wait_for_text("Not stuck")?;
         page.find("#dare-n4[aria-pressed=true]:focus")?;
         page.expect_accessible("an attempt to stop a merge")?;

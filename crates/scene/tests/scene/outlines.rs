@@ -102,6 +102,7 @@ fn no_status_is_ahead_of_its_cluster() {
                 "answers clients" | "answers" | "has a leader" | "plans a split" => has_leader,
                 "has no leader" | "no leader" | "collects its data" => !has_leader,
                 "is ending" | "has ended" => world.lineage().has_ended(title.cluster),
+                "is stopped" => nodes().all(|(is_up, node)| !is_up && world.manager().has_stopped(node.id())),
                 "clients wait" | "has voted no" => continue,
                 _ => false,
             };
