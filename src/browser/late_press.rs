@@ -39,7 +39,7 @@ fn leaves_caption(event: &Event) -> bool {
     };
     let is_in = |selector| matches!(target.closest(selector), Ok(Some(_)));
     let Some(press) = event.dyn_ref::<KeyboardEvent>() else { return is_in(".lesson .ways button") };
-    if press.ctrl_key() || press.meta_key() || is_in("input, textarea, select, dialog") {
+    if press.ctrl_key() || press.meta_key() || is_in("input, textarea, select, [role=dialog]") {
         return false;
     }
     FORWARD_KEYS.iter().any(|key| key.eq_ignore_ascii_case(&press.key()))

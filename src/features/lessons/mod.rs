@@ -28,6 +28,7 @@ use course::{STORIES, chapter_of, stop_after, stop_of};
 use progress::Progress;
 use standing::Standing;
 
+use crate::features::introductions::{FIRST_LEVEL, seed_of_first_game};
 use crate::features::practice::Practice;
 
 /// The storage key of the reader's progress.
@@ -237,7 +238,7 @@ impl Lessons {
             }
             return;
         }
-        let seed = self.seed.take().unwrap_or_else(browser::fresh_seed);
+        let seed = self.seed.take();
         let edition = self.edition.take().unwrap_or(Edition::LATEST);
         let Some(entry) = self.named(name) else {
             if page.embedded.is_some() {
@@ -245,6 +246,13 @@ impl Lessons {
             }
             return page
                 .refuse(t!("There is no lesson called “{name}”. Open “Learn” to see all lessons.", name));
+        };
+        let seed = match seed {
+            Some(seed) => seed,
+            None if name == FIRST_LEVEL && !self.progress.has_begun() => {
+                seed_of_first_game(entry, browser::fresh_seed())
+            }
+            None => browser::fresh_seed(),
         };
         page.open(Opening::of_course(entry, edition, seed, self.progress.place(name)));
     }
