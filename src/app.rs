@@ -206,6 +206,9 @@ impl App {
             },
             Msg::CutHere => self.stage.cut_here(page),
             Msg::Stage(StageMsg::Cell(right, down)) => self.stage.select_cell(right, down, page),
+            Msg::Stage(asked @ (StageMsg::Winners | StageMsg::Safe)) => {
+                self.stage.toggle_answer(&asked, page)
+            }
             Msg::Stage(look) => return self.stage.look_at(look, page),
             Msg::Narrate => return page.narrator.speak(&page.on),
             Msg::Act(Action::OpenOwnRun) => self.go_to_own_run(),
@@ -227,6 +230,7 @@ impl App {
             Msg::Print(prints) => self.print(prints),
             Msg::Start { preset, seed } => page.start(preset, seed),
             Msg::SaveDiagram => self.diagram.save(page),
+            Msg::HallView(view) => page.places.hall_view = view,
             Msg::Show(tab) => page.places.show(tab),
             Msg::Panels(panels) => page.places.show_panels(panels),
             Msg::More(more) => self.show_more(more),

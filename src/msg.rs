@@ -17,7 +17,7 @@ pub use features::{
     DiagramMsg, EditorMsg, ExplorerMsg, FirstScreenMsg, HandInMsg, LessonsMsg, Linked, LogMsg, MarksMsg,
     Pane, RulesMsg, RunOfCase, SharingMsg, Sheet, StageMsg, StartLogsMsg, TeachersMsg, Waits, WhatIfMsg,
 };
-pub use places::{Chapter, Dialog, Tab};
+pub use places::{Chapter, Dialog, HallView, Tab};
 
 #[derive(Clone, Debug)]
 pub enum Msg {
@@ -79,6 +79,7 @@ pub enum Msg {
     Legend,
     /// Turn the rings into the board, or back.
     OtherLayout,
+    HallView(Option<HallView>),
     StartLogs(StartLogsMsg),
     /// The room has raised so many hands for the answer at this place.
     Hands(usize, u32),

@@ -26,7 +26,7 @@ pub fn is_ours(press: &KeyPress) -> bool {
         key => {
             let mut letters = key.chars().map(|letter| letter.to_ascii_lowercase());
             let (Some(letter), None) = (letters.next(), letters.next()) else { return false };
-            "0123456789abcefklnopqrsvwx".contains(letter) || acts::keys().any(|(own, _)| own == letter)
+            "0123456789abcefgklnopqrsuvwx".contains(letter) || acts::keys().any(|(own, _)| own == letter)
         }
     }
 }
@@ -46,6 +46,8 @@ impl App {
             (None, "escape") if self.start_logs.draft().is_some() => {
                 return self.start_logs.update(StartLogsMsg::Close, &mut self.page);
             }
+            (None, "g") => return self.stage.toggle_answer(&StageMsg::Winners, &mut self.page),
+            (None, "u") => return self.stage.toggle_answer(&StageMsg::Safe, &mut self.page),
             (None, _) if self.start_logs.draft().is_none() => {}
             _ => return,
         }

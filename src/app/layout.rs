@@ -11,6 +11,8 @@ use crate::features::events::{self, Events};
 use crate::features::explorer::view as explorer;
 use crate::features::first_screen::view::first_screen;
 use crate::features::hall::bar as hall;
+use crate::features::hall::questions::{is_fresh_slide, questions};
+use crate::features::hall::terms::terms;
 use crate::features::inspector::cards::Inspected;
 use crate::features::inspector::view as inspector;
 use crate::features::introductions;
@@ -29,7 +31,7 @@ use crate::features::tasks::tools::{all_tools, tools};
 use crate::features::timeline::branches::later_note;
 use crate::features::timeline::transport;
 use crate::features::what_if::view::watched;
-use crate::msg::{Dialog, FirstScreenMsg, LessonsMsg, Msg, Tab};
+use crate::msg::{Dialog, FirstScreenMsg, HallView, LessonsMsg, Msg, Tab};
 use crate::page::device::Width;
 use crate::page::embed::Embed;
 use crate::page::lesson_closed;
@@ -68,11 +70,13 @@ impl App {
             .work("div")
             .child((!self.is_telling()).then(|| self.now()))
             .child(div("stage-area").child(self.stage()).child(floats.then(side)))
+            .child(questions(&self.stage, &self.page))
+            .child(self.hall_view())
             .child((task.is_none() || task_is_below).then(|| self.card()))
             .child((presenting && task.is_none()).then(|| hall::bar(&self.page)))
             .child(self.offers(width))
             .child(self.transport())
-            .child(self.shows_views(width).then(|| self.dock(width)));
+            .child((self.shows_views(width) && !presenting).then(|| self.dock(width)));
         fragment()
             .child(
                 self.app()
@@ -186,10 +190,23 @@ impl App {
         )
     }
 
+    /// What the presenter has opened below the stage.
+    fn hall_view(&self) -> Option<Html> {
+        if !self.page.places.presenting || self.panels.task.is_some() {
+            return None;
+        }
+        match self.page.places.hall_view? {
+            _ if let Some(note) = self.veiled() => Some(note),
+            HallView::Diagram => Some(div("hall-diagram").child(self.open_view()).into()),
+            HallView::Terms => terms(&self.page).map(Into::into),
+        }
+    }
+
     /// The page while the user types logs: only the board and their text.
     fn editor_of_logs(&self, draft: &Draft) -> Html {
-        let work =
-            div("work").child(div("stage-area").child(stage(&self.stage, &self.page, Html::default())));
+        let work = div("work")
+            .child(div("stage-area").child(stage(&self.stage, &self.page, Html::default())))
+            .child(questions(&self.stage, &self.page));
         let page = div("app calm")
             .class_if("presenting", self.page.places.presenting)
             .attr("inert", self.page.places.dialog.is_some())
@@ -245,7 +262,7 @@ impl App {
 
     /// The line that says what is happening now, and why.
     pub fn now(&self) -> Html {
-        if self.page.activity().hides_the_answer(&self.page.session) {
+        if self.page.activity().hides_the_answer(&self.page.session) || is_fresh_slide(&self.page) {
             return Html::default();
         }
         now(&self.panels.now, self.stage.tip_for_tool(&self.page))

@@ -5,7 +5,7 @@
 
 use crate::features::stage::Preview;
 use crate::features::you;
-use crate::msg::Tab;
+use crate::msg::{HallView, Tab};
 use crate::page::device::Width;
 
 use super::App;
@@ -71,6 +71,9 @@ impl App {
     pub fn open_tab(&self) -> Tab {
         let width = self.page.device.width();
         let places = &self.page.places;
+        if places.presenting && places.hall_view == Some(HallView::Diagram) {
+            return Tab::SpaceTime;
+        }
         if !self.shows_views(width) || (places.collapsed && width != Width::Narrow) {
             return Tab::Inspector;
         }

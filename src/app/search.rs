@@ -44,6 +44,12 @@ impl App {
         let mut entries = self.actions();
         let terms = t!("Show or hide all terms on the stage");
         entries.push(named(terms, t!("View"), Msg::Stage(crate::msg::StageMsg::Terms)));
+        entries.push(named(t!("Who can win?"), t!("View"), Msg::Stage(crate::msg::StageMsg::Winners)));
+        entries.push(named(
+            t!("Which entries are safe?"),
+            t!("View"),
+            Msg::Stage(crate::msg::StageMsg::Safe),
+        ));
         entries.push(Entry {
             about: t!("Turns the ring into the board, with a row for each log, or back.").into(),
             ..named(t!("Logs"), t!("View"), Msg::OtherLayout)

@@ -27,7 +27,7 @@ const HUE: u16 = 250;
 const SIZE: f32 = 44.0;
 
 /// The keys of the page, with the most important ones first. The table of acts has the others.
-fn keys() -> [(&'static [&'static str], &'static str); 29] {
+fn keys() -> [(&'static [&'static str], &'static str); 31] {
     [
         (&["Space"], t!("Play or pause")),
         (&["→", "."], t!("Step to the next event")),
@@ -62,6 +62,8 @@ fn keys() -> [(&'static [&'static str], &'static str); 29] {
         (&["L"], t!("Show the logs as rows, or the ring again")),
         (&["⇧ ← ↑ ↓ →"], t!("When the stage has the focus: select the next entry in the rows")),
         (&["S"], t!("Start from logs that you type or paste")),
+        (&["G"], t!("Show or hide who can win an election")),
+        (&["U"], t!("Show or hide which entries are safe")),
         (&["Q"], t!("Show a QR code of this moment")),
         (
             &["Page ↓", "Page ↑", "B"],

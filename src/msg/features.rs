@@ -281,8 +281,11 @@ pub enum LogMsg {
 
 #[derive(Clone, Debug)]
 pub enum SharingMsg {
-    /// Open the scenario with this text, and play it.
-    Play(String),
+    /// Open the scenario with this text.
+    OpenText {
+        text: String,
+        plays: bool,
+    },
     /// Whether the link shows the run from its beginning.
     FromTheBeginning(bool),
     /// The text of the link with this number.
@@ -356,12 +359,19 @@ pub enum StartLogsMsg {
     /// Make this node the leader, or take its crown away.
     Crown(NodeId),
     Term(recraft_protocol::types::Term),
-    Play,
+    /// Put the logs on the stage, and stay paused.
+    Show,
+    /// Play the events that lead to the logs: to the typed ones, or else to those on the stage.
+    History,
 }
 
 /// A change of the visible part of the stage. It does not change the run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum StageMsg {
+    /// Show or hide who can win an election.
+    Winners,
+    /// Show or hide which entries are safe.
+    Safe,
     /// The wheel has turned by this amount, at this point.
     Wheel(f64, f64, f64),
     /// Zoom in, or out.

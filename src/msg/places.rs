@@ -11,7 +11,14 @@ macro_rules! tabs {
             $($(#[$doc])* $tab,)*
         }
 
-        impl Tab {
+        /// What the presenter view can have below the stage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum HallView {
+    Diagram,
+    Terms,
+}
+
+impl Tab {
             /// All tabs, in the order of the page.
             pub const ALL: &'static [Self] = &[$(Self::$tab),*];
 

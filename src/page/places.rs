@@ -3,7 +3,7 @@
 use yew::AttrValue;
 
 use crate::browser;
-use crate::msg::{Dialog, Tab};
+use crate::msg::{Dialog, HallView, Tab};
 use crate::ui::dialog::CLOSE;
 
 /// The storage key for whether all panels are shown.
@@ -31,6 +31,7 @@ pub struct Places {
     pub dock_px: Option<f64>,
     /// Whether the presentation view is open.
     pub presenting: bool,
+    pub hall_view: Option<HallView>,
     pub dialog: Option<Dialog>,
     /// Whether the reader wants the board. `None` leaves this to the lesson or scenario.
     pub logs: Option<bool>,

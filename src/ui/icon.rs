@@ -45,6 +45,7 @@ pub enum Icon {
     Ring,
     /// A QR code.
     Code,
+    Zigzag,
     Print,
     Shrink,
     Legend,
@@ -96,6 +97,7 @@ impl Icon {
             Self::NodeLog => {
                 "M8 4.4C6.4 3.2 4.4 3 2.4 3.4v8.8c2-.4 4-.2 5.6 1 1.6-1.2 3.6-1.4 5.6-1V3.4C11.6 3 9.6 3.2 8 4.4zM8 4.4v8.8"
             }
+            Self::Zigzag => "M2 3.5h12M2 12.5h12M4 3.5l3.5 9 4.5-9",
             Self::Rows => "M2.4 2.8h11.2v3.8H2.4zM6.1 2.8v3.8M9.9 2.8v3.8M2.4 9.4h7.5v3.8H2.4zM6.1 9.4v3.8",
             Self::Ring => {
                 "M8 2a2 2 0 1 0 0 4 2 2 0 0 0 0-4M3.8 9.4a2 2 0 1 0 0 4 2 2 0 0 0 0-4M12.2 9.4a2 2 0 1 0 0 4 2 2 0 0 0 0-4"

@@ -95,7 +95,7 @@ pub(crate) fn list(_: &Options) -> Verdict {
         print(&format!("  {name:<44} {title}\n"));
     }
     print(
-        "  These are the kinds of questions. `practice-10` is a quiz with ten questions, and `practice-10:1-8` has only the kinds 1 to 8.\n",
+        "  These are the kinds of questions. `practice-10:1-8` is a quiz with ten questions of the kinds 1 to 8. `practice-10` has the kinds 1 to 17.\n",
     );
     Verdict::Held
 }

@@ -14,6 +14,7 @@ mod explore;
 mod figure_5;
 mod files;
 mod grade;
+mod history;
 mod interrupt;
 mod library;
 mod link;
@@ -57,6 +58,8 @@ enum Command {
     List(library::Options),
     /// Check scenarios for errors, and play the solutions of tasks
     Check(check::Options),
+    /// Say whether the logs of a slide can occur, and print the scenario that leads to them
+    History(history::Options),
     /// Grade the tasks and answers that students handed in
     Grade(grade::Options),
     /// Draw a scenario as SVG: one moment, an animation, a film strip, or a space-time diagram
@@ -95,6 +98,7 @@ fn main() -> ExitCode {
         Command::Run(options) => run::run(&options),
         Command::List(options) => Ok(library::list(&options)),
         Command::Check(options) => Ok(check::run(&options)),
+        Command::History(options) => history::run(&options),
         Command::Grade(options) => grade::run(&options),
         Command::Render(options) => render::run(&options),
         Command::Trace(options) => trace::run(&options),

@@ -51,6 +51,7 @@ const fn is_by_hand(command: &Command) -> bool {
         | Command::Restart { .. }
         | Command::Pause { .. }
         | Command::Resume { .. }
+        | Command::SkipNoOp { .. }
         | Command::LoseDisk { .. }
         | Command::Compact { .. }
         | Command::Timeout { .. }

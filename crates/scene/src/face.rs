@@ -7,10 +7,9 @@ use std::borrow::Cow;
 use recraft_protocol::config::ConfigEntry;
 use recraft_protocol::log::{Entry, Payload};
 use recraft_protocol::machine::Operation;
-use recraft_protocol::types::Term;
+use recraft_protocol::types::{Index, Term};
 use recraft_sim::requests::Requests;
 use recraft_sim::setup::Setup;
-use recraft_sim::stage::StagedEntry;
 use recraft_telling::data::written;
 use recraft_telling::node_log::brief_content;
 use recraft_telling::words::reconfiguration::config_letter;
@@ -131,19 +130,25 @@ pub(crate) fn letter(entry: &ConfigEntry) -> Option<char> {
     config_letter(entry)?.chars().next()
 }
 
-/// Whether the run begins with logs that are rows of terms, as on a slide: no entry was given a value.
+/// Whether the run begins with logs that are rows of terms, as on a slide: no entry was given a value. The history
+/// of a slide begins with an empty row for each node.
 pub(crate) fn has_only_terms(setup: &Setup) -> bool {
     let mut entries = setup.stage.values().flat_map(|stage| stage.log.iter().enumerate()).peekable();
-    entries.peek().is_some() && entries.all(|(place, entry)| says_nothing(entry, place + 1))
+    if entries.peek().is_none() {
+        return matches!(&setup.clusters[..], [cluster] if cluster.members.len() == setup.stage.len())
+            && setup.stage.values().all(|stage| !stage.leads && stage.vote.is_none());
+    }
+    entries.all(|(place, entry)| {
+        entry
+            .operation
+            .as_ref()
+            .is_none_or(|operation| says_nothing(operation, entry.term, place as Index + 1))
+    })
 }
 
-/// The plausible logs of practice questions have writes, but their values only repeat the term and the index.
-fn says_nothing(entry: &StagedEntry, index: usize) -> bool {
-    match &entry.operation {
-        None => true,
-        Some(Operation::Put { value, .. }) => *value.as_str() == format!("{}.{index}", entry.term),
-        Some(_) => false,
-    }
+/// Practice questions and the histories of slides have writes whose values only repeat the term and the index.
+pub(crate) fn says_nothing(operation: &Operation, term: Term, index: Index) -> bool {
+    matches!(operation, Operation::Put { value, .. } if *value.as_str() == format!("{term}.{index}"))
 }
 
 /// The width in which [`shortened`] need not cut the written value itself.

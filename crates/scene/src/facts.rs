@@ -93,7 +93,7 @@ impl<'a> Facts<'a> {
     }
 
     /// The colour of a cluster, in the shade of a term.
-    pub(crate) fn ink(&self, id: ClusterId, term: Term, tone: Tone) -> Ink {
+    pub fn ink(&self, id: ClusterId, term: Term, tone: Tone) -> Ink {
         Ink::cluster(self.hue(id), step_of_term(term), tone)
     }
 }

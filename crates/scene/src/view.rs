@@ -86,6 +86,10 @@ pub struct View {
 pub struct BoardView {
     /// Whether each row has the votes that its node can get.
     pub chances: bool,
+    /// Whether these votes have the names of their voters, where there is room.
+    pub names_voters: bool,
+    /// Whether the band has the safe entries instead of the committed ones.
+    pub safe: bool,
     /// The leader that a caption is about. The board shows its `nextIndex` and `matchIndex`.
     pub captioned: Option<NodeId>,
     /// The last index of the fold that the user has opened.
@@ -110,6 +114,8 @@ pub struct Crowning {
     pub leader: Option<NodeId>,
     /// Whether the state cannot exist.
     pub is_refused: bool,
+    /// For each row: the index of the entry that is a reason for this, or 0. An array keeps a view cheap to copy.
+    pub blamed: [u16; 25],
 }
 
 /// The parts of the stage that the controls of the page cover, in CSS pixels.

@@ -3,6 +3,7 @@
 mod chance;
 mod cluster;
 mod node;
+mod past;
 mod reasons;
 mod request;
 

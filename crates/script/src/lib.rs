@@ -28,7 +28,7 @@
 //!   plays its cases with many seeds.
 //! - [`source`] keeps a text as it is written, for programs that show or change it.
 //! - In a level, the reader is a node: `you are n3`. [`harm`] looks for what a wrong answer can lead to.
-//! - [`slide`] reads logs as they stand on a slide, and writes the scenario that starts from them.
+//! - [`slide`] reads logs as they stand on a slide, and writes the scenarios that start from them and that lead to them.
 //! - [`complete`] suggests the next word while you write a scenario.
 //!
 //! # How it is made
@@ -45,6 +45,7 @@
 mod check;
 mod complete;
 mod data;
+mod doubtful;
 mod edition;
 mod error;
 mod expected;

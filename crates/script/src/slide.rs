@@ -8,17 +8,29 @@
 //! ```
 //!
 //! A bar ends the entries that the node knows to be committed.
+//!
+//! `words` and `row` read one line. `numbering` finds the row of indexes, and counts terms and indexes as the lab does.
+//! `stacked` reads slides that have three rows for each log. `history` writes the scenario that leads to the logs.
+
+mod history;
+mod numbering;
+mod row;
+mod stacked;
+mod words;
 
 use std::fmt::Write as _;
 
+use recraft_logs::Verdict;
 use recraft_protocol::log::Payload;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::node::Node;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{Index, NodeId, NodeSet, Term};
-use recraft_sim::setup::Setup;
-use recraft_sim::stage::{NodeStage, STAGED_ENTRIES_MAX, StagedEntry};
+use recraft_sim::server::Server;
+use recraft_sim::setup::{Setup, SetupError};
+use recraft_sim::stage::{NodeStage, NotLeader, STAGED_ENTRIES_MAX, StageFault, StagedEntry};
 use recraft_telling::words::lists::sentence;
+use recraft_telling::words::past;
 use recraft_words::t;
 
 use crate::grammar::VERSION;
@@ -26,12 +38,14 @@ use crate::typed::{self, Plain};
 use crate::write::staged_entry;
 use crate::{setup_error, start};
 
+pub use crate::start::Objection;
+pub use numbering::Reading;
+use row::Row;
+
 pub const NODES_MAX: usize = 25;
 /// The highest term. Elections must be able to count on from it.
 pub const TERM_MAX: Term = 1_000_000;
 const LEADER: &str = "leader";
-/// A first row that counts up is a row of indexes if it has at least so many numbers.
-const LEAST_INDEXES: usize = 4;
 /// How many characters of a line an error shows.
 const SHOWN_MAX: usize = 60;
 
@@ -39,17 +53,9 @@ const SHOWN_MAX: usize = 60;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Slide {
     rows: Vec<Row>,
-    /// The line with a row of indexes, which is no log. Counted from 1.
-    pub skipped: Option<usize>,
-}
-
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Row {
-    /// Counted from 1.
-    line: usize,
-    label: String,
-    /// Its term is 0, unless the line says “leader for term 8”.
-    stage: NodeStage,
+    /// What the lab has decided about the text. Show all of it to the user.
+    pub readings: Vec<Reading>,
+    verdict: Verdict,
 }
 
 /// A line that cannot be read.
@@ -64,41 +70,90 @@ pub struct Unreadable {
     pub right: Option<String>,
 }
 
+impl Unreadable {
+    fn new(line: usize, written: &str, what: String, right: Option<&str>) -> Self {
+        Self { line, what, wrong: shortened(written.trim()), right: right.map(shortened) }
+    }
+}
+
 impl Slide {
     /// # Errors
     /// Names the first line that cannot be read.
     pub fn read(text: &str) -> Result<Self, Unreadable> {
         let mut slide = Self::default();
-        for (written, line) in typed::lines(text).into_iter().zip(1..) {
-            let refuse = |what, right: Option<String>| Unreadable {
-                line,
-                what,
-                wrong: shortened(written.trim()),
-                right: right.as_deref().map(shortened),
-            };
-            let plain = Plain::of(written).text;
-            let words = words(plain.split('#').next().unwrap_or_default());
-            if words.is_empty() {
-                continue;
-            }
-            let row = Row { line, ..read_row(&words).map_err(|flaw| refuse(flaw.what, flaw.right))? };
+        let unstacked = stacked::as_rows(text);
+        let lines = typed::lines(unstacked.as_deref().unwrap_or(text));
+        let refuse = |line: usize, what| Unreadable::new(line, lines[line - 1], what, None);
+        for (written, line) in lines.iter().zip(1..) {
+            let Some(row) = Row::read(written, line)? else { continue };
             if row.stage.leads && slide.leader().is_some() {
-                let right = written.replace(LEADER, "").trim().to_owned();
-                return Err(refuse(t!("Only one node can start as leader.").into(), Some(right)));
+                let what = t!("Only one node can start as leader.").into();
+                return Err(Unreadable::new(line, written, what, Some(&without_crown(written))));
             }
             slide.rows.push(row);
-            if slide.rows.len() == 2
-                && slide.skipped.is_none()
-                && slide.rows[0].counts_indexes(&slide.rows[1])
-            {
-                slide.skipped = Some(slide.rows.remove(0).line);
-            }
-            if slide.rows.len() > NODES_MAX {
-                return Err(refuse(t!("There can be at most {limit} nodes.", limit = NODES_MAX), None));
+            // One row can have the indexes.
+            if slide.rows.len() > NODES_MAX + 1 {
+                break;
             }
         }
+        slide.readings = numbering::renumber(&mut slide.rows).map_err(|flaw| refuse(flaw.line, flaw.what))?;
+        if unstacked.is_some() {
+            // The user has not written that row of indexes.
+            slide.readings.retain(|reading| reading.switch().is_none());
+            slide.readings.insert(0, Reading::Stacked);
+        }
+        if let Some(row) = slide.rows.get(NODES_MAX) {
+            return Err(refuse(row.line, t!("There can be at most {limit} nodes.", limit = NODES_MAX)));
+        }
         slide.share_values();
+        slide.verdict = slide.search();
         Ok(slide)
+    }
+
+    fn search(&self) -> Verdict {
+        match start::search(&self.members(), 0) {
+            // Other hidden entries could give another answer.
+            Verdict::Impossible(_) if self.hidden_entries_can_differ() => Verdict::Unknown,
+            verdict => verdict,
+        }
+    }
+
+    /// Logs that agree on their first shown entry also agree on all entries before it.
+    fn hidden_entries_can_differ(&self) -> bool {
+        self.readings.iter().any(|reading| {
+            let Reading::StartsAt(index) = *reading else { return false };
+            self.rows
+                .windows(2)
+                .any(|pair| pair[0].stage.log.get(index - 1) != pair[1].stage.log.get(index - 1))
+        })
+    }
+
+    /// Whether the search has found events that lead to these logs.
+    #[must_use]
+    pub const fn has_history(&self) -> bool {
+        matches!(self.verdict, Verdict::Possible(_))
+    }
+
+    /// Whether the logs can exist, in whole sentences. Ask [`Slide::setup`] first, which knows more reasons against them.
+    #[must_use]
+    pub fn verdict(&self) -> String {
+        match &self.verdict {
+            Verdict::Possible(history) => past::from_term(history),
+            Verdict::Impossible(reason) => past::reason(reason, &start::rows(&self.members())),
+            Verdict::Unknown => {
+                let why = if self.hidden_entries_can_differ() {
+                    t!("That can depend on the entries that are not shown.").into()
+                } else {
+                    t!(
+                        "Its search is short, and takes at most {nodes} nodes, {entries} entries and {terms} terms.",
+                        nodes = recraft_logs::NODES_MAX,
+                        entries = recraft_logs::ENTRIES_MAX,
+                        terms = recraft_logs::TERMS_MAX
+                    )
+                };
+                format!("{} {why}", t!("The lab does not know whether these logs can exist."))
+            }
+        }
     }
 
     /// A slide often has the value of an entry in only one row.
@@ -125,6 +180,16 @@ impl Slide {
         self.stages().find(|(_, stage)| stage.leads).map(|(node, _)| node)
     }
 
+    /// The nodes that crash at the start.
+    #[must_use]
+    pub fn down(&self) -> NodeSet {
+        (1..).map(NodeId).zip(&self.rows).filter(|(_, row)| row.is_down).map(|(node, _)| node).collect()
+    }
+
+    fn members(&self) -> Vec<(NodeId, &NodeStage)> {
+        self.stages().collect()
+    }
+
     fn stages(&self) -> impl Iterator<Item = (NodeId, &NodeStage)> {
         (1..).map(NodeId).zip(self.rows.iter().map(|row| &row.stage))
     }
@@ -134,7 +199,11 @@ impl Slide {
     pub fn least_term(&self) -> Term {
         let nodes: Vec<&NodeStage> = self.stages().map(|(_, stage)| stage).collect();
         let leader = nodes.iter().copied().find(|node| node.leads);
-        start::least_term(&nodes, leader).max(leader.map_or(0, |leader| leader.term))
+        let found = match &self.verdict {
+            Verdict::Possible(history) => history.term,
+            Verdict::Impossible(_) | Verdict::Unknown => start::least_term(&nodes, leader),
+        };
+        found.max(leader.map_or(0, |leader| leader.term))
     }
 
     /// The cluster with all nodes in this term, and without a leader. It can be drawn even if it cannot exist.
@@ -149,15 +218,16 @@ impl Slide {
     ///
     /// # Errors
     /// Says why it cannot exist, in whole sentences.
-    pub fn setup(&self, term: Term) -> Result<Setup, String> {
+    pub fn setup(&self, term: Term) -> Result<Setup, Objection> {
         if self.rows.is_empty() {
-            return Err(t!("Write one line for each node.").into());
+            return Err(Objection::new(NodeId(1), t!("Write one line for each node.").into()));
         }
         let mut setup = self.before_election(term);
-        let check = |setup: &Setup| setup.check().map_err(|error| sentence(&setup_error(&error)));
+        let check = |setup: &Setup| setup.check().map_err(|error| objection(&error, setup));
         check(&setup)?;
-        if let Some((_, why)) = start::impossible(&setup).first() {
-            return Err(sentence(why));
+        let members: Vec<_> = setup.stage.iter().map(|(&node, stage)| (node, stage)).collect();
+        if let Some(danger) = start::dangers(&members).into_iter().next() {
+            return Err(Objection { why: sentence(&danger.why), ..danger });
         }
         if let Some(leader) = self.leader() {
             if let Some(stage) = setup.stage.get_mut(&leader) {
@@ -166,6 +236,9 @@ impl Slide {
             let everyone: NodeSet = setup.stage.keys().copied().collect();
             start::elect_leaders(&mut setup, &everyone);
             check(&setup)?;
+        }
+        if let Verdict::Impossible(reason) = &self.verdict {
+            return Err(Objection::of_search(reason, &start::rows(&self.members())));
         }
         Ok(setup)
     }
@@ -191,13 +264,17 @@ impl Slide {
             }
             text.push('\n');
         }
+        for node in self.down().iter() {
+            let _ = writeln!(text, "crash {node}");
+        }
         text
     }
 
     /// The text of this slide with another leader, or without one.
     #[must_use]
     pub fn crowned(&self, text: &str, leader: Option<NodeId>) -> String {
-        let mut lines: Vec<String> = typed::lines(text).into_iter().map(str::to_owned).collect();
+        let text = stacked::as_rows(text).unwrap_or_else(|| text.into());
+        let mut lines: Vec<String> = typed::lines(&text).into_iter().map(str::to_owned).collect();
         for (row, node) in self.rows.iter().zip((1..).map(NodeId)) {
             let Some(line) = lines.get_mut(row.line - 1) else { continue };
             match (row.stage.leads, leader == Some(node)) {
@@ -205,7 +282,7 @@ impl Slide {
                     let end = line.split('#').next().unwrap_or_default().trim_end().len();
                     line.insert_str(end, &format!(" {LEADER}"));
                 }
-                (true, false) => *line = without_crown(line, row),
+                (true, false) => *line = without_crown(line),
                 _ => {}
             }
         }
@@ -213,38 +290,58 @@ impl Slide {
     }
 }
 
-/// The line stays as it was typed, if the crown is only its last word.
-fn without_crown(line: &str, row: &Row) -> String {
-    match line.trim_end().strip_suffix(LEADER) {
-        Some(rest) if !row.stage.log.is_empty() => rest.trim_end().to_owned(),
-        _ => line_of(&NodeStage { leads: false, ..row.stage.clone() }),
+/// The error in whole sentences, with the entries that it is about.
+fn objection(error: &SetupError, setup: &Setup) -> Objection {
+    let why = sentence(&setup_error(error));
+    let SetupError::Stage { node, fault } = error else { return Objection::new(NodeId(1), why) };
+    let mut objection = Objection::new(*node, why);
+    match fault {
+        StageFault::LogsDiverge { other, at } | StageFault::CommittedDiffer { other, at } => {
+            objection.at(*node, *at).at(*other, *at)
+        }
+        StageFault::NotLeader {
+            why: NotLeader::LacksOwn { other, at } | NotLeader::LacksCommitted { other, at },
+            ..
+        } => objection.at(*other, *at),
+        StageFault::NotLeader { why: NotLeader::NoMajority(election), .. } => {
+            for (&refuser, stage) in setup.stage.iter().filter(|(node, _)| !election.votes.contains(**node)) {
+                objection = objection.at(refuser, stage.log.len() as Index);
+            }
+            objection
+        }
+        _ => objection,
     }
 }
 
-impl Row {
-    /// Whether this first row is the header above the logs.
-    fn counts_indexes(&self, next: &Self) -> bool {
-        let NodeStage { log, commit, leads, .. } = &self.stage;
-        let counts =
-            log.iter().zip(1..).all(|(entry, index)| entry.term == index && entry.operation.is_none());
-        let is_named = ["index", "índice", "indice"].iter().any(|name| self.label.contains(name));
-        let is_long = self.label.is_empty() && log.len() >= LEAST_INDEXES.max(next.stage.log.len());
-        counts && *commit == 0 && !leads && (is_named || is_long)
+/// A line without its comment, and with plain characters.
+fn plain(line: &str) -> String {
+    Plain::of(line).text.split('#').next().unwrap_or_default().to_owned()
+}
+
+/// The line stays as it was typed, if the crown is only its last word. Otherwise, it keeps its own numbers, and a name.
+fn without_crown(line: &str) -> String {
+    if let Some(rest) = line.trim_end().strip_suffix(LEADER) {
+        return rest.trim_end().to_owned();
     }
+    let Ok(Some(mut row)) = Row::read(line, 1) else { return line.into() };
+    row.stage.leads = false;
+    if row.has_name { format!("follower: {}", row.text()) } else { row.text() }
 }
 
 /// The lines for these nodes. `None` if a log has a snapshot, a later epoch, a change of members, or too many entries.
 #[must_use]
-pub fn text_of(nodes: &[&Node], leader: Option<NodeId>) -> Option<String> {
+pub fn text_of(nodes: &[&Server], leader: Option<NodeId>) -> Option<String> {
     if nodes.len() > NODES_MAX {
         return None;
     }
     let mut lines = Vec::new();
-    for (node, name) in nodes.iter().zip((1..).map(NodeId)) {
+    for (server, name) in nodes.iter().zip((1..).map(NodeId)) {
+        let node = server.node_or_disk();
         let log = staged_log(node)?;
         let leads = leader == Some(node.id());
         let stage = NodeStage { log, commit: node.commit(), leads, ..NodeStage::default() };
-        lines.push(format!("{name}: {}", line_of(&stage)));
+        let row = Row { stage, is_down: !server.is_up(), ..Row::default() };
+        lines.push(format!("{name}: {}", row.text()));
     }
     Some(lines.join("\n"))
 }
@@ -265,171 +362,6 @@ fn staged_log(node: &Node) -> Option<Vec<StagedEntry>> {
         log.push(StagedEntry { term: entry.id.at.term, operation });
     }
     Some(log)
-}
-
-/// Only the values that a line can say stay in it.
-fn line_of(stage: &NodeStage) -> String {
-    let mut words = Vec::new();
-    for (entry, index) in stage.log.iter().zip(1..) {
-        words.push(match &entry.operation {
-            Some(Operation::Put { key, value }) if is_word(key) && is_word(value) => {
-                format!("{}({key}←{value})", entry.term)
-            }
-            _ => entry.term.to_string(),
-        });
-        if index == stage.commit {
-            words.push("|".to_owned());
-        }
-    }
-    if stage.log.is_empty() {
-        words.push("empty".to_owned());
-    }
-    if stage.leads {
-        words.push(LEADER.to_owned());
-    }
-    words.join(" ")
-}
-
-fn is_word(text: &str) -> bool {
-    !text.is_empty() && text.chars().all(|c| c.is_alphanumeric() || "._".contains(c))
-}
-
-/// A word of a line, with the text in the round brackets after it.
-#[derive(Clone, Copy, Debug)]
-struct Word<'a> {
-    text: &'a str,
-    /// With the closing bracket, if it is there.
-    brackets: Option<&'a str>,
-}
-
-fn words(mut line: &str) -> Vec<Word<'_>> {
-    let separates = |c: char| c.is_whitespace() || ",;:[]{}()\"".contains(c);
-    let mut words = Vec::new();
-    loop {
-        line = line.trim_start_matches(separates);
-        if line.is_empty() {
-            return words;
-        }
-        let end = line.find(|c| separates(c) || c == '|').unwrap_or(line.len()).max(1);
-        let (text, rest) = line.split_at(end);
-        let mut brackets = None;
-        line = rest;
-        // Brackets after a term have what its entry writes, unless they say “(leader)”.
-        if is_number(text)
-            && let Some(inside) = rest.trim_start().strip_prefix('(')
-            && !inside.to_lowercase().starts_with(LEADER)
-        {
-            let length = inside.find(')').map_or(inside.len(), |close| close + 1);
-            brackets = Some(&inside[..length]);
-            line = &inside[length..];
-        }
-        words.push(Word { text, brackets });
-    }
-}
-
-fn is_number(text: &str) -> bool {
-    text.bytes().all(|byte| byte.is_ascii_digit())
-}
-
-/// What is wrong in a line.
-struct Flaw {
-    /// A whole sentence.
-    what: String,
-    /// A similar line that can be read.
-    right: Option<String>,
-}
-
-/// Reads a line. After a flaw it goes on with the nearest thing that is right, so that it can suggest a whole line. Only the
-/// first flaw is reported.
-fn read_row(words: &[Word<'_>]) -> Result<Row, Flaw> {
-    let mut row = Row::default();
-    let mut first_flaw = None;
-    let mut words = words.iter().peekable();
-    let mut is_empty = false;
-    while let Some(&Word { text, brackets }) = words.next() {
-        let lower = text.to_lowercase();
-        let stage = &mut row.stage;
-        let flaw = match lower.as_str() {
-            "|" if stage.commit > 0 => Some(t!("A line can have only one bar.").into()),
-            "|" => {
-                stage.commit = stage.log.len() as Index;
-                None
-            }
-            LEADER | "líder" | "lider" => {
-                stage.leads = true;
-                None
-            }
-            "for" | "of" | "in" if stage.leads => None,
-            "term" if stage.leads => {
-                let term = words.next_if(|word| is_number(word.text)).and_then(|word| word.text.parse().ok());
-                stage.term = term.unwrap_or(0).min(TERM_MAX);
-                None
-            }
-            "empty" | "vacío" | "vacio" | "-" | "∅" => {
-                is_empty = true;
-                None
-            }
-            "log" | "follower" | "followers" => None,
-            _ if is_number(text) => add_entry(stage, text, brackets),
-            word if (stage.log.is_empty() && word.starts_with(char::is_alphabetic)) || word == "index" => {
-                row.label += word;
-                // “Server 1: 1 1 2”
-                if matches!(word, "server" | "node" | "servidor" | "nodo") {
-                    words.next_if(|word| is_number(word.text));
-                }
-                None
-            }
-            _ => Some(t!("“{word}” is not a term. Write a number for each entry.", word = shortened(text))),
-        };
-        first_flaw = first_flaw.or(flaw);
-        if row.stage.log.len() > STAGED_ENTRIES_MAX {
-            let what = t!("A log can have at most {limit} entries.", limit = STAGED_ENTRIES_MAX);
-            return Err(Flaw { what, right: None });
-        }
-    }
-    if first_flaw.is_none() && row.stage.log.is_empty() && !is_empty {
-        first_flaw = Some(t!("This line has no entries. If the log is empty, write “empty”.").into());
-    }
-    match first_flaw {
-        Some(what) => Err(Flaw { what, right: Some(line_of(&row.stage)) }),
-        None => Ok(row),
-    }
-}
-
-/// Adds an entry, or else the nearest thing that is right. Then it says what was wrong.
-fn add_entry(stage: &mut NodeStage, text: &str, brackets: Option<&str>) -> Option<String> {
-    let before = stage.log.last().map_or(1, |entry| entry.term);
-    let digits: Vec<Term> = text.chars().filter_map(|digit| digit.to_digit(10)).collect();
-    // Text that is copied from a PDF can lose its spaces.
-    if stage.log.is_empty() && digits.len() > LEAST_INDEXES && digits.is_sorted() && digits[0] > 0 {
-        stage.log.extend(digits.into_iter().map(|term| StagedEntry { term, operation: None }));
-        return Some(t!("Put a space between the terms.").into());
-    }
-    let term = text.parse().ok().filter(|term| *term <= TERM_MAX);
-    let operation = brackets.map(read_write);
-    let what = match (term, &operation) {
-        (None, _) => Some(t!("A term can be at most {limit}.", limit = TERM_MAX)),
-        (Some(0), _) => Some(t!("The first term is 1, not 0.").into()),
-        (Some(term), _) if term < before => {
-            Some(t!("Term {term} comes after term {before}. In a log, terms never go down.", term, before))
-        }
-        (_, Some(None)) => Some(t!("Write a key, an arrow and a value in the brackets.").into()),
-        _ => None,
-    };
-    let example = || Operation::Put { key: "x".into(), value: "3".into() };
-    let operation = operation.map(|operation| operation.unwrap_or_else(example));
-    stage.log.push(StagedEntry { term: term.unwrap_or(before).max(before), operation });
-    what
-}
-
-/// `x←3)`, `x <- 3)`, `x = 3)`
-fn read_write(brackets: &str) -> Option<Operation> {
-    let inside = brackets.strip_suffix(')')?;
-    // Slides from PowerPoint have the arrow of its own font.
-    let arrows = ["←", "⟵", "\u{f0df}", "<-", ":=", "="];
-    let (key, value) = arrows.iter().find_map(|arrow| inside.split_once(arrow))?;
-    let (key, value) = (key.trim(), value.trim());
-    (is_word(key) && is_word(value)).then(|| Operation::Put { key: key.into(), value: value.into() })
 }
 
 fn shortened(line: &str) -> String {

@@ -1,10 +1,13 @@
 //! Start states: the election of a leader that a scenario starts with, and states that no cluster can reach.
 
+use recraft_logs::{Cell, Reason, State, Verdict, decide};
 use recraft_protocol::quorum::majority;
 use recraft_protocol::table::{SmallSet, Table};
-use recraft_protocol::types::{NodeId, NodeSet, Term};
+use recraft_protocol::types::{Index, NodeId, NodeSet, Term};
 use recraft_sim::setup::Setup;
 use recraft_sim::stage::{NodeStage, elect};
+use recraft_telling::safety::Rows;
+use recraft_telling::words::past;
 use recraft_words::t;
 
 /// Gives each leader its votes. Nodes that are not in `with_term` enter the term of their leader.
@@ -34,16 +37,86 @@ pub(crate) fn least_term(nodes: &[&NodeStage], leader: Option<&NodeStage>) -> Te
 /// The members of a cluster with their start states.
 type Members<'a> = [(NodeId, &'a NodeStage)];
 
-/// Why the start state cannot exist, with the node that shows it. From such a state, correct rules can violate safety.
-pub(crate) fn impossible(setup: &Setup) -> Vec<(NodeId, String)> {
+/// Why a start state cannot exist.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Objection {
+    pub why: String,
+    /// The node whose line shows it.
+    pub node: NodeId,
+    /// The entries that cause it, at most one in each log.
+    pub entries: Table<NodeId, Index>,
+}
+
+impl Objection {
+    pub(crate) fn new(node: NodeId, why: String) -> Self {
+        Self { why, node, entries: Table::new() }
+    }
+
+    pub(crate) fn at(mut self, node: NodeId, index: Index) -> Self {
+        self.entries.insert(node, index);
+        self
+    }
+
+    pub(crate) fn of_search(reason: &Reason, rows: &Rows) -> Self {
+        let cells = reason.cells();
+        Self {
+            why: past::reason(reason, rows),
+            node: rows.nodes[cells.last().map_or(0, |cell| cell.node)],
+            entries: cells.iter().map(|cell| (rows.nodes[cell.node], cell.index as Index)).collect(),
+        }
+    }
+}
+
+/// Why the start state cannot exist. `needs_history` is false if its logs are meant to be in doubt.
+pub(crate) fn impossible(setup: &Setup, needs_history: bool) -> Vec<Objection> {
     let empty = NodeStage::default();
     let mut found = Vec::new();
     for cluster in &setup.clusters {
         let members = cluster.members.iter().map(|node| (node, setup.stage.get(&node).unwrap_or(&empty)));
         let members: Vec<_> = members.collect();
-        found.extend([second_leader, lost_commit, two_beginnings].iter().filter_map(|look| look(&members)));
+        let dangers = dangers(&members);
+        if dangers.is_empty() && needs_history {
+            found.extend(without_history(&members));
+        }
+        found.extend(dangers);
     }
     found
+}
+
+/// From such a state, correct rules can violate safety. These checks work for clusters and logs of any size.
+pub(crate) fn dangers(members: &Members<'_>) -> Vec<Objection> {
+    [second_leader, lost_commit, two_beginnings].iter().filter_map(|look| look(members)).collect()
+}
+
+pub(crate) fn rows(members: &Members<'_>) -> Rows {
+    Rows {
+        nodes: members.iter().map(|&(node, _)| node).collect(),
+        logs: members.iter().map(|(_, stage)| stage.log.iter().map(|entry| entry.term).collect()).collect(),
+    }
+}
+
+/// Looks for the history of these logs, with their leader and their committed entries, that ends in `least_term` or later.
+pub(crate) fn search(members: &Members<'_>, least_term: Term) -> Verdict {
+    let commits =
+        members.iter().enumerate().map(|(node, (_, stage))| Cell { node, index: stage.commit as usize });
+    decide(&State {
+        logs: rows(members).logs,
+        leader: members.iter().position(|(_, stage)| stage.leads),
+        committed: commits.filter(|cell| cell.index > 0).max_by_key(|cell| cell.index),
+        least_term,
+    })
+}
+
+fn without_history(members: &Members<'_>) -> Option<Objection> {
+    let &(node, latest) = members.iter().max_by_key(|(_, stage)| stage.term)?;
+    match search(members, 0) {
+        Verdict::Impossible(reason) => Some(Objection::of_search(&reason, &rows(members))),
+        Verdict::Possible(history) if history.is_lowest && history.term > latest.term => {
+            let but = t!("But no node starts in a later term than {term}.", term = latest.term);
+            Some(Objection::new(node, format!("{} {but}", past::from_term(&history))))
+        }
+        Verdict::Possible(_) | Verdict::Unknown => None,
+    }
 }
 
 /// Whether a majority has logs that are not ahead of the candidate's, and `is_free` to vote.
@@ -54,7 +127,7 @@ fn can_win(members: &Members<'_>, candidate: &NodeStage, is_free: impl Fn(&NodeS
 }
 
 /// A term with entries has had its leader. So no node may be able to win it.
-fn second_leader(members: &Members<'_>) -> Option<(NodeId, String)> {
+fn second_leader(members: &Members<'_>) -> Option<Objection> {
     let terms: SmallSet<Term> =
         members.iter().flat_map(|(_, node)| &node.log).map(|entry| entry.term).collect();
     let highest = *terms.iter().max()?;
@@ -71,26 +144,24 @@ fn second_leader(members: &Members<'_>) -> Option<(NodeId, String)> {
             term,
             highest
         );
-        Some((node, what))
+        Some(Objection::new(node, what))
     })
 }
 
 /// Each node that can win an election must have the committed entries.
-fn lost_commit(members: &Members<'_>) -> Option<(NodeId, String)> {
+fn lost_commit(members: &Members<'_>) -> Option<Objection> {
     let &(knower, ahead) = members.iter().max_by_key(|(_, node)| node.commit)?;
     let committed = ahead.log.get(..usize::try_from(ahead.commit).ok()?)?;
     let lacks = |node: &NodeStage| !node.log.starts_with(committed) && can_win(members, node, |_| true);
     let index = ahead.commit;
+    let object = |why| Objection::new(knower, why).at(knower, index);
     if let Some((node, _)) = members.iter().find(|(_, node)| lacks(node)) {
-        return Some((
-            knower,
-            t!("entry {index} cannot be committed: {node} can win without it", index, node),
-        ));
+        return Some(object(t!("entry {index} cannot be committed: {node} can win without it", index, node)));
     }
     let term = committed.last()?.term;
     // With an even number of nodes, half of them are too few to win, and too few to commit.
     if members.iter().filter(|(_, node)| node.log.starts_with(committed)).count() < majority(members.len()) {
-        return Some((knower, t!("entry {index} cannot be committed: no majority has it", index)));
+        return Some(object(t!("entry {index} cannot be committed: no majority has it", index)));
     }
     let (node, _) =
         members.iter().find(|(_, node)| !node.log.starts_with(committed) && last_term(node) > term)?;
@@ -102,7 +173,7 @@ fn lost_commit(members: &Members<'_>) -> Option<(NodeId, String)> {
         index,
         node
     );
-    (!is_proven).then_some((knower, why))
+    if is_proven { None } else { Some(object(why)) }
 }
 
 fn last_term(node: &NodeStage) -> Term {
@@ -120,7 +191,7 @@ fn proves(members: &Members<'_>, holder: &NodeStage, length: usize) -> bool {
 }
 
 /// The only leader of a term has appended its first entry at one index.
-fn two_beginnings(members: &Members<'_>) -> Option<(NodeId, String)> {
+fn two_beginnings(members: &Members<'_>) -> Option<Objection> {
     let mut beginnings = Table::new();
     for &(node, stage) in members {
         let firsts = (1usize..)
@@ -137,7 +208,7 @@ fn two_beginnings(members: &Members<'_>) -> Option<(NodeId, String)> {
                     index,
                     node
                 );
-                return Some((node, what));
+                return Some(Objection::new(node, what).at(other, first as Index).at(node, index as Index));
             }
         }
     }

@@ -18,7 +18,7 @@ use crate::grammar::VERSION;
 use crate::model::Present;
 
 pub use commands::command;
-pub(crate) use pieces::{list, log, staged_entry};
+pub(crate) use pieces::{list, log, operation, staged_entry};
 pub use pieces::{quoted, ranges, set, time};
 pub use settings::delay;
 

@@ -231,6 +231,10 @@ pub enum Command {
         timer: Timer,
         answer: Answer,
     },
+    /// If this node wins the next term, it appends no no-op entry.
+    SkipNoOp {
+        node: NodeId,
+    },
 }
 
 /// What a command is for.
@@ -292,6 +296,7 @@ impl Command {
             | Self::SetRules { .. }
             | Self::Decide { .. }
             | Self::DecideAtTimer { .. }
+            | Self::SkipNoOp { .. }
             | Self::SetClock { .. }
             | Self::SetEnvironment { .. }
             | Self::SetElectionTimeout { .. } => CommandKind::Change,
@@ -324,6 +329,7 @@ impl Command {
             | Self::FireTimer { node, .. }
             | Self::RequestAt { node, .. }
             | Self::AddSpare { node }
+            | Self::SkipNoOp { node }
             | Self::SetClock { node, .. }
             | Self::SetElectionTimeout { node, .. } => Some(*node),
             _ => None,

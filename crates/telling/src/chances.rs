@@ -32,7 +32,13 @@ impl Chance {
     /// The votes that count.
     #[must_use]
     pub fn counted(&self) -> usize {
-        self.votes.intersection(&self.quorum.voters()).len()
+        self.voters().len()
+    }
+
+    /// The nodes that give these votes.
+    #[must_use]
+    pub fn voters(&self) -> NodeSet {
+        self.votes.intersection(&self.quorum.voters())
     }
 
     /// How many votes the node gets, how many it needs, and who refuses. One or two whole sentences.
@@ -111,6 +117,27 @@ impl Facts<'_> {
     #[must_use]
     pub fn chance(&self, candidate: NodeId) -> Option<Chance> {
         self.chance_among(candidate, &|node| has_data(node) && !node.paused)
+    }
+
+    /// Who can win an election now, and with whose votes. Candidates with the same voters share a sentence.
+    #[must_use]
+    pub fn winners_in_words(&self) -> String {
+        let mut winners: Vec<Chance> = self.nodes.iter().filter_map(|node| self.chance(node.id)).collect();
+        winners.retain(Chance::wins);
+        let mut sentences = Vec::new();
+        while let Some(first) = winners.first() {
+            let votes = first.voters();
+            let same: NodeSet =
+                winners.extract_if(.., |it| it.voters() == votes).map(|it| it.candidate).collect();
+            sentences.push(tn!(
+                same.len(),
+                "{nodes} can win, with the votes of {votes}.",
+                "{nodes} can each win, with the votes of {votes}.",
+                nodes = all_of(same.iter()),
+                votes = all_of(votes.iter())
+            ));
+        }
+        if sentences.is_empty() { t!("No node can win an election now.").into() } else { sentences.join(" ") }
     }
 
     /// The same in an election in which only some of the running nodes take part.

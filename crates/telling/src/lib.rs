@@ -34,6 +34,7 @@ pub mod node_log;
 pub mod now;
 pub mod promise;
 pub mod reach;
+pub mod safety;
 pub mod situation;
 pub mod target;
 pub mod waiting;

@@ -2,18 +2,19 @@
 
 use recraft_history::lesson::Layout;
 use recraft_protocol::types::NodeId;
+use recraft_sim::command::Command;
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::{self, text_of_field};
 use crate::features::offers::model::running;
-use crate::msg::{Dialog, Msg, StartLogsMsg};
+use crate::msg::{Dialog, HallView, Msg, StartLogsMsg};
 use crate::page::Page;
 use crate::session::acts::client;
 use crate::session::{Action, Selection, Session};
 use crate::ui::element::{Element, button, div, el};
 use crate::ui::icon::Icon;
-use crate::ui::press::{act, acting, icon_button, layout_button, press, send};
+use crate::ui::press::{act, acting, icon_button, layout_button, press, send, unless};
 
 const BAR: &str = "hall";
 /// The id of the field for a write.
@@ -31,6 +32,11 @@ pub fn bar(page: &Page) -> Element {
     let open = |id: &'static str, icon, name: &'static str, msg| {
         icon_button(icon, name, name).id(id).on_click(press(on, msg))
     };
+    let view = |id, icon, name, view| {
+        let is_open = page.places.hall_view == Some(view);
+        open(id, icon, name, Msg::HallView(if is_open { None } else { Some(view) }))
+            .truth("aria-pressed", is_open)
+    };
     div("hall")
         .id(BAR)
         .role("group")
@@ -47,11 +53,26 @@ pub fn bar(page: &Page) -> Element {
         .child(div("acts").children(acts.iter().take(ACTS_MAX).enumerate().map(|(nth, own)| {
             acting(button("button").id(format!("hall-act-{nth}")).child(&own.name), own, on)
         })))
+        .child(election(selected, session, on))
         .child(write(session, on))
         .child(layout_button("hall-layout", page.layout() != Layout::Ring, on))
+        .child(view("hall-diagram", Icon::Zigzag, t!("Diagram"), HallView::Diagram))
+        .child(view("hall-terms", Icon::Clock, t!("Terms along a time line"), HallView::Terms))
         .child(open("hall-start", Icon::Pen, t!("Start from logs…"), Msg::StartLogs(StartLogsMsg::Open)))
         .child(open("hall-code", Icon::Code, t!("QR code of this moment (Q)"), Msg::Open(Some(Dialog::Code))))
         .child(open("hall-print", Icon::Print, t!("Print a worksheet…"), Msg::Open(Some(Dialog::Worksheet))))
+}
+
+fn election(selected: Option<NodeId>, session: &Session, on: &Callback<Msg>) -> Element {
+    let start = button("button").id("hall-election").child(t!("Start election"));
+    let act = selected.and_then(|node| session.act_on(Some(Selection::Node(node)), "timeout"));
+    match act {
+        // For a leader, the same act sends heartbeats.
+        Some(act) if !matches!(act.does, Ok(Action::Do(Command::FireTimer { .. }))) => {
+            acting(start, &act, on)
+        }
+        _ => unless(start, Some(t!("Select a node that is not the leader first.")), Action::Select(None), on),
+    }
 }
 
 /// After the last node, none is selected.

@@ -142,9 +142,9 @@ impl Sharing {
             SharingMsg::Packed(number, _) | SharingMsg::ForStudents(number, _) if number != self.links => {}
             SharingMsg::ForStudents(_, link) => self.form_mut().for_students = Some(link.into()),
             SharingMsg::Packed(_, link) => self.show_link(&link, page),
-            SharingMsg::Play(text) => {
+            SharingMsg::OpenText { text, plays } => {
                 self.opening = t!("A scenario").into();
-                self.plays_on = true;
+                self.plays_on = plays;
                 self.open_scenario(page, text, Edition::LATEST, StartAt::Beginning);
             }
             SharingMsg::Dark(dark) => self.form_mut().dark = dark,

@@ -34,6 +34,7 @@ use recraft_sim::world::World;
 use yew::NodeRef;
 
 use crate::browser;
+use crate::features::hall::questions::Answers;
 use crate::msg::Msg;
 use crate::page::Page;
 
@@ -61,6 +62,7 @@ pub struct Stage {
     surface: Option<browser::Stage>,
     /// Whether the reader wants all terms. `None` leaves this to the lesson or task.
     terms: Option<bool>,
+    answers: Answers,
     /// The waiting times, while they are in the place of the clusters.
     pub waits: Option<Bars>,
     /// The logs that the user is typing, while they are in the place of the run.
@@ -102,6 +104,7 @@ impl Stage {
         self.hand = Hand::default();
         self.line = None;
         self.terms = None;
+        self.answers = Answers::default();
         self.waits = None;
         self.unfolded = None;
         self.pointed = None;

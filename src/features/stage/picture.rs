@@ -1,6 +1,6 @@
 //! Decides what the picture on the stage shows, and draws it.
 
-use recraft_history::lesson::{Cue, Layout, Part};
+use recraft_history::lesson::{Cue, Kind, Layout, Part};
 use recraft_scene::board::leader_among;
 use recraft_scene::compose::{frame_with, logged};
 use recraft_scene::first_screen;
@@ -8,10 +8,13 @@ use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;
 use recraft_scene::view::{BoardView, Covered, Labels, Target, View, You};
 use recraft_sim::world::World;
+use recraft_words::t;
 
 use crate::activity::Activity;
 use crate::browser;
+use crate::features::hall::questions::{Answers, is_fresh_slide};
 use crate::features::introductions::{YOU, shows_waits};
+use crate::msg::StageMsg;
 use crate::page::Page;
 use crate::session::{LessonCard, Session};
 
@@ -54,7 +57,11 @@ impl Stage {
 
     fn scene_of_run(&mut self, real_ms: f64, view: &View, page: &Page) -> Scene {
         // The nodes also move while the bars hide them. Otherwise, the stage would never settle.
-        self.motion.set_cue(Cue { pointed: self.pointed, ..cue(page.activity(), &page.session, view.theme) });
+        let mut cue = Cue { pointed: self.pointed, ..cue(page.activity(), &page.session, view.theme) };
+        if self.answers(page).safe {
+            cue = cue.showing(Kind::Band);
+        }
+        self.motion.set_cue(cue);
         let scene = scene_of(&page.session, view, &mut self.motion, seconds(real_ms));
         match &mut self.waits {
             Some(bars) => bars.draw(real_ms, view),
@@ -83,7 +90,7 @@ impl Stage {
             grip: self.grip(),
             covered: self.covered(width as f32, height as f32, page),
             captions: false,
-            asks: page.activity().hides_the_answer(&page.session),
+            asks: page.activity().hides_the_answer(&page.session) || self.is_unanswered_slide(page),
             terms: self.shows_terms(page),
             is_puzzle: page.session.lesson().is_some_and(|card| card.lesson.part == Some(Part::Puzzles)),
             runs: playback.is_moving(),
@@ -112,11 +119,45 @@ impl Stage {
         self.terms.unwrap_or_else(|| page.activity().needs_terms(&page.session))
     }
 
+    /// The answers that the board shows. They wait while the reader must answer a question.
+    pub fn answers(&self, page: &Page) -> Answers {
+        let are_shown = self.preview.is_some() || (page.layout() != Layout::Ring && !asks_reader(page));
+        if are_shown { self.answers } else { Answers::default() }
+    }
+
+    pub(super) fn is_unanswered_slide(&self, page: &Page) -> bool {
+        is_fresh_slide(page) && !self.answers.any()
+    }
+
+    pub fn toggle_answer(&mut self, asked: &StageMsg, page: &mut Page) {
+        if !page.has_run() || page.embedded.is_some() {
+            return;
+        }
+        if self.preview.is_none() && asks_reader(page) {
+            return page.complain(t!("Answer the question first."));
+        }
+        self.answers = self.answers(page);
+        let answer =
+            if *asked == StageMsg::Safe { &mut self.answers.safe } else { &mut self.answers.winners };
+        *answer = !*answer;
+        if self.preview.is_none() {
+            page.choose_layout(true);
+        }
+        page.frames.request();
+    }
+
     /// The settings of the board. `None` while the nodes stand in rings.
     fn board(&self, page: &Page) -> Option<BoardView> {
-        let board = BoardView { unfolded: self.unfolded, ..BoardView::default() };
+        let Answers { winners, safe } = self.answers(page);
+        let board = BoardView {
+            chances: winners,
+            names_voters: winners,
+            safe,
+            unfolded: self.unfolded,
+            ..BoardView::default()
+        };
         if let Some(preview) = &self.preview {
-            return Some(BoardView { chances: true, crowning: Some(preview.crowning), ..board });
+            return Some(BoardView { crowning: Some(preview.crowning), ..board });
         }
         let layout = page.layout();
         if layout == Layout::Ring {
@@ -128,11 +169,11 @@ impl Stage {
             .session
             .you()
             .map(|node| You { node, sees_only_own_node: page.session.sees_only_own_node() });
-        Some(BoardView { chances: layout == Layout::Chances, captioned, you, ..board })
+        Some(BoardView { chances: winners || layout == Layout::Chances, captioned, you, ..board })
     }
 
     /// The world on the stage.
-    pub(super) fn world<'a>(&'a self, page: &'a Page) -> &'a World {
+    pub fn world<'a>(&'a self, page: &'a Page) -> &'a World {
         self.preview.as_ref().map_or_else(|| page.session.world(), |preview| &preview.world)
     }
 
@@ -160,6 +201,10 @@ impl Stage {
         let at = mark.map(|mark| (f64::from(mark.at.x), f64::from(mark.at.y)));
         browser::pin(&self.tools, at, size);
     }
+}
+
+fn asks_reader(page: &Page) -> bool {
+    page.session.sees_only_own_node() || page.session.lesson().is_some_and(|card| card.is_open())
 }
 
 fn scene_of(session: &Session, view: &View, motion: &mut Motion, seconds: f32) -> Scene {

@@ -49,7 +49,7 @@ impl Stage {
                 }
                 return false;
             }
-            StageMsg::ForgetLine | StageMsg::Cell(..) => {}
+            StageMsg::ForgetLine | StageMsg::Cell(..) | StageMsg::Winners | StageMsg::Safe => {}
             StageMsg::Terms => self.terms = Some(!self.shows_terms(page)),
             StageMsg::Key(key) => self.motion.choose_key(&key),
             StageMsg::SaveBars => {

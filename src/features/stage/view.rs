@@ -14,6 +14,7 @@ use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use crate::browser::{capture, pressed, pressed_beside, wheel};
+use crate::features::hall::questions::is_slide;
 use crate::features::introductions::YOU;
 use crate::msg::{Msg, StageMsg};
 use crate::page::Page;
@@ -77,7 +78,7 @@ pub fn stage(stage: &Stage, page: &Page, above: Html) -> Html {
         }))
         .child(above)
         .child((!page.has_caption_below()).then(|| tools(stage, page)))
-        .child(is_new.then(|| {
+        .child((is_new && !is_slide(page)).then(|| {
             button("button primary poster")
                 .id("begin")
                 .on_click(press(on, Msg::Begin))
@@ -91,7 +92,9 @@ pub fn stage(stage: &Stage, page: &Page, above: Html) -> Html {
 fn board_in_words(stage: &Stage, page: &Page) -> Option<Element> {
     let view = stage.view(page);
     view.board?;
-    let is_asked = stage.preview.is_none() && page.session.lesson().is_some_and(|card| card.is_open());
+    let has_question =
+        page.session.lesson().is_some_and(|card| card.is_open()) || stage.is_unanswered_slide(page);
+    let is_asked = stage.preview.is_none() && has_question;
     let lines =
         if view.runs { Vec::new() } else { in_words(stage.world(page), &View { asks: is_asked, ..view }) };
     let list = el("ul").class("hidden-visually").id("board").label(t!("The logs as rows"));

@@ -1,5 +1,5 @@
 //! Start from logs: the user types or pastes the rows of a slide, and the board follows each key. The run on the stage stays
-//! as it is until they press Play.
+//! as it is until they ask for these logs, or for their history.
 
 pub mod model;
 pub mod view;
@@ -9,6 +9,7 @@ use recraft_words::t;
 use crate::browser::select_in;
 use crate::msg::{Msg, SharingMsg, StartLogsMsg};
 use crate::page::Page;
+use crate::page::opening::FORWARD;
 
 use model::Draft;
 
@@ -40,12 +41,22 @@ impl StartLogs {
             (StartLogsMsg::Type(text), Some(draft)) => draft.set_text(text),
             (StartLogsMsg::Crown(node), Some(draft)) => draft.crown(node),
             (StartLogsMsg::Term(term), Some(draft)) => draft.set_term(term),
-            (StartLogsMsg::Play, Some(draft)) => {
+            (StartLogsMsg::Show, Some(draft)) => {
                 // The editor stays until the run is there, so that the old run does not appear between them.
                 if let Some(text) = draft.scenario() {
-                    page.on.emit(Msg::Sharing(SharingMsg::Play(text)));
+                    page.on.emit(Msg::Sharing(SharingMsg::OpenText { text, plays: false }));
                 }
             }
+            (StartLogsMsg::History, Some(draft)) if self.is_open => {
+                if let Ok(text) = draft.history.clone() {
+                    play(text, page);
+                }
+            }
+            (StartLogsMsg::History, _) => match Draft::of(&page.session) {
+                Draft { is_example: true, .. } => page.complain(t!("This history is too long to play.")),
+                Draft { history: Ok(text), .. } => play(text, page),
+                Draft { history: Err(why), .. } => page.complain(why),
+            },
             (_, None) => {}
         }
     }
@@ -55,11 +66,18 @@ impl StartLogs {
             page.complain(t!("Close the log first. Then you can start from logs of your own."));
             return;
         }
+        if page.activity().hides_the_answer(&page.session) {
+            page.complain(t!("Answer the question first."));
+            return;
+        }
         page.session.pause();
         page.places.open(None);
         let fresh = Draft::of(&page.session);
-        // What the user has typed stays, unless the logs of the run have changed since then.
-        if !self.draft.as_ref().is_some_and(|kept| kept.began_like(&fresh)) {
+        // What the user has typed stays, unless another run has changed the logs since then.
+        let text = page.session.origin.text.as_deref();
+        let stays =
+            |kept: &Draft| kept.began_like(&fresh) || text.is_some_and(|text| kept.has_as_history(text));
+        if !self.draft.as_ref().is_some_and(stays) {
             self.draft = Some(fresh);
         }
         self.is_open = true;
@@ -70,7 +88,8 @@ impl StartLogs {
     /// Another activity is on the stage.
     pub fn close(&mut self, page: &mut Page) {
         if std::mem::take(&mut self.is_open) {
-            page.places.focus(if page.places.presenting { "hall-play" } else { "play" });
+            let play = if page.places.presenting { "hall-play" } else { "play" };
+            page.places.focus(if page.session.has_lesson() { FORWARD } else { play });
         }
     }
 
@@ -80,4 +99,8 @@ impl StartLogs {
             select_in(FIELD, 0, u32::MAX);
         }
     }
+}
+
+fn play(text: String, page: &Page) {
+    page.on.emit(Msg::Sharing(SharingMsg::OpenText { text, plays: true }));
 }

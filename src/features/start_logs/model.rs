@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
-use recraft_protocol::node::Node;
 use recraft_protocol::types::{NodeId, Term};
 use recraft_scene::view::Crowning;
-use recraft_script::slide::{Slide, TERM_MAX, Unreadable, text_of};
+use recraft_script::slide::{Objection, Slide, TERM_MAX, Unreadable, text_of};
+use recraft_sim::command::Command;
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
+use recraft_words::t;
 
 use crate::session::{Selection, Session};
 
@@ -23,6 +24,8 @@ pub struct Draft {
     /// The last text that could be read.
     pub slide: Slide,
     pub problem: Option<Problem>,
+    /// The scenario that leads to the logs, or why there is none.
+    pub history: Result<String, String>,
     /// The term that the user has chosen, if it is higher than it must be.
     chosen_term: Term,
     /// What the board shows.
@@ -33,7 +36,7 @@ pub struct Draft {
 pub enum Problem {
     Unreadable(Unreadable),
     /// Why no cluster can have these logs.
-    Impossible(String),
+    Impossible(Objection),
 }
 
 impl Draft {
@@ -44,8 +47,7 @@ impl Draft {
         let is_selected = |cluster| session.selection() == Some(Selection::Cluster(cluster));
         let present =
             clusters.iter().find(|view| is_selected(view.cluster)).or(clusters.first()).and_then(|view| {
-                let nodes: Vec<&Node> =
-                    view.nodes.iter().filter_map(|id| Some(world.server(id)?.node_or_disk())).collect();
+                let nodes: Vec<_> = view.nodes.iter().filter_map(|id| world.server(id)).collect();
                 text_of(&nodes, view.leader)
             });
         let is_example = present.is_none();
@@ -58,6 +60,7 @@ impl Draft {
             is_example,
             slide,
             problem: None,
+            history: Err(String::new()),
             chosen_term: 0,
             world,
         };
@@ -69,6 +72,10 @@ impl Draft {
         self.initial_text == other.initial_text
     }
 
+    pub fn has_as_history(&self, scenario: &str) -> bool {
+        self.history.as_ref().is_ok_and(|own| own.trim() == scenario.trim())
+    }
+
     pub fn set_text(&mut self, text: String) {
         let read = Slide::read(&text);
         self.text = text;
@@ -77,7 +84,10 @@ impl Draft {
                 self.slide = slide;
                 self.build_world();
             }
-            Err(unreadable) => self.problem = Some(Problem::Unreadable(unreadable)),
+            Err(unreadable) => {
+                self.problem = Some(Problem::Unreadable(unreadable));
+                self.history = Err(t!("Correct the logs first.").into());
+            }
         }
     }
 
@@ -101,7 +111,7 @@ impl Draft {
         }
     }
 
-    const fn is_unreadable(&self) -> bool {
+    pub const fn is_unreadable(&self) -> bool {
         matches!(self.problem, Some(Problem::Unreadable(_)))
     }
 
@@ -117,14 +127,24 @@ impl Draft {
                 self.slide.before_election(self.term())
             }
         };
-        self.world = Rc::new(World::new(setup));
+        let mut world = World::new(setup);
+        for node in self.slide.down().iter() {
+            // This cannot fail, because all nodes of a new world are running.
+            let _ = world.command(Command::Crash { node });
+        }
+        self.world = Rc::new(world);
+        self.history = self.slide.history(self.term());
     }
 
     pub fn crowning(&self) -> Crowning {
-        Crowning {
-            leader: self.slide.leader(),
-            is_refused: matches!(self.problem, Some(Problem::Impossible(_))),
+        let mut crowning = Crowning { leader: self.slide.leader(), ..Crowning::default() };
+        if let Some(Problem::Impossible(objection)) = &self.problem {
+            crowning.is_refused = true;
+            for (blamed, node) in crowning.blamed.iter_mut().zip((1..).map(NodeId)) {
+                *blamed = objection.entries.get(&node).map_or(0, |&index| index as u16);
+            }
         }
+        crowning
     }
 
     /// `None` while there is a problem.
@@ -159,6 +179,7 @@ mod tests {
         draft.set_text("1 1 2\n1 1\n1".into());
         draft.crown(NodeId(3));
         assert!(draft.crowning().is_refused && draft.scenario().is_none());
+        assert_eq!(draft.crowning().blamed[..3], [3, 2, 0]);
         draft.crown(NodeId(2));
         assert_eq!((draft.text.as_str(), draft.term()), ("1 1 2\n1 1 leader\n1", 3));
         assert_eq!(draft.world.clusters()[0].leader, Some(NodeId(2)));

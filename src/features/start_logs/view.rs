@@ -1,7 +1,7 @@
 //! The panel beside the board, with the text of the logs.
 
 use recraft_protocol::types::NodeId;
-use recraft_script::slide::{TERM_MAX, Unreadable};
+use recraft_script::slide::{Reading, TERM_MAX, Unreadable};
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -18,33 +18,34 @@ pub fn panel(draft: &Draft, on: &Callback<Msg>) -> Element {
     let tell = |msg| press(on, Msg::StartLogs(msg));
     let keys = send(on, |event: KeyboardEvent| {
         (event.key() == "Enter" && (event.ctrl_key() || event.meta_key()))
-            .then_some(Msg::StartLogs(StartLogsMsg::Play))
+            .then_some(Msg::StartLogs(StartLogsMsg::Show))
     });
     let example = t!(
         "The logs of this run have a snapshot, a change of members, or too many entries. So this is an example."
     );
-    let skipped = |line| {
-        t!("Line {line} is skipped, because it counts indexes. If it is a log, write “n1:” before it.", line)
-    };
-    let play = button("button primary").id("logs-play").child(Icon::Play.draw()).child(t!("Play"));
+    let show = button("button primary").id("logs-play").child(t!("Show logs"));
+    let history =
+        button("button").id("logs-history").child(Icon::Play.draw()).child(t!("How did we get here?"));
+    // The readings of an earlier text say nothing about this one.
+    let readings = if draft.is_unreadable() { &[][..] } else { &draft.slide.readings };
     section("side start-logs")
         .id("start-logs")
         .attr("aria-labelledby", "logs-title")
         .on_key_down(keys)
         .child(el("h2").id("logs-title").child(t!("Start from logs")))
         .child(p("dim small").id("logs-how").child(t!(
-            "Type or paste one line for each node, with the term of each entry: 1 1 2(x←3). A bar | ends the committed entries."
+            "Type or paste one line for each node, with the term of each entry: 1 1 2(x←3). A bar | ends the committed entries. Add “down” for a crashed node."
         )))
         .child(
             el("textarea")
                 .id(FIELD)
                 .label(t!("One line for each node"))
                 .attr("aria-describedby", "logs-how logs-verdict")
-                .attr("rows", "8")
+                .attr("rows", "7")
                 .attr("wrap", "off")
                 .attr("spellcheck", "false")
                 .attr("autocapitalize", "off")
-                .truth("aria-invalid", matches!(draft.problem, Some(Problem::Unreadable(_))))
+                .truth("aria-invalid", draft.is_unreadable())
                 .value(draft.text.clone())
                 .on_input(on.reform(|event: InputEvent| Msg::StartLogs(StartLogsMsg::Type(value_of(&event))))),
         )
@@ -52,26 +53,42 @@ pub fn panel(draft: &Draft, on: &Callback<Msg>) -> Element {
             div("")
                 .id("logs-verdict")
                 .role("status")
-                .child(draft.problem.as_ref().map(problem))
-                .child(draft.slide.skipped.map(|line| p("note").child(skipped(line))))
+                .children(readings.iter().map(|&one| reading(one, &draft.text, on)))
+                .child(draft.problem.as_ref().map_or_else(|| verdict(draft), problem))
                 .child(draft.is_example.then(|| p("note").child(example))),
         )
+        .child(grey(history, draft.history.as_ref().err().map(String::as_str)).on_click(tell(StartLogsMsg::History)))
         .child(div("pair").child(leader(draft, on)).child(term(draft, on)))
         .child(
             div("pair")
                 .child(button("button").id("logs-cancel").on_click(tell(StartLogsMsg::Close)).child(t!("Cancel")))
                 .child(
-                    grey(play, draft.problem.as_ref().map(|_| t!("Correct the logs first.")))
-                        .on_click(tell(StartLogsMsg::Play)),
+                    grey(show, draft.problem.as_ref().map(|_| t!("Correct the logs first.")))
+                        .on_click(tell(StartLogsMsg::Show)),
                 ),
         )
+}
+
+fn verdict(draft: &Draft) -> Element {
+    let words = p("can-exist").child(draft.slide.verdict());
+    match &draft.history {
+        Err(why_not) if draft.slide.has_history() => words.child(" ").child(why_not),
+        _ => words,
+    }
+}
+
+fn reading(reading: Reading, text: &str, on: &Callback<Msg>) -> Element {
+    let note = p("reading-taken").child(el("span").child(reading.words()));
+    let (Some(name), Some(switched)) = (reading.switch(), reading.switched(text)) else { return note };
+    let switch = press(on, Msg::StartLogs(StartLogsMsg::Type(switched)));
+    note.child(button("button").id("logs-reading").on_click(switch).child(name))
 }
 
 fn problem(problem: &Problem) -> Element {
     let line =
         |name: &'static str, text: &String| div("").child(el("dt").child(name)).child(el("dd").child(text));
     match problem {
-        Problem::Impossible(why) => div("refusal").child(why),
+        Problem::Impossible(objection) => div("refusal").child(&objection.why),
         Problem::Unreadable(Unreadable { line: number, what, wrong, right }) => {
             let lines = el("dl").child(line(t!("Wrong"), wrong));
             div("refusal")

@@ -139,7 +139,6 @@ impl Teachers {
         Some(match (&*self.work, &self.own) {
             (OWN, Some(OwnText { link, .. })) if link.is_empty() => return None,
             (OWN, Some(OwnText { link, .. })) => format!("{}#{link}", ask.replace('&', "?")),
-            (QUIZ, _) if self.left_out.is_empty() => format!("?practice={}{ask}", self.questions),
             (QUIZ, _) => {
                 let asked: Vec<usize> =
                     (1..=kinds).filter(|number| !self.left_out.contains(&(number - 1))).collect();
@@ -172,7 +171,7 @@ mod tests {
         let mut teachers = Teachers { left_out: vec![0, 12], ..Teachers::default() };
         teachers.switch_only_raft(&kinds);
         assert!(teachers.is_only_raft(&kinds));
-        assert_eq!(teachers.link(kinds.len()).unwrap(), "?practice=10:2-11,17&ask=number");
+        assert_eq!(teachers.link(kinds.len()).unwrap(), "?practice=10:2-11,17-18&ask=number");
         teachers.switch_only_raft(&kinds);
         assert_eq!(teachers.left_out, [0]);
     }
@@ -181,7 +180,7 @@ mod tests {
     fn the_link_has_the_work_and_what_a_hand_in_asks_for() {
         let link = |teachers: Teachers| teachers.link(6);
         let quiz = |left_out: &[usize]| Teachers { left_out: left_out.to_vec(), ..Teachers::default() };
-        assert_eq!(link(quiz(&[])).unwrap(), "?practice=10&ask=number");
+        assert_eq!(link(quiz(&[])).unwrap(), "?practice=10:1-6&ask=number");
         assert_eq!(link(quiz(&[3, 5])).unwrap(), "?practice=10:1-3,5&ask=number");
         assert_eq!(link(quiz(&[0, 1, 2, 3, 4, 5])), None);
         let task = Teachers { work: "stop-a-cluster".into(), ask: String::new(), ..Teachers::default() };

@@ -30,6 +30,7 @@ places! {
     Restart => ById("crash"),
     Pause => ById("pause"),
     Resume => ById("pause"),
+    SkipNoOp => Form("the history of typed logs"),
     LoseDisk => ById("lose-disk"),
     Compact => ById("compact"),
     Timeout => ById("timeout"),

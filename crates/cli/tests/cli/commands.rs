@@ -239,3 +239,22 @@ fn a_link_with_two_branches_gives_the_open_one() {
     let said = err(&output);
     assert!(said.contains("compares two branches") && !said.contains("not the same"), "{said}");
 }
+
+#[test]
+fn history_prints_a_scenario_or_the_reason_against_the_logs() {
+    let found = recraft(&["history", "5 6 7 / 5 8 / 5 8"]);
+    assert!(
+        err(&found).contains("can exist, from term 8 on") && out(&found).contains("expect n1 log is 5 6 7")
+    );
+    assert!(recraft(&["run", &file("history", &out(&found))]).status.success());
+    for (logs, status, why) in [
+        (file("impossible-logs", "1 1\n1 2\n1 3").as_str(), 1, "No node can have won term 3"),
+        ("1 - 2", 2, "cannot have a hole"),
+        ("1 500 / 1", 2, "does not know"),
+        ("missing.txt", 2, "cannot read"),
+    ] {
+        let refused = recraft(&["history", logs]);
+        assert_eq!((refused.status.code(), out(&refused).as_str()), (Some(status), ""), "{logs}");
+        assert!(err(&refused).contains(why), "{}", err(&refused));
+    }
+}

@@ -18,13 +18,14 @@ fn has_ring(page: &Page) -> Outcome {
 }
 
 #[test]
-fn a_slide_plays_after_one_paste_and_two_clicks() {
+fn a_slide_is_on_the_stage_after_one_paste_and_two_clicks() {
     in_each_browser(|page| {
         page.open_as_is("preset=five&seed=1&panels=0")?;
         page.press("s")?;
         let field = page.find("#logs-text:focus")?;
         field.script::<()>("document.execCommand('insertText', false, argument);", &SLIDE_29.into())?;
-        page.wait_for_text("Line 1 is skipped")?;
+        page.wait_for_text("Line 1 is read as the indexes")?;
+        page.find("#ask-winners")?.click()?;
         board_says(page, "n6: last index 7; no vote; cannot win with 3 of 7 votes")?;
         page.find("#logs-leader")?.choose("n6")?;
         page.wait_for_text("n6 cannot be the leader of term 8. n6 can get 3 votes, and needs 4.")?;
@@ -36,7 +37,7 @@ fn a_slide_plays_after_one_paste_and_two_clicks() {
         board_says(page, "n1: last index 10; voted for n4")?;
         assert!(field.value()?.contains("6 6 6 6 leader\n") && field.value()?.matches("leader").count() == 1);
         page.find("#logs-play")?.click()?;
-        page.find("#outline[data-playing=true] #outline-n4[data-role=leader]")?;
+        page.find("#outline[data-playing=false] #outline-n4[data-role=leader]")?;
         page.find(".stage.rows").map(drop)
     });
 }
@@ -55,8 +56,56 @@ fn the_keyboard_is_enough_to_start_from_logs_and_nothing_typed_is_lost() {
         assert_eq!(page.find("#logs-text:focus")?.value()?, "1 2 x");
         page.press(&format!("1 2 leader{0}1 2 2{0}1", key::ENTER))?;
         page.press_holding(key::CONTROL, key::ENTER)?;
+        page.find("#ask-history")?;
+        page.find("#play:focus")?;
+        page.press(key::ENTER)?;
         page.wait_for_text("n2 keeps its extra entries until n1 appends one.")?;
         page.find("#play:focus").map(drop)
+    });
+}
+
+fn paste_logs(page: &Page, text: &str) -> Outcome {
+    page.press("s")?;
+    page.find("#logs-text:focus")?
+        .script("document.execCommand('insertText', false, argument);", &text.into())
+}
+
+#[test]
+fn the_history_of_a_slide_plays_after_one_paste_and_one_click() {
+    in_each_browser(|page| {
+        page.open_as_is("preset=three&seed=1&panels=0")?;
+        paste_logs(page, "5 6 7\n5 8\n5 8")?;
+        page.wait_for_text("These logs can exist, from term 8 on.")?;
+        page.find("#logs-history")?.click()?;
+        page.wait_for_text("n1 wins term 5")?;
+        page.press("s")?;
+        assert_eq!(page.find("#logs-text:focus")?.value()?, "5 6 7\n5 8\n5 8");
+        page.find("#logs-reading")?.click()?;
+        page.wait_for_text("Line 1 is read as the indexes")
+    });
+}
+
+#[test]
+fn a_slide_is_a_question_first() {
+    in_each_browser(|page| {
+        page.open_as_is("preset=three&seed=1&present=1")?;
+        paste_logs(page, "1 2 5\n1 2 5 down\n1 4\n3\nempty")?;
+        page.find("#logs-play")?.click()?;
+        page.find("#outline[data-playing=false] #outline-n2[data-role=down]")?;
+        assert!(page.all("#begin, #now, #slide-answers p")?.is_empty());
+        page.press("g")?;
+        page.wait_for_text("n3 can win, with the votes of n3, n4 and n5.")?;
+        page.press("u")?;
+        page.wait_for_text("No entry is safe. n4 lacks entry 1 of n1. It can win later")?;
+        page.press("3")?;
+        page.find("#hall-election:not([aria-disabled])")?.click()?;
+        page.find("#outline-n3[data-role=candidate]")?;
+        page.find("#hall-terms")?.click()?;
+        page.find("#hall-play")?.click()?;
+        page.wait_for_text("leader: n3")?;
+        page.expect_accessible("a slide with its terms")?;
+        page.find("#hall-diagram")?.click()?;
+        page.find(".hall-diagram canvas").map(drop)
     });
 }
 

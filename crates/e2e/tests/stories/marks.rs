@@ -144,7 +144,7 @@ fn a_teacher_gives_out_work_and_decides_unclear_hand_ins() {
         page.find("#teachers-kinds")?.click()?;
         page.find("#teachers-kind-0")?.click()?;
         page.wait_for_text("Kinds of questions: 16 of 17")?;
-        assert!(page.find("#teachers-link")?.value()?.ends_with("?practice=10:2-17&ask=number"));
+        assert!(page.find("#teachers-link")?.value()?.ends_with("?practice=10:2-18&ask=number"));
         page.expect_accessible("the place for teachers")?;
         page.find("#teachers-marks")?.click()?;
         page.find("#marks-class")?.choose_file(&class)?;

@@ -247,7 +247,11 @@ impl Node {
         self.take_office();
         out.timers.push((Timer::Election, None));
         out.observations.push(Observation::BecameLeader { at: self.durable.at, how });
-        self.propose(Payload::Noop, out);
+        if self.without_no_op.take() == Some(self.durable.at) {
+            self.send_to_peers(|_| true, out);
+        } else {
+            self.propose(Payload::Noop, out);
+        }
         if self.is_leader() {
             self.set_heartbeat_timer(out);
         }

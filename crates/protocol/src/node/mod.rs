@@ -63,6 +63,9 @@ pub struct Node {
     /// to prepare is refused. This is only in memory: after a crash, the coordinator announces the abort again.
     #[serde(skip_serializing_if = "SmallSet::is_empty")]
     heard_aborts: SmallSet<TxId>,
+    /// If the node wins this term, it appends no no-op entry. This is only in memory.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    without_no_op: Option<EpochTerm>,
 }
 
 /// How many snapshots of a merge a node has collected.
@@ -102,7 +105,15 @@ impl Node {
     #[must_use]
     pub fn from_disk(id: NodeId, durable: Durable, settings: Settings) -> Self {
         let volatile = Volatile::recover(&durable);
-        Self { id, settings, edition: Edition::LATEST, durable, volatile, heard_aborts: SmallSet::new() }
+        Self {
+            id,
+            settings,
+            edition: Edition::LATEST,
+            durable,
+            volatile,
+            heard_aborts: SmallSet::new(),
+            without_no_op: None,
+        }
     }
 
     /// Lets the node follow an earlier edition of the protocol. Call [`Node::start`] next.
@@ -149,6 +160,13 @@ impl Node {
     pub fn in_office(mut self) -> Self {
         self.take_office();
         self
+    }
+
+    /// If the node wins the next term, it appends no no-op entry. Figure 2 of the Raft paper does not demand one, and some
+    /// logs can occur only without it. This is safe, but the leader commits nothing until a client writes.
+    pub const fn skip_next_no_op(&mut self) {
+        let at = self.durable.at;
+        self.without_no_op = Some(EpochTerm::new(at.epoch, at.term.saturating_add(1)));
     }
 
     /// Sets the first timers. After a restart, it also reports the data that the node had on disk.

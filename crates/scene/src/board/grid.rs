@@ -44,6 +44,8 @@ const WITHOUT_LOGS: f32 = 720.0;
 const PIPS_MAX: usize = 9;
 /// The distance between two votes, relative to the text size.
 pub(crate) const PIP_PITCH: f32 = 0.85;
+/// The size of the names of voters, relative to the text size.
+pub(crate) const NAMES: f32 = 0.85;
 
 /// Everything on the board that needs a place.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -53,6 +55,8 @@ pub(crate) struct Seating {
     hides_clusters: bool,
     /// The largest number of voters, if the board shows who can win.
     voters: Option<usize>,
+    /// The width of all their names, relative to the text size, if the board names them.
+    names_of_voters: Option<f32>,
     /// The number of characters of the longest term, and of the longest vote. `None` if no step shows their column.
     longest_term: Option<usize>,
     longest_vote: Option<usize>,
@@ -106,7 +110,9 @@ impl Seating {
         let if_used = |kind, characters: usize| if board.cue.uses(kind) { Some(characters) } else { None };
         let voters = board.groups.iter().map(|group| group.rows.len()).max();
         let shows_chances = view.board.is_some_and(|board| board.chances) && !view.asks;
-        let counted = board.rows().filter_map(|row| row.chance).map(|votes| votes.of).max();
+        let counted = board.rows().filter_map(|row| row.chance.as_ref()).map(|votes| votes.of).max();
+        let names_voters = view.board.is_some_and(|board| board.names_voters);
+        let names = || board.rows().map(|row| BOLD * NAMES * width(&format!("{} ", row.node), 1.0)).sum();
         let titles = board.groups.iter().map(|group| BOLD * width(&group.name.text, 1.0));
         let named_below = [Kind::Band, Kind::Differences, Kind::Progress];
         Self {
@@ -118,6 +124,7 @@ impl Seating {
             spares: board.spares.clone(),
             hides_clusters: !board.hidden.is_empty(),
             voters: if shows_chances { voters.max(counted) } else { None },
+            names_of_voters: names_voters.then(names),
             longest_term: if_used(Kind::Terms, longest(|row| row.term.len())),
             longest_vote: if_used(Kind::Votes, longest(|row| row.vote.chars().count()).max(3)),
             footnotes: board.footnotes,
@@ -233,8 +240,9 @@ impl Seating {
         };
         let term = self.longest_term.map(|characters| column(t!("term"), characters));
         let vote = longest_vote.map(|characters| column(heading_of_votes(self.hides_logs), characters));
-        let pips = |voters: usize| {
-            (voters as f32 + 1.0) * PIP_PITCH * letters + 1.15 * width(t!("can win"), letters)
+        let pips = |voters: usize| match self.names_of_voters {
+            Some(names) => (names + 1.2) * letters,
+            None => (voters as f32 + 1.0) * PIP_PITCH * letters + 1.15 * width(t!("can win"), letters),
         };
         // On a narrow stage, the logs need that room.
         let has_pips = !is_narrow

@@ -30,7 +30,7 @@ use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet, Term};
 use recraft_sim::stage::staged_client;
 use recraft_telling::node_log::brief_content;
 
-use crate::face::CellFace;
+use crate::face::{CellFace, says_nothing};
 use crate::facts::Facts;
 use crate::motion::Motion;
 use crate::palette::Ink;
@@ -109,7 +109,7 @@ pub(crate) struct Group<'a> {
     pub rows: Vec<Row<'a>>,
 }
 
-/// The indexes that some node of a cluster has committed.
+/// The indexes that some node of a cluster has committed, or those of the safe entries.
 #[derive(Clone, Debug)]
 pub(crate) struct CommittedRange {
     pub cluster: ClusterId,
@@ -162,7 +162,8 @@ impl Entry {
             return None;
         };
         let Payload::Command(command) = &entry.payload else { return None };
-        if command.client == staged_client(cluster) { None } else { Some(brief_content(entry)) }
+        let is_filler = says_nothing(&command.operation, entry.id.at.term, entry.id.index);
+        if is_filler || command.client == staged_client(cluster) { None } else { Some(brief_content(entry)) }
     }
 }
 
@@ -181,8 +182,10 @@ pub(crate) struct Progress {
 }
 
 /// The votes that a node can get.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Votes {
+    /// The voters, if the board names them.
+    pub names: Option<String>,
     pub given: usize,
     pub of: usize,
     /// `None` if several majorities are needed.

@@ -10,6 +10,7 @@ use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_sim::flight::{Cargo, Endpoint, Flight};
 use recraft_sim::world::World;
 use recraft_telling::node_log::NodeLog;
+use recraft_telling::safety::SafeEntries;
 use recraft_words::t;
 
 use crate::facts::{Facts, NodeFacts, Standing};
@@ -50,6 +51,8 @@ impl<'a> Board<'a> {
             facts: Some(facts),
             ..Self::default()
         };
+        let shows_safe = view.board.is_some_and(|board| board.safe) && !view.asks;
+        let safe = if shows_safe { SafeEntries::of(world, facts).ok() } else { None };
         let mut seated = Vec::new();
         for node in &facts.nodes {
             match facts.seat(node) {
@@ -65,11 +68,15 @@ impl<'a> Board<'a> {
         board.leader_of_progress = leader_of_progress.map(|leader| leader.id);
         for same in seated.chunk_by(|a, b| a.0.cluster == b.0.cluster) {
             let cluster = same[0].0.cluster;
-            let bands = if view.asks { Vec::new() } else { bands(facts, cluster) };
+            let bands = match &safe {
+                Some(safe) => Vec::from_iter(safe_band(facts, cluster, safe)),
+                None if view.asks => Vec::new(),
+                None => bands(facts, cluster),
+            };
             let rows = same.iter().enumerate().map(|(nth, (rank, node))| Row {
                 begins_subcluster: nth > 0 && same[nth - 1].0.first_key != rank.first_key,
                 progress: leader_of_progress.and_then(|leader| progress(leader, node)),
-                ..row(facts, view, node, cluster)
+                ..row(facts, view, node, cluster, safe.as_ref())
             });
             board.groups.push(Group { name: name(facts, cluster, true), rows: rows.collect(), bands });
         }
@@ -141,7 +148,28 @@ fn bands(facts: &Facts, cluster: ClusterId) -> Vec<CommittedRange> {
     bands
 }
 
-fn row<'a>(facts: &'a Facts<'a>, view: &View, node: &'a NodeFacts<'a>, cluster: ClusterId) -> Row<'a> {
+fn safe_band(facts: &Facts, cluster: ClusterId, safe: &SafeEntries) -> Option<CommittedRange> {
+    if safe.last() == 0 {
+        return None;
+    }
+    let labels = vec![t!("safe").into()];
+    Some(CommittedRange {
+        cluster,
+        first: 1,
+        last: safe.last(),
+        hue: facts.hue(cluster),
+        labels,
+        ends_epoch: false,
+    })
+}
+
+fn row<'a>(
+    facts: &'a Facts<'a>,
+    view: &View,
+    node: &'a NodeFacts<'a>,
+    cluster: ClusterId,
+    safe: Option<&SafeEntries>,
+) -> Row<'a> {
     let log = NodeLog::of(node.disk);
     let is_down = node.standing == Standing::Down;
     let asks = view.asks;
@@ -149,6 +177,8 @@ fn row<'a>(facts: &'a Facts<'a>, view: &View, node: &'a NodeFacts<'a>, cluster: 
     let (snapshot, last) = if node.cluster.is_some() { (log.first() - 1, log.last()) } else { (0, 0) };
     let leader = facts.cluster(cluster).and_then(|cluster| facts.node(cluster.leader?));
     let committed = ancestors(facts, cluster).map(|record| facts.checks.ever_committed(record.cluster)).max();
+    let last_safe = safe.map_or(0, SafeEntries::last);
+    let holder = safe.and_then(|safe| facts.node(safe.holder()));
     let entry = move |index: Index| {
         if index > last {
             return None;
@@ -157,7 +187,8 @@ fn row<'a>(facts: &'a Facts<'a>, view: &View, node: &'a NodeFacts<'a>, cluster: 
         let id = page.entry.id;
         // A leader of an earlier term cannot know what is right.
         let of_leader = || leader.filter(|leader| leader.at >= id.at)?.log.id(index);
-        let right = facts.checks.committed_entry(page.cluster, index).or_else(of_leader);
+        let safe_entry = || if index <= last_safe { holder?.log.id(index) } else { None };
+        let right = facts.checks.committed_entry(page.cluster, index).or_else(safe_entry).or_else(of_leader);
         Some(Entry {
             term: Some(id.at.term),
             ink: if is_down { Ink::Down } else { facts.ink(page.cluster, id.at.term, Tone::Solid) },
@@ -167,6 +198,7 @@ fn row<'a>(facts: &'a Facts<'a>, view: &View, node: &'a NodeFacts<'a>, cluster: 
         })
     };
     let shows_chances = view.board.is_some_and(|board| board.chances) && !asks;
+    let names_voters = view.board.is_some_and(|board| board.names_voters);
     let chance = if shows_chances { facts.chance(node.id) } else { None };
     Row {
         node: node.id,
@@ -177,11 +209,16 @@ fn row<'a>(facts: &'a Facts<'a>, view: &View, node: &'a NodeFacts<'a>, cluster: 
         snapshot,
         last,
         commit: node.commit,
-        compared: leader.map_or(0, |leader| leader.log.last().index).max(committed.unwrap_or(0)),
+        compared: leader
+            .map_or(0, |leader| leader.log.last().index)
+            .max(committed.unwrap_or(0))
+            .max(last_safe),
         entry: Box::new(entry),
         begins_subcluster: false,
         progress: None,
         chance: chance.map(|chance| Votes {
+            names: names_voters
+                .then(|| chance.voters().iter().map(|node| node.to_string()).collect::<Vec<_>>().join(" ")),
             given: chance.counted(),
             of: chance.quorum.voters().len(),
             needed: if let [one] = &chance.quorum.0[..] { Some(one.need) } else { None },

@@ -26,6 +26,7 @@ impl PlacedBoard<'_> {
         scene.marks.extend(rows.into_iter().map(|row| Mark::Board(BoardMark::Row(row))));
         scene.marks.extend(check.map(|check| Mark::Board(BoardMark::Check(check))));
         if let Some(crowning) = self.view.board.and_then(|board| board.crowning) {
+            self.blame(&crowning.blamed, scene);
             let half = (0.4 * self.grid.pitch).min(0.45 * (self.grid.nodes - self.grid.left)).min(24.0);
             scene.marks.extend(self.placed().map(|(row, y)| {
                 let is_chosen = crowning.leader == Some(row.node);
@@ -36,6 +37,20 @@ impl PlacedBoard<'_> {
                     is_refused: is_chosen && crowning.is_refused,
                 }))
             }));
+        }
+    }
+
+    /// Frames the entries because of which a start state cannot exist.
+    fn blame(&self, indexes: &[u16], scene: &mut Scene) {
+        for ((_, y), &index) in self.placed().zip(indexes).filter(|(_, index)| **index > 0) {
+            let Some(column) = self.columns.at(index.into()) else { continue };
+            let frame = self.frame_between(column.x, column.right(), y).grown(2.0);
+            let line = (frame.centre(), frame.centre());
+            scene.marks.push(Mark::Board(BoardMark::Check(CheckMark {
+                frames: vec![frame],
+                line,
+                note: None,
+            })));
         }
     }
 
@@ -75,7 +90,7 @@ impl PlacedBoard<'_> {
             steps_back: steps_back && row.progress.is_none(),
             next: next.map(|column| column.x + column.w / 2.0),
             matched: matched.map(|matched| (self.columns.after(0) + gap, self.columns.after(matched) - gap)),
-            votes: row.chance.map(|votes| VotesMark {
+            votes: row.chance.clone().map(|votes| VotesMark {
                 votes,
                 x: grid.logs_right + 0.5 * grid.letters,
                 has_pips: grid.has_pips,

@@ -8,7 +8,7 @@ use recraft_telling::words::turn::knowledge;
 use recraft_words::t;
 
 use crate::facts::Facts;
-use crate::view::View;
+use crate::view::{BoardView, View};
 
 use super::columns::first_difference;
 use super::{Board, Knowledge, NO_VOTE, Row};
@@ -20,7 +20,9 @@ pub fn in_words(world: &World, view: &View) -> Vec<String> {
         return knowledge(known.me(), known.turn.as_ref());
     }
     let facts = Facts::of(world);
-    let board = Board::of_run(world, &facts, view, &Cue::default());
+    // The page has its own sentence for the safe entries. Here, a band always means “committed”.
+    let view = View { board: view.board.map(|board| BoardView { safe: false, ..board }), ..*view };
+    let board = Board::of_run(world, &facts, &view, &Cue::default());
     let harm = facts.harmed_entries();
     let mut lines = Vec::new();
     for group in &board.groups {
@@ -41,7 +43,7 @@ fn line(row: &Row<'_>, harm: &[HarmedEntry]) -> String {
         if row.vote == NO_VOTE { t!("no vote").into() } else { t!("voted for {node}", node = &row.vote) };
     let progress =
         row.progress.map(|progress| format!("nextIndex {}, matchIndex {}", progress.next, progress.matched));
-    let chance = row.chance.map(|votes| match votes.wins {
+    let chance = row.chance.as_ref().map(|votes| match votes.wins {
         true => t!("can win with {given} of {all} votes", given = votes.given, all = votes.of),
         false => t!("cannot win with {given} of {all} votes", given = votes.given, all = votes.of),
     });

@@ -2,7 +2,7 @@
 
 use recraft_words::t;
 
-use crate::board::grid::PIP_PITCH;
+use crate::board::grid::{NAMES, PIP_PITCH};
 use crate::face::CellFace;
 use crate::geometry::{Point, Rect, pt};
 use crate::palette::{Ink, Tone};
@@ -226,7 +226,7 @@ fn block(cells: &[BoardCell], brush: &mut dyn Brush) {
     }
 }
 
-fn votes(row: &RowMark, &VotesMark { votes, x, has_pips }: &VotesMark, brush: &mut dyn Brush) {
+fn votes(row: &RowMark, &VotesMark { ref votes, x, has_pips }: &VotesMark, brush: &mut dyn Brush) {
     let y = row.frame.centre().y;
     let size = row.letters;
     let ink = if votes.wins { Ink::Text } else { Ink::Muted };
@@ -234,6 +234,13 @@ fn votes(row: &RowMark, &VotesMark { votes, x, has_pips }: &VotesMark, brush: &m
     if !has_pips {
         let text = format!("{}/{}{}", votes.given, votes.of, if votes.wins { " ✓" } else { "" });
         brush.text(&text, pt(x, y), Face { bold: false, ..face });
+        return;
+    }
+    if let Some(names) = &votes.names {
+        if votes.wins {
+            brush.text("✓", pt(x, y), face);
+        }
+        brush.text(names, pt(x + 1.2 * size, y), Face { size: NAMES * size, ..face });
         return;
     }
     let pitch = PIP_PITCH * size;

@@ -184,7 +184,7 @@ impl BoardCell {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct VotesMark {
     pub votes: Votes,
     /// Its left edge.

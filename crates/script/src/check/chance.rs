@@ -11,6 +11,7 @@ use recraft_words::{t, tn};
 use crate::model::{ClusterFact, Condition, EntryOf, Names, NodeFact, Pool};
 
 use super::node::describe_role;
+use super::past::Past;
 use super::{Met, Scope, includes, the_node, the_nodes};
 
 fn conflict(entries: u64, node: NodeId, with: NodeId) -> String {
@@ -111,6 +112,9 @@ pub(super) fn account_for(world: &World, names: Scope<'_>, condition: &Condition
         }
         Condition::Cluster { cluster, fact: ClusterFact::Survives(_) } => {
             Facts::of(world).reserve(*cluster).map(|found| sentence(&reserve(found)))
+        }
+        Condition::Cluster { cluster, fact: ClusterFact::LogsCanOccur(_) } => {
+            Some(Past::of(world, *cluster).account)
         }
         Condition::Entry { entry, .. } => {
             prospects(world, names, entry).ok().map(|prospects| prospects.account())

@@ -11,6 +11,7 @@ use crate::model::ClusterFact;
 use crate::write;
 
 use super::chance::reserve;
+use super::past::Past;
 use super::{Met, Scope, equal, includes, leader, the_node, view};
 
 pub(super) fn check_cluster(world: &World, names: Scope<'_>, cluster: ClusterId, fact: &ClusterFact) -> Met {
@@ -78,6 +79,10 @@ pub(super) fn check_cluster(world: &World, names: Scope<'_>, cluster: ClusterId,
             let mut nodes = view.nodes.iter().filter_map(|node| world.server(node)?.node());
             let first = nodes.next().ok_or_else(|| t!("every node of {cluster} is down", cluster))?;
             nodes.try_for_each(|other| check_agreement(first, other))
+        }
+        ClusterFact::LogsCanOccur(expected) => {
+            let past = Past::of(world, cluster);
+            if past.can_occur == Some(*expected) { Ok(()) } else { Err(past.account) }
         }
         ClusterFact::HasEnded => Ok(()),
     }

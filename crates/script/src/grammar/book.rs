@@ -13,7 +13,7 @@ use crate::data::StartData;
 use crate::error::ScenarioError;
 use crate::model::{Instruction, Order, Present, Scenario, Step};
 use crate::warning::{self, Warning};
-use crate::{plausible, start};
+use crate::{doubtful, plausible, start};
 
 /// The scenario as far as it has been read.
 pub(super) struct Book {
@@ -30,6 +30,8 @@ pub(super) struct Book {
     /// `None` if no line leaves anything else to the seed.
     pub(super) chance: Option<Chance>,
     stretches_terms: bool,
+    /// Whether the logs that the seed chooses may be impossible.
+    has_doubtful_logs: bool,
     /// The line `data`, and its number of bytes.
     data: Option<(usize, u64)>,
     /// The changes of the environment in the setup. They become the first steps, but the setup can continue after them.
@@ -51,6 +53,7 @@ impl Book {
             terms: None,
             chance: None,
             stretches_terms: false,
+            has_doubtful_logs: false,
             data: None,
             arranged: Vec::new(),
         }
@@ -109,6 +112,10 @@ impl Book {
                 self.size = Some((least, most));
             }
             Statement::Plausible(least, most) => self.terms = Some((least, most)),
+            Statement::Doubtful(least, most) => {
+                self.terms = Some((least, most));
+                self.has_doubtful_logs = true;
+            }
             Statement::Spares(spares) => {
                 self.origins.note_nodes(number, None, &spares);
                 setup.spares = setup.spares.union(&spares);
@@ -162,15 +169,14 @@ impl Book {
         let mut between = |(least, most): (u32, u32)| rng.between(least.into(), most.into()) as u32;
         let size = self.size.map(&mut between);
         let terms = self.terms.map(&mut between);
+        let logs = if self.has_doubtful_logs { doubtful::logs } else { plausible::logs };
         for cluster in &mut setup.clusters {
             if cluster.cluster == ClusterId(1)
                 && let Some(size) = size
             {
                 *cluster = first_cluster(size);
             }
-            for (node, stage) in
-                terms.iter().flat_map(|&terms| plausible::logs(&cluster.members, terms, &mut rng))
-            {
+            for (node, stage) in terms.iter().flat_map(|&terms| logs(&cluster.members, terms, &mut rng)) {
                 if !setup.stage.contains_key(&node) {
                     setup.stage.insert(node, stage);
                 }
@@ -236,13 +242,15 @@ impl Book {
     }
 
     fn warnings(&self, of_data: Option<Warning>) -> Vec<Warning> {
-        let at_its_line = |(node, what)| {
+        let at_its_line = |start::Objection { node, why: what, .. }| {
             let stages = &self.origins.stages;
             let line = stages.get(&node).or_else(|| stages.values().next());
             Warning { line: line.copied().unwrap_or(1), what }
         };
-        let mut warnings: Vec<_> =
-            start::impossible(&self.scenario.setup).into_iter().map(at_its_line).collect();
+        let mut warnings: Vec<_> = start::impossible(&self.scenario.setup, !self.has_doubtful_logs)
+            .into_iter()
+            .map(at_its_line)
+            .collect();
         warnings.extend(warning::of_names(&self.scenario.steps));
         if self.scenario.shows_only_named {
             warnings.extend(warning::of_links(&self.scenario.steps));

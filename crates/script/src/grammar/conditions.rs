@@ -95,6 +95,10 @@ fn of_all(line: &mut Line<'_>) -> Read<Condition> {
     }
     if has(line, "logs of") {
         let cluster = cluster(line)?;
+        let can_occur = has(line, "can occur");
+        if can_occur || has(line, "cannot occur") {
+            return Ok(Condition::Cluster { cluster, fact: ClusterFact::LogsCanOccur(can_occur) });
+        }
         words(line, "agree")?;
         return Ok(Condition::Cluster { cluster, fact: ClusterFact::LogsAgree });
     }

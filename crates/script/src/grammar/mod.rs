@@ -331,7 +331,8 @@ fn beginning(line: &mut Line<'_>) -> Read<Statement> {
     if has(line, "after lesson") {
         return word_as(line, Kind::Lesson, |word| Some(word.to_owned())).map(Statement::After);
     }
-    if has(line, "plausible logs after") {
+    let is_doubtful = has(line, "doubtful logs after");
+    if is_doubtful || has(line, "plausible logs after") {
         let from = line.current_token_start();
         let least: Term = number(line, Kind::Term)?;
         let most = if has(line, "to") { number(line, Kind::Term)? } else { least };
@@ -339,7 +340,11 @@ fn beginning(line: &mut Line<'_>) -> Read<Statement> {
             return wrong(line, from, t!("there can be at most {limit} terms", limit = TERMS_MAX));
         }
         words(line, "terms")?;
-        return Ok(Statement::Plausible(least, most));
+        return Ok(if is_doubtful {
+            Statement::Doubtful(least, most)
+        } else {
+            Statement::Plausible(least, most)
+        });
     }
     if has(line, "seed") {
         return number(line, Kind::Number).map(Statement::Seed);

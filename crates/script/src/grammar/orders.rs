@@ -422,7 +422,16 @@ fn of_node(line: &mut Line<'_>) -> Read<Order> {
     if has_or_had(line, "starts an election", "stands") {
         let _ = has_sign(line, ",");
         words(line, "reaching")?;
-        return Ok(Order::Elect { nodes: vec![node], reaching: group(line)? });
+        let reaching = group(line)?;
+        let without = |line: &mut Line<'_>| {
+            let _ = has_sign(line, ",");
+            words(line, "without a no-op")
+        };
+        let without_no_op = maybe(line, without).is_some();
+        return Ok(Order::Elect { nodes: vec![node], reaching, without_no_op });
+    }
+    if has(line, "skips its next no-op") {
+        return Ok(Order::SkipNoOp(vec![node]));
     }
     if has(line, "replicates to") {
         let to = group(line)?;

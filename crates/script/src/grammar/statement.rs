@@ -33,6 +33,8 @@ pub enum Statement {
     NodesBetween(u32, u32),
     /// All members start with logs that the seed chooses, after so many terms.
     Plausible(Term, Term),
+    /// The same with logs that a cluster can perhaps not have.
+    Doubtful(Term, Term),
     Spares(NodeSet),
     Manager(ManagerSetup),
     Stage {

@@ -128,6 +128,8 @@ pub enum ClusterFact {
     HasEnded,
     /// All running members have the same log.
     LogsAgree,
+    /// The logs have a history up to the present term, or they have none. If the lab does not know, neither is true.
+    LogsCanOccur(bool),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -67,6 +67,8 @@ pub enum Order {
     Resume(Group),
     /// Delete everything on the disks of these nodes.
     LoseDisk(Group),
+    /// If one of these nodes wins the next term, it appends no no-op entry.
+    SkipNoOp(Group),
     /// Let these nodes replace committed entries by a snapshot.
     Compact {
         nodes: Group,
@@ -156,6 +158,7 @@ pub enum Order {
     Elect {
         nodes: Group,
         reaching: Group,
+        without_no_op: bool,
     },
     /// A step by hand. The leader sends the missing entries to its followers, and receives their responses.
     /// All other messages that this step causes are dropped.

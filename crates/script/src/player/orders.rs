@@ -23,6 +23,7 @@ impl Player<'_> {
             Order::Restart(group) => self.each(group, |node| Command::Restart { node }),
             Order::Pause(group) => self.each(group, |node| Command::Pause { node }),
             Order::Resume(group) => self.each(group, |node| Command::Resume { node }),
+            Order::SkipNoOp(group) => self.each(group, |node| Command::SkipNoOp { node }),
             Order::LoseDisk(group) => self.each(group, |node| Command::LoseDisk { node }),
             Order::Compact { nodes, up_to } => {
                 self.each(nodes, |node| Command::Compact { node, up_to: *up_to })
@@ -79,8 +80,14 @@ impl Player<'_> {
                 let to = self.node(to)?;
                 self.give(Command::TransferLeadership { cluster: *cluster, to })
             }
-            Order::Elect { nodes, reaching } => {
-                self.nodes(nodes)?.into_iter().try_for_each(|node| self.elect(node, reaching))
+            Order::Elect { nodes, reaching, without_no_op } => {
+                for node in self.nodes(nodes)? {
+                    if *without_no_op {
+                        self.give(Command::SkipNoOp { node })?;
+                    }
+                    self.elect(node, reaching)?;
+                }
+                Ok(())
             }
             Order::Replicate { from, to, up_to } => self.replicate(from, to, *up_to),
             Order::Talk(group) => self.talk(group),

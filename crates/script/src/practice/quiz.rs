@@ -8,12 +8,14 @@ use crate::library::Entry;
 pub const NAME: &str = "practice-";
 /// A quiz or an exam can have so many questions.
 pub const QUESTIONS_MAX: u32 = 60;
+/// A quiz without a list has the kinds up to this number. It must never change: hand-ins name only their quiz.
+const LAST_UNLISTED_KIND: u32 = 17;
 
-/// `10` are ten questions of all kinds, and `10:1-8,12` are ten questions of the kinds with these numbers.
+/// `10` are ten questions of the kinds 1 to 17, and `10:1-8,12` are ten questions of the kinds with these numbers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Quiz {
     pub questions: u32,
-    /// The numbers of the kinds, as ranges. Empty for all kinds.
+    /// The numbers of the kinds, as ranges.
     kinds: Vec<(u32, u32)>,
 }
 
@@ -27,7 +29,7 @@ impl Quiz {
         };
         let (questions, kinds) = match text.split_once(':') {
             Some((questions, kinds)) => (questions, kinds.split(',').map(range).collect::<Option<_>>()?),
-            None => (text, Vec::new()),
+            None => (text, vec![(1, LAST_UNLISTED_KIND)]),
         };
         Some(Self { questions: questions.parse().ok()?, kinds })
     }
@@ -57,7 +59,7 @@ impl Quiz {
             ));
         }
         let is_wanted = |number| self.kinds.iter().any(|&(first, last)| (first..=last).contains(&number));
-        let wanted = all.iter().zip(1..).filter(|&(_, number)| self.kinds.is_empty() || is_wanted(number));
+        let wanted = all.iter().zip(1..).filter(|&(_, number)| is_wanted(number));
         Ok(spread(&wanted.map(|(entry, _)| entry).collect::<Vec<_>>(), self.questions as usize))
     }
 
@@ -92,6 +94,8 @@ mod tests {
         assert_eq!(numbers("practice-5:3-4,12").as_deref(), Some("03 04 12 03 04"));
         assert_eq!(numbers("practice-2:1-8").as_deref(), Some("01 05"));
         assert_eq!(numbers("practice-1").as_deref(), Some("01"));
+        assert_eq!(numbers("practice-10").as_deref(), Some("01 02 04 06 07 09 11 12 14 16"));
+        assert_eq!(numbers("practice-2:17-18").as_deref(), Some("17 18"));
         for wrong in ["0", "61", "3:", "3:0", "3:4-2", "3:99", "03-winner", "03-winner-7", ""] {
             assert_eq!(numbers(&format!("practice-{wrong}")), None, "{wrong}");
         }

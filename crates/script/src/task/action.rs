@@ -114,6 +114,7 @@ impl ActionKind {
             | Command::RestartRegion { .. }
             | Command::Decide { .. }
             | Command::DecideAtTimer { .. }
+            | Command::SkipNoOp { .. }
             | Command::SetClock { .. }
             | Command::SetElectionTimeout { .. } => Self::Settings,
             Command::SetRules { .. } => Self::Rules,

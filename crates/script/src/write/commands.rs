@@ -19,6 +19,7 @@ pub fn command(command: &Command, present: &mut Present) -> String {
         Command::Restart { node } => format!("restart {node}"),
         Command::Pause { node } => format!("pause {node}"),
         Command::Resume { node } => format!("resume {node}"),
+        Command::SkipNoOp { node } => format!("{node} skips its next no-op"),
         Command::LoseDisk { node } => format!("{node} loses its disk"),
         Command::Compact { node, up_to: None } => format!("compact {node}"),
         Command::Compact { node, up_to: Some(index) } => format!("compact {node} up to index {index}"),

@@ -7,6 +7,7 @@ mod earlier;
 mod editions;
 mod environment;
 mod errors;
+mod histories;
 mod lasting;
 mod lessons;
 mod levels;

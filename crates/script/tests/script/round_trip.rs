@@ -170,6 +170,7 @@ fn every_command() -> Vec<Command> {
     all.push(Command::SetClock { node: n2, speed_ppm: 0 });
     let timeout = Delay { min_us: 1_000_000, max_us: 1_500_000 };
     all.push(Command::SetElectionTimeout { node: n1, timeout: Some(timeout) });
+    all.push(Command::SkipNoOp { node: n1 });
     all.push(Command::SetElectionTimeout { node: n1, timeout: None });
     all.extend(some_settings().into_iter().map(|settings| Command::SetSettings { settings }));
     for (nth, operation) in operations().into_iter().enumerate() {

@@ -4,7 +4,7 @@ use recraft_history::lesson::Layout;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, NodeId, NodeSet};
 use recraft_script::lesson::script;
-use recraft_script::slide::{Slide, Unreadable};
+use recraft_script::slide::{Reading, Slide, Unreadable};
 use recraft_script::{Report, parse, play, write};
 use recraft_sim::code::{read_run, write_run};
 use recraft_sim::command::Command;
@@ -12,14 +12,16 @@ use recraft_sim::rng::Rng;
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
 
-const SLIDE_15: &str = "1 1 1 2 2 3 3 3 3 3 leader\n1 1 1 2 2 3 3\n1 1 1 2 2 3 3 3 3 3\n1 1\n1 1 1 2 2 3 3 3";
-const SLIDE_16: &str = "1 1 1 2 2 3 3 3 leader\n1 1 1 2 2 3 3\n1 1 1 2 2 3 3 3 3\n1 1\n1 1 1 2 2 2 2 2 2";
-const SLIDE_29: &str = "1 1 1 4 4 5 5 6 6 6\n1 1 1 4 4 5 5 6 6\n1 1 1 4\n1 1 1 4 4 5 5 6 6 6 6\n\
+pub(crate) const SLIDE_15: &str =
+    "1 1 1 2 2 3 3 3 3 3 leader\n1 1 1 2 2 3 3\n1 1 1 2 2 3 3 3 3 3\n1 1\n1 1 1 2 2 3 3 3";
+pub(crate) const SLIDE_16: &str =
+    "1 1 1 2 2 3 3 3 leader\n1 1 1 2 2 3 3\n1 1 1 2 2 3 3 3 3\n1 1\n1 1 1 2 2 2 2 2 2";
+pub(crate) const SLIDE_29: &str = "1 1 1 4 4 5 5 6 6 6\n1 1 1 4 4 5 5 6 6\n1 1 1 4\n1 1 1 4 4 5 5 6 6 6 6\n\
     1 1 1 4 4 5 5 6 6 6 7 7\n1 1 1 4 4 4 4\n1 1 1 2 2 2 3 3 3 3";
 
 fn setup(text: &str) -> Result<Setup, String> {
     let slide = Slide::read(text).expect("it can be read");
-    slide.setup(slide.least_term())
+    slide.setup(slide.least_term()).map_err(|objection| objection.why)
 }
 
 fn crowned(text: &str, node: u32) -> String {
@@ -48,14 +50,73 @@ fn rows_are_read_in_all_forms_that_slides_have() {
         "(a) 1 1 2\u{b}(b) 1\u{b}(c) ∅",
         "Server 1: 1, 1, 2\nServer 2: 1\nServer 3: empty # new",
         "1\u{a0}1\u{a0}2\n１\nvacío",
+        "1: 1 1 2\n2: 1 - -\n3: - - -",
+        "1) 1 1 2\n(2) 1\n3. empty",
+        "[1] [1] [2]\nPeer 2: 1\nFollower 3: empty",
+        "1 2 3\na 1 1 2\nb 1\nc empty",
+        "0 1 2\n0: 0 0 1\n1: 0\n2: empty",
         "log index 1 2 3\n1 1 2\n1\nempty",
         "1 2 3 4 5\ns1 1 1 2\ns2 1\ns3 empty",
     ] {
         assert_eq!(setup(text), plain, "{text:?}");
     }
-    assert_eq!(Slide::read("\n1 2 3 4\n1 1").map(|slide| (slide.skipped, slide.nodes())), Ok((Some(2), 1)));
-    for logs in ["n1: 1 2 3 4\n1 2", "1 2 3\n1 2", "1 2 3 4\n1 2 3 4 4"] {
-        assert_eq!(Slide::read(logs).map(|slide| (slide.skipped, slide.nodes())), Ok((None, 2)), "{logs}");
+}
+
+fn read(text: &str) -> Slide {
+    Slide::read(text).expect(text)
+}
+
+#[test]
+fn the_reading_of_a_first_row_that_counts_up_is_named_and_can_be_switched() {
+    let logs = ["n1: 1 2 3 4\n1 2", "1 2 3\n1 2", "1 2 3 4\n1 2 3 4 4", "5 6 7\n5 8"];
+    let indexes = ["1 2 3 4\n1 1", "1 2 3\ns1: 1", "10 11 12 13\n1: 3", "Index 5 6\n1"];
+    for text in logs.into_iter().chain(indexes) {
+        let mut is_log = logs.contains(&text);
+        let mut text = text.to_owned();
+        for _ in 0..3 {
+            let slide = read(&text);
+            let expected = if is_log { (Reading::Log(1), 2) } else { (Reading::Indexes(1), 1) };
+            assert_eq!((slide.readings[0], slide.nodes()), expected, "{text}");
+            text = slide.readings[0].switched(&text).expect("another reading");
+            is_log = !is_log;
+        }
+    }
+    assert_eq!(read("\n1 2 3 4\n1 1").readings, [Reading::Indexes(2)]);
+    for wrong in ["index 1 3\n1", "1 1\nindex 1 2", "index 1000 1001\n1 1"] {
+        assert!(Slide::read(wrong).is_err(), "{wrong}");
+    }
+}
+
+#[test]
+fn logs_that_are_shown_from_a_later_index_keep_their_indexes() {
+    let text = "  4 5 6 7\nS1: 3\nS2: 3 | 3 4\nS3: 3 3 5";
+    assert_eq!(read(text).readings, [Reading::Indexes(1), Reading::StartsAt(4)]);
+    assert_eq!(setup(text), setup("1 1 1 3\n1 1 1 3 | 3 4\n1 1 1 3 3 5"));
+    assert!(setup("index 4\n3\n4\n5").is_ok(), "the hidden entries can differ");
+    assert!(setup("index 4 5\n3 3\n3 4\n3 5").is_err(), "they cannot");
+}
+
+#[test]
+fn slides_can_count_from_0_and_have_commands() {
+    let plain = "1(x←5) 1(x←6) 2(get(x))\n1 1";
+    for text in [
+        "0 set(x, 5) 0 set(x, 6) 1 get(x)\n0 0",
+        "0 0 1 set(x, 5) set(\"x\", 6) get(x)\n0(set(x, 5)) 0",
+        "Raft Log Index Term Command 0 1 2 0 0 1 set(x, 5) set(x, 6) get(x) 0 1 0 0 set(x, 5) set(x, 6)",
+        "Index 0 1 2\nTerm 0 0 1\nCommand set(x, 5) set(x, 6) get(x)\n\n0 1\n0 0\nset(x, 5) set(x, 6)",
+    ] {
+        assert_eq!(setup(text), Ok(setup(plain).expect("it can exist")), "{text}");
+        assert!(read(text).readings.contains(&Reading::TermsFromZero), "{text}");
+        assert_eq!(setup(&crowned(text, 1)), setup(&crowned(plain, 1)), "{text}");
+    }
+    assert_eq!(setup(&crowned("3 4\nleader: 0 1\nb: 0 1", 2)), setup("1 1 1 2\n1 1 1 2 leader"));
+}
+
+#[test]
+fn a_node_that_is_down_does_not_vote() {
+    for line in ["1 1 2 crashed", "1 1 2 (down)", "S1 (dead): 1 1 2"] {
+        let scenario = read(&format!("{line}\n1 1 2\n1")).scenario(2);
+        played(&format!("{scenario}expect n1 is down\nexpect n2 can get 2 votes"));
     }
 }
 
@@ -75,7 +136,13 @@ fn a_wrong_row_gets_a_right_one_beside_it() {
     for (wrong, right) in [
         ("1 1 x 2", "1 1 2"),
         ("1 3 2 leader", "1 3 3 leader"),
-        ("0 1", "1 1"),
+        ("1 0", "1 1"),
+        ("1 1 - 2 2", "1 1"),
+        ("- 2", "empty"),
+        ("1 1 2 term 2", "1 1 2"),
+        ("s1 term 1, log 1 2", "1 2"),
+        ("1:1 2:2", "1 2"),
+        ("1 1 2 get(x)", "1 1 2"),
         ("1 2(jmp)", "1 2(x←3)"),
         ("1 2(x←", "1 2(x←3)"),
         ("11122", "1 1 1 2 2"),
@@ -193,7 +260,7 @@ fn captions_choose_the_layout() {
 }
 
 /// Rows that are often nearly possible: each one copies a part of another, and adds entries.
-fn random_rows(rng: &mut Rng) -> String {
+pub(crate) fn random_rows(rng: &mut Rng) -> String {
     let mut logs: Vec<Vec<u64>> = Vec::new();
     for _ in 0..rng.between(3, 6) {
         let mut log = rng.pick(&logs).cloned().unwrap_or_default();
@@ -217,7 +284,7 @@ fn random_rows(rng: &mut Rng) -> String {
     logs.iter().zip(0..).map(line).collect()
 }
 
-fn under_faults(mut setup: Setup, rng: &mut Rng) -> World {
+pub(crate) fn under_faults(mut setup: Setup, rng: &mut Rng) -> World {
     // Single entries let a leader replace a part of a log before it crashes.
     (setup.seed, setup.settings.extensions.batch) = (rng.between(0, 1 << 40), rng.between(1, 3) as u32);
     let mut world = World::new(setup).without_record();

@@ -221,6 +221,7 @@ crate::code_of_choice!(Command {
     41 => RestartRegion { region },
     42 => Decide { flight, answer },
     43 => DecideAtTimer { node, timer, answer },
+    44 => SkipNoOp { node },
 });
 
 crate::code_of_record!(TimedCommand { at_us, command });

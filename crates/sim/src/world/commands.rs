@@ -70,6 +70,7 @@ impl World {
             Command::Duplicate { flight } => self.duplicate_flight(*flight),
             Command::Catch { flight } => self.catch(*flight),
             Command::Arrive { flight } => self.arrive(*flight),
+            Command::SkipNoOp { node } => self.skip_no_op(*node),
             Command::Hold => self.hold(),
             Command::Release => self.release(),
             Command::Deliver { flight, up_to } => self.deliver(*flight, *up_to),
@@ -167,6 +168,14 @@ impl World {
         if let Some(server) = self.servers.get_mut(&node) {
             server.node = Node::spare(node, settings).in_edition(self.setup.edition);
             self.checker.forget_node(node);
+        }
+        Ok(())
+    }
+
+    fn skip_no_op(&mut self, node: NodeId) -> Result<(), CommandError> {
+        self.running(node)?;
+        if let Some(server) = self.servers.get_mut(&node) {
+            server.node.skip_next_no_op();
         }
         Ok(())
     }

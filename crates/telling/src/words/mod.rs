@@ -22,6 +22,7 @@ mod manager;
 pub mod merge;
 pub mod messages;
 pub mod outside;
+pub mod past;
 pub mod reconfiguration;
 pub mod refusals;
 pub mod roles;

@@ -111,6 +111,7 @@ pub fn command_words(command: &Command) -> String {
         Command::Restart { node } => t!("restart {node}", node),
         Command::Pause { node } => t!("pause {node}", node),
         Command::Resume { node } => t!("resume {node}", node),
+        Command::SkipNoOp { node } => t!("let {node} start its next term without a no-op entry", node),
         Command::LoseDisk { node } => t!("delete the disk of {node}", node),
         Command::Compact { node, up_to: None } => t!("compact the log of {node}", node),
         Command::Compact { node, up_to: Some(index) } => {
