@@ -206,9 +206,7 @@ impl App {
             },
             Msg::CutHere => self.stage.cut_here(page),
             Msg::Stage(StageMsg::Cell(right, down)) => self.stage.select_cell(right, down, page),
-            Msg::Stage(asked @ (StageMsg::Winners | StageMsg::Safe)) => {
-                self.stage.toggle_answer(&asked, page)
-            }
+            Msg::Stage(msg @ (StageMsg::Winners | StageMsg::Safe)) => self.stage.toggle_answer(&msg, page),
             Msg::Stage(look) => return self.stage.look_at(look, page),
             Msg::Narrate => return page.narrator.speak(&page.on),
             Msg::Act(Action::OpenOwnRun) => self.go_to_own_run(),

@@ -43,6 +43,11 @@ impl Slide {
         };
         writer.begin();
         for reign in &reigns {
+            // A single node cannot lose an election.
+            while self.nodes() == 1 && writer.term + 1 < reign.term {
+                let log = reign.log[..reign.inherited()].into();
+                writer.elect(&Reign { term: writer.term + 1, log, ..reign.clone() });
+            }
             writer.elect(reign);
             writer.deliver(reign);
         }

@@ -88,7 +88,7 @@ fn the_histories_of_random_slides_play() {
 fn the_end_of_a_random_run_has_a_history_and_its_committed_entries_are_safe() {
     let mut rng = Rng::new(5);
     let mut with_branches = 0;
-    for nth in 0..1_500 {
+    for nth in 0..2_000 {
         let world = under_faults(Setup::one_cluster(3 + nth % 5, 1), &mut rng);
         let facts = Facts::of(&world);
         let term = facts.nodes.iter().map(|node| node.at.term).max().unwrap_or(0);

@@ -145,11 +145,8 @@ pub fn command_words(command: &Command) -> String {
         }
         Command::Load { clients: 0, .. } => t!("stop the load").to_owned(),
         Command::Load { clients, pause_us } => {
-            t!(
-                "let {clients} clients read and write, with a pause of {duration}",
-                clients,
-                duration = duration(*pause_us)
-            )
+            let duration = duration(*pause_us);
+            t!("let {clients} clients read and write, with a pause of {duration}", clients, duration)
         }
         Command::AddSpare { node } => t!("add {node} as a spare node", node),
         Command::ChangeMembers { cluster, add, remove } => {
