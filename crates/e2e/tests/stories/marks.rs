@@ -143,7 +143,7 @@ fn a_teacher_gives_out_work_and_decides_unclear_hand_ins() {
         page.find("#menu-teachers")?.click()?;
         page.find("#teachers-kinds")?.click()?;
         page.find("#teachers-kind-0")?.click()?;
-        page.wait_for_text("Kinds of questions: 16 of 17")?;
+        page.wait_for_text("Kinds of questions: 17 of 18")?;
         assert!(page.find("#teachers-link")?.value()?.ends_with("?practice=10:2-18&ask=number"));
         page.expect_accessible("the place for teachers")?;
         page.find("#teachers-marks")?.click()?;
@@ -188,7 +188,7 @@ fn a_teacher_chooses_the_encoding_and_the_pass_mark_of_a_worksheet() {
         page.open("seed=1")?;
         page.find("#menu-button")?.click()?;
         page.find("#menu-teachers")?.click()?;
-        page.wait_for_text("Kinds of questions: 17 of 17")?;
+        page.wait_for_text("Kinds of questions: 18 of 18")?;
         page.find("#teachers-marks")?.click()?;
         page.find("#marks-files")?.choose_file(&work)?;
         page.wait_for_text("Counted: “Stop a cluster” (1 point).")?;
@@ -219,7 +219,7 @@ fn a_teacher_saves_an_exam() {
         page.open("seed=1")?;
         page.find("#menu-button")?.click()?;
         page.find("#menu-teachers")?.click()?;
-        page.wait_for_text("Kinds of questions: 17 of 17")?;
+        page.wait_for_text("Kinds of questions: 18 of 18")?;
         page.script::<()>(
             "const address = URL.createObjectURL; URL.createObjectURL = (blob) => address(window.saved = blob);
              HTMLAnchorElement.prototype.click = () => {};
@@ -230,7 +230,7 @@ fn a_teacher_saves_an_exam() {
              return null;",
         )?;
         page.find("#teachers-only-raft")?.click()?;
-        page.wait_for_text("Kinds of questions: 12 of 17")?;
+        page.wait_for_text("Kinds of questions: 13 of 18")?;
         page.find("#teachers-exam")?.click()?;
         page.wait_for_text("Open the file, read each question")?;
         let exam: String = page.script("return window.saved.text();")?;
