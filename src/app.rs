@@ -220,11 +220,7 @@ impl App {
                 page.places.focus("play");
             }
             Msg::Key(press) => self.press(&press),
-            Msg::Resized => {
-                self.caption_height = None;
-                self.stage.measure();
-                self.diagram.measure();
-            }
+            Msg::Resized => self.measure(),
             Msg::Print(prints) => self.print(prints),
             Msg::Start { preset, seed } => page.start(preset, seed),
             Msg::SaveDiagram => self.diagram.save(page),
@@ -289,6 +285,12 @@ impl App {
         // Nearly everything that a message changes can be seen on the stage.
         self.page.frames.request();
         true
+    }
+
+    fn measure(&mut self) {
+        self.caption_height = None;
+        self.stage.measure();
+        self.diagram.measure();
     }
 
     fn print(&mut self, prints: bool) {

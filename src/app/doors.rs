@@ -81,7 +81,7 @@ pub fn needs_sandbox(msg: &Msg) -> bool {
         | Msg::OtherLayout
         | Msg::Rules(RulesMsg::Open(_))
         | Msg::StartLogs(StartLogsMsg::Open)
-        | Msg::Stage(StageMsg::Terms) => true,
+        | Msg::Stage(StageMsg::Terms | StageMsg::Winners | StageMsg::Safe) => true,
         _ => false,
     }
 }

@@ -40,6 +40,15 @@ fn is_for_logs(key: &str) -> bool {
 impl App {
     pub fn press(&mut self, press: &KeyPress) {
         let key = press.key.to_ascii_lowercase();
+        if self.page.is_first_screen() && self.page.places.dialog.is_none() {
+            match key.as_str() {
+                " " => return self.first_screen.update(FirstScreenMsg::TogglePlay, &mut self.page),
+                "escape" | "?" | "search" | "o" => {}
+                // Who knows a shortcut wants the simulator. Keys such as the arrows can be an attempt to scroll.
+                shortcut if shortcut.chars().count() == 1 => self.leave_first_screen(),
+                _ => return,
+            }
+        }
         match (self.page.places.dialog, key.as_str()) {
             (Some(Dialog::Code), "q") => return self.page.places.open(None),
             (Some(_), "escape" | "?" | "search") => {}
@@ -50,15 +59,6 @@ impl App {
             (None, "u") => return self.stage.toggle_answer(&StageMsg::Safe, &mut self.page),
             (None, _) if self.start_logs.draft().is_none() => {}
             _ => return,
-        }
-        if self.page.is_first_screen() {
-            match key.as_str() {
-                " " => return self.first_screen.update(FirstScreenMsg::TogglePlay, &mut self.page),
-                "escape" | "?" | "search" | "o" => {}
-                // Who knows a shortcut wants the simulator. Keys such as the arrows can be an attempt to scroll.
-                shortcut if shortcut.chars().count() == 1 => self.leave_first_screen(),
-                _ => return,
-            }
         }
         if self.page.places.dialog.is_none() && self.press_in_lesson(&key) {
             return;

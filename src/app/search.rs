@@ -17,7 +17,7 @@ use crate::features::offers::model::running;
 use crate::features::search::Entry;
 use crate::features::settings::model::extensions;
 use crate::features::settings::view::{extension_id, like_id, mistake_id};
-use crate::msg::{Dialog, LessonsMsg, Msg, Pane, RulesMsg, StartLogsMsg, Tab, WhatIfMsg};
+use crate::msg::{Dialog, LessonsMsg, Msg, Pane, RulesMsg, StageMsg, StartLogsMsg, Tab, WhatIfMsg};
 use crate::page::library::scenarios;
 use crate::session::acts::{Act, client};
 use crate::session::preset::title;
@@ -43,13 +43,9 @@ impl App {
         let named = |title: &str, kind, does| Entry { title: title.into(), about: String::new(), kind, does };
         let mut entries = self.actions();
         let terms = t!("Show or hide all terms on the stage");
-        entries.push(named(terms, t!("View"), Msg::Stage(crate::msg::StageMsg::Terms)));
-        entries.push(named(t!("Who can win?"), t!("View"), Msg::Stage(crate::msg::StageMsg::Winners)));
-        entries.push(named(
-            t!("Which entries are safe?"),
-            t!("View"),
-            Msg::Stage(crate::msg::StageMsg::Safe),
-        ));
+        entries.push(named(terms, t!("View"), Msg::Stage(StageMsg::Terms)));
+        entries.push(named(t!("Who can win?"), t!("View"), Msg::Stage(StageMsg::Winners)));
+        entries.push(named(t!("Which entries are safe?"), t!("View"), Msg::Stage(StageMsg::Safe)));
         entries.push(Entry {
             about: t!("Turns the ring into the board, with a row for each log, or back.").into(),
             ..named(t!("Logs"), t!("View"), Msg::OtherLayout)

@@ -11,14 +11,7 @@ macro_rules! tabs {
             $($(#[$doc])* $tab,)*
         }
 
-        /// What the presenter view can have below the stage.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum HallView {
-    Diagram,
-    Terms,
-}
-
-impl Tab {
+        impl Tab {
             /// All tabs, in the order of the page.
             pub const ALL: &'static [Self] = &[$(Self::$tab),*];
 
@@ -98,6 +91,13 @@ impl Chapter {
     pub const fn number(self) -> usize {
         self as usize + 1
     }
+}
+
+/// What the presenter view can have below the stage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum HallView {
+    Diagram,
+    Terms,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
