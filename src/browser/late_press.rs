@@ -38,7 +38,9 @@ fn leaves_caption(event: &Event) -> bool {
         return false;
     };
     let is_in = |selector| matches!(target.closest(selector), Ok(Some(_)));
-    let Some(press) = event.dyn_ref::<KeyboardEvent>() else { return is_in(".lesson .ways button") };
+    let Some(press) = event.dyn_ref::<KeyboardEvent>() else {
+        return is_in(".lesson :is(.ways button, [data-choice])");
+    };
     if press.ctrl_key() || press.meta_key() || is_in("input, textarea, select, [role=dialog]") {
         return false;
     }

@@ -54,13 +54,14 @@ impl Shelf {
 }
 
 /// The shelf for each scenario. The first entry that matches the beginning of its name decides.
-const SHELVES: [(&str, Shelf); 20] = [
+const SHELVES: [(&str, Shelf); 21] = [
     ("raft-in-five-minutes", Shelf::Start),
     ("watch-a-split", Shelf::Start),
     ("watch-a-merge", Shelf::Start),
     ("why-a-leader-is-busy", Shelf::Splits),
     ("why-a-split-is-hard", Shelf::Splits),
     ("why-an-epoch", Shelf::Splits),
+    ("why-a-merge-needs-promises", Shelf::Merges),
     ("why-no-manager", Shelf::Merges),
     ("an-old-value", Shelf::Mistakes),
     ("figure-8-mistake", Shelf::Mistakes),

@@ -99,6 +99,7 @@ pub struct Player<'a> {
     silence: silence::Silence,
     /// The node for which the reader decides.
     you: Option<NodeId>,
+    /// Whether the reader also decides in merges. Without this, levels that teachers have saved keep their questions.
     asks_in_merges: bool,
     /// After this many rounds of messages, a step by hand fails.
     rounds_max: usize,

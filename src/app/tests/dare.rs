@@ -158,7 +158,7 @@ fn a_cluster_without_a_majority_stops_the_merge_until_a_node_returns() {
     assert_eq!(merge::Outcome::of(&session), merge::Outcome::Paused);
     session.act(pick(1));
     watch(&mut session, pick(2));
-    assert_eq!(merge::Outcome::of(&session), merge::Outcome::Stuck { without_majority: Some(ClusterId(6)) });
+    assert_eq!(merge::Outcome::of(&session), merge::Outcome::Stuck { without_majority: Some(ClusterId(1)) });
     watch(&mut session, pick(1));
     assert!(matches!(merge::Outcome::of(&session), merge::Outcome::Merged { .. }));
 }

@@ -415,6 +415,7 @@ fn the_stories_of_a_split_and_a_merge_have_at_most_twelve_words_on_a_page() {
         "why-an-epoch",
         "watch-a-merge",
         "why-no-manager",
+        "why-a-merge-needs-promises",
     ] {
         for beat in &scenario(name).unwrap().lesson().script.beats {
             let Says::Caption { text, .. } = &beat.says else { panic!("{beat:?}") };

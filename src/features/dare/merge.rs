@@ -42,11 +42,15 @@ impl Outcome {
         }
     }
 
+    pub const fn is_final(self) -> bool {
+        matches!(self, Self::Merged { .. } | Self::CalledOff | Self::Stuck { .. })
+    }
+
     pub fn text(self, world: &World) -> String {
         let down = down(world);
         let nodes = all_of(down.iter());
         match self {
-            Self::NotStarted => t!("They have split again. Start the merge, then press a node.").into(),
+            Self::NotStarted => t!("Time has run back. Start the merge, then press a node.").into(),
             Self::Playing if down.is_empty() => t!("The merge is running. Press a node to crash it now.").into(),
             Self::Playing => t!("Can they finish without {nodes}?", nodes),
             Self::Paused => t!("The merge is paused. Press a node to crash it at this moment.").into(),

@@ -24,7 +24,7 @@ pub fn is_open(card: &LessonCard, activity: &Activity) -> bool {
 pub fn is_done(session: &Session) -> bool {
     match session.dare() {
         Some(Dare::Split) => split::Outcome::of(session.world()).is_won(),
-        Some(Dare::Merge) => session.merge_attempt().is_some_and(|it| it.end(session.world()).is_some()),
+        Some(Dare::Merge) => merge::Outcome::of(session).is_final(),
         None => false,
     }
 }

@@ -392,7 +392,8 @@ fn next_word(card: &LessonCard, has_gone_wrong: bool) -> &str {
         _ if card.ends_side_road() => t!("Rewind, and go on"),
         Some(Command::CrashManager) => t!("Crash the manager"),
         Some(Command::RestartManager) => t!("Restart the manager"),
-        Some(Command::Split { .. }) => t!("Split it"),
+        // In the story of the merge, a split is only there to be refused.
+        Some(Command::Split { .. }) if card.lesson.name != introductions::MERGE => t!("Split it"),
         Some(Command::Merge { .. }) => t!("Merge them"),
         _ => t!("Next"),
     }
@@ -438,6 +439,13 @@ fn ways(card: &LessonCard, after: After<'_>, has_task: bool, around: Around<'_>)
             .on_click(press(on, Msg::Lessons(LessonsMsg::Practise(None))))
             .child(t!("Next question"))
             .child(Icon::Forward.draw()),
+        _ if card.left && dare::is_open(card, activity) && !is_dared => {
+            // The first step leads back to the script, and the second one past the dare.
+            let steps = vec![Action::Lesson(LessonStep::Next); 2];
+            let side_road = card.lesson.script.beats.get(card.place).and_then(Beat::side_road);
+            let word = side_road.map_or(t!("Next"), |(_, button)| button);
+            way().on_click(press(on, Msg::Acts(steps))).child(word.to_owned())
+        }
         _ if !over => way()
             .title(title)
             .on_click(act(on, Action::Lesson(LessonStep::Next)))

@@ -152,7 +152,7 @@ mod tests {
     /// The page promises these times, and one idea in each step.
     #[test]
     fn the_stories_are_short() {
-        for (name, minutes, steps) in [(RAFT, 5, 12), (SPLIT, 2, 8), (MERGE, 3, 12)] {
+        for (name, minutes, steps) in [(RAFT, 5, 12), (SPLIT, 2, 8), (MERGE, 2, 8)] {
             let entry = scenario(name).unwrap();
             assert!(entry.minutes() <= minutes, "{name} takes {} minutes", entry.minutes());
             assert!(entry.beats() <= steps, "{name} has {} steps", entry.beats());

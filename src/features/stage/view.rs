@@ -279,7 +279,9 @@ fn toolbar(label: &'static str, hand: &Hand, on: &Callback<Msg>) -> Element {
 pub fn tools(stage: &Stage, page: &Page) -> Html {
     let hand = &stage.hand;
     let on = &page.on;
-    let heal = if page.session.is_cut() { page.session.act_on(None, "heal") } else { None };
+    // A node does not know whether the network is cut.
+    let shows_cut = page.session.is_cut() && !page.session.sees_only_own_node();
+    let heal = if shows_cut { page.session.act_on(None, "heal") } else { None };
     toolbar(t!("Zoom and network tools"), hand, on)
         .child(heal.map(|heal| acting(button("button quiet").id("stage-heal").child(&heal.name), &heal, on)))
         .child(

@@ -143,6 +143,7 @@ impl Session {
         self.come_back();
         if let Some(merge) = self.lesson().and_then(|card| card.next_command().cloned()) {
             self.give(merge);
+            self.forget_later();
         }
     }
 

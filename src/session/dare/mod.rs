@@ -47,7 +47,7 @@ impl Dare {
     pub const fn place(self) -> usize {
         match self {
             Self::Split => 3,
-            Self::Merge => 6,
+            Self::Merge => 1,
         }
     }
 }

@@ -62,9 +62,10 @@ impl Session {
         for command in commands {
             self.give(command);
         }
+        // The later commands of the story do not belong to an attempt, so no note offers them.
+        self.forget_later();
         if !has_faults {
-            // The later commands of the story do not belong to an attempt, so no note offers them.
-            return self.forget_later();
+            return;
         }
         let rehearsal = Rehearsal::of(self.world());
         for TimedCommand { at_us, command } in rehearsal.commands {
@@ -93,7 +94,8 @@ impl Rehearsal {
         let mut sides = world.partition().map_or_else(|| vec![world.everyone()], <[NodeSet]>::to_vec);
         // The same cut has the same result, whichever side the reader has named.
         sides.sort_by_key(|side| side.iter().next());
-        for (side, value) in sides.iter().zip(["red", "green", "yellow"]) {
+        // The apple is red already, so each side writes another colour.
+        for (side, value) in sides.iter().zip(["yellow", "green", "blue"]) {
             if leader(&rehearsal.world, side).is_some() {
                 rehearsal.write_apple(side, value);
             } else {

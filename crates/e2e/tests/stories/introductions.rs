@@ -33,7 +33,7 @@ const BUTTONS: [&str; 15] = [
     "Cut it in two",
     "Go back, and do it right",
     "Next",
-    "Next",
+    "Leave a node behind",
     "Next",
     "Next",
     "Next",
@@ -138,14 +138,14 @@ fn the_reader_fails_at_the_and_and_then_gets_two_apples() {
         page.wait_for_text("You win")?;
         assert_eq!(page.find("#verdict")?.text()?, "Which rule broke?");
         page.find("#lesson-next")?.click()?;
-        page.wait_for_text(&story[6])
+        page.wait_for_text(&story[7])
     });
 }
 
 #[test]
 fn a_merge_outlasts_one_crash_and_a_manager_does_not() {
     in_each_browser(|page| {
-        page.open_as_is("scenario=watch-a-merge&step=7")?;
+        page.open_as_is("scenario=watch-a-merge&step=2")?;
         page.find("#dare-play")?.click()?;
         page.find("#dare-n3")?.focus()?;
         page.press(key::TAB)?;
@@ -154,10 +154,9 @@ fn a_merge_outlasts_one_crash_and_a_manager_does_not() {
         page.find("#dare-n4[aria-pressed=true]:focus")?;
         page.expect_accessible("an attempt to stop a merge")?;
         page.find("#lesson-next")?.click()?;
-        page.find("#lesson[data-left=false]")?;
-        for words in &texts::of("why-no-manager")[1..3] {
-            hurry_to(page, words)?;
-        }
+        let manager = texts::of("why-no-manager");
+        page.wait_for_text(&manager[1])?;
+        hurry_to(page, &manager[2])?;
         let manager: String =
             page.script("return document.getElementById('outline-manager').textContent;")?;
         assert_eq!(manager, "The manager is down");

@@ -36,8 +36,8 @@ fn an_idle_manager_is_not_on_the_stage() {
 
 #[test]
 fn only_the_refused_split_has_a_sign() {
-    for place in 0..script("watch-a-merge").beats.len() {
-        for scene in pictures("watch-a-merge", place) {
+    for place in 0..script("why-a-merge-needs-promises").beats.len() {
+        for scene in pictures("why-a-merge-needs-promises", place) {
             let has_sign = scene.marks.iter().any(|mark| matches!(mark, Mark::Refusal(_)));
             assert_eq!(has_sign, place == 2, "step {}, {} px", place + 1, scene.width);
         }

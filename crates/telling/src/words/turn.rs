@@ -30,18 +30,25 @@ pub fn situation(turn: &Turn) -> String {
     let then = time(turn.entry.at);
     let sent = entries(index + 1, turn.sent());
     match turn.right {
-Answer::Alone(_) => t!("Your cluster has promised to merge. You have waited for the decision, but the coordinator is silent.").into(),
-Answer::Start(_) => match turn.body() {
- Some(Body::PartSnapshot { snapshot, .. }) => t!("{from} sends you the data of {cluster}.", from, cluster = snapshot.cluster) + " " + &merged_data(&turn.old_clusters()),
- _ => merged_data(&turn.old_clusters()) + " " + t!("Clients must wait until the merged cluster starts."),
-},
-Answer::Vote(_) if has_same_data(turn) => {
-    let asks = t!("{from} has the same data as you, and wants to be the leader of {now}.", from, now);
-    match turn.me.voted_for() {
-        Some(other) => asks + " " + &t!("In {then}, you voted for {other}.", then = time(turn.me.at()), other),
-        None => asks,
-    }
-}
+        Answer::Alone(_) => t!(
+            "Your cluster has promised to merge. You have waited for the decision, but the coordinator is silent."
+        )
+        .into(),
+        Answer::Start(_) => {
+            let data = merged_data(&turn.old_clusters());
+            match turn.body() {
+                Some(Body::PartSnapshot { snapshot, .. }) => {
+                    let cluster = snapshot.cluster;
+                    t!("{from} sends you the data of {cluster}.", from, cluster) + " " + &data
+                }
+                _ => data + " " + t!("Clients must wait until the merged cluster starts."),
+            }
+        }
+        Answer::Vote(_) if has_same_data(turn) => {
+            let asks = t!("{from} has the same data as you, and wants to be the leader of {now}.", from, now);
+            let Some(other) = turn.me.voted_for() else { return asks };
+            asks + " " + &t!("In {then}, you voted for {other}.", then = time(turn.me.at()), other)
+        }
         Answer::Vote(_) if index == 0 => {
             t!("{from} asks for your vote in {now}. Its log is empty.", from, now)
         }
