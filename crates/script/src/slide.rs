@@ -96,6 +96,12 @@ impl Slide {
                 break;
             }
         }
+        if let Some(line) = row::unclear_name(&slide.rows, &lines) {
+            return Err(refuse(
+                line,
+                t!("Put a colon after each name, so that the lab knows where the entries begin.").into(),
+            ));
+        }
         slide.readings = numbering::renumber(&mut slide.rows).map_err(|flaw| refuse(flaw.line, flaw.what))?;
         if unstacked.is_some() {
             // The user has not written that row of indexes.
@@ -107,6 +113,10 @@ impl Slide {
         }
         slide.share_values();
         slide.verdict = slide.search();
+        let least = slide.least_term();
+        if slide.rows.iter().any(|row| (1..least).contains(&row.stage.term)) {
+            slide.readings.push(Reading::LaterTerm(least));
+        }
         Ok(slide)
     }
 
@@ -114,6 +124,12 @@ impl Slide {
         match start::search(&self.members(), 0) {
             // Other hidden entries could give another answer.
             Verdict::Impossible(_) if self.hidden_entries_can_differ() => Verdict::Unknown,
+            Verdict::Possible(mut history) if self.hidden_entries_can_differ() => {
+                let has_entry_of_term =
+                    |row: &Row| row.stage.log.last().is_some_and(|entry| entry.term == history.term);
+                history.is_lowest &= self.rows.iter().any(has_entry_of_term);
+                Verdict::Possible(history)
+            }
             verdict => verdict,
         }
     }
@@ -247,8 +263,12 @@ impl Slide {
     #[must_use]
     pub fn scenario(&self, term: Term) -> String {
         let title = t!("Your logs").replace('"', "'");
-        let mut text =
-            format!("recraft scenario {VERSION}\ntitle \"{title}\"\nshow logs\nnodes {}\n", self.nodes());
+        let mut text = format!("recraft scenario {VERSION}\ntitle \"{title}\"\n");
+        // Whoever sees these logs must know which entries the lab has made up.
+        for reading in self.readings.iter().filter(|reading| matches!(reading, Reading::StartsAt(_))) {
+            let _ = writeln!(text, "about \"{}\"", reading.words().replace('"', "'"));
+        }
+        let _ = writeln!(text, "show logs\nnodes {}", self.nodes());
         for (node, stage) in self.stages() {
             let role = if stage.leads { "as leader, " } else { "" };
             let _ = write!(text, "{node} starts {role}with term {term}");
@@ -356,6 +376,11 @@ fn staged_log(node: &Node) -> Option<Vec<StagedEntry>> {
     for entry in node.log().iter() {
         let operation = match &entry.payload {
             Payload::Noop => None,
+            Payload::Command(command)
+                if command.operation == history::filler(entry.id.at.term, log.len() + 1) =>
+            {
+                None
+            }
             Payload::Command(command) => Some(command.operation.clone()),
             Payload::Config(_) => return None,
         };

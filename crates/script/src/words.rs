@@ -65,7 +65,7 @@ fn stage_fault(node: NodeId, fault: &StageFault) -> String {
             t!("{node} cannot have committed entry {index}: its log is shorter", node, index)
         }
         StageFault::LogsDiverge { other, at } => t!(
-            "the logs of {node} and {other} cannot differ at entry {at}, because both have a later entry with the same index and term",
+            "the logs of {node} and {other} cannot differ at entry {at}, because this entry or a later one has the same index and term in both",
             node,
             other,
             at

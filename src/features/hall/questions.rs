@@ -5,6 +5,7 @@ use recraft_telling::facts::Facts;
 use recraft_telling::safety::SafeEntries;
 use recraft_words::t;
 
+use crate::activity::Activity;
 use crate::features::stage::Stage;
 use crate::msg::{Msg, StageMsg, StartLogsMsg};
 use crate::page::Page;
@@ -59,9 +60,18 @@ pub fn questions(stage: &Stage, page: &Page) -> Option<Element> {
     };
     let buttons = div("ask")
         .child(ask("ask-winners", t!("Who can win?"), "G", answers.winners, StageMsg::Winners))
-        .child(ask("ask-safe", t!("Which entries are safe?"), "U", answers.safe, StageMsg::Safe))
+        .child(
+            ask("ask-safe", t!("Which entries are safe?"), "U", answers.safe, StageMsg::Safe)
+                .attr("disabled", stage.shows_impossible_state()),
+        )
         .child((!is_typing && is_fresh_slide(page)).then(history));
     let mut words = div("").id("slide-answers").role("status");
+    if let Activity::Written(written) = page.activity()
+        && !is_typing
+        && (answers.any() || is_fresh_slide(page))
+    {
+        words = words.children(written.played.about.iter().map(|about| p("dim").child(about)));
+    }
     // While time passes, the sentences would change too fast to read.
     if answers.any() && !page.playback().is_moving() {
         let world = stage.world(page);

@@ -122,7 +122,14 @@ impl Stage {
     /// The answers that the board shows. They wait while the reader must answer a question.
     pub fn answers(&self, page: &Page) -> Answers {
         let are_shown = self.preview.is_some() || (page.layout() != Layout::Ring && !asks_reader(page));
-        if are_shown { self.answers } else { Answers::default() }
+        if !are_shown {
+            return Answers::default();
+        }
+        Answers { safe: self.answers.safe && !self.shows_impossible_state(), ..self.answers }
+    }
+
+    pub fn shows_impossible_state(&self) -> bool {
+        self.preview.as_ref().is_some_and(|preview| preview.crowning.is_refused)
     }
 
     pub(super) fn is_unanswered_slide(&self, page: &Page) -> bool {

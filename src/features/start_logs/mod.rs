@@ -52,8 +52,16 @@ impl StartLogs {
                     play(text, page);
                 }
             }
+            (StartLogsMsg::History, Some(draft)) if draft.is_shown_in(&page.session) => {
+                match draft.history.clone() {
+                    Ok(text) => play(text, page),
+                    Err(why) => page.complain(why),
+                }
+            }
             (StartLogsMsg::History, _) => match Draft::of(&page.session) {
-                Draft { is_example: true, .. } => page.complain(t!("This history is too long to play.")),
+                Draft { is_example: true, .. } => page.complain(t!(
+                    "The lab finds a history only for short logs without snapshots or changes of members."
+                )),
                 Draft { history: Ok(text), .. } => play(text, page),
                 Draft { history: Err(why), .. } => page.complain(why),
             },
@@ -75,8 +83,11 @@ impl StartLogs {
         let fresh = Draft::of(&page.session);
         // What the user has typed stays, unless another run has changed the logs since then.
         let text = page.session.origin.text.as_deref();
-        let stays =
-            |kept: &Draft| kept.began_like(&fresh) || text.is_some_and(|text| kept.has_as_history(text));
+        let stays = |kept: &Draft| {
+            kept.began_like(&fresh)
+                || kept.is_shown_in(&page.session)
+                || text.is_some_and(|text| kept.has_as_history(text))
+        };
         if !self.draft.as_ref().is_some_and(stays) {
             self.draft = Some(fresh);
         }

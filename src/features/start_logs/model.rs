@@ -45,10 +45,14 @@ impl Draft {
         let world = session.world();
         let clusters = session.world().clusters();
         let is_selected = |cluster| session.selection() == Some(Selection::Cluster(cluster));
+        // Until something happens, a leader that is down still belongs to the start state, and so does the term.
+        let staged = || world.setup().stage.iter().filter(|_| world.now_us() == 0);
+        let staged_leader = staged().find(|(_, stage)| stage.leads).map(|(&node, _)| node);
+        let staged_term = staged().map(|(_, stage)| stage.term).max().unwrap_or(0);
         let present =
             clusters.iter().find(|view| is_selected(view.cluster)).or(clusters.first()).and_then(|view| {
                 let nodes: Vec<_> = view.nodes.iter().filter_map(|id| world.server(id)).collect();
-                text_of(&nodes, view.leader)
+                text_of(&nodes, view.leader.or(staged_leader))
             });
         let is_example = present.is_none();
         let initial_text = present.unwrap_or_else(|| EXAMPLE.into());
@@ -65,11 +69,21 @@ impl Draft {
             world,
         };
         draft.set_text(draft.initial_text.clone());
+        if staged_term > draft.term() && !is_example {
+            draft.set_term(staged_term);
+        }
         draft
     }
 
     pub fn began_like(&self, other: &Self) -> bool {
         self.initial_text == other.initial_text
+    }
+
+    /// Whether the session shows these logs, and nothing has happened to them.
+    pub fn is_shown_in(&self, session: &Session) -> bool {
+        let is_untouched = session.world().now_us() == 0 && !session.is_changed();
+        let texts = self.scenario().zip(session.origin.text.as_deref());
+        is_untouched && texts.is_some_and(|(own, shown)| own.trim() == shown.trim())
     }
 
     pub fn has_as_history(&self, scenario: &str) -> bool {
@@ -171,6 +185,18 @@ mod tests {
         assert_eq!(draft.slide.leader(), session.world().clusters()[0].leader);
         assert_eq!(draft.text.replace(" leader", ""), "n1: 1 |\nn2: 1 |\nn3: 1 |");
         assert_eq!(draft.problem, None);
+    }
+
+    #[test]
+    fn shown_logs_keep_their_term_and_their_crashed_leader() {
+        let mut typed = Draft::of(&after(0));
+        typed.set_text("leader for term 8: 1 1 2 down\n1 1\n1".into());
+        let scenario = recraft_script::parse(&typed.scenario().unwrap()).unwrap();
+        let mut session = after(0);
+        session.load(recraft_script::play(&scenario).run, 0);
+        let shown = Draft::of(&session);
+        assert_eq!((shown.term(), shown.slide.leader()), (8, Some(NodeId(1))));
+        assert_eq!(shown.history, typed.history);
     }
 
     #[test]

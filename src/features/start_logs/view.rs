@@ -54,7 +54,7 @@ pub fn panel(draft: &Draft, on: &Callback<Msg>) -> Element {
                 .id("logs-verdict")
                 .role("status")
                 .children(readings.iter().map(|&one| reading(one, &draft.text, on)))
-                .child(draft.problem.as_ref().map_or_else(|| verdict(draft), problem))
+                .child(draft.problem.as_ref().map_or_else(|| verdict(draft), |found| problem(found, draft)))
                 .child(draft.is_example.then(|| p("note").child(example))),
         )
         .child(grey(history, draft.history.as_ref().err().map(String::as_str)).on_click(tell(StartLogsMsg::History)))
@@ -84,11 +84,15 @@ fn reading(reading: Reading, text: &str, on: &Callback<Msg>) -> Element {
     note.child(button("button").id("logs-reading").on_click(switch).child(name))
 }
 
-fn problem(problem: &Problem) -> Element {
+fn problem(problem: &Problem, draft: &Draft) -> Element {
     let line =
         |name: &'static str, text: &String| div("").child(el("dt").child(name)).child(el("dd").child(text));
     match problem {
-        Problem::Impossible(objection) => div("refusal").child(&objection.why),
+        Problem::Impossible(objection) if draft.slide.nodes() == 0 => div("refusal").child(&objection.why),
+        Problem::Impossible(objection) => div("refusal")
+            .child(el("strong").child(t!("This state cannot exist.")))
+            .child(" ")
+            .child(&objection.why),
         Problem::Unreadable(Unreadable { line: number, what, wrong, right }) => {
             let lines = el("dl").child(line(t!("Wrong"), wrong));
             div("refusal")

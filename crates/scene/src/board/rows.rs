@@ -28,7 +28,8 @@ impl PlacedBoard<'_> {
         if let Some(crowning) = self.view.board.and_then(|board| board.crowning) {
             self.blame(&crowning.blamed, scene);
             let half = (0.4 * self.grid.pitch).min(0.45 * (self.grid.nodes - self.grid.left)).min(24.0);
-            scene.marks.extend(self.placed().map(|(row, y)| {
+            // The word “down” has the place of the crown.
+            scene.marks.extend(self.placed().filter(|(row, _)| !row.is_down).map(|(row, y)| {
                 let is_chosen = crowning.leader == Some(row.node);
                 Mark::Board(BoardMark::Crown(Crown {
                     node: row.node,

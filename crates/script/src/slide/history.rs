@@ -59,6 +59,11 @@ impl Slide {
     }
 }
 
+/// The write for an entry without a value. The board does not show a value that only repeats the term and the index.
+pub(super) fn filler(term: Term, index: usize) -> Operation {
+    Operation::Put { key: "entry".into(), value: format!("{term}.{index}").into() }
+}
+
 struct Writer<'a> {
     slide: &'a Slide,
     rows: Rows,
@@ -136,9 +141,7 @@ impl Writer<'_> {
     }
 
     fn append(&mut self, leader: NodeId, term: Term, index: usize) {
-        // The board does not show a value that only repeats the term and the index.
-        let filler = || Operation::Put { key: "entry".into(), value: format!("{term}.{index}").into() };
-        let request = operation(&self.typed_operation(term, index).unwrap_or_else(filler));
+        let request = operation(&self.typed_operation(term, index).unwrap_or_else(|| filler(term, index)));
         self.clients += 1;
         self.lines.extend([
             format!("k{} {request} at {leader}", self.clients),
@@ -168,17 +171,15 @@ impl Writer<'_> {
             self.lines.push(format!("expect {node} log is {log}"));
         }
         let down = self.slide.down();
-        let mut caption = Vec::new();
         if !down.is_empty() {
             self.lines.extend(down.iter().map(|node| format!("crash {node}")));
-            caption.push(tn!(
+            self.say(&tn!(
                 down.len(),
                 "Then {nodes} crashes.",
                 "Then {nodes} crash.",
                 nodes = all_of(down.iter())
             ));
         }
-        caption.push(t!("These are the logs of the question. Other histories can lead to them, too.").into());
-        self.say(&caption.join(" "));
+        self.say(t!("These are the logs of the question. Other histories can lead to them, too."));
     }
 }

@@ -1,6 +1,6 @@
 //! How a slide counts: its row of indexes, and its first index and term. The lab counts both from 1.
 
-use recraft_protocol::types::Index;
+use recraft_protocol::types::{Index, Term};
 use recraft_sim::stage::{NodeStage, STAGED_ENTRIES_MAX, StagedEntry};
 use recraft_words::t;
 
@@ -24,6 +24,8 @@ pub enum Reading {
     StartsAt(usize),
     IndexesFromZero,
     TermsFromZero,
+    /// The leader starts in a later term than its line says.
+    LaterTerm(Term),
 }
 
 impl Reading {
@@ -35,6 +37,9 @@ impl Reading {
             Self::Stacked => t!("Each log is read as three rows: indexes, terms and commands.").into(),
             Self::StartsAt(index) => {
                 t!("Before index {index}, the lab gives all nodes the same entries of term 1.", index)
+            }
+            Self::LaterTerm(term) => {
+                t!("The term in the line of the leader is too early. The lab takes term {term}.", term)
             }
             Self::IndexesFromZero => t!("Your indexes count from 0. The lab adds 1 to each index.").into(),
             Self::TermsFromZero => t!("Your terms count from 0. The lab adds 1 to each term.").into(),
@@ -73,7 +78,7 @@ pub(super) struct Flaw {
 
 /// Removes the row of indexes, and lets all logs start with index 1, in term 1 or later.
 pub(super) fn renumber(rows: &mut Vec<Row>) -> Result<Vec<Reading>, Flaw> {
-    let mut readings = Vec::from_iter(reading_of_first(rows));
+    let mut readings = Vec::from_iter(reading_of_first(rows).or_else(|| reading_of_unnamed(rows)));
     let mut first_index = 1;
     if let [Reading::Indexes(_)] = readings[..] {
         first_index = rows.remove(0).stage.log[0].term as usize;
@@ -121,6 +126,15 @@ fn reading_of_first(rows: &[Row]) -> Option<Reading> {
         return Some(Reading::Indexes(first.line));
     }
     if log.len() > 1 && !below.is_empty() { Some(Reading::Log(first.line)) } else { None }
+}
+
+/// The only row without a name may be meant as indexes, wherever it stands.
+fn reading_of_unnamed(rows: &[Row]) -> Option<Reading> {
+    let unnamed: Vec<&Row> = rows.iter().filter(|row| !row.has_name).collect();
+    let [row] = unnamed[..] else { return None };
+    let log = &row.stage.log;
+    let rises = log.len() > 1 && log.is_sorted_by(|entry, next| entry.term < next.term);
+    (rises && rows.len() > 1).then_some(Reading::Log(row.line))
 }
 
 fn add_hidden(row: &mut Row, hidden: usize) -> Result<(), Flaw> {

@@ -27,10 +27,24 @@ impl Row {
     /// `None` for an empty line. After a flaw, it goes on with the nearest thing that is right, so that it can suggest a whole
     /// line. Only the first flaw is reported.
     pub(super) fn read(written: &str, line: usize) -> Result<Option<Self>, Unreadable> {
-        let plain = plain(written);
+        if let Some(rest) = written.trim_start().strip_prefix('#')
+            && rest.split_once(':').is_some_and(|(label, _)| is_number(label))
+        {
+            let what = t!("A # begins a comment. Remove it if this line is a log.").into();
+            return Err(Unreadable::new(line, written, what, Some(rest)));
+        }
+        let plain = plain(&with_dashes_in_gaps(written)).replace("[]", " - ").replace("[ ]", " - ");
         let words = words(&plain);
         if words.is_empty() {
             return Ok(None);
+        }
+        if is_heading(&words) {
+            let what = t!("This line is not a log. Remove it, or put a # before it.").into();
+            return Err(Unreadable::new(line, written, what, None));
+        }
+        if has_several_lists(&words) {
+            let what = t!("Write one line for each node, and one number for each entry: its term.").into();
+            return Err(Unreadable::new(line, written, what, None));
         }
         let mut reader = Reader { row: Self { line, ..Self::default() }, rest: &words, has_ended: false };
         let mut first_flaw = None;
@@ -77,6 +91,63 @@ impl Row {
     }
 }
 
+/// An empty cell of a table means the same as a dash, if it follows an entry.
+fn with_dashes_in_gaps(line: &str) -> String {
+    let separator = if line.contains('\t') { "\t" } else { "," };
+    let mut cells: Vec<&str> = line.split(separator).collect();
+    for place in 1..cells.len() {
+        let before = cells[place - 1].rsplit([':', '[']).next().unwrap_or_default().trim();
+        if cells[place].trim().is_empty() && is_number(before) {
+            cells[place] = "-";
+        }
+    }
+    cells.join(separator)
+}
+
+/// `Figure 7` or `Term 3` would otherwise be a node with one entry.
+fn is_heading(words: &[Word<'_>]) -> bool {
+    const HEADINGS: [&str; 10] = [
+        "figure",
+        "fig.",
+        "figura",
+        "slide",
+        "term",
+        "mandato",
+        "currentterm",
+        "commit",
+        "committed",
+        "votedfor",
+    ];
+    matches!(words, [name, number] if is_number(number.text) && HEADINGS.contains(&name.text.to_lowercase().as_str()))
+}
+
+/// `1 1; 1 2` or `(1,1) (2,2)`: a list of several numbers ends, and another number follows.
+fn has_several_lists(words: &[Word<'_>]) -> bool {
+    let ends_list = |word: &Word<'_>| matches!(word.followed_by, Some(';' | ')' | ']'));
+    words.windows(3).any(|three| {
+        let is_in_list = three[0].followed_by.is_some_and(|next| next == ',' || next.is_ascii_digit());
+        three.iter().all(|word| is_number(word.text)) && is_in_list && ends_list(&three[1])
+    })
+}
+
+/// In `Follower 1 3 3` and `Follower 2 3 3`, the first numbers can be names or terms. Returns the first such line.
+pub(super) fn unclear_name(rows: &[Row], lines: &[&str]) -> Option<usize> {
+    let name_and_term = |row: &Row| {
+        let plain = plain(lines[row.line - 1]);
+        let words = words(&plain);
+        let numbers = words.iter().filter(|word| is_number(word.text)).count();
+        if !row.has_name || plain.contains(':') || numbers != row.stage.log.len() {
+            return None;
+        }
+        Some((words.first()?.text.to_owned(), row.stage.log.first()?.term))
+    };
+    let counts_up = |pair: &&[Row]| match (name_and_term(&pair[0]), name_and_term(&pair[1])) {
+        (Some((name, term)), Some(next)) => next == (name, term + 1),
+        _ => false,
+    };
+    rows.windows(2).find(counts_up).map(|pair| pair[0].line)
+}
+
 pub(super) fn too_long() -> String {
     t!("A log can have at most {limit} entries.", limit = STAGED_ENTRIES_MAX)
 }
@@ -102,7 +173,9 @@ impl Reader<'_> {
                 return Ok(());
             }
             "for" | "of" | "in" if self.row.stage.leads => {}
-            "term" if self.row.stage.leads => self.row.stage.term = self.number().unwrap_or(0).min(TERM_MAX),
+            "term" if self.row.stage.leads && word.followed_by != Some(':') => {
+                self.row.stage.term = self.number().unwrap_or(0).min(TERM_MAX)
+            }
             "term" | "currentterm" if self.has_begun() || self.next_number_stands_alone() => {
                 self.number();
                 return Err(t!(
@@ -113,7 +186,7 @@ impl Reader<'_> {
             "empty" | "vacío" | "vacio" | "∅" | "-" | "–" | "—" | "_" => self.has_ended = true,
             "log" | "follower" | "followers" => {}
             // “Server 1 1 1 2”
-            "server" | "node" | "servidor" | "nodo" if !self.has_begun() => {
+            "server" | "node" | "peer" | "replica" | "servidor" | "nodo" if !self.has_begun() => {
                 if word.followed_by != Some(':') {
                     self.number();
                 }

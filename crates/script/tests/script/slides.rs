@@ -329,3 +329,34 @@ fn ten_thousand_accepted_start_states_give_no_violation_under_faults() {
         "{with_leader} with a leader, {with_commit} with a commit"
     );
 }
+
+#[test]
+fn a_paste_that_can_mean_something_else_is_refused_or_gets_a_note() {
+    for text in [
+        "Figure 7\n1 1",
+        "1 1\ncurrentTerm: 4",
+        "S1\t1\t\t2",
+        "1,1,,2",
+        "(1,1) (2,2)",
+        "1 1; 1 2; 2",
+        "#1: 1 1\n1",
+        "Follower 1 3 3\nFollower 2 3 3",
+    ] {
+        assert!(Slide::read(text).is_err(), "{text}");
+    }
+    for text in ["[1,1]\n[]\n[1]", "Peer 1\t\t1\t1\t\nPeer 2 empty\nPeer 3 1", "1;1\n-\n1,"] {
+        assert_eq!(setup(text), setup("1 1\nempty\n1"), "{text}");
+    }
+    assert_eq!(setup("Leader Term: 1 1 2\n1"), setup("1 1 2 leader\n1"));
+    assert_eq!(read("a: 1 1\nb: 1\n1 2 3").readings, [Reading::Log(3)]);
+    assert_eq!(read("leader for term 2: 1 1\n1 1 2\n1").readings, [Reading::LaterTerm(3)]);
+}
+
+#[test]
+fn entries_that_the_lab_has_made_up_prove_no_lowest_term_and_are_named() {
+    let slide = read("index 2\n1\n1\n4");
+    assert_ne!(slide.verdict(), read("1 1\n1 1\n1 4").verdict());
+    let scenario = slide.scenario(5);
+    assert!(scenario.contains("about \"Before index 2,"));
+    played(&scenario);
+}
