@@ -321,9 +321,8 @@ fn test_of(activity: &Activity) -> Option<fn()> {
         Activity::Practice(_) => Some(a_question_of_a_quiz_is_shared_as_this_question),
         Activity::Work { .. } => Some(a_task_is_shared_at_its_start_and_an_attempt_as_a_run),
         // The page offers none of these ways for a log. It has its own link.
-        Activity::Log(_) => None,
-        // It becomes a run of the Sandbox before it is shared.
-        Activity::FirstScreen => None,
+        // The first screen becomes a run of the Sandbox before it is shared.
+        Activity::Log(_) | Activity::FirstScreen => None,
     }
 }
 

@@ -174,7 +174,7 @@ impl Reader<'_> {
             }
             "for" | "of" | "in" if self.row.stage.leads => {}
             "term" if self.row.stage.leads && word.followed_by != Some(':') => {
-                self.row.stage.term = self.number().unwrap_or(0).min(TERM_MAX)
+                self.row.stage.term = self.number().unwrap_or(0).min(TERM_MAX);
             }
             "term" | "currentterm" if self.has_begun() || self.next_number_stands_alone() => {
                 self.number();
