@@ -9,6 +9,7 @@
 //! | `line` | a line that the user draws to split a cluster or to cut the network |
 //! | `tools` | the toolbar and the wheel: zoom, scissors, terms |
 //! | `tips` | texts that explain a badge or a tool |
+//! | `questions` | the questions about a slide, below the board |
 
 mod bars;
 mod cells;
@@ -18,6 +19,7 @@ mod line;
 pub mod message_tools;
 pub mod picture;
 mod pointer;
+pub mod questions;
 mod tips;
 mod tools;
 pub mod view;
@@ -34,7 +36,7 @@ use recraft_sim::world::World;
 use yew::NodeRef;
 
 use crate::browser;
-use crate::features::hall::questions::Answers;
+use crate::features::stage::questions::Answers;
 use crate::msg::Msg;
 use crate::page::Page;
 

@@ -12,8 +12,8 @@ use recraft_words::t;
 
 use crate::activity::Activity;
 use crate::browser;
-use crate::features::hall::questions::{Answers, is_fresh_slide};
 use crate::features::introductions::{YOU, shows_waits};
+use crate::features::stage::questions::{Answers, is_fresh_slide};
 use crate::msg::StageMsg;
 use crate::page::Page;
 use crate::session::{LessonCard, Session};

@@ -14,8 +14,8 @@ use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use crate::browser::{capture, pressed, pressed_beside, wheel};
-use crate::features::hall::questions::is_slide;
 use crate::features::introductions::YOU;
+use crate::features::stage::questions::is_slide;
 use crate::msg::{Msg, StageMsg};
 use crate::page::Page;
 use crate::session::draft::Draft;

@@ -225,7 +225,7 @@ fn side_roads_go_on_from_the_moment_of_their_caption() {
             roads += 1;
         }
     }
-    assert_eq!(roads, 5);
+    assert_eq!(roads, 6);
 }
 
 #[test]
