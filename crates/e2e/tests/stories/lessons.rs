@@ -289,7 +289,8 @@ fn the_presenter_view_shows_only_the_stage_and_large_texts() {
     in_each_browser(|page| {
         page.open(&format!("lesson={LESSON}&present=1"))?;
         wait_for_beat(page, 0)?;
-        for hidden in ["#preset", "#lessons-button", ".dock", ".controls"] {
+        assert!(page.all(".dock")?.is_empty());
+        for hidden in ["#preset", "#lessons-button", ".controls"] {
             assert!(!page.find(hidden)?.is_shown()?, "{hidden} is shown");
         }
         let size: f64 = page.script(

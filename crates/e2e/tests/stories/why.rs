@@ -282,6 +282,8 @@ fn what_is_out_of_view_under_load_is_there_after_a_scroll_or_a_pause() {
         };
         let lines = || page.script::<usize>("return document.querySelectorAll('.events .line').length;");
         page.open("preset=five-by-five&seed=1&load=20&play=1&speed=1")?;
+        // The list keeps a number of events with their details. How many others are among them depends on the moment.
+        page.find(".events input[type=checkbox]")?.click()?;
         wait_for_clock(page, "many events", |now| now > 2_000.0)?;
         assert_eq!(lines()?, 30);
         scroll(1_000)?;
