@@ -95,7 +95,13 @@ fn without_the_rule_only_two_cuts_win_whichever_side_the_reader_names() {
             watch(&mut session, cut(&named));
             if apples(&session).is_won() {
                 let facts = Facts::of(session.world());
-                assert!(facts.torn(&facts.asked_keys()).is_some(), "the stage shows both apples: {named}");
+                let (_, sides) = facts.torn(&facts.asked_keys()).expect("the stage shows both apples");
+                let mut colours = sides.map(|(node, _)| {
+                    let node = session.world().server(node).expect("a node").node_or_disk();
+                    node.machine().data.get("apple").expect("an apple").to_string()
+                });
+                colours.sort_unstable();
+                assert_eq!(colours, ["green", "yellow"], "{named}");
                 winning.push(named.iter().map(|node| node.0).collect::<Vec<_>>());
             }
         }

@@ -150,9 +150,14 @@ impl Rehearsal {
     }
 }
 
+/// Both apples must be new: the red one was there before the attempt.
 fn has_two_apples(world: &World) -> bool {
     let facts = Facts::of(world);
-    facts.torn(&facts.asked_keys()).is_some()
+    let Some((_, sides)) = facts.torn(&facts.asked_keys()) else { return false };
+    sides.iter().all(|(node, _)| {
+        let apple = world.server(*node).and_then(|server| server.node()?.machine().data.get("apple"));
+        apple.is_some_and(|colour| *colour != *"red")
+    })
 }
 
 /// The nodes that the reader has cut off. The last group of a partition has all others.
