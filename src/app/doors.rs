@@ -25,7 +25,7 @@ pub fn return_to_sandbox(returns: bool) {
     browser::remember(SANDBOX_KEY, returns.then_some("on"));
 }
 
-/// Where the visitor is.
+/// It decides which door is marked, and whether Sandbox opens its menu.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Room {
     Map,

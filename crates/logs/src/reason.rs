@@ -30,7 +30,7 @@ pub enum Reason {
     NotCommitted(Cell),
 }
 
-/// An election that somebody must have won, because its term has entries.
+/// An election that some node must have won, because its term has entries.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LostElection {
     pub term: Term,

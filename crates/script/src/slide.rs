@@ -264,7 +264,7 @@ impl Slide {
     pub fn scenario(&self, term: Term) -> String {
         let title = t!("Your logs").replace('"', "'");
         let mut text = format!("recraft scenario {VERSION}\ntitle \"{title}\"\n");
-        // Whoever sees these logs must know which entries the lab has made up.
+        // Readers of these logs must know which entries the lab has made up.
         for reading in self.readings.iter().filter(|reading| matches!(reading, Reading::StartsAt(_))) {
             let _ = writeln!(text, "about \"{}\"", reading.words().replace('"', "'"));
         }

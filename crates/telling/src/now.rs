@@ -95,7 +95,7 @@ fn lost_entries(facts: &Facts) -> Option<Now> {
     Some(Now::new(what, t!("This part of the log was committed, but no disk has it any more.")))
 }
 
-/// Nobody can restart the nodes that the manager has stopped, so the usual advice would be wrong.
+/// Only the manager can restart the nodes that it has stopped, so the usual advice would be wrong.
 fn stopped(world: &World, facts: &Facts) -> Option<Now> {
     if !facts.nodes.iter().any(|node| node.stopped) {
         return None;

@@ -51,7 +51,7 @@ impl SafeEntries {
     /// # Errors
     /// If the logs alone do not decide it.
     pub fn of(world: &World, facts: &Facts<'_>) -> Result<Self, Unknown> {
-        let has_mistakes = world.settings().mistakes.iter().next().is_some();
+        let has_mistakes = !world.settings().mistakes.is_empty();
         if has_mistakes || world.changed_rules().is_some() || facts.checks.first_violation().is_some() {
             return Err(Unknown::NotRaft);
         }

@@ -117,7 +117,7 @@ fn a_second_press_takes_a_cut_back() {
     assert!(!session.lesson().expect("a card").left);
 }
 
-/// Starts the merge anew, and lets it play for so long.
+/// Starts the merge again, and lets it play for so long.
 fn merge_for(session: &mut Session, us: u64) {
     if session.lesson().expect("a card").left {
         session.act(Action::Lesson(LessonStep::Next));

@@ -398,7 +398,8 @@ fn the_sheet_of_a_level_shows_only_what_the_node_knows() {
         for question in lab.questions() {
             lab.go_to(question);
             let Some(YouCard::Turn(turn)) = lab.session.you_card() else { panic!("it is a turn") };
-            let (me, sender) = (turn.me.id(), turn.sender());
+            let me = turn.me.id();
+            let sender = turn.sender();
             let sheet = Sheet::of(lab.stage());
             assert!(sheet.role.unwrap().starts_with(&format!("You are {me}, ")), "{name}");
             assert!(

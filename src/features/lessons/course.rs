@@ -144,18 +144,21 @@ pub fn stop_of(activity: &Activity) -> Option<&'static str> {
 
 #[cfg(test)]
 mod tests {
+    use recraft_history::lesson::{Beat, Says};
     use recraft_script::library::{Entry, course};
 
     use super::*;
     use crate::page::library::scenario;
 
-    /// The page promises these times, and one idea in each step.
+    /// These limits do not count the side roads.
     #[test]
     fn the_stories_are_short() {
         for (name, minutes, steps) in [(RAFT, 5, 12), (SPLIT, 2, 8), (MERGE, 2, 8)] {
             let entry = scenario(name).unwrap();
             assert!(entry.minutes() <= minutes, "{name} takes {} minutes", entry.minutes());
             assert!(entry.beats() <= steps, "{name} has {} steps", entry.beats());
+            let leads_on = |beat: &Beat| matches!(&beat.says, Says::Caption { see, .. } if !see.is_empty());
+            assert!(entry.lesson().script.beats.iter().any(leads_on), "{name}");
         }
     }
 

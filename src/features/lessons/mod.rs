@@ -308,7 +308,7 @@ impl Lessons {
         let stop = stop_of(activity)?;
         let chapter = chapter_of(stop)?;
         let is_last = course::stops(chapter).last() == Some(&stop);
-        (is_last && !self.is_assigned && self.progress.has_finished(chapter)).then_some(chapter)
+        if is_last && !self.is_assigned && self.progress.has_finished(chapter) { Some(chapter) } else { None }
     }
 
     /// Handles a key during a lesson. Returns whether the key does anything.

@@ -126,8 +126,8 @@ impl Stage {
         if hover == self.hand.hover {
             return Change::Nothing;
         }
+        // Only the shape of the pointer changes, so no frame is needed.
         self.hand.hover = hover;
-        page.frames.request();
         Change::View
     }
 

@@ -46,9 +46,13 @@ impl Draft {
         let clusters = session.world().clusters();
         let is_selected = |cluster| session.selection() == Some(Selection::Cluster(cluster));
         // Until something happens, a leader that is down still belongs to the start state, and so does the term.
-        let staged = || world.setup().stage.iter().filter(|_| world.now_us() == 0);
-        let staged_leader = staged().find(|(_, stage)| stage.leads).map(|(&node, _)| node);
-        let staged_term = staged().map(|(_, stage)| stage.term).max().unwrap_or(0);
+        let mut staged_leader = None;
+        let mut staged_term = 0;
+        if world.now_us() == 0 {
+            let stages = &world.setup().stage;
+            staged_leader = stages.iter().find(|(_, stage)| stage.leads).map(|(&node, _)| node);
+            staged_term = stages.values().map(|stage| stage.term).max().unwrap_or(0);
+        }
         let present =
             clusters.iter().find(|view| is_selected(view.cluster)).or(clusters.first()).and_then(|view| {
                 let nodes: Vec<_> = view.nodes.iter().filter_map(|id| world.server(id)).collect();

@@ -47,14 +47,14 @@ impl MergeAttempt {
             own.any(|node| node.is_leader() && node.has_committed_in_term() && world.can_commit(node.id()))
         };
         if let Some(merged) = world.lineage().children(self.coordinator).next() {
-            return answers(merged.cluster).then_some(MergeEnd::Merged(merged.cluster));
+            return if answers(merged.cluster) { Some(MergeEnd::Merged(merged.cluster)) } else { None };
         }
         let is_free = |node: &Node| {
             node.configuration().stage == Stage::Stable
                 && node.committed_configuration().stage == Stage::Stable
         };
         let is_over = running().all(is_free) && world.lineage().live().all(|old| answers(old.cluster));
-        is_over.then_some(MergeEnd::CalledOff)
+        if is_over { Some(MergeEnd::CalledOff) } else { None }
     }
 
     /// When the merge ends if the reader does nothing more. This plays a copy of the world. `None` if it is stuck.
@@ -79,8 +79,8 @@ impl MergeAttempt {
                 return None;
             };
             let is_in_time = coordinator.ended_us.is_none_or(|ended_us| event.at_us < ended_us);
-            (is_in_time && at.epoch == coordinator.epoch && coordinator.members.contains(*node))
-                .then_some(*node)
+            let leads_coordinator = at.epoch == coordinator.epoch && coordinator.members.contains(*node);
+            if is_in_time && leads_coordinator { Some(*node) } else { None }
         })
     }
 

@@ -62,7 +62,7 @@ fn safe_entries_agree_with_a_complete_search() {
 }
 
 #[test]
-#[ignore = "it takes minutes"]
+#[ignore = "it takes minutes: cargo test -p recraft-logs -- --ignored"]
 fn safe_entries_of_more_clusters_agree_with_a_complete_search() {
     assert!(compare(BRANCHES, 4, 2) > 0);
     assert!(compare(BRANCHES, 5, 1) > 0);

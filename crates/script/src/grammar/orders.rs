@@ -203,7 +203,6 @@ fn decide(line: &mut Line<'_>) -> Read<Order> {
     Ok(Order::Messages { handling: Handling::Decide(answer(line)?), which })
 }
 
-/// `: vote yes`
 fn answer(line: &mut Line<'_>) -> Read<Answer> {
     sign(line, ":")?;
     let answer = if has(line, "keep") {
@@ -254,7 +253,6 @@ fn fire(line: &mut Line<'_>) -> Read<Order> {
     Ok(Order::Fire { timer: timer_of(line)?, node: chosen(line)? })
 }
 
-/// `election timer of`
 fn timer_of(line: &mut Line<'_>) -> Read<Timer> {
     let timers = [
         ("election", Timer::Election),

@@ -134,7 +134,7 @@ fn reading_of_unnamed(rows: &[Row]) -> Option<Reading> {
     let [row] = unnamed[..] else { return None };
     let log = &row.stage.log;
     let rises = log.len() > 1 && log.is_sorted_by(|entry, next| entry.term < next.term);
-    (rises && rows.len() > 1).then_some(Reading::Log(row.line))
+    if rises && rows.len() > 1 { Some(Reading::Log(row.line)) } else { None }
 }
 
 fn add_hidden(row: &mut Row, hidden: usize) -> Result<(), Flaw> {

@@ -35,7 +35,7 @@ pub(super) fn words(mut line: &str) -> Vec<Word<'_>> {
     }
 }
 
-/// “(leader)”, “(down)”
+/// In “2 (leader)” and “2 (down)”, the brackets are not the value of the entry.
 fn is_about_node(inside: &str) -> bool {
     let first = inside.split([' ', ',', ')']).next().unwrap_or_default().to_lowercase();
     means_leader(&first) || means_down(&first)

@@ -21,7 +21,7 @@ pub fn from_term(history: &History) -> String {
     }
 }
 
-/// Whole sentences.
+/// Why the logs cannot occur, in whole sentences.
 #[must_use]
 pub fn reason(reason: &Reason, rows: &Rows) -> String {
     let name = |cell: &Cell| rows.nodes[cell.node];
