@@ -9,11 +9,19 @@ fn search(page: &Page) -> Outcome {
     page.find("#search")?.click()
 }
 
+/// The line has words before the search begins, too. Only these words prove that a worker has answered.
+fn wait_for_answer(page: &Page) -> Outcome {
+    page.wait_until("the first answer of a worker", || {
+        let words = page.find("#search-state")?.text()?;
+        Ok(words.contains("per second") || words.starts_with("Nothing found"))
+    })
+}
+
 #[test]
 fn all_workers_of_a_search_share_one_copy_of_their_program() {
     in_each_browser(|page| {
         search(page)?;
-        page.wait_until("the state of the search", || Ok(!page.find("#search-state")?.text()?.is_empty()))?;
+        wait_for_answer(page)?;
         let programs: Vec<String> = page.script(
             "return performance.getEntriesByType('resource').filter((it) => it.name.includes('.wasm')).map((it) => it.name);",
         )?;
@@ -75,7 +83,7 @@ fn a_search_that_is_stopped_at_once_leaves_its_worker_to_the_next_one() {
             return press().then(press).then(press).then(() => [window.workers, navigator.hardwareConcurrency]);",
         )?;
         assert_eq!(started, cores.clamp(1, 8));
-        page.wait_until("the state of the search", || Ok(!page.find("#search-state")?.text()?.is_empty()))
+        wait_for_answer(page)
     });
 }
 
