@@ -8,10 +8,10 @@ use recraft_words::t;
 
 use super::blame::Origins;
 use super::drawing::{Chance, Drawing};
-use super::{Statement, first_cluster, telling, whole_line};
+use super::{Statement, first_cluster, node_names, telling, whole_line};
 use crate::data::StartData;
 use crate::error::ScenarioError;
-use crate::model::{Instruction, Order, Present, Scenario, Step};
+use crate::model::{Instruction, NodeName, Order, Present, Scenario, Step};
 use crate::warning::{self, Warning};
 use crate::{doubtful, plausible, start};
 
@@ -24,6 +24,8 @@ pub(super) struct Book {
     /// The nodes whose line names their term.
     with_term: NodeSet,
     last_line: usize,
+    /// The last line `names`.
+    names_line: Option<usize>,
     /// What the seed chooses: the number of nodes of c1, and the number of terms in its past.
     size: Option<(u32, u32)>,
     terms: Option<(Term, Term)>,
@@ -49,6 +51,7 @@ impl Book {
             origins: Origins::default(),
             with_term: NodeSet::new(),
             last_line: 1,
+            names_line: None,
             size: None,
             terms: None,
             chance: None,
@@ -120,6 +123,7 @@ impl Book {
                 self.origins.note_nodes(number, None, &spares);
                 setup.spares = setup.spares.union(&spares);
             }
+            Statement::Names(names) => self.take_names(number, text, names),
             Statement::Manager(manager) => setup.manager = manager,
             Statement::Stage { node, stage, names_term } => {
                 if names_term {
@@ -162,6 +166,13 @@ impl Book {
         }
     }
 
+    fn take_names(&mut self, number: usize, text: &str, names: Vec<NodeName>) {
+        self.names_line = Some(number);
+        if let Err(what) = node_names::add(&mut self.scenario.names, names) {
+            self.errors.push(whole_line(number, text, what));
+        }
+    }
+
     /// Lets the seed choose what the setup leaves open.
     fn choose(&mut self) {
         let setup = &mut self.scenario.setup;
@@ -185,6 +196,13 @@ impl Book {
     }
 
     pub(super) fn finish(mut self, lines: &[&str]) -> Result<Scenario, Vec<ScenarioError>> {
+        // This comes before the seed chooses the size, so that all seeds have the same errors.
+        if let Some(line) = self.names_line
+            && self.errors.is_empty()
+            && let Err(what) = node_names::check(&self.scenario.names, &self.scenario.setup)
+        {
+            self.errors.push(whole_line(line, lines.get(line - 1).unwrap_or(&""), what));
+        }
         self.choose();
         start::elect_leaders(&mut self.scenario.setup, &self.with_term);
         if self.stretches_terms

@@ -9,6 +9,7 @@ mod drawing;
 mod environment;
 pub(crate) mod experiment;
 pub(crate) mod names;
+mod node_names;
 pub(crate) mod nodes;
 mod orders;
 mod settings;
@@ -361,7 +362,7 @@ fn beginning(line: &mut Line<'_>) -> Read<Statement> {
     if has(line, "manager starts nodes in") {
         return time(line).map(|start_us| Statement::Manager(ManagerSetup { start_us }));
     }
-    first_of(line, &[cluster, nodes, stage, initial_data])
+    first_of(line, &[cluster, nodes, stage, initial_data, node_names::statement])
 }
 
 /// `data 1000000 bytes`

@@ -7,7 +7,7 @@ use recraft_sim::baseline::ManagerSetup;
 use recraft_sim::setup::ClusterSetup;
 use recraft_sim::stage::NodeStage;
 
-use crate::model::{Instruction, Order, Present};
+use crate::model::{Instruction, NodeName, Order, Present};
 
 use super::drawing::Drawing;
 use super::task;
@@ -36,6 +36,8 @@ pub enum Statement {
     /// The same with logs that a cluster can perhaps not have.
     Doubtful(Term, Term),
     Spares(NodeSet),
+    /// Names for display, in the order in which they are written.
+    Names(Vec<NodeName>),
     Manager(ManagerSetup),
     Stage {
         node: NodeId,

@@ -52,3 +52,13 @@ pub(crate) const IT: &str = "it";
 /// The names that a question gives to the nodes among its choices.
 pub(crate) const RIGHT: &str = "right";
 pub(crate) const WRONG: &str = "wrong";
+
+/// The longest name in a line `names`, in characters.
+pub const NODE_NAME_MAX: usize = 40;
+
+/// One item of a line `names`: what pictures and sentences call a node.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NodeName {
+    pub node: NodeId,
+    pub name: String,
+}

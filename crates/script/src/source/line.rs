@@ -35,6 +35,8 @@ pub enum SpanKind {
     Time,
     /// A name that the line gives to nodes, or that of a region.
     Name,
+    /// A name in a line `names`, without its quotation marks.
+    Text,
     Cluster,
     Keys,
     Condition,

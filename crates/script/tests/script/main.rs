@@ -14,6 +14,7 @@ mod levels;
 mod library;
 mod manager;
 mod mistakes;
+mod node_names;
 mod orders;
 mod plain_words;
 mod practice;
