@@ -1,6 +1,6 @@
 //! A time without a leader, and how long it took.
 
-use crate::event::{Cluster, Term};
+use crate::event::{Cluster, Node, Term};
 use crate::trace::Trace;
 
 /// A time without a leader, between two events.
@@ -19,6 +19,29 @@ pub struct Gap {
     /// The terms of the leaders before and after it.
     pub term_before: Option<Term>,
     pub term_after: Option<Term>,
+    /// `None` unless the log shows the leaders before and after it, and the moment from which its length counts.
+    pub onset: Option<Onset>,
+}
+
+/// How a time without a leader began.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Onset {
+    pub leader: Node,
+    pub kind: OnsetKind,
+    /// The first event at which a follower times out, after the leader has stopped logging. `None` without the leader's log.
+    pub first_timeout: Option<usize>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OnsetKind {
+    /// The process of the leader ended.
+    Stop,
+    /// Nothing arrived from the leader any more. It can have crashed or frozen, or it was cut off.
+    Silence,
+    /// The leader told another node to take over.
+    Transfer,
+    /// The leader still ran, and gave up its role.
+    StepDown,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -90,7 +113,17 @@ impl Gap {
             Some(_) => Length::exactly(end_us.saturating_sub(from_us)),
             None => Length { min_us: end_us.saturating_sub(from_us), max_us: None },
         });
-        Self { cluster: None, from, until, kind, elections: 0, length, term_before: None, term_after: None }
+        Self {
+            cluster: None,
+            from,
+            until,
+            kind,
+            elections: 0,
+            length,
+            term_before: None,
+            term_after: None,
+            onset: None,
+        }
     }
 
     /// Whether clients can notice it.

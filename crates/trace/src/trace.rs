@@ -59,6 +59,10 @@ pub struct Trace {
     /// What the log adds to [`Event::time_us`] for its times of day, because of its time zone.
     pub zone_us: Option<u64>,
     pub timers: Option<Timers>,
+    /// Whether the timers differ between servers, or between two starts of a server.
+    pub has_mixed_timers: bool,
+    /// Whether Pre-Vote is on, if the log names this setting, and always the same one.
+    pub pre_vote: Option<bool>,
     /// Notes for the user about how the trace was read.
     pub notices: Vec<Notice>,
     pub lines_ignored: usize,
@@ -262,6 +266,8 @@ impl Trace {
         self.has_whole_seconds = records.has_whole_seconds;
         self.zone_us = records.zone.map(|zone| zone.offset_us);
         self.timers = records.settings.timers();
+        self.has_mixed_timers = records.settings.has_mixed_timers;
+        self.pre_vote = records.settings.pre_vote();
         let has_holes = self.only_messages && self.format == Format::Common && self.lines_ignored > 0;
         self.is_damaged = records.is_damaged || has_holes;
         self.notices.clone_from(&records.notices);

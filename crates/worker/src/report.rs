@@ -9,7 +9,9 @@ use recraft_trace::event::{
 };
 use recraft_trace::read::{Notice, Unread};
 use recraft_trace::rules::{Broken, Finding, Outcome, Rule};
-use recraft_trace::{Election, Format, Gap, GapKind, Length, Reason, Report, Sign, Timers, Trace};
+use recraft_trace::{
+    Election, Format, Gap, GapKind, Length, Onset, OnsetKind, Reason, Report, Sign, Timers, Trace,
+};
 
 /// Like [`recraft_sim::code::Code`], for types of another crate.
 trait Pack: Sized {
@@ -176,7 +178,8 @@ records! {
     Broken { rule, what, events }
     Finding { rule, outcome }
     Election { cluster, term, candidates, leader, sign, rivals, replaced }
-    Gap { cluster, from, until, kind, elections, length, term_before, term_after }
+    Gap { cluster, from, until, kind, elections, length, term_before, term_after, onset }
+    Onset { leader, kind, first_timeout }
     Length { min_us, max_us }
     Timers { heartbeat_us, shortest_timeout_us, longest_timeout_us }
     Report { trace, findings, elections, gaps }
@@ -227,6 +230,7 @@ choices! {
     }
     Outcome { 0 Broken(broken), 1 Suspected(broken), 2 Holds { checked }, 3 Unknown }
     Reason { 0 Removed, 1 Transferred, 2 Stopped, 3 Emptied, 4 NoMajority, 5 Unreachable }
+    OnsetKind { 0 Stop, 1 Silence, 2 Transfer, 3 StepDown }
     GapKind { 0 Sure, 1 Doubtful }
     Connection { 0 Opened(peer), 1 Lost(peer), 2 Closed(peer), 3 LeaderClosed }
     Sign { 0 Begins, 1 Ends, 2 Vote, 3 Past }
@@ -245,6 +249,8 @@ impl Pack for Trace {
         self.has_whole_seconds.pack(out);
         self.zone_us.pack(out);
         self.timers.pack(out);
+        self.has_mixed_timers.pack(out);
+        self.pre_vote.pack(out);
         self.notices.pack(out);
         self.lines_ignored.pack(out);
         self.unread.pack(out);
@@ -264,6 +270,8 @@ impl Pack for Trace {
         trace.has_whole_seconds = Pack::unpack(from)?;
         trace.zone_us = Pack::unpack(from)?;
         trace.timers = Pack::unpack(from)?;
+        trace.has_mixed_timers = Pack::unpack(from)?;
+        trace.pre_vote = Pack::unpack(from)?;
         trace.notices = Pack::unpack(from)?;
         trace.lines_ignored = Pack::unpack(from)?;
         trace.unread = Pack::unpack(from)?;

@@ -47,6 +47,8 @@ named! {
         Learners = "learners",
         Heartbeat = "heartbeat",
         ElectionTimeout = "election timeout",
+        /// Whether this setting is on: `true` or `false`.
+        PreVote = "pre-vote",
         /// The part of the line in which the facts with `+` are.
         Facts = "facts",
     }
@@ -98,6 +100,7 @@ impl<'a> Values<'a> {
             let is_closed =
                 |[open, close]: [char; 2]| name.matches(open).count() == name.matches(close).count();
             name.contains(char::is_alphanumeric)
+                && !["true", "false"].contains(name)
                 && !name.contains(['=', '"'])
                 && [['[', ']'], ['(', ')'], ['{', '}'], ['<', '>']].into_iter().all(is_closed)
         };

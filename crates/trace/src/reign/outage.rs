@@ -6,7 +6,7 @@
 
 use super::{Doubt, End, EndKind, IN_FLIGHT_US, Reign, Successor};
 use crate::event::Node;
-use crate::gap::{Gap, GapKind, Length};
+use crate::gap::{Gap, GapKind, Length, Onset, OnsetKind, Timers};
 use crate::read::Format;
 use crate::trace::Trace;
 
@@ -46,11 +46,47 @@ impl Reign {
     }
 
     /// The time without a leader from this leader to the next one.
-    pub(crate) fn outage(&self, trace: &Trace, next: Successor) -> Option<Outage> {
+    pub(crate) fn outage(&self, trace: &Trace, timers: Option<Timers>, next: Successor) -> Option<Outage> {
         let witness = trace.events()[next.event].node;
         if trace.format == Format::Production && witness != next.node {
             return self.outage_for(trace, witness, next);
         }
+        let mut outage = self.sure_outage(trace, timers, next)?;
+        let doubts = self.doubts_in_silence(trace, next);
+        let first_timeout = if self.is_own { self.first_timeout(&doubts) } else { None };
+        let kind = self.onset(trace, &doubts, next);
+        outage.gap.onset = kind.map(|kind| Onset { leader: self.leader, kind, first_timeout });
+        Some(outage)
+    }
+
+    /// A node that has missed the leader while it still worked is cut off. Its timeouts do not count.
+    fn first_timeout(&self, in_silence: &[Doubt]) -> Option<usize> {
+        let first = in_silence.iter().find(|doubt| !doubt.is_after_restart && !doubt.is_only_term)?;
+        let has_doubted =
+            self.doubts.iter().any(|doubt| doubt.node == first.node && doubt.event < first.event);
+        if has_doubted { None } else { Some(first.event) }
+    }
+
+    fn onset(&self, trace: &Trace, doubts: &[Doubt], next: Successor) -> Option<OnsetKind> {
+        if self.transfer_to(trace, next).is_some() {
+            return Some(OnsetKind::Transfer);
+        }
+        if self.killed(next.node).is_some() {
+            return Some(OnsetKind::Stop);
+        }
+        let first_doubt = doubts.first().map(|doubt| doubt.event);
+        let was_missed = first_doubt.is_some() && first_doubt < self.ended_at();
+        match self.end.map(|end| end.kind) {
+            Some(EndKind::Crashed) if !was_missed => Some(OnsetKind::Stop),
+            Some(EndKind::SteppedDown) if !self.has_lost_majority => Some(OnsetKind::StepDown),
+            _ if trace.format == Format::Production => Some(OnsetKind::Silence),
+            // In the log of a test, the time counts from the first doubt, and not from the fault.
+            _ => None,
+        }
+    }
+
+    /// The next leader itself says when it has won.
+    fn sure_outage(&self, trace: &Trace, timers: Option<Timers>, next: Successor) -> Option<Outage> {
         if let Some(event) = self.transfer_to(trace, next).or_else(|| self.killed(next.node)) {
             return Some(Outage::since(trace, self.ended_at().map_or(event, |end| end.min(event)), next));
         }
@@ -73,7 +109,7 @@ impl Reign {
             Some(End { event, kind: EndKind::SteppedDown | EndKind::Crashed }) => {
                 let was_missed = first.is_some_and(|doubt| doubt.event < event);
                 // A leader waits for its majority as long as a follower waits for its leader.
-                let has_waited = self.has_lost_majority && trace.timers.is_some();
+                let has_waited = self.has_lost_majority && timers.is_some();
                 if !was_missed && !has_waited {
                     return Some(Outage::since(trace, event, next));
                 }
@@ -93,7 +129,7 @@ impl Reign {
                 }
             }
         }
-        self.bounded(trace, failure, next)
+        self.bounded(trace, timers, failure, next)
     }
 
     /// Only a follower names the next leader, which can have begun long before.
@@ -145,7 +181,13 @@ impl Reign {
         later
     }
 
-    fn bounded(&self, trace: &Trace, failure: Failure, next: Successor) -> Option<Outage> {
+    fn bounded(
+        &self,
+        trace: &Trace,
+        timers: Option<Timers>,
+        failure: Failure,
+        next: Successor,
+    ) -> Option<Outage> {
         let first_event = failure.first_doubt.map_or(failure.shown, |first| first.min(failure.shown));
         let mut gap = Gap::new(trace, failure.shown, Some(next.event), GapKind::Sure);
         let (Some(shown_us), Some(until_us)) = (trace.time_us(failure.shown), trace.time_us(next.event))
@@ -155,7 +197,7 @@ impl Reign {
         let last_sign = self.signs.iter().rev().find(|sign| **sign < first_event);
         let mut earliest_us = last_sign.and_then(|sign| trace.time_us(*sign));
         let mut silence_us = 0;
-        if let Some(timers) = trace.timers {
+        if let Some(timers) = timers {
             // If no line shows that the leader works, the log can begin after the first timeout.
             if last_sign.is_some()
                 && let Some(timeout_us) = failure.first_timeout.and_then(|timeout| trace.time_us(timeout))

@@ -1,0 +1,230 @@
+//! What a log shows about the cluster at each time without a leader. With these facts, a simulator can play the same fault.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use recraft_words::t;
+
+use crate::elections::{Election, Reason, elections_with};
+use crate::event::{Cluster, Config, Connection, Kind, Node, Role, What};
+use crate::gap::{Gap, GapKind, Length, Onset, OnsetKind, Timers};
+use crate::trace::Trace;
+
+/// More members are no single cluster. Probably the log has several names for each server.
+const MEMBERS_MAX: usize = 25;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Incident {
+    pub gap: Gap,
+    pub failover: Result<Failover, Unplayable>,
+}
+
+/// One leader is lost, and the others elect the next one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Failover {
+    pub onset: Onset,
+    pub winner: Node,
+    pub length: Length,
+    /// The voters. Without a configuration, these are the nodes that the log has named so far.
+    pub members: BTreeSet<Node>,
+    pub has_config: bool,
+    /// The followers that were down all the time.
+    pub down: BTreeSet<Node>,
+    /// `None` if the log does not show it.
+    pub pre_vote: Option<bool>,
+    /// How long before the end a follower timed out that has then voted in the election.
+    missed_for_us: Option<u64>,
+}
+
+impl Failover {
+    /// A higher lower bound, if the winner missed a silent leader much later than another follower did.
+    ///
+    /// [`Self::length`] counts from the timeout of the winner, because the other follower was perhaps only cut off. But this
+    /// one was there to vote. So it is more likely that the winner stood still, too. The log does not prove that.
+    #[must_use]
+    pub fn likely_length(&self, timers: Timers) -> Option<Length> {
+        if self.onset.kind != OnsetKind::Silence {
+            return None;
+        }
+        let min_us = self.missed_for_us?.saturating_add(timers.least_silence_us());
+        let more_us = min_us.checked_sub(self.length.min_us)?;
+        let usual_spread_us = timers.longest_timeout_us - timers.least_silence_us();
+        if more_us > usual_spread_us { Some(self.length.at_least(more_us)) } else { None }
+    }
+}
+
+/// Why a time without a leader cannot be compared with a simulated one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unplayable {
+    NoTimes,
+    NoEnd,
+    NoWinner,
+    NoBeginning,
+    StepDown,
+    MembershipChange,
+    TooFewMembers,
+    TooManyMembers,
+}
+
+impl Unplayable {
+    #[must_use]
+    pub fn words(self) -> String {
+        let why = match self {
+            Self::NoTimes => t!("Its lines have no times."),
+            Self::NoEnd => t!("The log does not show its end. Open longer logs of all servers."),
+            Self::NoWinner => t!("The log of the next leader is missing. Open the logs of all servers."),
+            Self::NoBeginning => t!("The log does not show when a leader failed."),
+            Self::StepDown => t!("The leader still ran and stepped down, so the fault is not known."),
+            Self::MembershipChange => t!("The members changed at that time."),
+            Self::TooFewMembers => t!("Without the old leader, this cluster has no majority."),
+            Self::TooManyMembers => &t!("The log names more than {limit} members.", limit = MEMBERS_MAX),
+        };
+        format!("{} {why}", t!("The lab cannot play this outage."))
+    }
+}
+
+/// One incident for each gap, in the order of their beginnings.
+#[must_use]
+pub fn incidents(trace: &Trace, elections: &[Election], gaps: &[Gap]) -> Vec<Incident> {
+    let won_at: BTreeMap<usize, &Election> =
+        elections.iter().filter_map(|election| Some((election.leader?.1, election))).collect();
+    let mut gaps = gaps.to_vec();
+    gaps.sort_by_key(|gap| gap.until);
+    let mut known = Known::default();
+    let mut incidents = Vec::new();
+    for gap in gaps {
+        let failover = match gap.until {
+            Some(until) => {
+                known.read_before(trace, until);
+                known.failover(trace, &gap, won_at.get(&until).copied())
+            }
+            None => Err(Unplayable::NoEnd),
+        };
+        incidents.push(Incident { gap, failover });
+    }
+    incidents.sort_by_key(|incident| incident.gap.from);
+    incidents
+}
+
+/// The incidents, if the servers have these timers. An incident ends at the same event with any timers.
+#[must_use]
+pub fn incidents_with(trace: &Trace, timers: Timers) -> Vec<Incident> {
+    let (elections, gaps) = elections_with(trace, Some(timers));
+    incidents(trace, &elections, &gaps)
+}
+
+/// What the first events of a trace show.
+#[derive(Default)]
+struct Known {
+    events: usize,
+    configs: BTreeMap<Node, Option<Arc<Config>>>,
+    named: BTreeMap<Option<Cluster>, BTreeSet<Node>>,
+    /// The nodes that are down, each with the first event that shows it.
+    down: BTreeMap<Node, usize>,
+    /// The nodes that have asked for pre-votes since they started.
+    with_pre_vote: BTreeSet<Node>,
+    /// For each node, the last event that shows a vote of it.
+    voted: BTreeMap<Node, usize>,
+}
+
+impl Known {
+    fn read_before(&mut self, trace: &Trace, end: usize) {
+        for at in self.events..end {
+            self.read(trace, at);
+        }
+        self.events = end;
+    }
+
+    fn read(&mut self, trace: &Trace, at: usize) {
+        let event = &trace.events()[at];
+        let facts = &event.facts;
+        if let Some(config) = &facts.config {
+            self.configs.insert(event.node, config.clone());
+        }
+        let named = self.named.entry(facts.cluster.or(trace.first_cluster(event.node))).or_default();
+        if facts.role.is_some() || facts.leader.is_some() {
+            named.insert(event.node);
+        }
+        if let Some(message) = trace.message_at(at) {
+            named.extend(message.from);
+            named.extend(message.to);
+            if let (Kind::VoteResponse, Some(true), Some(voter)) = (&message.kind, message.ok, message.from) {
+                self.voted.insert(voter, at);
+            }
+            if message.kind == Kind::PreVote {
+                self.with_pre_vote.extend(message.from);
+            }
+        }
+        if facts.role == Some(Role::PreCandidate) {
+            self.with_pre_vote.insert(event.node);
+        }
+        if event.what == What::Restarted {
+            self.with_pre_vote.remove(&event.node);
+        }
+        if event.what == What::Crashed {
+            self.down.entry(event.node).or_insert(at);
+        } else {
+            self.down.remove(&event.node);
+        }
+        match facts.connection {
+            Some(Connection::Closed(peer)) => _ = self.down.entry(peer).or_insert(at),
+            Some(Connection::Opened(peer)) => _ = self.down.remove(&peer),
+            _ => {}
+        }
+    }
+
+    fn missed_for_us(&self, trace: &Trace, gap: &Gap) -> Option<u64> {
+        let timeout = gap.onset?.first_timeout?;
+        let voted = *self.voted.get(&trace.events()[timeout].node)?;
+        if voted > gap.from { trace.time_between(timeout, gap.until?) } else { None }
+    }
+
+    /// `election` is the one that ends the gap.
+    fn failover(
+        &self,
+        trace: &Trace,
+        gap: &Gap,
+        election: Option<&Election>,
+    ) -> Result<Failover, Unplayable> {
+        let length = gap.length.ok_or(Unplayable::NoTimes)?;
+        if gap.kind == GapKind::Doubtful {
+            return Err(Unplayable::NoWinner);
+        }
+        let onset = gap.onset.ok_or(Unplayable::NoBeginning)?;
+        let election = election.ok_or(Unplayable::NoWinner)?;
+        let (winner, _) = election.leader.ok_or(Unplayable::NoWinner)?;
+        let config = self.configs.get(&winner).and_then(Option::as_ref);
+        let is_joint = config.is_some_and(|config| !config.outgoing.is_empty());
+        if is_joint || matches!(election.replaced, Some((_, Reason::Removed))) {
+            return Err(Unplayable::MembershipChange);
+        }
+        if onset.kind == OnsetKind::StepDown {
+            return Err(Unplayable::StepDown);
+        }
+        let mut members = BTreeSet::from([onset.leader, winner]);
+        match config {
+            Some(config) => members.extend(&config.voters),
+            None => members.extend(self.named.get(&gap.cluster).into_iter().flatten().take(MEMBERS_MAX + 1)),
+        }
+        if members.len() > MEMBERS_MAX {
+            return Err(Unplayable::TooManyMembers);
+        }
+        if config.is_some() && members.len() < 3 && onset.kind != OnsetKind::Transfer {
+            return Err(Unplayable::TooFewMembers);
+        }
+        let was_down = |node: &Node| {
+            ![onset.leader, winner].contains(node)
+                && self.down.get(node).is_some_and(|since| *since < gap.from)
+        };
+        Ok(Failover {
+            onset,
+            winner,
+            length,
+            down: members.iter().copied().filter(was_down).collect(),
+            members,
+            missed_for_us: self.missed_for_us(trace, gap),
+            has_config: config.is_some(),
+            pre_vote: if self.with_pre_vote.contains(&winner) { Some(true) } else { trace.pre_vote },
+        })
+    }
+}
