@@ -15,7 +15,8 @@ use crate::work::Sent;
 pub use crate::activity::StartAt;
 pub use features::{
     DiagramMsg, EditorMsg, ExplorerMsg, FirstScreenMsg, HandInMsg, LessonsMsg, Linked, LogMsg, MarksMsg,
-    Pane, RulesMsg, RunOfCase, SharingMsg, Sheet, StageMsg, StartLogsMsg, TeachersMsg, Waits, WhatIfMsg,
+    OutageMsg, Pane, RulesMsg, RunOfCase, SharingMsg, Sheet, StageMsg, StartLogsMsg, TeachersMsg, Waits,
+    WhatIfMsg,
 };
 pub use places::{Chapter, Dialog, HallView, Tab};
 

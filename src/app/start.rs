@@ -120,6 +120,9 @@ pub fn app(on: &Callback<Msg>) -> App {
         }
         None => app.open_address(&start),
     }
+    if stored.is_none() {
+        app.what_if.restore_without_run(&app.page);
+    }
     app
 }
 

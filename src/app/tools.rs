@@ -80,8 +80,7 @@ fn for_engineers() -> Vec<Tool> {
             t!("What if?"),
             t!("Compare settings in hundreds of runs"),
             Msg::WhatIf(WhatIfMsg::OfRun),
-        )
-        .of_run(),
+        ),
         Tool::new(
             "menu-explore",
             Icon::Alarm,

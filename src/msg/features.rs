@@ -2,6 +2,7 @@
 
 use recraft_experiment::Quantity;
 use recraft_experiment::export::Format;
+use recraft_experiment::outage::Fault;
 use recraft_history::lesson::Shown;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::rules::Rule;
@@ -9,6 +10,7 @@ use recraft_protocol::types::NodeId;
 use recraft_scene::hand::Pointer;
 use recraft_search::form::Form;
 use recraft_share::Bad;
+use recraft_sim::like::Like;
 use recraft_worker::Flaw;
 use yew::AttrValue;
 
@@ -91,6 +93,8 @@ pub enum RulesMsg {
 pub enum WhatIfMsg {
     /// Turn the run on the stage into an experiment.
     OfRun,
+    /// Open this experiment, which was made from an outage in a log.
+    OfOutage(String),
     /// Open the experiment with this text.
     Open(String),
     /// The user has changed the text of the open one.
@@ -277,6 +281,17 @@ pub enum LogMsg {
     Save,
     /// Go back to what was on the stage before.
     Close,
+    Outage(OutageMsg),
+}
+
+#[derive(Clone, Debug)]
+pub enum OutageMsg {
+    /// Open the experiment for the chosen outage, or ask what it needs.
+    Play(Option<Fault>),
+    /// The text in the field of a timer has changed.
+    Type { field: usize, text: String },
+    /// Fill these fields with the defaults of a program.
+    Like(Like),
 }
 
 #[derive(Clone, Debug)]

@@ -63,8 +63,13 @@ impl<'page> Element<'page> {
 
     /// Chooses a file in a file field.
     pub fn choose_file(&self, file: &std::path::Path) -> Outcome {
+        self.choose_files(&[file.to_owned()])
+    }
+
+    /// Chooses several files at once.
+    pub fn choose_files(&self, files: &[std::path::PathBuf]) -> Outcome {
         self.page
-            .command_here("input.setFiles", json!({ "element": self.argument(), "files": [file] }))
+            .command_here("input.setFiles", json!({ "element": self.argument(), "files": files }))
             .map(drop)
     }
 

@@ -4,16 +4,17 @@
 
 use recraft_history::measure::rank;
 use recraft_protocol::settings::Delay;
+use recraft_script::model::Observed;
 use recraft_telling::words::environment::span;
 use recraft_words::{t, tn};
 
 use crate::quantity::{Unit, meaning};
-use crate::{Design, Dot, Quantity, Results, Value, comparison, verdict};
+use crate::{Design, Dot, Quantity, Real, Results, Value, comparison, real, verdict};
 
 /// A row has no figures if more than this percentage of its runs did not apply. The rest would not be a fair sample.
 const UNAPPLIED_PERCENT_MAX: usize = 5;
 /// With fewer runs, the 95th percentile is little more than the worst run.
-const RUNS_FOR_95: usize = 100;
+pub(crate) const RUNS_FOR_95: usize = 100;
 /// With fewer runs, not even the best and the worst one enclose the median with 95 % confidence.
 const RUNS_FOR_INTERVAL: usize = 6;
 /// The patience of the clients makes a gap if they wait for silent nodes during this percentage of it, although a leader
@@ -30,6 +31,8 @@ pub struct Chart {
     /// See [`Design::limit_us`].
     pub limit_us: u64,
     pub rows: Vec<Row>,
+    /// The real outages, if they were measured as this quantity.
+    pub real: Option<Real>,
     pub axis: Axis,
     /// How many seeds it shows.
     pub seeds: u32,
@@ -61,6 +64,8 @@ pub struct Row {
     pub violated: Vec<u32>,
     pub figures: Option<Quantiles>,
     pub published: Vec<(String, u64)>,
+    /// The real outage that is shown among its dots. Only the first row can have one.
+    pub observed: Option<Observed>,
 }
 
 /// The value of one run, for the quantity of a chart. Samples are ordered by their values.
@@ -113,7 +118,7 @@ pub struct Quantiles {
 }
 
 impl Quantiles {
-    fn of(dots: &[Sample]) -> Option<Self> {
+    pub(crate) fn of(dots: &[Sample]) -> Option<Self> {
         let count = dots.len();
         let worst = dots.last()?.value;
         // How many runs are below the true median is like tossing a coin for each. This gives the interval without any
@@ -140,8 +145,9 @@ pub struct Axis {
 
 impl Axis {
     /// The axis has room for all dots and marks. It is logarithmic only if the smallest median would be lost on a linear one.
-    fn of(rows: &[Row], quantity: Quantity) -> Self {
-        let mut amounts: Vec<u64> = Vec::new();
+    fn of(rows: &[Row], real: Option<&Real>, quantity: Quantity) -> Self {
+        let mut amounts: Vec<u64> = real.into_iter().flat_map(Real::amounts).collect();
+        let longest_real = amounts.iter().copied().max().unwrap_or(0);
         for row in rows {
             amounts.extend(row.dots.iter().filter_map(|dot| dot.value.amount()));
             amounts.extend(row.published.iter().map(|(_, us)| *us));
@@ -155,8 +161,8 @@ impl Axis {
 
         let medians = rows.iter().filter_map(|row| row.figures?.median.amount());
         let lowest_median = medians.clone().min().unwrap_or(0);
-        let highest_median = medians.max().unwrap_or(0);
-        if is_time && lowest_median > 0 && highest_median >= LOGARITHMIC_FROM * lowest_median {
+        let highest = medians.max().unwrap_or(0).max(longest_real);
+        if is_time && lowest_median > 0 && highest >= LOGARITHMIC_FROM * lowest_median {
             let powers = least.ilog10()..=(most - 1).ilog10() + 1;
             let ticks: Vec<u64> = powers.map(|power| 10u64.pow(power)).collect();
             if ticks.len() > 1 {
@@ -196,6 +202,11 @@ impl Row {
     }
 
     #[must_use]
+    pub fn observed_words(&self) -> Option<String> {
+        Some(t!("your outage: {time}", time = real::words(self.observed?)))
+    }
+
+    #[must_use]
     pub fn without_leader_words(&self) -> Option<String> {
         let time = Unit::Milliseconds.words(self.without_leader_us?);
         Some(t!("{time} without a leader", time))
@@ -221,6 +232,7 @@ impl Row {
             without_leader_us: None,
             violated: own().filter(|dot| dot.is_violated).map(|dot| dot.nth).collect(),
             published: if quantity == design.quantity { case.published.clone() } else { Vec::new() },
+            observed: None,
             figures,
             dots,
             unapplied,
@@ -258,10 +270,13 @@ impl Chart {
                 }
             }
         }
+        let real = if quantity == design.quantity { design.real.clone() } else { None };
+        rows[0].observed = real.as_ref().and_then(|real| real.own);
         let mut chart = Self {
             quantity,
             limit_us: design.limit_us(quantity),
-            axis: Axis::of(&rows, quantity),
+            axis: Axis::of(&rows, real.as_ref(), quantity),
+            real,
             rows,
             seeds: results.seeds(),
             verdict: String::new(),
@@ -273,6 +288,13 @@ impl Chart {
             chart.verdict = verdict::verdict(design, &chart);
         }
         chart
+    }
+
+    /// The real outages, if they have a row of their own.
+    #[must_use]
+    pub fn real_row(&self) -> Option<&Real> {
+        let real = self.real.as_ref()?;
+        if real.has_row() { Some(real) } else { None }
     }
 
     /// How long a run has to recover, such as "30 s".
@@ -330,6 +352,18 @@ impl Chart {
         if self.rows.iter().any(|row| !row.published.is_empty()) {
             said.push(t!("○ is a published median."));
         }
+        if self.real_row().is_some() {
+            said.push(t!("The top row shows real outages, not runs."));
+        }
+        if self.rows[0].observed.is_some_and(Observed::is_exact) {
+            said.push(t!("The large circle is your outage."));
+        }
+        if self.real.as_ref().is_some_and(Real::has_bounds) {
+            said.push(t!("A bar is a real outage. Its true length is between the ends of the bar."));
+        }
+        if self.real.iter().flat_map(|real| &real.all).any(|outage| outage.max_us.is_none()) {
+            said.push(t!("A bar that reaches the end of the axis can be longer."));
+        }
         if self.rows.iter().any(|row| row.without_leader_us.is_some()) {
             said.push(t!("△ is the median time without a leader."));
         }
@@ -349,7 +383,9 @@ impl Chart {
 }
 
 fn caption(design: &Design, chart: &Chart) -> String {
-    let mut said = vec![meaning(chart.quantity).to_owned(), design.simulated.clone()];
+    let mut said = vec![meaning(chart.quantity).to_owned()];
+    said.extend(chart.real.as_ref().map(|real| real.caption.clone()));
+    said.push(design.simulated.clone());
     if !design.varied.is_empty() {
         said.push(t!("These are the settings of the first row.").into());
     }

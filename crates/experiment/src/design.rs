@@ -7,8 +7,8 @@ use recraft_script::source::{Source, SpanKind};
 use recraft_sim::code_of_record;
 use recraft_words::t;
 
-use crate::Experiment;
 use crate::experiment::measure_of;
+use crate::{Experiment, Real};
 
 /// All that a [`Chart`](crate::Chart) needs besides the results.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,6 +28,7 @@ pub struct Design {
     pub within_us: u64,
     /// The sentences that name an earlier edition of the protocol, latency, disks and patience.
     pub simulated: String,
+    pub real: Option<Real>,
 }
 
 /// The condition that ends the time of [`Quantity::TimeUntil`].
@@ -51,6 +52,9 @@ impl Until {
             Some(Condition::NewClustersServe) | None => t!("Until the new clusters serve").into(),
             Some(Condition::Cluster { cluster, fact: ClusterFact::HasLeader }) => {
                 t!("Until {cluster} has a leader", cluster)
+            }
+            Some(Condition::Cluster { cluster, fact: ClusterFact::OtherLeader(_) }) => {
+                t!("Until {cluster} has another leader", cluster)
             }
             Some(_) => t!("Until “{condition}”", condition = written),
         };
@@ -127,6 +131,7 @@ impl Experiment {
             until: Until::of(&self.cases, until),
             within_us,
             simulated: self.edition_note() + &Player::new(first).simulated(),
+            real: Real::of(&self.cases, quantity),
         }
     }
 
@@ -156,7 +161,8 @@ code_of_record!(Design {
     quantity,
     until,
     within_us,
-    simulated
+    simulated,
+    real
 });
 code_of_record!(Until { written, title });
 code_of_record!(Case { labels, places, published });

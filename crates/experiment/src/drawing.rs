@@ -3,7 +3,9 @@
 use std::fmt::Write as _;
 use std::ops::Range;
 
-use crate::{Chart, Row, Value};
+use recraft_script::model::Observed;
+
+use crate::{Chart, Real, Row, Sample, Value};
 
 /// The largest distance between two dots of a stack. They are closer if the highest stack needs it.
 const PITCH_MAX: f32 = 4.0;
@@ -46,6 +48,11 @@ pub enum Mark {
     /// A run that violates a safety property.
     Cross(Position),
     Published(Position),
+    /// The real outage, between two shares of the axis. If they are equal, the bar is a circle.
+    Observed {
+        low: f32,
+        high: f32,
+    },
     /// The median time without a leader.
     WithoutLeader(Position),
     /// The 95 % interval of the median.
@@ -79,10 +86,15 @@ pub struct Strip {
 impl Strip {
     #[must_use]
     pub fn of(chart: &Chart, row: &Row, frame: Frame) -> Self {
-        let stacks = stacks(chart, row, frame.steps);
+        let on_axis = &row.dots[..row.dots.len() - row.never];
+        Self { marks: marks(chart, row, frame.crosses_max), ..Self::of_dots(chart, on_axis, frame) }
+    }
+
+    fn of_dots(chart: &Chart, dots: &[Sample], frame: Frame) -> Self {
+        let stacks = stacks(chart, dots, frame.steps);
         let highest = stacks.iter().map(|stack| stack.dots.len()).max().unwrap_or(1);
         let pitch = ((frame.bottom - frame.top) / highest as f32).min(PITCH_MAX);
-        Self { frame, stacks, pitch, marks: marks(chart, row, frame.crosses_max) }
+        Self { frame, stacks, pitch, marks: Vec::new() }
     }
 
     /// All dots as one SVG path, for a line with round ends. A row can have thousands of them.
@@ -115,11 +127,38 @@ impl Strip {
     }
 }
 
-/// The dots that have a number. They are sorted, so the dots of a stack follow each other.
-fn stacks(chart: &Chart, row: &Row, steps: u16) -> Vec<Stack> {
+/// The row of the real outages, as two SVG paths for lines with round ends.
+#[derive(Clone, Debug)]
+pub struct RealStrip {
+    pub dots: String,
+    /// One for each outage of which only bounds are known, above each other.
+    pub bars: String,
+}
+
+impl RealStrip {
+    #[must_use]
+    pub fn of(chart: &Chart, real: &Real, frame: Frame) -> Self {
+        let bounded: Vec<&Observed> = real.all.iter().filter(|outage| !outage.is_exact()).collect();
+        let pitch = ((frame.bottom - frame.top) / bounded.len().max(1) as f32).min(PITCH_MAX);
+        let mut bars = String::new();
+        for (level, outage) in bounded.into_iter().enumerate() {
+            let [low, high] = shares(chart, *outage).map(|share| frame.x(share));
+            let _ = write!(bars, "M{low:.1} {:.1}H{high:.1}", frame.bottom - pitch * level as f32);
+        }
+        Self { dots: Strip::of_dots(chart, &real.samples(), frame).dots_path(), bars }
+    }
+}
+
+/// Where the bounds of a real outage are. Without an upper bound, it reaches the end of the axis.
+fn shares(chart: &Chart, outage: Observed) -> [f32; 2] {
+    [Value::Is(outage.min_us), outage.max_us.map_or(Value::Never, Value::Is)].map(|end| chart.axis.share(end))
+}
+
+/// The dots have numbers and are sorted, so the dots of a stack follow each other.
+fn stacks(chart: &Chart, dots: &[Sample], steps: u16) -> Vec<Stack> {
     let steps = f32::from(steps);
     let mut stacks: Vec<Stack> = Vec::new();
-    for (place, dot) in row.dots[..row.dots.len() - row.never].iter().enumerate() {
+    for (place, dot) in dots.iter().enumerate() {
         let share = (chart.axis.share(dot.value) * steps).round() / steps;
         match stacks.last_mut() {
             Some(stack) if stack.share >= share => stack.dots.end = place + 1,
@@ -139,6 +178,10 @@ fn marks(chart: &Chart, row: &Row, crosses_max: usize) -> Vec<Mark> {
         violated.take(crosses_max).map(|dot| Mark::Cross(position(dot.value))).collect();
     for &(_, us) in &row.published {
         marks.push(Mark::Published(position(Value::Is(us))));
+    }
+    if let Some(outage) = row.observed {
+        let [low, high] = shares(chart, outage);
+        marks.push(Mark::Observed { low, high });
     }
     if let Some(us) = row.without_leader_us {
         marks.push(Mark::WithoutLeader(position(Value::Is(us))));

@@ -91,6 +91,8 @@ fn forbidden_difference(one: &Scenario, other: &Scenario) -> Option<&'static str
         Some("seed")
     } else if seeds_of(one) != seeds_of(other) {
         Some("seeds")
+    } else if one.observed != other.observed || one.also_observed != other.also_observed {
+        Some("observed")
     } else {
         None
     }

@@ -17,7 +17,7 @@ use std::ops::Range;
 
 use recraft_protocol::settings::Delay;
 use recraft_script::model::Instruction;
-use recraft_script::source::{self, Block, CASES_MAX, Line, RUNS_MAX, Source, SpanKind, Statement};
+use recraft_script::source::{self, Block, CASES_MAX, Line, Origin, RUNS_MAX, Source, SpanKind, Statement};
 use recraft_script::write::{quoted, time};
 use recraft_sim::code_of_record;
 use recraft_telling::words::environment::span;
@@ -56,6 +56,9 @@ pub struct Sentence {
     /// In the reader's language, with a [`FIELD`] for each field.
     pub words: String,
     pub fields: Vec<Field>,
+    /// Whether the fields stand between quotation marks in the text.
+    pub is_quoted: bool,
+    pub origin: Option<Origin>,
     /// The text without this line, if it can go.
     pub without: Option<String>,
 }
@@ -119,12 +122,14 @@ impl Form {
         }
     }
 
-    /// The text with another value in a field. A row that is named after this value gets the new name.
+    /// The text with another value in a field. A row that is named after this value gets the new name. A line from
+    /// a log becomes a line from the user.
     #[must_use]
     pub fn with(&self, field: Field, value: &str) -> String {
         let before = self.text.get(..field.from).unwrap_or_default();
         let after = self.text.get(field.to..).unwrap_or_default();
         let text = format!("{before}{}{after}", value.trim());
+        let text = labels::from_user(&text, field.from).unwrap_or(text);
         labels::relabelled(&text, field.from).unwrap_or(text)
     }
 
@@ -250,7 +255,7 @@ fn measure_line(source: &Source) -> Option<(usize, &Line)> {
 }
 
 code_of_record!(Form { text, design, story, variations, more, faults, seeds, windows });
-code_of_record!(Sentence { words, fields, without });
+code_of_record!(Sentence { words, fields, is_quoted, origin, without });
 code_of_record!(Field { from, to });
 code_of_record!(Variation { title, cases, without, longer });
 code_of_record!(VariedCase { label, story, without });

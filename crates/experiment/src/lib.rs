@@ -37,8 +37,8 @@
 //!
 //! # The way of an experiment
 //!
-//! 1. **Text.** The text is the only state. It is a file, or [`from_run`] writes it for the run on the stage. A link, undo and
-//!    a reload need nothing else.
+//! 1. **Text.** The text is the only state. It is a file, or [`from_run`] writes it for the run on the stage, or
+//!    [`outage::from_log`] for an outage of a real cluster. A link, undo and a reload need nothing else.
 //! 2. **Worker.** The page (`src/features/what_if`) neither reads nor measures an experiment. It sends the text to a worker
 //!    (`crates/worker/src/what_if.rs`), where [`Experiment::read`] turns each case into a scenario.
 //! 3. **Form.** The worker answers with a [`Form`]: the lines as sentences with fields, and offers such as "vary the
@@ -51,7 +51,8 @@
 //! 6. **Results.** The dots arrive in any order, and [`Results`] puts them in their places. On the page, `Played` in
 //!    `what_if/model.rs` keeps them.
 //! 7. **Chart.** A [`Chart`] sums up the results for one quantity: the [`Quantiles`] of each row, and a verdict in sentences
-//!    (`verdict.rs`, `comparison.rs`). [`drawing`] places its dots and marks. The page writes these as elements
+//!    (`verdict.rs`, `comparison.rs`, and `real.rs` for real outages).
+//!    [`drawing`] places its dots and marks. The page writes these as elements
 //!    (`what_if/chart.rs`), and [`export`] as SVG. It also writes the table, CSV and JSON.
 //!
 //! # What always holds
@@ -71,7 +72,9 @@ pub mod drawing;
 mod experiment;
 pub mod export;
 mod form;
+pub mod outage;
 mod quantity;
+mod real;
 mod results;
 mod roles;
 mod run;
@@ -82,6 +85,7 @@ pub use chart::{Axis, Chart, Quantiles, Row, Sample, Unrecovered};
 pub use design::{Case, Design, Until};
 pub use experiment::Experiment;
 pub use form::{FIELD, Field, Form, Offer, Sentence, Variation, VariedCase};
+pub use real::Real;
 pub use recraft_script::model::Quantity;
 pub use results::{Dot, Impossible, Results, Value};
 pub use roles::from_run;

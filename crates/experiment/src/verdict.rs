@@ -5,7 +5,7 @@ use recraft_telling::words::environment::span;
 use recraft_telling::words::lists::{all_of, sentence};
 use recraft_words::{t, tn};
 
-use crate::{Chart, Design, Impossible, Results, Row, Unrecovered, Value, comparison};
+use crate::{Chart, Design, Impossible, Results, Row, Unrecovered, Value, comparison, real};
 
 /// At most this many lines are named as reasons why runs did not apply.
 const REASONS_MAX: usize = 3;
@@ -34,7 +34,13 @@ pub(crate) fn verdict(design: &Design, chart: &Chart) -> String {
     lines.extend(in_worst_row(chart, |row| row.unrecovered.map_or(0, |runs| runs.count), &|row| {
         row.unrecovered.map(|runs| unrecovered(design, chart, runs)).unwrap_or_default()
     }));
+    if let Some(real) = &chart.real {
+        let first = &chart.rows[0];
+        lines.push(about(chart, first, real::verdict::lines(real, first).join("\n")));
+    }
     match only_row(chart) {
+        // A reader could take the figures of the runs for those of the real outages.
+        Some(_) if chart.real.is_some() => {}
         Some(row) => lines.extend(summary(chart, row)),
         None => lines.extend(comparison::compare(design, chart)),
     }

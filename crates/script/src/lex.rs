@@ -303,7 +303,9 @@ pub(crate) fn time(line: &mut Line<'_>) -> Read<u64> {
     spanned(line, SpanKind::Time, |line| word_as(line, Kind::Time, time_of))
 }
 
-fn time_of(word: &str) -> Option<u64> {
+/// A time as the language writes it, in microseconds: `100ms`, `1.5s`.
+#[must_use]
+pub fn time_of(word: &str) -> Option<u64> {
     let split = word.find(|c: char| c.is_ascii_alphabetic())?;
     let (amount, unit) = word.split_at(split);
     let decimals = match unit {

@@ -75,6 +75,7 @@ pub use error::{Problem, ScenarioError, most_similar};
 pub use expected::{Expected, Kind};
 pub use grammar::names::{kebab, kinds_of_messages};
 pub use grammar::{TEXT_MAX, VERSION, parse, whole_line};
+pub use lex::time_of;
 pub use player::{Report, harm, play};
 pub use typed::decode;
 pub use warning::Warning;

@@ -16,6 +16,6 @@ pub use facts::{Amount, ClientFact, ClusterFact, EntryOf, NodeFact, Pattern, Say
 pub use nodes::{Group, NODE_NAME_MAX, Names, NodeName, Pick, Pool, Who};
 pub(crate) use nodes::{IT, RIGHT, WRONG};
 pub use orders::{Handling, Link, Order, Place, Which};
-pub use scenario::{Present, Scenario};
+pub use scenario::{OBSERVED_MAX, Observed, Present, Scenario};
 pub use steps::{Instruction, Quantity, Step};
 pub use telling::{Caption, Choice, Question, Shown};

@@ -3,6 +3,7 @@
 
 mod ask;
 mod node;
+mod outage;
 mod phrases;
 mod verdict;
 pub mod view;
@@ -55,6 +56,7 @@ pub struct LogReader {
     pub link: Option<AttrValue>,
     /// The event to whose line the list was last scrolled.
     scrolled_to: Option<usize>,
+    asking: outage::Asking,
 }
 
 impl LogReader {
@@ -77,6 +79,7 @@ impl LogReader {
                     page.act(Action::Travel(Travel::ToEvent(event as u64)));
                 }
             }
+            LogMsg::Outage(msg) => self.asking.update(msg, page),
             LogMsg::Stop => self.stop(),
             LogMsg::TryPhrases(text) => self.try_phrases(text, page),
             LogMsg::UsePhrases => self.use_phrases(page),
@@ -151,6 +154,7 @@ impl LogReader {
     /// Another activity is on the stage. If it is a log that is short enough, this makes a link with all of it.
     pub fn begin_again(&mut self, page: &Page) {
         (self.link, self.scrolled_to) = (None, None);
+        self.asking.close();
         let text = page.log().and_then(|shown| shown.log.text());
         let Some(text) = text.filter(|text| text.len() <= LINKED_MAX) else { return };
         let on = page.on.clone();

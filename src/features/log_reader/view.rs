@@ -30,6 +30,8 @@ pub fn log(
         verdict::Props {
             log: shown.log.clone(),
             link: reader.link.clone(),
+            incident: shown.log.incident_at(shown.event()),
+            asking: reader.asking.clone(),
             embedded: is_embedded,
             on: on.clone(),
         },

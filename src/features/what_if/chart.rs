@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use recraft_experiment::drawing::{Frame, Mark, Position, Strip};
-use recraft_experiment::{Chart, Row, Value};
+use recraft_experiment::drawing::{Frame, Mark, Position, RealStrip, Strip};
+use recraft_experiment::{Chart, Real, Row, Value};
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
@@ -75,9 +75,34 @@ pub fn chart(props: &Props) -> Html {
                         .children([t!("median"), t!("95 %"), t!("worst")].map(|name| el("span").child(name))),
                 ),
         )
+        .child(chart.real_row().map(|real| real_row(chart, real)))
         .children(chart.rows.iter().enumerate().map(|(case, own)| row(props, case, own)))
         .child(div("dots-row foot").attr("aria-hidden", "true").child(div("axis").children(ticks.map(tick))))
         .into()
+}
+
+fn picture() -> Element {
+    el("svg").attr("viewBox", format!("0 0 {WIDE} {HIGH}")).attr("preserveAspectRatio", "none")
+}
+
+/// The real outages. They are no runs, so none of them can be opened.
+fn real_row(chart: &Chart, real: &Real) -> Element {
+    let strip = RealStrip::of(chart, real, FRAME);
+    let picture = picture()
+        .child(el("path").attr("d", strip.dots))
+        .child(el("path").class("bars").attr("d", strip.bars));
+    let figure = |(name, value): (&'static str, Value)| {
+        el("span").child(span("name").child(name).child(" ")).child(chart.number(value)).child(el("small"))
+    };
+    let figures = [t!("median"), t!("95 %"), t!("worst")].into_iter().zip(real.figures()).map(figure);
+    div("dots-row real")
+        .id("real-outages")
+        .role("group")
+        .label(real.label())
+        .child(div("case").child(el("span").child(real.label())))
+        .child(div("strip-of-dots").attr("aria-hidden", "true").child(picture))
+        .child(div("never"))
+        .child(div("figures").children(figures))
 }
 
 fn row(props: &Props, case: usize, row: &Row) -> Element {
@@ -106,6 +131,7 @@ fn row(props: &Props, case: usize, row: &Row) -> Element {
             div("case")
                 .child(el("span").child(&row.label))
                 .child(el("small").child(row.published_words(chart.quantity)))
+                .child(row.observed_words().map(|words| el("small").class("real").child(words)))
                 .child(row.without_leader_words().map(|words| el("small").child(format!("△ {words}"))))
                 .child(watch(
                     "link small",
@@ -143,10 +169,7 @@ fn strip(props: &Props, case: usize, row: &Row) -> Element {
         el("i").class("ring").style(format!("{};--above:{:.3}", at(x / WIDE), (HIGH - y) / HIGH))
     });
     let shown = place.unwrap_or(row.dots.len().saturating_sub(1) / 2);
-    let picture = el("svg")
-        .attr("viewBox", format!("0 0 {WIDE} {HIGH}"))
-        .attr("preserveAspectRatio", "none")
-        .child(el("path").attr("d", strip.dots_path()));
+    let picture = picture().child(el("path").attr("d", strip.dots_path()));
     listening(div("strip-of-dots"), props, case)
         .id(strip_id(case))
         .role("slider")
@@ -169,6 +192,13 @@ fn mark(mark: Mark) -> Option<Element> {
         Mark::WithoutLeader(position) => ("leaderless", position),
         Mark::Median(position) => ("median", position),
         Mark::P95(position) => ("p95", position),
+        Mark::Observed { low, high } => {
+            return Some(el("i").class("observed").style(format!(
+                "{};--wide:{:.2}%",
+                at(low),
+                100.0 * (high - low)
+            )));
+        }
         Mark::Interval { low, high } => {
             let [low, high] = [low, high].map(|end| match end {
                 Position::OnAxis(share) => share,

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use recraft_experiment::{FIELD, Field, Form, Offer, Sentence, Variation};
+use recraft_script::source::Origin;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -113,9 +114,22 @@ fn variation(props: &Props, variation: &Variation) -> Element {
 fn sentence(props: &Props, sentence: &Sentence) -> Element {
     let label = sentence.words.replace(FIELD, "…");
     let mut fields = sentence.fields.iter();
-    span("sentence").children(sentence.words.split(FIELD).map(|words| {
-        fragment().child(words.to_owned()).child(fields.next().map(|&own| field(props, own, &label, false)))
-    }))
+    span("sentence")
+        .children(sentence.words.split(FIELD).map(|words| {
+            fragment()
+                .child(words.to_owned())
+                .child(fields.next().map(|&own| field(props, own, &label, sentence.is_quoted)))
+        }))
+        .child(sentence.origin.map(origin))
+}
+
+fn origin(origin: Origin) -> Element {
+    let words = match origin {
+        Origin::Log => t!("from the log"),
+        Origin::User => t!("from you"),
+        Origin::Assumed => t!("assumed"),
+    };
+    fragment().child(" ").child(span("origin").class_if("assumed", origin == Origin::Assumed).child(words))
 }
 
 /// A part of the text that the user can change.

@@ -26,7 +26,7 @@ use recraft_worker::{Answer, Finding, Request, WhatIf as Ask};
 use crate::activity::Opening;
 use crate::browser;
 use crate::features::sharing::model::NewLink;
-use crate::msg::{Dialog, Msg, Pane, WhatIfMsg};
+use crate::msg::{Dialog, LogMsg, Msg, OutageMsg, Pane, WhatIfMsg};
 use crate::page::Page;
 use crate::page::places::DialogEvent;
 use crate::ui::words::file_part;
@@ -54,8 +54,8 @@ pub struct WhatIf {
     as_table: bool,
     /// `None` until the ready experiments have been loaded.
     shelf: Option<Vec<Entry>>,
-    /// The hash of the run that the experiment was made from. If the user asks about the same run again, the changed
-    /// experiment stays.
+    /// The hash of the run or the outage that the experiment was made from. If the user asks about the same one again, the
+    /// changed experiment stays.
     source: Option<u64>,
     watched: Option<Watched>,
     /// Reads the text, and then plays it.
@@ -102,7 +102,16 @@ impl WhatIf {
 
     fn handle(&mut self, msg: WhatIfMsg, page: &mut Page) {
         match msg {
+            WhatIfMsg::OfRun if page.log().is_some() => {
+                page.on.emit(Msg::Log(LogMsg::Outage(OutageMsg::Play(None))))
+            }
             WhatIfMsg::OfRun => self.ask_about_run(page),
+            WhatIfMsg::OfOutage(text) => {
+                show(page);
+                if self.begin_unless_same(&text) {
+                    self.change(text, page);
+                }
+            }
             WhatIfMsg::Open(text) => {
                 self.begin_another(None);
                 show(page);
@@ -174,14 +183,22 @@ impl WhatIf {
         }
         run.commands.truncate(history.moment().given);
         show(page);
-        let mut hasher = StableHasher::default();
-        run.hash(&mut hasher);
-        let source = Some(hasher.finish());
-        let has_experiment = self.played.is_some() || self.restored.is_unplayed;
-        if self.source != source || !has_experiment {
-            self.begin_another(source);
+        if self.begin_unless_same(&run) {
             self.start(Ask::FromRun(run), page);
         }
+    }
+
+    /// Begins another experiment, unless the present one was made from this source. Returns whether it has begun one.
+    fn begin_unless_same(&mut self, source: &impl Hash) -> bool {
+        let mut hasher = StableHasher::default();
+        source.hash(&mut hasher);
+        let source = Some(hasher.finish());
+        let has_experiment = self.played.is_some() || self.restored.is_unplayed;
+        if self.source == source && has_experiment {
+            return false;
+        }
+        self.begin_another(source);
+        true
     }
 
     fn begin_another(&mut self, source: Option<u64>) {

@@ -5,10 +5,10 @@ use recraft_protocol::edition::Edition;
 use recraft_script::with_edition;
 use recraft_sim::{code, code_of_record};
 
-use crate::msg::Dialog;
+use crate::msg::{Dialog, Pane, WhatIfMsg};
 use crate::page::Page;
 
-use super::{Watched, WhatIf};
+use super::{Watched, WhatIf, message};
 
 /// Its name in the tab's storage. The number must go up with each change of [`Stored`].
 const NAME: &str = "what-if-1";
@@ -60,6 +60,14 @@ impl WhatIf {
             is_unplayed: true,
             quantity: stored.quantity,
         };
+    }
+
+    /// The same if no visit comes back. A reload forgets a log, but not the experiment that was made from it.
+    pub fn restore_without_run(&mut self, page: &Page) {
+        self.restore(page, page.activities.now().number);
+        if self.restored.reopens_in.take().is_some() {
+            page.on.emit(message(WhatIfMsg::Pane(Pane::Sentences)));
+        }
     }
 
     /// Call this after each change of something that [`Stored`] has.

@@ -5,6 +5,7 @@ use std::fmt::{self, Write};
 use recraft_history::MarkKind;
 use recraft_telling::words::lists::duration;
 use recraft_trace::event::{Line, MessageId, Node, Role, What};
+use recraft_trace::incident::{Incident, incidents};
 use recraft_trace::read::phrases;
 use recraft_trace::rules::{Broken, Finding, broken, suspected};
 use recraft_trace::state::NodeState;
@@ -24,6 +25,7 @@ pub struct Log {
     pub elections: Vec<Election>,
     /// The times without a leader.
     pub gaps: Vec<Gap>,
+    pub incidents: Vec<Incident>,
     /// What somebody who is called at night must know first, in a few sentences.
     pub answer: Vec<String>,
     marks: Vec<(MarkKind, usize)>,
@@ -62,6 +64,7 @@ impl Log {
         let evidence = evidence.map_or(&[][..], |broken| &broken.events);
         let mut log = Self {
             answer: Vec::new(),
+            incidents: incidents(&trace, &elections, &gaps),
             marks: marks(&trace, &elections, evidence),
             stretches: stretches(&trace, &elections, &gaps),
             starts: files.iter().map(starts).collect(),
@@ -83,6 +86,11 @@ impl Log {
         let gaps = if self.trace.is_recording() { &[] } else { &self.gaps[..] };
         let gap = || gaps.iter().find(|gap| gap.is_long()).map(|gap| gap.from);
         self.verdict().or(self.suspicion()).map(Broken::at).or_else(gap)
+    }
+
+    /// The place of the last incident that has begun at this event, or else of the first one.
+    pub fn incident_at(&self, event: usize) -> usize {
+        self.incidents.partition_point(|incident| incident.gap.from <= event).saturating_sub(1)
     }
 
     /// The marks on the timeline, each with its event.

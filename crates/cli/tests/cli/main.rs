@@ -12,6 +12,7 @@ mod json;
 mod lessons;
 mod names;
 mod open;
+mod outages;
 mod programs;
 mod regressions;
 mod run_file;

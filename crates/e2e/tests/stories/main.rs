@@ -29,6 +29,7 @@ mod loading;
 mod manual;
 mod marks;
 mod offline;
+mod outage;
 mod paths;
 mod practice;
 mod rules;

@@ -6,7 +6,7 @@ use recraft_e2e::{Outcome, Page, in_each_browser, key};
 use crate::keeping::reload;
 
 /// Waits until this many rows are complete, and returns the verdict.
-fn verdict(page: &Page, rows: usize) -> Outcome<String> {
+pub(crate) fn verdict(page: &Page, rows: usize) -> Outcome<String> {
     page.wait_for("all runs of all rows", || {
         let is_complete =
             page.all("#dots [role=slider]")?.len() == rows && !page.all("[data-complete=true]")?.is_empty();

@@ -1,8 +1,10 @@
 //! All measures of all runs, for programs. CSV and JSON have the same columns for a run.
 
+use recraft_script::model::Observed;
 use recraft_telling::csv::quoted;
 use serde::{Serialize, Serializer};
 
+use crate::real::verdict::Standing;
 use crate::{Chart, Design, Dot, Impossible, Quantity, Results, Row, Value};
 
 /// The name of the JSON format, and its version.
@@ -94,6 +96,17 @@ struct Document<'a> {
     complete: bool,
     events: u64,
     cases: Vec<CaseRecord<'a>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    observed: Option<ObservedRecord>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    all_observed: Vec<ObservedRecord>,
+}
+
+#[derive(Serialize)]
+struct ObservedRecord {
+    min_us: u64,
+    max_us: Option<u64>,
+    standing: Option<Standing>,
 }
 
 #[derive(Serialize)]
@@ -142,6 +155,12 @@ pub(super) fn json(design: &Design, results: &Results) -> String {
             runs: results.dots_of(place).map(|dot| columns(design, dot)).collect(),
         });
     }
+    let first_row = &charts[design.quantity as usize].rows[0];
+    let record = |outage: Observed| ObservedRecord {
+        min_us: outage.min_us,
+        max_us: outage.max_us,
+        standing: if results.is_complete() { Standing::of(outage, first_row) } else { None },
+    };
     let document = Document {
         format: FORMAT,
         version: VERSION,
@@ -155,6 +174,8 @@ pub(super) fn json(design: &Design, results: &Results) -> String {
         complete: results.is_complete(),
         events: results.dots().map(|dot| dot.events).sum(),
         cases,
+        observed: first_row.observed.map(record),
+        all_observed: design.real.iter().flat_map(|real| &real.all).copied().map(record).collect(),
     };
     serde_json::to_string(&document).unwrap_or_default() + "\n"
 }

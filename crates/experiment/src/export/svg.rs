@@ -5,8 +5,8 @@ use std::fmt::Write as _;
 use recraft_scene::svg::escape;
 use recraft_words::{t, tn};
 
-use crate::drawing::{Frame, Mark, Position, Strip};
-use crate::{Chart, Design, Row, Value};
+use crate::drawing::{Frame, Mark, Position, RealStrip, Strip};
+use crate::{Chart, Design, Real, Row, Value};
 
 use super::heading;
 
@@ -22,12 +22,13 @@ const COLUMNS: [f32; 3] = [748.0, 819.0, 890.0];
 const STACK: f32 = 46.0;
 const ROW: f32 = 72.0;
 
-const STYLE: &str = "svg{--back:#fff;--text:#1b1f2a;--dim:#565d6d;--line:#d9dce3;--dot:#0b6fc2;--bad:#b80d1c}\
-@media(prefers-color-scheme:dark){svg{--back:#14171f;--text:#e9ebf1;--dim:#a5abba;--line:#363b49;--dot:#62b0f5;--bad:#ff8a8f}}\
+const STYLE: &str = "svg{--back:#fff;--text:#1b1f2a;--dim:#565d6d;--line:#d9dce3;--dot:#0b6fc2;--bad:#b80d1c;--real:#a84f00}\
+@media(prefers-color-scheme:dark){svg{--back:#14171f;--text:#e9ebf1;--dim:#a5abba;--line:#363b49;--dot:#62b0f5;--bad:#ff8a8f;--real:#ffb257}}\
 text{fill:#1b1f2a;fill:var(--text);font:13px system-ui,sans-serif}.title{font-size:18px;font-weight:600}.bold{font-weight:600}\
 .dim{fill:var(--dim);font-size:12px}text.bad,rect.bad{fill:#b80d1c;fill:var(--bad)}.back{fill:#fff;fill:var(--back)}\
 path{fill:none;stroke-linecap:round}.grid{stroke:#d9dce3;stroke:var(--line)}.dots{stroke:#0b6fc2;stroke:var(--dot);stroke-width:3.6}\
-.mark{stroke:#1b1f2a;stroke:var(--text);stroke-width:1.6}.median{fill:#1b1f2a;fill:var(--text)}path.bad{stroke:#b80d1c;stroke:var(--bad);stroke-width:2}";
+.mark{stroke:#1b1f2a;stroke:var(--text);stroke-width:1.6}.median{fill:#1b1f2a;fill:var(--text)}path.bad{stroke:#b80d1c;stroke:var(--bad);stroke-width:2}\
+.real{stroke:#a84f00;stroke:var(--real)}.own{stroke-width:2.5}.bars{stroke-width:1.5}";
 
 /// Breaks a text into lines of about this many characters.
 fn wrap(text: &str, width: usize) -> Vec<String> {
@@ -95,7 +96,8 @@ pub(super) fn svg(design: &Design, chart: &Chart) -> String {
     }
     let top =
         picture.paragraph("dim", y, &heading(design, chart)) + if chart.has_never() { 40.0 } else { 26.0 };
-    let bottom = top + ROW * chart.rows.len() as f32;
+    let runs_top = if chart.real_row().is_some() { top + ROW } else { top };
+    let bottom = runs_top + ROW * chart.rows.len() as f32;
     for &tick in &chart.axis.ticks {
         let x = frame(top).x(chart.axis.share(Value::Is(tick)));
         picture.path("grid", &format!("M{x:.1} {top}V{bottom}"));
@@ -114,8 +116,11 @@ pub(super) fn svg(design: &Design, chart: &Chart) -> String {
     for (x, name) in COLUMNS.into_iter().zip([t!("median"), t!("95 %"), t!("worst")]) {
         picture.text("dim", "end", point(x, top - 4.0), name);
     }
+    if let Some(real) = chart.real_row() {
+        real_row(&mut picture, chart, real, top + STACK + 6.0);
+    }
     for (place, row) in chart.rows.iter().enumerate() {
-        let base = top + ROW * place as f32 + STACK + 6.0;
+        let base = runs_top + ROW * place as f32 + STACK + 6.0;
         dots(&mut picture, chart, row, base);
         figures(&mut picture, chart, row, base);
     }
@@ -134,6 +139,17 @@ fn frame(base: f32) -> Frame {
     Frame { left: LEFT, right: RIGHT, bottom: base - 3.0, top: base - STACK, steps: 98, crosses_max: 500 }
 }
 
+fn real_row(picture: &mut Picture, chart: &Chart, real: &Real, base: f32) {
+    let strip = RealStrip::of(chart, real, frame(base));
+    picture.text("", "start", point(12.0, base), &real.label());
+    picture.path("grid", &format!("M{LEFT} {base}H{RIGHT}"));
+    picture.path("dots real", &strip.dots);
+    picture.path("bars real", &strip.bars);
+    for (x, value) in COLUMNS.into_iter().zip(real.figures()) {
+        picture.text("", "end", point(x, base), &chart.number(value));
+    }
+}
+
 fn dots(picture: &mut Picture, chart: &Chart, row: &Row, base: f32) {
     let frame = frame(base);
     let strip = Strip::of(chart, row, frame);
@@ -146,12 +162,19 @@ fn dots(picture: &mut Picture, chart: &Chart, row: &Row, base: f32) {
         Position::OnAxis(share) => frame.x(share),
         Position::Never => NEVER,
     };
-    // A cross is among the dots. All other marks are below them.
+    // A cross and a real outage are among the dots. All other marks are below them.
     let y = base + 9.0;
     for mark in strip.marks {
         let (class, path) = match mark {
             Mark::Cross(at) => ("bad", format!("M{:.1} {}l8 8m0 -8l-8 8", x(at) - 4.0, base - 8.0)),
             Mark::Published(at) => ("mark", format!("M{:.1} {y}a4 4 0 1 0 8 0a4 4 0 1 0 -8 0", x(at) - 4.0)),
+            Mark::Observed { low, high } => {
+                let [left, right] = [low, high].map(|share| frame.x(share));
+                (
+                    "own real",
+                    format!("M{left:.1} {}H{right:.1}a7 7 0 0 1 0 14H{left:.1}a7 7 0 0 1 0 -14", base - 21.0),
+                )
+            }
             Mark::WithoutLeader(at) => ("mark", format!("M{:.1} {}l4.5 8h-9z", x(at), y - 4.0)),
             Mark::Interval { low, high } => ("mark", format!("M{:.1} {y}H{:.1}", x(low), x(high))),
             Mark::Median(at) => ("median", format!("M{:.1} {y}l5 -5l5 5l-5 5z", x(at) - 5.0)),
@@ -167,6 +190,7 @@ fn figures(picture: &mut Picture, chart: &Chart, row: &Row, base: f32) {
         picture.text("", "start", point(12.0, base - 15.0 * place as f32), line);
     }
     let mut notes = vec![row.published_words(chart.quantity)];
+    notes.extend(row.observed_words());
     notes.extend(row.without_leader_words());
     notes.extend(row.unapplied_words());
     notes.retain(|note| !note.is_empty());

@@ -29,6 +29,12 @@ pub fn cells(design: &Design, chart: &Chart) -> Vec<Vec<String>> {
         head.push(t!("published medians").into());
     }
     let mut cells = vec![head];
+    if let Some(real) = chart.real_row() {
+        let [median, p95, worst] = real.figures().map(|value| chart.number(value));
+        let mut line = vec![real.label(), median, String::new(), p95, worst];
+        line.resize(cells[0].len(), chart.number(Value::Missing));
+        cells.push(line);
+    }
     for row in &chart.rows {
         let number = |value: Option<Value>| chart.number(value.unwrap_or(Value::Missing));
         let mut line = vec![

@@ -1,6 +1,6 @@
-//! Keeps the label of a case true when its value changes. "3 nodes" must not name a row with five nodes.
+//! Keeps labels and origins true when a value changes. "3 nodes" must not name a row with five nodes.
 
-use recraft_script::source::{Line, Source, SpanKind, Statement};
+use recraft_script::source::{Line, Origin, Source, SpanKind, Statement};
 use recraft_words::tn;
 
 /// The text with a new label for the case whose first line has changed at the byte `changed`.
@@ -21,6 +21,18 @@ pub(super) fn relabelled(text: &str, changed: usize) -> Option<String> {
         _ => return None,
     };
     Some(source.text_with(place..place + 1, &[line.replaced(vec![(case.label_range.clone(), label)])]))
+}
+
+/// The text in which the line with the byte `changed` is from the user. `None` if this line names no origin.
+pub(super) fn from_user(text: &str, changed: usize) -> Option<String> {
+    let source = Source::read(text).ok()?;
+    let place = text.get(..changed)?.matches('\n').count();
+    let line = source.lines.get(place)?;
+    let is_in_label = changed < source.start_of(place) + line.span(&SpanKind::Statement, 0)?.start;
+    if is_in_label {
+        return None;
+    }
+    Some(source.text_with(place..place + 1, &[line.with_origin(Origin::User)?]))
 }
 
 pub(super) fn size_label(count: usize) -> String {

@@ -23,7 +23,7 @@ type Wording = (String, Vec<Range<usize>>);
 impl Sentence {
     /// A sentence that the user can neither change nor remove.
     pub(super) const fn fixed(words: String) -> Self {
-        Self { words, fields: Vec::new(), without: None }
+        Self { words, fields: Vec::new(), is_quoted: false, origin: None, without: None }
     }
 }
 
@@ -45,6 +45,8 @@ pub(super) fn sentence(source: &Source, place: usize) -> Option<Sentence> {
     Some(Sentence {
         words,
         fields: fields.iter().map(|range| Field::of(source, place, range)).collect(),
+        is_quoted: matches!(line.statement, Some(Statement::Names(_))),
+        origin: line.origin(),
         without: can_go.then(|| source.text_with(place..place + 1, &[])),
     })
 }
@@ -112,6 +114,16 @@ fn of_statement(values: &Values<'_>) -> Option<Wording> {
             t!("{a} has the nodes {b}, with {c}.", a, b, c),
             vec![values.first(&Cluster)?, values.first(&Nodes)?, values.first(&Keys)?],
         ),
+        Statement::Names(names) => {
+            let each: Vec<String> = names.iter().map(|named| t!("{a} is {b}.", a = named.node, b)).collect();
+            (each.join(" "), values.line.spans_of(&SpanKind::Text).collect())
+        }
+        Statement::Observed(_) => {
+            (t!("The real outage took {a}.", a), vec![values.rest(&SpanKind::Observed)?])
+        }
+        Statement::AlsoObserved(_) => {
+            (t!("Other real outages: {a}", a), vec![values.rest(&SpanKind::Observed)?])
+        }
         Statement::Spares(_) => (t!("Spare nodes: {a}.", a), vec![values.first(&Nodes)?]),
         Statement::Data(_) => (t!("The data has {a} bytes.", a), vec![values.first(&Number)?]),
         Statement::Repeat(_) => (t!("Repeat {a} times:", a), vec![values.first(&Number)?]),
@@ -200,6 +212,10 @@ fn of_order(values: &Values<'_>, order: &Order) -> Option<Wording> {
         Order::Resume(_) => (t!("Resume {a}.", a), vec![values.rest(&Nodes)?]),
         Order::Isolate { cut_off: true, .. } => (t!("Cut {a} off.", a), vec![values.rest(&Nodes)?]),
         Order::Links { cut: true, .. } => (t!("Cut the link {a}.", a), vec![values.first(&Object)?]),
+        Order::Transfer { .. } => (
+            t!("Transfer the leadership of {a} to {b}.", a, b),
+            vec![values.first(&Cluster)?, values.rest(&Nodes)?],
+        ),
         Order::Partition(_) => (t!("Partition the network: {a}.", a), vec![values.first(&Object)?]),
         Order::Clock { .. } | Order::ElectionTimeout { .. } => {
             (t!("Setting: {a}.", a), vec![values.rest(&Nodes)?])

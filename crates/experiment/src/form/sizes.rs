@@ -65,7 +65,11 @@ impl AnySize {
             }
             case(size_label(size), lines)
         };
-        let cases = sizes(size as usize, regions.len()).into_iter().map(case_of).collect();
+        let mut sizes = sizes(size as usize, regions.len());
+        if story.has_real_outages() {
+            sizes.sort_by_key(|other| *other != size as usize);
+        }
+        let cases = sizes.into_iter().map(case_of).collect();
         Some(Self { source, place, cases })
     }
 }
@@ -125,6 +129,9 @@ impl Renaming {
 
     /// `None` if the line needs a certain node that is not the leader.
     fn line(&self, line: &Line) -> Option<String> {
+        if matches!(line.statement, Some(Statement::Names(_))) {
+            return Some(self.names(line));
+        }
         let mut changes: Vec<(Range<usize>, String)> = Vec::new();
         for span in &line.spans {
             // The spans of its nodes come after a choice. They have been replaced together with it.
@@ -142,6 +149,20 @@ impl Renaming {
             }
         }
         Some(line.replaced(changes))
+    }
+
+    /// The leader keeps its name, so it swaps numbers with the node whose number it takes.
+    fn names(&self, line: &Line) -> String {
+        let Some(leader) = self.leader else { return line.text.clone() };
+        let mut changes = Vec::new();
+        for span in &line.spans {
+            if span.kind == SpanKind::Node(leader) {
+                changes.push((span.range.clone(), self.new_leader.to_string()));
+            } else if span.kind == SpanKind::Node(self.new_leader) {
+                changes.push((span.range.clone(), leader.to_string()));
+            }
+        }
+        line.replaced(changes)
     }
 
     /// The words for so many nodes of the whole cluster. `None` unless the choice is among all members, or all followers.

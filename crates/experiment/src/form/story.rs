@@ -37,6 +37,11 @@ impl Story<'_> {
         all
     }
 
+    /// Real outages are compared with the first row. So each new block must begin with a case that changes nothing.
+    pub(super) const fn has_real_outages(&self) -> bool {
+        self.scenario.observed.is_some() || !self.scenario.also_observed.is_empty()
+    }
+
     pub(super) fn members(&self) -> NodeSet {
         self.scenario.setup.clusters.iter().fold(NodeSet::new(), |all, cluster| all.union(&cluster.members))
     }

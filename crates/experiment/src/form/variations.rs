@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use recraft_protocol::settings::Delay;
 use recraft_protocol::types::NodeSet;
-use recraft_script::model::{Instruction, Order, Pool, Who};
+use recraft_script::model::{Instruction, Order, Pool, Scenario, Who};
 use recraft_script::source::{Line, Outline, Source, SpanKind, Statement};
 use recraft_script::write::{self, quoted};
 use recraft_sim::command::Command;
@@ -76,6 +76,19 @@ impl NewBlock {
         self
     }
 
+    /// Puts a case that changes nothing before the others, and leaves out those that say the same.
+    fn begin_unchanged(&mut self, story: &Story<'_>) {
+        let source = story.source;
+        self.cases.retain(|case| {
+            let text = source.text_with(self.replaces.clone(), std::slice::from_ref(&case.lines));
+            let first = Outline::of(&text).ok().and_then(|outline| outline.scenario(0, None).ok());
+            !first.is_some_and(|first| play_alike(&first, story.scenario))
+        });
+        let present: Vec<&str> =
+            source.lines[self.replaces.clone()].iter().map(|line| line.text.trim()).collect();
+        self.cases.insert(0, case(t!("unchanged"), present.join("\n")));
+    }
+
     fn lines(&self) -> Vec<String> {
         let mut lines = vec![format!("vary {}", quoted(self.title))];
         for case in &self.cases {
@@ -102,6 +115,22 @@ impl NewBlock {
     }
 }
 
+fn play_alike(one: &Scenario, other: &Scenario) -> bool {
+    let [own, others] = [one, other].map(|scenario| scenario.steps.iter().map(|step| &step.instruction));
+    one.setup == other.setup && own.eq(others)
+}
+
+/// The election timeouts to compare, in milliseconds. For a real cluster, they are near its own, and fit its heartbeat.
+fn timeouts_ms(story: &Story<'_>) -> Vec<Range<u64>> {
+    if !story.has_real_outages() {
+        return vec![150..300, 300..600, 500..1_000, 1_000..2_000];
+    }
+    let timing = story.scenario.setup.settings.timing;
+    let scaled =
+        |percent: u64| timing.election.min_us * percent / 100_000..timing.election.max_us * percent / 100_000;
+    [25, 50, 200].into_iter().map(scaled).filter(|ms| ms.start * 1_000 > 2 * timing.heartbeat_us).collect()
+}
+
 /// The offers that have at most `cases_max` cases, and whose block the experiment does not have yet.
 pub(super) fn offers(story: &Story<'_>, design: &Design, cases_max: usize) -> Vec<Offer> {
     let fits = |block: &NewBlock| {
@@ -122,6 +151,11 @@ pub(super) fn offers(story: &Story<'_>, design: &Design, cases_max: usize) -> Ve
     blocks.extend(slow_disks(story));
     blocks.extend(manager(story));
     blocks.extend(settings(story));
+    if story.has_real_outages() {
+        for block in &mut blocks {
+            block.begin_unchanged(story);
+        }
+    }
     offers.extend(blocks.into_iter().filter(fits).filter_map(|block| block.offer(story.source, design)));
     offers
 }
@@ -145,7 +179,7 @@ fn settings(story: &Story<'_>) -> Vec<NewBlock> {
         ];
         blocks.push(block(t!("Membership change"), schemes));
     }
-    let timeouts = timed_cases("set election timeout", &[150..300, 300..600, 500..1_000, 1_000..2_000]);
+    let timeouts = timed_cases("set election timeout", &timeouts_ms(story));
     let extensions = vec![
         case(t!(in "extensions": "neither"), "set pre-vote off, check quorum off"),
         case("Pre-Vote", "set pre-vote on, check quorum off"),

@@ -5,4 +5,5 @@ mod editions;
 mod experiments;
 mod forms;
 mod leader_names;
+mod real_outages;
 mod verdicts;

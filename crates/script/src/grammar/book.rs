@@ -11,7 +11,7 @@ use super::drawing::{Chance, Drawing};
 use super::{Statement, first_cluster, node_names, telling, whole_line};
 use crate::data::StartData;
 use crate::error::ScenarioError;
-use crate::model::{Instruction, NodeName, Order, Present, Scenario, Step};
+use crate::model::{Instruction, NodeName, OBSERVED_MAX, Observed, Order, Present, Scenario, Step};
 use crate::warning::{self, Warning};
 use crate::{doubtful, plausible, start};
 
@@ -86,7 +86,12 @@ impl Book {
         if let [first, ..] = &steps[..]
             && !matches!(
                 statement,
-                Statement::Story(_) | Statement::Task(_) | Statement::Seeds(_) | Statement::Published(..)
+                Statement::Story(_)
+                    | Statement::Task(_)
+                    | Statement::Seeds(_)
+                    | Statement::Published(..)
+                    | Statement::Observed(_)
+                    | Statement::AlsoObserved(_)
             )
         {
             let first = first.line;
@@ -138,6 +143,8 @@ impl Book {
             Statement::Data(bytes) => self.data = Some((number, bytes)),
             Statement::Seeds(seeds) => self.scenario.seeds = Some((number, seeds)),
             Statement::Published(who, us) => self.scenario.published.push((who, us)),
+            Statement::Observed(time) => self.take_observed(number, text, time),
+            Statement::AlsoObserved(times) => self.take_also_observed(number, text, times),
             Statement::Set(present, orders) => {
                 let step =
                     |order| Step { line: number, instruction: Instruction::Do { order, trying: false } };
@@ -241,6 +248,22 @@ impl Book {
         }
         self.scenario.warnings = self.warnings(data_warning);
         Ok(self.scenario)
+    }
+
+    fn take_observed(&mut self, number: usize, text: &str, time: Observed) {
+        if self.scenario.observed.replace(time).is_some() {
+            let what =
+                t!("an experiment can have only one `observed`; write the other times after `also observed`");
+            self.errors.push(whole_line(number, text, what.into()));
+        }
+    }
+
+    fn take_also_observed(&mut self, number: usize, text: &str, times: Vec<Observed>) {
+        self.scenario.also_observed.extend(times);
+        if self.scenario.also_observed.len() > OBSERVED_MAX {
+            let what = t!("`also observed` can have at most {limit} times", limit = OBSERVED_MAX);
+            self.errors.push(whole_line(number, text, what));
+        }
     }
 
     /// Puts the data into the logs. Returns a warning if they have no room for all of it.

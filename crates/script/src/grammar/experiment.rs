@@ -1,13 +1,13 @@
-//! The lines of an experiment: `vary`, `case`, `measure`, `seeds` and `published`.
+//! The lines of an experiment: `vary`, `case`, `measure`, `seeds`, `published` and `observed`.
 
 use recraft_sim::setup::LONGEST_US;
 use recraft_words::t;
 use winnow::stream::{Location, Stream};
 
 use crate::expected::Kind;
-use crate::lex::{Line, Notes, Read, has, number, percent, quoted, time, words, wrong};
-use crate::model::{Instruction, Quantity};
-use crate::source::RUNS_MAX;
+use crate::lex::{Line, Notes, Read, has, has_sign, number, percent, quoted, spanned, time, words, wrong};
+use crate::model::{Instruction, Observed, Quantity};
+use crate::source::{RUNS_MAX, SpanKind};
 
 use super::{Statement, conditions, read, repeat};
 
@@ -41,7 +41,7 @@ pub(super) fn measure(line: &mut Line<'_>) -> Read<Instruction> {
     }
 }
 
-/// `seeds 200`, `published "Ongaro" 287ms`
+/// `seeds 200`, `published "Ongaro" 287ms`, `observed 1.2s`
 pub(super) fn statement(line: &mut Line<'_>) -> Read<Statement> {
     let from = line.current_token_start();
     if has(line, "seeds") {
@@ -52,6 +52,16 @@ pub(super) fn statement(line: &mut Line<'_>) -> Read<Statement> {
     }
     if has(line, "published") {
         return Ok(Statement::Published(quoted(line)?, time(line)?));
+    }
+    if has(line, "observed") {
+        return spanned(line, SpanKind::Observed, observed).map(Statement::Observed);
+    }
+    if has(line, "also observed") {
+        let mut times = vec![spanned(line, SpanKind::Observed, observed)?];
+        while has_sign(line, ",") {
+            times.push(observed(line)?);
+        }
+        return Ok(Statement::AlsoObserved(times));
     }
     // `Outline` has taken away all of these that are in their place.
     let is_case = has(line, "case");
@@ -65,6 +75,22 @@ pub(super) fn statement(line: &mut Line<'_>) -> Read<Statement> {
         t!("`vary` needs a line of its own, outside other blocks")
     };
     wrong(line, from, why.into())
+}
+
+/// `1.2s`, `800ms to 2s`, `at least 3s`
+fn observed(line: &mut Line<'_>) -> Read<Observed> {
+    const YEAR_US: u64 = 365 * 24 * 3_600_000_000;
+    let from = line.current_token_start();
+    let is_open = has(line, "at least");
+    let min_us = time(line)?;
+    let max_us = if !is_open && has(line, "to") { time(line)? } else { min_us };
+    if min_us > max_us {
+        return wrong(line, from, t!("write the shorter time first").into());
+    }
+    if max_us > YEAR_US {
+        return wrong(line, from, t!("an observed time can be at most one year").into());
+    }
+    Ok(Observed { min_us, max_us: if is_open { None } else { Some(max_us) } })
 }
 
 /// What a line means for the blocks of a text.

@@ -7,7 +7,7 @@ use recraft_sim::baseline::ManagerSetup;
 use recraft_sim::setup::ClusterSetup;
 use recraft_sim::stage::NodeStage;
 
-use crate::model::{Instruction, NodeName, Order, Present};
+use crate::model::{Instruction, NodeName, Observed, Order, Present};
 
 use super::drawing::Drawing;
 use super::task;
@@ -50,6 +50,8 @@ pub enum Statement {
     Data(u64),
     Seeds(u32),
     Published(String, u64),
+    Observed(Observed),
+    AlsoObserved(Vec<Observed>),
     /// Steps. A line such as `after 1s: crash n1` has several.
     Story(Vec<Instruction>),
     Task(task::Line),

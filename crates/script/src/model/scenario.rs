@@ -4,6 +4,7 @@ use recraft_history::lesson;
 use recraft_protocol::settings::Settings;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::NodeId;
+use recraft_sim::code_of_record;
 use recraft_sim::command::Command;
 use recraft_sim::setup::{NetworkSetup, Setup};
 
@@ -41,6 +42,9 @@ pub struct Scenario {
     pub seeds: Option<(usize, u32)>,
     /// Medians that others have published for this case of an experiment: who, and the time in microseconds.
     pub published: Vec<(String, u64)>,
+    /// The real outage that an experiment is about, and other real outages of its kind.
+    pub observed: Option<Observed>,
+    pub also_observed: Vec<Observed>,
     /// Whether the seed has chosen a part of the setup, or some of the lines.
     pub has_drawn_setup: bool,
     /// What is probably wrong, in the order of the lines.
@@ -70,6 +74,8 @@ impl Scenario {
             warnings: Vec::new(),
             seeds: None,
             published: Vec::new(),
+            observed: None,
+            also_observed: Vec::new(),
             has_drawn_setup: false,
             steps: Vec::new(),
             task: None,
@@ -96,6 +102,26 @@ impl Scenario {
         let lines = self.text.split_inclusive('\n').take(solution.map_or(usize::MAX, |line| line - 1));
         let text: String = lines.collect();
         if solution.is_some() { text.trim_end().to_owned() + "\n" } else { text }
+    }
+}
+
+/// The most times in the lines `also observed`.
+pub const OBSERVED_MAX: usize = 1_000;
+
+/// A time that was measured in a real cluster, or its bounds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Observed {
+    pub min_us: u64,
+    /// `None` if only the lower bound is known.
+    pub max_us: Option<u64>,
+}
+
+code_of_record!(Observed { min_us, max_us });
+
+impl Observed {
+    #[must_use]
+    pub fn is_exact(self) -> bool {
+        self.max_us == Some(self.min_us)
     }
 }
 

@@ -62,6 +62,8 @@ pub enum SpanKind {
     Latency,
     /// The value of `disk`.
     WriteTime,
+    /// The first time after `observed`, or its bounds.
+    Observed,
 }
 
 impl Line {

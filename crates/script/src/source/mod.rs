@@ -15,6 +15,7 @@
 //! The [`Outline`] has only the blocks `vary`, which are found before anything else is read.
 
 mod line;
+mod origin;
 mod outline;
 
 use std::ops::Range;
@@ -24,6 +25,7 @@ use crate::grammar::LineReader;
 
 pub use crate::grammar::Statement;
 pub use line::{Line, Span, SpanKind};
+pub use origin::Origin;
 pub use outline::{Block, CASES_MAX, Case, Outline, RUNS_MAX, TooManyRuns, check_runs, no_measure};
 
 /// The lines of a text, each with what it says. The place of a line is counted from 0.

@@ -1,0 +1,116 @@
+//! `recraft trace --experiment`: prints the experiment for an outage. All other words go to the standard error output.
+
+use clap::{Args, ValueEnum};
+use recraft_experiment::outage::{Answers, Fault, Questions, Refusal, from_log, rule_for_timers};
+use recraft_script::time_of;
+use recraft_trace::Timers;
+use recraft_trace::incident::{Incident, incidents};
+use recraft_trace::words::leaders::no_leader;
+
+use super::Analysis;
+
+#[derive(Debug, Args)]
+#[group(id = "of-experiment")]
+pub(super) struct Options {
+    /// Print an experiment that plays an outage of the log, for `recraft what-if -`
+    #[arg(long, conflicts_with_all = ["json", "quiet"])]
+    pub(super) experiment: bool,
+    /// Which outage: its number from 1, or the beginning of its time, such as 07:52:44 (default: the longest)
+    #[arg(long, requires = "experiment", value_name = "WHICH")]
+    outage: Option<String>,
+    /// What happened to the leader, if the log does not show it
+    #[arg(long, requires = "experiment")]
+    fault: Option<FaultName>,
+    /// The heartbeat, and the shortest and longest election timeout, if the log does not show them: 100ms,1s,2s
+    #[arg(long, requires = "experiment", value_name = "TIMES", value_parser = timers)]
+    timers: Option<Timers>,
+}
+
+#[derive(Clone, Copy, Debug, ValueEnum)]
+enum FaultName {
+    Crash,
+    Freeze,
+    CutOff,
+}
+
+fn timers(text: &str) -> Result<Timers, &'static str> {
+    let times: Vec<Option<u64>> = text.split(',').map(|time| time_of(time.trim())).collect();
+    match times[..] {
+        [Some(heartbeat_us), Some(shortest_timeout_us), Some(longest_timeout_us)] => {
+            Ok(Timers { heartbeat_us, shortest_timeout_us, longest_timeout_us })
+        }
+        _ => Err("write three times with their units, such as 100ms,1s,2s"),
+    }
+}
+
+pub(super) fn text(analysis: &Analysis<'_>, options: &Options) -> Result<String, String> {
+    let trace = analysis.trace;
+    let all = incidents(trace, &analysis.elections, &analysis.gaps);
+    let place = choose(analysis, &all, options.outage.as_deref())?;
+    let incident = &all[place];
+    let when = analysis.clock(incident.gap.from).map(|time| format!(", at {time}")).unwrap_or_default();
+    eprintln!("outage {} of {}{when}: {}", place + 1, all.len(), no_leader(trace, &incident.gap));
+
+    if let Ok(failover) = &incident.failover {
+        let asked = Questions::about(trace, failover);
+        if options.timers.is_some() && !asked.timers {
+            eprintln!(
+                "--timers is not used: the log shows the timers, or this outage does not depend on them"
+            );
+        }
+        if options.fault.is_some() && !asked.fault {
+            eprintln!("--fault is not used: the log shows what happened to the leader");
+        }
+    }
+    let fault = options.fault.map(|name| match name {
+        FaultName::Crash => Fault::Crash,
+        FaultName::Freeze => Fault::Freeze,
+        FaultName::CutOff => Fault::CutOff,
+    });
+    from_log(trace, incident, Answers { timers: options.timers, fault }).map_err(|refusal| match refusal {
+        Refusal::Unplayable(why) => why.words(),
+        Refusal::BadTimers => format!("--timers: {}", rule_for_timers()),
+        Refusal::Unanswered(open) => ask(open),
+    })
+}
+
+/// The place of the outage that the user means.
+fn choose(analysis: &Analysis<'_>, all: &[Incident], which: Option<&str>) -> Result<usize, String> {
+    let length_us = |place: &usize| all[*place].failover.as_ref().ok().map(|failover| failover.length.min_us);
+    let longest = (0..all.len()).max_by_key(length_us).ok_or("the log shows no time without a leader")?;
+    let Some(which) = which else { return Ok(longest) };
+    if let Ok(number) = which.parse::<usize>() {
+        if !(1..=all.len()).contains(&number) {
+            return Err(format!("--outage: the outages are 1 to {}", all.len()));
+        }
+        return Ok(number - 1);
+    }
+    let is_meant =
+        |place: &usize| analysis.clock(all[*place].gap.from).is_some_and(|time| time.starts_with(which));
+    let meant: Vec<usize> = (0..all.len()).filter(is_meant).collect();
+    match meant[..] {
+        [only] => Ok(only),
+        [] => {
+            Err(format!("--outage: no outage begins at {which}; without --experiment, you see their times"))
+        }
+        [first, .., last] => Err(format!(
+            "--outage: several outages begin at {which}; give a more exact time, or a number from {} to {}",
+            first + 1,
+            last + 1
+        )),
+    }
+}
+
+fn ask(open: Questions) -> String {
+    let mut lines = Vec::new();
+    if open.timers {
+        lines.push(
+            "the log does not show which timers the cluster had; add the heartbeat, and the shortest and longest election \
+             timeout. For the defaults of etcd: --timers 100ms,1s,2s",
+        );
+    }
+    if open.fault {
+        lines.push("the log does not show what happened to the leader; add --fault freeze, --fault cut-off or --fault crash");
+    }
+    lines.join("\n")
+}

@@ -1,0 +1,60 @@
+//! From the logs of real servers to the chart of an experiment.
+
+use recraft_e2e::{Outcome, Page, in_each_browser, key};
+use xtask::project;
+
+use crate::keeping::reload;
+use crate::what_if::verdict;
+
+fn open_logs(page: &Page, folder: &str, servers: [&str; 3]) -> Outcome {
+    let folder = project::root().join("crates/trace/tests/real/logs").join(folder);
+    let files = servers.map(|server| folder.join(format!("{server}.log.gz")));
+    page.open_as_is("preset=three&panels=0")?;
+    page.open_tool("#menu-trace")?;
+    page.find("#trace-file")?.choose_files(&files)?;
+    page.find("#outage").map(|_| ())
+}
+
+#[test]
+fn an_outage_becomes_an_experiment_that_keeps_its_changes() {
+    in_each_browser(|page| {
+        open_logs(page, "etcd-3", ["m1", "m2", "m3"])?;
+        page.find("#outage")?.choose("10:31:30.332: no leader for 7.0 s")?;
+        page.find("#outage-play")?.click()?;
+        assert!(verdict(page, 1)?.starts_with("Your outage of 7,046 ms is longer than all 200 runs"));
+        page.find("#dots-0 .observed")?;
+        assert!(page.find("#real-outages")?.text()?.contains("2 real outages"));
+        page.expect_accessible("a real outage among the runs")?;
+
+        page.find("#what-if-vary")?.choose("Number of nodes")?;
+        assert!(verdict(page, 3)?.starts_with("“3 nodes”: Your outage of 7,046 ms"));
+        page.press(key::ESCAPE)?;
+        page.open_tool("#menu-what-if")?;
+        verdict(page, 3)?;
+
+        page.find("[data-worst='0']")?.click()?;
+        page.find("#what-if-back")?.click()?;
+        verdict(page, 3)?;
+        reload(page)?;
+        assert!(verdict(page, 3)?.contains("7,046 ms"));
+        Ok(())
+    });
+}
+
+#[test]
+fn the_lab_asks_for_what_the_log_does_not_show() {
+    in_each_browser(|page| {
+        open_logs(page, "nats-debug", ["n1", "n2", "n3"])?;
+        page.find("#outage-play")?.click()?;
+        page.find("#outage-crash")?.click()?;
+        page.wait_for_text("Enter all three times")?;
+        page.expect_accessible("the questions about an outage")?;
+        page.find("#outage-heartbeat")?.fill("1 s")?;
+        page.find("#outage-shortest")?.fill("4s")?;
+        page.find("#outage-longest")?.fill("9000ms")?;
+        page.find("#outage-crash")?.click()?;
+        assert!(verdict(page, 1)?.starts_with("Your outage of 2,001 to 9,001 ms can be usual."));
+        assert_eq!(page.find("#what-if-story")?.text()?.matches("from you").count(), 3);
+        Ok(())
+    });
+}

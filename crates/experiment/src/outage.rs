@@ -1,0 +1,174 @@
+//! Turns an outage in the log of a real cluster into an experiment that plays the same fault.
+//!
+//! The facts come from [`recraft_trace::incident`]. If the log does not show the timers or the fault, the user must say them.
+//! The result is ordinary text: see [`text`].
+
+mod text;
+
+use recraft_script::source::Origin;
+use recraft_sim::like::Like;
+use recraft_trace::incident::{Failover, Incident, Unplayable, incidents_with};
+use recraft_trace::{Length, OnsetKind, Timers, Trace};
+use recraft_words::t;
+
+const HEARTBEAT_US_MIN: u64 = 1_000;
+const TIMEOUT_US_MAX: u64 = 120_000_000;
+
+/// What can make a leader silent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fault {
+    Crash,
+    Freeze,
+    CutOff,
+}
+
+/// What the user knows. An answer counts only if there is its question.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Answers {
+    pub timers: Option<Timers>,
+    pub fault: Option<Fault>,
+}
+
+/// What the log does not show.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Questions {
+    pub timers: bool,
+    pub fault: bool,
+}
+
+impl Questions {
+    #[must_use]
+    pub fn about(trace: &Trace, failover: &Failover) -> Self {
+        Self {
+            // A transfer waits for no timer.
+            timers: logged_timers(trace).is_none() && failover.onset.kind != OnsetKind::Transfer,
+            fault: failover.onset.kind == OnsetKind::Silence,
+        }
+    }
+}
+
+/// Why there is no experiment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Refusal {
+    Unplayable(Unplayable),
+    /// These questions have no answer yet.
+    Unanswered(Questions),
+    /// See [`rule_for_timers`].
+    BadTimers,
+}
+
+#[must_use]
+pub fn rule_for_timers() -> String {
+    t!(
+        "The heartbeat must be at least {least} ms, and shorter than the election timeout. The timeout needs a lower and a higher limit, up to {most} s.",
+        least = HEARTBEAT_US_MIN / 1_000,
+        most = TIMEOUT_US_MAX / 1_000_000
+    )
+}
+
+const fn can_be_played(timers: Timers) -> bool {
+    HEARTBEAT_US_MIN <= timers.heartbeat_us
+        && timers.heartbeat_us < timers.shortest_timeout_us
+        && timers.shortest_timeout_us < timers.longest_timeout_us
+        && timers.longest_timeout_us <= TIMEOUT_US_MAX
+}
+
+/// The default timers of a program.
+#[must_use]
+pub fn timers_like(program: Like) -> Timers {
+    let timing = program.settings(recraft_protocol::settings::Settings::default()).timing;
+    Timers {
+        heartbeat_us: timing.heartbeat_us,
+        shortest_timeout_us: timing.election.min_us,
+        longest_timeout_us: timing.election.max_us,
+    }
+}
+
+fn logged_timers(trace: &Trace) -> Option<Timers> {
+    let timers = trace.timers?;
+    if trace.has_mixed_timers || !can_be_played(timers) { None } else { Some(timers) }
+}
+
+/// A value, and how the lab knows it.
+#[derive(Clone, Copy)]
+struct Fact<T> {
+    value: T,
+    origin: Origin,
+}
+
+/// All that the text of the experiment says.
+struct Plan<'a> {
+    trace: &'a Trace,
+    failover: &'a Failover,
+    timers: Fact<Timers>,
+    /// `None` for a transfer.
+    fault: Option<Fact<Fault>>,
+    length: Fact<Length>,
+    /// The lengths of the other outages of the same kind.
+    others: Vec<Fact<Length>>,
+}
+
+/// The text of the experiment for an incident of this trace.
+///
+/// # Errors
+/// If the lab cannot play it, or needs other answers.
+pub fn from_log(trace: &Trace, incident: &Incident, answers: Answers) -> Result<String, Refusal> {
+    let failover = failover_of(incident)?;
+    let asked = Questions::about(trace, failover);
+    let open = Questions {
+        timers: asked.timers && answers.timers.is_none(),
+        fault: asked.fault && answers.fault.is_none(),
+    };
+    if open.timers || open.fault {
+        return Err(Refusal::Unanswered(open));
+    }
+    let timers = match (logged_timers(trace), answers.timers) {
+        (Some(value), _) => Fact { value, origin: Origin::Log },
+        (None, Some(value)) if asked.timers => Fact { value, origin: Origin::User },
+        _ => Fact { value: timers_like(Like::Etcd), origin: Origin::Assumed },
+    };
+    if !can_be_played(timers.value) {
+        return Err(Refusal::BadTimers);
+    }
+    let fault = match failover.onset.kind {
+        OnsetKind::Stop => Some(Fact { value: Fault::Crash, origin: Origin::Log }),
+        OnsetKind::Silence => answers.fault.map(|value| Fact { value, origin: Origin::User }),
+        OnsetKind::Transfer | OnsetKind::StepDown => None,
+    };
+
+    // The runs count from the fault. If no line shows its moment, only the timers say how long before an election it was.
+    let all = incidents_with(trace, timers.value);
+    let chosen = all.iter().find(|other| other.gap.until == incident.gap.until).unwrap_or(incident);
+    let failover = failover_of(chosen)?;
+    let mut others = Vec::new();
+    for other in all.iter().filter(|other| other.gap.cluster == chosen.gap.cluster && other.gap != chosen.gap)
+    {
+        if let Ok(other) = &other.failover
+            && are_alike(trace, failover, other)
+        {
+            others.push(length_of(other, timers.value));
+        }
+    }
+    let length = length_of(failover, timers.value);
+    Ok(text::write(&Plan { trace, failover, timers, fault, length, others }))
+}
+
+fn length_of(failover: &Failover, timers: Timers) -> Fact<Length> {
+    match failover.likely_length(timers) {
+        Some(value) => Fact { value, origin: Origin::Assumed },
+        None => Fact { value: failover.length, origin: Origin::Log },
+    }
+}
+
+fn failover_of(incident: &Incident) -> Result<&Failover, Refusal> {
+    incident.failover.as_ref().map_err(|why| Refusal::Unplayable(*why))
+}
+
+/// Whether the same runs stand for both.
+fn are_alike(trace: &Trace, one: &Failover, other: &Failover) -> bool {
+    let has_same_settings = !trace.has_mixed_timers && one.pre_vote == other.pre_vote;
+    one.onset.kind == other.onset.kind
+        && text::size(one) == text::size(other)
+        && one.down.len() == other.down.len()
+        && (has_same_settings || one.onset.kind == OnsetKind::Transfer)
+}

@@ -1,0 +1,190 @@
+//! Writes the experiment for an outage.
+//!
+//! People publish this text. So it has no line of the log and no time of day, and only the line `names` names machines.
+
+use std::sync::Arc;
+
+use recraft_protocol::settings::Delay;
+use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_script::VERSION;
+use recraft_script::model::{NODE_NAME_MAX, OBSERVED_MAX};
+use recraft_script::source::Origin;
+use recraft_script::write::{delay, quoted, set, time};
+use recraft_trace::event::Node;
+use recraft_trace::incident::Failover;
+use recraft_trace::{Length, short};
+use recraft_words::t;
+
+use super::{Fault, Plan};
+
+#[derive(Default)]
+struct Text(String);
+
+impl Text {
+    fn line(&mut self, line: &str) {
+        self.0 += line;
+        self.0.push('\n');
+    }
+
+    fn marked(&mut self, origin: Origin, line: &str) {
+        self.line(&format!("{line}  {}", origin.comment()));
+    }
+
+    fn about(&mut self, paragraph: &str) {
+        self.line(&format!("about {}", quoted(paragraph)));
+    }
+}
+
+/// The members in the order of their names. The first one is n1.
+struct Members(Vec<Node>);
+
+impl Members {
+    fn of(plan: &Plan<'_>) -> Self {
+        let mut nodes: Vec<Node> = plan.failover.members.iter().copied().collect();
+        // With the length first, m2 comes before m10.
+        nodes.sort_by_key(|node| (plan.trace.name(*node).len(), plan.trace.name(*node)));
+        Self(nodes)
+    }
+
+    fn id(&self, node: Node) -> NodeId {
+        NodeId(self.0.iter().take_while(|member| **member != node).count() as u32 + 1)
+    }
+}
+
+/// The number of nodes. If a cluster has replaced a failed leader, it has at least three, even if the log names only two.
+pub(super) fn size(failover: &Failover) -> usize {
+    if failover.has_config { failover.members.len() } else { failover.members.len().max(3) }
+}
+
+pub(super) fn write(plan: &Plan<'_>) -> String {
+    let members = Members::of(plan);
+    let mut text = Text::default();
+    text.line(&format!("recraft scenario {VERSION}"));
+    introduction(&mut text, plan);
+    text.line("");
+    cluster(&mut text, plan, &members);
+    settings(&mut text, plan);
+    story(&mut text, plan, &members);
+    text.line("");
+    outages(&mut text, plan);
+    text.0
+}
+
+fn introduction(text: &mut Text, plan: &Plan<'_>) {
+    let title = match plan.fault.map(|fault| fault.value) {
+        Some(Fault::Crash) => t!("The leader crashes"),
+        Some(Fault::Freeze) => t!("The leader freezes"),
+        Some(Fault::CutOff) => t!("The leader is cut off"),
+        None => t!("The leader transfers the leadership"),
+    };
+    text.line(&format!("title {}", quoted(title)));
+    text.about(if plan.fault.is_some() {
+        t!("The real outage and the runs count from the failure of the leader until the next leader wins. Clients can wait longer.")
+    } else {
+        t!("The real outage and the runs count from the request to take over until the next leader wins. Clients can wait longer.")
+    });
+    if plan.fault.is_some_and(|fault| fault.origin == Origin::User) {
+        text.about(t!("No line of the log shows the moment of the failure. Its bounds follow from the timers, so they cannot confirm these timers."));
+    }
+    if plan.others.iter().chain([&plan.length]).any(|length| length.origin == Origin::Assumed) {
+        text.about(t!("Where a length is assumed, one follower missed the leader long before the winner did. The lab assumes that the leader had already failed then."));
+    }
+    if plan.others.len() > OBSERVED_MAX {
+        text.about(&t!("Only the first {limit} other outages of this kind are shown.", limit = OBSERVED_MAX));
+    }
+}
+
+fn cluster(text: &mut Text, plan: &Plan<'_>, members: &Members) {
+    let size = size(plan.failover);
+    let origin = if plan.failover.has_config { Origin::Log } else { Origin::Assumed };
+    text.marked(origin, &format!("nodes {size}"));
+
+    let names: Vec<Arc<str>> = members.0.iter().map(|node| plan.trace.name(*node).into()).collect();
+    let mut taken: Vec<String> = Vec::new();
+    let mut items = Vec::new();
+    for (node, name) in members.0.iter().zip(short(&names, NODE_NAME_MAX)) {
+        let id = members.id(*node);
+        let name = name.replace(char::is_control, "").trim().to_owned();
+        // The nodes that the log does not name keep their numbers, so no other node can be called so.
+        let is_reserved = (members.0.len() + 1..=size).any(|number| name == format!("n{number}"));
+        if !name.is_empty() && name != id.to_string() && !is_reserved && !taken.contains(&name) {
+            items.push(format!("{id} {}", quoted(&name)));
+            taken.push(name);
+        }
+    }
+    if !items.is_empty() {
+        text.marked(Origin::Log, &format!("names {}", items.join(", ")));
+    }
+}
+
+fn settings(text: &mut Text, plan: &Plan<'_>) {
+    let timers = plan.timers.value;
+    let timeout = Delay { min_us: timers.shortest_timeout_us, max_us: timers.longest_timeout_us };
+    text.marked(plan.timers.origin, &format!("set heartbeat {}", time(timers.heartbeat_us)));
+    text.marked(plan.timers.origin, &format!("set election timeout {}", delay(timeout)));
+    match plan.failover.pre_vote {
+        Some(true) => text.marked(Origin::Log, "set pre-vote on"),
+        Some(false) => text.marked(Origin::Log, "set pre-vote off"),
+        None => text.marked(Origin::Assumed, "set pre-vote off"),
+    }
+    text.marked(Origin::Assumed, "set check quorum on");
+    if plan.fault.is_none() {
+        text.marked(Origin::Log, "set transfer on");
+        text.marked(Origin::Assumed, "set disk 200us to 1ms");
+    }
+    text.marked(Origin::Assumed, "set latency 200us to 1ms");
+}
+
+/// The runs have no clients. A log does not show the load, and an election does not need any.
+fn story(text: &mut Text, plan: &Plan<'_>, members: &Members) {
+    let timers = plan.timers.value;
+    let leader = members.id(plan.failover.onset.leader);
+    text.line(&format!("{leader} times out"));
+    text.marked(Origin::Log, &format!("until {leader} leads"));
+    let down: NodeSet = plan.failover.down.iter().map(|node| members.id(*node)).collect();
+    // The real election had a majority. If it seems to be missing, a member has returned without a line about it.
+    let has_majority = 2 * (down.len() + 1) < size(plan.failover);
+    if !down.is_empty() && has_majority {
+        text.marked(Origin::Log, &format!("crash {}", set(&down)));
+    }
+    // The fault can come at any moment between two heartbeats.
+    let moment = Delay { min_us: 5 * timers.heartbeat_us, max_us: 6 * timers.heartbeat_us };
+    text.marked(Origin::Assumed, &format!("after {}", delay(moment)));
+
+    let window = time(5 * timers.longest_timeout_us);
+    let Some(fault) = plan.fault else {
+        // The log counts from the request. In a run, the old leader can still commit at that moment.
+        text.line(&format!("measure time until c1 has a leader other than {leader} within {window}"));
+        text.marked(
+            Origin::Log,
+            &format!("transfer leadership of c1 to {}", members.id(plan.failover.winner)),
+        );
+        return;
+    };
+    text.line(&format!("measure time without a leader within {window}"));
+    let verb = match fault.value {
+        Fault::Crash => "crash",
+        Fault::Freeze => "pause",
+        Fault::CutOff => "cut off",
+    };
+    text.marked(fault.origin, &format!("{verb} the leader of c1"));
+}
+
+fn outages(text: &mut Text, plan: &Plan<'_>) {
+    text.marked(plan.length.origin, &format!("observed {}", length(plan.length.value)));
+    for origin in [Origin::Log, Origin::Assumed] {
+        let others = plan.others.iter().take(OBSERVED_MAX).filter(|other| other.origin == origin);
+        let lengths: Vec<String> = others.map(|other| length(other.value)).collect();
+        if !lengths.is_empty() {
+            text.marked(origin, &format!("also observed {}", lengths.join(", ")));
+        }
+    }
+}
+
+fn length(Length { min_us, max_us }: Length) -> String {
+    match max_us {
+        Some(max_us) if max_us == min_us => time(min_us),
+        Some(max_us) => delay(Delay { min_us, max_us }),
+        None => format!("at least {}", time(min_us)),
+    }
+}

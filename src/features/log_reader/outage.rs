@@ -1,0 +1,209 @@
+//! "Play this in the lab": from an outage of the log to an [experiment](recraft_experiment::outage).
+//!
+//! The chosen outage follows the moment on the stage. So the list of leaders, the timeline and the menu all choose it.
+
+use recraft_experiment::outage::{
+    Answers, Fault, Questions, Refusal, from_log, rule_for_timers, timers_like,
+};
+use recraft_script::{time_of, time_text};
+use recraft_sim::like::Like;
+use recraft_trace::incident::{Failover, Incident};
+use recraft_trace::words::leaders;
+use recraft_trace::{Format, Timers};
+use recraft_words::t;
+use yew::prelude::*;
+
+use crate::browser::value_of;
+use crate::msg::{LogMsg, Msg, OutageMsg, Pane, WhatIfMsg};
+use crate::page::Page;
+use crate::session::log::Log;
+use crate::session::{Action, Travel};
+use crate::ui::element::{Element, button, div, el, p, span};
+use crate::ui::press::{press, send};
+
+const TIMER_IDS: [&str; 3] = ["outage-heartbeat", "outage-shortest", "outage-longest"];
+const QUESTIONS: &str = "outage-questions";
+
+/// The questions about an outage, and what the user has typed.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Asking {
+    is_open: bool,
+    /// In the order of [`TIMER_IDS`]. They stay for the next outage and the next log, where the user sees them again.
+    timers: [String; 3],
+    problem: String,
+}
+
+fn message(msg: OutageMsg) -> Msg {
+    Msg::Log(LogMsg::Outage(msg))
+}
+
+/// A test causes times without a leader all the time. If the lab can play none of them, they are not worth a word.
+fn is_offered(log: &Log) -> bool {
+    let counts = |incident: &Incident| log.trace.format == Format::Production || incident.failover.is_ok();
+    log.incidents.iter().any(counts)
+}
+
+impl Asking {
+    pub fn update(&mut self, msg: OutageMsg, page: &mut Page) {
+        self.problem.clear();
+        match msg {
+            OutageMsg::Play(fault) => self.play(fault, page),
+            OutageMsg::Type { field, text } => self.timers[field] = text,
+            OutageMsg::Like(program) => {
+                let timers = timers_like(program);
+                self.timers = [timers.heartbeat_us, timers.shortest_timeout_us, timers.longest_timeout_us]
+                    .map(time_text);
+            }
+        }
+    }
+
+    pub fn close(&mut self) {
+        self.is_open = false;
+        self.problem.clear();
+    }
+
+    fn typed_timers(&self) -> Option<Timers> {
+        let read = |field: usize| time_of(&self.timers[field].replace(' ', "").to_lowercase());
+        Some(Timers { heartbeat_us: read(0)?, shortest_timeout_us: read(1)?, longest_timeout_us: read(2)? })
+    }
+
+    fn play(&mut self, fault: Option<Fault>, page: &mut Page) {
+        let Some(shown) = page.log() else { return };
+        let log = &shown.log;
+        let Some(incident) = log.incidents.get(log.incident_at(shown.event())) else {
+            return page.on.emit(Msg::WhatIf(WhatIfMsg::Pane(Pane::Shelf)));
+        };
+        let timers = if self.is_open { self.typed_timers() } else { None };
+        let made = from_log(&log.trace, incident, Answers { timers, fault });
+        // Another outage must not be chosen while the user answers.
+        if shown.playback().is_playing() {
+            page.act(Action::TogglePlay);
+        }
+        match made {
+            Ok(text) => page.on.emit(Msg::WhatIf(WhatIfMsg::OfOutage(text))),
+            // Only Tools leads here, and the ready experiments need no outage.
+            Err(Refusal::Unplayable(_)) => page.on.emit(Msg::WhatIf(WhatIfMsg::Pane(Pane::Shelf))),
+            Err(Refusal::BadTimers) => {
+                self.problem = rule_for_timers();
+                self.ask(page);
+            }
+            Err(Refusal::Unanswered(open)) => {
+                if self.is_open && open.timers {
+                    self.problem =
+                        t!("Enter all three times with their units, such as 100ms or 1.5s.").into();
+                }
+                self.ask(page);
+            }
+        }
+    }
+
+    fn ask(&mut self, page: &mut Page) {
+        self.is_open = true;
+        page.places.open(None);
+        page.places.focus(QUESTIONS);
+    }
+}
+
+/// `chosen` is the place of an incident.
+pub fn offer(log: &Log, chosen: usize, asking: &Asking, on: &Callback<Msg>) -> Option<Element> {
+    if !is_offered(log) {
+        return None;
+    }
+    let next = match &log.incidents.get(chosen)?.failover {
+        Err(unplayable) => p("dim").id("outage-unplayable").child(unplayable.words()),
+        Ok(failover) if asking.is_open && Questions::about(&log.trace, failover) != Questions::default() => {
+            questions(log, failover, asking, on)
+        }
+        Ok(_) => play_button(on),
+    };
+    Some(div("trace-outage").child(outages(log, chosen, on)).child(next))
+}
+
+fn play_button(on: &Callback<Msg>) -> Element {
+    button("button primary")
+        .id("outage-play")
+        .title(t!("Compare this outage with hundreds of simulated runs"))
+        .on_click(press(on, message(OutageMsg::Play(None))))
+        .child(t!("Play this in the lab"))
+}
+
+fn outages(log: &Log, chosen: usize, on: &Callback<Msg>) -> Element {
+    let option = |(place, Incident { gap, .. }): (usize, &Incident)| {
+        let when = log.time(gap.from).unwrap_or_else(|| log.place(gap.from));
+        el("option")
+            // After the user has chosen an option, browsers ignore its attribute. So it must be a new element.
+            .key(format!("{place} {}", place == chosen))
+            .value(gap.from.to_string())
+            .attr("selected", place == chosen)
+            .child(format!("{when}: {}", leaders::no_leader(&log.trace, gap)))
+    };
+    let travel =
+        |event: Event| Some(Msg::Act(Action::Travel(Travel::ToEvent(value_of(&event).parse().ok()?))));
+    el("select")
+        .class("select")
+        .id("outage")
+        .label(t!("Outage"))
+        .on_change(send(on, travel))
+        .children(log.incidents.iter().enumerate().map(option))
+}
+
+fn questions(log: &Log, failover: &Failover, asking: &Asking, on: &Callback<Msg>) -> Element {
+    let asked = Questions::about(&log.trace, failover);
+    let mut all =
+        div("asks").id(QUESTIONS).role("group").label(t!("Play this in the lab")).attr("tabindex", "-1");
+    if asked.timers {
+        all = all.child(timers(log, asking, on));
+    }
+    all.child(if asked.fault { faults(log.trace.name(failover.onset.leader), on) } else { play_button(on) })
+}
+
+fn timers(log: &Log, asking: &Asking, on: &Callback<Msg>) -> Element {
+    let question = if log.trace.has_mixed_timers {
+        t!("The log names different timers. Which did the cluster have at that time?")
+    } else {
+        t!("The log does not show the timers. Which did the cluster have?")
+    };
+    let labels = [t!("Heartbeat"), t!("Shortest election timeout"), t!("Longest election timeout")];
+    let fields = labels.into_iter().enumerate().map(|(field, label)| {
+        let typed =
+            on.reform(move |event: InputEvent| message(OutageMsg::Type { field, text: value_of(&event) }));
+        let input = el("input").class("input").id(TIMER_IDS[field]).attr("autocapitalize", "off");
+        el("label")
+            .child(span("small").child(label))
+            .child(input.value(asking.timers[field].clone()).on_input(typed))
+    });
+    let defaults = Like::ALL.map(|program| {
+        button("link")
+            .id(format!("outage-like-{}", program.name()))
+            .on_click(press(on, message(OutageMsg::Like(program))))
+            .child(t!("Use the defaults of {program}", program = program.name()))
+    });
+    el("fieldset")
+        .child(el("legend").child(question))
+        .child(div("timers").children(fields))
+        .child(p("dim small").child(t!("For example: 100ms, 1s and 2s.")))
+        .child(div("row").children(defaults))
+        .child(p("bad").id("outage-problem").role("alert").child(&asking.problem))
+}
+
+fn faults(leader: &str, on: &Callback<Msg>) -> Element {
+    let answer = |id: &'static str, words: &'static str, fault| {
+        button("button").id(id).on_click(press(on, message(OutageMsg::Play(Some(fault))))).child(words)
+    };
+    el("fieldset")
+        .child(el("legend").child(t!(
+            "The log does not show what happened to {leader}. Which fault shall the lab play?",
+            leader
+        )))
+        .child(
+            div("row")
+                .child(answer("outage-freeze", t!("It froze"), Fault::Freeze))
+                .child(answer("outage-cut-off", t!("It was cut off"), Fault::CutOff))
+                .child(answer("outage-crash", t!("It crashed"), Fault::Crash)),
+        )
+        .child(
+            p("dim small").child(t!(
+                "If something else happened, such as a slow disk, these runs say nothing about it."
+            )),
+        )
+}
