@@ -359,7 +359,7 @@ impl Chart {
             said.push(t!("The large circle is your outage."));
         }
         if self.real.as_ref().is_some_and(Real::has_bounds) {
-            said.push(t!("A bar is a real outage. Its true length is between the ends of the bar."));
+            said.push(t!("A bar shows the bounds of a real outage."));
         }
         if self.real.iter().flat_map(|real| &real.all).any(|outage| outage.max_us.is_none()) {
             said.push(t!("A bar that reaches the end of the axis can be longer."));

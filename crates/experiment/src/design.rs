@@ -96,6 +96,11 @@ impl Design {
         self.first_seed.wrapping_add(nth as u64)
     }
 
+    /// The paragraphs that must stay with a chart. Beside real outages, they say what the comparison does not prove.
+    pub(crate) fn caveats(&self) -> &[String] {
+        if self.real.is_some() { &self.about } else { &[] }
+    }
+
     /// How long a run has to recover, from the start of the measurement. What is open at the end of the window gets one
     /// more window, but a condition does not.
     #[must_use]

@@ -22,6 +22,18 @@ pub enum Fault {
     CutOff,
 }
 
+impl Fault {
+    /// The faults that fit the log, if it does not show which one it was.
+    const fn possible(onset: OnsetKind) -> &'static [Self] {
+        match onset {
+            OnsetKind::Silence => &[Self::Freeze, Self::CutOff, Self::Crash],
+            // The followers can have failed instead, so even this needs an answer.
+            OnsetKind::LostMajority => &[Self::CutOff],
+            OnsetKind::Stop | OnsetKind::Transfer | OnsetKind::StepDown => &[],
+        }
+    }
+}
+
 /// What the user knows. An answer counts only if there is its question.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Answers {
@@ -33,7 +45,8 @@ pub struct Answers {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Questions {
     pub timers: bool,
-    pub fault: bool,
+    /// The user must choose one of these, unless there are none.
+    pub faults: &'static [Fault],
 }
 
 impl Questions {
@@ -42,7 +55,7 @@ impl Questions {
         Self {
             // A transfer waits for no timer.
             timers: logged_timers(trace).is_none() && failover.onset.kind != OnsetKind::Transfer,
-            fault: failover.onset.kind == OnsetKind::Silence,
+            faults: Fault::possible(failover.onset.kind),
         }
     }
 }
@@ -115,11 +128,12 @@ struct Plan<'a> {
 pub fn from_log(trace: &Trace, incident: &Incident, answers: Answers) -> Result<String, Refusal> {
     let failover = failover_of(incident)?;
     let asked = Questions::about(trace, failover);
+    let names_fault = answers.fault.is_some_and(|fault| asked.faults.contains(&fault));
     let open = Questions {
         timers: asked.timers && answers.timers.is_none(),
-        fault: asked.fault && answers.fault.is_none(),
+        faults: if names_fault { &[] } else { asked.faults },
     };
-    if open.timers || open.fault {
+    if open != Questions::default() {
         return Err(Refusal::Unanswered(open));
     }
     let timers = match (logged_timers(trace), answers.timers) {
@@ -132,7 +146,9 @@ pub fn from_log(trace: &Trace, incident: &Incident, answers: Answers) -> Result<
     }
     let fault = match failover.onset.kind {
         OnsetKind::Stop => Some(Fact { value: Fault::Crash, origin: Origin::Log }),
-        OnsetKind::Silence => answers.fault.map(|value| Fact { value, origin: Origin::User }),
+        OnsetKind::Silence | OnsetKind::LostMajority => {
+            answers.fault.map(|value| Fact { value, origin: Origin::User })
+        }
         OnsetKind::Transfer | OnsetKind::StepDown => None,
     };
 
@@ -146,16 +162,18 @@ pub fn from_log(trace: &Trace, incident: &Incident, answers: Answers) -> Result<
         if let Ok(other) = &other.failover
             && are_alike(trace, failover, other)
         {
-            others.push(length_of(other, timers.value));
+            others.push(length_of(other, timers));
         }
     }
-    let length = length_of(failover, timers.value);
+    let length = length_of(failover, timers);
     Ok(text::write(&Plan { trace, failover, timers, fault, length, others }))
 }
 
-fn length_of(failover: &Failover, timers: Timers) -> Fact<Length> {
-    match failover.likely_length(timers) {
+fn length_of(failover: &Failover, timers: Fact<Timers>) -> Fact<Length> {
+    let needs_timers = matches!(failover.onset.kind, OnsetKind::Silence | OnsetKind::LostMajority);
+    match failover.likely_length(timers.value) {
         Some(value) => Fact { value, origin: Origin::Assumed },
+        None if needs_timers => Fact { value: failover.length, origin: timers.origin },
         None => Fact { value: failover.length, origin: Origin::Log },
     }
 }
@@ -169,6 +187,7 @@ fn are_alike(trace: &Trace, one: &Failover, other: &Failover) -> bool {
     let has_same_settings = !trace.has_mixed_timers && one.pre_vote == other.pre_vote;
     one.onset.kind == other.onset.kind
         && text::size(one) == text::size(other)
+        && one.has_more_events == other.has_more_events
         && one.down.len() == other.down.len()
         && (has_same_settings || one.onset.kind == OnsetKind::Transfer)
 }

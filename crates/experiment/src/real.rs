@@ -6,6 +6,7 @@ pub(crate) mod verdict;
 
 use recraft_protocol::settings::Delay;
 use recraft_script::model::{Instruction, Observed, Order, Quantity, Scenario};
+use recraft_script::source::{Line, Origin, Statement};
 use recraft_sim::{code_of_choice, code_of_record};
 use recraft_telling::words::environment::span;
 use recraft_words::{t, tn};
@@ -19,6 +20,8 @@ pub struct Real {
     pub own: Option<Observed>,
     /// This one and the others, the shortest first.
     pub all: Vec<Observed>,
+    /// Whether the text marks one of them as assumed.
+    pub(crate) is_assumed: bool,
     pub(crate) basis: Basis,
     /// The sentences that name the settings of the first row, and known differences from real systems.
     pub(crate) caption: String,
@@ -78,7 +81,13 @@ impl Real {
             heartbeat = span(Delay::exactly(timing.heartbeat_us)),
             timeout = span(timing.election)
         ));
-        Some(Self { own: first.observed, all, basis: Basis::of(first, quantity), caption: caption.join(" ") })
+        Some(Self {
+            own: first.observed,
+            all,
+            is_assumed: is_assumed(first),
+            basis: Basis::of(first, quantity),
+            caption: caption.join(" "),
+        })
     }
 
     /// Whether the outages have a row of their own.
@@ -118,6 +127,13 @@ impl Real {
     }
 }
 
+fn is_assumed(scenario: &Scenario) -> bool {
+    scenario.text.lines().map(Line::read).any(|line| {
+        matches!(line.statement, Some(Statement::Observed(_) | Statement::AlsoObserved(_)))
+            && line.origin() == Some(Origin::Assumed)
+    })
+}
+
 pub(crate) fn words(outage: Observed) -> String {
     let unit = Unit::Milliseconds;
     match outage.max_us {
@@ -127,5 +143,5 @@ pub(crate) fn words(outage: Observed) -> String {
     }
 }
 
-code_of_record!(Real { own, all, basis, caption });
+code_of_record!(Real { own, all, is_assumed, basis, caption });
 code_of_choice!(Basis { 0 => Election, 1 => ElectionWithoutPreVote, 2 => Transfer, 3 => Other });

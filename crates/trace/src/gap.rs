@@ -38,6 +38,8 @@ pub enum OnsetKind {
     Stop,
     /// Nothing arrived from the leader any more. It can have crashed or frozen, or it was cut off.
     Silence,
+    /// The leader still ran, but a majority did not respond to it.
+    LostMajority,
     /// The leader told another node to take over.
     Transfer,
     /// The leader still ran, and gave up its role.

@@ -30,6 +30,8 @@ pub struct Failover {
     pub has_config: bool,
     /// The followers that were down all the time.
     pub down: BTreeSet<Node>,
+    /// Whether a member came back in this time, or a follower stopped.
+    pub has_more_events: bool,
     /// `None` if the log does not show it.
     pub pre_vote: Option<bool>,
     /// How long before the end a follower timed out that has then voted in the election.
@@ -61,6 +63,7 @@ pub enum Unplayable {
     NoWinner,
     NoBeginning,
     StepDown,
+    SameLeader,
     MembershipChange,
     TooFewMembers,
     TooManyMembers,
@@ -75,6 +78,7 @@ impl Unplayable {
             Self::NoWinner => t!("The log of the next leader is missing. Open the logs of all servers."),
             Self::NoBeginning => t!("The log does not show when a leader failed."),
             Self::StepDown => t!("The leader still ran and stepped down, so the fault is not known."),
+            Self::SameLeader => t!("The old leader came back and won again. In the runs, it stays away."),
             Self::MembershipChange => t!("The members changed at that time."),
             Self::TooFewMembers => t!("Without the old leader, this cluster has no majority."),
             Self::TooManyMembers => &t!("The log names more than {limit} members.", limit = MEMBERS_MAX),
@@ -121,6 +125,8 @@ struct Known {
     named: BTreeMap<Option<Cluster>, BTreeSet<Node>>,
     /// The nodes that are down, each with the first event that shows it.
     down: BTreeMap<Node, usize>,
+    /// For each node, the last event at which it came back.
+    returned: BTreeMap<Node, usize>,
     /// The nodes that have asked for pre-votes since they started.
     with_pre_vote: BTreeSet<Node>,
     /// For each node, the last event that shows a vote of it.
@@ -160,6 +166,7 @@ impl Known {
         }
         if event.what == What::Restarted {
             self.with_pre_vote.remove(&event.node);
+            self.returned.insert(event.node, at);
         }
         if event.what == What::Crashed {
             self.down.entry(event.node).or_insert(at);
@@ -168,7 +175,10 @@ impl Known {
         }
         match facts.connection {
             Some(Connection::Closed(peer)) => _ = self.down.entry(peer).or_insert(at),
-            Some(Connection::Opened(peer)) => _ = self.down.remove(&peer),
+            Some(Connection::Opened(peer)) if self.down.contains_key(&peer) => {
+                self.down.remove(&peer);
+                self.returned.insert(peer, at);
+            }
             _ => {}
         }
     }
@@ -201,6 +211,12 @@ impl Known {
         if onset.kind == OnsetKind::StepDown {
             return Err(Unplayable::StepDown);
         }
+        if winner == onset.leader {
+            return Err(Unplayable::SameLeader);
+        }
+        if length == (Length { min_us: 0, max_us: None }) {
+            return Err(Unplayable::NoBeginning);
+        }
         let mut members = BTreeSet::from([onset.leader, winner]);
         match config {
             Some(config) => members.extend(&config.voters),
@@ -216,7 +232,10 @@ impl Known {
             ![onset.leader, winner].contains(node)
                 && self.down.get(node).is_some_and(|since| *since < gap.from)
         };
+        let has_returned = |node: &Node| self.returned.get(node) >= Some(&gap.from);
+        let has_stopped = |node: &Node| *node != onset.leader && self.down.get(node) >= Some(&gap.from);
         Ok(Failover {
+            has_more_events: members.iter().any(|node| has_returned(node) || has_stopped(node)),
             onset,
             winner,
             length,

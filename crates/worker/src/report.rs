@@ -230,7 +230,7 @@ choices! {
     }
     Outcome { 0 Broken(broken), 1 Suspected(broken), 2 Holds { checked }, 3 Unknown }
     Reason { 0 Removed, 1 Transferred, 2 Stopped, 3 Emptied, 4 NoMajority, 5 Unreachable }
-    OnsetKind { 0 Stop, 1 Silence, 2 Transfer, 3 StepDown }
+    OnsetKind { 0 Stop, 1 Silence, 2 Transfer, 3 StepDown, 4 LostMajority }
     GapKind { 0 Sure, 1 Doubtful }
     Connection { 0 Opened(peer), 1 Lost(peer), 2 Closed(peer), 3 LeaderClosed }
     Sign { 0 Begins, 1 Ends, 2 Vote, 3 Past }

@@ -10,7 +10,7 @@ use recraft_sim::like::Like;
 use recraft_trace::incident::{Failover, Incident};
 use recraft_trace::words::leaders;
 use recraft_trace::{Format, Timers};
-use recraft_words::t;
+use recraft_words::{decimal_mark, t};
 use yew::prelude::*;
 
 use crate::browser::value_of;
@@ -63,7 +63,9 @@ impl Asking {
     }
 
     fn typed_timers(&self) -> Option<Timers> {
-        let read = |field: usize| time_of(&self.timers[field].replace(' ', "").to_lowercase());
+        let read = |field: usize| {
+            time_of(&self.timers[field].replace(' ', "").replace(decimal_mark(), ".").to_lowercase())
+        };
         Some(Timers { heartbeat_us: read(0)?, shortest_timeout_us: read(1)?, longest_timeout_us: read(2)? })
     }
 
@@ -81,8 +83,11 @@ impl Asking {
         }
         match made {
             Ok(text) => page.on.emit(Msg::WhatIf(WhatIfMsg::OfOutage(text))),
-            // Only Tools leads here, and the ready experiments need no outage.
-            Err(Refusal::Unplayable(_)) => page.on.emit(Msg::WhatIf(WhatIfMsg::Pane(Pane::Shelf))),
+            // Only Tools leads here.
+            Err(Refusal::Unplayable(why)) => {
+                page.places.open(None);
+                page.complain(why.words());
+            }
             Err(Refusal::BadTimers) => {
                 self.problem = rule_for_timers();
                 self.ask(page);
@@ -129,7 +134,12 @@ fn play_button(on: &Callback<Msg>) -> Element {
 
 fn outages(log: &Log, chosen: usize, on: &Callback<Msg>) -> Element {
     let option = |(place, Incident { gap, .. }): (usize, &Incident)| {
-        let when = log.time(gap.from).unwrap_or_else(|| log.place(gap.from));
+        let mut when = log.time(gap.from).unwrap_or_else(|| log.place(gap.from));
+        if let Some(cluster) = gap.cluster
+            && log.trace.clusters().len() > 1
+        {
+            when = format!("{when}, {}", log.trace.cluster(cluster));
+        }
         el("option")
             // After the user has chosen an option, browsers ignore its attribute. So it must be a new element.
             .key(format!("{place} {}", place == chosen))
@@ -154,7 +164,10 @@ fn questions(log: &Log, failover: &Failover, asking: &Asking, on: &Callback<Msg>
     if asked.timers {
         all = all.child(timers(log, asking, on));
     }
-    all.child(if asked.fault { faults(log.trace.name(failover.onset.leader), on) } else { play_button(on) })
+    if asked.faults.is_empty() {
+        return all.child(play_button(on));
+    }
+    all.child(faults(log.trace.name(failover.onset.leader), asked.faults, on))
 }
 
 fn timers(log: &Log, asking: &Asking, on: &Callback<Msg>) -> Element {
@@ -186,24 +199,20 @@ fn timers(log: &Log, asking: &Asking, on: &Callback<Msg>) -> Element {
         .child(p("bad").id("outage-problem").role("alert").child(&asking.problem))
 }
 
-fn faults(leader: &str, on: &Callback<Msg>) -> Element {
-    let answer = |id: &'static str, words: &'static str, fault| {
-        button("button").id(id).on_click(press(on, message(OutageMsg::Play(Some(fault))))).child(words)
+fn faults(leader: &str, faults: &[Fault], on: &Callback<Msg>) -> Element {
+    let answer = |fault: &Fault| {
+        let answer = button("button").on_click(press(on, message(OutageMsg::Play(Some(*fault)))));
+        match fault {
+            Fault::Freeze => answer.id("outage-freeze").child(t!("It froze")),
+            Fault::CutOff => answer.id("outage-cut-off").child(t!("It was cut off")),
+            Fault::Crash => answer.id("outage-crash").child(t!("It crashed")),
+        }
     };
+    let question =
+        t!("The log does not show why {leader} lost contact with the others. What happened to it?", leader);
+    let limit = t!("If something else happened, such as a slow disk, these runs say nothing about it.");
     el("fieldset")
-        .child(el("legend").child(t!(
-            "The log does not show what happened to {leader}. Which fault shall the lab play?",
-            leader
-        )))
-        .child(
-            div("row")
-                .child(answer("outage-freeze", t!("It froze"), Fault::Freeze))
-                .child(answer("outage-cut-off", t!("It was cut off"), Fault::CutOff))
-                .child(answer("outage-crash", t!("It crashed"), Fault::Crash)),
-        )
-        .child(
-            p("dim small").child(t!(
-                "If something else happened, such as a slow disk, these runs say nothing about it."
-            )),
-        )
+        .child(el("legend").child(question))
+        .child(div("row").children(faults.iter().map(answer)))
+        .child(p("dim small").child(limit))
 }

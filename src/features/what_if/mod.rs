@@ -183,7 +183,8 @@ impl WhatIf {
         }
         run.commands.truncate(history.moment().given);
         show(page);
-        if self.begin_unless_same(&run) {
+        let returns_to_restored = self.restored.has_lost_source && !page.activities.has_work(&page.session);
+        if !returns_to_restored && self.begin_unless_same(&run) {
             self.start(Ask::FromRun(run), page);
         }
     }
@@ -206,6 +207,7 @@ impl WhatIf {
         self.pane = Pane::Sentences;
         self.played = None;
         self.restored.quantity = None;
+        self.restored.has_lost_source = false;
     }
 
     fn change(&mut self, text: String, page: &Page) {

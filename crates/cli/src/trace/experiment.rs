@@ -5,6 +5,7 @@ use recraft_experiment::outage::{Answers, Fault, Questions, Refusal, from_log, r
 use recraft_script::time_of;
 use recraft_trace::Timers;
 use recraft_trace::incident::{Incident, incidents};
+use recraft_trace::rules::broken;
 use recraft_trace::words::leaders::no_leader;
 
 use super::Analysis;
@@ -51,6 +52,9 @@ pub(super) fn text(analysis: &Analysis<'_>, options: &Options) -> Result<String,
     let when = analysis.clock(incident.gap.from).map(|time| format!(", at {time}")).unwrap_or_default();
     eprintln!("outage {} of {}{when}: {}", place + 1, all.len(), no_leader(trace, &incident.gap));
 
+    if broken(&analysis.findings).next().is_some() {
+        eprintln!("this log breaks a rule of Raft; without --experiment, you see which");
+    }
     if let Ok(failover) = &incident.failover {
         let asked = Questions::about(trace, failover);
         if options.timers.is_some() && !asked.timers {
@@ -58,7 +62,7 @@ pub(super) fn text(analysis: &Analysis<'_>, options: &Options) -> Result<String,
                 "--timers is not used: the log shows the timers, or this outage does not depend on them"
             );
         }
-        if options.fault.is_some() && !asked.fault {
+        if options.fault.is_some() && asked.faults.is_empty() {
             eprintln!("--fault is not used: the log shows what happened to the leader");
         }
     }
@@ -105,12 +109,16 @@ fn ask(open: Questions) -> String {
     let mut lines = Vec::new();
     if open.timers {
         lines.push(
-            "the log does not show which timers the cluster had; add the heartbeat, and the shortest and longest election \
+            "the log names no timers, or different ones; add the heartbeat, and the shortest and longest election \
              timeout. For the defaults of etcd: --timers 100ms,1s,2s",
         );
     }
-    if open.fault {
-        lines.push("the log does not show what happened to the leader; add --fault freeze, --fault cut-off or --fault crash");
+    if open.faults == [Fault::CutOff] {
+        lines.push(
+            "the leader still ran, but a majority did not respond; if it was cut off, add --fault cut-off",
+        );
+    } else if !open.faults.is_empty() {
+        lines.push("the log does not show why the leader became silent; add --fault freeze, --fault cut-off or --fault crash");
     }
     lines.join("\n")
 }

@@ -61,7 +61,7 @@ fn killed_leaders_are_usual_and_all_facts_name_their_origin() {
             "set election timeout 1s to 2s  # from the log",
             "set pre-vote on  # from the log",
             "set latency 200us to 1ms  # assumed",
-            "crash the leader of c1  # from the log",
+            "crash n5  # from the log",
             "observed 1.187s  # from the log",
             // The freeze and the transfer in this log are of other kinds.
             "also observed 1.063s  # from the log",
@@ -76,6 +76,7 @@ fn killed_leaders_are_usual_and_all_facts_name_their_origin() {
     );
 }
 
+/// etcd 3.4.16 wrote these logs. When the leader failed, a follower got SIGSTOP, and 2.7 s later SIGCONT.
 #[test]
 fn a_frozen_follower_makes_an_outage_unusual() {
     let logs = logs("etcd-3-frozen-follower");
@@ -87,7 +88,8 @@ fn a_frozen_follower_makes_an_outage_unusual() {
 
     // Here the leader froze, too. The next one was seen 4.03 s after the signal.
     let text = experiment(&logs, "--outage 3 --fault freeze");
-    assert!(text.ends_with("# assumed\n"), "{text}");
+    let picture = out(&recraft(&["what-if", "--svg", &file("two-frozen", &text)]));
+    assert!(picture.contains("The log does not prove it.") && picture.contains("Where a length is assumed"));
     let observed = &played("two-frozen", &text)["observed"];
     assert!(
         (observed["min_us"].as_u64()..observed["max_us"].as_u64()).contains(&Some(4_030_000)),
@@ -103,10 +105,7 @@ fn a_silent_leader_needs_an_answer_and_each_fault_can_be_played() {
     assert!(asked.contains("--fault freeze") && !asked.contains("--timers"), "{asked}");
     for (fault, verb) in [("freeze", "pause"), ("cut-off", "cut off"), ("crash", "crash")] {
         let text = experiment(&logs, &format!("--outage 2 --fault {fault}"));
-        assert_lines(
-            &text,
-            &[&format!("{verb} the leader of c1  # from you"), "observed 805ms to 2.005s  # from the log"],
-        );
+        assert_lines(&text, &[&format!("{verb} n1  # from you"), "observed 805ms to 2.005s  # from the log"]);
         let result = played("silent-leader", &text);
         assert_eq!(result["observed"]["standing"], "fits");
         let median_us = result["cases"][0]["figures"]["without_leader_us"]["median"].as_u64().unwrap();
@@ -127,9 +126,17 @@ fn the_timers_of_the_user_make_the_bounds_narrower() {
         &[
             "nodes 3  # assumed",
             "set heartbeat 1s  # from you",
-            "observed 2.001265s to 9.001265s  # from the log",
+            "observed 2.001265s to 9.001265s  # from you",
         ],
     );
+}
+
+#[test]
+fn a_second_fault_in_the_log_is_named_and_is_another_kind_of_outage() {
+    let logs = logs("etcd-3");
+    let without_majority = experiment(&logs, "--outage 4");
+    assert!(without_majority.contains("more than this fault") && !without_majority.contains("also observed"));
+    assert!(!experiment(&logs, "--outage 1").contains("more than this fault"));
 }
 
 #[test]
@@ -173,4 +180,9 @@ fn a_follower_that_is_down_is_down_in_the_runs_and_a_step_down_is_not_played() {
     assert!(refusal(&logs, "--outage 2").contains("stepped down"));
     assert!(refusal(&logs, "--outage 3").contains("does not show its end"));
     assert!(refusal(&logs, "--outage 4").contains("1 to 3"));
+    let again = log.replace(
+        r#"{"t":1200,"node":"a""#,
+        "{\"t\":1100,\"node\":\"b\",\"event\":\"restart\"}\n{\"t\":1200,\"node\":\"b\"",
+    );
+    assert!(refusal(&[file("same-leader", &again)], "--outage 1").contains("won again"));
 }

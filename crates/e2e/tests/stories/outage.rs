@@ -18,16 +18,16 @@ fn open_logs(page: &Page, folder: &str, servers: [&str; 3]) -> Outcome {
 #[test]
 fn an_outage_becomes_an_experiment_that_keeps_its_changes() {
     in_each_browser(|page| {
-        open_logs(page, "etcd-3", ["m1", "m2", "m3"])?;
-        page.find("#outage")?.choose("10:31:30.332: no leader for 7.0 s")?;
+        open_logs(page, "etcd-3-frozen-follower", ["m1", "m2", "m3"])?;
+        page.find("#outage")?.choose("03:47:11.937: no leader for 3.6 s")?;
         page.find("#outage-play")?.click()?;
-        assert!(verdict(page, 1)?.starts_with("Your outage of 7,046 ms is longer than all 200 runs"));
+        assert!(verdict(page, 1)?.starts_with("Your outage of 3,572 ms is longer than all 200 runs"));
         page.find("#dots-0 .observed")?;
         assert!(page.find("#real-outages")?.text()?.contains("2 real outages"));
         page.expect_accessible("a real outage among the runs")?;
 
         page.find("#what-if-vary")?.choose("Number of nodes")?;
-        assert!(verdict(page, 3)?.starts_with("“3 nodes”: Your outage of 7,046 ms"));
+        assert!(verdict(page, 3)?.starts_with("“3 nodes”: Your outage of 3,572 ms"));
         page.press(key::ESCAPE)?;
         page.open_tool("#menu-what-if")?;
         verdict(page, 3)?;
@@ -36,7 +36,7 @@ fn an_outage_becomes_an_experiment_that_keeps_its_changes() {
         page.find("#what-if-back")?.click()?;
         verdict(page, 3)?;
         reload(page)?;
-        assert!(verdict(page, 3)?.contains("7,046 ms"));
+        assert!(verdict(page, 3)?.contains("3,572 ms"));
         Ok(())
     });
 }
@@ -54,7 +54,17 @@ fn the_lab_asks_for_what_the_log_does_not_show() {
         page.find("#outage-longest")?.fill("9000ms")?;
         page.find("#outage-crash")?.click()?;
         assert!(verdict(page, 1)?.starts_with("Your outage of 2,001 to 9,001 ms can be usual."));
-        assert_eq!(page.find("#what-if-story")?.text()?.matches("from you").count(), 3);
+        assert_eq!(
+            page.find("#what-if-story")?.text()?.matches("from you").count(),
+            5,
+            "timers, fault and bounds"
+        );
+
+        page.press(key::ESCAPE)?;
+        page.wait_until("the log", || Ok(page.all(".what-if")?.is_empty()))?;
+        reload(page)?;
+        page.open_tool("#menu-what-if")?;
+        assert!(verdict(page, 1)?.contains("9,001 ms"), "the experiment outlasts its log");
         Ok(())
     });
 }

@@ -125,7 +125,11 @@ pub(super) fn svg(design: &Design, chart: &Chart) -> String {
         figures(&mut picture, chart, row, base);
     }
     let caption = format!("{} {}", chart.legend(), chart.caption);
-    let height = picture.paragraph("dim", bottom + 24.0, &caption) + 14.0;
+    y = bottom + 24.0;
+    for caveat in design.caveats() {
+        y = picture.paragraph("", y, caveat);
+    }
+    let height = picture.paragraph("dim", y, &caption) + 14.0;
     format!(
         r#"<svg xmlns="http://www.w3.org/2000/svg" role="img" width="{WIDTH}" height="{height}" viewBox="0 0 {WIDTH} {height}"><title>{}</title><desc>{}</desc><style>{STYLE}</style><rect class="back" width="100%" height="100%"/>{}</svg>"#,
         escape(&design.title),

@@ -86,7 +86,10 @@ pub(super) fn text(design: &Design, chart: &Chart) -> String {
         text.push('\n');
     }
     let reasons = chart.reasons.join("\n");
-    for part in [&chart.verdict, &reasons, &chart.caption].into_iter().filter(|part| !part.is_empty()) {
+    let caveats = design.caveats().join("\n");
+    for part in
+        [&chart.verdict, &reasons, &caveats, &chart.caption].into_iter().filter(|part| !part.is_empty())
+    {
         let _ = write!(text, "\n{part}\n");
     }
     text

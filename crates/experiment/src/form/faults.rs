@@ -1,4 +1,4 @@
-//! What can happen after the last line. Each offer adds one line.
+//! What can happen after the last line. Each offer adds its lines.
 
 use recraft_sim::environment::Region;
 use recraft_words::t;
@@ -14,6 +14,10 @@ pub(super) fn offers(story: &Story<'_>) -> Vec<Offer> {
     let mut offers = vec![
         offer(t!("The leader crashes"), &format!("crash {leader}")),
         offer(t!("A follower crashes"), &format!("crash {follower}")),
+        offer(
+            t!("A follower freezes for some time"),
+            &format!("let frozen be {follower}\npause frozen\nafter 3s\nresume frozen"),
+        ),
         offer(t!("The leader is cut off"), &format!("cut off {leader}")),
         offer(t!("The leader's disk becomes slow"), &format!("set {leader} disk 200ms")),
         offer(t!("A follower's disk becomes slow"), &format!("set {follower} disk 200ms")),

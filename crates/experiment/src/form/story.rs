@@ -68,9 +68,10 @@ impl Story<'_> {
         })
     }
 
-    /// The words for the leader. Across a split or a merge, its cluster has no lasting name.
+    /// The words for the leader. Across a split or a merge, its cluster has no lasting name. In a real outage, the
+    /// cluster has lost its leader, and later lines still mean the old one.
     pub(super) fn leader(&self) -> String {
-        if self.scenario.makes_clusters()
+        if (self.scenario.makes_clusters() || self.has_real_outages())
             && let Some(leader) = self.first_leader()
         {
             return leader.to_string();

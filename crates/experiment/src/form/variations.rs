@@ -202,11 +202,20 @@ fn settings(story: &Story<'_>) -> Vec<NewBlock> {
         block(t!("Pre-Vote and CheckQuorum"), extensions),
         block(t!("Latency"), timed_cases("set latency", &[1..2, 10..20, 30..40, 60..70])),
         block(t!("All disks"), timed_cases("set disk", &[1..2, 5..10, 20..40, 50..100])),
-        block(t!("Patience of clients"), exactly_timed_cases("set patience", [100, 200, 400, 1_000])),
-        block(t!("Message loss"), losses.into()),
-        block(t!("Reads"), reads),
-        block(t!("Settings of real programs"), programs).measured_for_at_least(30_000_000),
     ]);
+    if story.has_real_outages()
+        && let Some((measure, _)) = measure_line(story.source)
+    {
+        // These runs have no clients. With an earlier loss, the leader of the log could lose its first election.
+        blocks.push(NewBlock::before(measure, t!("Message loss"), losses.into_iter().skip(1).collect()));
+    } else {
+        blocks.extend([
+            block(t!("Patience of clients"), exactly_timed_cases("set patience", [100, 200, 400, 1_000])),
+            block(t!("Message loss"), losses.into()),
+            block(t!("Reads"), reads),
+        ]);
+    }
+    blocks.push(block(t!("Settings of real programs"), programs).measured_for_at_least(30_000_000));
     let regions = region_cases(story, "set clients in");
     if regions.len() > 1 {
         blocks.insert(1, block(t!("Where the clients are"), regions));

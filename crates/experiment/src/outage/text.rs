@@ -12,7 +12,7 @@ use recraft_script::source::Origin;
 use recraft_script::write::{delay, quoted, set, time};
 use recraft_trace::event::Node;
 use recraft_trace::incident::Failover;
-use recraft_trace::{Length, short};
+use recraft_trace::{Length, OnsetKind, short};
 use recraft_words::t;
 
 use super::{Fault, Plan};
@@ -56,35 +56,46 @@ pub(super) fn size(failover: &Failover) -> usize {
     if failover.has_config { failover.members.len() } else { failover.members.len().max(3) }
 }
 
+/// The real election had a majority. If it seems to be missing, a member has come back without a line about it.
+fn keeps_majority(failover: &Failover) -> bool {
+    let leaders_lost = usize::from(failover.onset.kind != OnsetKind::Transfer);
+    2 * (failover.down.len() + leaders_lost) < size(failover)
+}
+
 pub(super) fn write(plan: &Plan<'_>) -> String {
     let members = Members::of(plan);
     let mut text = Text::default();
     text.line(&format!("recraft scenario {VERSION}"));
     introduction(&mut text, plan);
     text.line("");
+    outages(&mut text, plan);
     cluster(&mut text, plan, &members);
     settings(&mut text, plan);
     story(&mut text, plan, &members);
-    text.line("");
-    outages(&mut text, plan);
     text.0
 }
 
 fn introduction(text: &mut Text, plan: &Plan<'_>) {
     let title = match plan.fault.map(|fault| fault.value) {
-        Some(Fault::Crash) => t!("The leader crashes"),
+        Some(Fault::Crash) => t!("The leader stops"),
         Some(Fault::Freeze) => t!("The leader freezes"),
         Some(Fault::CutOff) => t!("The leader is cut off"),
         None => t!("The leader transfers the leadership"),
     };
     text.line(&format!("title {}", quoted(title)));
+    if plan.failover.has_more_events || !keeps_majority(plan.failover) {
+        text.about(t!("The log shows more than this fault: a member stopped or came back during the outage. The runs do not play that, so check it first."));
+    }
+    if plan.trace.has_mixed_timers {
+        text.about(t!("The log names different timers. In the runs, all members have the same ones."));
+    }
     text.about(if plan.fault.is_some() {
         t!("The real outage and the runs count from the failure of the leader until the next leader wins. Clients can wait longer.")
     } else {
         t!("The real outage and the runs count from the request to take over until the next leader wins. Clients can wait longer.")
     });
     if plan.fault.is_some_and(|fault| fault.origin == Origin::User) {
-        text.about(t!("No line of the log shows the moment of the failure. Its bounds follow from the timers, so they cannot confirm these timers."));
+        text.about(t!("No line of the log shows the moment of the failure. The lab has calculated its bounds once, from the timers. If these timers are wrong, the bounds are wrong, too."));
     }
     if plan.others.iter().chain([&plan.length]).any(|length| length.origin == Origin::Assumed) {
         text.about(t!("Where a length is assumed, one follower missed the leader long before the winner did. The lab assumes that the leader had already failed then."));
@@ -142,9 +153,7 @@ fn story(text: &mut Text, plan: &Plan<'_>, members: &Members) {
     text.line(&format!("{leader} times out"));
     text.marked(Origin::Log, &format!("until {leader} leads"));
     let down: NodeSet = plan.failover.down.iter().map(|node| members.id(*node)).collect();
-    // The real election had a majority. If it seems to be missing, a member has returned without a line about it.
-    let has_majority = 2 * (down.len() + 1) < size(plan.failover);
-    if !down.is_empty() && has_majority {
+    if !down.is_empty() && keeps_majority(plan.failover) {
         text.marked(Origin::Log, &format!("crash {}", set(&down)));
     }
     // The fault can come at any moment between two heartbeats.
@@ -167,12 +176,12 @@ fn story(text: &mut Text, plan: &Plan<'_>, members: &Members) {
         Fault::Freeze => "pause",
         Fault::CutOff => "cut off",
     };
-    text.marked(fault.origin, &format!("{verb} the leader of c1"));
+    text.marked(fault.origin, &format!("{verb} {leader}"));
 }
 
 fn outages(text: &mut Text, plan: &Plan<'_>) {
     text.marked(plan.length.origin, &format!("observed {}", length(plan.length.value)));
-    for origin in [Origin::Log, Origin::Assumed] {
+    for origin in [Origin::Log, Origin::User, Origin::Assumed] {
         let others = plan.others.iter().take(OBSERVED_MAX).filter(|other| other.origin == origin);
         let lengths: Vec<String> = others.map(|other| length(other.value)).collect();
         if !lengths.is_empty() {

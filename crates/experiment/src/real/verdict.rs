@@ -71,13 +71,17 @@ pub(crate) fn lines(real: &Real, row: &Row) -> Vec<String> {
         )];
     }
     let mut lines = Vec::new();
+    if real.basis == Basis::Transfer {
+        lines.push(t!("A transfer waits only for messages and disks. Enter your own times for these before you compare.").into());
+    }
     lines.extend(real.own.and_then(|outage| of_one(real.basis, outage, row)));
     if real.has_row() {
         lines.push(of_all(real, &standings));
     }
-    if real.basis == Basis::Transfer {
-        lines.push(t!("A transfer waits only for messages and disks. Enter your own times for these before you compare.").into());
-    } else if real.basis == Basis::ElectionWithoutPreVote && standings.contains(&Standing::Longer) {
+    if real.is_assumed {
+        lines.push(t!("At least one real length is assumed. The log does not prove it.").into());
+    }
+    if real.basis == Basis::ElectionWithoutPreVote && standings.contains(&Standing::Longer) {
         lines.push(t!("Without Pre-Vote, the worst runs of the lab are too short.").into());
     }
     lines
@@ -97,16 +101,19 @@ fn of_one(basis: Basis, outage: Observed, row: &Row) -> Option<String> {
             "Your outage of {time} can be usual, or much longer than the runs. Its bounds are too wide to decide.",
             time
         ),
+        Standing::Rare if outage.max_us.map_or(Value::Never, Value::Is) > row.figures?.worst => {
+            t!("Your outage of {time} is longer than 95 % of the runs, and perhaps longer than all.", time)
+        }
         Standing::Rare => t!("Your outage of {time} is rare: it is longer than 95 % of the runs.", time),
         Standing::Shorter if is_election => t!(
-            "Your outage of {time} is shorter than all {runs} runs. Real timers can run out early, and some systems notice a crash at once.",
+            "Your outage of {time} is shorter than all {runs} runs. Perhaps the leader had failed earlier than the log shows, or a follower did not wait for its whole timeout.",
             time,
             runs
         ),
         Standing::Shorter => t!("Your outage of {time} is shorter than all {runs} runs.", time, runs),
         Standing::Longer if is_election && fits_two_elections => {
             t!(
-                "Your outage of {time} is longer than all {runs} runs. Two elections in a row can take so long.",
+                "Your outage of {time} is longer than all {runs} runs. One election does not explain it, but two in a row could.",
                 time,
                 runs
             )

@@ -1,7 +1,7 @@
 //! Real outages beside the runs: `observed` and `also observed`.
 
 use recraft_experiment::drawing::{Frame, Mark, RealStrip, Strip};
-use recraft_experiment::{Chart, Dot, Experiment, Form, Quantity, Results, Value};
+use recraft_experiment::{Chart, Dot, Experiment, Form, PlayOptions, Quantity, Results, Value};
 use recraft_script::source::{Origin, Outline};
 
 const TEXT: &str = r#"recraft scenario 1
@@ -44,12 +44,14 @@ fn the_verdict_changes_exactly_at_the_borders() {
         ("1190ms", "is usual for these timers"),
         ("1191ms", "is rare"),
         ("1200ms", "is rare"),
-        ("1201ms", "longer than all 200 runs. Two elections"),
-        ("2380ms", "longer than all 200 runs. Two elections"),
+        ("1201ms", "longer than all 200 runs. One election does not"),
+        ("2380ms", "longer than all 200 runs. One election does not"),
         ("2381ms", "the election does not explain it"),
         ("1050ms to 1100ms", "is usual"),
         ("900ms to 1300ms", "can be usual. Only its bounds"),
         ("900ms to 5s", "too wide to decide"),
+        ("1195ms to 60s", "perhaps longer than all"),
+        ("3s  # assumed", "The log does not prove it"),
         ("at least 1s", "too wide to decide"),
         ("at least 3s", "the election does not explain it"),
         ("3s\nseeds 99", "needs at least 100 runs"),
@@ -99,7 +101,7 @@ fn whatever_varies_the_first_row_keeps_the_settings_of_the_outage() {
     let form = Form::of(&read("observed 1s"));
     let cases = |text: &str| Outline::of(text).unwrap().scenarios().unwrap();
     let before = &cases(&form.text)[0];
-    assert!(form.more.len() > 8);
+    assert!(form.more.len() > 6);
     for offer in &form.more {
         let first = &cases(&offer.text)[0];
         assert_eq!((&first.setup, first.steps.len()), (&before.setup, before.steps.len()), "{}", offer.label);
@@ -109,6 +111,18 @@ fn whatever_varies_the_first_row_keeps_the_settings_of_the_outage() {
     assert_eq!(cases(text_of("Pre-Vote and CheckQuorum")).len(), 4, "no row stands twice");
     let sizes = text_of("Number of nodes");
     assert!(sizes.contains("until n1 leads") && sizes.contains(r#"names n5 "a", n1 "e""#), "{sizes}");
+}
+
+#[test]
+fn a_follower_can_freeze_after_the_leader_has_failed() {
+    let text = TEXT.replace("nodes 5", "nodes 3").replace("n5", "n3") + "observed 4s\nseeds 10";
+    let form = Form::of(&Experiment::read(&text).unwrap());
+    let offer = form.faults.iter().find(|offer| offer.label.contains("freezes")).unwrap();
+    let experiment = Experiment::read(&offer.text).unwrap();
+    let design = experiment.design();
+    let chart = Chart::of(&design, &experiment.play_all(&design, PlayOptions::default()), design.quantity);
+    assert_eq!((chart.rows[0].dots.len(), chart.rows[0].never), (10, 0), "{:?}", chart.reasons);
+    assert!(chart.rows[0].dots[0].value >= Value::Is(3_000_000));
 }
 
 #[test]

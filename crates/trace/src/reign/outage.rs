@@ -79,9 +79,10 @@ impl Reign {
         match self.end.map(|end| end.kind) {
             Some(EndKind::Crashed) if !was_missed => Some(OnsetKind::Stop),
             Some(EndKind::SteppedDown) if !self.has_lost_majority => Some(OnsetKind::StepDown),
-            _ if trace.format == Format::Production => Some(OnsetKind::Silence),
             // In the log of a test, the time counts from the first doubt, and not from the fault.
-            _ => None,
+            _ if trace.format != Format::Production => None,
+            Some(EndKind::SteppedDown) => Some(OnsetKind::LostMajority),
+            _ => Some(OnsetKind::Silence),
         }
     }
 
