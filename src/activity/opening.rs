@@ -13,7 +13,7 @@ use recraft_script::{parse, practice};
 use recraft_share::hand_in::Played;
 use recraft_sim::command::Command;
 use recraft_sim::run::Run;
-use recraft_words::t;
+use recraft_words::{node_names, t};
 
 use crate::session::{Action, LogSession, Preset, Selection, Session, Solution, TaskPlayer};
 
@@ -112,6 +112,8 @@ impl Opening {
     /// # Errors
     /// Says why the activity cannot begin.
     pub(super) fn begin(self, before: &Session, setting: Setting) -> Result<Begun, String> {
+        // The names of the run on the stage do not belong to the next one.
+        let _numbers = node_names::using_numbers();
         let mut session = before.blank();
         let mut problem = None;
         let (activity, title) = match self {
@@ -251,7 +253,10 @@ impl Written {
         } else if is_embedded {
             lesson = with_opening(lesson);
         }
-        let with_task = parse(&self.played.text).ok().filter(|scenario| scenario.task.is_some());
+        let scenario = parse(&self.played.text).ok();
+        let names = scenario.as_ref().map(|scenario| scenario.names.clone()).unwrap_or_default();
+        let _names = node_names::using(&names);
+        let with_task = scenario.filter(|scenario| scenario.task.is_some());
         let with_task = with_task.map(|scenario| scenario.as_of(self.edition()));
         let judge = with_task.as_ref().map(Judge::new).transpose();
         let problem = judge.as_ref().err();
@@ -271,6 +276,7 @@ impl Written {
         }
         let text = with_task.map_or_else(|| self.played.text.clone(), |scenario| scenario.without_solution());
         session.origin.text = Some(text.into());
+        session.origin.names = names;
         session.origin.task = task.map(Box::new);
         problem
     }

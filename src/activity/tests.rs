@@ -567,3 +567,22 @@ fn the_first_screen_outlasts_a_reload_and_becomes_a_run_only_in_the_sandbox() {
     lab.go_to_own_run();
     assert_eq!(lab.seen().hash, hash);
 }
+
+#[test]
+fn the_names_of_nodes_come_and_go_with_their_run() {
+    let tells = |lab: &mut Lab, name: &str| {
+        lab.session.refresh();
+        lab.session.feed().lines.iter().any(|line| line.sentence.text.contains(name))
+    };
+    let mut lab = Lab::new(Setting::Page);
+    lab.open(of_text(&OWN_LESSON.replace("seed 4", "names n1 \"etcd-0\""), Asker::Reader));
+    assert!(tells(&mut lab, "etcd-0") && !tells(&mut lab, "n1"));
+    // In the Sandbox, the run no longer has its text.
+    lab.open(Opening::Sandbox);
+    let named = lab.number();
+    lab.open(written(Asker::Reader));
+    assert!(tells(&mut lab, "n1") && !tells(&mut lab, "etcd-0"));
+    lab.reload();
+    lab.go_back(named);
+    assert!(tells(&mut lab, "etcd-0") && !tells(&mut lab, "n1"));
+}

@@ -5,6 +5,7 @@ mod cue;
 mod dare;
 mod endings;
 mod lessons;
+mod node_names;
 mod outline;
 mod sharing;
 mod tasks;

@@ -5,6 +5,7 @@ use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_sim::command::Command;
 use recraft_sim::environment::{Change, Environment, LinkSetup, REGIONS_MAX, Region, Site};
 use recraft_telling::words::environment::{link_words, site, span};
+use recraft_words::node_names::{self, Named, NodeNames};
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
@@ -123,7 +124,7 @@ pub fn environment(session: &Session, on: &Callback<Msg>) -> Html {
         .child(setting(0, region_counts(around, &nodes), on))
         .child(el("ul").class("regions").children(around.regions.iter().map(|region| one_region(region, session, on))))
         .child(setting(1, choices(&LATENCIES, around.between_regions.latency, t!("like the others"), span, &between), on))
-        .child(component::<OneLink>(LinkProps { around: around.clone(), nodes, on: on.clone() }))
+        .child(component::<OneLink>(LinkProps { around: around.clone(), nodes, names: node_names::current(), on: on.clone() }))
         .child(setting(3, choices(&WRITES, around.disk, t!("no time"), span, &|write| set(Change::Disk { node: None, write })), on))
         .child(setting(4, switch(around.heartbeats_skip_disk, |on| Change::HeartbeatsSkipDisk { on }), on))
         .child(setting(5, places.map(place).collect(), on))
@@ -167,14 +168,14 @@ fn one_region(region: &Region, session: &Session, on: &Callback<Msg>) -> Element
         [region::crash(session, region), region::cut_off(session, region)].map(|act| session.checked(act));
     let bring = |node: NodeId| {
         let regions = vec![Region { name: name.clone(), nodes: NodeSet::from_iter([node]) }];
-        (node.to_string(), false, Msg::Act(command(Change::Regions { regions })))
+        (node.named(), false, Msg::Act(command(Change::Regions { regions })))
     };
     let others = session.world().everyone().without(&region.nodes);
     let first = (t!("Move here…").to_owned(), true, Msg::Acts(Vec::new()));
     let bringing = menu("", on, vec![("", [first].into_iter().chain(others.iter().map(bring)).collect())]);
     el("li")
         .class("row")
-        .child(div("grow").child(el("strong").child(name)).child(format!(" {}", region.nodes)))
+        .child(div("grow").child(el("strong").child(name)).child(format!(" {}", region.nodes.named())))
         // A new menu shows its title again.
         .child(
             bringing
@@ -195,11 +196,13 @@ fn one_region(region: &Region, session: &Session, on: &Callback<Msg>) -> Element
 struct LinkProps {
     around: Environment,
     nodes: NodeSet,
+    /// With other names, the form must be rendered again.
+    names: NodeNames,
     on: Callback<Msg>,
 }
 
 #[component]
-fn OneLink(LinkProps { around, nodes, on }: &LinkProps) -> Html {
+fn OneLink(LinkProps { around, nodes, on, .. }: &LinkProps) -> Html {
     // The two ends, and whether only one direction is meant.
     let chosen = use_state(|| [0, 1, 0]);
     let regions = around.regions.iter().map(|region| Site::Region(region.name.clone()));

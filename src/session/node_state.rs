@@ -10,6 +10,7 @@ use recraft_sim::world::World;
 use recraft_telling::words::lists::ranges;
 use recraft_telling::words::outside::timer_words;
 use recraft_telling::words::roles;
+use recraft_words::node_names::Named;
 use recraft_words::t;
 
 use super::past::place_of;
@@ -86,9 +87,9 @@ fn parts(server: &Server, world: &World) -> Vec<Part> {
     let mut parts = vec![
         (t!("Role"), roles::title_of(server, world).to_owned()),
         time_fact(node.at()),
-        (t!("Voted for"), node.voted_for().map_or_else(|| t!("none").into(), |to| to.to_string())),
+        (t!("Voted for"), node.voted_for().map_or_else(|| t!("none").into(), |to| to.named())),
         (t!("Cluster"), node.cluster().map_or_else(|| t!("none").into(), |cluster| cluster.to_string())),
-        (t!("Members"), config.members.to_string()),
+        (t!("Members"), config.members.named()),
         (t!("Quorum"), config.quorum.to_string()),
         (t!("Keys"), ranges(&config.ranges)),
         (t!("Log starts after"), log.base().to_string()),
@@ -96,7 +97,7 @@ fn parts(server: &Server, world: &World) -> Vec<Part> {
         (t!("Ended clusters it has left"), names(node.durable().passed.keys())),
     ];
     if !config.learners.is_empty() {
-        parts.push((t!("Learners"), config.learners.to_string()));
+        parts.push((t!("Learners"), config.learners.named()));
     }
     if let Some(stage) = recraft_telling::words::reconfiguration::stage(&config.stage) {
         parts.push((t!("In progress"), stage));
@@ -133,7 +134,7 @@ fn in_memory(node: &Node, parts: &mut Vec<Part>) {
 }
 
 fn set(nodes: &NodeSet) -> String {
-    if nodes.is_empty() { t!("none").into() } else { nodes.to_string() }
+    if nodes.is_empty() { t!("none").into() } else { nodes.named() }
 }
 
 fn names<T: ToString>(items: impl Iterator<Item = T>) -> String {

@@ -12,6 +12,7 @@ use recraft_protocol::types::NodeId;
 use recraft_sim::code::{Code, Reader, Unreadable, write_run};
 use recraft_sim::code_of_record;
 use recraft_sim::hash::StableHasher;
+use recraft_words::node_names::{self, NodeNames};
 
 use super::lesson::Reading;
 use super::pace::pace;
@@ -40,6 +41,7 @@ pub struct Saved {
     script_hash: u64,
     /// The node that the user has chosen to be.
     you: Option<NodeId>,
+    names: NodeNames,
 }
 
 code_of_record!(Saved {
@@ -58,10 +60,11 @@ code_of_record!(Saved {
     task,
     script_hash,
     you,
+    names,
 });
 
 impl Saved {
-    /// Reads what the first version of the storage has: everything but the role.
+    /// Reads what the first version of the storage has: everything but the role and the names.
     pub fn read_without_role(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         Ok(Self {
             history: Code::read(from)?,
@@ -79,7 +82,14 @@ impl Saved {
             task: Code::read(from)?,
             script_hash: Code::read(from)?,
             you: None,
+            names: NodeNames::new(),
         })
+    }
+
+    /// Reads what the second version of the storage has.
+    pub fn read_without_names(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        let saved = Self::read_without_role(from)?;
+        Ok(Self { you: Code::read(from)?, ..saved })
     }
 
     fn preset(&self) -> Preset {
@@ -127,6 +137,7 @@ impl Session {
             task: self.task.as_ref().map(|task| task.trying.clone()),
             script_hash: self.script_hash(),
             you: self.you.chosen,
+            names: self.origin.names.clone(),
         }
     }
 
@@ -169,11 +180,14 @@ impl Session {
 
     /// Takes the saved run, paused. `history` is its [replay](Saved::replay).
     pub fn restore(&mut self, saved: Saved, history: History) {
+        // Another run is still on the stage.
+        let _names = node_names::using(&saved.names);
         (self.record, self.history) = (Record::new(&history), history);
         self.playback = Playback::with(Speed::rung(saved.speed));
         self.playback.auto = saved.has_auto_speed.then(|| pace(self.world()));
         let origin = &mut self.origin;
         (origin.preset, origin.commands) = (saved.preset(), saved.commands);
+        origin.names = saved.names;
         origin.awaits_client = saved.awaits_client;
         origin.title = origin.title.take().or(saved.title.map(Rc::from));
         origin.text = origin.text.take().or(saved.text.map(Rc::from));

@@ -2,15 +2,17 @@
 //!
 //! A name is a `span` without a role, so a screen reader reads the sentence in one piece. Only the first name of a paragraph is a
 //! stop for Tab. The arrow keys lead to the others.
+//!
+//! The text of a caption has the numbers of its nodes. Only here do they become the names of a line `names`.
 
-use recraft_history::lesson::{Kind, Phrase, Shown, pieces, read_links};
+use recraft_history::lesson::{Kind, Phrase, Shown, pieces, read_links, with_node_names};
 use recraft_protocol::config::Stage;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_scene::palette::{Theme, Tone};
 use recraft_telling::doing::Joint;
 use recraft_telling::facts::Facts;
-use recraft_words::t;
+use recraft_words::{node_names, t};
 use yew::prelude::*;
 
 use crate::browser::focus_sibling;
@@ -34,6 +36,12 @@ impl Words {
     /// A text that can contain what users have typed. Its brackets stay as they are.
     pub fn plain(text: impl Into<String>) -> Self {
         Self { text: text.into(), phrases: Vec::new() }
+    }
+
+    /// The same for a text about nodes. It is written with their numbers, by which the caption finds their colours.
+    pub fn about_nodes(write: impl FnOnce() -> String) -> Self {
+        let _numbers = node_names::using_numbers();
+        Self::plain(write())
     }
 
     /// A text with links such as `[these](votes)`, as in a scenario.
@@ -110,7 +118,7 @@ impl Names<'_> {
             .on_focus(self.on.reform(move |_: FocusEvent| point()))
             .on_blur(self.on.reform(move |_: FocusEvent| stop_pointing()))
             .on_key_down(go_to_other_name)
-            .child(text.to_owned());
+            .child(with_node_names(text));
         match look(text, shown, self.session) {
             Look::Hue(hue) => {
                 let colour = |tone| css(hue, 0, tone, self.theme);

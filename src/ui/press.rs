@@ -2,6 +2,7 @@
 
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::command::Command;
+use recraft_words::node_names::Named;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -141,7 +142,7 @@ pub fn link(on: &Callback<Msg>, target: Selection, name: &str) -> Html {
 
 /// A node's name, which selects the node.
 pub fn node_link(on: &Callback<Msg>, node: NodeId) -> Html {
-    link(on, Selection::Node(node), &node.to_string())
+    link(on, Selection::Node(node), &node.named())
 }
 
 /// A cluster's name, which selects the cluster.

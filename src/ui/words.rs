@@ -2,6 +2,7 @@
 
 use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_telling::words::lists::all_of;
+use recraft_words::node_names::Named;
 use recraft_words::{decimal_mark, t};
 
 use crate::session::Selection;
@@ -59,7 +60,7 @@ pub fn file_part(title: &str) -> String {
 /// The name of an item that can be selected.
 pub fn target(target: &Selection) -> String {
     match target {
-        Selection::Node(node) => node.to_string(),
+        Selection::Node(node) => node.named(),
         Selection::Cluster(cluster) => cluster.to_string(),
         Selection::Client(client) => client.to_string(),
         Selection::Flight(flight) => flight.to_string(),

@@ -9,6 +9,7 @@ use recraft_sim::run::Run;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_telling::words::violations;
+use recraft_words::node_names::NodeNames;
 use recraft_words::t;
 
 use crate::roles::reconfigures;
@@ -22,9 +23,10 @@ pub struct Replay {
     pub at: Moment,
     /// Why it did not apply, or the property that it violates. Empty otherwise.
     pub problem: String,
+    pub names: NodeNames,
 }
 
-code_of_record!(Replay { run, at, problem });
+code_of_record!(Replay { run, at, problem, names });
 
 impl Experiment {
     /// Plays the run of a case with the seed that has this place. Returns `None` if `stop` has ended it.
@@ -57,7 +59,7 @@ impl Experiment {
         };
         let window = report.measured.map_or(Moment::default(), |measured| measured.from);
         let at = fault_after(&report.run, window).or(failure.map(|failure| failure.at)).unwrap_or(window);
-        Some(Replay { run: report.run, at, problem })
+        Some(Replay { run: report.run, at, problem, names: report.node_names })
     }
 }
 

@@ -28,6 +28,7 @@ use recraft_script::model::Scenario;
 use recraft_script::player::Telling;
 use recraft_sim::run::Moment;
 use recraft_sim::world::World;
+use recraft_words::node_names;
 
 pub use address::{data_address, path_address};
 pub use block::{Passed, fragment, html, link, with_figures};
@@ -95,6 +96,7 @@ pub fn picture(report: &Report, at: Moment, title: &str, style: Style) -> String
 /// The stage at one moment of a run, in the layout of its caption.
 #[must_use]
 pub fn scene(report: &Report, at: Moment, style: Style) -> Scene {
+    let _names = node_names::using(&report.node_names);
     let world = report.run.world_at(at);
     let showing = report.told.iter().find_map(|told| match &told.what {
         Telling::Said { showing, .. } if told.at == at => Some(&showing[..]),

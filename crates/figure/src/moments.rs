@@ -1,7 +1,7 @@
 //! The moments of a run that are important enough for a picture.
 
 use recraft_history::Moment;
-use recraft_history::lesson::{Cue, Layout, Says, Shown};
+use recraft_history::lesson::{Cue, Layout, Says, Shown, with_node_names};
 use recraft_script::Report;
 use recraft_script::lesson::script;
 use recraft_script::player::Telling;
@@ -46,7 +46,7 @@ pub(crate) fn captions(report: &Report, from_us: u64, to_us: u64) -> Vec<Caption
         {
             said.push(Caption {
                 at: beat.at,
-                text: text.clone(),
+                text: with_node_names(text),
                 cue,
                 terms: script.shows_terms_at(place),
                 layout: script.layout_at(place),

@@ -10,6 +10,7 @@ use recraft_scene::text::wrap;
 use recraft_scene::view::View;
 use recraft_script::Report;
 use recraft_sim::world::World;
+use recraft_words::node_names;
 
 use crate::Style;
 use crate::moments::{captions, moment_at};
@@ -23,6 +24,7 @@ const MARGIN: f32 = 16.0;
 /// Draws these moments as an SVG document, with this number of pictures in a row. The title can be empty.
 #[must_use]
 pub fn strip(report: &Report, moments: &[u64], columns: usize, title: &str, style: Style) -> String {
+    let _names = node_names::using(&report.node_names);
     let columns = columns.clamp(1, moments.len().max(1));
     let (w, h) = style.size;
     let from_us = moments.first().copied().unwrap_or(0);
@@ -76,6 +78,14 @@ mod tests {
 
     use super::*;
     use crate::captioned;
+
+    #[test]
+    fn a_picture_and_its_caption_have_the_names_of_the_nodes() {
+        let text = "recraft scenario 1\nnodes 3\nnames n1 \"<a>\"\nsay \"n1 waits for n2.\"";
+        let svg = strip(&play(&parse(text).unwrap()), &[0], 1, "", Style::default());
+        assert!(svg.contains(">&lt;a&gt;<") && svg.contains("&lt;a&gt; waits for n2."), "{svg}");
+        assert!(node_names::current().is_empty());
+    }
 
     #[test]
     fn a_caption_shows_the_state_before_the_next_command() {

@@ -18,7 +18,7 @@ use recraft_sim::run::Run;
 use crate::Moment;
 
 pub use cue::{Cue, Kind, Kinds, Marks};
-pub use names::{Phrase, Piece, Sign, link_targets, named_by_link, pieces, read_links};
+pub use names::{Phrase, Piece, Sign, link_targets, named_by_link, pieces, read_links, with_node_names};
 
 /// The parts of the course, each for different readers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -70,6 +70,7 @@ pub mod palette;
 pub mod proposal;
 mod sample;
 pub mod scene;
+mod short_names;
 pub mod spacetime;
 pub mod spring;
 mod subject;

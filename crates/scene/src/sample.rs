@@ -282,8 +282,13 @@ impl Sampler {
     fn pips(&self) -> Mark {
         let radius = self.size * 0.13;
         let at = |place: f32| pt(self.size * (0.18 + 0.32 * place), self.size / 2.0);
-        let pip =
-            |place: u32, given| Pip { node: NodeId(place + 1), at: at(place as f32), given, hue: self.hue };
+        let pip = |place: u32, given| Pip {
+            node: NodeId(place + 1),
+            is_named: false,
+            at: at(place as f32),
+            given,
+            hue: self.hue,
+        };
         let pips = vec![pip(0, true), pip(1, false), pip(2, false)];
         Mark::Pips(Pips { cluster: ClusterId(1), pips, bars: vec![at(1.5)], radius })
     }

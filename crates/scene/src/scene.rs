@@ -545,6 +545,8 @@ pub struct Pointer {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Pip {
     pub node: NodeId,
+    /// Whether the node has a name. Then its number would mislead, because n1 can be `etcd-0`.
+    pub is_named: bool,
     pub at: Point,
     pub given: bool,
     pub hue: u16,

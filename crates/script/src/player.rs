@@ -21,6 +21,7 @@ use recraft_sim::command::{Command, CommandError, TimedCommand};
 use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
 use recraft_sim::world::World;
+use recraft_words::node_names::{self, NodeNames};
 use recraft_words::t;
 
 use crate::check::{check, is_request, last_refusal};
@@ -128,6 +129,8 @@ pub struct Report {
     pub told: Vec<Told>,
     /// The names that the scenario has given to nodes.
     pub names: Names,
+    /// What its pictures call the nodes.
+    pub node_names: NodeNames,
     /// The safety properties that the scenario expects to be violated.
     pub foreseen: SmallSet<Property>,
     /// The figures for the line `measure`, if there is one.
@@ -233,6 +236,8 @@ impl<'a> Player<'a> {
 
     /// Plays the next step. Returns `false` if there was none.
     pub fn step(&mut self) -> bool {
+        // A report must not depend on what the page shows. Captions get their names when they are shown.
+        let _numbers = node_names::using_numbers();
         let Some(Step { line, instruction }) = self.next_step() else { return false };
         self.next += 1;
         let failure = self.take(*line, instruction).err();
@@ -268,6 +273,7 @@ impl<'a> Player<'a> {
             world,
             told,
             names,
+            node_names: scenario.names.clone(),
             layout: scenario.layout,
             marks: if scenario.shows_only_named { Marks::Named(scenario.kept.clone()) } else { Marks::All },
             measured: None,

@@ -12,6 +12,7 @@ use recraft_sim::command::Command;
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
+use recraft_words::node_names::NodeNames;
 
 use crate::check::{is_request, last_refusal};
 use crate::grammar::VERSION;
@@ -47,6 +48,17 @@ pub fn write(run: &Run, until_us: u64) -> String {
         let _ = writeln!(text, "\nat {}", time(until_us));
     }
     text
+}
+
+/// Adds the line `names` to a scenario that [`write()`] has made.
+#[must_use]
+pub fn with_names(written: &str, names: &NodeNames) -> String {
+    if names.is_empty() {
+        return written.to_owned();
+    }
+    let items: Vec<String> = names.iter().map(|(node, name)| format!("{node} {}", quoted(name))).collect();
+    // The setup begins after the first empty line.
+    written.replacen("\n\n", &format!("\n\nnames {}\n", items.join(", ")), 1)
 }
 
 /// Gives a command to the world. Returns `false` if it fails, or if the leader refuses it. Its line then needs `try`.

@@ -17,6 +17,7 @@ use crate::managing::Managing;
 use crate::reach::Obstacle;
 use crate::situation::{Candidate, Situation, members};
 use crate::waiting::waiting_for;
+use crate::words::lists::Listed;
 use crate::words::lists::{all_of, attempt, duration, entries, missing, sentence, time};
 use crate::words::{checks, violations};
 
@@ -327,7 +328,7 @@ fn change(facts: &Facts, cluster: &ClusterFacts) -> Now {
     Now::new(what, next_step(facts, cluster))
 }
 
-fn merging<T: ToString>(clusters: impl Iterator<Item = T>) -> String {
+fn merging<T: Listed>(clusters: impl Iterator<Item = T>) -> String {
     t!("{clusters} merge", clusters = all_of(clusters))
 }
 

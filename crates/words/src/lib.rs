@@ -20,6 +20,7 @@
 //! - [`tn!`] is for numbers with a singular and a plural. Its first argument is the number, which the text
 //!   calls `{count}`.
 //! - `t!(in "button": "Split")` adds a context. It is for English words that have several translations.
+//! - An argument that is a node is written by the name that its scenario gives it: see [`node_names`].
 //!
 //! Each message is a whole sentence. Do not build sentences from parts, because other languages have another
 //! word order and other endings.
@@ -45,6 +46,7 @@ mod argument;
 mod key;
 mod macros;
 mod message;
+pub mod node_names;
 pub mod table;
 
 pub use argument::{Count, agree, agree_on_count};

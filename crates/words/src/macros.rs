@@ -60,9 +60,9 @@ macro_rules! tn {
 #[macro_export]
 macro_rules! argument {
     ($name:ident) => {
-        &$name as &dyn ::std::fmt::Display
+        $crate::argument!($name = $name)
     };
     ($name:ident = $value:expr) => {
-        &$value as &dyn ::std::fmt::Display
+        &$crate::node_names::Argument($crate::node_names::Plain(&$value)).shown() as &dyn ::std::fmt::Display
     };
 }

@@ -10,7 +10,7 @@ use recraft_search::form::Form;
 use recraft_search::search_job::Report;
 use recraft_sim::event::Event;
 use recraft_telling::words::{checks, sentence, violations};
-use recraft_words::{t, tn};
+use recraft_words::{node_names, t, tn};
 
 use super::goals::found;
 
@@ -134,6 +134,8 @@ pub struct FindCard {
 impl FindCard {
     /// Describes a found run. This plays the run again to read the result from its events.
     pub fn of(find: &Find) -> Self {
+        // This is not the run on the stage.
+        let _numbers = node_names::using_numbers();
         let mut detail = String::new();
         let mut evidence = Vec::new();
         let mut node = None;

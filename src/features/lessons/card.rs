@@ -12,7 +12,7 @@
 //! The button for the next beat is `#lesson-next`, and the button for the previous one is `#lesson-back`. The
 //! choices are `[data-choice="0"]` and so on.
 
-use recraft_history::lesson::{Beat, Link, Says};
+use recraft_history::lesson::{Beat, Link, Says, with_node_names};
 use recraft_scene::view::target_of;
 use recraft_script::library::Entry;
 use recraft_sim::command::Command;
@@ -216,7 +216,9 @@ fn see(links: &[(Link, String)], on: &Callback<Msg>) -> Html {
 
 fn now_you(task: NowYou, after: After<'_>, on: &Callback<Msg>) -> Html {
     div("now-you")
-        .child(p("caption-text").child(el("strong").child(t!("Now you: "))).child(task.text))
+        .child(
+            p("caption-text").child(el("strong").child(t!("Now you: "))).child(with_node_names(&task.text)),
+        )
         .child(
             button("button")
                 .class_if("primary", !after.is_on_path())
@@ -297,15 +299,15 @@ fn verdict(card: &LessonCard, right: &str) -> Html {
         Some(chosen) if chosen == right => p("came good")
             .child(Icon::Check.draw())
             .child(el("strong").child(t!("Correct: ")))
-            .child(right.to_owned())
+            .child(with_node_names(right))
             .into(),
         Some(chosen) => p("came")
-            .child(span("dim").child(t!("Your answer: {answer}.", answer = chosen)))
+            .child(span("dim").child(t!("Your answer: {answer}.", answer = with_node_names(chosen))))
             .child(" ")
             .child(el("strong").child(t!("Correct answer: ")))
-            .child(right.to_owned())
+            .child(with_node_names(right))
             .into(),
-        None => p("came").child(el("strong").child(t!("Answer: "))).child(right.to_owned()).into(),
+        None => p("came").child(el("strong").child(t!("Answer: "))).child(with_node_names(right)).into(),
     }
 }
 
@@ -317,7 +319,7 @@ fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
     };
     let end = match last {
         // In another page, the author's last sentence stays.
-        Some(last) if matches!(after, After::Again) => p("caption-text").child(last),
+        Some(last) if matches!(after, After::Again) => p("caption-text").child(with_node_names(last)),
         _ if lesson.script.beats.is_empty() => {
             p("caption-text").child(t!("This scenario has no captions. Press Play to run it."))
         }
@@ -330,7 +332,9 @@ fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
         .child(end)
         .child((!lesson.learned.is_empty()).then(|| {
             fragment().child(p("came").child(el("strong").child(t!("What you know now:")))).child(
-                el("ul").class("learnt").children(lesson.learned.iter().map(|what| el("li").child(what))),
+                el("ul")
+                    .class("learnt")
+                    .children(lesson.learned.iter().map(|what| el("li").child(with_node_names(what)))),
             )
         }))
         .child(
@@ -364,7 +368,7 @@ fn choices(card: &LessonCard, hands: Option<&Hands>, on: &Callback<Msg>) -> Html
                     .truth("aria-pressed", card.chosen == Some(place))
                     .attr("disabled", is_right.is_some() || card.moving)
                     .on_click(act(on, Action::Lesson(LessonStep::Choose(place))))
-                    .child(el("span").child(text))
+                    .child(el("span").child(with_node_names(text)))
                     .child((is_right == Some(true)).then(|| Icon::Check.draw()))
                     .child(if is_right.is_none() {
                         card.key_of(place).map(|key| el("kbd").attr("aria-hidden", "true").child(key))
@@ -376,7 +380,7 @@ fn choices(card: &LessonCard, hands: Option<&Hands>, on: &Callback<Msg>) -> Html
     };
     el("ol")
         .class("choices")
-        .class_if("short", choices.iter().all(|choice| choice.chars().count() <= SHORT_MAX))
+        .class_if("short", choices.iter().all(|choice| with_node_names(choice).chars().count() <= SHORT_MAX))
         .label(t!("Answers"))
         .children(choices.iter().enumerate().map(one))
         .into()

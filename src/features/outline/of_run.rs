@@ -19,6 +19,7 @@ use recraft_telling::words::lists::{all_of, duration, missing};
 use recraft_telling::words::reconfiguration::{config_letter, config_short};
 use recraft_telling::words::turn::knowledge;
 use recraft_telling::words::{messages, roles};
+use recraft_words::node_names::Named;
 use recraft_words::{t, tn};
 
 use crate::session::Session;
@@ -105,7 +106,7 @@ fn node<'a>(
     }
     Some(NodeItem {
         id: node.id,
-        name: node.id.to_string(),
+        name: node.id.named(),
         role: roles::title_of(world.server(node.id)?, world),
         term: Some(node.at.term.to_string()),
         details,

@@ -117,9 +117,10 @@ fn cluster_section(cluster: &ClusterItem, stop: &str, props: &Props) -> Html {
 }
 
 fn node_button(node: &NodeItem, stop: &str, props: &Props) -> Element {
+    // Programs know the nodes of a run by their numbers. Only these have a disk.
     let button = item(Selection::Node(node.id), node.line(), stop, props)
         .key(node.id.0)
-        .attr("data-node", node.name.clone())
+        .attr("data-node", if node.disk.is_some() { node.id.to_string() } else { node.name.clone() })
         .attr("data-role", node.role)
         .attr("data-term", node.term.clone());
     let Some(disk) = &node.disk else { return button };
@@ -164,7 +165,10 @@ fn item(target: Selection, text: String, stop: &str, props: &Props) -> Element {
 }
 
 fn id_of(item: Selection) -> String {
-    format!("outline-{}", target(&item))
+    match item {
+        Selection::Node(node) => format!("outline-{node}"),
+        other => format!("outline-{}", target(&other)),
+    }
 }
 
 /// The ids of all items in the outline, in the order of the page.

@@ -16,7 +16,7 @@ use recraft_sim::setup::Setup;
 use recraft_telling::words::lists::sentence;
 use recraft_telling::words::rules::{rule_subject, wrong_rule};
 use recraft_telling::words::{Kind, checks, violations};
-use recraft_words::t;
+use recraft_words::{node_names, t};
 
 /// How many smaller runs are tried to make a found run shorter.
 const REPLAYS_MAX: u32 = 200;
@@ -199,6 +199,8 @@ impl Rules {
 }
 
 fn promise(find: &Find) -> String {
+    // This is not the run on the stage.
+    let _numbers = node_names::using_numbers();
     match &find.what {
         Found::Violated(property) => {
             let world = find.run.play(find.at_us);

@@ -2,6 +2,7 @@
 
 use recraft_protocol::edition::Edition;
 use recraft_script::with_edition;
+use recraft_script::write::with_names;
 use recraft_share::hand_in::MARK;
 use recraft_words::t;
 use recraft_worker::{Answer, Flaw, Piece, Request};
@@ -101,6 +102,7 @@ impl Sharing {
         page.notice.take_if(|notice| *notice == playing());
         match news {
             Ok(Answer::Written(text)) => {
+                let text = with_names(&text, &page.session.origin.names);
                 self.say_saved(save(page, &text));
             }
             Ok(Answer::Played(played)) => {

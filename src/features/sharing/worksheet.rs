@@ -1,6 +1,6 @@
 //! A worksheet of this moment: the question, the logs, empty rows for afterwards, and a QR code of the solution.
 
-use recraft_history::lesson::{Kind, Part, Says};
+use recraft_history::lesson::{Kind, Part, Says, with_node_names};
 use recraft_scene::board::worksheet as pictures;
 use recraft_scene::compose::still_at;
 use recraft_scene::palette::Theme;
@@ -76,7 +76,9 @@ fn question(session: &Session) -> (String, Vec<String>) {
     }
     let card = session.lesson();
     match card.as_ref().and_then(|card| card.says()) {
-        Some(Says::Question { text, choices, .. }) => (text.clone(), choices.clone()),
+        Some(Says::Question { text, choices, .. }) => {
+            (with_node_names(text), choices.iter().map(|choice| with_node_names(choice)).collect())
+        }
         // The empty rows are missing.
         _ if session.sees_only_own_node() => (t!("What happens next?").into(), Vec::new()),
         _ => {

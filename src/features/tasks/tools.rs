@@ -2,6 +2,7 @@
 //! Where there is no inspector, they also include those of the selected node.
 
 use recraft_script::task::ActionKind;
+use recraft_words::node_names::{self, Named};
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -20,11 +21,13 @@ pub fn tools(task: &TaskCard, card: &StartCard, on: &Callback<Msg>) -> Html {
         .child(p("dim small").child(t!("Select a node or a message on the stage to act on it.")))
         .child(asks.then(|| titled(t!("Read or write a key")).child(key_form(0, &card.asking, on))))
         .child(actions(card.acts.iter().filter(|act| act.id == "heal"), on))
-        .child(
-            (!card.cut && task.allows(ActionKind::Partition)).then(|| {
-                component::<Partition>(PartitionProps { nodes: card.nodes.clone(), on: on.clone() })
-            }),
-        )
+        .child((!card.cut && task.allows(ActionKind::Partition)).then(|| {
+            component::<Partition>(PartitionProps {
+                nodes: card.nodes.clone(),
+                names: node_names::current(),
+                on: on.clone(),
+            })
+        }))
         .into()
 }
 
@@ -33,7 +36,7 @@ pub fn all_tools(task: &TaskCard, inspected: &Inspected, on: &Callback<Msg>) -> 
     match inspected {
         Inspected::Nothing(card) => tools(task, card, on),
         Inspected::Node(card) => div("card task-tools")
-            .child(p("dim small").child(card.id.to_string()))
+            .child(p("dim small").child(card.id.named()))
             .child(actions(card.acts.iter(), on))
             .into(),
         _ => Html::default(),

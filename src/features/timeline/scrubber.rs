@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use recraft_history::{MarkKind, Stop};
 use recraft_scene::palette::{Theme, Tone};
+use recraft_words::node_names::Named;
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
@@ -218,7 +219,7 @@ fn mark_words(dot: &Dot) -> String {
     };
     let cluster = dot.cluster.map_or_else(String::new, |cluster| format!(" ({cluster})"));
     match dot.node {
-        Some(node) => format!("{node}: {one}{cluster}"),
+        Some(node) => format!("{}: {one}{cluster}", node.named()),
         None => one.into(),
     }
 }

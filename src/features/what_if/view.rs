@@ -3,7 +3,7 @@
 use recraft_experiment::Quantity;
 use recraft_experiment::export::{Format, cells, heading};
 use recraft_script::library::Entry;
-use recraft_words::t;
+use recraft_words::{node_names, t};
 use yew::prelude::*;
 
 use crate::browser::{take_choice, text_and_caret};
@@ -26,6 +26,8 @@ fn action(id: &'static str, name: &'static str, msg: WhatIfMsg, on: &Callback<Ms
 }
 
 pub fn what_if(state: &WhatIf, on: &Callback<Msg>) -> Html {
+    // The run on the stage can be another one, with other names.
+    let _numbers = node_names::using_numbers();
     let problems = state.problems.iter().map(|problem| el("p").child(problem));
     let waiting =
         || p("empty").child(if state.job.is_some() { t!("Preparing the experiment…") } else { "" });

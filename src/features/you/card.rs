@@ -92,13 +92,15 @@ pub fn move_focus(before: Option<&YouCard>, now: Option<&YouCard>, page: &mut Pa
 }
 
 fn waiting(node: NodeId, plays: bool, names: Names<'_>) -> Element {
-    let text = if plays {
-        t!("The lab plays the other nodes. The run stops when {node} must decide something.", node)
-    } else {
-        t!("The run is paused. When it plays, it stops at each decision of {node}.", node)
+    let text = || {
+        if plays {
+            t!("The lab plays the other nodes. The run stops when {node} must decide something.", node)
+        } else {
+            t!("The run is paused. When it plays, it stops at each decision of {node}.", node)
+        }
     };
     fragment()
-        .child(names.paragraph(&Words::plain(text)))
+        .child(names.paragraph(&Words::about_nodes(text)))
         .child(p("aside").child(t!("Heartbeats need no decision. Write a value, or crash the leader.")))
 }
 
@@ -106,8 +108,8 @@ fn question(turn: &Turn, names: Names<'_>) -> Element {
     let role = t!("{role}. You see only what {node} knows.", role = words::role(turn), node = turn.me.id());
     fragment()
         .child(p("aside").child(role))
-        .child(names.paragraph(&Words::plain(words::situation(turn))))
-        .child(names.paragraph(&Words::plain(words::question(turn))).class("question"))
+        .child(names.paragraph(&Words::about_nodes(|| words::situation(turn))))
+        .child(names.paragraph(&Words::about_nodes(|| words::question(turn))).class("question"))
 }
 
 /// The key of an answer: the index that it names, or else its place.

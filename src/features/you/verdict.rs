@@ -5,7 +5,7 @@ use recraft_sim::turn::Answer;
 use recraft_telling::words::checks::title;
 use recraft_telling::words::lists::{all_of, sentence};
 use recraft_telling::words::turn::{correction, deed, delay, reason};
-use recraft_words::{t, tn};
+use recraft_words::{node_names, t, tn};
 use yew::prelude::*;
 
 use crate::msg::{Msg, Tab};
@@ -17,6 +17,8 @@ use crate::ui::press::{act, press};
 
 /// The caption of a wrong answer, after so many steps of its harm. It names the harm only when the stage shows it.
 pub fn words(choice: &Choice, played: usize) -> Words {
+    // A caption gets its names when it is drawn.
+    let _numbers = node_names::using_numbers();
     let deed = sentence(&deed(&choice.turn, choice.answer));
     let Some(harm) = choice.harm() else { return Words::plain(deed) };
     if let Some(step) = harm.steps.get(played) {
@@ -67,7 +69,7 @@ pub fn verdict(choice: &Choice, played: usize, has_views: bool, names: Names<'_>
     let finding = match &choice.search {
         HarmSearch::Needless => {
             let right = p("came good").child(Icon::Check.draw()).child(el("strong").child(t!("Right.")));
-            return fragment().child(right).child(names.paragraph(&Words::plain(reason(turn))));
+            return fragment().child(right).child(names.paragraph(&Words::about_nodes(|| reason(turn))));
         }
         // The steps of the harm come next. They have the same room, so the picture keeps its size.
         HarmSearch::Running => return fragment().child(caption).child(searching(names.on)),
@@ -80,8 +82,8 @@ pub fn verdict(choice: &Choice, played: usize, has_views: bool, names: Names<'_>
     match finding {
         Finding::OnlySlow => {
             let slow = p("came").id("no-harm").child(el("strong").child(t!("Safe, but it costs time.")));
-            let cost = format!("{} {}", words(choice, played).text, delay(turn));
-            fragment().child(slow).child(names.paragraph(&Words::plain(cost))).child(why)
+            let cost = || format!("{} {}", words(choice, played).text, delay(turn));
+            fragment().child(slow).child(names.paragraph(&Words::about_nodes(cost))).child(why)
         }
         Finding::NotFound { steps } => fragment().child(caption).child(why).child(no_harm(choice, *steps)),
         Finding::Harm(harm) if played < harm.steps.len() => {

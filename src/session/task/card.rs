@@ -1,6 +1,7 @@
 //! What the page shows of a task.
 
 use recraft_history::Moment;
+use recraft_history::lesson::with_node_names;
 use recraft_protocol::rules::Rule;
 use recraft_script::task::ActionKind;
 use recraft_telling::words::lists::sentence;
@@ -79,7 +80,7 @@ impl Session {
         let done = done.take(if verdict.is_solved() { verdict.actions as usize } else { usize::MAX });
         let shown = player.trying.hints.min(task.hints.len());
         Some(TaskCard {
-            text: task.text.clone(),
+            text: with_node_names(&task.text),
             allowed: task.allowed.clone(),
             actions: done
                 .map(|(place, timed)| {
@@ -95,11 +96,14 @@ impl Session {
                 .goals
                 .iter()
                 .enumerate()
-                .map(|(place, goal)| Goal { text: goal.text.clone(), reached: place < verdict.reached.len() })
+                .map(|(place, goal)| Goal {
+                    text: with_node_names(&goal.text),
+                    reached: place < verdict.reached.len(),
+                })
                 .collect(),
             instead: verdict.missing.as_ref().map(|missing| sentence(&missing.why)),
             faults: verdict.faults.iter().map(ToString::to_string).collect(),
-            hints: task.hints[..shown].to_vec(),
+            hints: task.hints[..shown].iter().map(|hint| with_node_names(hint)).collect(),
             rule: task.goals.iter().find_map(|goal| goal.condition.rule()),
             more_hints: task.hints.len() - shown,
             is_solved: verdict.is_solved(),

@@ -28,6 +28,7 @@ mod lessons;
 mod loading;
 mod manual;
 mod marks;
+mod node_names;
 mod offline;
 mod outage;
 mod paths;

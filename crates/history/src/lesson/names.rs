@@ -2,6 +2,7 @@
 
 use recraft_protocol::types::{ClientId, ClusterId, NodeId};
 use recraft_sim::{code_of_choice, code_of_record};
+use recraft_words::node_names;
 
 use super::{Beat, Kind, Says, Shown};
 
@@ -131,6 +132,18 @@ pub fn pieces<'a>(text: &'a str, phrases: &[Phrase]) -> Vec<Piece<'a>> {
     }
     add_names(&text[done..], &mut pieces);
     pieces
+}
+
+/// The text of a caption as readers see it: with the names of the line `names` in the place of `n1` and `n2`.
+#[must_use]
+pub fn with_node_names(text: &str) -> String {
+    let names = node_names::current();
+    let mut shown = String::new();
+    for piece in pieces(text, &[]) {
+        let name = if let Some(Shown::Node(node)) = piece.names { names.get(&node) } else { None };
+        shown += name.map_or(piece.text, String::as_str);
+    }
+    shown
 }
 
 fn add_names<'a>(text: &'a str, pieces: &mut Vec<Piece<'a>>) {

@@ -8,6 +8,7 @@ use crate::camera::Camera;
 use crate::geometry::{Bow, Point, Rect, pt};
 use crate::layout::{LEAST_LETTERS, NOTE, Places, Plan, SMALL, Spot, is_wide, seats_in_row};
 use crate::scene::BOLD;
+use crate::short_names::ShortNames;
 use crate::subject::Client;
 use crate::text::width;
 use crate::view::View;
@@ -112,7 +113,9 @@ impl Seating {
         let shows_chances = view.board.is_some_and(|board| board.chances) && !view.asks;
         let counted = board.rows().filter_map(|row| row.chance.as_ref()).map(|votes| votes.of).max();
         let names_voters = view.board.is_some_and(|board| board.names_voters);
-        let names = || board.rows().map(|row| BOLD * NAMES * width(&format!("{} ", row.node), 1.0)).sum();
+        let short = ShortNames::usual();
+        let names =
+            || board.rows().map(|row| BOLD * NAMES * width(&format!("{} ", short.of(row.node)), 1.0)).sum();
         let titles = board.groups.iter().map(|group| BOLD * width(&group.name.text, 1.0));
         let named_below = [Kind::Band, Kind::Differences, Kind::Progress];
         Self {

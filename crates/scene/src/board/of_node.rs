@@ -17,6 +17,7 @@ use crate::facts::Facts;
 use crate::geometry::Rect;
 use crate::palette::{Ink, Tone};
 use crate::scene::{BoardMark, Mark, Scene};
+use crate::short_names::ShortNames;
 use crate::view::View;
 
 use super::frames::ALARM_RING;
@@ -126,7 +127,7 @@ impl<'a> Knowledge<'a> {
         };
         if node == me.id() {
             row.term = me.at().term.to_string();
-            row.vote = me.voted_for().map_or_else(|| NO_VOTE.into(), |it| it.to_string());
+            row.vote = me.voted_for().map_or_else(|| NO_VOTE.into(), |it| ShortNames::usual().of(it));
             row.snapshot = me.log().base().index;
             row.last = me.log().last().index;
             row.commit = me.commit();
@@ -145,7 +146,7 @@ impl<'a> Knowledge<'a> {
                 row.last = turn.matched(node);
                 veil.first = me.log().base().index + 1;
             }
-            Answer::Lead(_) if turn.votes().contains(node) => row.vote = me.id().to_string(),
+            Answer::Lead(_) if turn.votes().contains(node) => row.vote = ShortNames::usual().of(me.id()),
             Answer::Vote(_) | Answer::Accept(_) | Answer::Keep(_) if turn.sender() == node => {
                 row.last = turn.sent();
                 veil.first = turn.entry.index.max(1);

@@ -15,6 +15,7 @@ use recraft_words::t;
 
 use crate::facts::{Facts, NodeFacts, Standing};
 use crate::palette::{Ink, Tone};
+use crate::short_names::ShortNames;
 use crate::subject::of_run::{RULES_MAX, split_plan};
 use crate::view::{Target, View};
 
@@ -81,7 +82,7 @@ impl<'a> Board<'a> {
             board.groups.push(Group { name: name(facts, cluster, true), rows: rows.collect(), bands });
         }
         if let [cluster] = &facts.clusters[..] {
-            board.leader = cluster.leader.map(|leader| leader.to_string());
+            board.leader = cluster.leader.map(|leader| ShortNames::usual().of(leader));
         }
         board.narrow_to(selected_cluster(facts, view));
         board
@@ -198,13 +199,14 @@ fn row<'a>(
         })
     };
     let shows_chances = view.board.is_some_and(|board| board.chances) && !asks;
+    let names = ShortNames::usual();
     let names_voters = view.board.is_some_and(|board| board.names_voters);
     let chance = if shows_chances { facts.chance(node.id) } else { None };
     Row {
         node: node.id,
         is_down,
         term: node.at.term.to_string(),
-        vote: node.disk.voted_for.map_or_else(|| NO_VOTE.into(), |vote| vote.to_string()),
+        vote: node.disk.voted_for.map_or_else(|| NO_VOTE.into(), |vote| names.of(vote)),
         merged: merged(facts, node, cluster),
         snapshot,
         last,
@@ -218,7 +220,7 @@ fn row<'a>(
         progress: None,
         chance: chance.map(|chance| Votes {
             names: names_voters
-                .then(|| chance.voters().iter().map(|node| node.to_string()).collect::<Vec<_>>().join(" ")),
+                .then(|| chance.voters().iter().map(|node| names.of(node)).collect::<Vec<_>>().join(" ")),
             given: chance.counted(),
             of: chance.quorum.voters().len(),
             needed: if let [one] = &chance.quorum.0[..] { Some(one.need) } else { None },

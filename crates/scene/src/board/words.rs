@@ -5,6 +5,7 @@ use recraft_sim::world::World;
 use recraft_telling::harm::HarmedEntry;
 use recraft_telling::words::lists::entries;
 use recraft_telling::words::turn::knowledge;
+use recraft_words::node_names::Named;
 use recraft_words::t;
 
 use crate::facts::Facts;
@@ -50,5 +51,9 @@ fn line(row: &Row<'_>, harm: &[HarmedEntry]) -> String {
     let differs = first_difference(row).map(|index| t!("differs from entry {index} on", index));
     let parts = [Some(t!("last index {index}", index = row.last)), Some(vote), differs, progress, chance];
     let harm = harm.iter().filter_map(|harmed| harmed.words(row.node));
-    format!("{}: {}", row.node, harm.chain(parts.into_iter().flatten()).collect::<Vec<_>>().join("; "))
+    format!(
+        "{}: {}",
+        row.node.named(),
+        harm.chain(parts.into_iter().flatten()).collect::<Vec<_>>().join("; ")
+    )
 }

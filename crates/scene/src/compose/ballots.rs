@@ -12,6 +12,7 @@ use crate::geometry::{Bow, Point, Rect, limited, pt};
 use crate::layout::{LEAST_LETTERS, Places, Reach};
 use crate::motion::Motion;
 use crate::scene::{BOLD, Ballot, BallotForm, Ballots, Mark, RowMark, Scene, Tray, VoteArrow};
+use crate::short_names::ShortNames;
 use crate::subject::{Election, Seeker, Subject};
 use crate::text::width;
 use crate::view::View;
@@ -114,7 +115,7 @@ impl<'a> Count<'a> {
                 for (tray, tally) in mark.trays.iter_mut().zip(self.tallies(election)) {
                     tray.frame = row;
                     tray.form = form;
-                    tray.ballots = self.ballots(tally);
+                    tray.ballots = self.ballots(tally, form, size);
                 }
                 mark
             };
@@ -128,10 +129,14 @@ impl<'a> Count<'a> {
     }
 
     /// The ballots of a group, each in the column of its voter.
-    fn ballots(&self, tally: &Tally) -> Vec<Ballot> {
+    fn ballots(&self, tally: &Tally, form: BallotForm, size: f32) -> Vec<Ballot> {
+        let names = match form {
+            BallotForm::NameBeside => ShortNames::usual(),
+            BallotForm::NameInside => ShortNames::fitting(1.7 * form.radius(size), size),
+        };
         let ballot = |voter| Ballot {
             voter,
-            name: self.name(voter),
+            name: names.get(voter).unwrap_or_else(|| self.name(voter)),
             x: self.places.spot(voter).map_or(0.0, |spot| spot.at.x.round()),
             is_given: tally.have.contains(voter),
         };

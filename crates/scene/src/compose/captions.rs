@@ -2,6 +2,7 @@
 //! page around it that says this. Votes are counted only by the ballots.
 
 use recraft_protocol::types::ClusterId;
+use recraft_words::node_names;
 
 use crate::geometry::{Point, Rect, pt};
 use crate::motion::Motion;
@@ -94,6 +95,7 @@ fn row_of(tallies: &[Tally], size: f32, room: f32) -> (f32, f32) {
 /// The nodes of each majority that is needed. Those that have answered come first, and a bar marks how many
 /// are needed.
 fn pips(subject: &Subject, cluster: ClusterId, tallies: &[Tally], from: Point, radius: f32) -> Pips {
+    let names = node_names::current();
     let mut row = Pips { cluster, pips: Vec::new(), bars: Vec::new(), radius };
     let mut x = from.x + radius * PIP_PITCH / 2.0;
     for tally in tallies {
@@ -101,7 +103,7 @@ fn pips(subject: &Subject, cluster: ClusterId, tallies: &[Tally], from: Point, r
         for (place, node) in tally.have.iter().chain(missing.iter()).enumerate() {
             let given = tally.have.contains(node);
             let hue = subject.hue(subject.node(node).and_then(|node| node.cluster).unwrap_or(cluster));
-            row.pips.push(Pip { node, at: pt(x, from.y), given, hue });
+            row.pips.push(Pip { node, is_named: names.contains_key(&node), at: pt(x, from.y), given, hue });
             if place + 1 == tally.need {
                 row.bars.push(pt(x + radius * PIP_PITCH / 2.0, from.y));
             }

@@ -6,9 +6,11 @@ use recraft_telling::words::lists::time_in_brief;
 use recraft_words::t;
 
 use crate::geometry::Rect;
+use crate::layout::LEAST_LETTERS;
 use crate::motion::Motion;
 use crate::palette::Theme;
 use crate::scene::{Face, Mark, NodeMark, Scene};
+use crate::short_names::ShortNames;
 use crate::subject::{Node, Role, Subject};
 use crate::thing::Presence;
 use crate::view::{Target, View};
@@ -22,6 +24,8 @@ struct Badge {
 }
 
 pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
+    let radii = subject.nodes.iter().filter_map(|node| motion.at(node.id)).map(|(_, radius)| radius);
+    let names = ShortNames::fitting(NodeMark::NAME_ROOM * radii.fold(0.0, f32::max), LEAST_LETTERS);
     for node in &subject.nodes {
         let Some((at, radius)) = motion.at(node.id) else { continue };
         if !scene.frame().overlaps(&Rect::square(at, 2.5 * radius)) {
@@ -36,7 +40,7 @@ pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut
             if subject.board.is_some() { Badge::default() } else { badge(subject, view, node, shows_term) };
         scene.marks.push(Mark::Node(NodeMark {
             id: node.id,
-            name: node.name.clone(),
+            name: names.get(node.id).unwrap_or_else(|| node.name.clone()),
             name_size: None,
             below: badge.full,
             brief: badge.brief,

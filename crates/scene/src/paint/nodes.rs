@@ -180,7 +180,7 @@ fn down(node: &NodeMark, brush: &mut dyn Brush) {
 /// The name of a node, and its text size. A small node shows only its number, or the beginning of its name.
 fn name(node: &NodeMark, wished: f32) -> (String, f32) {
     let text = &node.name;
-    let room = if node.name_size.is_some() { 1.6 } else { 1.5 } * node.radius;
+    let room = if node.name_size.is_some() { 1.6 } else { NodeMark::NAME_ROOM } * node.radius;
     let size = node.name_size.unwrap_or(wished).min(room / width(text, 1.0));
     let fits = |text: &str| width(text, LEAST_LETTERS) <= room;
     if size >= LEAST_LETTERS || fits(text) {

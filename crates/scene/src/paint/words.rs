@@ -15,15 +15,16 @@ pub(super) fn pips(pips: &Pips, brush: &mut dyn Brush) {
     for pip in &pips.pips {
         let number = pip.node.0.to_string();
         let size = (r * 1.25).min(2.0 * r / number.len() as f32);
+        let shows_number = size >= READABLE && !pip.is_named;
         if pip.given {
             brush.disc(pip.at, r, Ink::cluster(pip.hue, 2, Tone::Solid), 1.0);
-            if size >= READABLE {
+            if shows_number {
                 brush.text(&number, pip.at, Face::middle(Ink::OnSolid, size).bold());
             }
         } else {
             brush.disc(pip.at, r - 0.75, Ink::Stage, 1.0);
             brush.stroke(Stroke::new(Ink::cluster(pip.hue, 2, Tone::Line), 1.5));
-            if size >= READABLE {
+            if shows_number {
                 brush.text(&number, pip.at, Face::middle(Ink::Muted, size));
             }
         }

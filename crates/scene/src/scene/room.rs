@@ -54,6 +54,9 @@ impl Mark {
 }
 
 impl NodeMark {
+    /// The width that its name can have, relative to its radius.
+    pub(crate) const NAME_ROOM: f32 = 1.5;
+
     /// The areas of what reaches beyond its disc: its crown, and the tags on its rim.
     fn attachments(&self) -> Vec<Rect> {
         let r = self.radius;

@@ -15,6 +15,8 @@ pub(super) struct Chronicle<'a> {
     /// From top to bottom.
     pub nodes: Vec<Life>,
     pub has_clients: bool,
+    /// Whether the first node of each cluster has the name of the cluster beside it.
+    pub labels_clusters: bool,
     /// In the order of their times.
     pub events: Vec<Event>,
     /// The messages that are on their way at some moment of this time.

@@ -261,7 +261,11 @@ impl<'a> Plan<'a> {
                 selected: self.is_chosen(Target::Node(life.node))
                     || life.cluster.is_some_and(|cluster| self.is_chosen(Target::Cluster(cluster))),
                 hue: hue(life.colour),
-                group: if life.cluster == cluster_above { None } else { life.cluster },
+                group: if life.cluster == cluster_above || !self.chronicle.labels_clusters {
+                    None
+                } else {
+                    life.cluster
+                },
             });
             cluster_above = life.cluster;
         }

@@ -83,6 +83,7 @@ pub(super) fn chronicle<'a>(log: &'a Logged<'a>, event_us: f64, look: &Look<'_>)
         now_us: (log.event as f64 + f64::from(log.share)) * event_us,
         axis: Axis::Terms(terms),
         nodes,
+        labels_clusters: true,
         has_clients: false,
         events,
         messages: messages(log, &visible),

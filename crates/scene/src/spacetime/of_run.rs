@@ -8,16 +8,21 @@ use recraft_sim::flight::{Endpoint, Fate, FlightId};
 use recraft_sim::traffic::{End, Sent};
 use recraft_sim::world::World;
 use recraft_telling::glyph::Glyph;
+use recraft_words::node_names;
 
 use crate::kin::Kin;
+use crate::short_names::ShortNames;
 
 use super::chronicle::{Axis, Chronicle, Colour, Event, Life, Period, Standing, Way, Waypoint};
-use super::diagram::Look;
+use super::diagram::{Look, NAMES};
 use super::lives::{Lives, State};
 
 /// The time that `look` shows, with its cone.
 pub(super) fn chronicle<'a>(world: &'a World, lives: &'a Lives, look: &'a Look<'a>) -> Chronicle<'a> {
-    let past = Past { world, lives, look, kin: Kin::of_all(world.lineage()) };
+    // The name of a cluster stands on the left of its first node. A single cluster leaves this room to the names.
+    let labels_clusters = node_names::current().is_empty() || world.lineage().iter().count() > 1;
+    let names = ShortNames::fitting(NAMES - if labels_clusters { 31.0 } else { 12.0 }, 12.0);
+    let past = Past { world, lives, look, names, kin: Kin::of_all(world.lineage()) };
     let mut nodes: Vec<Life> =
         world.servers().map(|server| past.life(server.id(), server.node_or_disk().cluster())).collect();
     // Spare nodes are last.
@@ -26,6 +31,7 @@ pub(super) fn chronicle<'a>(world: &'a World, lives: &'a Lives, look: &'a Look<'
         now_us: world.now_us() as f64,
         axis: Axis::Time,
         nodes,
+        labels_clusters,
         has_clients: world.clients().next().is_some(),
         events: past.events(),
         messages: past.messages(),
@@ -37,6 +43,7 @@ struct Past<'a> {
     world: &'a World,
     lives: &'a Lives,
     look: &'a Look<'a>,
+    names: ShortNames,
     kin: Table<ClusterId, Kin>,
 }
 
@@ -70,7 +77,7 @@ impl Past<'_> {
             }
         }
         let colour = self.colour_at(node, self.last_us().min(now_us));
-        Life { node, name: node.to_string(), cluster, colour, periods }
+        Life { node, name: self.names.of(node), cluster, colour, periods }
     }
 
     /// Divides a time at the end of the cone's past, and at the beginning of its future.

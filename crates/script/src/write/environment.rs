@@ -1,7 +1,7 @@
 //! Writes changes of regions, links, disks and clients as lines of a scenario.
 
+use recraft_sim::environment::Site;
 use recraft_sim::environment::{Change, LinkSetup};
-use recraft_telling::words::environment::site;
 
 use super::pieces::{set, time};
 use super::settings::{delay, percentage};
@@ -51,4 +51,11 @@ fn link(LinkSetup { latency, loss_ppm, bytes_per_second }: LinkSetup) -> String 
     ];
     let parts: Vec<String> = parts.into_iter().flatten().collect();
     if parts.is_empty() { "like the others".into() } else { parts.join(" and ") }
+}
+
+fn site(site: &Site) -> String {
+    match site {
+        Site::Node(node) => node.to_string(),
+        Site::Region(name) => name.clone(),
+    }
 }

@@ -3,7 +3,8 @@
 use recraft_protocol::types::NodeId;
 use recraft_script::model::{NODE_NAME_MAX, Scenario};
 use recraft_script::source::{Line, SpanKind};
-use recraft_script::{ScenarioError, parse};
+use recraft_script::{ScenarioError, complete, parse, play, write};
+use recraft_words::node_names;
 
 fn read(lines: &str) -> Result<Scenario, Vec<ScenarioError>> {
     parse(&format!("recraft scenario 1\nnodes 3\n{lines}\n"))
@@ -47,4 +48,20 @@ fn names_that_would_confuse_are_errors() {
 #[test]
 fn a_node_can_still_be_called_names() {
     read("let names be n1\nnames times out\ncrash names").unwrap();
+}
+
+#[test]
+fn a_run_is_written_with_numbers_and_one_line_of_names() {
+    let named = read("names n1 \"a \\\"b\\\"\"\nset link n1 -> n2 latency 5ms\ncrash n1").unwrap();
+    let _names = node_names::using(&named.names);
+    let run = play(&named).run;
+    let again = parse(&write::with_names(&write(&run, 0), &named.names)).unwrap();
+    assert_eq!(again.names, named.names);
+    assert_eq!(play(&again).run, run);
+}
+
+#[test]
+fn the_editor_suggests_the_line() {
+    assert_eq!(complete("recraft scenario 1\nnodes 3\nnam").words, ["names"]);
+    assert_eq!(complete("recraft scenario 1\nnodes 3\nnames n1 ").words, ["\"\""]);
 }

@@ -3,6 +3,7 @@
 use recraft_protocol::settings::Delay;
 use recraft_sim::environment::{Change, LinkSetup, Site};
 use recraft_sim::world::World;
+use recraft_words::node_names::Named;
 use recraft_words::t;
 
 use super::lists::{all_of, duration};
@@ -26,7 +27,7 @@ pub fn span(delay: Delay) -> String {
 #[must_use]
 pub fn site(site: &Site) -> String {
     match site {
-        Site::Node(node) => node.to_string(),
+        Site::Node(node) => node.named(),
         Site::Region(name) => name.clone(),
     }
 }
@@ -51,7 +52,7 @@ pub(super) fn change_words(change: &Change) -> String {
     match change {
         Change::Regions { regions } if regions.is_empty() => t!("remove all regions").into(),
         Change::Regions { regions } => {
-            let each = regions.iter().map(|region| format!("{} {{{}}}", region.name, region.nodes));
+            let each = regions.iter().map(|region| format!("{} {{{}}}", region.name, region.nodes.named()));
             t!("put nodes into regions: {regions}", regions = all_of(each))
         }
         Change::Link { from, to, both, setup } => {

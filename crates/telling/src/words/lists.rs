@@ -1,19 +1,46 @@
 //! Builds parts of sentences: lists, times and quorums.
 
+use std::fmt::Display;
+
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::quorum::{Count, Quorum};
-use recraft_protocol::types::{EpochTerm, Index, NodeId, NodeSet};
+use recraft_protocol::types::{ClusterId, EpochTerm, Index, NodeId, NodeSet};
+use recraft_words::node_names::{Named, starts_with_name};
 use recraft_words::{decimal_mark, t};
+
+/// An item of a list in a sentence.
+pub trait Listed: Display {
+    fn listed(&self) -> String {
+        self.to_string()
+    }
+}
+
+impl Listed for str {}
+impl Listed for String {}
+impl Listed for ClusterId {}
+impl Listed for u64 {}
+
+impl Listed for NodeId {
+    fn listed(&self) -> String {
+        self.named()
+    }
+}
+
+impl<T: Listed + ?Sized> Listed for &T {
+    fn listed(&self) -> String {
+        T::listed(self)
+    }
+}
 
 /// "a", "a and b", "a, b and c".
 #[must_use]
-pub fn all_of<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
+pub fn all_of<T: Listed>(items: impl IntoIterator<Item = T>) -> String {
     joined(items, |before, last| t!("{before} and {last}", before, last))
 }
 
 /// "a", "a or b", "a, b or c".
 #[must_use]
-pub fn any_of<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
+pub fn any_of<T: Listed>(items: impl IntoIterator<Item = T>) -> String {
     joined(items, |before, last| t!("{before} or {last}", before, last))
 }
 
@@ -22,7 +49,7 @@ pub fn any_of<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
 #[must_use]
 pub fn sentence(text: &str) -> String {
     let mut letters = text.chars();
-    let is_name = text.chars().nth(1).is_some_and(|second| second.is_ascii_digit());
+    let is_name = text.chars().nth(1).is_some_and(|second| second.is_ascii_digit()) || starts_with_name(text);
     let mut sentence: String = match letters.next() {
         Some(first) if !is_name => first.to_uppercase().chain(letters).collect(),
         _ => text.to_owned(),
@@ -50,8 +77,8 @@ const ALL_NAMED: usize = 10;
 /// Longer lists name this many items, and then say how many more there are.
 const SOME_NAMED: usize = 8;
 
-fn joined<T: ToString>(items: impl IntoIterator<Item = T>, with: fn(&str, &str) -> String) -> String {
-    let mut items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
+fn joined<T: Listed>(items: impl IntoIterator<Item = T>, with: fn(&str, &str) -> String) -> String {
+    let mut items: Vec<String> = items.into_iter().map(|item| item.listed()).collect();
     if items.len() > ALL_NAMED {
         let more = items.len() - SOME_NAMED;
         items.truncate(SOME_NAMED);

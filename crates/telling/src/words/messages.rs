@@ -6,6 +6,7 @@ use recraft_protocol::log::Entry;
 use recraft_protocol::message::{AppendRefusal, Body, Candidacy, MergeVote, Message, VoteRefusal};
 use recraft_protocol::types::NodeId;
 use recraft_sim::flight::{Cargo, Endpoint, Flight, Loss};
+use recraft_words::node_names::Named;
 use recraft_words::t;
 
 use crate::glyph::Glyph;
@@ -277,7 +278,7 @@ fn body_content(message: &Message) -> String {
 #[must_use]
 pub fn end(endpoint: Endpoint) -> String {
     match endpoint {
-        Endpoint::Node(node) => node.to_string(),
+        Endpoint::Node(node) => node.named(),
         Endpoint::Client(client) => client.to_string(),
         Endpoint::Manager => t!("the manager").to_owned(),
     }

@@ -9,6 +9,7 @@ use recraft_sim::event::What;
 use recraft_sim::flight::FlightId;
 use recraft_sim::setup::{NetworkSetup, TimeSetting};
 use recraft_sim::turn::Answer;
+use recraft_words::node_names::Named;
 use recraft_words::t;
 
 use super::lists::{all_of, attempt, duration, nodes};
@@ -156,7 +157,7 @@ pub fn command_words(command: &Command) -> String {
             t!(
                 "split {cluster} into {parts}",
                 cluster,
-                parts = all_of(into.iter().map(|part| format!("{{{}}}", part.members)))
+                parts = all_of(into.iter().map(|part| format!("{{{}}}", part.members.named())))
             )
         }
         Command::Merge { coordinator, others, members } => {
@@ -171,7 +172,7 @@ pub fn command_words(command: &Command) -> String {
         Command::ManagedSplit { cluster, into } => t!(
             "let the manager stop {cluster} and start {parts}",
             cluster,
-            parts = all_of(into.iter().map(|part| format!("{{{}}}", part.members)))
+            parts = all_of(into.iter().map(|part| format!("{{{}}}", part.members.named())))
         ),
         Command::ManagedMerge { clusters, members } => {
             let clusters = all_of(clusters.iter());
@@ -256,7 +257,7 @@ fn partition_words(groups: &[NodeSet]) -> String {
         [group] => t!("cut {nodes} off from the other nodes", nodes = all_of(group.iter())),
         _ => t!(
             "partition the network into {groups}",
-            groups = all_of(groups.iter().map(|group| format!("{{{group}}}")))
+            groups = all_of(groups.iter().map(|group| format!("{{{}}}", group.named())))
         ),
     }
 }

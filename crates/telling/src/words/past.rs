@@ -2,6 +2,7 @@
 
 use recraft_logs::{Cell, Delivery, History, LostElection, Reason, Reign};
 use recraft_protocol::types::Term;
+use recraft_words::node_names::Named;
 use recraft_words::{t, tn};
 
 use crate::safety::Rows;
@@ -77,8 +78,9 @@ fn lost_election(lost: &LostElection, why: &str, rows: &Rows) -> String {
 }
 
 fn logs_ahead(lost: &LostElection, rows: &Rows) -> String {
-    let log =
-        |cell: &Cell| format!("{} ({})", quoted(&rows.logs[cell.node][..cell.index]), rows.nodes[cell.node]);
+    let log = |cell: &Cell| {
+        format!("{} ({})", quoted(&rows.logs[cell.node][..cell.index]), rows.nodes[cell.node].named())
+    };
     all_of(lost.ahead.iter().map(log))
 }
 

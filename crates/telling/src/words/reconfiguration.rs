@@ -4,6 +4,7 @@ use recraft_protocol::config::{ConfigEntry, MembershipStep, Stage, SubCluster};
 use recraft_protocol::io::AdminRequest;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_words::node_names::Named;
 use recraft_words::t;
 
 use super::lists::{all_of, nodes};
@@ -190,7 +191,8 @@ fn request_words(request: &AdminRequest) -> String {
     match request {
         AdminRequest::ChangeMembers { add, remove } => change_words(add, remove),
         AdminRequest::Split { subs } => {
-            let parts = subs.iter().map(|sub| format!("{} ({}; {})", sub.cluster, sub.members, sub.ranges));
+            let parts =
+                subs.iter().map(|sub| format!("{} ({}; {})", sub.cluster, sub.members.named(), sub.ranges));
             t!("split into {parts}", parts = all_of(parts))
         }
         AdminRequest::Merge { into, others, members, .. } => {

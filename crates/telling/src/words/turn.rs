@@ -5,6 +5,7 @@ use recraft_protocol::message::Body;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{Index, LogId, NodeId};
 use recraft_sim::turn::{Answer, OldCluster, Turn};
+use recraft_words::node_names::Named;
 use recraft_words::{t, tn};
 
 use super::lists::{all_of, entries, missing, quorum, time};
@@ -123,7 +124,7 @@ fn subclusters(me: &Node) -> Option<String> {
     let (Stage::SplitEntering(plan) | Stage::SplitLeaving(plan)) = &me.configuration().stage else {
         return None;
     };
-    Some(all_of(plan.subs.iter().map(|sub| format!("{{{}}}", sub.members))))
+    Some(all_of(plan.subs.iter().map(|sub| format!("{{{}}}", sub.members.named()))))
 }
 
 #[must_use]

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use recraft_protocol::types::EpochTerm;
 use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
+use recraft_words::node_names;
 
 use crate::browser::Value;
 use crate::page::Page;
@@ -78,7 +79,9 @@ fn of_lines(lines: &[Rc<Line>], after: u64, level: Level) -> Vec<Value> {
 }
 
 fn event(line: &Line) -> Value {
-    let Line { event, sentence } = line;
+    // Programs know the nodes by their numbers.
+    let _numbers = node_names::using_numbers();
+    let Line { event, sentence } = &Line::of(&line.event);
     Value::Record(vec![
         ("seq", Value::count(event.seq)),
         ("ms", Value::ms(event.at_us)),

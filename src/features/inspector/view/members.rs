@@ -5,6 +5,7 @@ use std::rc::Rc;
 use recraft_protocol::types::NodeSet;
 use recraft_sim::command::Command;
 use recraft_telling::words::refusals::refusal;
+use recraft_words::node_names::Named;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -46,7 +47,7 @@ pub fn MembersEditor(props: &Props) -> Html {
                 let onchange = edit(&draft, move |next, _: Event| toggle(set(next), node));
                 checkbox(format!("{name}-{node}"), chosen.contains(node), onchange)
                     .key(node.0)
-                    .child(node.to_string())
+                    .child(node.named())
             }))
         };
     let members = card.config.members.union(&current.add).without(&current.remove);

@@ -2,6 +2,7 @@
 
 use recraft_protocol::types::NodeId;
 use recraft_sim::view::ClusterView;
+use recraft_words::node_names::Named;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -33,7 +34,7 @@ pub fn merge_editor(card: &ClusterCard, draft: &MergeDraft, on: &Callback<Msg>) 
     let node = |node: NodeId| {
         checkbox(format!("along-{node}"), !draft.left_out.contains(node), change(Redraft::Keep(node)))
             .key(node.0)
-            .child(node.to_string())
+            .child(node.named())
     };
     let nodes: Vec<NodeId> =
         draft.participants(candidates).flat_map(|part| part.configuration.members.iter()).collect();

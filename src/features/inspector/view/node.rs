@@ -1,6 +1,7 @@
 //! The inspector of a node: its role and why, what it waits for, and how to change it.
 
 use recraft_scene::palette::{Theme, Tone, step_of_term};
+use recraft_words::node_names::Named;
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
@@ -22,7 +23,7 @@ pub fn node_card(card: &NodeCard, theme: Theme, on: &Callback<Msg>) -> Html {
     div("card node")
         .key("node")
         .attr("data-inspecting", card.id.to_string())
-        .child(heading(&card.id.to_string(), &card.role, swatch, on))
+        .child(heading(&card.id.named(), &card.role, swatch, on))
         .child(actions(card.acts.iter(), on))
         .child(
             (card.up && card.cluster.is_some()).then(|| {

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use recraft_protocol::quorum::majority;
 use recraft_sim::command::{Command, Part};
 use recraft_telling::words::lists::sentence;
+use recraft_words::node_names::Named;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -128,7 +129,7 @@ pub fn edit<D: Clone + 'static, E>(
 /// The clusters that a split or a merge would create, with their names.
 pub fn outcome(clusters: Vec<(String, Part)>) -> Html {
     let row = |(name, Part { members, ranges })| {
-        let nodes = if members.is_empty() { t!("no nodes").to_owned() } else { members.to_string() };
+        let nodes = if members.is_empty() { t!("no nodes").to_owned() } else { members.named() };
         el("li").child(el("strong").child(name)).child(el("span").child(nodes)).child(span("dim").child(t!(
             "{keys} · quorum {quorum} of {members}",
             keys = keys(&ranges),

@@ -3,6 +3,7 @@
 
 use recraft_protocol::types::NodeSet;
 use recraft_scene::palette::{Theme, Tone};
+use recraft_words::node_names::Named;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -89,7 +90,7 @@ fn members(draft: &SplitDraft, down: &NodeSet, hues: &[u16], theme: Theme, on: &
             .label(t!("{node} goes to {cluster}. Press to move it to {next}", node, cluster = own, next))
             .style(format!("--hue:{};--tint:{}", hue(Tone::Word), hue(Tone::Tint)))
             .on_click(act(on, Action::Redraft(Redraft::SendOn(node))))
-            .child(el("strong").child(node.to_string()))
+            .child(el("strong").child(node.named()))
             .child(el("small").child(if down.contains(node) {
                 t!("down").to_owned()
             } else {

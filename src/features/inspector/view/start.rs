@@ -1,6 +1,6 @@
 //! The inspector when nothing is selected: what to try next, and the settings of the network and the load.
 
-use recraft_words::t;
+use recraft_words::{node_names, t};
 use yew::prelude::*;
 
 use crate::features::inspector::cards::StartCard;
@@ -72,7 +72,11 @@ pub fn start_card(card: &StartCard, suggestions: &[Act], closes: bool, on: &Call
                 )
                 .child(actions(card.acts.iter().filter(|act| act.id != "load"), on))
                 .child((!card.cut).then(|| {
-                    component::<Partition>(PartitionProps { nodes: card.nodes.clone(), on: on.clone() })
+                    component::<Partition>(PartitionProps {
+                        nodes: card.nodes.clone(),
+                        names: node_names::current(),
+                        on: on.clone(),
+                    })
                 })),
         )
         .into()

@@ -10,21 +10,23 @@ use recraft_telling::data::Held;
 
 use crate::face::CellFace;
 use crate::facts::{Facts, NodeFacts, Standing};
+use crate::short_names::ShortNames;
 use crate::subject::{Entry, Log, Node, Origin, Role};
 use crate::thing::Thing;
 
 pub(super) fn all<'a>(facts: &'a Facts<'a>) -> Vec<Node<'a>> {
-    facts.nodes.iter().map(|one| node(facts, one)).collect()
+    let names = ShortNames::usual();
+    facts.nodes.iter().map(|one| node(facts, one, &names)).collect()
 }
 
-fn node<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>) -> Node<'a> {
+fn node<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>, names: &ShortNames) -> Node<'a> {
     let held = facts.held(node, &facts.asked);
     let can_time_out = matches!(node.standing, Standing::Follower { .. } | Standing::Candidate { .. });
     let has_lease =
         |node: &protocol::Node| node.settings().extensions.reads == Reads::Lease && node.has_lease();
     Node {
         id: node.id,
-        name: node.id.to_string(),
+        name: names.of(node.id),
         role: role(node),
         cluster: node.cluster,
         member_of: facts.seat(node),

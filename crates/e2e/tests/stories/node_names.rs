@@ -1,0 +1,43 @@
+//! The names that a scenario gives its nodes.
+
+use recraft_e2e::{Outcome, Page, in_each_browser, key};
+use recraft_share::{Packing, text};
+
+use crate::keeping::reload;
+
+fn open(page: &Page, lines: &str) -> Outcome {
+    let code = text::write(Packing::Plain, format!("recraft scenario 1\nnodes 3\n{lines}").as_bytes());
+    page.go_to(&format!("{}#scenario={code}", page.url()))
+}
+
+fn wait_for_name_of_n1(page: &Page, name: &str) -> Outcome {
+    page.wait_until(name, || {
+        let line: String = page.script("return document.querySelector('#outline-n1')?.textContent ?? '';")?;
+        Ok(line.starts_with(name))
+    })
+}
+
+#[test]
+fn each_run_has_the_names_of_its_own_scenario_or_experiment() {
+    in_each_browser(|page| {
+        open(page, "names n1 \"etcd-0\"\nlet boss be n1\nsay \"{boss} waits, like n2.\"")?;
+        page.wait_for_text("etcd-0 waits, like n2.")?;
+        wait_for_name_of_n1(page, "etcd-0,")?;
+
+        open(page, "say \"Now n1 has no name.\"")?;
+        page.wait_for_text("Now n1 has no name.")?;
+        wait_for_name_of_n1(page, "n1,")?;
+
+        open(
+            page,
+            "names n1 \"vault-a\"\nseeds 10\nuntil c1 has a leader\nmeasure elections within 1s\ncrash n2",
+        )?;
+        page.find("[data-complete=true]")?;
+        page.find("#dots-0")?.focus()?;
+        page.press(key::END)?;
+        page.find("#what-if-watch")?.click()?;
+        wait_for_name_of_n1(page, "vault-a,")?;
+        reload(page)?;
+        wait_for_name_of_n1(page, "vault-a,")
+    });
+}

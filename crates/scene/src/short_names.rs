@@ -1,0 +1,45 @@
+//! The names of a scenario's nodes in small places. Like those of a log, they keep the part in which they differ.
+
+use std::sync::Arc;
+
+use recraft_protocol::types::NodeId;
+use recraft_trace::short;
+use recraft_words::node_names::{self, NodeNames};
+
+use crate::text::width;
+
+/// The most characters of a name in a picture. Sentences have the whole name.
+const LONGEST: usize = 10;
+/// One character and an ellipsis.
+const SHORTEST: usize = 2;
+
+pub(crate) struct ShortNames(NodeNames);
+
+impl ShortNames {
+    /// For places that grow with their text.
+    pub(crate) fn usual() -> Self {
+        Self::of_length(LONGEST)
+    }
+
+    /// The longest forms that all fit into this width, in letters of this size.
+    pub(crate) fn fitting(room: f32, size: f32) -> Self {
+        let mut forms = (SHORTEST..=LONGEST).rev().map(Self::of_length);
+        let fitting = forms.find(|names| names.0.values().all(|name| width(name, size) <= room));
+        fitting.unwrap_or_else(|| Self::of_length(SHORTEST))
+    }
+
+    fn of_length(length_max: usize) -> Self {
+        let names = node_names::current();
+        let whole: Vec<Arc<str>> = names.values().map(|name| name.as_str().into()).collect();
+        Self(names.keys().copied().zip(short(&whole, length_max)).collect())
+    }
+
+    /// `None` if the scenario has not named this node.
+    pub(crate) fn get(&self, node: NodeId) -> Option<String> {
+        self.0.get(&node).cloned()
+    }
+
+    pub(crate) fn of(&self, node: NodeId) -> String {
+        self.get(node).unwrap_or_else(|| node.to_string())
+    }
+}

@@ -1,0 +1,37 @@
+//! With the line `names`, no text calls a node by its number.
+
+use recraft_history::lesson::{Shown, pieces};
+use recraft_protocol::types::NodeId;
+use recraft_scene::compose::still;
+use recraft_scene::svg::svg;
+use recraft_scene::view::{BoardView, View};
+use recraft_words::node_names;
+
+use crate::activity::{Activities, Setting};
+use crate::app::panels::Panels;
+use crate::msg::Tab;
+use crate::page::library::scenarios;
+use crate::session::{Action, Preset, Selection, Session};
+
+/// The words before each number of a node.
+fn before_numbers(text: &str) -> Vec<String> {
+    let pieces = pieces(text, &[]);
+    let found = pieces.windows(2).filter(|pair| matches!(pair[1].names, Some(Shown::Node(_))));
+    found.filter_map(|pair| pair[0].text.rsplit(['"', '>']).next()).map(str::to_owned).collect()
+}
+
+#[test]
+fn panels_and_pictures_of_the_library_have_only_names() {
+    let _names = node_names::using(&(1..=100).map(|nth| (NodeId(nth), format!("s{nth}"))).collect());
+    let activities = Activities::new(Setting::Page);
+    for entry in scenarios().iter() {
+        let mut session = Session::new(Preset::Five, 1);
+        session.load(entry.run().clone(), entry.run().last_command_us() + 20_000);
+        session.act(Action::Select(Some(Selection::Node(NodeId(1)))));
+        let mut text = format!("{:?}", Panels::of(&mut session, &activities, Tab::SpaceTime));
+        for board in [None, Some(BoardView::default())] {
+            text += &svg(&still(session.world(), &View { board, ..View::sized(1200.0, 600.0) }));
+        }
+        assert_eq!(before_numbers(&text), Vec::<String>::new(), "{}", entry.name());
+    }
+}
