@@ -5,6 +5,7 @@ use recraft_protocol::types::NodeId;
 use recraft_scene::compose::still;
 use recraft_scene::svg::svg;
 use recraft_scene::view::{BoardView, View};
+use recraft_sim::command::Command;
 use recraft_words::node_names;
 
 use crate::activity::{Activities, Setting};
@@ -24,7 +25,11 @@ fn before_numbers(text: &str) -> Vec<String> {
 fn panels_and_pictures_of_the_library_have_only_names() {
     let _names = node_names::using(&(1..=100).map(|nth| (NodeId(nth), format!("s{nth}"))).collect());
     let activities = Activities::new(Setting::Page);
-    for entry in scenarios().iter() {
+    for entry in scenarios() {
+        // A load writes keys that look like nodes, and these must stay as they are.
+        if entry.run().commands.iter().any(|timed| matches!(timed.command, Command::Load { .. })) {
+            continue;
+        }
         let mut session = Session::new(Preset::Five, 1);
         session.load(entry.run().clone(), entry.run().last_command_us() + 20_000);
         session.act(Action::Select(Some(Selection::Node(NodeId(1)))));

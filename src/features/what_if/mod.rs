@@ -14,6 +14,7 @@ use std::rc::Rc;
 
 use recraft_experiment::export::Format;
 use recraft_experiment::{Form, Replay};
+use recraft_history::lesson::with_node_names;
 use recraft_protocol::edition::Edition;
 use recraft_script::library::{Entry, experiments};
 use recraft_script::with_edition;
@@ -286,6 +287,8 @@ impl WhatIf {
         let title = t!("A run of the experiment");
         let at_us = at.at_us.saturating_sub(BEFORE_US);
         page.open(Opening::Example { title, run: Box::new(run), at_us, selection: None });
+        let _names = node_names::using(&names);
+        let words = with_node_names(&words);
         page.session.origin.names = names;
         page.places.open(None);
         page.places.focus("play");

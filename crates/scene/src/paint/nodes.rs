@@ -7,7 +7,7 @@ use recraft_words::t;
 use crate::geometry::{Point, Rect, pt};
 use crate::layout::LEAST_LETTERS;
 use crate::palette::{Ink, Tone};
-use crate::scene::{Face, Mark, NodeMark, Scene};
+use crate::scene::{BOLD, Face, Mark, NodeMark, Scene};
 use crate::text::width;
 use crate::thing::Thing;
 
@@ -181,7 +181,8 @@ fn down(node: &NodeMark, brush: &mut dyn Brush) {
 fn name(node: &NodeMark, wished: f32) -> (String, f32) {
     let text = &node.name;
     let room = if node.name_size.is_some() { 1.6 } else { NodeMark::NAME_ROOM } * node.radius;
-    let size = node.name_size.unwrap_or(wished).min(room / width(text, 1.0));
+    let size =
+        node.name_size.unwrap_or(wished.min(room / (BOLD * width(text, 1.0)))).min(room / width(text, 1.0));
     let fits = |text: &str| width(text, LEAST_LETTERS) <= room;
     if size >= LEAST_LETTERS || fits(text) {
         return (text.clone(), size.max(LEAST_LETTERS));
