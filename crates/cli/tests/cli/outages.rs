@@ -132,14 +132,6 @@ fn the_timers_of_the_user_make_the_bounds_narrower() {
 }
 
 #[test]
-fn a_second_fault_in_the_log_is_named_and_is_another_kind_of_outage() {
-    let logs = logs("etcd-3");
-    let without_majority = experiment(&logs, "--outage 4");
-    assert!(without_majority.contains("more than this fault") && !without_majority.contains("also observed"));
-    assert!(!experiment(&logs, "--outage 1").contains("more than this fault"));
-}
-
-#[test]
 fn a_transfer_counts_from_its_request() {
     let text = experiment(&logs("etcd-3"), "--outage 3");
     assert_lines(
@@ -158,9 +150,7 @@ fn timers_that_change_in_the_log_are_asked_for() {
     assert!(!experiment(&logs, "--outage 1 --timers 100ms,1s,2s").contains("also observed"));
 }
 
-#[test]
-fn a_follower_that_is_down_is_down_in_the_runs_and_a_step_down_is_not_played() {
-    let log = r#"{"raft-trace":1,"nodes":["a","b","c","d","e"],"unit":"ms"}
+const FOLLOWER_DOWN: &str = r#"{"raft-trace":1,"nodes":["a","b","c","d","e"],"unit":"ms"}
 {"t":0,"node":"b","event":"state","role":"leader","term":1}
 {"t":1,"node":"a","event":"state","role":"follower","term":1}
 {"t":1,"node":"c","event":"state","role":"follower","term":1}
@@ -172,7 +162,10 @@ fn a_follower_that_is_down_is_down_in_the_runs_and_a_step_down_is_not_played() {
 {"t":2000,"node":"a","event":"state","role":"follower","term":3}
 {"t":2900,"node":"c","event":"state","role":"leader","term":4}
 {"t":4000,"node":"c","event":"crash"}"#;
-    let logs = [file("follower-down", log)];
+
+#[test]
+fn a_follower_that_is_down_is_down_in_the_runs_and_a_step_down_is_not_played() {
+    let logs = [file("follower-down", FOLLOWER_DOWN)];
     assert_lines(
         &experiment(&logs, "--timers 50ms,150ms,300ms"),
         &["until n2 leads  # from the log", "crash n5  # from the log", "observed 200ms  # from the log"],
@@ -180,9 +173,26 @@ fn a_follower_that_is_down_is_down_in_the_runs_and_a_step_down_is_not_played() {
     assert!(refusal(&logs, "--outage 2").contains("stepped down"));
     assert!(refusal(&logs, "--outage 3").contains("does not show its end"));
     assert!(refusal(&logs, "--outage 4").contains("1 to 3"));
-    let again = log.replace(
-        r#"{"t":1200,"node":"a""#,
-        "{\"t\":1100,\"node\":\"b\",\"event\":\"restart\"}\n{\"t\":1200,\"node\":\"b\"",
-    );
-    assert!(refusal(&[file("same-leader", &again)], "--outage 1").contains("won again"));
+}
+
+/// The same log, in which a node starts again during the first outage.
+fn with_restart(node: &str) -> String {
+    let restart = format!(r#"{{"t":1100,"node":"{node}","event":"restart"}}"#);
+    let mut lines: Vec<&str> = FOLLOWER_DOWN.lines().collect();
+    lines.insert(8, &restart);
+    lines.join("\n")
+}
+
+#[test]
+fn a_member_that_comes_back_during_the_outage_is_named() {
+    let text = |log: &str| experiment(&[file("member-returns", log)], "--outage 1 --timers 50ms,150ms,300ms");
+    assert!(!text(FOLLOWER_DOWN).contains("more than this fault"));
+    let returned = text(&with_restart("e"));
+    assert!(returned.contains("more than this fault") && !returned.contains("crash n5"), "{returned}");
+}
+
+#[test]
+fn a_leader_that_wins_again_is_not_played() {
+    let log = with_restart("b").replace(r#""t":1200,"node":"a""#, r#""t":1200,"node":"b""#);
+    assert!(refusal(&[file("same-leader", &log)], "--outage 1").contains("won again"));
 }
