@@ -33,16 +33,20 @@ pub(crate) enum Basis {
     Election,
     ElectionWithoutPreVote,
     Transfer,
+    SeveralFaults,
     Other,
 }
 
 impl Basis {
     fn of(scenario: &Scenario, quantity: Quantity) -> Self {
-        let transfers = scenario
-            .steps
-            .iter()
-            .any(|step| matches!(step.instruction, Instruction::Do { order: Order::Transfer { .. }, .. }));
-        if transfers {
+        let instructions = scenario.steps.iter().map(|step| &step.instruction);
+        let measured =
+            instructions.skip_while(|instruction| !matches!(instruction, Instruction::Measure { .. }));
+        let orders: Vec<&Instruction> =
+            measured.filter(|instruction| matches!(instruction, Instruction::Do { .. })).collect();
+        if orders.len() > 1 {
+            Self::SeveralFaults
+        } else if matches!(orders[..], [Instruction::Do { order: Order::Transfer { .. }, .. }]) {
             Self::Transfer
         } else if quantity != Quantity::WithoutLeader {
             Self::Other
@@ -144,4 +148,4 @@ pub(crate) fn words(outage: Observed) -> String {
 }
 
 code_of_record!(Real { own, all, is_assumed, basis, caption });
-code_of_choice!(Basis { 0 => Election, 1 => ElectionWithoutPreVote, 2 => Transfer, 3 => Other });
+code_of_choice!(Basis { 0 => Election, 1 => ElectionWithoutPreVote, 2 => Transfer, 3 => SeveralFaults, 4 => Other });

@@ -1,5 +1,6 @@
 //! The names of a scenario's nodes in small places. Like those of a log, they keep the part in which they differ.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use recraft_protocol::types::NodeId;
@@ -31,7 +32,12 @@ impl ShortNames {
     fn of_length(length_max: usize) -> Self {
         let names = node_names::current();
         let whole: Vec<Arc<str>> = names.values().map(|name| name.as_str().into()).collect();
-        Self(names.keys().copied().zip(short(&whole, length_max)).collect())
+        let shortened = short(&whole, length_max);
+        if shortened.iter().collect::<BTreeSet<_>>().len() < shortened.len() {
+            // Two nodes must never look like one.
+            return Self(names.keys().map(|node| (*node, node.to_string())).collect());
+        }
+        Self(names.keys().copied().zip(shortened).collect())
     }
 
     /// `None` if the scenario has not named this node.
@@ -41,5 +47,25 @@ impl ShortNames {
 
     pub(crate) fn of(&self, node: NodeId) -> String {
         self.get(node).unwrap_or_else(|| node.to_string())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn two_nodes_never_have_the_same_label() {
+        let names = [
+            "kube-master01.fra.example.com",
+            "kube-master02.fra.example.com",
+            "kube-master01.ams.example.com",
+        ];
+        let _names = node_names::using(&(1..).map(NodeId).zip(names.map(String::from)).collect());
+        for length in SHORTEST..=LONGEST {
+            let labels: BTreeSet<String> =
+                (1..=3).map(|node| ShortNames::of_length(length).of(NodeId(node))).collect();
+            assert_eq!(labels.len(), 3, "{labels:?}");
+        }
     }
 }

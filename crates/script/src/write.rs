@@ -50,15 +50,16 @@ pub fn write(run: &Run, until_us: u64) -> String {
     text
 }
 
-/// Adds the line `names` to a scenario that [`write()`] has made.
+/// Adds the line `names` to a scenario that the lab has written.
 #[must_use]
 pub fn with_names(written: &str, names: &NodeNames) -> String {
     if names.is_empty() {
         return written.to_owned();
     }
     let items: Vec<String> = names.iter().map(|(node, name)| format!("{node} {}", quoted(name))).collect();
-    // The setup begins after the first empty line.
-    written.replacen("\n\n", &format!("\n\nnames {}\n", items.join(", ")), 1)
+    // The setup begins after the first empty line, or else after the header.
+    let gap = if written.contains("\n\n") { "\n\n" } else { "\n" };
+    written.replacen(gap, &format!("{gap}names {}\n", items.join(", ")), 1)
 }
 
 /// Gives a command to the world. Returns `false` if it fails, or if the leader refuses it. Its line then needs `try`.

@@ -1,6 +1,6 @@
 //! Numbers names: 0, 1, 2, …
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// Each new name gets the next number.
@@ -56,20 +56,22 @@ pub fn short(names: &[Arc<str>], length_max: usize) -> Vec<String> {
         }
     }
     let joined: Vec<String> = parts.iter().map(|parts| whole(&parts.concat())).collect();
-    let cut = |name: &String, from_end: bool| -> String {
-        let count = name.chars().count();
-        if count <= length_max {
-            name.clone()
-        } else if from_end {
-            format!("…{}", name.chars().skip(count + 1 - length_max).collect::<String>())
-        } else {
-            format!("{}…", name.chars().take(length_max - 1).collect::<String>())
-        }
-    };
-    let cut_all = |from_end| joined.iter().map(|name| cut(name, from_end)).collect::<Vec<String>>();
-    let differ = |names: &[String]| (1..names.len()).all(|place| !names[..place].contains(&names[place]));
-    let begins = cut_all(false);
-    if differ(&begins) { begins } else { cut_all(true) }
+    // Keep the beginning, or else the end, or else a part of both.
+    let cut_all =
+        |head: usize| joined.iter().map(|name| cut(name, head, length_max)).collect::<Vec<String>>();
+    let mut forms = std::iter::once(length_max - 1).chain(0..length_max - 1).map(cut_all);
+    let differ = |names: &Vec<String>| names.iter().collect::<BTreeSet<_>>().len() == names.len();
+    forms.find(differ).unwrap_or_else(|| cut_all(0))
+}
+
+/// A name with an ellipsis after its first `head` characters, if it is too long.
+fn cut(name: &str, head: usize, length_max: usize) -> String {
+    let count = name.chars().count();
+    if count <= length_max {
+        return name.to_owned();
+    }
+    let tail = length_max - 1 - head;
+    name.chars().take(head).chain(['…']).chain(name.chars().skip(count - tail)).collect()
 }
 
 /// A name without the separator at its end.
@@ -95,6 +97,10 @@ mod tests {
         assert_eq!(short(&["my-cluster-etcd-0", "my-cluster-etcd-1"]), ["etcd-0", "etcd-1"]);
         assert_eq!(short(&["8e9e05c52164694d", "91bc3c398fb3c146"]), ["8e9e05c52…", "91bc3c398…"]);
         assert_eq!(short(&["serverserver01", "serverserver02"]), ["…rserver01", "…rserver02"]);
+        assert_eq!(
+            short(&["east-database1", "east-database2", "west-database1"]),
+            ["e…atabase1", "e…atabase2", "w…atabase1"]
+        );
         assert_eq!(short(&["n1", "n2"]), ["n1", "n2"]);
         assert_eq!(short(&["172.19.64.105:8300"]), ["172.19.64…"]);
     }

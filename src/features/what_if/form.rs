@@ -114,13 +114,13 @@ fn variation(props: &Props, variation: &Variation) -> Element {
 fn sentence(props: &Props, sentence: &Sentence) -> Element {
     let label = sentence.words.replace(FIELD, "…");
     let mut fields = sentence.fields.iter();
-    span("sentence")
-        .children(sentence.words.split(FIELD).map(|words| {
-            fragment()
-                .child(words.to_owned())
-                .child(fields.next().map(|&own| field(props, own, &label, sentence.is_quoted)))
-        }))
-        .child(sentence.origin.map(origin))
+    let parts = sentence.words.split(FIELD).map(|words| {
+        // In a list of names, only the words before a field say whose name it is.
+        let label = if sentence.is_quoted { words.trim_matches(['.', ' ']) } else { &label };
+        let field = fields.next().map(|&own| field(props, own, label, sentence.is_quoted));
+        fragment().child(words.to_owned()).child(field)
+    });
+    span("sentence").children(parts).child(sentence.origin.map(origin))
 }
 
 fn origin(origin: Origin) -> Element {

@@ -106,7 +106,7 @@ impl WhatIf {
     fn handle(&mut self, msg: WhatIfMsg, page: &mut Page) {
         match msg {
             WhatIfMsg::OfRun if page.log().is_some() => {
-                page.on.emit(Msg::Log(LogMsg::Outage(OutageMsg::Play(None))))
+                page.on.emit(Msg::Log(LogMsg::Outage(OutageMsg::Play(None))));
             }
             WhatIfMsg::OfRun => self.ask_about_run(page),
             WhatIfMsg::OfOutage(text) => {
@@ -160,6 +160,10 @@ impl WhatIf {
                 Some(file) => self.shelf = Some(experiments(Entry::read(&file))),
                 None => self.problems = vec![browser::WorkFailure::NotLoaded.words().into()],
             },
+            // The fields can show changes that the text does not have, such as a replaced name of a machine.
+            WhatIfMsg::Link | WhatIfMsg::Save(None) if self.pane == Pane::Sentences && self.is_refused() => {
+                self.said = t!("Correct the error first.");
+            }
             WhatIfMsg::Save(format) => self.save(format, page),
             WhatIfMsg::Link => {
                 let on = page.on.clone();
@@ -177,6 +181,11 @@ impl WhatIf {
         }
     }
 
+    /// Whether the last text had errors, so that the form is that of an earlier one.
+    fn is_refused(&self) -> bool {
+        self.played.as_ref().is_some_and(|played| played.refused_texts != self.refused_texts)
+    }
+
     /// Turns the run on the stage into an experiment, unless that has happened before.
     fn ask_about_run(&mut self, page: &mut Page) {
         let history = page.session.history();
@@ -186,9 +195,13 @@ impl WhatIf {
         }
         run.commands.truncate(history.moment().given);
         show(page);
-        let returns_to_restored = self.restored.has_lost_source && !page.activities.has_work(&page.session);
-        if !returns_to_restored && self.begin_unless_same(&run) {
-            self.start(Ask::FromRun(run), page);
+        let is_after_reload = self.restored.replaces_log == Some(page.activities.now().number);
+        if is_after_reload && !page.activities.has_work(&page.session) {
+            return;
+        }
+        let names = page.session.origin.names.clone();
+        if self.begin_unless_same(&(&run, &names)) {
+            self.start(Ask::FromRun { run, names }, page);
         }
     }
 
@@ -210,7 +223,7 @@ impl WhatIf {
         self.pane = Pane::Sentences;
         self.played = None;
         self.restored.quantity = None;
-        self.restored.has_lost_source = false;
+        self.restored.replaces_log = None;
     }
 
     fn change(&mut self, text: String, page: &Page) {

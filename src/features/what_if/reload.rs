@@ -44,8 +44,8 @@ pub(super) struct Restored {
     pub(super) reopens_in: Option<u32>,
     /// Whether the text has not been played yet.
     pub(super) is_unplayed: bool,
-    /// Whether the log that it was made from is gone. Then only **What if?** leads back to it.
-    pub(super) has_lost_source: bool,
+    /// The visit that is on the stage instead of a log. There, **What if?** leads to the experiment of that log.
+    pub(super) replaces_log: Option<u32>,
     /// The measure that was shown before the reload.
     pub(super) quantity: Option<Quantity>,
 }
@@ -60,7 +60,7 @@ impl WhatIf {
         self.restored = Restored {
             reopens_in: if stored.is_open { Some(visit) } else { None },
             is_unplayed: true,
-            has_lost_source: false,
+            replaces_log: None,
             quantity: stored.quantity,
         };
     }
@@ -68,7 +68,9 @@ impl WhatIf {
     /// The same if no visit comes back. A reload forgets a log, but not the experiment that was made from it.
     pub fn restore_without_run(&mut self, page: &Page) {
         self.restore(page, page.activities.now().number);
-        self.restored.has_lost_source = self.restored.is_unplayed;
+        if self.restored.is_unplayed {
+            self.restored.replaces_log = Some(page.activities.now().number);
+        }
         if self.restored.reopens_in.take().is_some() {
             page.on.emit(message(WhatIfMsg::Pane(Pane::Sentences)));
         }

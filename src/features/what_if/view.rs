@@ -166,7 +166,7 @@ fn controls(state: &WhatIf, played: &Played, on: &Callback<Msg>) -> Element {
         0 => span("verdict").child(Icon::Check.draw()).child(t!("All safe")),
         count => span("verdict violated").child(Icon::Alarm.draw()).child(t!("Violations: {count}", count)),
     };
-    div("row")
+    let status = div("row")
         .child(
             el("progress").label(t!("Runs in each row")).attr("max", u64::from(all)).value(done.to_string()),
         )
@@ -176,7 +176,9 @@ fn controls(state: &WhatIf, played: &Played, on: &Callback<Msg>) -> Element {
             all
         )))
         .child((done > 0).then_some(safety))
-        .child(span("grow small").role("status").child(state.said))
+        .child(span("grow small").role("status").child(state.said));
+    // A press on a button leaves a field, which starts the runs again. The button must not move before it is released.
+    let buttons = div("row steady")
         .child(
             action("what-if-table", t!("As a table"), WhatIfMsg::Table(!state.as_table), on)
                 .class("quiet")
@@ -193,10 +195,11 @@ fn controls(state: &WhatIf, played: &Played, on: &Callback<Msg>) -> Element {
                 .children(options),
         )
         .child(if state.job.is_some() {
-            action("what-if-play", t!("Stop"), WhatIfMsg::Stop, on)
+            action("what-if-play", t!("Stop"), WhatIfMsg::Stop, on).attr("data-as-wide-as", t!("Play again"))
         } else {
             action("what-if-play", t!("Play again"), WhatIfMsg::Play, on)
-        })
+        });
+    status.child(buttons)
 }
 
 fn side(state: &WhatIf, on: &Callback<Msg>) -> Element {

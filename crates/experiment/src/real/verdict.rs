@@ -74,6 +74,9 @@ pub(crate) fn lines(real: &Real, row: &Row) -> Vec<String> {
     if real.basis == Basis::Transfer {
         lines.push(t!("A transfer waits only for messages and disks. Enter your own times for these before you compare.").into());
     }
+    if real.basis == Basis::SeveralFaults {
+        lines.push(t!("These runs play more than one fault. If they fit, that does not prove that the same has happened.").into());
+    }
     lines.extend(real.own.and_then(|outage| of_one(real.basis, outage, row)));
     if real.has_row() {
         lines.push(of_all(real, &standings));

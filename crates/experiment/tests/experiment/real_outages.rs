@@ -52,6 +52,7 @@ fn the_verdict_changes_exactly_at_the_borders() {
         ("900ms to 5s", "too wide to decide"),
         ("1195ms to 60s", "perhaps longer than all"),
         ("3s  # assumed", "The log does not prove it"),
+        ("1100ms\npause n1", "the same has happened.\nYour outage of 1,100 ms is usual for these settings"),
         ("at least 1s", "too wide to decide"),
         ("at least 3s", "the election does not explain it"),
         ("3s\nseeds 99", "needs at least 100 runs"),
@@ -117,6 +118,7 @@ fn whatever_varies_the_first_row_keeps_the_settings_of_the_outage() {
 fn a_follower_can_freeze_after_the_leader_has_failed() {
     let text = TEXT.replace("nodes 5", "nodes 3").replace("n5", "n3") + "observed 4s\nseeds 10";
     let form = Form::of(&Experiment::read(&text).unwrap());
+    assert!(form.faults.iter().all(|offer| !offer.label.contains("leader")), "the leader is gone");
     let offer = form.faults.iter().find(|offer| offer.label.contains("freezes")).unwrap();
     let experiment = Experiment::read(&offer.text).unwrap();
     let design = experiment.design();

@@ -84,15 +84,7 @@ impl Book {
             ..
         } = &mut self.scenario;
         if let [first, ..] = &steps[..]
-            && !matches!(
-                statement,
-                Statement::Story(_)
-                    | Statement::Task(_)
-                    | Statement::Seeds(_)
-                    | Statement::Published(..)
-                    | Statement::Observed(_)
-                    | Statement::AlsoObserved(_)
-            )
+            && !statement.can_follow_commands()
         {
             let first = first.line;
             let what = t!("the setup must come before the first command, which is on line {first}", first);

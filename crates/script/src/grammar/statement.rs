@@ -61,3 +61,11 @@ pub enum Statement {
     Draw(Drawing),
     End,
 }
+
+impl Statement {
+    /// All other statements belong to the setup.
+    pub(super) const fn can_follow_commands(&self) -> bool {
+        use Statement::{AlsoObserved, Observed, Published, Seeds, Story, Task};
+        matches!(self, Story(_) | Task(_) | Seeds(_) | Published(..) | Observed(_) | AlsoObserved(_))
+    }
+}

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use recraft_history::lesson::with_node_names;
 use recraft_history::{After, History, Moment, Watch};
 use recraft_protocol::edition::Edition;
 use recraft_sim::command::{Command, TimedCommand};
@@ -105,7 +106,7 @@ impl Judge {
             goal: verdict.reached.len(),
             text: goal.text.clone(),
             why: match check_goal(history.world(), &self.rules.names, &goal.condition) {
-                Err(why) => goal.otherwise.clone().unwrap_or(why),
+                Err(why) => goal.otherwise.as_deref().map_or(why, with_node_names),
                 Ok(()) => t!(
                     "this is true now, and must stay true for {time}. Let the run go on",
                     time = write::time(goal.for_us)

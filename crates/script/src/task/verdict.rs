@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use recraft_history::lesson::with_node_names;
 use recraft_words::{t, tn};
 
 use super::ActionKind;
@@ -103,9 +104,11 @@ impl fmt::Display for Fault {
             Self::TooLate { limit_us } => {
                 f.write_str(&t!("The run took longer than {time}.", time = time(*limit_us)))
             }
-            Self::Never { text, at_us } => {
-                f.write_str(&t!("This must not happen: {text} (at {time}).", text, time = time(*at_us)))
-            }
+            Self::Never { text, at_us } => f.write_str(&t!(
+                "This must not happen: {text} (at {time}).",
+                text = with_node_names(text),
+                time = time(*at_us)
+            )),
         }
     }
 }
@@ -122,7 +125,7 @@ impl fmt::Display for Verdict {
         match (&self.missing, self.solved_us()) {
             (Some(Missing { text, why, .. }), _) => f.write_str(&t!(
                 "Not reached: {goal}. Instead: {why}.",
-                goal = text.trim_end_matches('.'),
+                goal = with_node_names(text.trim_end_matches('.')),
                 why
             )),
             (None, Some(at_us)) => f.write_str(&tn!(
