@@ -1,6 +1,6 @@
 //! The names of a scenario's nodes in small places. Like those of a log, they keep the part in which they differ.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use recraft_protocol::types::NodeId;
@@ -33,11 +33,24 @@ impl ShortNames {
         let names = node_names::current();
         let whole: Vec<Arc<str>> = names.values().map(|name| name.as_str().into()).collect();
         let shortened = short(&whole, length_max);
-        if shortened.iter().collect::<BTreeSet<_>>().len() < shortened.len() {
-            // Two nodes must never look like one.
-            return Self(names.keys().map(|node| (*node, node.to_string())).collect());
+        let mut uses: BTreeMap<&str, usize> = BTreeMap::new();
+        for form in &shortened {
+            *uses.entry(form).or_default() += 1;
         }
-        Self(names.keys().copied().zip(shortened).collect())
+        let mut labels = NodeNames::new();
+        for ((node, name), form) in names.iter().zip(&shortened) {
+            let number = node.to_string();
+            // Two nodes must not look like one. Each place has room for a number, and so for a name of that length.
+            let label = if uses[form.as_str()] == 1 {
+                form.clone()
+            } else if name.chars().count() <= number.len() {
+                name.clone()
+            } else {
+                number
+            };
+            labels.insert(*node, label);
+        }
+        Self(labels)
     }
 
     /// `None` if the scenario has not named this node.
@@ -52,6 +65,8 @@ impl ShortNames {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use super::*;
 
     #[test]
