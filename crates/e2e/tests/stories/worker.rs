@@ -67,22 +67,34 @@ fn any_number_of_cores_finds_the_same_run() {
 #[test]
 fn a_search_that_is_stopped_at_once_leaves_its_worker_to_the_next_one() {
     in_each_browser(|page| {
+        // While their messages are held, the workers are still starting for the page, however slow the clicks are.
         page.before_documents(
             "() => {
                 window.workers = 0;
-                window.Worker = class extends Worker { constructor(...given) { super(...given); workers += 1; } };
+                let held = [];
+                const hold = (event) => {
+                    if (!held) return;
+                    event.stopImmediatePropagation();
+                    held.push({ worker: event.target, data: event.data });
+                };
+                window.release = () => {
+                    const all = held;
+                    held = null;
+                    for (const { worker, data } of all) worker.dispatchEvent(new MessageEvent('message', { data }));
+                };
+                window.Worker = class extends Worker {
+                    constructor(...given) { super(...given); workers += 1; this.addEventListener('message', hold); }
+                };
             }",
         )?;
-        page.open("preset=three&seed=3")?;
-        page.find("#tab-explore")?.click()?;
-        let (started, cores): (u32, u32) = page.script(
-            "const press = () => new Promise((done) => {
-                document.querySelector('#search, #stop-search').click();
-                setTimeout(done, 0);
-            });
-            return press().then(press).then(press).then(() => [window.workers, navigator.hardwareConcurrency]);",
-        )?;
+        search(page)?;
+        page.find("#stop-search")?.click()?;
+        page.find("#search")?.click()?;
+        page.find("#stop-search")?;
+        let started: u32 = page.script("return window.workers;")?;
+        let cores: u32 = page.script("return navigator.hardwareConcurrency;")?;
         assert_eq!(started, cores.clamp(1, 8));
+        page.script::<()>("release();")?;
         wait_for_answer(page)
     });
 }
