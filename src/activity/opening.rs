@@ -256,8 +256,10 @@ impl Written {
         let scenario = parse(&self.played.text).ok();
         let names = scenario.as_ref().map(|scenario| scenario.names.clone()).unwrap_or_default();
         let _names = node_names::using(&names);
-        let with_task = scenario.filter(|scenario| scenario.task.is_some());
-        let with_task = with_task.map(|scenario| scenario.as_of(self.edition()));
+        let with_task = match scenario {
+            Some(scenario) if scenario.task.is_some() => Some(scenario.as_of(self.edition())),
+            _ => None,
+        };
         let judge = with_task.as_ref().map(Judge::new).transpose();
         let problem = judge.as_ref().err();
         let problem = problem.map(|why| t!("The task cannot begin, because its start fails: {why}.", why));

@@ -35,14 +35,14 @@ impl Fault {
 }
 
 /// What the user knows. An answer counts only if there is its question.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Answers {
     pub timers: Option<Timers>,
     pub fault: Option<Fault>,
 }
 
 /// What the log does not show.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Questions {
     pub timers: bool,
     /// The user must choose one of these, unless there are none.
@@ -58,6 +58,11 @@ impl Questions {
             faults: Fault::possible(failover.onset.kind),
         }
     }
+
+    #[must_use]
+    pub const fn is_empty(self) -> bool {
+        !self.timers && self.faults.is_empty()
+    }
 }
 
 /// Why there is no experiment.
@@ -66,7 +71,6 @@ pub enum Refusal {
     Unplayable(Unplayable),
     /// These questions have no answer yet.
     Unanswered(Questions),
-    /// See [`rule_for_timers`].
     BadTimers,
 }
 
@@ -133,7 +137,7 @@ pub fn from_log(trace: &Trace, incident: &Incident, answers: Answers) -> Result<
         timers: asked.timers && answers.timers.is_none(),
         faults: if names_fault { &[] } else { asked.faults },
     };
-    if open != Questions::default() {
+    if !open.is_empty() {
         return Err(Refusal::Unanswered(open));
     }
     let timers = match (logged_timers(trace), answers.timers) {

@@ -68,7 +68,6 @@ pub fn starts_with_name(text: &str) -> bool {
     NAMES.with_borrow(|names| names.values().any(is_first))
 }
 
-/// One node or several.
 pub trait Named {
     /// The text for readers.
     fn named(&self) -> String;

@@ -116,7 +116,7 @@ pub fn offer(log: &Log, chosen: usize, asking: &Asking, on: &Callback<Msg>) -> O
     }
     let next = match &log.incidents.get(chosen)?.failover {
         Err(unplayable) => p("dim").id("outage-unplayable").child(unplayable.words()),
-        Ok(failover) if asking.is_open && Questions::about(&log.trace, failover) != Questions::default() => {
+        Ok(failover) if asking.is_open && !Questions::about(&log.trace, failover).is_empty() => {
             questions(log, failover, asking, on)
         }
         Ok(_) => play_button(on),

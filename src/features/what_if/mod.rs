@@ -55,8 +55,8 @@ pub struct WhatIf {
     as_table: bool,
     /// `None` until the ready experiments have been loaded.
     shelf: Option<Vec<Entry>>,
-    /// The hash of the run or the outage that the experiment was made from. If the user asks about the same one again, the
-    /// changed experiment stays.
+    /// The hash of the run or the outage that the experiment was made from.
+    /// If the user asks about the same one again, the changed experiment stays.
     source: Option<u64>,
     watched: Option<Watched>,
     /// Reads the text, and then plays it.

@@ -53,6 +53,7 @@ fn link(LinkSetup { latency, loss_ppm, bytes_per_second }: LinkSetup) -> String 
     if parts.is_empty() { "like the others".into() } else { parts.join(" and ") }
 }
 
+/// A scenario needs the number of a node, where a sentence has its name.
 fn site(site: &Site) -> String {
     match site {
         Site::Node(node) => node.to_string(),

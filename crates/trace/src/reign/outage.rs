@@ -51,8 +51,8 @@ impl Reign {
         if trace.format == Format::Production && witness != next.node {
             return self.outage_for(trace, witness, next);
         }
-        let mut outage = self.sure_outage(trace, timers, next)?;
         let doubts = self.doubts_in_silence(trace, next);
+        let mut outage = self.sure_outage(trace, timers, &doubts, next)?;
         let first_timeout = if self.is_own { self.first_timeout(&doubts) } else { None };
         let kind = self.onset(trace, &doubts, next);
         outage.gap.onset = kind.map(|kind| Onset { leader: self.leader, kind, first_timeout });
@@ -87,11 +87,16 @@ impl Reign {
     }
 
     /// The next leader itself says when it has won.
-    fn sure_outage(&self, trace: &Trace, timers: Option<Timers>, next: Successor) -> Option<Outage> {
+    fn sure_outage(
+        &self,
+        trace: &Trace,
+        timers: Option<Timers>,
+        doubts: &[Doubt],
+        next: Successor,
+    ) -> Option<Outage> {
         if let Some(event) = self.transfer_to(trace, next).or_else(|| self.killed(next.node)) {
             return Some(Outage::since(trace, self.ended_at().map_or(event, |end| end.min(event)), next));
         }
-        let doubts = self.doubts_in_silence(trace, next);
         let first = doubts.first().copied();
         let of_winner = doubts.iter().copied().find(|doubt| doubt.node == next.node);
         let is_restarted = self.end.is_some_and(|end| end.kind == EndKind::Restarted);
