@@ -13,7 +13,9 @@ pub fn test() -> Outcome<Verdict> {
     if project::find_program("etcd").is_none() {
         return Ok(Verdict::Skipped("it needs etcd, for example from Debian's package etcd-server".into()));
     }
+    let mut tests = cargo_natively("test");
+    tests.args(["--test", "trace", "--", "real::etcd::", "--ignored"]);
     // A second cluster could take the port of a member that is restarting.
-    process::run(cargo_natively("test").args(["--test", "real", "--", "--ignored", "--test-threads=1"]))?;
+    process::run(tests.arg("--test-threads=1"))?;
     Ok(Verdict::Passed)
 }

@@ -1,12 +1,10 @@
 //! Logs from real systems. Each format is recognised, and the elections and the broken rule are correct.
 
-mod story;
-
 use recraft_trace::read::Notice;
 use recraft_trace::rules::{Finding, Outcome, Rule, check};
 use recraft_trace::{Format, Source, Trace, elections, plain};
 
-use story::open;
+use crate::story::open;
 
 fn sample(name: &str) -> String {
     let place = format!("{}/tests/samples/{name}", env!("CARGO_MANIFEST_DIR"));

@@ -1,11 +1,9 @@
 //! Damaged files are read as far as possible, and never make the reader, the timeline or the rules panic.
 
-mod story;
-
 use recraft_trace::rules::check;
 use recraft_trace::{Source, elections, plain};
 
-use story::open;
+use crate::story::open;
 
 fn samples() -> Vec<(String, Vec<u8>)> {
     let folder = format!("{}/tests/samples", env!("CARGO_MANIFEST_DIR"));

@@ -1,13 +1,11 @@
 //! Logs of courses: students choose their own words, and run a test many times.
 
-mod story;
-
 use recraft_trace::event::{Role, Vote};
 use recraft_trace::read::Notice;
 use recraft_trace::rules::{Outcome, Rule, check};
 use recraft_trace::{Format, Source, Trace, elections};
 
-use story::open;
+use crate::story::open;
 
 fn read(text: &str) -> Trace {
     let trace = open(&[Source { name: "lab", text }]).unwrap_or_else(|unreadable| panic!("{unreadable}"));

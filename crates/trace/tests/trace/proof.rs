@@ -1,11 +1,9 @@
 //! A rule is broken only if the log proves it. These are the smallest logs that show this.
 
-mod story;
-
 use recraft_trace::Source;
 use recraft_trace::rules::{Outcome, Rule, check};
 
-use story::open;
+use crate::story::open;
 
 /// The rules that a log breaks. The first one is the reason for the others.
 fn broken(lines: &[&str]) -> Vec<Rule> {

@@ -1,12 +1,10 @@
 //! Logs of several machines show who was leader, when there was none, and which nodes had stopped.
 
-mod story;
-
 use recraft_trace::event::{Node, Role};
 use recraft_trace::rules::{Outcome, check};
 use recraft_trace::{Change, Length, Reason, Source, Trace, elections, words};
 
-use story::open;
+use crate::story::open;
 
 const N1: &str = "\
 2026-12-20 06:58:35.1 I | embed: name = anna

@@ -1,12 +1,10 @@
 //! The whole logs of real programs, against what was done to these programs and what they have said about themselves.
 //!
-//! Each folder in `logs` has one file for each server, and `faults.csv`. The test in `etcd` makes such logs.
+//! Each folder in `tests/real/logs` has one file for each server, and `faults.csv`. The test in `etcd` makes such logs.
 
 #[cfg(unix)]
 mod etcd;
 mod faults;
-#[path = "../story/mod.rs"]
-mod story;
 
 use std::io::Read;
 use std::path::Path;
@@ -59,7 +57,7 @@ fn a_server_whose_lines_do_not_name_it_is_one_node() {
     }
 }
 
-/// [`story::open`] checks each story.
+/// [`crate::story::open`] checks each story.
 #[test]
 fn any_part_of_the_logs_has_a_story_without_contradictions() {
     for name in FOLDERS {

@@ -8,7 +8,7 @@ use recraft_trace::words::{cause, leaders};
 use recraft_trace::{Reason, elections};
 use serde_json::json;
 
-use crate::Net;
+use super::Net;
 
 impl Net {
     fn at_the_end(&self) -> String {

@@ -2,8 +2,6 @@
 
 mod explanations;
 mod progress;
-#[path = "../story/mod.rs"]
-mod story;
 
 use recraft_trace::event::{MessageId, Node, Operation, Request, Response};
 use recraft_trace::rules::{Outcome, Rule, broken, check, suspected};
@@ -12,7 +10,7 @@ use recraft_trace::words::messages::{said, unclear};
 use recraft_trace::{Source, Trace};
 use serde_json::{Value, json};
 
-use story::open;
+use crate::story::open;
 
 /// Three nodes. Node 0 is leader of term 1, with the vote of node 1.
 struct Net {

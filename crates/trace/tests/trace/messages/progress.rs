@@ -5,7 +5,7 @@ use recraft_trace::wire::{Stall, questions};
 use recraft_trace::words::messages::said;
 use serde_json::json;
 
-use crate::Net;
+use super::Net;
 
 impl Net {
     /// The file must give the same questions.

@@ -1,11 +1,9 @@
 //! The smallest logs that show one thing about a rule.
 
-mod story;
-
 use recraft_trace::Source;
 use recraft_trace::rules::{Outcome, Rule, check};
 
-use story::open;
+use crate::story::open;
 
 /// The rules that this log breaks. The first of them is the reason for the others.
 fn broken(text: &str) -> Vec<Rule> {

@@ -1,8 +1,6 @@
 //! The example programs in the documentation write traces that can be read. The test skips languages that are
 //! not installed.
 
-mod story;
-
 use std::env::consts::EXE_EXTENSION;
 use std::io::Write as _;
 use std::path::PathBuf;
@@ -10,7 +8,7 @@ use std::process::Command;
 
 use recraft_trace::{Format, Source, elections};
 
-use story::open;
+use crate::story::open;
 
 fn read(name: &str, output: std::io::Result<std::process::Output>) {
     let Ok(output) = output else {

@@ -13,7 +13,7 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 use serde_json::Value;
 
-use crate::faults::{Fault, Log, judge};
+use super::faults::{Fault, Log, judge};
 
 const PATIENCE: Duration = Duration::from_secs(60);
 

@@ -1,11 +1,11 @@
 //! What a node says about itself is stronger than a guess about messages, and a time without a leader has true bounds.
 
-mod story;
-
 use recraft_trace::read::Notice;
 use recraft_trace::words::answer::answer;
 use recraft_trace::words::leaders::{self, Period};
 use recraft_trace::{Source, Trace, elections};
+
+use crate::story;
 
 /// Each file is a list of lines that begin with their seconds after 10:00.
 fn read(files: &[&[&str]]) -> (Trace, Vec<String>) {

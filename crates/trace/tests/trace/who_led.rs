@@ -1,13 +1,11 @@
 //! The question that people have about a server log: who was leader when, when was there none, and why.
 
-mod story;
-
 use recraft_trace::rules::{broken, check, suspected};
 use recraft_trace::words::answer::answer;
 use recraft_trace::words::leaders::{self, Period};
 use recraft_trace::{Length, Source, Trace, elections, plain};
 
-use story::open;
+use crate::story::open;
 
 fn read(files: &[&str]) -> Trace {
     let texts: Vec<String> = files.iter().map(|text| plain(text.as_bytes().to_vec())).collect();

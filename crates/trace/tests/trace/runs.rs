@@ -3,13 +3,11 @@
 //!
 //! The samples were written by `recraft run SCENARIO --trace FILE`.
 
-mod other_formats;
-mod story;
-
 use recraft_trace::rules::{Finding, Outcome, Rule, check};
 use recraft_trace::{Format, Source};
 
-use story::open;
+use crate::other_formats;
+use crate::story::open;
 
 fn sample(name: &str) -> String {
     let place = format!("{}/tests/samples/{name}.jsonl", env!("CARGO_MANIFEST_DIR"));

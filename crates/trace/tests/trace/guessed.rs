@@ -1,11 +1,9 @@
 //! Students choose their own words. If their meaning is guessed, a rule is never called broken.
 
-mod story;
-
 use recraft_trace::rules::{broken, check, suspected};
 use recraft_trace::{Format, Source, Trace, elections, words};
 
-use story::open;
+use crate::story::open;
 
 fn read(text: &str) -> Trace {
     let trace = open(&[Source { name: "lab", text }]).unwrap_or_else(|unreadable| panic!("{unreadable}"));

@@ -1,12 +1,10 @@
 //! "The leader is X" is about the end of the log. It needs more than the last line that was understood.
 
-mod story;
-
 use recraft_trace::rules::{broken, check, suspected};
 use recraft_trace::words::answer::answer;
 use recraft_trace::{Source, elections};
 
-use story::open;
+use crate::story::open;
 
 /// The answer, with the numbers of lines as moments. Each line gets a time, one minute after the line before it.
 fn said(lines: &[&str]) -> String {
