@@ -1,4 +1,4 @@
-//! Who is shown as the leader at each event of a server log.
+//! Who is shown as the leader at each event of an excerpt.
 //!
 //! The last line of a node is not enough. A killed leader never says that it has stopped, and the log of a leader can be
 //! missing. So the stage follows the story of the leaders, and cannot contradict it.

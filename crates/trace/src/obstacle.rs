@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::event::{Event, Kind, Message, Node, Position, Role, Term, What};
 use crate::gap::Gap;
-use crate::read::Format;
 use crate::trace::Trace;
 use crate::wire::ballots::tally;
 
@@ -82,8 +81,7 @@ pub fn obstacle(trace: &Trace, gap: &Gap) -> Option<Obstacle> {
     let split = seen.candidates.values().filter(|candidates| candidates.len() > 1).count();
     let split = if trace.is_recording() { tally(trace, gap).split_terms } else { split };
     let split = (split > 1).then_some(Obstacle::SplitVotes);
-    // The logs of a program in production are often only a part of what it has written.
-    let is_whole = trace.format != Format::Production;
+    let is_whole = !trace.is_excerpt();
     // Messages show a leader only after its votes, and a response can carry an earlier term.
     let ignored = if is_whole && !trace.only_messages { seen.votes_not_counted(trace) } else { None };
     let gave_up = if is_whole { seen.gave_up(trace, gap) } else { None };

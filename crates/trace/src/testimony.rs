@@ -4,7 +4,6 @@
 use std::collections::BTreeMap;
 
 use crate::event::{Cluster, Node, Role, Term};
-use crate::read::Format;
 use crate::reign::are_far_apart;
 use crate::trace::Trace;
 
@@ -39,10 +38,10 @@ struct Strongest {
 }
 
 impl Testimony {
-    /// Only the logs of servers need this. Other traces have each event of each node, in a sure order.
+    /// Only an excerpt needs this. Other traces have each event of each node, in a sure order.
     pub(crate) fn of(trace: &Trace) -> Self {
         let mut testimony = Self::default();
-        if trace.format != Format::Production {
+        if !trace.is_excerpt() {
             return testimony;
         }
         let mut first_events = vec![None; trace.nodes().len()];

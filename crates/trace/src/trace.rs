@@ -80,7 +80,7 @@ pub struct Trace {
     messages: Vec<Message>,
     same: Vec<Same>,
     picture: Picture,
-    /// Only for the logs of servers.
+    /// Only for an excerpt.
     crowns: Option<Crowns>,
     /// The state after the last event.
     now: ClusterState,
@@ -294,7 +294,7 @@ impl Trace {
     }
 
     fn crown(&mut self) {
-        if self.format == Format::Production {
+        if self.is_excerpt() {
             self.crowns = Some(Crowns::of(self));
         }
     }
@@ -392,8 +392,9 @@ impl Trace {
     }
 
     fn receive(&mut self, message: Message, same: usize) -> MessageId {
+        let is_excerpt = self.is_excerpt();
         let same = &mut self.same[same];
-        same.received = if self.format == Format::Production {
+        same.received = if is_excerpt {
             // Such a log has few messages and no numbers, and many requests go to nodes that are down.
             let fits = |id: &MessageId| self.messages[id.0].can_be(&message);
             let back = same.waiting.iter().rev().take(EQUAL_MAX).position(fits);

@@ -7,9 +7,9 @@ use recraft_experiment::outage::{
 };
 use recraft_script::{time_of, time_text};
 use recraft_sim::like::Like;
+use recraft_trace::Timers;
 use recraft_trace::incident::{Failover, Incident};
 use recraft_trace::words::leaders;
-use recraft_trace::{Format, Timers};
 use recraft_words::full_width::narrowed;
 use recraft_words::punctuation::{signs, with_colon};
 use recraft_words::{decimal_mark, t};
@@ -41,7 +41,7 @@ fn message(msg: OutageMsg) -> Msg {
 
 /// A test causes times without a leader all the time. If the lab can play none of them, they are not worth a word.
 fn is_offered(log: &Log) -> bool {
-    let counts = |incident: &Incident| log.trace.format == Format::Production || incident.failover.is_ok();
+    let counts = |incident: &Incident| !log.trace.is_test() || incident.failover.is_ok();
     log.incidents.iter().any(counts)
 }
 

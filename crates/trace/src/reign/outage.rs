@@ -7,7 +7,6 @@
 use super::{Doubt, End, EndKind, IN_FLIGHT_US, Reign, Successor};
 use crate::event::Node;
 use crate::gap::{Gap, GapKind, Length, Onset, OnsetKind, Timers};
-use crate::read::Format;
 use crate::trace::Trace;
 
 /// A time without a leader, and the first event that can belong to it.
@@ -33,9 +32,8 @@ impl Reign {
             return Some(Gap::new(trace, end.event, None, GapKind::Sure));
         }
         // In a test, a later term alone is usual.
-        let counts = |doubt: &&Doubt| {
-            !self.cut_off.contains(&doubt.node) && (!doubt.is_only_term || trace.format == Format::Production)
-        };
+        let counts =
+            |doubt: &&Doubt| !self.cut_off.contains(&doubt.node) && (!doubt.is_only_term || !trace.is_test());
         let doubt = self.doubts.iter().find(counts)?;
         if self.is_own
             && let Some(killed) = self.killed(doubt.node)
@@ -48,7 +46,7 @@ impl Reign {
     /// The time without a leader from this leader to the next one.
     pub(crate) fn outage(&self, trace: &Trace, timers: Option<Timers>, next: Successor) -> Option<Outage> {
         let witness = trace.events()[next.event].node;
-        if trace.format == Format::Production && witness != next.node {
+        if trace.is_excerpt() && witness != next.node {
             return self.outage_for(trace, witness, next);
         }
         let doubts = self.doubts_in_silence(trace, next);
@@ -80,7 +78,7 @@ impl Reign {
             Some(EndKind::Crashed) if !was_missed => Some(OnsetKind::Stop),
             Some(EndKind::SteppedDown) if !self.has_lost_majority => Some(OnsetKind::StepDown),
             // In the log of a test, the time counts from the first doubt, and not from the fault.
-            _ if trace.format != Format::Production => None,
+            _ if trace.is_test() => None,
             Some(EndKind::SteppedDown) => Some(OnsetKind::LostMajority),
             _ => Some(OnsetKind::Silence),
         }
@@ -100,8 +98,8 @@ impl Reign {
         let first = doubts.first().copied();
         let of_winner = doubts.iter().copied().find(|doubt| doubt.node == next.node);
         let is_restarted = self.end.is_some_and(|end| end.kind == EndKind::Restarted);
-        if trace.format != Format::Production && !is_restarted {
-            // These logs come from tests, which show their faults or take only moments.
+        if trace.is_test() && !is_restarted {
+            // A test shows its faults, or they take only moments.
             let from = self.ended_at().or(of_winner.or(first).map(|doubt| doubt.event))?;
             return Some(Outage::since(trace, from, next));
         }

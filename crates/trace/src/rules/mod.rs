@@ -15,7 +15,6 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use crate::event::{Cluster, Config, Entry, Event, Kind, Node, Role, Term, What};
-use crate::read::Format;
 use crate::state::{Edit, NodeState};
 use crate::trace::Trace;
 
@@ -347,9 +346,9 @@ impl Checker {
         let file = trace.events()[at].line.file;
         // People open several files together if they belong to one cluster.
         let is_one_file = sources().all(|event| event.line.file == file);
-        let is_plain = trace.format == Format::Production && is_one_file;
+        let can_mix_clusters = is_one_file && !trace.is_test();
         self.apart[rule as usize] =
-            if is_plain { sources().map(|event| event.node).collect() } else { Vec::new() };
+            if can_mix_clusters { sources().map(|event| event.node).collect() } else { Vec::new() };
         let broken = Broken { rule, what, events };
         self.outcomes[rule as usize] =
             if is_guess { Outcome::Suspected(broken) } else { Outcome::Broken(broken) };

@@ -9,7 +9,6 @@ use recraft_words::{t, tn};
 use crate::elections::{Election, Sign};
 use crate::event::{Cause, Connection, Event, Role, What};
 use crate::gap::{Gap, GapKind, Length};
-use crate::read::Format;
 use crate::trace::Trace;
 use crate::words::leaders::{Doubt, doubt, is_leaderless, leaderless_end, length, periods};
 use crate::words::members::{Members, names};
@@ -45,7 +44,7 @@ pub fn answer(
         causes.remove(&Cause::NoConnection);
     }
     said.extend(causes.iter().map(|cause| complaint(*cause).0.to_owned()));
-    let has_trouble = leaderless_end(gaps).is_some() && trace.format == Format::Production;
+    let has_trouble = leaderless_end(gaps).is_some() && !trace.is_test();
     said.extend(match causes.first() {
         // A slow disk or a wrong clock does not explain why a member is missing.
         Some(cause) if missing.is_empty() || *cause < Cause::SlowDisk => Some(complaint(*cause).1.to_owned()),
@@ -157,7 +156,7 @@ fn now(trace: &Trace, elections: &[Election], gaps: &[Gap], when: &dyn Fn(usize)
 
 /// The sum of the times without a leader, if there are several. The list of leaders can be too long to show them all.
 fn outages(trace: &Trace, elections: &[Election], gaps: &[Gap]) -> Option<String> {
-    if trace.format != Format::Production || trace.clusters().len() > 1 {
+    if trace.is_test() || trace.clusters().len() > 1 {
         return None;
     }
     let mut count = 0;

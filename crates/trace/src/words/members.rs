@@ -6,7 +6,6 @@ use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
 
 use crate::event::{Cause, Connection, Event, Kind, Node, What};
-use crate::read::Format;
 use crate::trace::Trace;
 
 /// A node that works responds within this time.
@@ -146,7 +145,6 @@ impl Members {
     /// `from` is the event of the last change of the leader.
     pub(super) fn of(trace: &Trace, from: usize) -> Self {
         let evidence = Evidence::since(trace, from);
-        let is_production = trace.format == Format::Production;
         let is_heard = |node: &Node| evidence.heard.get(node).is_some_and(|event| *event >= from);
         let config = voters(trace, from);
         let has_config = config.is_some();
@@ -160,9 +158,9 @@ impl Members {
         if all.len() < 2 {
             return Self::default();
         }
-        let cut_off = if is_production { evidence.cut_off(&all) } else { BTreeSet::new() };
-        // A test stops its nodes on purpose.
-        let mut silent = if is_production { evidence.crashed.clone() } else { BTreeSet::new() };
+        // A test cuts off and stops its nodes on purpose.
+        let cut_off = if trace.is_test() { BTreeSet::new() } else { evidence.cut_off(&all) };
+        let mut silent = if trace.is_test() { BTreeSet::new() } else { evidence.crashed.clone() };
         for (link, event) in &evidence.missed {
             if !cut_off.contains(&link.node) && Some(event) > evidence.heard.get(&link.peer) {
                 silent.insert(link.peer);
@@ -182,7 +180,7 @@ impl Members {
             all_answer: false,
         };
         let is_any_missed = !members.missing().is_empty() || !members.lost_at_end.is_empty();
-        members.all_answer = is_production && has_config && !is_any_missed && all.iter().all(is_heard);
+        members.all_answer = !trace.is_test() && has_config && !is_any_missed && all.iter().all(is_heard);
         members
     }
 

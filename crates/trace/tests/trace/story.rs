@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use recraft_trace::event::{Cluster, Node, Role};
 use recraft_trace::read::Unreadable;
 use recraft_trace::words::leaders::{Period, periods};
-use recraft_trace::{Election, Format, Gap, GapKind, Sign, Source, Trace, elections};
+use recraft_trace::{Election, Gap, GapKind, Sign, Source, Trace, elections};
 
 /// Opens a log, and panics if its story contradicts itself.
 pub(crate) fn open(sources: &[Source<'_>]) -> Result<Trace, Unreadable> {
@@ -65,16 +65,15 @@ impl Story<'_> {
         }
         let Some(last) = trace.events().len().checked_sub(1) else { return };
         // Other traces have all nodes. There, a leader that is cut off keeps its role until it learns of the next one.
-        let is_production = trace.format == Format::Production;
         let mut events = vec![last];
-        if is_production {
+        if trace.is_excerpt() {
             events.extend(self.leaders.keys());
             events.extend(self.gaps.iter().map(|gap| gap.from));
         }
         for event in events {
             let Some((_, &(leader, election))) = self.leaders.range(..=event).next_back() else { continue };
             let state = trace.state(event);
-            if !is_production && state.nodes[leader.place()].cluster != cluster {
+            if !trace.is_excerpt() && state.nodes[leader.place()].cluster != cluster {
                 continue; // It has moved to another cluster, and can lead this one.
             }
             let is_crowned = |node: Node| state.nodes[node.place()].role == Some(Role::Leader);
@@ -83,14 +82,14 @@ impl Story<'_> {
                 Some(gap) if gap.kind == GapKind::Sure => {
                     assert!(!is_crowned(leader), "{leader:?} has a crown at {event}, in {gap:?}");
                 }
-                None if is_production && election.sign == Sign::Begins => {
+                None if trace.is_excerpt() && election.sign == Sign::Begins => {
                     assert!(is_crowned(leader), "{leader:?} has no crown at {event}: {election:?}");
                 }
                 _ => {}
             }
             let is_other = |node: &Node| *node != leader && trace.first_cluster(*node) == cluster;
             let others = (0..state.nodes.len() as u32).map(Node).filter(is_other);
-            if is_production {
+            if trace.is_excerpt() {
                 assert_eq!(others.filter(|node| is_crowned(*node)).count(), 0, "a second crown at {event}");
             }
         }
@@ -99,7 +98,7 @@ impl Story<'_> {
 
 /// In the list of a server log, the terms of a cluster rise, unless it has lost its data.
 fn list_is_in_order(trace: &Trace, elections: &[Election], gaps: &[Gap]) {
-    if trace.format != Format::Production || trace.events().iter().any(|event| event.facts.fresh) {
+    if trace.is_test() || trace.events().iter().any(|event| event.facts.fresh) {
         return;
     }
     let mut terms = BTreeMap::new();
