@@ -1,7 +1,7 @@
 //! Logs of other Raft clusters. A user can open any file.
 
 use recraft_trace::rules::{broken, check as check_rules};
-use recraft_trace::{Source, elections, open, plain};
+use recraft_trace::{Source, open, plain};
 
 /// Opens the file, reads the state at some of its events, and checks the rules.
 pub fn check(data: &[u8]) {
@@ -17,7 +17,7 @@ pub fn check(data: &[u8]) {
                 assert!(broken.events.iter().all(|&event| event < events));
                 assert!(!broken.what.is_empty());
             }
-            let _ = elections(&trace);
+            let _ = trace.leadership();
         }
     }
 }

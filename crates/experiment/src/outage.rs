@@ -7,7 +7,7 @@ mod text;
 
 use recraft_script::source::Origin;
 use recraft_sim::like::Like;
-use recraft_trace::incident::{Failover, Incident, Unplayable, incidents_with};
+use recraft_trace::incident::{Failover, Incident, Unplayable};
 use recraft_trace::{Length, OnsetKind, Timers, Trace};
 use recraft_words::t;
 
@@ -125,12 +125,18 @@ struct Plan<'a> {
     others: Vec<Fact<Length>>,
 }
 
-/// The text of the experiment for an incident of this trace.
+/// The text of the experiment for the incident at the place `chosen`. `incidents` are all those of this trace.
 ///
 /// # Errors
 /// If the lab cannot play it, or needs other answers.
-pub fn from_log(trace: &Trace, incident: &Incident, answers: Answers) -> Result<String, Refusal> {
-    let failover = failover_of(incident)?;
+pub fn from_log(
+    trace: &Trace,
+    incidents: &[Incident],
+    chosen: usize,
+    answers: Answers,
+) -> Result<String, Refusal> {
+    let incident = &incidents[chosen];
+    let failover = incident.failover().map_err(Refusal::Unplayable)?;
     let asked = Questions::about(trace, failover);
     let names_fault = answers.fault.is_some_and(|fault| asked.faults.contains(&fault));
     let open = Questions {
@@ -157,13 +163,13 @@ pub fn from_log(trace: &Trace, incident: &Incident, answers: Answers) -> Result<
     };
 
     // The runs count from the fault. If no line shows its moment, only the timers say how long before an election it was.
-    let all = incidents_with(trace, timers.value);
-    let chosen = all.iter().find(|other| other.gap.until == incident.gap.until).unwrap_or(incident);
-    let failover = failover_of(chosen)?;
+    let incident = incident.with_timers(trace, timers.value);
+    let failover = incident.failover().map_err(Refusal::Unplayable)?;
     let mut others = Vec::new();
-    for other in all.iter().filter(|other| other.gap.cluster == chosen.gap.cluster && other.gap != chosen.gap)
-    {
-        if let Ok(other) = &other.failover
+    for (place, other) in incidents.iter().enumerate() {
+        if place != chosen
+            && other.gap.cluster == incident.gap.cluster
+            && let Ok(other) = other.with_timers(trace, timers.value).failover()
             && are_alike(trace, failover, other)
         {
             others.push(length_of(other, timers));
@@ -180,10 +186,6 @@ fn length_of(failover: &Failover, timers: Fact<Timers>) -> Fact<Length> {
         None if needs_timers => Fact { value: failover.length, origin: timers.origin },
         None => Fact { value: failover.length, origin: Origin::Log },
     }
-}
-
-fn failover_of(incident: &Incident) -> Result<&Failover, Refusal> {
-    incident.failover.as_ref().map_err(|why| Refusal::Unplayable(*why))
 }
 
 /// Whether the same runs stand for both.

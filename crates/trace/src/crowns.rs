@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::elections::{Election, Sign, elections};
+use crate::elections::{Election, Sign};
 use crate::event::{Cluster, Node, Role, Term};
 use crate::gap::Gap;
 use crate::state::NodeState;
@@ -35,16 +35,15 @@ struct Ends {
 
 impl Crowns {
     pub(crate) fn of(trace: &Trace) -> Self {
-        let (elections, gaps) = elections(trace);
         let mut clusters: BTreeMap<Option<Cluster>, Ends> = BTreeMap::new();
         let mut leaders: BTreeMap<usize, (Node, &Election)> = BTreeMap::new();
-        for election in elections.iter().filter(|election| election.sign != Sign::Past) {
+        for election in trace.elections().iter().filter(|election| election.sign != Sign::Past) {
             leaders.extend(election.leader.map(|(node, event)| (event, (node, election))));
         }
         for (event, (_, election)) in &leaders {
             clusters.entry(election.cluster).or_default().leaders.push(*event);
         }
-        for gap in gaps {
+        for &gap in trace.gaps() {
             clusters.entry(gap.cluster).or_default().gaps.push(gap);
         }
         let mut crowns = vec![BTreeMap::new(); trace.nodes().len()];

@@ -16,6 +16,8 @@ pub struct Gap {
     pub elections: usize,
     /// `None` if the trace has no times.
     pub length: Option<Length>,
+    /// What bounds the length, if timers can make these bounds narrower.
+    pub failure: Option<Failure>,
     /// The terms of the leaders before and after it.
     pub term_before: Option<Term>,
     pub term_after: Option<Term>,
@@ -60,6 +62,39 @@ pub struct Length {
     pub min_us: u64,
     /// `None` if the trace does not contain the beginning or the end of this time.
     pub max_us: Option<u64>,
+}
+
+/// The times around the failure of a leader whose moment is not in the log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Failure {
+    /// The last line that shows that the leader works.
+    pub worked_us: Option<u64>,
+    /// At most one election timeout earlier, the leader has worked.
+    pub first_timeout_us: Option<u64>,
+    /// The leader has certainly failed.
+    pub shown_us: u64,
+    /// If a timeout shows the failure: how long the leader had its role until then. Its silence cannot be longer.
+    pub led_us: Option<u64>,
+    /// The next leader begins.
+    pub until_us: u64,
+}
+
+impl Failure {
+    /// The time from the failure to the next leader.
+    pub(crate) fn length(self, trace: &Trace, timers: Option<Timers>) -> Length {
+        let mut earliest_us = self.worked_us;
+        let mut silence_us = 0;
+        if let Some(timers) = timers {
+            if let Some(timeout_us) = self.first_timeout_us {
+                let heard_us = timeout_us.saturating_sub(timers.longest_timeout_us).min(self.shown_us);
+                earliest_us = earliest_us.max(Some(heard_us));
+            }
+            if let Some(led_us) = self.led_us {
+                silence_us = timers.least_silence_us().min(led_us);
+            }
+        }
+        Length::between(trace, earliest_us, self.shown_us, self.until_us).at_least(silence_us)
+    }
 }
 
 /// The settings of the nodes, if the log names them.
@@ -122,6 +157,7 @@ impl Gap {
             kind,
             elections: 0,
             length,
+            failure: None,
             term_before: None,
             term_after: None,
             onset: None,

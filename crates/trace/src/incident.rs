@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use recraft_words::t;
 
-use crate::elections::{Election, Reason, elections_with};
+use crate::elections::{Election, Reason};
 use crate::event::{Cluster, Config, Connection, Kind, Node, Role, What};
 use crate::gap::{Gap, GapKind, Length, Onset, OnsetKind, Timers};
 use crate::trace::Trace;
@@ -16,7 +16,37 @@ const MEMBERS_MAX: usize = 25;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Incident {
     pub gap: Gap,
-    pub failover: Result<Failover, Unplayable>,
+    /// Whatever the length is. Other timers can change it.
+    failover: Result<Failover, Unplayable>,
+}
+
+impl Incident {
+    /// # Errors
+    /// If the lab cannot play this incident.
+    pub fn failover(&self) -> Result<&Failover, Unplayable> {
+        let has_no_bounds = self.gap.length == Some(Length { min_us: 0, max_us: None });
+        match &self.failover {
+            Ok(_) | Err(Unplayable::TooFewMembers | Unplayable::TooManyMembers) if has_no_bounds => {
+                Err(Unplayable::NoBeginning)
+            }
+            Ok(failover) => Ok(failover),
+            Err(why) => Err(*why),
+        }
+    }
+
+    /// The same incident, if the servers have these timers. They change only its length.
+    #[must_use]
+    pub fn with_timers(&self, trace: &Trace, timers: Timers) -> Self {
+        let mut incident = self.clone();
+        if let Some(failure) = self.gap.failure {
+            let length = failure.length(trace, Some(timers));
+            incident.gap.length = Some(length);
+            if let Ok(failover) = &mut incident.failover {
+                failover.length = length;
+            }
+        }
+        incident
+    }
 }
 
 /// One leader is lost, and the others elect the next one.
@@ -89,10 +119,10 @@ impl Unplayable {
 
 /// One incident for each gap, in the order of their beginnings.
 #[must_use]
-pub fn incidents(trace: &Trace, elections: &[Election], gaps: &[Gap]) -> Vec<Incident> {
+pub fn incidents(trace: &Trace) -> Vec<Incident> {
     let won_at: BTreeMap<usize, &Election> =
-        elections.iter().filter_map(|election| Some((election.leader?.1, election))).collect();
-    let mut gaps = gaps.to_vec();
+        trace.elections().iter().filter_map(|election| Some((election.leader?.1, election))).collect();
+    let mut gaps = trace.gaps().to_vec();
     gaps.sort_by_key(|gap| gap.until);
     let mut known = Known::default();
     let mut incidents = Vec::new();
@@ -108,13 +138,6 @@ pub fn incidents(trace: &Trace, elections: &[Election], gaps: &[Gap]) -> Vec<Inc
     }
     incidents.sort_by_key(|incident| incident.gap.from);
     incidents
-}
-
-/// The incidents, if the servers have these timers. An incident ends at the same event with any timers.
-#[must_use]
-pub fn incidents_with(trace: &Trace, timers: Timers) -> Vec<Incident> {
-    let (elections, gaps) = elections_with(trace, Some(timers));
-    incidents(trace, &elections, &gaps)
 }
 
 /// What the first events of a trace show.
@@ -213,9 +236,6 @@ impl Known {
         }
         if winner == onset.leader {
             return Err(Unplayable::SameLeader);
-        }
-        if length == (Length { min_us: 0, max_us: None }) {
-            return Err(Unplayable::NoBeginning);
         }
         let mut members = BTreeSet::from([onset.leader, winner]);
         match config {

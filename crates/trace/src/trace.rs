@@ -1,13 +1,14 @@
 //! A trace: its events in order, and the state of the cluster after each of them.
 
 use std::collections::VecDeque;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use crate::change::Change;
 use crate::clock::{clock, shown};
 use crate::crowns::Crowns;
+use crate::elections::{Election, Leadership};
 use crate::event::{Cluster, Event, Line, Message, MessageId, Node, What};
-use crate::gap::Timers;
+use crate::gap::{Gap, Timers};
 use crate::read::{Format, Found, Notice, Record, Records, Unread};
 use crate::state::{Edit, NodeState};
 use crate::wire::Picture;
@@ -80,6 +81,8 @@ pub struct Trace {
     messages: Vec<Message>,
     same: Vec<Same>,
     picture: Picture,
+    /// Empty until it is needed, because a recording grows by one event after the other.
+    leadership: OnceLock<Leadership>,
     /// Only for an excerpt.
     crowns: Option<Crowns>,
     /// The state after the last event.
@@ -146,6 +149,23 @@ impl Trace {
     #[must_use]
     pub fn events(&self) -> &[Event] {
         &self.events
+    }
+
+    #[must_use]
+    pub fn leadership(&self) -> &Leadership {
+        self.leadership.get_or_init(|| Leadership::of(self))
+    }
+
+    /// The elections, in the order in which they began.
+    #[must_use]
+    pub fn elections(&self) -> &[Election] {
+        &self.leadership().elections
+    }
+
+    /// The times without a leader.
+    #[must_use]
+    pub fn gaps(&self) -> &[Gap] {
+        &self.leadership().gaps
     }
 
     pub(crate) fn time_us(&self, event: usize) -> Option<u64> {
@@ -304,14 +324,22 @@ impl Trace {
         self.homes.resize(self.nodes.len(), None);
     }
 
-    /// Adds what another trace contains: the names, the full names and the clusters, the messages and the events.
-    pub fn restore(&mut self, names: [Vec<Arc<str>>; 3], messages: Vec<Message>, events: Vec<Event>) {
+    /// Adds what another trace contains: the names, the full names and the clusters, the messages, the events, and who
+    /// led in them.
+    pub fn restore(
+        &mut self,
+        names: [Vec<Arc<str>>; 3],
+        messages: Vec<Message>,
+        events: Vec<Event>,
+        leadership: Leadership,
+    ) {
         [self.nodes, self.full_names, self.clusters] = names;
         self.messages = messages;
         self.make_room();
         for event in events {
             self.add(event);
         }
+        self.leadership = OnceLock::from(leadership);
         self.crown();
     }
 
@@ -347,6 +375,7 @@ impl Trace {
 
     /// Adds an event whose messages are already known.
     fn add(&mut self, event: Event) {
+        self.leadership = OnceLock::new();
         let place = self.events.len();
         let node = event.node;
         let home = &mut self.homes[node.place()];

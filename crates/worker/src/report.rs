@@ -10,7 +10,8 @@ use recraft_trace::event::{
 use recraft_trace::read::{Notice, Unread};
 use recraft_trace::rules::{Broken, Finding, Outcome, Rule};
 use recraft_trace::{
-    Election, Format, Gap, GapKind, Length, Onset, OnsetKind, Reason, Report, Sign, Timers, Trace,
+    Election, Failure, Format, Gap, GapKind, Leadership, Length, Onset, OnsetKind, Reason, Report, Sign,
+    Timers, Trace,
 };
 
 /// Like [`recraft_sim::code::Code`], for types of another crate.
@@ -178,11 +179,13 @@ records! {
     Broken { rule, what, events }
     Finding { rule, outcome }
     Election { cluster, term, candidates, leader, sign, rivals, replaced }
-    Gap { cluster, from, until, kind, elections, length, term_before, term_after, onset }
+    Gap { cluster, from, until, kind, elections, length, failure, term_before, term_after, onset }
+    Leadership { elections, gaps }
+    Failure { worked_us, first_timeout_us, shown_us, led_us, until_us }
     Onset { leader, kind, first_timeout }
     Length { min_us, max_us }
     Timers { heartbeat_us, shortest_timeout_us, longest_timeout_us }
-    Report { trace, findings, elections, gaps }
+    Report { trace, findings }
 }
 
 macro_rules! choices {
@@ -259,6 +262,7 @@ impl Pack for Trace {
         pack_all(self.clusters(), out);
         pack_all(self.messages(), out);
         pack_all(self.events(), out);
+        self.leadership().pack(out);
     }
 
     fn unpack(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
@@ -276,7 +280,7 @@ impl Pack for Trace {
         trace.lines_ignored = Pack::unpack(from)?;
         trace.unread = Pack::unpack(from)?;
         let names = [Pack::unpack(from)?, Pack::unpack(from)?, Pack::unpack(from)?];
-        trace.restore(names, Pack::unpack(from)?, Pack::unpack(from)?);
+        trace.restore(names, Pack::unpack(from)?, Pack::unpack(from)?, Pack::unpack(from)?);
         Ok(trace)
     }
 }
@@ -292,6 +296,7 @@ mod tests {
         let logs = [
             include_str!("../../../docs/sample-trace.jsonl"),
             "2026-01-01T10:00:00.1Z a1 became leader at term 2\n2026-01-01T10:00:05.0Z a1 became follower at term 3\n",
+            "2026-01-01T10:00:00.1Z a1 became leader at term 2\n2026-01-01T10:00:05.0Z b2 became candidate at term 3\n2026-01-01T10:00:05.1Z b2 became leader at term 3\n",
             "000100 VOTE S1 asks for votes in T2\n000200 LEAD S1 becomes leader for T2\n000300 LEAD S2 becomes leader for T2\n",
         ];
         for text in logs {
@@ -299,8 +304,9 @@ mod tests {
             let bytes = write(&sent);
             let arrived = read(&bytes).unwrap();
             assert_eq!(arrived.trace.events(), sent.trace.events());
-            assert_eq!((&arrived.findings, &arrived.elections), (&sent.findings, &sent.elections));
-            assert_eq!((&arrived.gaps, arrived.trace.nodes()), (&sent.gaps, sent.trace.nodes()));
+            assert_eq!(arrived.findings, sent.findings);
+            assert_eq!(arrived.trace.leadership(), sent.trace.leadership());
+            assert_eq!(arrived.trace.nodes(), sent.trace.nodes());
             for event in 0..sent.trace.events().len() {
                 let (was, is) = (sent.trace.state(event), arrived.trace.state(event));
                 assert_eq!(format!("{is:?}"), format!("{was:?}"), "{event}");

@@ -300,7 +300,10 @@ mod tests {
             let request = Request::ReadLog { files: vec![file.clone()], phrases: phrases.into() };
             let [Answer::LogRead(read)] = &ask(&request, 0.0)[..] else { panic!("the log is not read") };
             let report = read.report().unwrap();
-            (report.elections.iter().filter(|election| election.leader.is_some()).count(), read.with_phrases)
+            (
+                report.trace.elections().iter().filter(|election| election.leader.is_some()).count(),
+                read.with_phrases,
+            )
         };
         assert_eq!((read(""), read("takes the crown = leader")), ((1, false), (2, true)));
         let request =

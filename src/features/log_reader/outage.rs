@@ -41,7 +41,7 @@ fn message(msg: OutageMsg) -> Msg {
 
 /// A test causes times without a leader all the time. If the lab can play none of them, they are not worth a word.
 fn is_offered(log: &Log) -> bool {
-    let counts = |incident: &Incident| !log.trace.is_test() || incident.failover.is_ok();
+    let counts = |incident: &Incident| !log.trace.is_test() || incident.failover().is_ok();
     log.incidents.iter().any(counts)
 }
 
@@ -76,11 +76,12 @@ impl Asking {
     fn play(&mut self, fault: Option<Fault>, page: &mut Page) {
         let Some(shown) = page.log() else { return };
         let log = &shown.log;
-        let Some(incident) = log.incidents.get(log.incident_at(shown.event())) else {
+        if log.incidents.is_empty() {
             return page.on.emit(Msg::WhatIf(WhatIfMsg::Pane(Pane::Shelf)));
-        };
+        }
+        let chosen = log.incident_at(shown.event());
         let timers = if self.is_open { self.typed_timers() } else { None };
-        let made = from_log(&log.trace, incident, Answers { timers, fault });
+        let made = from_log(&log.trace, &log.incidents, chosen, Answers { timers, fault });
         // Another outage must not be chosen while the user answers.
         if shown.playback().is_playing() {
             page.act(Action::TogglePlay);
@@ -118,7 +119,7 @@ pub fn offer(log: &Log, chosen: usize, asking: &Asking, on: &Callback<Msg>) -> O
     if !is_offered(log) {
         return None;
     }
-    let next = match &log.incidents.get(chosen)?.failover {
+    let next = match log.incidents.get(chosen)?.failover() {
         Err(unplayable) => p("dim").id("outage-unplayable").child(unplayable.words()),
         Ok(failover) if asking.is_open && !Questions::about(&log.trace, failover).is_empty() => {
             questions(log, failover, asking, on)

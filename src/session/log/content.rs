@@ -10,7 +10,7 @@ use recraft_trace::read::phrases;
 use recraft_trace::rules::{Broken, Finding, broken, suspected};
 use recraft_trace::state::NodeState;
 use recraft_trace::words::answer::answer;
-use recraft_trace::{Change, Election, Gap, Report, Trace, words};
+use recraft_trace::{Change, Report, Trace, words};
 use recraft_words::punctuation::with_brackets;
 use recraft_words::t;
 use recraft_worker::{LogFile, ReadLog};
@@ -23,9 +23,6 @@ const LINES_AROUND: usize = 60;
 pub struct Log {
     pub trace: Trace,
     pub findings: Vec<Finding>,
-    pub elections: Vec<Election>,
-    /// The times without a leader.
-    pub gaps: Vec<Gap>,
     pub incidents: Vec<Incident>,
     /// What somebody who is called at night must know first, in a few sentences.
     pub answer: Vec<String>,
@@ -54,7 +51,7 @@ impl fmt::Debug for Log {
 impl Log {
     /// The log in these files, as the worker has read it. `None` if the worker has sent something else.
     pub fn read(mut files: Vec<LogFile>, read: &ReadLog, phrases: &str) -> Option<Self> {
-        let Report { trace, findings, elections, gaps } = read.report()?;
+        let Report { trace, findings } = read.report()?;
         if read.with_phrases {
             files.iter_mut().for_each(|file| file.text = phrases::write(&file.text, phrases));
         }
@@ -65,18 +62,16 @@ impl Log {
         let evidence = evidence.map_or(&[][..], |broken| &broken.events);
         let mut log = Self {
             answer: Vec::new(),
-            incidents: incidents(&trace, &elections, &gaps),
-            marks: marks(&trace, &elections, evidence),
-            stretches: stretches(&trace, &elections, &gaps),
+            incidents: incidents(&trace),
+            marks: marks(&trace, evidence),
+            stretches: stretches(&trace),
             starts: files.iter().map(starts).collect(),
             trace,
             findings,
-            elections,
-            gaps,
             files,
         };
         let when = |event| log.time(event).unwrap_or_else(|| log.place(event));
-        log.answer = answer(&log.trace, &log.elections, &log.gaps, &when);
+        log.answer = answer(&log.trace, &when);
         Some(log)
     }
 
@@ -84,7 +79,7 @@ impl Log {
     /// leader.
     pub fn first_trouble(&self) -> Option<usize> {
         // A test makes times without a leader on purpose. If it fails, the trouble is at its end.
-        let gaps = if self.trace.is_recording() { &[] } else { &self.gaps[..] };
+        let gaps = if self.trace.is_recording() { &[] } else { self.trace.gaps() };
         let gap = || gaps.iter().find(|gap| gap.is_long()).map(|gap| gap.from);
         self.verdict().or(self.suspicion()).map(Broken::at).or_else(gap)
     }

@@ -3,7 +3,7 @@
 use recraft_history::{Kinds, MarkKind};
 use recraft_scene::palette::step_of_term;
 use recraft_trace::event::What;
-use recraft_trace::{Election, Gap, Sign, Trace};
+use recraft_trace::{Sign, Trace};
 
 /// The marks at which a skip stops.
 pub const IMPORTANT: Kinds =
@@ -23,11 +23,11 @@ pub struct Stretch {
 }
 
 /// The marks of each kind, in the order of their events.
-pub fn marks(trace: &Trace, elections: &[Election], evidence: &[usize]) -> Vec<(MarkKind, usize)> {
+pub fn marks(trace: &Trace, evidence: &[usize]) -> Vec<(MarkKind, usize)> {
     let happened = |is: fn(&What) -> bool| {
         (0..).zip(trace.events()).filter(move |(_, event)| is(&event.what)).map(|(at, _)| at)
     };
-    let led = elections.iter().filter(|election| election.sign != Sign::Past);
+    let led = trace.elections().iter().filter(|election| election.sign != Sign::Past);
     let led = led.filter_map(|election| election.leader).map(|(_, event)| event);
     let kinds: [(MarkKind, Vec<usize>); 4] = [
         (MarkKind::Election, led.collect()),
@@ -39,14 +39,14 @@ pub fn marks(trace: &Trace, elections: &[Election], evidence: &[usize]) -> Vec<(
 }
 
 /// The stretches of all clusters. In the log of a single cluster, times without a leader are separate.
-pub fn stretches(trace: &Trace, elections: &[Election], gaps: &[Gap]) -> Vec<Stretch> {
+pub fn stretches(trace: &Trace) -> Vec<Stretch> {
     let last = trace.events().len().saturating_sub(1).max(1);
     let count = trace.clusters().len().max(1);
     let mut stretches: Vec<Stretch> =
         (0..count).map(|cluster| Stretch { cluster, from: 0, until: last, step: None }).collect();
     // The last stretch of each cluster.
     let mut latest: Vec<usize> = (0..count).collect();
-    for election in elections.iter().filter(|election| election.sign != Sign::Past) {
+    for election in trace.elections().iter().filter(|election| election.sign != Sign::Past) {
         let Some((_, from)) = election.leader else { continue };
         let cluster = election.cluster.map_or(0, |cluster| cluster.0 as usize);
         let step = Some(election.term.map_or(0, |term| step_of_term(term.term as u32)));
@@ -59,7 +59,7 @@ pub fn stretches(trace: &Trace, elections: &[Election], gaps: &[Gap]) -> Vec<Str
             before.step = step;
         }
     }
-    for gap in gaps.iter().filter(|gap| count == 1 && !gap.is_open_doubt()) {
+    for gap in trace.gaps().iter().filter(|gap| count == 1 && !gap.is_open_doubt()) {
         let (from, until) = (gap.from, gap.until.unwrap_or(last));
         let includes = |stretch: &Stretch| stretch.from < from && from < stretch.until;
         if let Some(place) = stretches.iter().position(includes) {
@@ -73,7 +73,7 @@ pub fn stretches(trace: &Trace, elections: &[Election], gaps: &[Gap]) -> Vec<Str
 
 #[cfg(test)]
 mod tests {
-    use recraft_trace::{Source, elections, open};
+    use recraft_trace::{Source, open};
 
     use super::*;
 
@@ -87,8 +87,7 @@ mod tests {
     #[test]
     fn the_timeline_shows_leaders_faults_and_violations() {
         let trace = open(&[Source { name: "log", text: LOG }]).unwrap();
-        let (elections, gaps) = elections(&trace);
-        let stretches: Vec<_> = stretches(&trace, &elections, &gaps)
+        let stretches: Vec<_> = stretches(&trace)
             .iter()
             .map(|stretch| (stretch.from, stretch.until, stretch.step.is_some()))
             .collect();
@@ -98,7 +97,7 @@ mod tests {
             "between the leaders there is none"
         );
         assert_eq!(
-            marks(&trace, &elections, &[2]),
+            marks(&trace, &[2]),
             [
                 (MarkKind::Election, 0),
                 (MarkKind::Election, 2),

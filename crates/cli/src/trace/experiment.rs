@@ -46,7 +46,7 @@ fn timers(text: &str) -> Result<Timers, &'static str> {
 
 pub(super) fn text(analysis: &Analysis<'_>, options: &Options) -> Result<String, String> {
     let trace = analysis.trace;
-    let all = incidents(trace, &analysis.elections, &analysis.gaps);
+    let all = incidents(trace);
     let place = choose(analysis, &all, options.outage.as_deref())?;
     let incident = &all[place];
     let when = analysis.clock(incident.gap.from).map(|time| format!(", at {time}")).unwrap_or_default();
@@ -55,7 +55,7 @@ pub(super) fn text(analysis: &Analysis<'_>, options: &Options) -> Result<String,
     if broken(&analysis.findings).next().is_some() {
         eprintln!("this log breaks a rule of Raft; without --experiment, you see which");
     }
-    if let Ok(failover) = &incident.failover {
+    if let Ok(failover) = incident.failover() {
         let asked = Questions::about(trace, failover);
         if options.timers.is_some() && !asked.timers {
             eprintln!(
@@ -71,7 +71,7 @@ pub(super) fn text(analysis: &Analysis<'_>, options: &Options) -> Result<String,
         FaultName::Freeze => Fault::Freeze,
         FaultName::CutOff => Fault::CutOff,
     });
-    from_log(trace, incident, Answers { timers: options.timers, fault }).map_err(|refusal| match refusal {
+    from_log(trace, &all, place, Answers { timers: options.timers, fault }).map_err(|refusal| match refusal {
         Refusal::Unplayable(why) => why.words(),
         Refusal::BadTimers => format!("--timers: {}", rule_for_timers()),
         Refusal::Unanswered(open) => ask(open),
@@ -80,7 +80,7 @@ pub(super) fn text(analysis: &Analysis<'_>, options: &Options) -> Result<String,
 
 /// The place of the outage that the user means.
 fn choose(analysis: &Analysis<'_>, all: &[Incident], which: Option<&str>) -> Result<usize, String> {
-    let length_us = |place: &usize| all[*place].failover.as_ref().ok().map(|failover| failover.length.min_us);
+    let length_us = |place: &usize| all[*place].failover().ok().map(|failover| failover.length.min_us);
     let longest = (0..all.len()).max_by_key(length_us).ok_or("the log shows no time without a leader")?;
     let Some(which) = which else { return Ok(longest) };
     if let Ok(number) = which.parse::<usize>() {

@@ -6,7 +6,7 @@
 
 use super::{Doubt, End, EndKind, IN_FLIGHT_US, Reign, Successor};
 use crate::event::Node;
-use crate::gap::{Gap, GapKind, Length, Onset, OnsetKind, Timers};
+use crate::gap::{Failure, Gap, GapKind, Length, Onset, OnsetKind};
 use crate::trace::Trace;
 
 /// A time without a leader, and the first event that can belong to it.
@@ -44,13 +44,13 @@ impl Reign {
     }
 
     /// The time without a leader from this leader to the next one.
-    pub(crate) fn outage(&self, trace: &Trace, timers: Option<Timers>, next: Successor) -> Option<Outage> {
+    pub(crate) fn outage(&self, trace: &Trace, next: Successor) -> Option<Outage> {
         let witness = trace.events()[next.event].node;
         if trace.is_excerpt() && witness != next.node {
             return self.outage_for(trace, witness, next);
         }
         let doubts = self.doubts_in_silence(trace, next);
-        let mut outage = self.sure_outage(trace, timers, &doubts, next)?;
+        let mut outage = self.sure_outage(trace, &doubts, next)?;
         let first_timeout = if self.is_own { self.first_timeout(&doubts) } else { None };
         let kind = self.onset(trace, &doubts, next);
         outage.gap.onset = kind.map(|kind| Onset { leader: self.leader, kind, first_timeout });
@@ -85,13 +85,7 @@ impl Reign {
     }
 
     /// The next leader itself says when it has won.
-    fn sure_outage(
-        &self,
-        trace: &Trace,
-        timers: Option<Timers>,
-        doubts: &[Doubt],
-        next: Successor,
-    ) -> Option<Outage> {
+    fn sure_outage(&self, trace: &Trace, doubts: &[Doubt], next: Successor) -> Option<Outage> {
         if let Some(event) = self.transfer_to(trace, next).or_else(|| self.killed(next.node)) {
             return Some(Outage::since(trace, self.ended_at().map_or(event, |end| end.min(event)), next));
         }
@@ -103,7 +97,7 @@ impl Reign {
             let from = self.ended_at().or(of_winner.or(first).map(|doubt| doubt.event))?;
             return Some(Outage::since(trace, from, next));
         }
-        let mut failure = Failure {
+        let mut evidence = Evidence {
             shown: next.event,
             is_timeout: false,
             first_doubt: first.map(|doubt| doubt.event),
@@ -112,28 +106,33 @@ impl Reign {
         match self.end {
             Some(End { event, kind: EndKind::SteppedDown | EndKind::Crashed }) => {
                 let was_missed = first.is_some_and(|doubt| doubt.event < event);
-                // A leader waits for its majority as long as a follower waits for its leader.
-                let has_waited = self.has_lost_majority && timers.is_some();
-                if !was_missed && !has_waited {
+                if !was_missed && !self.has_lost_majority {
                     return Some(Outage::since(trace, event, next));
                 }
-                failure.shown = event;
-                failure.is_timeout = has_waited;
-                if has_waited && failure.first_timeout.is_none_or(|timeout| timeout > event) {
-                    failure.first_timeout = Some(event);
+                evidence.shown = event;
+                // A leader waits for its majority as long as a follower waits for its leader.
+                evidence.is_timeout = self.has_lost_majority;
+                if evidence.is_timeout && evidence.first_timeout.is_none_or(|timeout| timeout > event) {
+                    evidence.first_timeout = Some(event);
+                }
+                if !was_missed && trace.timers.is_none() {
+                    // Only timers say how long it has waited. The user can still name them.
+                    let mut outage = Outage::since(trace, event, next);
+                    outage.gap.failure = self.failure(trace, evidence, next);
+                    return Some(outage);
                 }
             }
             Some(End { event, .. }) => match of_winner.or(first) {
-                Some(doubt) if doubt.event < event => failure.show(doubt),
-                _ => failure.shown = event,
+                Some(doubt) if doubt.event < event => evidence.show(doubt),
+                _ => evidence.shown = event,
             },
             None => {
                 if let Some(doubt) = of_winner {
-                    failure.show(doubt);
+                    evidence.show(doubt);
                 }
             }
         }
-        self.bounded(trace, timers, failure, next)
+        self.bounded(trace, evidence, next)
     }
 
     /// Only a follower names the next leader, which can have begun long before.
@@ -185,43 +184,41 @@ impl Reign {
         later
     }
 
-    fn bounded(
-        &self,
-        trace: &Trace,
-        timers: Option<Timers>,
-        failure: Failure,
-        next: Successor,
-    ) -> Option<Outage> {
-        let first_event = failure.first_doubt.map_or(failure.shown, |first| first.min(failure.shown));
-        let mut gap = Gap::new(trace, failure.shown, Some(next.event), GapKind::Sure);
-        let (Some(shown_us), Some(until_us)) = (trace.time_us(failure.shown), trace.time_us(next.event))
-        else {
-            return if failure.shown < next.event { Some(Outage { gap, first_event }) } else { None };
-        };
-        let last_sign = self.signs.iter().rev().find(|sign| **sign < first_event);
-        let mut earliest_us = last_sign.and_then(|sign| trace.time_us(*sign));
-        let mut silence_us = 0;
-        if let Some(timers) = timers {
-            // If no line shows that the leader works, the log can begin after the first timeout.
-            if last_sign.is_some()
-                && let Some(timeout_us) = failure.first_timeout.and_then(|timeout| trace.time_us(timeout))
-            {
-                let heard_us = timeout_us.saturating_sub(timers.longest_timeout_us).min(shown_us);
-                earliest_us = earliest_us.max(Some(heard_us));
-            }
-            if failure.is_timeout {
-                let led_us = trace.time_between(self.began, failure.shown).unwrap_or(0);
-                silence_us = timers.least_silence_us().min(led_us);
-            }
+    fn bounded(&self, trace: &Trace, evidence: Evidence, next: Successor) -> Option<Outage> {
+        let mut gap = Gap::new(trace, evidence.shown, Some(next.event), GapKind::Sure);
+        gap.failure = self.failure(trace, evidence, next);
+        match gap.failure {
+            Some(failure) => gap.length = Some(failure.length(trace, trace.timers)),
+            None if evidence.shown >= next.event => return None,
+            None => {}
         }
-        gap.length = Some(Length::between(trace, earliest_us, shown_us, until_us).at_least(silence_us));
-        Some(Outage { gap, first_event })
+        Some(Outage { gap, first_event: evidence.first_event() })
+    }
+
+    /// `None` if the lines have no times.
+    fn failure(&self, trace: &Trace, evidence: Evidence, next: Successor) -> Option<Failure> {
+        let mut failure = Failure {
+            worked_us: None,
+            first_timeout_us: None,
+            shown_us: trace.time_us(evidence.shown)?,
+            led_us: None,
+            until_us: trace.time_us(next.event)?,
+        };
+        // If no line shows that the leader works, the log can begin after the first timeout.
+        if let Some(&last_sign) = self.signs.iter().rev().find(|sign| **sign < evidence.first_event()) {
+            failure.worked_us = trace.time_us(last_sign);
+            failure.first_timeout_us = evidence.first_timeout.and_then(|timeout| trace.time_us(timeout));
+        }
+        if evidence.is_timeout {
+            failure.led_us = trace.time_between(self.began, evidence.shown);
+        }
+        Some(failure)
     }
 }
 
-/// The failure of a leader whose moment is not in the log.
+/// The events from which the times of a [`Failure`] come.
 #[derive(Clone, Copy)]
-struct Failure {
+struct Evidence {
     /// The event at which the leader has certainly failed.
     shown: usize,
     /// Whether an election timeout has passed without a message before this event.
@@ -232,7 +229,12 @@ struct Failure {
     first_timeout: Option<usize>,
 }
 
-impl Failure {
+impl Evidence {
+    /// The first event that can belong to the time without a leader.
+    fn first_event(self) -> usize {
+        self.first_doubt.map_or(self.shown, |first| first.min(self.shown))
+    }
+
     const fn show(&mut self, doubt: Doubt) {
         self.shown = doubt.event;
         self.is_timeout = !doubt.is_after_restart;

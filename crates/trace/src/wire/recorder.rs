@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
+use crate::elections::Leadership;
 use crate::event::{
     Config, Event, Facts, Kind, Line, MessageId, Node, NodeSet, Operation, Position, Request, Response, Role,
     What,
@@ -32,7 +33,7 @@ impl Recorder {
         let voters: Vec<Node> = (0..names.len() as u32).map(Node).collect();
         let mut trace = Trace::new(Format::Common);
         trace.only_messages = true;
-        trace.restore([names.clone(), names, Vec::new()], Vec::new(), Vec::new());
+        trace.restore([names.clone(), names, Vec::new()], Vec::new(), Vec::new(), Leadership::default());
         let mut recorder =
             Self { trace, dialect: Dialect::of_fresh_cluster(), checker: Checker::default(), now_us: 0 };
         let start = Facts {

@@ -6,9 +6,9 @@ use std::collections::BTreeSet;
 use recraft_words::punctuation::{signs, two_sentences};
 use recraft_words::{t, tn};
 
-use crate::elections::{Election, Sign};
+use crate::elections::{Leadership, Sign};
 use crate::event::{Cause, Connection, Event, Role, What};
-use crate::gap::{Gap, GapKind, Length};
+use crate::gap::{GapKind, Length};
 use crate::trace::Trace;
 use crate::words::leaders::{Doubt, doubt, is_leaderless, leaderless_end, length, periods};
 use crate::words::members::{Members, names};
@@ -18,13 +18,9 @@ const TERMS: usize = 10;
 
 /// At most a few sentences, however long the log is. `when` names the moment of an event.
 #[must_use]
-pub fn answer(
-    trace: &Trace,
-    elections: &[Election],
-    gaps: &[Gap],
-    when: &dyn Fn(usize) -> String,
-) -> Vec<String> {
-    let mut said = vec![now(trace, elections, gaps, when)];
+pub fn answer(trace: &Trace, when: &dyn Fn(usize) -> String) -> Vec<String> {
+    let gaps = trace.gaps();
+    let mut said = vec![now(trace, when)];
     if trace.unread.count > 0 && (leaderless_end(gaps).is_none() || trace.clusters().len() > 1) {
         said.push(tn!(
             trace.unread.count,
@@ -33,14 +29,14 @@ pub fn answer(
         ));
         said.extend(trace.unread.lines.iter().map(|line| t!("“{line}”", line)));
     }
-    said.extend(outages(trace, elections, gaps));
-    let last = periods(trace, elections, gaps).last().map(|(event, _)| *event);
+    said.extend(outages(trace));
+    let last = periods(trace).last().map(|(event, _)| *event);
     let members =
         if trace.clusters().len() > 1 { Members::default() } else { Members::of(trace, last.unwrap_or(0)) };
     said.extend(members.sentences(trace));
     let missing = members.missing();
     let mut causes = complaints(trace, last);
-    if !missing.is_empty() || members.all_answer || has_recovered(trace, gaps, last) {
+    if !missing.is_empty() || members.all_answer || has_recovered(trace, last) {
         causes.remove(&Cause::NoConnection);
     }
     said.extend(causes.iter().map(|cause| complaint(*cause).0.to_owned()));
@@ -61,7 +57,8 @@ pub fn answer(
 }
 
 /// Who leads at the end, or since when nobody does.
-fn now(trace: &Trace, elections: &[Election], gaps: &[Gap], when: &dyn Fn(usize) -> String) -> String {
+fn now(trace: &Trace, when: &dyn Fn(usize) -> String) -> String {
+    let Leadership { elections, gaps } = trace.leadership();
     let rivals = elections.iter().filter(|election| !election.rivals.is_empty());
     let tests = trace.events().iter().filter_map(|event| event.facts.rivals_in);
     let contested = set_of(rivals.map(|election| election.term).chain(tests.map(Some)));
@@ -155,15 +152,15 @@ fn now(trace: &Trace, elections: &[Election], gaps: &[Gap], when: &dyn Fn(usize)
 }
 
 /// The sum of the times without a leader, if there are several. The list of leaders can be too long to show them all.
-fn outages(trace: &Trace, elections: &[Election], gaps: &[Gap]) -> Option<String> {
+fn outages(trace: &Trace) -> Option<String> {
     if trace.is_test() || trace.clusters().len() > 1 {
         return None;
     }
     let mut count = 0;
     let mut sum = Length::exactly(0);
     // Every cluster begins without a leader.
-    let first_leader = elections.iter().filter_map(|election| Some(election.leader?.1)).min()?;
-    for gap in gaps.iter().filter(|gap| gap.until > Some(first_leader) && gap.kind == GapKind::Sure) {
+    let first_leader = trace.elections().iter().filter_map(|election| Some(election.leader?.1)).min()?;
+    for gap in trace.gaps().iter().filter(|gap| gap.until > Some(first_leader) && gap.kind == GapKind::Sure) {
         let length = gap.length?;
         count += 1;
         sum.min_us = sum.min_us.saturating_add(length.min_us);
@@ -177,9 +174,9 @@ fn outages(trace: &Trace, elections: &[Election], gaps: &[Gap]) -> Option<String
 
 /// Whether there is a leader, and the complaints about connections have ended with the last change, or when a server
 /// came back. [`Members`] looks at the complaints that name a member.
-fn has_recovered(trace: &Trace, gaps: &[Gap], last_change: Option<usize>) -> bool {
+fn has_recovered(trace: &Trace, last_change: Option<usize>) -> bool {
     let Some(last_change) = last_change else { return false };
-    if gaps.iter().any(|gap| gap.until.is_none()) {
+    if trace.gaps().iter().any(|gap| gap.until.is_none()) {
         return false;
     }
     let since = trace.events()[last_change..].iter().rev();

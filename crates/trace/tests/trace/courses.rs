@@ -3,7 +3,7 @@
 use recraft_trace::event::{Role, Vote};
 use recraft_trace::read::Notice;
 use recraft_trace::rules::{Outcome, Rule, check};
-use recraft_trace::{Format, Source, Trace, elections};
+use recraft_trace::{Format, Source, Trace};
 
 use crate::story::open;
 
@@ -24,7 +24,7 @@ fn breaks_no_rule(trace: &Trace) -> bool {
 
 /// The leader of each election.
 fn leaders(trace: &Trace) -> Vec<&str> {
-    let leaders = elections(trace).0.into_iter().filter_map(|election| election.leader);
+    let leaders = trace.elections().iter().filter_map(|election| election.leader);
     leaders.map(|(node, _)| trace.name(node)).collect()
 }
 
@@ -95,7 +95,7 @@ fn lines_can_begin_with_the_server() {
         ),
     ] {
         let trace = read(&format!("{candidate}\n{vote}\n{leader}\n"));
-        let (elections, _) = elections(&trace);
+        let elections = trace.elections();
         assert_eq!((elections.len(), elections[0].term.map(|term| term.term)), (1, Some(3)), "{leader}");
         let (leader, _) = elections[0].leader.unwrap_or_else(|| panic!("{leader}"));
         assert_eq!(elections[0].candidates.first().map(|(node, _)| *node), Some(leader), "{candidate}");

@@ -1,7 +1,7 @@
 //! Damaged files are read as far as possible, and never make the reader, the timeline or the rules panic.
 
 use recraft_trace::rules::check;
-use recraft_trace::{Source, elections, plain};
+use recraft_trace::{Source, plain};
 
 use crate::story::open;
 
@@ -22,7 +22,7 @@ fn read_and_check(bytes: &[u8]) -> usize {
     let text = plain(bytes.to_vec());
     let Ok(trace) = open(&[Source { name: "damaged", text: &text }]) else { return 0 };
     _ = check(&trace);
-    _ = elections(&trace);
+    _ = trace.leadership();
     _ = trace.state(trace.events().len() / 2);
     trace.events().len()
 }

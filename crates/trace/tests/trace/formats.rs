@@ -2,7 +2,7 @@
 
 use recraft_trace::read::Notice;
 use recraft_trace::rules::{Finding, Outcome, Rule, check};
-use recraft_trace::{Format, Source, Trace, elections, plain};
+use recraft_trace::{Format, Source, Trace, plain};
 
 use crate::story::open;
 
@@ -25,7 +25,7 @@ fn election_texts(trace: &Trace) -> Vec<String> {
         let term = election.term.map_or_else(|| "?".to_owned(), |term| term.to_string());
         format!("{term}: {leader} ({})", candidates.join(" "))
     };
-    elections(trace).0.iter().map(one).collect()
+    trace.elections().iter().map(one).collect()
 }
 
 fn first_broken(trace: &Trace) -> Option<Rule> {
@@ -209,7 +209,7 @@ fn a_log_can_describe_the_sentences_of_any_program() {
 #[test]
 fn a_lab_log_can_define_its_own_phrases() {
     let line = "000100 LEAD S1 Takes the crown at T2\n";
-    let elections = |text: &str| elections(&open(&[Source { name: "lab", text }]).unwrap()).0.len();
+    let elections = |text: &str| open(&[Source { name: "lab", text }]).unwrap().elections().len();
     assert_eq!(elections(line), 0);
     assert_eq!(elections(&format!("{line}phrase: takes a crown = leader\n")), 1);
     assert_eq!(elections(&format!("phrase: crown = leader\n{line}")), 1);

@@ -1,7 +1,7 @@
 //! Students choose their own words. If their meaning is guessed, a rule is never called broken.
 
 use recraft_trace::rules::{broken, check, suspected};
-use recraft_trace::{Format, Source, Trace, elections, words};
+use recraft_trace::{Format, Source, Trace, words};
 
 use crate::story::open;
 
@@ -16,7 +16,7 @@ fn leaders(text: &str) -> Vec<String> {
     let trace = read(text);
     let findings = check(&trace);
     assert_eq!(broken(&findings).chain(suspected(&findings)).next(), None, "{text}");
-    let (elections, _) = elections(&trace);
+    let elections = trace.elections();
     let one = |election: &recraft_trace::Election| {
         let term = election.term.map_or_else(|| "?".to_owned(), |term| term.to_string());
         format!("{term}: {}", election.leader.map_or("nobody", |(node, _)| trace.name(node)))
@@ -125,7 +125,7 @@ fn the_log_can_show_why_no_node_wins() {
         )
     };
     let trace = read(&(term(1) + &term(2)));
-    let (_, gaps) = elections(&trace);
+    let gaps = trace.gaps();
     let why = words::leaders::no_progress(&trace, &gaps[0]).expect("the log shows it");
     assert_eq!(
         why,

@@ -2,7 +2,7 @@
 
 use recraft_trace::event::{Node, Role};
 use recraft_trace::rules::{Outcome, check};
-use recraft_trace::{Change, Length, Reason, Source, Trace, elections, words};
+use recraft_trace::{Change, Length, Reason, Source, Trace, words};
 
 use crate::story::open;
 
@@ -32,7 +32,7 @@ fn nodes_have_the_names_of_their_machines() {
 #[test]
 fn a_leader_that_logs_nothing_until_its_restart_has_stopped() {
     let trace = two_machines();
-    let (all, _) = elections(&trace);
+    let all = trace.elections();
     let (_, new) = all.iter().rev().find_map(|election| election.leader).unwrap();
     let old = Node(1);
     assert!(trace.is_silent(old, new));
@@ -44,7 +44,7 @@ fn a_leader_that_logs_nothing_until_its_restart_has_stopped() {
 #[test]
 fn a_time_without_a_leader_begins_between_its_last_sign_and_the_first_candidate() {
     let trace = two_machines();
-    let (_, gaps) = elections(&trace);
+    let gaps = trace.gaps();
     let times: Vec<_> = gaps.iter().map(|gap| (gap.length, gap.until.is_some())).collect();
     // The first candidate comes at 41, the leader at 43, and the last sign of the old one at 36: each in whole seconds.
     assert_eq!(times, [(Some(Length { min_us: 1_000_000, max_us: Some(8_000_000) }), true)]);
@@ -103,7 +103,7 @@ raft2026/12/20 06:59:10 INFO: c3 became candidate at term 7
 raft2026/12/20 06:59:10 INFO: c3 became leader at term 7
 ";
     let trace = open(&[Source { name: "etcd.log", text: log }]).unwrap();
-    let reasons: Vec<_> = elections(&trace).0.into_iter().map(|election| election.replaced).collect();
+    let reasons: Vec<_> = trace.elections().iter().map(|election| election.replaced).collect();
     let expected = [
         None,
         Some((Node(0), Reason::Unreachable)),

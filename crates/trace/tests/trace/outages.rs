@@ -1,9 +1,10 @@
 //! What a node says about itself is stronger than a guess about messages, and a time without a leader has true bounds.
 
+use recraft_trace::incident::incidents;
 use recraft_trace::read::Notice;
 use recraft_trace::words::answer::answer;
 use recraft_trace::words::leaders::{self, Period};
-use recraft_trace::{Source, Trace, elections};
+use recraft_trace::{Source, Trace};
 
 use crate::story;
 
@@ -21,7 +22,6 @@ fn read(files: &[&[&str]]) -> (Trace, Vec<String>) {
 
 fn told(files: &[&[&str]]) -> Vec<String> {
     let (trace, _) = read(files);
-    let (elections, gaps) = elections(&trace);
     let one = |(_, period)| match period {
         Period::Leader(election, node) | Period::Rival(election, node) => {
             leaders::leader(&trace, election, node)
@@ -31,18 +31,17 @@ fn told(files: &[&[&str]]) -> Vec<String> {
             leaders::no_leader(&trace, gap) + &why.unwrap_or_default()
         }
     };
-    leaders::periods(&trace, &elections, &gaps).into_iter().map(one).collect()
+    leaders::periods(&trace).into_iter().map(one).collect()
 }
 
 fn said(files: &[&[&str]]) -> String {
     let (trace, texts) = read(files);
-    let (elections, gaps) = elections(&trace);
     let when = |event: usize| {
         let line = trace.events()[event].line;
         let text = texts[line.file as usize].lines().nth(line.number as usize - 1).unwrap();
         trace.clock(event, text).unwrap()
     };
-    answer(&trace, &elections, &gaps, &when).join(" ")
+    answer(&trace, &when).join(" ")
 }
 
 const A_LEADS: &str = "0 a1 became leader at term 2";
@@ -182,6 +181,23 @@ fn an_outage_has_a_length_if_the_log_shows_its_beginning_and_otherwise_bounds() 
         "no leader for 10 ms to 40.0 s",
         "it has failed"
     );
+}
+
+#[test]
+fn timers_from_the_user_give_the_same_length_as_timers_in_the_log() {
+    let follower = [&["0.1 raft.node: b2 elected leader a1 at term 2"], &B_WINS[..]].concat();
+    let lost_majority =
+        ["59 a1 stepped down to follower since quorum is not active", "59 a1 became follower at term 2"];
+    for end in [&[][..], &lost_majority] {
+        let leader = [&[A_LEADS], end].concat();
+        let (without, _) = read(&[&leader, &follower]);
+        let (with, _) = read(&[&[&TIMERS[..], &leader].concat(), &follower]);
+        let logged = incidents(&with)[0].failover().unwrap().length;
+        let incident = &incidents(&without)[0];
+        assert_ne!(incident.failover().unwrap().length, logged, "{end:?}");
+        let answered = incident.with_timers(&without, with.timers.unwrap());
+        assert_eq!(answered.failover().unwrap().length, logged, "{end:?}");
+    }
 }
 
 #[test]

@@ -1,8 +1,8 @@
 //! "The leader is X" is about the end of the log. It needs more than the last line that was understood.
 
+use recraft_trace::Source;
 use recraft_trace::rules::{broken, check, suspected};
 use recraft_trace::words::answer::answer;
-use recraft_trace::{Source, elections};
 
 use crate::story::open;
 
@@ -14,9 +14,7 @@ fn said(lines: &[&str]) -> String {
         open(&[Source { name: "log", text: &text }]).unwrap_or_else(|unreadable| panic!("{unreadable}"));
     let findings = check(&trace);
     assert_eq!(broken(&findings).chain(suspected(&findings)).next(), None, "{text}");
-    let (elections, gaps) = elections(&trace);
-    answer(&trace, &elections, &gaps, &|event| format!("line {}", trace.events()[event].line.number))
-        .join(" ")
+    answer(&trace, &|event| format!("line {}", trace.events()[event].line.number)).join(" ")
 }
 
 fn expect(lines: &[&str], begin: &str) {
@@ -193,7 +191,8 @@ fn a_candidate_has_the_term_of_its_election() {
         "Node <g/n:1> start vote and grant vote self, term=3.",
         "a@g: changes role from FOLLOWER to CANDIDATE at term 3 for x\na@g-LeaderElection1 ELECTION round 0: submit vote requests at term 4 for x",
     ] {
-        let (elections, _) = elections(&open(&[Source { name: "log", text }]).unwrap());
+        let trace = open(&[Source { name: "log", text }]).unwrap();
+        let elections = trace.elections();
         let terms: Vec<_> = elections.iter().map(|election| election.term.map(|term| term.term)).collect();
         assert_eq!(terms, [Some(4)], "{text}");
     }

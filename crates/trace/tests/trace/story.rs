@@ -5,28 +5,27 @@ use std::collections::BTreeMap;
 use recraft_trace::event::{Cluster, Node, Role};
 use recraft_trace::read::Unreadable;
 use recraft_trace::words::leaders::{Period, periods};
-use recraft_trace::{Election, Gap, GapKind, Sign, Source, Trace, elections};
+use recraft_trace::{Election, Gap, GapKind, Sign, Source, Trace};
 
 /// Opens a log, and panics if its story contradicts itself.
 pub(crate) fn open(sources: &[Source<'_>]) -> Result<Trace, Unreadable> {
     let trace = recraft_trace::open(sources)?;
-    let (elections, gaps) = elections(&trace);
     let times = trace.events().iter().filter_map(|event| event.time_us);
     assert!(times.is_sorted(), "the time runs backwards");
     let mut clusters: BTreeMap<Option<Cluster>, Story<'_>> = BTreeMap::new();
-    for election in elections.iter().filter(|election| election.sign != Sign::Past) {
+    for election in trace.elections().iter().filter(|election| election.sign != Sign::Past) {
         if let Some((node, event)) = election.leader {
             clusters.entry(election.cluster).or_default().leaders.insert(event, (node, election));
         }
     }
-    for gap in &gaps {
+    for gap in trace.gaps() {
         clusters.entry(gap.cluster).or_default().gaps.push(gap);
     }
     for (cluster, story) in clusters {
         story.outages_overlap_nothing(&trace);
         story.stage_agrees(&trace, cluster);
     }
-    list_is_in_order(&trace, &elections, &gaps);
+    list_is_in_order(&trace);
     Ok(trace)
 }
 
@@ -97,12 +96,12 @@ impl Story<'_> {
 }
 
 /// In the list of a server log, the terms of a cluster rise, unless it has lost its data.
-fn list_is_in_order(trace: &Trace, elections: &[Election], gaps: &[Gap]) {
+fn list_is_in_order(trace: &Trace) {
     if trace.is_test() || trace.events().iter().any(|event| event.facts.fresh) {
         return;
     }
     let mut terms = BTreeMap::new();
-    for (_, period) in periods(trace, elections, gaps) {
+    for (_, period) in periods(trace) {
         if let Period::Leader(election, _) = period
             && let (Some(term), Sign::Begins) = (election.term, election.sign)
         {

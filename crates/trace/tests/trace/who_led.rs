@@ -3,7 +3,7 @@
 use recraft_trace::rules::{broken, check, suspected};
 use recraft_trace::words::answer::answer;
 use recraft_trace::words::leaders::{self, Period};
-use recraft_trace::{Length, Source, Trace, elections, plain};
+use recraft_trace::{Length, Source, Trace, plain};
 
 use crate::story::open;
 
@@ -20,7 +20,6 @@ fn story(files: &[&str]) -> Vec<String> {
     let trace = read(files);
     let findings = check(&trace);
     assert_eq!(broken(&findings).chain(suspected(&findings)).next(), None, "{files:?}");
-    let (elections, gaps) = elections(&trace);
     let one = |(_, period)| match period {
         Period::Leader(election, node) => {
             let why = election.replaced.map(|(old, reason)| leaders::reason(trace.name(old), reason));
@@ -30,14 +29,13 @@ fn story(files: &[&str]) -> Vec<String> {
         Period::Rival(election, node) => leaders::also_leads(&trace, node, election.term),
         Period::NoLeader(gap) => leaders::no_leader(&trace, gap),
     };
-    leaders::periods(&trace, &elections, &gaps).into_iter().map(one).collect()
+    leaders::periods(&trace).into_iter().map(one).collect()
 }
 
 /// The answer for somebody who is called at night. Moments are the numbers of events.
 fn said(files: &[&str]) -> Vec<String> {
     let trace = read(files);
-    let (elections, gaps) = elections(&trace);
-    answer(&trace, &elections, &gaps, &|event| format!("event {event}"))
+    answer(&trace, &|event| format!("event {event}"))
 }
 
 #[test]
@@ -64,7 +62,7 @@ fn a_cluster_that_never_gets_a_leader_has_none() {
 ";
     assert_eq!(story(&[log]), ["no known leader until the end of the log"]);
     let trace = read(&[log]);
-    let (_, gaps) = elections(&trace);
+    let gaps = trace.gaps();
     let why = leaders::no_progress(&trace, &gaps[0]);
     assert_eq!(why.as_deref(), Some("2 elections were started, and no node won."));
 }
@@ -112,8 +110,7 @@ fn a_long_list_of_leaders_is_cut_in_the_middle() {
         })
         .collect();
     let trace = read(&[&log]);
-    let (elections, gaps) = elections(&trace);
-    let all = leaders::periods(&trace, &elections, &gaps);
+    let all = leaders::periods(&trace);
     let (shown, left_out) = leaders::excerpt(all.clone());
     assert_eq!((shown.len(), left_out), (13, all.len() - 13));
     let Period::NoLeader(longest) = shown[4].1 else { panic!("{shown:?}") };
@@ -458,16 +455,15 @@ fn a_second_leader_of_a_term_is_a_line_of_its_own() {
 2026-01-01T10:00:01.1Z b2 became leader at term 2
 ";
     let trace = read(&[log]);
-    let (elections, gaps) = elections(&trace);
     assert_eq!(said(&[log])[0], "The log shows several leaders at once in term 2.");
-    let periods = leaders::periods(&trace, &elections, &gaps);
+    let periods = leaders::periods(&trace);
     assert!(matches!(periods[..], [(0, Period::Leader(..)), (1, Period::Rival(..))]), "{periods:?}");
 }
 
 /// Why no node won, in the log of a course with three servers.
 fn obstacle(lines: &str) -> String {
     let trace = read(&[lines]);
-    let (_, gaps) = elections(&trace);
+    let gaps = trace.gaps();
     leaders::no_progress(&trace, &gaps[0]).unwrap()
 }
 

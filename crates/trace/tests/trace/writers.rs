@@ -6,7 +6,7 @@ use std::io::Write as _;
 use std::path::PathBuf;
 use std::process::Command;
 
-use recraft_trace::{Format, Source, elections};
+use recraft_trace::{Format, Source};
 
 use crate::story::open;
 
@@ -20,7 +20,7 @@ fn read(name: &str, output: std::io::Result<std::process::Output>) {
     assert!(output.status.success(), "{name}: {}", String::from_utf8_lossy(&output.stderr));
     let trace = open(&[Source { name, text: &text }]).unwrap_or_else(|unreadable| panic!("{unreadable}"));
     assert_eq!((trace.format, trace.events().len(), trace.lines_ignored), (Format::Common, 5, 0), "{name}");
-    assert_eq!((trace.deliveries(), elections(&trace).0.len()), ((1, 0), 1), "{name}");
+    assert_eq!((trace.deliveries(), trace.elections().len()), ((1, 0), 1), "{name}");
 }
 
 #[test]

@@ -8,7 +8,7 @@ use recraft_trace::wire::{Missing, Question, Recorder, Stall};
 use recraft_trace::words::leaders::{self, Period};
 use recraft_trace::words::messages::{said, unclear};
 use recraft_trace::words::waiting::waiting;
-use recraft_trace::{Trace, elections, words};
+use recraft_trace::{Trace, words};
 use serde::Serialize;
 
 use super::{Ending, Run};
@@ -275,8 +275,7 @@ fn reported_question(trace: &Trace, question: &Question) -> ReportedQuestion {
 
 /// Who led when.
 fn leaders_in_order(trace: &Trace) -> Vec<String> {
-    let (elections, gaps) = elections(trace);
-    let (shown, left_out) = leaders::excerpt(leaders::periods(trace, &elections, &gaps));
+    let (shown, left_out) = leaders::excerpt(leaders::periods(trace));
     let period = |(event, period)| {
         let what = match period {
             Period::Leader(election, node) | Period::Rival(election, node) => {
@@ -295,9 +294,8 @@ fn leaders_in_order(trace: &Trace) -> Vec<String> {
 
 /// Why there is no leader, and who waits for what.
 fn state_at_the_end(trace: &Trace) -> Vec<String> {
-    let (_, gaps) = elections(trace);
     let mut facts = Vec::new();
-    facts.extend(leaders::leaderless_end(&gaps).and_then(|gap| leaders::no_progress(trace, gap)));
+    facts.extend(leaders::leaderless_end(trace.gaps()).and_then(|gap| leaders::no_progress(trace, gap)));
     facts.extend(waiting(trace, &|event| format!("{:.2} s", seconds(trace, event))));
     facts
 }

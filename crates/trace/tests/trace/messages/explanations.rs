@@ -1,11 +1,11 @@
 //! The sentences that name a cause. Each has a run in which it is true, and a near one in which it must not appear.
 
+use recraft_trace::Reason;
 use recraft_trace::event::{Node, NodeSet, Operation, Response};
 use recraft_trace::rules::{Rule, broken};
 use recraft_trace::wire::Missing;
 use recraft_trace::words::waiting::waiting;
 use recraft_trace::words::{cause, leaders};
-use recraft_trace::{Reason, elections};
 use serde_json::json;
 
 use super::Net;
@@ -24,13 +24,13 @@ impl Net {
 
     fn why_no_leader(&self) -> String {
         let trace = self.reread();
-        leaders::no_progress(&trace, elections(&trace).1.last().unwrap()).unwrap()
+        leaders::no_progress(&trace, trace.gaps().last().unwrap()).unwrap()
     }
 
     fn why_replaced(&mut self) -> Option<Reason> {
         self.elect(1, 2, 2, (0, 0));
         self.heartbeat((1, 2), 2);
-        elections(&self.reread()).0.last()?.replaced.map(|(_, reason)| reason)
+        self.reread().elections().last()?.replaced.map(|(_, reason)| reason)
     }
 
     fn cause(&mut self, rule: Rule) -> &'static str {

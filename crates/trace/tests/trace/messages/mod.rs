@@ -401,3 +401,11 @@ fn each_entry_is_kept_once_and_a_follower_gets_all() {
     assert_eq!((trace.message(again).count(), trace.message(again).entries.as_deref()), (100, Some(&[][..])));
     assert_eq!(trace.last_state().nodes[2].log.entries().count(), 100);
 }
+
+#[test]
+fn the_leaders_of_a_recording_follow_its_new_events() {
+    let mut net = Net::new();
+    assert_eq!(net.recorder.trace().elections().len(), 1);
+    net.elect(2, 1, 2, (0, 0));
+    assert_eq!(net.recorder.trace().elections().len(), 2);
+}

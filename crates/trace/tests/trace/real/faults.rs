@@ -4,7 +4,7 @@ use recraft_trace::event::Event;
 use recraft_trace::read::Notice;
 use recraft_trace::rules::{broken, check, suspected};
 use recraft_trace::words::answer::answer;
-use recraft_trace::{Gap, GapKind, Source, Trace, elections};
+use recraft_trace::{Gap, GapKind, Source, Trace};
 
 use crate::story;
 
@@ -55,7 +55,6 @@ pub(crate) fn read(logs: &[Log]) -> Trace {
 /// All servers ran on one machine, and were healthy at the end. Panics if the story says anything else.
 pub(crate) fn judge(name: &str, logs: &[Log], faults: &[Fault]) {
     let trace = read(logs);
-    let (elections, gaps) = elections(&trace);
     let findings = check(&trace);
     assert_eq!(broken(&findings).chain(suspected(&findings)).next(), None, "{name}");
     assert!(!trace.notices.contains(&Notice::ClocksDiffer), "{name}");
@@ -64,17 +63,20 @@ pub(crate) fn judge(name: &str, logs: &[Log], faults: &[Fault]) {
 
     // The faults are about the first group.
     let is_outage = |gap: &&Gap| {
-        let is_after_start =
-            elections.iter().filter_map(|election| election.leader).any(|(_, event)| event < gap.from);
+        let is_after_start = trace
+            .elections()
+            .iter()
+            .filter_map(|election| election.leader)
+            .any(|(_, event)| event < gap.from);
         is_after_start && gap.cluster.is_none_or(|cluster| cluster.0 == 0)
     };
-    let outages: Vec<&Gap> = gaps.iter().filter(is_outage).collect();
+    let outages: Vec<&Gap> = trace.gaps().iter().filter(is_outage).collect();
     assert_eq!(outages.len(), faults.len(), "{name}: {outages:#?}");
     for (gap, fault) in outages.into_iter().zip(faults) {
         fits(&trace, gap, fault, &format!("{name}: {fault:?} {gap:?}"));
     }
 
-    let said = answer(&trace, &elections, &gaps, &|event| format!("event {event}")).join(" ");
+    let said = answer(&trace, &|event| format!("event {event}")).join(" ");
     let last = &faults.last().expect("there is a fault").leader;
     let heading =
         if groups > 1 { format!("{groups} of {groups} clusters") } else { format!("The leader is {last}") };
@@ -89,9 +91,8 @@ pub(crate) fn judge_part(name: &str, logs: &[Log], faults: &[Fault]) {
     let sources: Vec<Source<'_>> =
         logs.iter().map(|log| Source { name: &log.name, text: &log.text }).collect();
     let Ok(trace) = story::open(&sources) else { return };
-    let (elections, gaps) = elections(&trace);
-    let first_leader = elections.iter().filter_map(|election| Some(election.leader?.1)).min();
-    for gap in gaps.iter().filter(|gap| gap.kind == GapKind::Sure && Some(gap.from) >= first_leader) {
+    let first_leader = trace.elections().iter().filter_map(|election| Some(election.leader?.1)).min();
+    for gap in trace.gaps().iter().filter(|gap| gap.kind == GapKind::Sure && Some(gap.from) >= first_leader) {
         let place = format!("{name}: {gap:?}");
         let elected_us = trace.events()[gap.until.expect(&place)].time_us.expect(&place);
         let is_its = |fault: &&Fault| {

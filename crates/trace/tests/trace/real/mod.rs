@@ -11,7 +11,7 @@ use std::path::Path;
 
 use flate2::read::GzDecoder;
 use recraft_trace::read::Notice;
-use recraft_trace::{GapKind, Trace, elections};
+use recraft_trace::{GapKind, Trace};
 
 use faults::{Fault, Log, judge, read};
 
@@ -67,7 +67,7 @@ fn any_part_of_the_logs_has_a_story_without_contradictions() {
         for part in parts {
             let trace = read(&part);
             assert!(!trace.notices.contains(&Notice::ClocksDiffer), "{name}");
-            let gaps = elections(&trace).1;
+            let gaps = trace.gaps();
             let outages = gaps.iter().filter(|gap| gap.kind == GapKind::Sure && gap.until.is_some()).count();
             let groups = trace.clusters().len().max(1);
             assert!(outages <= faults.len() * groups, "{name}: {gaps:#?}");
@@ -102,7 +102,7 @@ fn logs_that_begin_at_any_moment_show_no_other_outage() {
 
 /// The leaders with their times in milliseconds.
 fn leaders(trace: &Trace) -> Vec<(String, u64)> {
-    let leaders = elections(trace).0.into_iter().filter_map(|election| election.leader);
+    let leaders = trace.elections().iter().filter_map(|election| election.leader);
     leaders
         .map(|(node, event)| (trace.name(node).to_owned(), trace.events()[event].time_us.unwrap() / 1_000))
         .collect()
