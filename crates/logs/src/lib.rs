@@ -8,6 +8,14 @@
 //!
 //! A log is the list of the terms of its entries. A node is its place in the list of logs, from 0.
 //!
+//! # Start states
+//!
+//! A start state also gives each [`Member`] a term, a vote and a commit index. Ask in this order:
+//!
+//! 1. Does it contradict itself ([`Contradiction`])? Then the simulator refuses it.
+//! 2. Can correct rules violate safety from there ([`dangers`])?
+//! 3. Do any events lead to it ([`decide`])? Only this needs a search, which has limits.
+//!
 //! # How [`decide`] works
 //!
 //! 1. `reason` looks for what is wrong in every term. This needs no search.
@@ -20,8 +28,11 @@
 //! removes a log that another one contains, which bounds the number of terms. That ghosts of such late terms never help
 //! is only tested. The tests compare the verdicts with a complete search of small clusters.
 
+mod contradiction;
+mod danger;
 mod history;
 mod log;
+mod member;
 mod reason;
 mod safety;
 mod search;
@@ -29,8 +40,11 @@ mod search;
 use recraft_protocol::quorum::majority;
 use recraft_protocol::types::Term;
 
+pub use contradiction::{Contradiction, Election, NotLeader, check_alone, check_leader, check_pair};
+pub use danger::{Danger, NotCommitted, dangers};
 pub use history::{Delivery, History, Reign};
-pub use log::{Log, tips};
+pub use log::{Log, can_win, common, tips};
+pub use member::{Member, least_term};
 pub use reason::{Cell, LostElection, Reason};
 pub use safety::{Safety, Threat, safe_entries};
 

@@ -24,9 +24,27 @@ pub(crate) fn before(log: &[Term], term: Term) -> &[Term] {
     &log[..log.partition_point(|&own| own < term)]
 }
 
+/// How many entries two logs have in common.
+#[must_use]
+pub fn common(one: &[Term], other: &[Term]) -> usize {
+    one.iter().zip(other).take_while(|(one, other)| one == other).count()
+}
+
+/// A node votes only for a candidate whose log is at least as up to date as its own.
+pub(crate) fn would_vote(voter: &[Term], candidate: &[Term]) -> bool {
+    rank(voter) <= rank(candidate)
+}
+
+/// Whether a majority of these logs would vote for a candidate with this log.
+#[must_use]
+pub fn can_win(candidate: &[Term], logs: &[impl AsRef<[Term]>]) -> bool {
+    let votes = logs.iter().filter(|voter| would_vote(voter.as_ref(), candidate));
+    votes.count() >= majority(logs.len())
+}
+
 /// The nodes that refuse to vote for a candidate with this log.
 pub(crate) fn ahead_of(candidate: &[Term], logs: &[Log]) -> Vec<usize> {
-    (0..logs.len()).filter(|&node| rank(&logs[node]) > rank(candidate)).collect()
+    (0..logs.len()).filter(|&node| !would_vote(&logs[node], candidate)).collect()
 }
 
 pub(crate) fn wins_despite(refusals: usize, logs: &[Log]) -> bool {

@@ -4,7 +4,7 @@ use recraft_protocol::table::Table;
 use recraft_protocol::types::Term;
 
 use crate::State;
-use crate::log::{Log, ahead_of, before, rank, tips, wins_despite};
+use crate::log::{Log, ahead_of, before, tips, wins_despite, would_vote};
 
 /// An entry in the log of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,7 +63,7 @@ pub(crate) fn without_search(state: &State) -> Option<Reason> {
         // These entries existed at the election, and no node can have two branches.
         let old: Vec<Log> = logs.iter().map(|log| before(log, term).into()).collect();
         let mut ahead = tips(&old);
-        ahead.retain(|&node| rank(&old[node]) > rank(&old[first.node]));
+        ahead.retain(|&node| !would_vote(&old[node], &old[first.node]));
         if !wins_despite(ahead.len(), logs) {
             return Some(Reason::NoWinner(LostElection { term, first, ahead: last_cells(&ahead, &old) }));
         }

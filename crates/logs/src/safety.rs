@@ -6,7 +6,7 @@
 
 use recraft_protocol::types::Term;
 
-use crate::log::{Log, ahead_of, rank, wins_despite};
+use crate::log::{Log, ahead_of, can_win, rank, wins_despite};
 use crate::reason::beginnings;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,7 +40,7 @@ pub fn safe_entries(logs: &[Log]) -> Option<Safety> {
         if !can_ever_win(node, log, logs) {
             return None;
         }
-        Some(Threat { node, can_win_now: wins_despite(ahead_of(&logs[node], logs).len(), logs) })
+        Some(Threat { node, can_win_now: can_win(&logs[node], logs) })
     };
     for length in 0..log.len() {
         if let Some(threat) = threat_to(length) {

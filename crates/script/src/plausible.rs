@@ -1,5 +1,6 @@
 //! Logs that a real cluster can have after some terms. The seed of the run chooses them.
 
+use recraft_logs::{can_win, common};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::quorum::majority;
 use recraft_protocol::table::Table;
@@ -47,12 +48,8 @@ impl History {
     /// One term: usually a node wins an election, writes a few entries, and sends them to some of the others.
     fn live(&mut self, term: Term, rng: &mut Rng) {
         let quorum = majority(self.logs.len());
-        let is_able = |candidate: &usize| {
-            let rank = |log: &Vec<Term>| (log.last().copied(), log.len());
-            let own = rank(&self.logs[*candidate]);
-            self.logs.iter().filter(|log| rank(log) <= own).count() >= quorum
-        };
-        let able: Vec<usize> = (0..self.logs.len()).filter(is_able).collect();
+        let able: Vec<usize> =
+            (0..self.logs.len()).filter(|&node| can_win(&self.logs[node], &self.logs)).collect();
         let has_winner = !rng.percent(15);
         // This draws a number even without a winner. Saved runs depend on the order of the numbers.
         let Some(&leader) = rng.pick(&able) else { return };
@@ -81,11 +78,6 @@ impl History {
             self.committed = log[..length].to_vec();
         }
     }
-}
-
-/// How many entries two logs have in common.
-fn common(one: &[Term], other: &[Term]) -> usize {
-    one.iter().zip(other).take_while(|(one, other)| one == other).count()
 }
 
 /// The first entry of a term is the no-op entry of its leader. Clients have written the others.

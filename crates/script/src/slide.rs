@@ -20,7 +20,7 @@ mod words;
 
 use std::fmt::Write as _;
 
-use recraft_logs::Verdict;
+use recraft_logs::{Contradiction, Member, NotLeader, State, Verdict, dangers, decide, least_term};
 use recraft_protocol::log::Payload;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::node::Node;
@@ -28,7 +28,7 @@ use recraft_protocol::table::Table;
 use recraft_protocol::types::{Index, NodeId, NodeSet, Term};
 use recraft_sim::server::Server;
 use recraft_sim::setup::{Setup, SetupError};
-use recraft_sim::stage::{NodeStage, NotLeader, STAGED_ENTRIES_MAX, StageFault, StagedEntry};
+use recraft_sim::stage::{self, NodeStage, STAGED_ENTRIES_MAX, StageFault, StagedEntry};
 use recraft_telling::words::lists::sentence;
 use recraft_telling::words::past;
 use recraft_words::t;
@@ -121,7 +121,7 @@ impl Slide {
     }
 
     fn search(&self) -> Verdict {
-        match start::search(&self.members(), 0) {
+        match decide(&State::of(&self.members(), 0)) {
             // Other hidden entries could give another answer.
             Verdict::Impossible(_) if self.hidden_entries_can_differ() => Verdict::Unknown,
             Verdict::Possible(mut history) if self.hidden_entries_can_differ() => {
@@ -202,8 +202,8 @@ impl Slide {
         (1..).map(NodeId).zip(&self.rows).filter(|(_, row)| row.is_down).map(|(node, _)| node).collect()
     }
 
-    fn members(&self) -> Vec<(NodeId, &NodeStage)> {
-        self.stages().collect()
+    fn members(&self) -> Vec<Member> {
+        self.stages().map(|(node, stage)| stage.as_member(node)).collect()
     }
 
     fn stages(&self) -> impl Iterator<Item = (NodeId, &NodeStage)> {
@@ -213,11 +213,11 @@ impl Slide {
     /// The lowest term in which all nodes can start.
     #[must_use]
     pub fn least_term(&self) -> Term {
-        let nodes: Vec<&NodeStage> = self.stages().map(|(_, stage)| stage).collect();
-        let leader = nodes.iter().copied().find(|node| node.leads);
+        let members = self.members();
+        let leader = members.iter().find(|member| member.leads);
         let found = match &self.verdict {
             Verdict::Possible(history) => history.term,
-            Verdict::Impossible(_) | Verdict::Unknown => start::least_term(&nodes, leader),
+            Verdict::Impossible(_) | Verdict::Unknown => least_term(&members),
         };
         found.max(leader.map_or(0, |leader| leader.term))
     }
@@ -241,15 +241,16 @@ impl Slide {
         let mut setup = self.before_election(term);
         let check = |setup: &Setup| setup.check().map_err(|error| objection(&error, setup));
         check(&setup)?;
-        let members: Vec<_> = setup.stage.iter().map(|(&node, stage)| (node, stage)).collect();
-        if let Some(danger) = start::dangers(&members).into_iter().next() {
-            return Err(Objection { why: sentence(&danger.why), ..danger });
+        let everyone: NodeSet = setup.stage.keys().copied().collect();
+        let members = stage::members(&everyone, &setup.stage);
+        if let Some(&danger) = dangers(&members).first() {
+            let objection = Objection::of_danger(danger, &members);
+            return Err(Objection { why: sentence(&objection.why), ..objection });
         }
         if let Some(leader) = self.leader() {
             if let Some(stage) = setup.stage.get_mut(&leader) {
                 stage.leads = true;
             }
-            let everyone: NodeSet = setup.stage.keys().copied().collect();
             start::elect_leaders(&mut setup, &everyone);
             check(&setup)?;
         }
@@ -315,15 +316,16 @@ fn objection(error: &SetupError, setup: &Setup) -> Objection {
     let why = sentence(&setup_error(error));
     let SetupError::Stage { node, fault } = error else { return Objection::new(NodeId(1), why) };
     let mut objection = Objection::new(*node, why);
-    match fault {
-        StageFault::LogsDiverge { other, at } | StageFault::CommittedDiffer { other, at } => {
+    let StageFault::Contradiction(contradiction) = fault else { return objection };
+    match contradiction {
+        Contradiction::LogsDiverge { other, at } | Contradiction::CommittedDiffer { other, at } => {
             objection.at(*node, *at).at(*other, *at)
         }
-        StageFault::NotLeader {
+        Contradiction::NotLeader {
             why: NotLeader::LacksOwn { other, at } | NotLeader::LacksCommitted { other, at },
             ..
         } => objection.at(*other, *at),
-        StageFault::NotLeader { why: NotLeader::NoMajority(election), .. } => {
+        Contradiction::NotLeader { why: NotLeader::NoMajority(election), .. } => {
             for (&refuser, stage) in setup.stage.iter().filter(|(node, _)| !election.votes.contains(**node)) {
                 objection = objection.at(refuser, stage.log.len() as Index);
             }

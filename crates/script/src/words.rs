@@ -1,10 +1,11 @@
 //! Error messages about the setup of a scenario.
 
+use recraft_logs::{Contradiction, Election, NotLeader};
 use recraft_protocol::quorum::{Count, Quorum};
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::CommandError;
 use recraft_sim::setup::SetupError;
-use recraft_sim::stage::{Election, NotLeader, STAGED_ENTRIES_MAX, StageFault};
+use recraft_sim::stage::{STAGED_ENTRIES_MAX, StageFault};
 use recraft_telling::chances::Chance;
 use recraft_telling::words::outside::command_error;
 use recraft_words::t;
@@ -54,26 +55,32 @@ fn stage_fault(node: NodeId, fault: &StageFault) -> String {
         StageFault::LogTooLong => {
             t!("{node}'s log has more than {limit} entries", node, limit = STAGED_ENTRIES_MAX)
         }
-        StageFault::TermFalls(1) => t!("{node}'s log: the first term must be 1, not 0", node),
-        StageFault::TermFalls(index) => {
+        StageFault::Contradiction(why) => contradiction(node, why),
+    }
+}
+
+fn contradiction(node: NodeId, why: &Contradiction) -> String {
+    match why {
+        Contradiction::TermFalls(1) => t!("{node}'s log: the first term must be 1, not 0", node),
+        Contradiction::TermFalls(index) => {
             t!("{node}'s log: entry {index} has a lower term than the one before it", node, index)
         }
-        StageFault::TermBehindLog(term) => {
+        Contradiction::TermBehindLog(term) => {
             t!("{node} must have reached term {term}: its log has an entry of that term", node, term)
         }
-        StageFault::CommitBeyondLog(index) => {
+        Contradiction::CommitBeyondLog(index) => {
             t!("{node} cannot have committed entry {index}: its log is shorter", node, index)
         }
-        StageFault::LogsDiverge { other, at } => t!(
+        Contradiction::LogsDiverge { other, at } => t!(
             "the logs of {node} and {other} cannot differ at entry {at}, because this entry or a later one has the same index and term in both",
             node,
             other,
             at
         ),
-        StageFault::CommittedDiffer { other, at } => {
+        Contradiction::CommittedDiffer { other, at } => {
             t!("{node} and {other} have committed different entries at index {at}", node, other, at)
         }
-        StageFault::NotLeader { term, why } => {
+        Contradiction::NotLeader { term, why } => {
             t!("{node} cannot be the leader of term {term}. {why}", node, term, why = not_leader(node, why))
         }
     }

@@ -86,7 +86,7 @@ impl Default for NetworkSetup {
 }
 
 /// Why a setup is not valid.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum SetupError {
     /// The setup has no nodes.
     NoNodes,

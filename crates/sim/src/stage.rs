@@ -5,21 +5,19 @@
 //! is a no-op entry. Each operation belongs to a special client of the cluster ([`staged_client`]), and the
 //! index of its entry is the number of the request.
 //!
-//! A stage must be possible in Raft, as far as the logs alone can show. Terms never go down in a log, and a
-//! node's own term is not lower than the terms in its log. If two logs have a common entry, all entries
-//! before it are the same. All nodes have the same committed entries. [`StageFault`] names the problem. The
-//! check does not ask whether a leader could really have created these logs.
+//! A stage must not contradict itself. `recraft_logs` decides this, and [`StageFault`] names the problem. The check does not
+//! ask whether a leader could really have created these logs.
 //!
 //! One node of a cluster can start as its leader. It has no no-op entry, so that its log is the one of the figure.
 
 use std::sync::Arc;
 
 use recraft_checks::Checker;
+use recraft_logs::{Contradiction, Member, check_alone, check_leader, check_pair};
 use recraft_protocol::config::Configuration;
 use recraft_protocol::log::{Entry, Payload};
 use recraft_protocol::machine::{Command, Operation};
 use recraft_protocol::node::Node;
-use recraft_protocol::quorum::majority;
 use recraft_protocol::settings::Settings;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, Index, LogId, NodeId, NodeSet, Term};
@@ -53,13 +51,18 @@ pub struct NodeStage {
 }
 
 impl NodeStage {
-    /// The term of the last entry and the length of the log before the first entry of `term`. In the election of that term,
-    /// a node could vote for each node whose rank was not lower.
     #[must_use]
-    pub fn rank_before(&self, term: Term) -> (Term, usize) {
-        let length = self.log.iter().take_while(|entry| entry.term < term).count();
-        (self.log[..length].last().map_or(0, |entry| entry.term), length)
+    pub fn as_member(&self, id: NodeId) -> Member {
+        let log = self.log.iter().map(|entry| entry.term).collect();
+        Member { id, term: self.term, vote: self.vote, log, commit: self.commit, leads: self.leads }
     }
+}
+
+/// These nodes with their start states. A node that the stage does not name is empty.
+#[must_use]
+pub fn members(nodes: &NodeSet, stage: &Table<NodeId, NodeStage>) -> Vec<Member> {
+    let empty = NodeStage::default();
+    nodes.iter().map(|id| stage.get(&id).unwrap_or(&empty).as_member(id)).collect()
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -72,7 +75,7 @@ pub struct StagedEntry {
 }
 
 /// Why the stage of a node is not valid.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum StageFault {
     /// The node is not a member of any cluster at the start.
     NotMember,
@@ -80,44 +83,8 @@ pub enum StageFault {
     VoteForStranger(NodeId),
     /// The log has more than [`STAGED_ENTRIES_MAX`] entries.
     LogTooLong,
-    /// An entry's term is 0, or lower than the term of the entry before it.
-    TermFalls(Index),
-    /// The log has an entry with a later term than the node's own.
-    TermBehindLog(Term),
-    /// The committed index is after the end of the log.
-    CommitBeyondLog(Index),
-    /// The logs of two nodes have an entry with the same index and term, but differ before it.
-    LogsDiverge { other: NodeId, at: Index },
-    /// Two nodes know this index to be committed, but have different entries there.
-    CommittedDiffer { other: NodeId, at: Index },
-    /// The node cannot be the leader of this term.
-    NotLeader { term: Term, why: NotLeader },
-}
-
-/// Why a node cannot start as leader.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum NotLeader {
-    /// Term 0 has no election.
-    TermZero,
-    /// This node also starts as leader of the cluster.
-    Rival(NodeId),
-    /// This node has an entry of the leader's term or of a later one, which the leader lacks.
-    LacksOwn { other: NodeId, at: Index },
-    /// This node knows an entry to be committed, which the leader lacks.
-    LacksCommitted { other: NodeId, at: Index },
-    /// Too few nodes have voted for it.
-    NoMajority(Box<Election>),
-}
-
-/// How the election of a start state would have ended.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Election {
-    pub votes: NodeSet,
-    /// The nodes whose last entry had a later term.
-    pub later: NodeSet,
-    /// The nodes whose last entry had the same term, and which had more entries.
-    pub longer: NodeSet,
-    pub members: NodeSet,
+    /// No cluster can be in this state.
+    Contradiction(Contradiction),
 }
 
 /// Checks a stage.
@@ -131,117 +98,52 @@ pub(crate) fn check(
     for (&id, node) in stage.iter() {
         let home = clusters.iter().find(|cluster| cluster.members.contains(id));
         let home = home.ok_or((id, StageFault::NotMember))?;
-        check_alone(node, home).map_err(|fault| (id, fault))?;
-        let before = stage.iter().filter(|(other, _)| **other < id && home.members.contains(**other));
-        for (&other, its) in before {
-            check_together(node, other, its).map_err(|fault| (id, fault))?;
-        }
+        check_node(id, node, home, stage).map_err(|fault| (id, fault))?;
     }
     for (&id, node) in stage.iter().filter(|(_, node)| node.leads) {
         for home in clusters.iter().filter(|cluster| cluster.members.contains(id)) {
-            check_leader(id, node, stage, &home.members)
-                .map_err(|why| (id, StageFault::NotLeader { term: node.term, why }))?;
+            check_leader(&node.as_member(id), &members(&home.members, stage))
+                .map_err(|why| (id, StageFault::Contradiction(why)))?;
         }
     }
     Ok(())
 }
 
-fn check_leader(
+/// Checks a node alone, and against the members before it.
+fn check_node(
     id: NodeId,
-    leader: &NodeStage,
+    node: &NodeStage,
+    home: &ClusterSetup,
     stage: &Table<NodeId, NodeStage>,
-    members: &NodeSet,
-) -> Result<(), NotLeader> {
-    let term = leader.term;
-    let staged = || members.iter().filter_map(|node| Some((node, stage.get(&node)?)));
-    if term == 0 {
-        return Err(NotLeader::TermZero);
-    }
-    let rank = leader.rank_before(term);
-    let those = |is_one: &dyn Fn(&NodeStage) -> bool| -> NodeSet {
-        staged().filter(|(_, node)| is_one(node)).map(|(node, _)| node).collect()
-    };
-    let common =
-        |node: &NodeStage| node.log.iter().zip(&leader.log).take_while(|(its, own)| its == own).count();
-    for (other, node) in staged().filter(|(other, _)| *other != id) {
-        if node.leads {
-            return Err(NotLeader::Rival(other));
-        }
-        let lacked = common(node).max(node.rank_before(term).1);
-        if lacked < node.log.len() {
-            return Err(NotLeader::LacksOwn { other, at: lacked as Index + 1 });
-        }
-    }
-    let votes = those(&|node| (node.term, node.vote) == (term, Some(id)) && node.rank_before(term) <= rank);
-    if votes.len() < majority(members.len()) || !votes.contains(id) {
-        let later = those(&|node| node.rank_before(term).0 > rank.0);
-        let longer = those(&|node| node.rank_before(term) > rank).without(&later);
-        return Err(NotLeader::NoMajority(Box::new(Election {
-            votes,
-            later,
-            longer,
-            members: members.clone(),
-        })));
-    }
-    match staged().find(|(_, node)| (common(node) as Index) < node.commit) {
-        Some((other, node)) => Err(NotLeader::LacksCommitted { other, at: common(node) as Index + 1 }),
-        None => Ok(()),
-    }
-}
-
-/// Completes the stage with the election of this leader. The members enter its term, unless they are in `keep_term`. Each
-/// node of this term that has no other vote, and whose log was not ahead, has voted for the leader.
-pub fn elect(leader: NodeId, members: &NodeSet, keep_term: &NodeSet, stage: &mut Table<NodeId, NodeStage>) {
-    let Some((term, rank)) = stage.get(&leader).map(|own| (own.term, own.rank_before(own.term))) else {
-        return;
-    };
-    for member in members.iter() {
-        let node = stage.or_insert_with(member, NodeStage::default);
-        if !keep_term.contains(member) {
-            node.term = node.term.max(term);
-        }
-        if node.term == term && node.rank_before(term) <= rank {
-            node.vote.get_or_insert(leader);
-        }
-    }
-}
-
-fn check_alone(node: &NodeStage, home: &ClusterSetup) -> Result<(), StageFault> {
+) -> Result<(), StageFault> {
     if let Some(vote) = node.vote.filter(|&vote| !home.members.contains(vote)) {
         return Err(StageFault::VoteForStranger(vote));
     }
     if node.log.len() > STAGED_ENTRIES_MAX {
         return Err(StageFault::LogTooLong);
     }
-    let mut last = 1;
-    for (place, entry) in node.log.iter().enumerate() {
-        if entry.term < last {
-            return Err(StageFault::TermFalls(place as Index + 1));
-        }
-        last = entry.term;
-    }
-    if !node.log.is_empty() && node.term < last {
-        return Err(StageFault::TermBehindLog(last));
-    }
-    if node.commit > node.log.len() as Index {
-        return Err(StageFault::CommitBeyondLog(node.commit));
+    let member = node.as_member(id);
+    check_alone(&member).map_err(StageFault::Contradiction)?;
+    for (&other, its) in stage.iter().filter(|(other, _)| **other < id && home.members.contains(**other)) {
+        let equal = node.log.iter().zip(&its.log).take_while(|(own, its)| own == its).count();
+        check_pair(&member, &its.as_member(other), equal).map_err(StageFault::Contradiction)?;
     }
     Ok(())
 }
 
-fn check_together(node: &NodeStage, other: NodeId, its: &NodeStage) -> Result<(), StageFault> {
-    let pairs = || node.log.iter().zip(&its.log);
-    let differ = pairs().position(|(mine, theirs)| mine != theirs);
-    let shared = pairs().rposition(|(mine, theirs)| mine.term == theirs.term);
-    let Some(differ) = differ else { return Ok(()) };
-    let at = differ as Index + 1;
-    if shared.is_some_and(|shared| shared >= differ) {
-        return Err(StageFault::LogsDiverge { other, at });
+/// Completes the stage with the election of this leader. The members enter its term, unless they are in `keep_term`. Each
+/// node of this term that has no other vote, and whose log was not ahead, has voted for the leader.
+pub fn elect(leader: NodeId, members: &NodeSet, keep_term: &NodeSet, stage: &mut Table<NodeId, NodeStage>) {
+    let Some(leader) = stage.get(&leader).map(|own| own.as_member(leader)) else { return };
+    for id in members.iter() {
+        let node = stage.or_insert_with(id, NodeStage::default);
+        if !keep_term.contains(id) {
+            node.term = node.term.max(leader.term);
+        }
+        if node.term == leader.term && node.as_member(id).could_vote_for(&leader) {
+            node.vote.get_or_insert(leader.id);
+        }
     }
-    if node.commit.min(its.commit) >= at {
-        return Err(StageFault::CommittedDiffer { other, at });
-    }
-    Ok(())
 }
 
 /// The checks for a run with this setup. Committed operations in the staged logs have already taken effect.
@@ -316,6 +218,13 @@ mod tests {
         }
     }
 
+    fn contradiction(nodes: &[(u32, NodeStage)]) -> Option<Contradiction> {
+        match fault(nodes)? {
+            StageFault::Contradiction(contradiction) => Some(contradiction),
+            other => panic!("{other:?}"),
+        }
+    }
+
     #[test]
     fn nodes_start_with_the_state_from_the_stage() {
         let put = Operation::Put { key: "x".into(), value: "1".into() };
@@ -343,10 +252,10 @@ mod tests {
             leads: false,
         };
         assert_eq!(fault(&[(9, node(1, &[], 0))]), Some(StageFault::NotMember));
-        assert_eq!(fault(&[(1, node(2, &[2, 1], 0))]), Some(StageFault::TermFalls(2)));
-        assert_eq!(fault(&[(1, node(2, &[0], 0))]), Some(StageFault::TermFalls(1)));
-        assert_eq!(fault(&[(1, node(2, &[1, 3], 0))]), Some(StageFault::TermBehindLog(3)));
-        assert_eq!(fault(&[(1, node(2, &[1], 2))]), Some(StageFault::CommitBeyondLog(2)));
+        assert_eq!(contradiction(&[(1, node(2, &[2, 1], 0))]), Some(Contradiction::TermFalls(2)));
+        assert_eq!(contradiction(&[(1, node(2, &[0], 0))]), Some(Contradiction::TermFalls(1)));
+        assert_eq!(contradiction(&[(1, node(2, &[1, 3], 0))]), Some(Contradiction::TermBehindLog(3)));
+        assert_eq!(contradiction(&[(1, node(2, &[1], 2))]), Some(Contradiction::CommitBeyondLog(2)));
         let stranger = NodeStage { vote: Some(NodeId(7)), ..node(1, &[], 0) };
         assert_eq!(fault(&[(1, stranger)]), Some(StageFault::VoteForStranger(NodeId(7))));
         assert_eq!(fault(&[(1, node(5, &[1; 1_001], 0))]), Some(StageFault::LogTooLong));
@@ -358,13 +267,16 @@ mod tests {
             |terms: &[Term], commit| NodeStage { term: 9, vote: None, log: log(terms), commit, leads: false };
         assert_eq!(fault(&[(1, node(&[1, 1, 4, 4], 2)), (2, node(&[1, 1, 2, 3, 3], 2))]), None);
         let diverging = [(1, node(&[1, 2, 4], 0)), (2, node(&[1, 3, 4], 0))];
-        assert_eq!(fault(&diverging), Some(StageFault::LogsDiverge { other: NodeId(1), at: 2 }));
+        assert_eq!(contradiction(&diverging), Some(Contradiction::LogsDiverge { other: NodeId(1), at: 2 }));
         let committed = [(1, node(&[1, 2], 2)), (2, node(&[1, 3], 2))];
-        assert_eq!(fault(&committed), Some(StageFault::CommittedDiffer { other: NodeId(1), at: 2 }));
+        assert_eq!(
+            contradiction(&committed),
+            Some(Contradiction::CommittedDiffer { other: NodeId(1), at: 2 })
+        );
         let mut other = node(&[1], 0);
         other.log[0].operation = Some(Operation::Get { key: "x".into() });
         let payloads = [(1, node(&[1], 0)), (2, other)];
-        assert_eq!(fault(&payloads), Some(StageFault::LogsDiverge { other: NodeId(1), at: 1 }));
+        assert_eq!(contradiction(&payloads), Some(Contradiction::LogsDiverge { other: NodeId(1), at: 1 }));
     }
 
     /// Whether the checks accept these reads of one client, one after the other.

@@ -2,7 +2,7 @@
 //!
 //! Everything is held, and each step is one by hand. Each election reaches all nodes, so they always have the same term.
 
-use recraft_logs::{Reign, Verdict};
+use recraft_logs::{Reign, State, Verdict, decide};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{NodeId, Term};
 use recraft_sim::client::MAX_CLIENTS;
@@ -29,7 +29,7 @@ impl Slide {
         let too_long = || t!("This history is too long to play.").to_owned();
         let mut reigns = earliest.reigns.clone();
         if self.leader().is_some() && term > earliest.term {
-            let Verdict::Possible(later) = start::search(&self.members(), term) else {
+            let Verdict::Possible(later) = decide(&State::of(&self.members(), term)) else {
                 return Err(too_long());
             };
             reigns = later.reigns;
