@@ -17,6 +17,7 @@ mod header;
 mod keys;
 mod language;
 mod layout;
+mod lessons;
 mod log;
 mod panels;
 mod refresh;
@@ -41,9 +42,10 @@ use crate::features::explorer::Explorer;
 use crate::features::first_screen::FirstScreen;
 use crate::features::hall::hands::Hands;
 use crate::features::legend::Legend;
-use crate::features::lessons::Lessons;
+use crate::features::lessons::Course;
 use crate::features::log_reader::LogReader;
 use crate::features::marks::Marks;
+use crate::features::practice::Practice;
 use crate::features::rules::RuleBook;
 use crate::features::sharing::Sharing;
 use crate::features::space_time::Canvas;
@@ -54,7 +56,7 @@ use crate::features::teachers::Teachers;
 use crate::features::timeline::Scrubbing;
 use crate::features::what_if::WhatIf;
 use crate::features::you::You;
-use crate::msg::{Dialog, Msg, SharingMsg, StageMsg, Tab};
+use crate::msg::{Dialog, LessonsMsg, Msg, SharingMsg, StageMsg, Tab};
 use crate::page::Page;
 use crate::page::device::Width;
 use crate::page::opening::FORWARD;
@@ -80,7 +82,10 @@ pub struct App {
     stage: Stage,
     diagram: Canvas,
     timeline: Scrubbing,
-    lessons: Lessons,
+    course: Course,
+    practice: Practice,
+    /// What the user has asked for last, while the library is loading.
+    waits_for_library: Option<LessonsMsg>,
     editor: Editor,
     hand_in: HandIn,
     marks: Marks,
@@ -214,9 +219,8 @@ impl App {
             Msg::Stage(look) => return self.stage.look_at(look, page),
             Msg::Narrate => return page.narrator.speak(&page.on),
             Msg::Act(Action::OpenOwnRun) => self.go_to_own_run(),
-            Msg::Act(action) if self.lessons.is_stray_click(&action) => {}
-            Msg::Act(Action::Lesson(LessonStep::Next))
-                if self.lessons.practice.refuse_next_without_choice(page) => {}
+            Msg::Act(action) if self.course.is_stray_click(&action) => {}
+            Msg::Act(Action::Lesson(LessonStep::Next)) if self.practice.refuse_next_without_choice(page) => {}
             Msg::Act(action) => page.act(action),
             Msg::Acts(actions) => actions.into_iter().for_each(|action| page.act(action)),
             Msg::Begin => self.begin(),
@@ -242,9 +246,9 @@ impl App {
             Msg::OpenScenario(name) => self.open_scenario(&name),
             Msg::Editor(msg) => self.editor.update(msg, page),
             Msg::HandIn(msg) => self.hand_in.update(msg, page),
-            Msg::Marks(msg) => self.marks.update(msg, page, &self.lessons),
+            Msg::Marks(msg) => self.marks.update(msg, page, &self.practice),
             Msg::Harm(sent) => self.you.hear_worker(*sent, page),
-            Msg::Teachers(msg) => self.teachers.update(msg, page, &self.lessons),
+            Msg::Teachers(msg) => self.teachers.update(msg, page),
             Msg::Lessons(msg) => self.update_lessons(msg),
             Msg::Log(msg) => self.reader.update(msg, page, &self.stage),
             Msg::Present(presenting) => self.present(presenting),

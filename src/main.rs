@@ -6,7 +6,7 @@
 //! | --- | --- |
 //! | `app` | the root component. It passes each message to its feature, lets time pass, and has the layout. `app/embedding` does what an embedding page asks |
 //! | `features` | one folder for each feature. `model` has its values, with native tests. `view` draws them. `mod` has its state, and handles its messages |
-//! | `page` | what all features share: the activity and its session, the open tab and dialog, notices, the address, and the keyboard focus |
+//! | `page` | what all features share: the activity and its session, the library, the open tab and dialog, notices, the address, and the keyboard focus |
 //! | `ui` | building blocks: elements, icons, buttons, dialogs |
 //! | `msg` | all messages. A feature that needs another one sends a message |
 //! | `activity` | what is on the stage: the user's own run, a lesson, a scenario, a question or a log |

@@ -1,5 +1,5 @@
-//! What all features share: the run on the stage, the places that are open, and the connection to the
-//! browser.
+//! What all features share: the run on the stage, the library, the places that are open, and the connection to
+//! the browser.
 //!
 //! A feature gets the page together with each of its messages. It does not know the other features. If it
 //! needs one of them, it sends a message.
@@ -27,6 +27,7 @@ use crate::work::{Job, Jobs, Sent};
 use browser_tab::BrowserTab;
 use device::{Device, Width};
 use embed::Embed;
+use library::Library;
 use narrator::Narrator;
 use places::Places;
 
@@ -36,6 +37,7 @@ pub struct Page {
     /// The run of the activity on the stage. Only [`Page::open`] and [`Page::go_back`] replace it.
     pub session: Session,
     pub activities: Activities,
+    pub library: Library,
     /// `None` in an embedded lab.
     tab: Option<BrowserTab>,
     /// Whether another activity than the first run has been on the stage.
@@ -68,6 +70,7 @@ impl Page {
         Self {
             session,
             activities: Activities::new(setting.unwrap_or(Setting::Page)),
+            library: Library::default(),
             tab: None,
             has_opened: false,
             awaits_run: false,

@@ -6,8 +6,8 @@ use yew::prelude::*;
 use crate::activity::Activity;
 use crate::browser;
 use crate::features::lessons::card::{self, After, Around};
-use crate::features::lessons::map;
 use crate::features::lessons::stairs::Stairs;
+use crate::features::lessons::{map, onward};
 use crate::features::stage::view::tools;
 use crate::features::{dare, practice, you};
 use crate::session::LessonCard;
@@ -99,9 +99,9 @@ impl App {
             now: &self.panels.now.what,
             names,
         };
-        let links = self.lessons.links(card, activity);
-        let task = self.lessons.task_after(card, activity);
-        let next = self.lessons.next(activity);
+        let links = self.course.links(card, &self.page);
+        let task = onward::task_after(card, &self.page);
+        let next = self.course.next(&self.page);
         card::lesson(
             card,
             heading,
@@ -125,16 +125,16 @@ impl App {
             return Addition::of_text(stairs.draw(names.theme));
         }
         if card.is_over()
-            && let Some(chapter) = self.lessons.finished_chapter(activity)
+            && let Some(chapter) = self.course.finished_chapter(activity)
         {
             return map::end_of_chapter(chapter, names.on);
         }
         let mut addition = you::level::below(&self.you, card, names.on)
-            .or_else(|| practice::view::below(&self.lessons.practice, card, activity, names.on))
+            .or_else(|| practice::view::below(&self.practice, card, &self.page))
             .unwrap_or_default();
         // Practice has no end, so each answer offers the way back to the path.
-        if self.lessons.practice.is_of_chapter(activity) && !card.asks() {
-            let onward = map::continue_button(&self.lessons, names.on).id("leave-practice");
+        if self.practice.is_of_chapter(activity) && !card.asks() {
+            let onward = map::continue_button(&self.course, &self.page).id("leave-practice");
             addition.buttons = fragment().child(addition.buttons).child(onward).into();
         }
         addition

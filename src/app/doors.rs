@@ -90,7 +90,7 @@ impl App {
     /// The visitor has pressed Sandbox. A story or a task leaves its run there, at the same moment.
     pub fn enter_sandbox(&mut self) {
         return_to_sandbox(true);
-        self.lessons.stop_waiting();
+        self.waits_for_library = None;
         self.page.places.open(None);
         if self.page.is_sandbox() {
             return;

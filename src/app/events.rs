@@ -3,7 +3,7 @@
 //! Events come from the activity and its session ([`Event`]), from the dialogs ([`DialogEvent`]), and from links that have been
 //! read ([`LinkOutcome`]). Their sources cannot call the listeners, so the events wait until the page takes them.
 
-use crate::activity::{Event, Shelves};
+use crate::activity::Event;
 use crate::features::sharing::LinkOutcome;
 use crate::msg::{Dialog, LessonsMsg};
 use crate::page::places::DialogEvent;
@@ -31,7 +31,7 @@ impl App {
             self.page.places.follow_story(tells_story);
         }
         if has_heard {
-            self.lessons.report(&mut self.page);
+            self.course.report(&mut self.page);
             self.page.store_work();
         }
         if let Some(event) = self.page.places.take_event() {
@@ -58,7 +58,7 @@ impl App {
         }
         self.you.hear(event, page);
         self.hand_in.hear(event, page);
-        if let Some(quiz) = self.lessons.practice.hear(event, page, self.hand_in.works()) {
+        if let Some(quiz) = self.practice.hear(event, page, self.hand_in.works()) {
             self.hand_in.keep(quiz.clone());
         }
     }
@@ -75,23 +75,24 @@ impl App {
                     doors::return_to_sandbox(false);
                 }
                 self.page.enter_map();
-                self.lessons.open_map(&self.page);
+                self.page.fetch_library();
+                self.course.open_map();
             }
             Dialog::Search => {
-                self.lessons.fetch(&self.page);
+                self.page.fetch_library();
                 self.english.fetch(&self.page);
             }
-            Dialog::HandIn => self.hand_in.open(&self.page, self.lessons.practice.work()),
+            Dialog::HandIn => self.hand_in.open(&self.page, self.practice.work()),
             Dialog::Marks => {
-                self.lessons.fetch(&self.page);
-                self.marks.open(&self.page, &self.lessons);
+                self.page.fetch_library();
+                self.marks.open(&self.page, &self.practice);
             }
             Dialog::Teachers => {
-                self.lessons.fetch(&self.page);
+                self.page.fetch_library();
                 self.teachers.open(&self.page);
             }
             Dialog::Writing => {
-                self.lessons.fetch(&self.page);
+                self.page.fetch_library();
                 self.editor.open(&self.page);
             }
             _ => {}
@@ -117,18 +118,13 @@ impl App {
         }
     }
 
-    pub fn update_lessons(&mut self, msg: LessonsMsg) {
-        self.lessons.update(msg, &mut self.page, self.hand_in.works());
-        self.respond_to_held();
-    }
-
     /// Brings back the visit with this number.
     pub fn go_back(&mut self, number: u32) {
         let kept = self.page.activities.kept(number);
         if kept.is_some_and(|kept| kept.visit.activity.needs_course()) {
-            self.lessons.update(LessonsMsg::GoBack(number), &mut self.page, self.hand_in.works());
+            self.carry_out_or_wait(LessonsMsg::GoBack(number));
         } else {
-            self.page.go_back(number, Shelves::default());
+            self.page.go_back(number);
         }
     }
 
@@ -140,7 +136,7 @@ impl App {
 
     /// The browser's Back or Forward button has led to this entry of its history.
     pub fn go_to_entry(&mut self, entry: &str) {
-        self.lessons.stop_waiting();
+        self.waits_for_library = None;
         if let Some(number) = self.page.visit_at(entry) {
             self.go_back(number);
         }

@@ -172,11 +172,10 @@ impl App {
             return true;
         }
         if matches!(key, "enter" | "pagedown" | "r" | "n")
-            && self.lessons.practice.refuse_next_without_choice(&mut self.page)
+            && self.practice.refuse_next_without_choice(&mut self.page)
         {
             return true;
         }
-        let card = self.panels.lesson.as_ref();
-        card.is_some_and(|card| self.lessons.press(key, card, &mut self.page, self.hand_in.works()))
+        self.press_on_card(key)
     }
 }

@@ -131,7 +131,7 @@ impl App {
         let page = div("app calm")
             .attr("inert", self.page.places.dialog.is_some())
             .child(memo(header::header, self.header_props()))
-            .child(first_screen(stage, self.lessons.progress.has_begun(), &self.page));
+            .child(first_screen(stage, self.course.progress.has_begun(), &self.page));
         fragment().child(page).child(self.dialog()).into()
     }
 
@@ -321,7 +321,7 @@ impl App {
     }
 
     fn task(&self, card: &TaskCard) -> Html {
-        let next = self.lessons.next(self.page.activity());
+        let next = self.course.next(&self.page);
         let (name, leads) = match next {
             Some(next) => (
                 t!("Next: {lesson}", lesson = next.title()),

@@ -91,7 +91,7 @@ impl App {
             kind: t!("Earlier run"),
             does: Msg::GoBack(kept.visit.number),
         }));
-        entries.extend(self.lessons.all().iter().map(|lesson| {
+        entries.extend(self.page.library.lessons().iter().map(|lesson| {
             of_library(lesson, t!("Lesson"), Msg::Lessons(LessonsMsg::Begin(lesson.name().into())))
         }));
         entries.extend(Rule::ALL.map(|rule| Entry {

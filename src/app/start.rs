@@ -8,7 +8,8 @@ use yew::Callback;
 use crate::activity::{Arrival, Opening};
 use crate::app::embedding::Embedding;
 use crate::browser::{self, Listener, Stopwatch, on_key};
-use crate::features::lessons::Lessons;
+use crate::features::lessons::Course;
+use crate::features::practice::Practice;
 use crate::features::rules::RuleBook;
 use crate::features::sharing::{self, Sharing};
 use crate::features::tasks::hand_in::HandIn;
@@ -77,7 +78,9 @@ pub fn app(on: &Callback<Msg>) -> App {
         stage: Default::default(),
         diagram: Default::default(),
         timeline: Default::default(),
-        lessons: Lessons::stored(),
+        course: Course::stored(),
+        practice: Practice::stored(),
+        waits_for_library: None,
         you: You::default(),
         editor: Default::default(),
         hand_in: HandIn::stored(start.asks),
@@ -105,14 +108,14 @@ pub fn app(on: &Callback<Msg>) -> App {
         }),
         page,
     };
-    app.lessons.is_assigned = app.page.embedded.is_some() || (browser::is_framed() && !is_plain);
+    app.course.is_assigned = app.page.embedded.is_some() || (browser::is_framed() && !is_plain);
     match stored {
         Some(visit) => {
             // The address has had its effect before the reload. Its clients must not make a second run.
             app.page.session = app.page.session.blank();
             app.page.activities.await_arrival(Arrival::default());
             app.what_if.restore(&app.page, visit);
-            app.lessons.practice.restore(&app.page);
+            app.practice.restore(&app.page);
             app.go_back(visit);
             app.refresh();
         }
@@ -170,9 +173,9 @@ impl App {
         self.open_scenario_of(start);
         let question = start.practice.clone().map(|question| LessonsMsg::Practise(Some(question)));
         if let Some(wanted) = question.or_else(|| start.lesson.clone().map(LessonsMsg::Begin)) {
-            self.lessons.seed = start.seed;
-            self.lessons.edition = start.edition;
-            self.lessons.update(wanted, &mut self.page, self.hand_in.works());
+            self.course.seed = start.seed;
+            self.course.edition = start.edition;
+            self.carry_out_or_wait(wanted);
         } else if start.story.is_none() && !self.page.awaits_run {
             if let Some(problem) = self.page.activities.arrive(&mut self.page.session) {
                 self.page.complain(problem);
@@ -194,7 +197,7 @@ impl App {
             play(start, &mut self.page.session);
         } else {
             self.page.awaits_run = true;
-            self.lessons.seed = start.seed;
+            self.course.seed = start.seed;
             self.update_lessons(LessonsMsg::OpenNamed(name.clone()));
         }
         self.refresh();

@@ -18,6 +18,7 @@ use crate::activity::StartAt;
 use crate::browser::{Given, Peer, Recorded, Value};
 use crate::work::Sent;
 
+/// What needs the library. `app/lessons.rs` passes it on when the library is loaded.
 #[derive(Clone, Debug)]
 pub enum LessonsMsg {
     /// Load the lessons, unless they are already there.

@@ -1,13 +1,18 @@
-//! The scenarios of the library in the reader's language.
+//! The library: the texts of the lab in the reader's language, and how to find one.
+//!
+//! The scenarios come with the page. All other texts are in one file, which the page loads on request: see [`Library`].
 
 use std::rc::Rc;
 
-use recraft_script::library::{Entry, library};
+use recraft_script::library::{Entry, course, experiments, library, practice};
 use recraft_script::most_similar;
 use recraft_sim::run::Run;
 use recraft_words::t;
 
 use crate::browser;
+use crate::msg::{LessonsMsg, Msg};
+
+use super::Page;
 
 thread_local! {
     static SCENARIOS: Vec<Rc<Entry>> = library(entries()).into_iter().map(Rc::new).collect();
@@ -27,14 +32,103 @@ pub fn scenario_with(run: &Run) -> Option<Rc<Entry>> {
         .find(|entry| entry.plays(run))
 }
 
-/// All of them, sorted by shelf.
+/// All scenarios, sorted by shelf.
 pub fn scenarios() -> Vec<Rc<Entry>> {
     SCENARIOS.with(Vec::clone)
 }
 
-/// The one with this name.
+/// The scenario with this name.
 pub fn scenario(name: &str) -> Option<Rc<Entry>> {
-    SCENARIOS.with(|entries| entries.iter().find(|entry| entry.name() == name).cloned())
+    SCENARIOS.with(|entries| named(entries, name))
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Loading {
+    /// Nothing has needed the file yet.
+    #[default]
+    NotBegun,
+    Begun,
+    Failed,
+    Done,
+}
+
+/// The texts that load on request. Until then, each list is empty.
+#[derive(Default)]
+pub struct Library {
+    loading: Loading,
+    lessons: Vec<Rc<Entry>>,
+    experiments: Vec<Rc<Entry>>,
+    templates: Vec<Entry>,
+}
+
+impl Page {
+    /// Loads the library, unless it is there or on its way. [`LessonsMsg::Fetched`] brings the file.
+    pub fn fetch_library(&mut self) {
+        if matches!(self.library.loading, Loading::NotBegun | Loading::Failed) {
+            self.library.loading = Loading::Begun;
+            let on = self.on.clone();
+            browser::fetch(&browser::lessons(), move |file| {
+                on.emit(Msg::Lessons(LessonsMsg::Fetched(file)));
+            });
+        }
+    }
+}
+
+impl Library {
+    /// `None` if the file could not be loaded.
+    pub fn receive(&mut self, file: Option<&str>) {
+        let Some(text) = file else {
+            self.loading = Loading::Failed;
+            return;
+        };
+        *self = Self {
+            loading: Loading::Done,
+            lessons: course(Entry::read(text)).into_iter().map(Rc::new).collect(),
+            experiments: experiments(Entry::read(text)).into_iter().map(Rc::new).collect(),
+            templates: practice(Entry::read(text)),
+        };
+    }
+
+    pub const fn loading(&self) -> Loading {
+        self.loading
+    }
+
+    /// The lessons, with the levels and the tasks.
+    pub fn lessons(&self) -> &[Rc<Entry>] {
+        &self.lessons
+    }
+
+    pub fn lesson(&self, name: &str) -> Option<Rc<Entry>> {
+        named(&self.lessons, name)
+    }
+
+    /// The ready experiments.
+    pub fn experiments(&self) -> &[Rc<Entry>] {
+        &self.experiments
+    }
+
+    pub fn experiment(&self, name: &str) -> Option<Rc<Entry>> {
+        named(&self.experiments, name)
+    }
+
+    /// The templates of the practice questions, in the order of the course.
+    pub fn templates(&self) -> &[Entry] {
+        &self.templates
+    }
+
+    pub fn template(&self, name: &str) -> Option<&Entry> {
+        self.templates.iter().find(|entry| entry.name() == name)
+    }
+
+    /// The lesson or the scenario with this run, in the edition of the run.
+    pub fn with_run(&self, run: &Run) -> Option<Rc<Entry>> {
+        let mut lessons = self.lessons.iter().map(|entry| entry.for_setup(&run.setup));
+        lessons.find(|entry| entry.plays(run) && entry.beats() > 0).or_else(|| scenario_with(run))
+    }
+}
+
+fn named(entries: &[Rc<Entry>], name: &str) -> Option<Rc<Entry>> {
+    entries.iter().find(|entry| entry.name() == name).cloned()
 }
 
 /// Says that none of these scenarios or lessons has a name, and which name would work. A figure has no menu that lists them.

@@ -115,9 +115,14 @@ impl Page {
         }
     }
 
-    /// Brings the visit with this number back. `shelves` need no library.
-    pub fn go_back(&mut self, number: u32, shelves: Shelves<'_>) {
-        self.activities.go_back(number, Shelves { library: &scenarios(), ..shelves }, &self.session);
+    /// Brings the visit with this number back.
+    pub fn go_back(&mut self, number: u32) {
+        let shelves = Shelves {
+            course: self.library.lessons(),
+            library: &scenarios(),
+            templates: self.library.templates(),
+        };
+        self.activities.go_back(number, shelves, &self.session);
         self.come_back();
     }
 

@@ -8,13 +8,12 @@ use recraft_worker::{Answer, Request};
 use crate::activity::{Arrival, Asker};
 use crate::app::App;
 use crate::browser::{self, Fields, Peer, Value};
-use crate::features::lessons::Shelf;
 use crate::features::sharing::LinkOutcome;
 use crate::features::sharing::address::{OnStage, Purpose};
 use crate::features::sharing::model::NewLink;
 use crate::msg::{Msg, StartAt, Waits};
 use crate::page::embed::Embed;
-use crate::page::library;
+use crate::page::library::{self, Loading};
 use crate::session::{Action, Travel};
 use crate::work::{News, Sent, WorkFailure};
 
@@ -61,16 +60,16 @@ impl App {
         if let Ok(Asked::Load { what: What::Story(name), .. }) = &asked
             && library::scenario(name).is_none()
         {
-            self.lessons.fetch(&self.page);
+            self.page.fetch_library();
         }
         self.embedding.held.push(Held { asked, waits });
         self.respond_to_held();
         true
     }
 
-    /// Carries out the requests in their order. They wait while the course is loading, because their run can be in it.
+    /// Carries out the requests in their order. They wait while the library is loading, because their run can be in it.
     pub fn respond_to_held(&mut self) {
-        if matches!(self.lessons.shelf, Shelf::Coming) {
+        if self.page.library.loading() == Loading::Begun {
             return;
         }
         for held in std::mem::take(&mut self.embedding.held) {
@@ -236,7 +235,7 @@ impl App {
             }
             What::Story(name) => {
                 self.make_way(then.0)?;
-                self.lessons.open_named(&name, &mut self.page).map_err(|why| Refusal::new("unknown", why))?;
+                self.open_named(&name).map_err(|why| Refusal::new("unknown", why))?;
             }
             What::Trace(text) => {
                 self.stop_opening();

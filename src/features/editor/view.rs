@@ -9,9 +9,8 @@ use recraft_worker::Flaw;
 use yew::prelude::*;
 
 use crate::browser::{take_choice, take_files, value_of};
-use crate::features::lessons::Lessons;
 use crate::msg::{EditorMsg, Msg};
-use crate::page::library::scenarios;
+use crate::page::library::{Library, scenarios};
 use crate::ui::element::{button, div, el, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{press, send};
@@ -22,11 +21,11 @@ pub const WRITING: &str = "writing";
 /// The value of a new task in the menu. No scenario has this name.
 const TASK: &str = "task:";
 
-pub fn writing(writing: &Writing, course: &Lessons, on: &Callback<Msg>) -> Html {
+pub fn writing(writing: &Writing, library: &Library, on: &Callback<Msg>) -> Html {
     div("writing")
         .child(
             div("row")
-                .child(beginnings(course, on))
+                .child(beginnings(library, on))
                 .child(
                     button("button")
                         .id("record")
@@ -82,9 +81,9 @@ fn replaced(on: &Callback<Msg>) -> Html {
 
 /// The menu of texts to start from: an empty lesson, a simple task, the lessons and tasks of the course, and the
 /// scenarios of the library.
-fn beginnings(course: &Lessons, on: &Callback<Msg>) -> Html {
+fn beginnings(library: &Library, on: &Callback<Msg>) -> Html {
     let (tasks, lessons): (Vec<_>, Vec<_>) =
-        course.all().iter().cloned().partition(|entry| entry.part() == Some(Part::Tasks));
+        library.lessons().iter().cloned().partition(|entry| entry.part() == Some(Part::Tasks));
     let groups = [(t!("Lessons"), lessons), (t!("Tasks"), tasks), (t!("Scenarios"), scenarios())];
     let all: Vec<Rc<Entry>> = groups.iter().flat_map(|(_, entries)| entries).cloned().collect();
     let onchange = on.reform(move |event: Event| {

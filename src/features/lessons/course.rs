@@ -1,10 +1,14 @@
 //! The course: six chapters, and the one path through their stories, levels and lessons. Each of these is a *stop*.
 
+use std::rc::Rc;
+
+use recraft_script::library::Entry;
 use recraft_words::t;
 
 use crate::activity::Activity;
 use crate::features::introductions::{FIRST_LEVEL, MERGE, RAFT, SPLIT};
 use crate::msg::Chapter;
+use crate::page::library::{Library, scenario};
 
 /// The stops that are scenarios of the library.
 pub const STORIES: [&str; 3] = [RAFT, SPLIT, MERGE];
@@ -19,12 +23,17 @@ pub const STORED_TITLES: [(&str, &str); 4] = [
 
 /// The lessons and tasks of the course, then the scenarios with captions.
 #[cfg(test)]
-pub fn english() -> Vec<std::rc::Rc<recraft_history::lesson::Lesson>> {
-    use recraft_script::library::{Entry, course};
+pub fn english() -> Vec<Rc<recraft_history::lesson::Lesson>> {
+    use recraft_script::library::course;
 
-    let course = course(Entry::all()).into_iter().map(std::rc::Rc::new);
+    let course = course(Entry::all()).into_iter().map(Rc::new);
     let scenarios = crate::page::library::scenarios().into_iter().filter(|entry| entry.beats() > 0);
     course.chain(scenarios).map(|entry| entry.lesson().clone()).collect()
+}
+
+/// A stop or a task.
+pub fn entry(name: &str, library: &Library) -> Option<Rc<Entry>> {
+    if STORIES.contains(&name) { scenario(name) } else { library.lesson(name) }
 }
 
 pub fn title(chapter: Chapter) -> &'static str {
@@ -145,7 +154,7 @@ pub fn stop_of(activity: &Activity) -> Option<&'static str> {
 #[cfg(test)]
 mod tests {
     use recraft_history::lesson::{Beat, Says};
-    use recraft_script::library::{Entry, course};
+    use recraft_script::library::course;
 
     use super::*;
     use crate::page::library::scenario;

@@ -7,17 +7,18 @@ use crate::activity::{Activity, Asker};
 use crate::browser;
 use crate::msg::Tab;
 use crate::page::Page;
+use crate::page::library::Loading;
 use crate::session::{Action, LessonCard, LessonStep, YouStep};
 
 use super::course::{STORIES, stop_of};
 use super::standing::Standing;
-use super::{LATEST_KEY, Lessons, PROGRESS_KEY, Shelf};
+use super::{Course, LATEST_KEY, PROGRESS_KEY};
 
 /// For this long after the card has changed, clicks on an answer are ignored. They were meant for the Next
 /// button, which was there before.
 const HASTE_MS: f64 = 400.0;
 
-impl Lessons {
+impl Course {
     /// Call this after the events of the activity.
     pub fn report(&mut self, page: &mut Page) {
         let card = page.session.lesson();
@@ -38,8 +39,8 @@ impl Lessons {
             self.note(usize::from(task.has_solution), 1, page);
         }
         // Its captions lead to lessons, whose titles are shown.
-        if card.is_some() && page.activity().is_scenario() && matches!(self.shelf, Shelf::Closed) {
-            self.fetch(page);
+        if card.is_some() && page.activity().is_scenario() && page.library.loading() == Loading::NotBegun {
+            page.fetch_library();
         }
         self.tell_standing(match &task {
             Some(task) => Some(Standing::of_task(task, &page.session.title(), page.activity())),

@@ -13,9 +13,10 @@ use recraft_worker::{Answer, Marked, Marking, Piece, Reading, Request, Subject};
 
 use crate::activity::Handout;
 use crate::browser;
-use crate::features::lessons::Lessons;
+use crate::features::practice::Practice;
 use crate::msg::{Dialog, MarksMsg, Msg, Sheet};
 use crate::page::Page;
+use crate::page::library::Library;
 use crate::ui::words::file_part;
 use crate::work::{Job, WorkFailure};
 
@@ -90,7 +91,7 @@ pub struct Marks {
 }
 
 impl Marks {
-    pub fn update(&mut self, msg: MarksMsg, page: &mut Page, lessons: &Lessons) {
+    pub fn update(&mut self, msg: MarksMsg, page: &mut Page, practice: &Practice) {
         self.problem = None;
         match msg {
             MarksMsg::Unpacking => {
@@ -107,7 +108,7 @@ impl Marks {
                 self.unpacks = false;
                 self.problem = pieces.as_ref().err().cloned();
                 self.pieces = pieces.unwrap_or_default();
-                self.look_at_stage(page, lessons);
+                self.look_at_stage(page, practice);
             }
             MarksMsg::Class(pieces) => {
                 let Some(Piece::Table { place, readings }) = self.readable(pieces).pop() else { return };
@@ -163,7 +164,7 @@ impl Marks {
                 let Some(news) = sent.to(&mut self.job) else { return };
                 self.marked = None;
                 match news {
-                    Ok(Answer::Marked(marked)) => self.take(marked, page, lessons),
+                    Ok(Answer::Marked(marked)) => self.take(marked, page),
                     Ok(Answer::Failed(why)) => self.problem = Some(why),
                     news => self.problem = Some(news.err().unwrap_or(WorkFailure::BrokeDown).words().into()),
                 }
@@ -175,15 +176,15 @@ impl Marks {
     }
 
     /// The dialog has opened.
-    pub fn open(&mut self, page: &Page, lessons: &Lessons) {
-        if self.look_at_stage(page, lessons) || (self.marked.is_none() && self.job.is_none()) {
+    pub fn open(&mut self, page: &Page, practice: &Practice) {
+        if self.look_at_stage(page, practice) || (self.marked.is_none() && self.job.is_none()) {
             self.mark(page);
         }
     }
 
     /// What is on the stage now counts, instead of what was there before. Returns whether this is another assignment.
-    fn look_at_stage(&mut self, page: &Page, lessons: &Lessons) -> bool {
-        let Some(now) = on_stage(page, lessons) else { return false };
+    fn look_at_stage(&mut self, page: &Page, practice: &Practice) -> bool {
+        let Some(now) = on_stage(page, practice) else { return false };
         let is_known = self.assignments.iter().any(|one| one.name == now.name && one.subject == now.subject);
         let before = self.on_stage.replace(now.name.clone());
         if is_known && before == self.on_stage {
@@ -237,12 +238,12 @@ impl Marks {
     }
 
     /// Offers what else the hand-ins contain. There are no marks until it is clear what counts.
-    fn take(&mut self, marked: Marked, page: &Page, lessons: &Lessons) {
+    fn take(&mut self, marked: Marked, page: &Page) {
         if let Some(class) = &mut self.class {
             class.likely = marked.reading;
         }
         self.works.clone_from(&marked.works);
-        for known in marked.works.iter().filter_map(|work| of_lab(&work.name, lessons)) {
+        for known in marked.works.iter().filter_map(|work| of_lab(&work.name, &page.library)) {
             if self.assignments.iter().all(|other| other.name != known.name) {
                 self.assignments.push(Assignment { counts: false, ..known });
             }
@@ -307,12 +308,12 @@ impl Marks {
 }
 
 /// The lesson, the task or the quiz of the lab that has this name in hand-ins.
-fn of_lab(name: &str, lessons: &Lessons) -> Option<Assignment> {
+fn of_lab(name: &str, library: &Library) -> Option<Assignment> {
     let (name, title, subject) = if let Some(quiz) = Quiz::named(name) {
-        let templates = quiz.texts(&lessons.practice.kinds).ok()?;
+        let templates = quiz.texts(library.templates()).ok()?;
         (name, with_brackets(quiz.title(), name), Subject::Quiz { title: quiz.title(), templates })
     } else {
-        let entry = lessons.all().iter().find(|entry| entry.name() == name || entry.title() == name)?;
+        let entry = library.lessons().iter().find(|entry| entry.name() == name || entry.title() == name)?;
         let earlier = entry.earlier_texts().to_vec();
         let subject = Subject::Scenario { text: entry.text(), edition: Edition::LATEST, earlier };
         (entry.name(), entry.title().to_owned(), subject)
@@ -321,11 +322,11 @@ fn of_lab(name: &str, lessons: &Lessons) -> Option<Assignment> {
 }
 
 /// What students can hand in of that which is on the stage.
-fn on_stage(page: &Page, lessons: &Lessons) -> Option<Assignment> {
+fn on_stage(page: &Page, practice: &Practice) -> Option<Assignment> {
     let session = &page.session;
     let activity = page.activity();
-    if let Some(name) = lessons.practice.quiz_on_stage(activity).or(activity.name_in_course()) {
-        return of_lab(name, lessons);
+    if let Some(name) = practice.quiz_on_stage(activity).or(activity.name_in_course()) {
+        return of_lab(name, &page.library);
     }
     let Handout::Scenario { text, edition } = activity.handout(session)? else { return None };
     let name = session.title().to_string();

@@ -14,6 +14,7 @@ use recraft_words::t;
 use crate::activity::{self, Activity, Event, Opening, QuestionLink, Seed};
 use crate::browser;
 use crate::page::Page;
+use crate::page::library::Library;
 
 use boxes::Boxes;
 use quiz::Taking;
@@ -25,8 +26,6 @@ const LESSONS: &str = "practised-lessons";
 
 #[derive(Default)]
 pub struct Practice {
-    /// The templates, in the order of the course.
-    pub kinds: Vec<Entry>,
     boxes: Boxes,
     /// The lessons about which the next questions are. Empty means all.
     lessons: Vec<String>,
@@ -36,23 +35,29 @@ pub struct Practice {
     quiz: Option<Taking>,
 }
 
+/// The names of all kinds of questions.
+fn names(library: &Library) -> Vec<&str> {
+    library.templates().iter().map(Entry::name).collect()
+}
+
+/// The lesson that explains the question on the stage.
+pub fn lesson_for(page: &Page) -> Option<&str> {
+    page.library.template(&page.activity().question()?.template)?.scenario().after.as_deref()
+}
+
 impl Practice {
     pub fn stored() -> Self {
         let boxes = browser::recall(KEY).as_deref().map(Boxes::read).unwrap_or_default();
         Self { boxes, ..Self::default() }
     }
 
-    fn names(&self) -> Vec<&str> {
-        self.kinds.iter().map(Entry::name).collect()
-    }
-
     /// The kinds from which the next question comes.
-    fn chosen_names(&self) -> Vec<&str> {
+    fn chosen_names<'a>(&self, library: &'a Library) -> Vec<&'a str> {
         let is_chosen = |kind: &&Entry| {
             kind.scenario().after.as_ref().is_some_and(|lesson| self.lessons.contains(lesson))
         };
-        let chosen: Vec<&str> = self.kinds.iter().filter(is_chosen).map(Entry::name).collect();
-        if chosen.is_empty() { self.names() } else { chosen }
+        let chosen: Vec<&str> = library.templates().iter().filter(is_chosen).map(Entry::name).collect();
+        if chosen.is_empty() { names(library) } else { chosen }
     }
 
     /// Whether the question on the stage is one of a chapter.
@@ -76,12 +81,15 @@ impl Practice {
     }
 
     /// Takes the quiz that a link names like this, if it is one. It goes on after its answers in `works`.
-    fn take_quiz(&mut self, link: &str, works: &[Work]) -> Result<bool, String> {
+    fn take_quiz(&mut self, link: &str, works: &[Work], library: &Library) -> Result<bool, String> {
         let (of, Some(quiz)) = (format!("{NAME}{link}"), Quiz::read(link)) else { return Ok(false) };
         if self.quiz.as_ref().is_none_or(|taking| taking.work.of != of) {
             let earlier = works.iter().find(|work| work.of == of).cloned();
-            self.quiz =
-                Some(Taking::new(quiz, earlier.unwrap_or(Work { of, ..Work::default() }), &self.kinds)?);
+            self.quiz = Some(Taking::new(
+                quiz,
+                earlier.unwrap_or(Work { of, ..Work::default() }),
+                library.templates(),
+            )?);
         }
         Ok(true)
     }
@@ -92,14 +100,14 @@ impl Practice {
             self.lessons.clear();
             page.remember_beside(LESSONS, "");
         }
-        let begins = match wanted.map_or(Ok(false), |wanted| self.take_quiz(wanted, works)) {
+        let begins = match wanted.map_or(Ok(false), |wanted| self.take_quiz(wanted, works, &page.library)) {
             Ok(begins) => begins,
             Err(why) => return page.refuse(why),
         };
         let quiz = self.quiz.as_ref().filter(|quiz| begins || wanted.is_none() && !quiz.is_over());
         let found = match quiz {
-            Some(quiz) => quiz.question(&self.kinds, &self.seen, browser::fresh_seed()),
-            None => self.question(wanted),
+            Some(quiz) => quiz.question(page.library.templates(), &self.seen, browser::fresh_seed()),
+            None => self.question(wanted, &page.library),
         };
         let Some((entry, link, made)) = found else {
             return page.refuse(t!("There is no such question. Choose “Practice” again."));
@@ -118,13 +126,13 @@ impl Practice {
         page.open(Opening::Practice { title, made: Box::new(made), question, is_answered });
     }
 
-    fn kind(&self, name: &str) -> Option<&Entry> {
-        self.kinds.iter().find(|entry| entry.name() == name)
-    }
-
     /// A question outside a quiz, with its template and its name in links.
-    fn question(&self, wanted: Option<&str>) -> Option<(&Entry, String, Question)> {
-        let kind = |name: &str| self.kind(name);
+    fn question<'a>(
+        &self,
+        wanted: Option<&str>,
+        library: &'a Library,
+    ) -> Option<(&'a Entry, String, Question)> {
+        let kind = |name: &str| library.template(name);
         if let Some(named) = wanted.and_then(QuestionLink::read)
             && let Some(entry) = kind(named.kind)
         {
@@ -132,7 +140,7 @@ impl Practice {
         }
         let entry = wanted
             .and_then(kind)
-            .or_else(|| kind(self.boxes.next(&self.chosen_names(), browser::today())?))?;
+            .or_else(|| kind(self.boxes.next(&self.chosen_names(library), browser::today())?))?;
         let (seed, question) = new_question(&entry.text(), browser::fresh_seed(), &self.seen)?;
         Some((
             entry,
@@ -147,7 +155,7 @@ impl Practice {
         let question = page.activity().question()?;
         match event {
             // The question can come from before a reload, or from another quiz than the latest.
-            Event::Opened if self.take_quiz(&question.link, works) == Ok(true) => {
+            Event::Opened if self.take_quiz(&question.link, works, &page.library) == Ok(true) => {
                 if let Some(quiz) = &self.quiz {
                     quiz.tell();
                 }
@@ -201,14 +209,10 @@ impl Practice {
         activity.question()?.in_quiz.and(self.quiz.as_ref()).map(|taking| &*taking.work.of)
     }
 
-    /// The lesson that explains the question on the stage.
-    pub fn lesson_for(&self, activity: &Activity) -> Option<&str> {
-        self.kind(&activity.question()?.template)?.scenario().after.as_deref()
-    }
-
     /// A kind of question for this lesson: the one that was asked longest ago.
-    fn kind_after(&self, lesson: &str) -> Option<&str> {
-        let of_lesson = self.kinds.iter().filter(|entry| entry.scenario().after.as_deref() == Some(lesson));
+    fn kind_after<'a>(&self, lesson: &str, library: &'a Library) -> Option<&'a str> {
+        let of_lesson =
+            library.templates().iter().filter(|entry| entry.scenario().after.as_deref() == Some(lesson));
         self.boxes.next(&of_lesson.map(Entry::name).collect::<Vec<_>>(), browser::today())
     }
 }

@@ -3,18 +3,19 @@
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
-use crate::activity::{Activity, Question};
+use crate::activity::Question;
 use crate::msg::{Dialog, LessonsMsg, Msg};
+use crate::page::Page;
 use crate::session::{Action, LessonCard, LessonStep};
 use crate::ui::caption::Addition;
 use crate::ui::element::{button, div, fragment, p, text};
 use crate::ui::press::{act, press};
 
-use super::Practice;
+use super::{Practice, names};
 
 /// At the end of the map.
-pub fn start(practice: &Practice, on: &Callback<Msg>) -> Html {
-    let names = practice.names();
+pub fn start(practice: &Practice, page: &Page) -> Html {
+    let names = names(&page.library);
     if names.is_empty() {
         return Html::default();
     }
@@ -22,7 +23,7 @@ pub fn start(practice: &Practice, on: &Callback<Msg>) -> Html {
         .child(
             button("button")
                 .id("practise")
-                .on_click(press(on, Msg::Lessons(LessonsMsg::PractiseEverything)))
+                .on_click(press(&page.on, Msg::Lessons(LessonsMsg::PractiseEverything)))
                 .child(t!("Practise everything")),
         )
         .child(p("dim small").child(tn!(
@@ -35,12 +36,9 @@ pub fn start(practice: &Practice, on: &Callback<Msg>) -> Html {
 }
 
 /// Below the text of the card: a way to see the run again, the score, and questions after a lesson.
-pub fn below(
-    practice: &Practice,
-    card: &LessonCard,
-    activity: &Activity,
-    on: &Callback<Msg>,
-) -> Option<Addition> {
+pub fn below(practice: &Practice, card: &LessonCard, page: &Page) -> Option<Addition> {
+    let activity = page.activity();
+    let on = &page.on;
     if let Some(question) = activity.question() {
         let again = card.has_shown_why().then(|| {
             button("button")
@@ -48,7 +46,7 @@ pub fn below(
                 .on_click(act(on, Action::Lesson(LessonStep::Replay)))
                 .child(t!("Watch it again"))
         });
-        let names = practice.chosen_names();
+        let names = practice.chosen_names(&page.library);
         let score = (!card.asks() && practice.quiz.is_none()).then(|| {
             let count = practice.boxes.known(&names);
             let all = names.len();
@@ -69,7 +67,7 @@ pub fn below(
     if !card.is_over() {
         return None;
     }
-    let kind = practice.kind_after(activity.name_in_course()?)?;
+    let kind = practice.kind_after(activity.name_in_course()?, &page.library)?;
     let practise = button("button")
         .id("practise-this")
         .on_click(press(on, Msg::Lessons(LessonsMsg::Practise(Some(kind.into())))))

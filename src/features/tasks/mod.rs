@@ -3,5 +3,6 @@
 
 pub mod card;
 pub mod hand_in;
+pub mod handed_in;
 pub mod tools;
 pub mod work;

@@ -9,7 +9,6 @@ use recraft_worker::{Answer, Exam, Request};
 
 use crate::activity::Handout;
 use crate::browser;
-use crate::features::lessons::Lessons;
 use crate::features::sharing::model::NewLink;
 use crate::msg::{Msg, TeachersMsg};
 use crate::page::Page;
@@ -73,9 +72,9 @@ impl Teachers {
         }
     }
 
-    pub fn update(&mut self, msg: TeachersMsg, page: &Page, lessons: &Lessons) {
+    pub fn update(&mut self, msg: TeachersMsg, page: &Page) {
         self.said = "";
-        let kinds = &lessons.practice.kinds;
+        let kinds = page.library.templates();
         match msg {
             TeachersMsg::Work(work) => self.work = work,
             TeachersMsg::Ask(ask) => self.ask = ask,

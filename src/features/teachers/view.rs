@@ -7,8 +7,8 @@ use recraft_worker::Exam;
 use yew::prelude::*;
 
 use crate::browser::{self, Home, value_of};
-use crate::features::lessons::Lessons;
 use crate::msg::{Dialog, Msg, TeachersMsg};
+use crate::page::library::Library;
 use crate::ui::checkbox::checkbox;
 use crate::ui::copy_field::{self, CopyField};
 use crate::ui::element::{Element, button, component, div, el, p, section, span};
@@ -16,12 +16,12 @@ use crate::ui::press::press;
 
 use super::{OWN, QUIZ, Teachers};
 
-pub fn teachers(state: &Teachers, lessons: &Lessons, on: &Callback<Msg>) -> Html {
+pub fn teachers(state: &Teachers, library: &Library, on: &Callback<Msg>) -> Html {
     let part = |title: &'static str| section("stack").child(el("h3").child(title));
     let opens = |id, words: &'static str, dialog| {
         button("button").id(id).on_click(press(on, Msg::Open(Some(dialog)))).child(words)
     };
-    let kinds = &lessons.practice.kinds;
+    let kinds = library.templates();
     let has_kinds = state.left_out.len() < kinds.len();
     let asked = kinds.iter().enumerate().map(|(place, kind)| {
         let change = on.reform(move |_: Event| Msg::Teachers(TeachersMsg::Kind(place)));
@@ -54,7 +54,7 @@ pub fn teachers(state: &Teachers, lessons: &Lessons, on: &Callback<Msg>) -> Html
         .child(t!("Save an exam"));
     div("teachers stack")
         .id("teachers")
-        .child(part(t!("Give out work")).child(work(state, lessons, on)))
+        .child(part(t!("Give out work")).child(work(state, library, on)))
         .child(
             part(t!("Questions of a quiz or an exam"))
                 .child(p("dim").child(t!("Each student or variant gets the same kinds of questions, about other runs.")))
@@ -77,7 +77,7 @@ pub fn teachers(state: &Teachers, lessons: &Lessons, on: &Callback<Msg>) -> Html
 }
 
 /// What the students get, and its link.
-fn work(state: &Teachers, lessons: &Lessons, on: &Callback<Msg>) -> Element {
+fn work(state: &Teachers, library: &Library, on: &Callback<Msg>) -> Element {
     let select =
         |id: &'static str, chosen: &str, options: &[(&str, &str)], msg: fn(String) -> TeachersMsg| {
             let option = |&(value, words): &(&str, &str)| {
@@ -88,14 +88,14 @@ fn work(state: &Teachers, lessons: &Lessons, on: &Callback<Msg>) -> Element {
         };
     let mut works = vec![(QUIZ, t!("A quiz with the questions below"))];
     works.extend(state.own.iter().map(|own| (OWN, &*own.title)));
-    works.extend(lessons.all().iter().map(|entry| (entry.name(), entry.title())));
+    works.extend(library.lessons().iter().map(|entry| (entry.name(), entry.title())));
     let asks = [
         ("number", t!("Name and student number")),
         ("mail", t!("Name and mail address")),
         ("", t!("Only the name")),
     ];
     let has_address = browser::home() != Home::Package;
-    let link = if has_address { state.link(lessons.practice.kinds.len()) } else { None };
+    let link = if has_address { state.link(library.templates().len()) } else { None };
     let link = link.map(|link| {
         component::<CopyField>(copy_field::Props {
             id: "teachers-link",
@@ -106,8 +106,10 @@ fn work(state: &Teachers, lessons: &Lessons, on: &Callback<Msg>) -> Element {
             next: None,
         })
     });
-    let is_level =
-        lessons.all().iter().any(|entry| entry.name() == state.work && entry.part() == Some(Part::Levels));
+    let is_level = library
+        .lessons()
+        .iter()
+        .any(|entry| entry.name() == state.work && entry.part() == Some(Part::Levels));
     div("stack")
         .child(
             div("row")

@@ -7,29 +7,33 @@ use recraft_scene::palette::Theme;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::features::practice;
+use crate::features::practice::{self, Practice};
 use crate::msg::{Chapter, LessonsMsg, Msg};
+use crate::page::Page;
+use crate::page::library::Loading;
 use crate::ui::caption::Addition;
 use crate::ui::element::{Element, button, div, el, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::press;
 
-use super::{Lessons, Shelf, course};
+use super::{Course, course};
 
 /// The map, or a message if the lessons are not loaded.
-pub fn map(lessons: &Lessons, theme: Theme, on: &Callback<Msg>) -> Html {
+pub fn map(course: &Course, practice: &Practice, page: &Page) -> Html {
+    let on = &page.on;
+    let theme = page.device.palette();
     let map = div("map");
-    match lessons.shelf {
-        Shelf::Closed | Shelf::Coming => {
+    match page.library.loading() {
+        Loading::NotBegun | Loading::Begun => {
             map.child(p("empty").role("status").child(t!("Loading the lessons…")))
         }
-        Shelf::Missing => map.child(missing(on)),
-        Shelf::Open(_) => {
-            let chapters = Chapter::ALL.map(|chapter| chapter_button(chapter, lessons, theme, on));
-            map.child(head(lessons, on))
+        Loading::Failed => map.child(missing(on)),
+        Loading::Done => {
+            let chapters = Chapter::ALL.map(|chapter| chapter_button(chapter, course, theme, on));
+            map.child(head(course, page))
                 .child(el("ol").class("chapters").label(t!("Chapters")).children(chapters))
-                .children(Chapter::ALL.map(|chapter| path::path(chapter, lessons, on)))
-                .child(practice::view::start(&lessons.practice, on))
+                .children(Chapter::ALL.map(|chapter| path::path(chapter, course, page)))
+                .child(practice::view::start(practice, page))
                 .child(p("dim small").child(t!("Your progress is saved only in this browser.")))
         }
     }
@@ -44,48 +48,45 @@ fn missing(on: &Callback<Msg>) -> Element {
         .child(el("p").child(again))
 }
 
-fn head(lessons: &Lessons, on: &Callback<Msg>) -> Element {
+fn head(course: &Course, page: &Page) -> Element {
     let items = Chapter::ALL.into_iter().flat_map(course::items);
     div("map-head")
         .child(el("h3").child(t!("From one vote to a merge")))
-        .child(span("dim").id("map-done").child(count_done(items, lessons)))
-        .child(continue_button(lessons, on).class("primary").id("continue"))
+        .child(span("dim").id("map-done").child(count_done(items, course)))
+        .child(continue_button(course, page).class("primary").id("continue"))
 }
 
 /// The button that leads to what comes next.
-pub fn continue_button(lessons: &Lessons, on: &Callback<Msg>) -> Element {
-    let text = match lessons.progress.next_stop().and_then(|stop| lessons.entry(stop)) {
-        Some(next) if lessons.progress.has_begun() => t!("Continue: {title}", title = next.title()),
+pub fn continue_button(course: &Course, page: &Page) -> Element {
+    let text = match course.progress.next_stop().and_then(|stop| course::entry(stop, &page.library)) {
+        Some(next) if course.progress.has_begun() => t!("Continue: {title}", title = next.title()),
         Some(next) => t!("Start: {title}", title = next.title()),
         None => t!("Practise everything").to_owned(),
     };
     button("button")
-        .on_click(press(on, Msg::Lessons(LessonsMsg::Continue)))
+        .on_click(press(&page.on, Msg::Lessons(LessonsMsg::Continue)))
         .child(text)
         .child(Icon::Forward.draw())
 }
 
-fn count_done(items: impl Iterator<Item = &'static str>, lessons: &Lessons) -> String {
+fn count_done(items: impl Iterator<Item = &'static str>, course: &Course) -> String {
     let items: Vec<&str> = items.collect();
-    let done = items.iter().filter(|item| lessons.progress.is_done(item)).count();
+    let done = items.iter().filter(|item| course.progress.is_done(item)).count();
     t!("{done} of {all} done", done, all = items.len())
 }
 
-fn chapter_button(chapter: Chapter, lessons: &Lessons, theme: Theme, on: &Callback<Msg>) -> Element {
-    let progress = &lessons.progress;
+fn chapter_button(chapter: Chapter, course: &Course, theme: Theme, on: &Callback<Msg>) -> Element {
+    let progress = &course.progress;
     let dots = course::items(chapter).map(|item| el("i").class_if("done", progress.is_done(item)));
     let opens = button("chapter")
         .id(format!("chapter-{}", chapter.number()))
-        .truth("aria-expanded", chapter == lessons.open_chapter)
+        .truth("aria-expanded", chapter == course.open_chapter)
         .attr("aria-controls", path::id(chapter))
         .on_click(press(on, Msg::Lessons(LessonsMsg::ShowChapter(chapter))))
         .child(emblem::emblem(chapter, theme))
         .child(span("chapter-title").child(chapter.number()).child(" ").child(course::title(chapter)))
         .child(
-            span("chapter-dots")
-                .role("img")
-                .label(count_done(course::items(chapter), lessons))
-                .children(dots),
+            span("chapter-dots").role("img").label(count_done(course::items(chapter), course)).children(dots),
         )
         .child((chapter == Chapter::Split).then(|| span("chapter-note").child(t!("Know Raft? Start here"))));
     el("li").class_if("done", progress.has_finished(chapter)).child(opens)

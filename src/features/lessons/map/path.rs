@@ -7,8 +7,9 @@ use yew::prelude::*;
 
 use crate::browser::{self, Home};
 use crate::features::lessons::progress::Reached;
-use crate::features::lessons::{Lessons, course};
+use crate::features::lessons::{Course, course};
 use crate::msg::{Chapter, LessonsMsg, Msg};
+use crate::page::Page;
 use crate::ui::element::{Element, button, el, p, section, span, text};
 use crate::ui::icon::Icon;
 use crate::ui::press::press;
@@ -20,32 +21,32 @@ pub fn id(chapter: Chapter) -> String {
     format!("path-{}", chapter.number())
 }
 
-pub fn path(chapter: Chapter, lessons: &Lessons, on: &Callback<Msg>) -> Element {
-    let stops = course::stops(chapter).iter().map(|name| stop(name, lessons, on));
+pub fn path(chapter: Chapter, course: &Course, page: &Page) -> Element {
+    let stops = course::stops(chapter).iter().map(|name| stop(name, course, page));
     // The lab as one file has no other page beside it.
     let has_essay = chapter == Chapter::Split && browser::home() == Home::Folder;
     section("path")
         .id(id(chapter))
         .label(course::title(chapter))
-        .attr("hidden", chapter != lessons.open_chapter)
-        .child(el("ol").class("stops").children(stops).child(practice(chapter, on)))
+        .attr("hidden", chapter != course.open_chapter)
+        .child(el("ol").class("stops").children(stops).child(practice(chapter, &page.on)))
         .child(has_essay.then(essay))
 }
 
-fn stop(name: &str, lessons: &Lessons, on: &Callback<Msg>) -> Element {
+fn stop(name: &str, course: &Course, page: &Page) -> Element {
     let tasks = course::tasks(name);
-    let below = tasks.iter().map(|task| el("li").child(item(task, lessons, on)));
+    let below = tasks.iter().map(|task| el("li").child(item(task, course, page)));
     el("li")
-        .class_if("done", lessons.progress.is_done(name))
-        .child(item(name, lessons, on))
+        .class_if("done", course.progress.is_done(name))
+        .child(item(name, course, page))
         .child((!tasks.is_empty()).then(|| el("ul").class("stop-tasks").children(below)))
 }
 
 /// The button of a stop or a task.
-fn item(name: &str, lessons: &Lessons, on: &Callback<Msg>) -> Option<Element> {
-    let entry = lessons.entry(name)?;
-    let is_done = lessons.progress.is_done(name);
-    let is_next = lessons.progress.next_stop() == Some(name);
+fn item(name: &str, course: &Course, page: &Page) -> Option<Element> {
+    let entry = course::entry(name, &page.library)?;
+    let is_done = course.progress.is_done(name);
+    let is_next = course.progress.next_stop() == Some(name);
     let sign = match entry.part() {
         _ if is_done => Icon::Check.draw(),
         _ if is_next => Icon::Play.draw(),
@@ -57,7 +58,7 @@ fn item(name: &str, lessons: &Lessons, on: &Callback<Msg>) -> Option<Element> {
     };
     let about =
         (entry.part() != Some(Part::Tasks)).then(|| el("small").class("stop-about").child(entry.about()));
-    let state = lessons
+    let state = course
         .progress
         .of(name)
         .map(|reached| span("reached").class_if("hidden-visually", is_done).child(state(&entry, reached)));
@@ -67,7 +68,7 @@ fn item(name: &str, lessons: &Lessons, on: &Callback<Msg>) -> Option<Element> {
             .class_if("done", is_done)
             .attr("aria-current", is_next.then_some("step"))
             .title(entry.about())
-            .on_click(press(on, Msg::Lessons(LessonsMsg::Begin(name.to_owned())))),
+            .on_click(press(&page.on, Msg::Lessons(LessonsMsg::Begin(name.to_owned())))),
     )
 }
 

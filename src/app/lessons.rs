@@ -1,0 +1,114 @@
+//! Connects the library, the course and practice. A message that needs the library waits until it is loaded.
+
+use recraft_words::t;
+
+use crate::features::lessons::{course, keys};
+use crate::features::tasks::handed_in;
+use crate::msg::LessonsMsg;
+use crate::page::library::{Loading, scenarios, unknown};
+use crate::session::{Action, LessonStep};
+
+use super::App;
+
+fn not_loaded() -> &'static str {
+    t!("The lessons could not be loaded. Check your connection, then open “Learn” again.")
+}
+
+impl App {
+    pub fn update_lessons(&mut self, msg: LessonsMsg) {
+        self.carry_out_or_wait(msg);
+        self.respond_to_held();
+    }
+
+    /// The same, but the requests of an embedding page stay held.
+    pub fn carry_out_or_wait(&mut self, msg: LessonsMsg) {
+        let page = &mut self.page;
+        let works = self.hand_in.works();
+        match msg {
+            LessonsMsg::Fetch => page.fetch_library(),
+            LessonsMsg::Fetched(file) => self.receive_library(file.as_deref()),
+            LessonsMsg::Begin(name) if course::STORIES.contains(&name.as_str()) => {
+                self.course.begin(&name, page);
+            }
+            _ if page.library.loading() != Loading::Done => {
+                self.waits_for_library = Some(msg);
+                page.fetch_library();
+            }
+            LessonsMsg::Recognise => {
+                if let Some(entry) = page.library.with_run(&page.session.history().run()) {
+                    page.recognise(&entry);
+                }
+            }
+            LessonsMsg::Begin(name) => self.course.begin(&name, page),
+            LessonsMsg::OpenNamed(name) => {
+                if let Err(why) = self.open_named(&name) {
+                    self.page.refuse(why);
+                }
+            }
+            LessonsMsg::Continue => match self.course.progress.next_stop() {
+                Some(stop) => self.course.begin(stop, page),
+                None => self.practice.begin(&[], page, works),
+            },
+            LessonsMsg::ShowChapter(chapter) => self.course.show_chapter(chapter, page),
+            LessonsMsg::PractiseEverything => self.practice.begin(&[], page, works),
+            LessonsMsg::PractiseChapter(chapter) => self.practice.begin(course::stops(chapter), page, works),
+            LessonsMsg::GoBack(number) => page.go_back(number),
+            LessonsMsg::Practise(question) => self.practice.ask(question.as_deref(), page, works),
+            LessonsMsg::ShowWork(text) => handed_in::show(&text, page),
+        }
+    }
+
+    fn receive_library(&mut self, file: Option<&str>) {
+        self.page.library.receive(file);
+        let Some(waiting) = self.waits_for_library.take() else { return };
+        if file.is_some() {
+            self.carry_out_or_wait(waiting);
+        } else if !matches!(waiting, LessonsMsg::Recognise) {
+            self.page.refuse(not_loaded());
+        }
+    }
+
+    /// Opens the scenario, lesson, level, task or experiment with this name. Only scenarios are there before the library is
+    /// loaded.
+    pub fn open_named(&mut self, name: &str) -> Result<(), String> {
+        let page = &mut self.page;
+        if page.open_library(name) {
+            return Ok(());
+        }
+        if page.library.lesson(name).is_some() {
+            self.course.begin(name, page);
+            return Ok(());
+        }
+        if let Some(experiment) = page.library.experiment(name) {
+            page.open_experiment(&experiment);
+            return Ok(());
+        }
+        if page.library.loading() == Loading::Failed {
+            Err(not_loaded().into())
+        } else if page.embedded.is_some() {
+            Err(unknown(name, &[&scenarios(), page.library.lessons(), page.library.experiments()].concat()))
+        } else {
+            Err(t!("This link asks for a scenario that is not in the library. “More scenarios…” lists the ones that are.").into())
+        }
+    }
+
+    /// Handles a key on the card of a lesson or a question. Returns whether the key does anything.
+    pub fn press_on_card(&mut self, key: &str) -> bool {
+        let Some(card) = &self.panels.lesson else { return false };
+        let Some(step) = keys::step(key, card) else { return keys::is_part_of_answer(key, card) };
+        let page = &mut self.page;
+        let goes_on = step == LessonStep::Next && !card.left;
+        let is_explained = page.activity().question().is_some() && !card.asks() && !card.moving;
+        let is_over = card.place >= card.lesson.script.beats.len();
+        if goes_on && is_explained {
+            self.practice.ask(None, page, self.hand_in.works());
+        } else if goes_on && is_over {
+            if let Some(next) = self.course.next(page) {
+                self.course.begin(next.name(), page);
+            }
+        } else {
+            page.act(Action::Lesson(step));
+        }
+        true
+    }
+}

@@ -1,0 +1,92 @@
+//! Where a caption leads: its links, the task of its lesson, and the next stop.
+
+use std::rc::Rc;
+
+use recraft_history::lesson::{Link, Part};
+use recraft_script::library::Entry;
+use recraft_words::t;
+
+use crate::activity::Activity;
+use crate::features::practice;
+use crate::msg::{Chapter, LessonsMsg, Msg, Tab};
+use crate::page::Page;
+use crate::page::library::{Library, scenario};
+use crate::session::{Action, LessonCard, TaskStep};
+
+use super::Course;
+use super::card::NowYou;
+use super::course::{self, chapter_of, stop_after, stop_of};
+
+impl Course {
+    /// The lessons, scenarios and views to which the shown caption links, with their titles.
+    pub fn links(&self, card: &LessonCard, page: &Page) -> Vec<(Link, String)> {
+        let library = &page.library;
+        if !card.asks()
+            && !card.left
+            && let Some(lesson) = practice::lesson_for(page)
+        {
+            let link = Link::Lesson(lesson.to_owned());
+            return vec![(link.clone(), title_of(&link, library))];
+        }
+        if card.is_over() && self.next(page).is_some() {
+            // The end of a stop has one way on.
+            return Vec::new();
+        }
+        card.links().into_iter().map(|link| (link.clone(), title_of(link, library))).collect()
+    }
+
+    /// What follows the stop or the task on the stage.
+    pub fn next(&self, page: &Page) -> Option<Rc<Entry>> {
+        let activity = page.activity();
+        let stop = stop_of(activity)?;
+        if !self.is_assigned {
+            // A task can also follow an earlier lesson than its own. The lessons between them must not be skipped.
+            let has_offered = |latest: &&str| {
+                course::offered_task(latest).is_some_and(|task| activity.name_in_course() == Some(task))
+            };
+            let stop = self.progress.latest.filter(has_offered).unwrap_or(stop);
+            return course::entry(stop_after(stop)?, &page.library);
+        }
+        let next = page.library.lessons().iter().skip_while(|lesson| lesson.name() != stop).nth(1);
+        next.filter(|lesson| lesson.part() != Some(Part::Tasks)).cloned()
+    }
+
+    /// The chapter that ends with the stop on the stage, if the reader has done all its stops.
+    pub fn finished_chapter(&self, activity: &Activity) -> Option<Chapter> {
+        let stop = stop_of(activity)?;
+        let chapter = chapter_of(stop)?;
+        let is_last = course::stops(chapter).last() == Some(&stop);
+        if is_last && !self.is_assigned && self.progress.has_finished(chapter) { Some(chapter) } else { None }
+    }
+}
+
+/// The task that belongs to the lesson on the stage.
+pub fn task_after(card: &LessonCard, page: &Page) -> Option<NowYou> {
+    if let Some(text) = &card.task {
+        return Some(NowYou { text: text.to_string(), begin: Msg::Act(Action::Task(TaskStep::Begin)) });
+    }
+    let name = course::offered_task(page.activity().name_in_course()?)?;
+    let text = page.library.lesson(name)?.scenario().task.as_ref()?.text.clone();
+    Some(NowYou { text, begin: Msg::Lessons(LessonsMsg::Begin(name.into())) })
+}
+
+fn title_of(link: &Link, library: &Library) -> String {
+    match link {
+        Link::Lesson(name) => {
+            let lessons = library.lessons();
+            match lessons.iter().position(|lesson| lesson.name() == name) {
+                Some(place) => {
+                    t!("Lesson {number}: {title}", number = place + 1, title = lessons[place].title())
+                }
+                None => name.clone(),
+            }
+        }
+        Link::Scenario(name) | Link::SideRoad { name, .. } => {
+            let entry = scenario(name);
+            t!("Scenario: {title}", title = entry.as_ref().map_or(name.as_str(), |entry| entry.title()))
+        }
+        Link::View(name) => {
+            t!("View: {title}", title = Tab::named(name).map_or(name.as_str(), |tab| tab.name()))
+        }
+    }
+}
