@@ -1,7 +1,7 @@
 //! An animation of a run. It plays in slow motion up to each caption, and stops there so that you can read.
 
 use recraft_history::Moment;
-use recraft_history::lesson::Kind;
+use recraft_history::lesson::Cue;
 use recraft_scene::animate::Animation;
 use recraft_scene::compose::frame;
 use recraft_scene::motion::Motion;
@@ -59,6 +59,7 @@ struct Film<'a> {
     done: usize,
     style: Style,
     view: View,
+    cue: Cue,
     motion: Motion,
     animation: Animation,
     at_ms: u32,
@@ -74,10 +75,9 @@ impl<'a> Film<'a> {
         let view = style.view_in(report.layout_at(moment_at(report, from_us)), &world, &cue);
         let lines = captions.iter().map(|caption| lines(caption, &view).len()).max().unwrap_or(1);
         let mut motion = Motion::new();
-        motion.set_cue(cue);
-        motion.jump(&world, &view);
+        motion.jump(&world, &view, &cue);
         let animation = Animation::new(view.width, view.height + band(lines));
-        Self { report, world, done, style, view, motion, animation, at_ms: 0, said: None, lines }
+        Self { report, world, done, style, view, cue, motion, animation, at_ms: 0, said: None, lines }
     }
 
     /// Plays up to a moment. If it is far away, the time between is left out.
@@ -85,7 +85,7 @@ impl<'a> Film<'a> {
         let now_us = self.world.now_us();
         // A caption is only true at its moment.
         if let Some(caption) = self.said.take() {
-            self.motion.set_cue(caption.cue.clone().unlit().showing(Kind::Messages));
+            self.cue = caption.cue.clone().playing();
         }
         self.view.tidy = false;
         if moment.at_us > now_us + AFTER_US + BEFORE_US {
@@ -109,7 +109,7 @@ impl<'a> Film<'a> {
 
     fn read(&mut self, caption: &'a Caption) {
         let view = self.style.view_in(caption.layout, &self.world, &caption.cue);
-        self.motion.set_cue(caption.cue.clone());
+        self.cue = caption.cue.clone();
         self.said = Some(caption);
         self.view = View { terms: caption.terms, tidy: true, ..view };
         let words = word_count(&caption.text) as u32;
@@ -128,7 +128,7 @@ impl<'a> Film<'a> {
 
     /// Adds a picture with this duration.
     fn shoot(&mut self, ms: u32) {
-        let mut scene = frame(&self.world, &self.view, &mut self.motion, ms as f32 / 1_000.0);
+        let mut scene = frame(&self.world, &self.view, &self.cue, &mut self.motion, ms as f32 / 1_000.0);
         self.write_below(&mut scene);
         self.animation.push(self.at_ms, &scene);
         self.at_ms += ms;

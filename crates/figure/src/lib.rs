@@ -117,5 +117,5 @@ fn scene_of_beat(report: &Report, place: usize, style: Style) -> Scene {
     let cue = script.cue_at(place);
     let view = style.view_in(script.layout_at(place), &world, &cue);
     // The picture has no caption that would explain why something steps back.
-    still_at(&world, &View { terms: script.shows_terms_at(place), tidy: true, ..view }, cue.unlit())
+    still_at(&world, &View { terms: script.shows_terms_at(place), tidy: true, ..view }, &cue.unlit())
 }

@@ -65,7 +65,7 @@ pub fn strip(report: &Report, moments: &[u64], columns: usize, title: &str, styl
         let mut scene = still_at(
             &world,
             &View { terms: caption.is_some_and(|it| it.terms), tidy: caption.is_some(), ..view },
-            cue,
+            &cue,
         );
         scene.marks.extend(time_and_text(at_us, text, (MARGIN, h + 0.7 * LETTERS), LETTERS));
         put(&scene, w * (place % columns) as f32, head + row * (place / columns) as f32);

@@ -5,6 +5,7 @@
 use std::hint::black_box;
 use std::time::Instant;
 
+use recraft_history::lesson::Cue;
 use recraft_scene::compose::frame;
 use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::motion::Motion;
@@ -74,7 +75,7 @@ fn main() {
         for _ in 0..frames {
             world.run_until(world.now_us() + 1_000);
             let start = Instant::now();
-            let picture = frame(&world, &view, &mut motion, 1.0 / 60.0);
+            let picture = frame(&world, &view, &Cue::default(), &mut motion, 1.0 / 60.0);
             let composed = Instant::now();
             let is_kept = picture.has_backdrop_of(&last);
             for layer in Layer::ALL {

@@ -8,9 +8,8 @@ use std::error::Error;
 use std::fs;
 use std::path::Path;
 
-use recraft_scene::compose::{frame_with, still};
+use recraft_scene::compose::{still, still_at};
 use recraft_scene::first_screen;
-use recraft_scene::motion::Motion;
 use recraft_scene::palette::Theme;
 use recraft_scene::svg::svg;
 use recraft_scene::view::View;
@@ -43,7 +42,5 @@ fn main() -> Result<(), Box<dyn Error>> {
 }
 
 fn first_picture(view: &View) -> String {
-    let mut motion = Motion::new();
-    motion.set_cue(first_screen::cue());
-    svg(&frame_with(&Preset::Five.run(1).play(0), None, &first_screen::view(view), &mut motion, 0.0))
+    svg(&still_at(&Preset::Five.run(1).play(0), &first_screen::view(view), &first_screen::cue()))
 }

@@ -8,7 +8,7 @@
 //! draw another frame. With reduced motion, everything arrives immediately, and the old picture fades out
 //! ([`Motion::fade`]).
 
-use recraft_history::lesson::Cue;
+use recraft_history::lesson::{Cue, Shown};
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, ClusterId, Epoch, NodeId};
 use recraft_sim::flight::FlightId;
@@ -140,8 +140,9 @@ pub struct Motion {
     chosen: Option<String>,
     /// The lines of the user's own cuts, as shares of the stage.
     drawn: Vec<(Point, Point)>,
-    cue: Cue,
-    /// How long the reader has pointed at a name in the caption, in seconds.
+    /// The name in the caption at which the reader pointed in the previous frame.
+    pointed: Option<Shown>,
+    /// How long the reader has pointed at it, in seconds.
     pointed_s: f32,
 }
 
@@ -153,15 +154,15 @@ impl Motion {
     }
 
     /// Lets `dt_s` seconds of real time pass, and moves everything towards its new place.
-    pub(crate) fn advance(&mut self, world: &World, view: &View, dt_s: f32) {
-        let source = RunSource::new(world, None, self, view);
+    pub(crate) fn advance(&mut self, world: &World, view: &View, cue: &Cue, dt_s: f32) {
+        let source = RunSource::new(world, None, view, cue, self.chosen_key());
         self.advance_to(&source.subject(), view, dt_s);
     }
 
     /// Moves everything to its place immediately. Use this for still pictures, and after a jump in time.
-    pub fn jump(&mut self, world: &World, view: &View) {
-        *self = Self { cue: std::mem::take(&mut self.cue), ..Self::new() };
-        self.advance(world, view, 0.0);
+    pub fn jump(&mut self, world: &World, view: &View, cue: &Cue) {
+        *self = Self::new();
+        self.advance(world, view, cue, 0.0);
     }
 
     /// Whether everything is where it belongs.
@@ -211,21 +212,9 @@ impl Motion {
         self.scroll_logs(subject, dt);
         self.move_clients(dt_place);
         self.let_losses_fade(subject, if self.begun { real } else { 0.0 });
-        self.let_pulse(view, real);
+        self.let_pulse(subject.cue.pointed, view, real);
         self.begun = true;
         self.let_fade(fades && before == self.eye.camera(), real);
-    }
-
-    /// Takes what the present step of a lesson asks of the picture.
-    pub fn set_cue(&mut self, cue: Cue) {
-        if cue.pointed != self.cue.pointed {
-            self.pointed_s = 0.0;
-        }
-        self.cue = cue;
-    }
-
-    pub(crate) const fn cue(&self) -> &Cue {
-        &self.cue
     }
 
     /// How far the halo of the thing at which the reader points has swollen, from 0 to 1.
@@ -234,8 +223,12 @@ impl Motion {
     }
 
     /// A halo pulses a few times and then rests, so that a name with the focus does not keep the page busy.
-    fn let_pulse(&mut self, view: &View, dt: f32) {
-        if self.cue.pointed.is_some() && !view.reduced_motion && self.pointed_s < PULSES * PULSE_S {
+    fn let_pulse(&mut self, pointed: Option<Shown>, view: &View, dt: f32) {
+        if pointed != self.pointed {
+            self.pointed = pointed;
+            self.pointed_s = 0.0;
+        }
+        if pointed.is_some() && !view.reduced_motion && self.pointed_s < PULSES * PULSE_S {
             self.pointed_s = (self.pointed_s + dt).min(PULSES * PULSE_S);
             self.unsettled = true;
         }
@@ -548,7 +541,7 @@ mod tests {
     /// The number of frames until nothing moves or fades any more.
     fn frames(motion: &mut Motion, world: &World, view: &View) -> usize {
         let settles = |motion: &mut Motion| {
-            motion.advance(world, view, FRAME_S);
+            motion.advance(world, view, &Cue::default(), FRAME_S);
             motion.is_settled()
         };
         (0..120).take_while(|_| !settles(motion)).count()
@@ -558,17 +551,17 @@ mod tests {
     fn reduced_motion_replaces_movements_with_a_fade() {
         let mut world = World::new(Setup::one_cluster(5, 3));
         let (mut motion, view) = (Motion::new(), reduced_motion());
-        motion.advance(&world, &view, FRAME_S);
+        motion.advance(&world, &view, &Cue::default(), FRAME_S);
         assert!(motion.is_settled() && motion.fade() == 0.0, "there was nothing before");
         world.command(Command::Crash { node: NodeId(2) }).unwrap();
-        motion.advance(&world, &view, FRAME_S);
+        motion.advance(&world, &view, &Cue::default(), FRAME_S);
         assert_eq!((motion.fade(), motion.is_settled()), (1.0, false), "n2 is down");
-        motion.advance(&world, &view, FRAME_S);
+        motion.advance(&world, &view, &Cue::default(), FRAME_S);
         assert!((0.5..1.0).contains(&motion.fade()), "{}", motion.fade());
         let frames = frames(&mut motion, &world, &view);
         assert!((10..60).contains(&frames) && motion.fade() == 0.0, "{frames}");
         // Without captions there is more room, so all nodes jump to new places.
-        motion.advance(&world, &View { captions: false, ..view }, FRAME_S);
+        motion.advance(&world, &View { captions: false, ..view }, &Cue::default(), FRAME_S);
         let at = motion.at(NodeId(1)).unwrap().0;
         assert!(motion.fade() == 1.0 && at.distance(motion.home_of(NodeId(1)).unwrap()) < 0.01);
     }
@@ -578,15 +571,15 @@ mod tests {
         let mut world = World::new(Setup::one_cluster(5, 3));
         let (mut motion, view) = (Motion::new(), reduced_motion());
         world.run_until(3_000_000);
-        motion.advance(&world, &view, FRAME_S);
+        motion.advance(&world, &view, &Cue::default(), FRAME_S);
         world.run_until(3_200_000);
-        motion.advance(&world, &view, FRAME_S);
+        motion.advance(&world, &view, &Cue::default(), FRAME_S);
         assert_eq!((motion.fade(), motion.is_settled()), (0.0, true), "heartbeats");
-        motion.advance(&world, &View { width: 700.0, ..view }, FRAME_S);
+        motion.advance(&world, &View { width: 700.0, ..view }, &Cue::default(), FRAME_S);
         assert_eq!((motion.fade(), motion.is_settled()), (0.0, true));
         let moving = View { reduced_motion: false, ..view };
         world.command(Command::Crash { node: NodeId(2) }).unwrap();
-        motion.advance(&world, &moving, FRAME_S);
+        motion.advance(&world, &moving, &Cue::default(), FRAME_S);
         assert_eq!(motion.fade(), 0.0, "it moves instead");
     }
 }

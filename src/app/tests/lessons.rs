@@ -347,7 +347,7 @@ fn on_side_road(session: &mut Session) -> usize {
 #[test]
 fn no_node_moves_when_a_side_road_begins() {
     let places = |session: &Session| {
-        let scene = still_at(session.world(), &View::sized(1280.0, 500.0), card(session).cue());
+        let scene = still_at(session.world(), &View::sized(1280.0, 500.0), &card(session).cue());
         scene.nodes().map(|node| (node.at, node.radius)).collect::<Vec<_>>()
     };
     let mut lessons = english();

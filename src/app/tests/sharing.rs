@@ -508,7 +508,7 @@ fn a_picture_of_an_open_question_hides_what_the_stage_hides() {
     for question in lab.questions() {
         lab.go_to(question);
         let cue = lab.session.lesson().expect("a lesson").cue();
-        let mut on_stage = recraft_scene::compose::still_at(lab.session.world(), &view, cue);
+        let mut on_stage = recraft_scene::compose::still_at(lab.session.world(), &view, &cue);
         hidden += usize::from(tells_a_status(&on_stage));
         on_stage.hush();
         assert_eq!(svg(&picture(lab.stage(), &view)), svg(&on_stage));

@@ -151,8 +151,8 @@ impl Sharing {
         let View { selection, terms, is_puzzle, board, .. } = *seen;
         let view =
             View { theme, selection, slow: true, terms, is_puzzle, board, ..View::sized(width, height) };
-        motion.set_cue(cue_of_film(page.activity(), &page.session, span.from_us));
-        motion.jump(page.session.world(), &view);
+        let cue = cue_of_film(page.activity(), &page.session, span.from_us);
+        motion.jump(page.session.world(), &view, &cue);
         let from = page.session.history().moment();
         if video {
             page.session.act(Action::TogglePlay);
@@ -181,16 +181,16 @@ impl Sharing {
         match means {
             Means::Ending(_) => false,
             Means::Video(camera) => {
-                motion.set_cue(cue_of_film(page.activity(), &page.session, page.session.world().now_us()));
-                camera.draw(&frame(page.session.world(), view, motion, (real_ms / 1000.0) as f32));
+                let cue = cue_of_film(page.activity(), &page.session, page.session.world().now_us());
+                camera.draw(&frame(page.session.world(), view, &cue, motion, (real_ms / 1000.0) as f32));
                 page.session.world().now_us() >= span.end_us() || !page.session.playback().is_moving()
             }
             Means::Film(film, source) => {
                 let (count, picture_ms) = span.pictures();
                 let now_us = span.picture_us(film.count() as u32);
-                motion.set_cue(cue_of_film(page.activity(), &page.session, now_us));
+                let cue = cue_of_film(page.activity(), &page.session, now_us);
                 let world = source.play_to(now_us, &mut page.session);
-                let fits = film.push(&frame(world, view, motion, picture_ms as f32 / 1000.0));
+                let fits = film.push(&frame(world, view, &cue, motion, picture_ms as f32 / 1000.0));
                 !fits || film.count() as u32 >= count
             }
         }

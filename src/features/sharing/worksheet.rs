@@ -55,7 +55,7 @@ impl Sheet {
         let (question, choices) = question(session);
         let alone = if session.sees_only_own_node() { session.you() } else { None };
         let Some(node) = alone else {
-            let [now, afterwards] = pictures(world, &view, cue);
+            let [now, afterwards] = pictures(world, &view, &cue);
             return Self { role: None, question, choices, now, afterwards: Some(afterwards) };
         };
         let role = match session.you_card() {
@@ -64,7 +64,7 @@ impl Sheet {
         };
         let role = t!("{role}. You see only what {node} knows.", role, node);
         let board = BoardView { you: Some(You { node, sees_only_own_node: true }), ..BoardView::default() };
-        let now = still_at(world, &View { board: Some(board), terms: true, ..view }, cue);
+        let now = still_at(world, &View { board: Some(board), terms: true, ..view }, &cue);
         Self { role: Some(role), question, choices, now, afterwards: None }
     }
 }

@@ -2,7 +2,7 @@
 
 use recraft_history::lesson::{Cue, Kind, Layout, Part};
 use recraft_scene::board::leader_among;
-use recraft_scene::compose::{frame_with, logged};
+use recraft_scene::compose::{frame, frame_with, logged};
 use recraft_scene::first_screen;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;
@@ -38,8 +38,7 @@ impl Stage {
         }
         self.scene = match &self.preview {
             Some(preview) => {
-                self.motion.set_cue(Cue::default());
-                frame_with(&preview.world, None, &view, &mut self.motion, seconds(real_ms))
+                frame(&preview.world, &view, &Cue::default(), &mut self.motion, seconds(real_ms))
             }
             None => self.scene_of_run(real_ms, &view, page),
         };
@@ -61,8 +60,7 @@ impl Stage {
         if self.answers(page).safe {
             cue = cue.showing(Kind::Band);
         }
-        self.motion.set_cue(cue);
-        let scene = scene_of(&page.session, view, &mut self.motion, seconds(real_ms));
+        let scene = scene_of(&page.session, view, &cue, &mut self.motion, seconds(real_ms));
         match &mut self.waits {
             Some(bars) => bars.draw(real_ms, view),
             None => scene,
@@ -214,10 +212,10 @@ fn asks_reader(page: &Page) -> bool {
     page.session.sees_only_own_node() || page.session.lesson().is_some_and(|card| card.is_open())
 }
 
-fn scene_of(session: &Session, view: &View, motion: &mut Motion, seconds: f32) -> Scene {
+fn scene_of(session: &Session, view: &View, cue: &Cue, motion: &mut Motion, seconds: f32) -> Scene {
     let world = session.world();
     let proposal = session.draft().map(|draft| draft.proposal(world));
-    let mut scene = frame_with(world, proposal.as_ref(), view, motion, seconds);
+    let mut scene = frame_with(world, proposal.as_ref(), view, cue, motion, seconds);
     // The card of the session, not the one in the panels: the panels change only after this picture.
     if session.lesson().is_some_and(|card| card.is_open()) {
         scene.hush();
@@ -231,9 +229,7 @@ pub fn still(activity: &Activity, session: &Session, view: &View) -> Scene {
     if let Some(mut bars) = card.as_ref().and_then(Bars::of) {
         return bars.draw(f64::INFINITY, view);
     }
-    let mut motion = Motion::new();
-    motion.set_cue(cue(activity, session, view.theme));
-    scene_of(session, view, &mut motion, 0.0)
+    scene_of(session, view, &cue(activity, session, view.theme), &mut Motion::new(), 0.0)
 }
 
 const fn seconds(ms: f64) -> f32 {

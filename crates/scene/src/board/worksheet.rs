@@ -11,7 +11,7 @@ use crate::view::{BoardView, View};
 /// Both pictures have the same columns, with some more for new entries. Neither says which entries differ, unless the
 /// question names the band.
 #[must_use]
-pub fn worksheet(world: &World, view: &View, cue: Cue) -> [Scene; 2] {
+pub fn worksheet(world: &World, view: &View, cue: &Cue) -> [Scene; 2] {
     let board = BoardView { has_room_to_write: true, ..BoardView::default() };
     let mut now = still_at(world, &View { board: Some(board), terms: true, ..*view }, cue);
     now.hush();

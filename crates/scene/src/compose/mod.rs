@@ -52,22 +52,20 @@ pub(crate) use message_labels::LabelSides;
 /// Draws `world` with everything where it belongs.
 #[must_use]
 pub fn still(world: &World, view: &View) -> Scene {
-    frame(world, view, &mut Motion::new(), 0.0)
+    still_at(world, view, &Cue::default())
 }
 
 /// The same picture at a step of a lesson.
 #[must_use]
-pub fn still_at(world: &World, view: &View, cue: Cue) -> Scene {
-    let mut motion = Motion::new();
-    motion.set_cue(cue);
-    frame(world, view, &mut motion, 0.0)
+pub fn still_at(world: &World, view: &View, cue: &Cue) -> Scene {
+    frame(world, view, cue, &mut Motion::new(), 0.0)
 }
 
 /// Lets `dt_s` seconds of real time pass, and draws the picture. The page calls this once for each frame.
-/// `view` has the settings, and `motion` has the present places.
+/// `view` has the settings, `cue` has what the step of a lesson asks for, and `motion` has the present places.
 #[must_use]
-pub fn frame(world: &World, view: &View, motion: &mut Motion, dt_s: f32) -> Scene {
-    frame_with(world, None, view, motion, dt_s)
+pub fn frame(world: &World, view: &View, cue: &Cue, motion: &mut Motion, dt_s: f32) -> Scene {
+    frame_with(world, None, view, cue, motion, dt_s)
 }
 
 /// The same picture, with a split or a merge that the user is still planning.
@@ -76,10 +74,11 @@ pub fn frame_with(
     world: &World,
     proposal: Option<&Proposal>,
     view: &View,
+    cue: &Cue,
     motion: &mut Motion,
     dt_s: f32,
 ) -> Scene {
-    let source = RunSource::new(world, proposal, motion, view);
+    let source = RunSource::new(world, proposal, view, cue, motion.chosen_key());
     compose(&source.subject(), view, motion, dt_s)
 }
 

@@ -94,6 +94,7 @@ fn looks_same(a: &Mark, b: &Mark) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use recraft_history::lesson::Cue;
     use recraft_sim::command::Command;
     use recraft_sim::presets::Preset;
     use recraft_sim::world::World;
@@ -132,7 +133,7 @@ mod tests {
         let mut motion = Motion::new();
         let mut next = || {
             world.run_until(world.now_us() + 16_000);
-            frame(&world, &view, &mut motion, 0.016)
+            frame(&world, &view, &Cue::default(), &mut motion, 0.016)
         };
         let scenes: Vec<_> = std::iter::repeat_with(&mut next).skip(200).take(60).collect();
         for pair in scenes.windows(2) {

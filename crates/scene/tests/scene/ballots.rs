@@ -42,7 +42,7 @@ fn dare() -> World {
 #[test]
 fn the_dare_shows_two_counts_and_no_other() {
     for size in STAGES {
-        let scene = still_at(&dare(), &view(size), script("watch-a-split").cue_at(3));
+        let scene = still_at(&dare(), &view(size), &script("watch-a-split").cue_at(3));
         let texts = painted(&scene, |_| true).texts;
         let is_count = |text: &&str| ["vote", "need", " of ", "/"].iter().any(|word| text.contains(word));
         let counts: Vec<&str> = texts.iter().map(|(text, ..)| text.as_str()).filter(is_count).collect();
@@ -90,7 +90,7 @@ fn ballots_wait_until_they_are_shown_and_stay_only_in_a_question_that_names_them
     let counts = |scene: &Scene| {
         scene.marks.iter().filter(|it| matches!(it, Mark::Ballots(_) | Mark::VoteArrow(_))).count()
     };
-    let picture = |shown| still_at(&dare(), &view(STAGES[0]), Cue { shown, ..Cue::default() });
+    let picture = |shown| still_at(&dare(), &view(STAGES[0]), &Cue { shown, ..Cue::default() });
     let mut scene = picture(Kinds::NONE.with(Kind::Votes));
     assert_eq!((counts(&picture(Kinds::NONE)), counts(&scene)), (0, 4), "the ballots, and three arrows");
     scene.hush();

@@ -320,7 +320,7 @@ fn each_kind_of_mark_waits_for_its_cue() {
     let board = Some(BoardView { captioned: Some(NodeId(1)), ..BoardView::default() });
     let kinds = [Kind::Band, Kind::Differences, Kind::Progress, Kind::Terms, Kind::Votes];
     let there = |shown: Kinds| {
-        let scene = still_at(&world, &View { board, ..view(HALL) }, Cue { shown, ..Cue::default() });
+        let scene = still_at(&world, &View { board, ..view(HALL) }, &Cue { shown, ..Cue::default() });
         let says = |text: &str| texts(&scene).iter().any(|words| words.text.starts_with(text));
         let own = row(&scene, 2);
         let marks = [
@@ -347,7 +347,7 @@ fn each_kind_of_mark_waits_for_its_cue() {
 fn what_a_caption_does_not_name_steps_back() {
     let world = played(WITH_VALUES);
     let picture = |named: &[Shown]| {
-        still_at(&world, &view(HALL), Cue { named: named.to_vec(), dims: true, ..Cue::default() })
+        still_at(&world, &view(HALL), &Cue { named: named.to_vec(), dims: true, ..Cue::default() })
     };
     let lit = |named: &[Shown]| -> Vec<(u32, u64)> {
         let of = |row: &RowMark| -> Vec<_> {
@@ -426,9 +426,9 @@ fn above_nine_rows_a_click_chooses_the_cluster() {
 fn nodes_glide_into_their_rows_and_then_the_cells_appear() {
     let (world, mut motion) = (played(SLIDE_29), Motion::new());
     let place = |scene: &Scene| scene.node(NodeId(3)).expect("it is there").at;
-    let ring = frame(&world, &View::sized(HALL.0, HALL.1), &mut motion, 0.0);
-    let halfway = frame(&world, &view(HALL), &mut motion, 0.3);
-    let board = frame(&world, &view(HALL), &mut motion, 0.3);
+    let ring = frame(&world, &View::sized(HALL.0, HALL.1), &Cue::default(), &mut motion, 0.0);
+    let halfway = frame(&world, &view(HALL), &Cue::default(), &mut motion, 0.3);
+    let board = frame(&world, &view(HALL), &Cue::default(), &mut motion, 0.3);
     assert!(place(&halfway).distance(place(&ring).towards(place(&board), 0.5)) < 1.0);
     assert_eq!((halfway.rows().count(), board.rows().count(), motion.is_settled()), (0, 7, true));
 }
@@ -443,7 +443,7 @@ fn an_open_question_and_a_worksheet_give_nothing_away() {
     let mut scene = still(&world, &View { board, ..view(HALL) });
     assert!(tells(&scene) && !tells(&still(&world, &View { board, asks: true, ..view(HALL) })));
     scene.hush();
-    let [now, afterwards] = worksheet(&world, &view(HALL), Default::default());
+    let [now, afterwards] = worksheet(&world, &view(HALL), &Cue::default());
     assert!(!tells(&scene) && !tells(&now));
     assert_eq!(read(row(&now, 3)), "1 1 1 4");
     assert!(
@@ -493,7 +493,7 @@ fn a_lesson_does_not_write_the_commands_of_a_load() {
 #[test]
 fn a_client_of_a_lesson_is_no_load_whatever_its_name() {
     let world = played("nodes 3\nuntil c1 has a leader\nk101 puts door = open\nuntil everything is settled");
-    let scene = still_at(&world, &view(HALL), Cue { is_sparing: true, ..Cue::default() });
+    let scene = still_at(&world, &view(HALL), &Cue { is_sparing: true, ..Cue::default() });
     assert_eq!(written(row(&scene, 1))[1], "door = open | term 1");
 }
 
@@ -523,14 +523,14 @@ fn the_band_comes_with_the_hatching_of_other_entries_in_it() {
     let world = played(OUTVOTED);
     let cue = Cue { shown: Kinds::NONE.with(Kind::Entries), ..Cue::default() };
     for view in [view(HALL), View::sized(HALL.0, HALL.1)] {
-        assert_eq!(hatched_cells(&still_at(&world, &view, cue.clone())), 0);
-        assert_eq!(hatched_cells(&still_at(&world, &view, cue.clone().showing(Kind::Band))), 2);
+        assert_eq!(hatched_cells(&still_at(&world, &view, &cue)), 0);
+        assert_eq!(hatched_cells(&still_at(&world, &view, &cue.clone().showing(Kind::Band))), 2);
     }
 }
 
 #[test]
 fn a_worksheet_does_not_say_which_entries_in_the_band_differ() {
-    let [now, _] = worksheet(&played(OUTVOTED), &view(HALL), Cue::default());
+    let [now, _] = worksheet(&played(OUTVOTED), &view(HALL), &Cue::default());
     assert_eq!(hatched_cells(&now), 0);
     assert!(!svg(&now).contains("differs"));
 }

@@ -1,5 +1,6 @@
 //! The data moves when it changes, and then comes to rest.
 
+use recraft_history::lesson::Cue;
 use recraft_scene::compose::{frame, still};
 use recraft_scene::geometry::Rect;
 use recraft_scene::motion::Motion;
@@ -13,9 +14,9 @@ use crate::stage::{at_beat, played, script};
 fn pictures(from: &World, to: &World, reduced_motion: bool) -> Vec<Scene> {
     let view = View { reduced_motion, ..View::sized(1100.0, 700.0) };
     let (mut motion, mut scenes) = (Motion::new(), Vec::new());
-    let _ = frame(from, &view, &mut motion, 0.0);
+    let _ = frame(from, &view, &Cue::default(), &mut motion, 0.0);
     while scenes.is_empty() || !motion.is_settled() {
-        scenes.push(frame(to, &view, &mut motion, 0.02));
+        scenes.push(frame(to, &view, &Cue::default(), &mut motion, 0.02));
         assert!(scenes.len() < 200, "it never comes to rest");
     }
     let last = scenes.last().unwrap();
@@ -110,8 +111,8 @@ fn a_key_that_is_no_longer_asked_for_stays_in_its_nodes() {
 fn nothing_moves_in_a_node_that_is_too_small_for_its_data() {
     let [red, green] = red_then_green();
     let (view, mut motion) = (View::sized(300.0, 130.0), Motion::new());
-    let _ = frame(&red, &view, &mut motion, 0.0);
-    assert_eq!(loose(&frame(&green, &view, &mut motion, 0.02)).count(), 0);
+    let _ = frame(&red, &view, &Cue::default(), &mut motion, 0.0);
+    assert_eq!(loose(&frame(&green, &view, &Cue::default(), &mut motion, 0.02)).count(), 0);
 }
 
 #[test]

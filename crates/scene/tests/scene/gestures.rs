@@ -1,5 +1,6 @@
 //! Presses, drags and pinches on a real stage.
 
+use recraft_history::lesson::Cue;
 use recraft_protocol::config::{SplitPlan, SubCluster};
 use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
@@ -309,7 +310,7 @@ fn planning_a_split(stage: &Stage) -> Scene {
     let rest = stage.world.everyone().without(&first);
     let subs = vec![sub(2, first, KeyRange::new("", "m")), sub(3, rest, KeyRange::new("m", ""))];
     let proposal = Proposal::Split(SplitPlan { parent: ClusterId(1), subs });
-    frame_with(&stage.world, Some(&proposal), &stage.view, &mut Motion::new(), 0.0)
+    frame_with(&stage.world, Some(&proposal), &stage.view, &Cue::default(), &mut Motion::new(), 0.0)
 }
 
 #[test]

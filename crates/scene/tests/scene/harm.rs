@@ -93,7 +93,7 @@ fn shows_the_overwritten_rows(mistake: &Mistake, value: &str, what: &str) {
         // Harm stays, although the caption is about another node and another entry.
         let named = vec![Shown::Node(NodeId(3)), Shown::Index(1)];
         let elsewhere = Cue { named, dims: true, shown: Kinds::NONE, ..Cue::default() };
-        for scene in [still(after, &view), still_at(after, &view, elsewhere)] {
+        for scene in [still(after, &view), still_at(after, &view, &elsewhere)] {
             assert_eq!((lost(&scene, 2), copies(&scene, 2)), (overwritten.clone(), kept.clone()), "{what}");
             for loss in scene.harm().filter_map(|harm| harm.loss.as_ref()) {
                 assert_eq!(loss.face.as_ref().map(|it| it.face.text()).as_deref(), Some(value), "{what}");
@@ -165,7 +165,7 @@ fn the_booking_of_lesson_21_is_lost_on_one_node_after_the_other() {
     let lesson = script("21-puzzle-the-lost-write");
     let mut seen = Vec::new();
     for place in 0..lesson.beats.len() {
-        let scene = still_at(&at_beat(&lesson, place), &board(STAGES[1]), lesson.cue_at(place));
+        let scene = still_at(&at_beat(&lesson, place), &board(STAGES[1]), &lesson.cue_at(place));
         seen.push((lost(&scene, 2), copies(&scene, 2)));
     }
     seen.dedup();
@@ -185,7 +185,7 @@ fn harm_is_never_folded_away_and_needs_no_log_below_the_node() {
         assert_eq!((lost(&scene, 2), copies(&scene, 2)), (vec![2], vec![1]));
         assert!(scene.board().any(|mark| matches!(mark, BoardMark::Lit { index: 2, .. })));
         let without_logs = Cue { shown: Kinds::NONE.with(Kind::Terms), ..Cue::default() };
-        for scene in [still(&world, &ring(size)), still_at(&world, &ring(size), without_logs)] {
+        for scene in [still(&world, &ring(size)), still_at(&world, &ring(size), &without_logs)] {
             assert_eq!(lost(&scene, 2), [2]);
             assert!(scene.words().any(|words| words.text == "the last copy"));
         }

@@ -46,7 +46,7 @@ fn the_label_of_a_flying_message_does_not_come_back() {
 
 #[test]
 fn only_a_client_with_a_wrong_answer_shows_without_being_named() {
-    let scene = still_at(&played(STALE), &view(STAGES[0]), Cue { shown: Kinds::NONE, ..Cue::default() });
+    let scene = still_at(&played(STALE), &view(STAGES[0]), &Cue { shown: Kinds::NONE, ..Cue::default() });
     assert_eq!(scene.clients().map(|client| client.voice).collect::<Vec<_>>(), [Voice::Wrong]);
 }
 
@@ -81,7 +81,7 @@ fn words_at_cells(scene: Scene) -> Vec<String> {
 fn a_letter_that_a_caption_names_gets_one_word() {
     let world = at_beat(&script("watch-a-split"), 3);
     let words = |named: Vec<Shown>| -> Vec<String> {
-        words_at_cells(still_at(&world, &view(STAGES[0]), Cue { named, dims: true, ..Cue::default() }))
+        words_at_cells(still_at(&world, &view(STAGES[0]), &Cue { named, dims: true, ..Cue::default() }))
     };
     assert_eq!(words(vec![Shown::Sign(Sign::Joint)]), ["plan"]);
     assert_eq!(words(vec![Shown::Sign(Sign::Promise)]), [""; 0]);
@@ -98,7 +98,7 @@ fn the_word_at_n_depends_on_its_entry() {
         let node = leader(&stage.world, cluster).expect("a leader");
         let named = vec![Shown::Node(node), Shown::Sign(Sign::New)];
         let scene =
-            still_at(&stage.world, &view((1440.0, 800.0)), Cue { named, dims: true, ..Cue::default() });
+            still_at(&stage.world, &view((1440.0, 800.0)), &Cue { named, dims: true, ..Cue::default() });
         assert_eq!(words_at_cells(scene), [word]);
     }
 }
@@ -125,7 +125,7 @@ fn the_broken_apple_covers_no_log() {
         scene.marks.iter().find_map(area).expect("a broken apple")
     };
     for size in STAGES {
-        let scene = still_at(&world, &view(size), Cue::default());
+        let scene = still_at(&world, &view(size), &Cue::default());
         for strip in scene.strips() {
             let mut cells = strip.cells.iter().map(|cell| Rect::new(cell.x, strip.y, cell.w, strip.h));
             assert!(!cells.any(|cell| cell.overlaps(&apple(&scene))), "{} at {size:?}", strip.node);

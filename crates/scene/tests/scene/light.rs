@@ -33,7 +33,7 @@ fn view() -> View {
 fn picture_in(view: &View, head: &str, lines: &str) -> Scene {
     let text = format!("recraft scenario 1\n{head}\n{TWO_CLUSTERS}\n{lines}");
     let script = script(play(&parse(&text).expect("a scenario")));
-    still_at(&at_beat(&script, 0), view, script.cue_at(0))
+    still_at(&at_beat(&script, 0), view, &script.cue_at(0))
 }
 
 fn picture(head: &str, lines: &str) -> Scene {
@@ -132,8 +132,8 @@ fn without_the_line_only_showing_marks_something_and_never_everything() {
 fn the_thing_at_whose_name_the_reader_points_pulses_and_then_rests() {
     let world = played("nodes 3");
     let mut motion = Motion::new();
-    motion.set_cue(Cue { pointed: Some(Shown::Node(NodeId(2))), ..Cue::default() });
-    let frames: Vec<Scene> = (0..200).map(|_| frame(&world, &view(), &mut motion, 0.02)).collect();
+    let cue = Cue { pointed: Some(Shown::Node(NodeId(2))), ..Cue::default() };
+    let frames: Vec<Scene> = (0..200).map(|_| frame(&world, &view(), &cue, &mut motion, 0.02)).collect();
     assert!(frames.iter().all(|scene| halos(scene) == 1));
     assert_ne!(frames[5], frames[20]);
     assert!(motion.is_settled() && frames[198] == frames[199]);

@@ -12,7 +12,7 @@ use crate::steps::STAGES;
 fn pictures(name: &str, place: usize) -> [Scene; 2] {
     let story = script(name);
     let world = at_beat(&story, place);
-    STAGES.map(|(width, height)| still_at(&world, &View::sized(width, height), story.cue_at(place)))
+    STAGES.map(|(width, height)| still_at(&world, &View::sized(width, height), &story.cue_at(place)))
 }
 
 #[test]

@@ -172,7 +172,7 @@ const TWO_CLUSTERS: &str = "cluster c1 of n1 n2 n3 with keys up to m\ncluster c2
 fn a_story_keeps_no_room_for_what_it_never_shows() {
     let world = played(TWO_CLUSTERS);
     for size in STAGES {
-        let picture = |shown, used| still_at(&world, &on_stage(size), Cue { shown, used, ..Cue::default() });
+        let picture = |shown, used| still_at(&world, &on_stage(size), &Cue { shown, used, ..Cue::default() });
         let keys = Kinds::NONE.with(Kind::Keys);
         let (bare, waiting, shown) =
             (picture(Kinds::NONE, Kinds::NONE), picture(Kinds::NONE, keys), picture(keys, keys));
@@ -293,7 +293,7 @@ fn keys_and_clients_that_are_shown_in_turn_share_one_row() {
     let (keys, clients) = (Kinds::NONE.with(Kind::Keys), Kinds::NONE.with(Kind::Clients));
     for size in STAGES {
         let places = |shown, used| {
-            let scene = still_at(&world, &on_stage(size), Cue { shown, used, ..Cue::default() });
+            let scene = still_at(&world, &on_stage(size), &Cue { shown, used, ..Cue::default() });
             scene.nodes().map(|node| node.at).collect::<Vec<_>>()
         };
         for shown in [Kinds::NONE, keys, clients] {

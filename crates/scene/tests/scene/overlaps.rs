@@ -151,7 +151,7 @@ fn faults_at_turns() -> Vec<String> {
                     Some(BoardView { you: Some(You { node, sees_only_own_node }), ..BoardView::default() });
                 for (width, height) in STAGES {
                     let view = View { width, height, board, tidy: true, ..View::default() };
-                    let faults = faults(&still_at(&world, &view, script.cue_at(place)));
+                    let faults = faults(&still_at(&world, &view, &script.cue_at(place)));
                     wrong.extend(
                         faults
                             .iter()

@@ -2,7 +2,7 @@
 
 use std::ops::{Deref, DerefMut};
 
-use recraft_history::lesson::Script;
+use recraft_history::lesson::{Cue, Script};
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::frame;
 use recraft_scene::geometry::Rect;
@@ -62,12 +62,12 @@ impl Stage {
     /// The picture after all movements have ended.
     pub(crate) fn picture(&mut self) -> Scene {
         self.motion = Motion::new();
-        frame(&self.run.world, &self.view, &mut self.motion, 0.0)
+        frame(&self.run.world, &self.view, &Cue::default(), &mut self.motion, 0.0)
     }
 
     /// The picture after one more frame, as on the page.
     pub(crate) fn frame(&mut self) -> Scene {
-        frame(&self.run.world, &self.view, &mut self.motion, 1.0 / 60.0)
+        frame(&self.run.world, &self.view, &Cue::default(), &mut self.motion, 1.0 / 60.0)
     }
 }
 

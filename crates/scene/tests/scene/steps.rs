@@ -30,10 +30,9 @@ impl Step {
     pub(crate) fn picture(&self, (width, height): (f32, f32)) -> Scene {
         let view = View { width, height, ..self.view };
         let mut motion = Motion::new();
-        motion.set_cue(self.cue.clone());
         let mut scene = Scene::default();
         for _ in 0..5 {
-            scene = frame(&self.world, &view, &mut motion, 0.5);
+            scene = frame(&self.world, &view, &self.cue, &mut motion, 0.5);
         }
         if self.is_question {
             scene.hush();

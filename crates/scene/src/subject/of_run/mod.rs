@@ -22,7 +22,6 @@ use recraft_telling::words::settings::missing_rule;
 use crate::board::{Board, Knowledge};
 use crate::face::CellFace;
 use crate::facts::Facts;
-use crate::motion::Motion;
 use crate::proposal::Proposal;
 use crate::thing::{Presence, Thing};
 use crate::view::View;
@@ -41,25 +40,26 @@ pub(crate) struct RunSource<'a> {
     facts: Facts<'a>,
     /// `None` unless the picture shows only what one node knows.
     knowledge: Option<Knowledge<'a>>,
-    cue: Cue,
+    cue: &'a Cue,
 }
 
 impl<'a> RunSource<'a> {
-    /// `motion` has the cue, and a key that the reader follows although no client has asked for it.
+    /// `chosen_key` is a key that the reader follows although no client has asked for it.
     pub(crate) fn new(
         world: &'a World,
         proposal: Option<&'a Proposal>,
-        motion: &Motion,
         view: &'a View,
+        cue: &'a Cue,
+        chosen_key: Option<&str>,
     ) -> Self {
         let mut facts = Facts::with(world, proposal);
-        if let Some(key) = motion.chosen_key() {
+        if let Some(key) = chosen_key {
             facts.show_key(key);
         }
         if let Some(told) = view.told {
             facts.tell(told);
         }
-        Self { world, view, facts, knowledge: Knowledge::of(world, view), cue: motion.cue().clone() }
+        Self { world, view, facts, knowledge: Knowledge::of(world, view), cue }
     }
 
     pub(crate) fn subject(&self) -> Subject<'_> {
@@ -90,7 +90,7 @@ impl<'a> RunSource<'a> {
             missing_rules: world.settings().mistakes.iter().take(RULES_MAX).map(missing_rule).collect(),
             board: self.board(),
             viewpoint: knowledge.as_ref().map(|knowledge| viewpoint(knowledge, facts)),
-            cue: cue.clone(),
+            cue: Cue::clone(cue),
         };
         // To find out what a cluster does takes long, and only the rings show it.
         if subject.board.is_none() && subject.has_titles() && !view.asks {
@@ -107,8 +107,8 @@ impl<'a> RunSource<'a> {
     fn board(&self) -> Option<Board<'_>> {
         self.view.board?;
         let mut board = match &self.knowledge {
-            Some(knowledge) => knowledge.board(&self.facts, &self.cue),
-            None => Board::of_run(self.world, &self.facts, self.view, &self.cue),
+            Some(knowledge) => knowledge.board(&self.facts, self.cue),
+            None => Board::of_run(self.world, &self.facts, self.view, self.cue),
         };
         if self.cue.hides_logs() {
             board.hide_logs();
