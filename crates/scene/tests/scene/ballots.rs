@@ -11,9 +11,10 @@ use recraft_sim::server::Server;
 use recraft_sim::world::World;
 
 use crate::access::painted;
+use crate::check::Check;
 use crate::overlaps::faults;
 use crate::stage::{Stage, at_beat, played, script};
-use crate::steps::{STAGES, all};
+use crate::steps::STAGES;
 
 fn view((width, height): (f32, f32)) -> View {
     View { width, height, tidy: true, ..View::default() }
@@ -115,30 +116,23 @@ fn is_counted_once(scene: &Scene, candidate: NodeId, votes: &NodeSet) -> bool {
     matches!(own[..], [one] if one.trays[0].ballots.is_empty() || ticks(one) == *votes)
 }
 
-#[test]
-fn every_step_that_shows_votes_counts_them_for_each_candidate() {
-    let (mut seen, mut wrong) = (0, Vec::new());
-    let steps =
-        all().filter(|step| step.cue.shows(Kind::Votes) && !step.is_question && step.view.board.is_none());
-    for step in steps {
+pub(crate) fn every_step_that_shows_votes_counts_them_for_each_candidate() -> Check {
+    Check::of_pictures(31, |step, scene, found| {
+        if !step.cue.shows(Kind::Votes) || step.is_question || step.view.board.is_some() {
+            return;
+        }
         let time = |node| step.world.server(node).map(|server| server.node_or_disk().at());
         let all = candidates(&step.world);
         for &(candidate, votes) in &all {
             let is_outdated = all.iter().any(|(rival, _)| time(*rival) > time(candidate));
-            for size in STAGES {
-                seen += 1;
-                let scene = step.picture(size);
-                // A phone can lack the room for the rivals of earlier terms.
-                let is_dropped = size == STAGES[1]
-                    && is_outdated
-                    && scene.ballots().all(|it| it.candidate != Some(candidate));
-                if !is_dropped && !is_counted_once(&scene, candidate, votes) {
-                    wrong.push(format!("{} at {}: {candidate}", step.name, size.0));
-                }
-            }
+            // A phone can lack the room for the rivals of earlier terms.
+            let is_dropped = (scene.width, scene.height) == STAGES[1]
+                && is_outdated
+                && scene.ballots().all(|it| it.candidate != Some(candidate));
+            let is_right = is_dropped || is_counted_once(scene, candidate, votes);
+            found.push((!is_right).then(|| candidate.to_string()));
         }
-    }
-    assert!(wrong.is_empty() && seen > 30, "{seen}: {wrong:#?}");
+    })
 }
 
 #[test]

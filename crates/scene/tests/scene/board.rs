@@ -15,7 +15,9 @@ use recraft_script::library::Entry;
 use recraft_sim::world::World;
 use recraft_telling::node_log::NodeLog;
 
-use crate::stage::{at_beat, played, script};
+use crate::check::Check;
+use crate::stage::{at_beat, played, script, step};
+use crate::steps::STAGES;
 
 const SLIDE_29: &str = "nodes 7
     n1 starts as leader, with term 8, log 1 1 1 4 4 5 5 6 6 6
@@ -291,27 +293,22 @@ fn a_cell_keeps_its_face_and_has_its_term_in_the_corner() {
     assert_eq!(written(row(&still(&played(SLIDE_29), &view(HALL)), 3)), ["1", "1", "1", "4"]);
 }
 
-#[test]
-fn a_question_about_logs_has_the_term_of_each_entry() {
-    let mut asked = 0;
-    for step in crate::steps::all().filter(|step| step.is_question && step.view.board.is_some()) {
-        for size in crate::steps::STAGES {
-            let scene = step.picture(size);
-            for cell in scene.rows().flat_map(|row| &row.cells).filter(|cell| cell.kind == CellKind::Entry) {
-                let term = cell.term.expect("a run knows its terms");
-                let is_face =
-                    cell.face.as_ref().is_some_and(|it| it.face == CellFace::Term(term) && it.size >= 13.0);
-                let is_note =
-                    cell.notes.iter().any(|it| it.text.ends_with(&term.to_string()) && it.size >= 13.0);
-                let is_enough = if step.name.starts_with("practice") { is_face } else { is_face || is_note };
-                let is_excused = scene.harm().any(|harm| harm.index == cell.indexes.0)
-                    || (!step.view.terms && (cell.frame.h < 32.0 || scene.rows().any(|row| row.is_long)));
-                assert!(is_enough || is_excused, "{} {size:?}: {cell:?}", step.name);
-                asked += 1;
-            }
+pub(crate) fn a_question_about_logs_has_the_term_of_each_entry() -> Check {
+    Check::of_pictures(501, |step, scene, found| {
+        if !step.is_question || step.view.board.is_none() {
+            return;
         }
-    }
-    assert!(asked > 500, "{asked}");
+        for cell in scene.rows().flat_map(|row| &row.cells).filter(|cell| cell.kind == CellKind::Entry) {
+            let term = cell.term.expect("a run knows its terms");
+            let is_face =
+                cell.face.as_ref().is_some_and(|it| it.face == CellFace::Term(term) && it.size >= 13.0);
+            let is_note = cell.notes.iter().any(|it| it.text.ends_with(&term.to_string()) && it.size >= 13.0);
+            let is_enough = if step.name.starts_with("practice") { is_face } else { is_face || is_note };
+            let is_excused = scene.harm().any(|harm| harm.index == cell.indexes.0)
+                || (!step.view.terms && (cell.frame.h < 32.0 || scene.rows().any(|row| row.is_long)));
+            found.push((!is_enough && !is_excused).then(|| format!("{cell:?}")));
+        }
+    })
 }
 
 #[test]
@@ -472,10 +469,6 @@ fn values_that_race_by_are_written_only_during_a_pause() {
     assert_eq!(faces(true, true), faces(false, true), "slow motion can be read");
 }
 
-fn step(name: &str) -> crate::steps::Step {
-    crate::steps::all().find(|step| step.name == name).expect("a known step")
-}
-
 #[test]
 fn a_change_of_members_is_a_diamond_as_in_the_ring() {
     let scene = step("11-changing-members-the-wrong-way.10").picture(HALL);
@@ -499,7 +492,7 @@ fn a_client_of_a_lesson_is_no_load_whatever_its_name() {
 
 #[test]
 fn on_a_phone_dots_and_letters_leave_their_room_to_the_values() {
-    let scene = step("19-who-catches-up-and-how.13").picture(crate::steps::STAGES[1]);
+    let scene = step("19-who-catches-up-and-how.13").picture(STAGES[1]);
     let faces = row(&scene, 9).cells.iter().filter_map(|cell| cell.face.as_ref());
     assert_eq!(faces.filter(|it| matches!(it.face, CellFace::Fruit(_))).count(), 1);
     assert_eq!(written(row(&scene, 9))[2], "white | term 1");
@@ -556,7 +549,7 @@ fn the_client_that_a_caption_names_gets_the_only_seat() {
 #[test]
 fn each_count_is_in_the_row_of_its_candidate() {
     let world = played("nodes 5\nhold everything\nfire election timer of n1\nfire election timer of n4");
-    for size in crate::steps::STAGES {
+    for size in STAGES {
         let scene = still(&world, &view(size));
         assert_eq!(scene.ballots().count(), 2);
         for ballots in scene.ballots() {
@@ -572,37 +565,31 @@ fn clients_that_a_level_never_shows_take_no_room() {
     assert_eq!(rows("level-3-follower.07"), rows("level-3-follower.09"), "a client writes between them");
 }
 
-#[test]
-fn no_step_folds_an_entry_that_its_caption_names() {
-    // The longer word for "lost!" leaves the other columns less room.
-    xtask::words::speak("es").expect("Spanish");
-    let mut seen = 0;
-    for step in crate::steps::all().filter(|step| step.view.board.is_some()) {
+/// In Spanish, the longer word for "lost!" leaves the other columns less room.
+pub(crate) fn no_step_folds_an_entry_that_its_caption_names() -> Check {
+    Check::of_pictures(16, |step, scene, found| {
+        if step.view.board.is_none() || (scene.width, scene.height) != STAGES[1] {
+            return;
+        }
         for shown in &step.cue.named {
             let Shown::Index(index) = *shown else { continue };
-            let scene = step.picture((390.0, 600.0));
             let mut cells = scene.rows().flat_map(|row| &row.cells);
-            assert!(
-                cells.any(|cell| cell.kind == CellKind::Entry && cell.indexes.0 == index),
-                "{}",
-                step.name
-            );
-            seen += 1;
+            let is_there = cells.any(|cell| cell.kind == CellKind::Entry && cell.indexes.0 == index);
+            found.push((!is_there).then(|| format!("entry {index}")));
         }
-    }
-    assert!(seen > 15, "{seen}");
+    })
 }
 
 #[test]
 fn a_question_that_names_the_band_keeps_its_hatching() {
     let step = step("06-the-commit-rule.17");
     assert!(step.is_question);
-    let scene = step.picture(crate::steps::STAGES[0]);
+    let scene = step.picture(STAGES[0]);
     let hatched = |node| row(&scene, node).cells.iter().map(|cell| cell.differs).collect::<Vec<_>>();
     assert_eq!(hatched(1), [false, true, true]);
     assert_eq!(hatched(2), [false; 3]);
 
-    let phone = step.picture(crate::steps::STAGES[1]);
+    let phone = step.picture(STAGES[1]);
     let down = phone.marks.iter().find_map(|mark| match mark {
         Mark::Board(BoardMark::Down { label, .. }) => Some(label.bounds()),
         _ => None,

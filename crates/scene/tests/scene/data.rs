@@ -199,7 +199,7 @@ fn cells_become_wider_for_the_value_of_a_compare_and_set() {
 
 #[test]
 fn five_logs_in_a_wide_ring_have_room_for_their_values() {
-    let step = crate::steps::all().find(|step| step.name == "09-reading.20").expect("a known step");
+    let step = crate::stage::step("09-reading.20");
     let texts = painted(&step.picture((1280.0, 500.0)), |mark| matches!(mark, Mark::Strip(_))).texts;
     assert_eq!(texts.iter().filter(|(text, ..)| text == "open").count(), 5);
 }

@@ -11,10 +11,10 @@ use recraft_scene::view::View;
 use recraft_sim::command::Command;
 
 use crate::access::painted;
+use crate::check::Check;
 use crate::failures::STALE;
-use crate::stage::{Stage, at_beat, leader, played, script, split_into_thirds, three_clusters};
-use crate::steps::{STAGES, all};
-use crate::truth::each_picture_of;
+use crate::stage::{Stage, at_beat, leader, played, script, split_into_thirds, step, three_clusters};
+use crate::steps::STAGES;
 
 fn view((width, height): (f32, f32)) -> View {
     View { width, height, ..View::default() }
@@ -50,26 +50,14 @@ fn only_a_client_with_a_wrong_answer_shows_without_being_named() {
     assert_eq!(scene.clients().map(|client| client.voice).collect::<Vec<_>>(), [Voice::Wrong]);
 }
 
-#[test]
-fn a_client_that_a_caption_names_has_its_name_and_room_to_speak() {
-    let mut seen = 0;
-    for step in all().filter(|step| step.cue.named.iter().any(|it| matches!(it, Shown::Client(_)))) {
-        for scene in STAGES.map(|size| step.picture(size)) {
-            for client in scene.clients().filter(|client| step.cue.names(Shown::Client(client.id))) {
-                seen += 1;
-                let texts = painted(&scene, |mark| *mark == Mark::Client(client.clone())).texts;
-                let has_name = client.name.is_empty() || texts.iter().any(|(text, ..)| *text == client.name);
-                assert!(
-                    has_name && !client.says.is_empty(),
-                    "{} at {}: {}",
-                    step.name,
-                    scene.width,
-                    client.id
-                );
-            }
+pub(crate) fn a_client_that_a_caption_names_has_its_name_and_room_to_speak() -> Check {
+    Check::of_pictures(51, |step, scene, found| {
+        for client in scene.clients().filter(|client| step.cue.names(Shown::Client(client.id))) {
+            let texts = painted(scene, |mark| *mark == Mark::Client(client.clone())).texts;
+            let has_name = client.name.is_empty() || texts.iter().any(|(text, ..)| *text == client.name);
+            found.push((!has_name || client.says.is_empty()).then(|| client.id.to_string()));
         }
-    }
-    assert!(seen > 50, "{seen}");
+    })
 }
 
 fn words_at_cells(scene: Scene) -> Vec<String> {
@@ -103,15 +91,16 @@ fn the_word_at_n_depends_on_its_entry() {
     }
 }
 
-#[test]
-fn the_nodes_of_lessons_about_seats_and_fruit_cut_no_value() {
+pub(crate) fn the_nodes_of_lessons_about_seats_and_fruit_cut_no_value() -> Check {
     let names = ["01-what-consensus-is-for", "15-splitting-a-cluster", "figure-3"];
-    let steps = all().filter(|step| names.iter().any(|name| step.name.starts_with(name)));
-    each_picture_of(steps, 100, |_, scene, found| {
+    Check::of_pictures(100, move |step, scene, found| {
+        if !names.iter().any(|name| step.name.starts_with(name)) {
+            return;
+        }
         for (text, ..) in painted(scene, |mark| matches!(mark, Mark::Node(_))).texts {
             found.push(text.ends_with('…').then_some(text));
         }
-    });
+    })
 }
 
 #[test]
@@ -134,7 +123,7 @@ fn the_broken_apple_covers_no_log() {
 }
 
 fn wide_picture_of(name: &str) -> Scene {
-    all().find(|step| step.name == name).unwrap().picture(STAGES[0])
+    step(name).picture(STAGES[0])
 }
 
 #[test]

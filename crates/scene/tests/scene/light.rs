@@ -14,8 +14,9 @@ use recraft_script::lesson::script;
 use recraft_script::library::{Entry, library};
 use recraft_script::{parse, play};
 
-use crate::stage::{at_beat, played};
-use crate::steps::{self, STAGES};
+use crate::check::Check;
+use crate::stage::{at_beat, played, step};
+use crate::steps::STAGES;
 
 const CALM: &str = "show only what is named";
 const TWO_CLUSTERS: &str = "cluster c1 of n1 n2 n3 with keys up to m
@@ -139,29 +140,23 @@ fn the_thing_at_whose_name_the_reader_points_pulses_and_then_rests() {
     assert!(motion.is_settled() && frames[198] == frames[199]);
 }
 
-#[test]
-fn no_cell_changes_its_face_during_a_lesson() {
+pub(crate) fn no_cell_changes_its_face_during_a_lesson() -> Check {
     let mut faces: BTreeMap<_, CellFace> = BTreeMap::new();
-    let mut seen_again = 0;
-    for step in steps::all() {
-        let lesson = step.name.rsplit_once('.').expect("a step has a number").0.to_owned();
-        for scene in STAGES.map(|size| step.picture(size)) {
-            for strip in scene.strips() {
-                let node = step.world.server(strip.node).expect("it exists").node_or_disk();
-                for cell in &strip.cells {
-                    let (Some(face), Some(entry)) = (&cell.face, node.log().get(cell.index)) else {
-                        continue;
-                    };
-                    let entry = (lesson.clone(), strip.node, format!("{entry:?}"));
-                    if let Some(before) = faces.insert(entry, face.clone()) {
-                        assert_eq!(before, *face, "{}: entry {} of {}", step.name, cell.index, strip.node);
-                        seen_again += 1;
-                    }
+    Check::of_pictures(1_001, move |step, scene, found| {
+        let lesson = step.name.rsplit_once('.').expect("a step has a number").0;
+        for strip in scene.strips() {
+            let node = step.world.server(strip.node).expect("it exists").node_or_disk();
+            for cell in &strip.cells {
+                let (Some(face), Some(entry)) = (&cell.face, node.log().get(cell.index)) else { continue };
+                let entry = (lesson.to_owned(), strip.node, format!("{entry:?}"));
+                if let Some(before) = faces.insert(entry, face.clone()) {
+                    let complaint =
+                        || format!("entry {} of {} was {before:?}, and is {face:?}", cell.index, strip.node);
+                    found.push((before != *face).then(complaint));
                 }
             }
         }
-    }
-    assert!(seen_again > 1_000, "{seen_again}");
+    })
 }
 
 #[test]
@@ -180,10 +175,8 @@ fn a_letter_that_a_caption_names_has_a_word() {
         ("17-merging-clusters.08", "decision"),
         ("23-puzzle-the-impatient-participant.06", "cancel"),
     ];
-    let steps: Vec<_> =
-        steps::all().filter(|step| words.iter().any(|(name, _)| step.name == *name)).collect();
-    assert_eq!(steps.len(), words.len());
-    for (step, (name, word)) in steps.iter().zip(words) {
+    for (name, word) in words {
+        let step = step(name);
         for size in STAGES {
             let is_it = |mark: &Mark| matches!(mark, Mark::Pointer(pointer) if pointer.words.text == word);
             assert!(step.picture(size).marks.iter().any(is_it), "{name} at {size:?}");

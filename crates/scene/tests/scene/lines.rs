@@ -7,9 +7,9 @@ use recraft_scene::scene::{CellTerms, Link, Mark, Scene, Strip, Title};
 use recraft_scene::view::View;
 
 use crate::access::painted;
-use crate::stage::played;
-use crate::steps::{STAGES, all};
-use crate::truth::each_picture_of;
+use crate::check::Check;
+use crate::stage::{played, step};
+use crate::steps::STAGES;
 
 /// A figure in a document, a laptop and a phone.
 const SIZES: [(f32, f32); 3] = [(760.0, 400.0), STAGES[0], STAGES[1]];
@@ -27,9 +27,8 @@ fn areas(scene: &Scene, strip: &Strip) -> Vec<Rect> {
     strip.cells.iter().map(|cell| Rect::new(cell.x, strip.y, cell.w, strip.h)).chain(signs).collect()
 }
 
-#[test]
-fn no_log_touches_its_outline() {
-    each_picture_of(all(), 1_000, |_, scene, found| {
+pub(crate) fn no_log_touches_its_outline() -> Check {
+    Check::of_pictures(1_000, |_, scene, found| {
         for strip in scene.strips() {
             let at = scene.node(strip.node).expect("its node").at;
             let Some(hull) = scene.hulls().find(|hull| inside(&hull.outline, at)) else { continue };
@@ -37,12 +36,11 @@ fn no_log_touches_its_outline() {
             let touches = corners.any(|corner| !inside(&hull.outline, corner));
             found.push(touches.then(|| format!("the log of {}", strip.node)));
         }
-    });
+    })
 }
 
-#[test]
-fn no_cut_crosses_the_terms_of_a_log() {
-    each_picture_of(all(), 20, |_, scene, found| {
+pub(crate) fn no_cut_crosses_the_terms_of_a_log() -> Check {
+    Check::of_pictures(20, |_, scene, found| {
         for mark in &scene.marks {
             let Mark::Cut(cut) = mark else { continue };
             let along = |&(from, to): &(Point, Point)| shares().map(move |share| from.towards(to, share));
@@ -53,28 +51,25 @@ fn no_cut_crosses_the_terms_of_a_log() {
                 found.push(crossed.then(|| format!("the log of {}", strip.node)));
             }
         }
-    });
+    })
 }
 
 #[test]
 fn one_line_parts_two_sides_that_a_slanted_line_would_hardly_separate() {
-    let step = all().find(|step| step.name == "merge-participant-says-no.01").expect("a known step");
+    let step = step("merge-participant-says-no.01");
     let lines = |mark: &Mark| if let Mark::Cut(cut) = mark { Some(cut.lines.len()) } else { None };
     assert_eq!(step.picture(STAGES[0]).marks.iter().find_map(lines), Some(1));
 }
 
-#[test]
-fn no_seam_crosses_a_title_or_a_status() {
-    // The Spanish statuses are longer.
-    xtask::words::speak("es").expect("Spanish");
-    each_picture_of(all(), 50, |_, scene, found| {
+pub(crate) fn no_seam_crosses_a_title_or_a_status() -> Check {
+    Check::of_pictures(50, |_, scene, found| {
         for &(from, to) in scene.seams().flat_map(|seam| &seam.lines) {
             let is_crossed = |area: Rect| shares().any(|share| area.holds(from.towards(to, share)));
             found.push(
                 scene.titles().find(|title| title.areas().any(is_crossed)).map(|title| title.name.clone()),
             );
         }
-    });
+    })
 }
 
 #[test]

@@ -6,7 +6,7 @@ use recraft_scene::view::View;
 use recraft_telling::words::settings::missing_rule;
 
 use crate::access::painted;
-use crate::steps::all;
+use crate::check::Check;
 
 /// Whether a text has a name of the paper, other than to introduce its letter.
 fn has_second_name(text: &str) -> bool {
@@ -14,19 +14,19 @@ fn has_second_name(text: &str) -> bool {
     names.iter().any(|(letter, name)| text.replace(&format!("{letter} ({name})"), "").contains(name))
 }
 
-#[test]
-fn captions_and_questions_call_an_entry_by_its_letter() {
-    let wrong: Vec<String> = all().filter(|step| has_second_name(&step.text)).map(|step| step.name).collect();
-    assert_eq!(wrong, [""; 0]);
+pub(crate) fn captions_and_questions_call_an_entry_by_its_letter() -> Check {
+    Check::of_steps(500, |step, found| found.push(has_second_name(&step.text).then(|| step.text.clone())))
 }
 
-#[test]
-fn figures_call_an_entry_by_its_letter() {
-    for step in all().filter(|step| step.name.contains("split") || step.name.contains("merg")) {
-        for (text, ..) in painted(&still(&step.world, &View::sized(760.0, 400.0)), |_| true).texts {
-            assert!(!has_second_name(&text), "{}: {text}", step.name);
+pub(crate) fn figures_call_an_entry_by_its_letter() -> Check {
+    Check::of_steps(1_000, |step, found| {
+        if !step.name.contains("split") && !step.name.contains("merg") {
+            return;
         }
-    }
+        for (text, ..) in painted(&still(&step.world, &View::sized(760.0, 400.0)), |_| true).texts {
+            found.push(has_second_name(&text).then_some(text));
+        }
+    })
 }
 
 #[test]

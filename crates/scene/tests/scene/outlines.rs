@@ -13,16 +13,16 @@ use recraft_scene::view::View;
 use recraft_sim::command::{Command, Part};
 use recraft_sim::world::World;
 
+use crate::check::{Check, Found};
 use crate::stage::{Stage, at_beat, played, script};
-use crate::steps::{STAGES, Step, all};
-use crate::truth::each_picture_of;
+use crate::steps::STAGES;
 
 fn on_stage((width, height): (f32, f32)) -> View {
     View { width, height, ..View::default() }
 }
 
 /// A complaint or `None` for each node and each outline.
-fn check_outlines(world: &World, scene: &Scene, found: &mut Vec<Option<String>>) {
+fn check_outlines(world: &World, scene: &Scene, found: &mut Found) {
     let clusters = world.clusters();
     for mark in scene.nodes() {
         // A new member counts for its cluster before it has entered it.
@@ -39,14 +39,12 @@ fn check_outlines(world: &World, scene: &Scene, found: &mut Vec<Option<String>>)
     }
 }
 
-#[test]
-fn each_cluster_has_one_outline_around_exactly_its_nodes() {
-    each_picture_of(all(), 5_000, |step, scene, found| check_outlines(&step.world, scene, found));
+pub(crate) fn each_cluster_has_one_outline_around_exactly_its_nodes() -> Check {
+    Check::of_pictures(5_000, |step, scene, found| check_outlines(&step.world, scene, found))
 }
 
-#[test]
-fn each_of_several_clusters_has_one_title_inside_its_outline_and_a_status() {
-    each_picture_of(all(), 400, |step, scene, found| {
+pub(crate) fn each_of_several_clusters_has_one_title_inside_its_outline_and_a_status() -> Check {
+    Check::of_pictures(400, |step, scene, found| {
         if step.view.board.is_some() || scene.hulls().count() < 2 {
             return;
         }
@@ -70,12 +68,11 @@ fn each_of_several_clusters_has_one_title_inside_its_outline_and_a_status() {
             };
             found.push(complaint.map(|what| format!("{name} {what}")));
         }
-    });
+    })
 }
 
-#[test]
-fn no_status_is_ahead_of_its_cluster() {
-    each_picture_of(all(), 300, |step, scene, found| {
+pub(crate) fn no_status_is_ahead_of_its_cluster() -> Check {
+    Check::of_pictures(300, |step, scene, found| {
         let world = &step.world;
         for title in scene.titles() {
             let Some(status) = &title.status else { continue };
@@ -108,7 +105,7 @@ fn no_status_is_ahead_of_its_cluster() {
             };
             found.push((!is_true).then(|| format!("{} {}", title.cluster, status.text)));
         }
-    });
+    })
 }
 
 /// Splits a cluster while some nodes are down. Returns the nodes that are not where they stood during the plan.
@@ -218,16 +215,10 @@ fn a_cut_between_clusters_runs_between_their_outlines() {
     }
 }
 
-/// A step in the rings, as its lesson shows it.
-fn in_rings() -> impl Iterator<Item = Step> {
-    all().filter(|step| step.view.board.is_none())
-}
-
-#[test]
-fn no_outline_of_several_crosses_a_cell() {
-    each_picture_of(in_rings(), 500, |step, scene, found| {
+pub(crate) fn no_outline_of_several_crosses_a_cell() -> Check {
+    Check::of_pictures(500, |step, scene, found| {
         // Cells with large terms keep their size.
-        if scene.hulls().count() < 2 || step.view.terms {
+        if step.view.board.is_some() || scene.hulls().count() < 2 || step.view.terms {
             return;
         }
         for strip in scene.strips() {
@@ -239,7 +230,7 @@ fn no_outline_of_several_crosses_a_cell() {
             let is_crossed = corners.any(|corner| !inside(&own.outline, corner));
             found.push(is_crossed.then(|| format!("the log of {}", node.id)));
         }
-    });
+    })
 }
 
 #[test]
@@ -274,9 +265,8 @@ fn the_line_of_a_follower_stays_inside_a_plain_outline() {
     assert_eq!(lines, 25);
 }
 
-#[test]
-fn no_arrow_of_a_vote_crosses_a_title_or_a_status() {
-    each_picture_of(in_rings(), 20, |_, scene, found| {
+pub(crate) fn no_arrow_of_a_vote_crosses_a_title_or_a_status() -> Check {
+    Check::of_pictures(20, |_, scene, found| {
         for mark in &scene.marks {
             let Mark::VoteArrow(arrow) = mark else { continue };
             let is_crossed =
@@ -284,7 +274,7 @@ fn no_arrow_of_a_vote_crosses_a_title_or_a_status() {
             let crossed = scene.titles().find(|title| title.areas().any(is_crossed));
             found.push(crossed.map(|title| format!("the vote of {} crosses {}", arrow.voter, title.name)));
         }
-    });
+    })
 }
 
 #[test]

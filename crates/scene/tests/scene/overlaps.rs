@@ -12,7 +12,8 @@ use recraft_script::library::Entry;
 use recraft_words::wide::is_wide;
 
 use crate::access::Painted;
-use crate::steps::{STAGES, all};
+use crate::check::Check;
+use crate::steps::STAGES;
 
 /// The height of capital letters, relative to the text size.
 const CAPITALS: f32 = 0.74;
@@ -105,36 +106,11 @@ pub(crate) fn faults(scene: &Scene) -> Vec<String> {
     faults
 }
 
-fn no_step_has_faults() {
-    let (mut pictures, mut wrong) = (0, Vec::new());
-    for step in all() {
-        for size in STAGES {
-            pictures += 1;
-            let faults = faults(&step.picture(size));
-            if !faults.is_empty() {
-                wrong.push(format!("{} at {}: {}", step.name, size.0, faults.join(", ")));
-            }
-        }
-    }
-    assert!(wrong.is_empty(), "{} of {pictures} pictures:\n{}", wrong.len(), wrong.join("\n"));
-    assert!(pictures > 1_000, "only {pictures} pictures");
-}
-
-#[test]
-fn no_text_covers_anything_in_english() {
-    no_step_has_faults();
-}
-
-#[test]
-fn no_text_covers_anything_in_spanish() {
-    xtask::words::speak("es").expect("Spanish");
-    no_step_has_faults();
-}
-
-#[test]
-fn no_text_covers_anything_in_chinese() {
-    xtask::words::speak("zh").expect("Chinese");
-    no_step_has_faults();
+pub(crate) fn no_text_covers_anything() -> Check {
+    Check::of_pictures(1_001, |_, scene, found| {
+        let faults = faults(scene);
+        found.push(if faults.is_empty() { None } else { Some(faults.join(", ")) });
+    })
 }
 
 /// The faults while the reader decides for a node in a level, and when the other rows have appeared.

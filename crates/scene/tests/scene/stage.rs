@@ -15,6 +15,8 @@ use recraft_script::{parse, play};
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
 
+use crate::steps::{self, Step};
+
 #[path = "../../../telling/tests/telling/run.rs"]
 mod run;
 
@@ -106,6 +108,18 @@ pub(crate) fn played(text: &str) -> World {
 /// The run and the captions of a lesson, or of a scenario of the library.
 pub(crate) fn script(name: &str) -> Script {
     Entry::all().iter().find(|entry| entry.name() == name).expect("a known name").lesson().script.clone()
+}
+
+/// The steps of a lesson, or of a scenario of the library.
+pub(crate) fn steps_of(scenario: &str) -> impl Iterator<Item = Step> + use<> {
+    let entries = Entry::all().into_iter().filter(|entry| entry.name() == scenario);
+    steps::of(entries.collect(), Vec::new())
+}
+
+/// A step with a name such as `04-replication.08`.
+pub(crate) fn step(name: &str) -> Step {
+    let (scenario, _) = name.rsplit_once('.').expect("a step has a number");
+    steps_of(scenario).find(|step| step.name == name).expect("a known step")
 }
 
 /// The world at a beat.

@@ -28,11 +28,18 @@ pub(crate) struct Step {
 impl Step {
     /// The picture after all movements have ended.
     pub(crate) fn picture(&self, (width, height): (f32, f32)) -> Scene {
-        let view = View { width, height, ..self.view };
+        self.picture_in(&View { width, height, ..self.view })
+    }
+
+    pub(crate) fn picture_in(&self, view: &View) -> Scene {
         let mut motion = Motion::new();
         let mut scene = Scene::default();
         for _ in 0..5 {
-            scene = frame(&self.world, &view, &self.cue, &mut motion, 0.5);
+            scene = frame(&self.world, view, &self.cue, &mut motion, 0.5);
+            // All further frames would be the same.
+            if motion.is_settled() {
+                break;
+            }
         }
         if self.is_question {
             scene.hush();
@@ -62,7 +69,7 @@ pub(crate) fn of(told: Vec<Entry>, kinds: Vec<Entry>) -> impl Iterator<Item = St
 fn steps(name: &str, script: &Script, is_practice: bool) -> Vec<Step> {
     let (mut world, mut done) = (World::new(script.run.setup.clone()), 0);
     let mut steps = Vec::new();
-    for (place, beat) in script.beats.iter().enumerate() {
+    for (place, (beat, cue)) in script.beats.iter().zip(script.cues()).enumerate() {
         done = script.run.play_to(&mut world, done, beat.at);
         let text = match &beat.says {
             Says::Caption { text, .. } => text.clone(),
@@ -73,7 +80,6 @@ fn steps(name: &str, script: &Script, is_practice: bool) -> Vec<Step> {
         };
         let is_question = matches!(beat.says, Says::Question { .. });
         let layout = script.layout_at(place);
-        let cue = script.cue_at(place);
         let named: Vec<_> = cue.named.iter().copied().filter_map(target_of).collect();
         let captioned = leader_among(&world, &named);
         let board = BoardView { chances: layout == Layout::Chances, captioned, ..BoardView::default() };

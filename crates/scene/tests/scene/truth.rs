@@ -11,49 +11,22 @@ use recraft_scene::thing::Presence;
 use recraft_scene::view::View;
 use recraft_sim::server::Server;
 
-use crate::stage::played;
-use crate::steps::{STAGES, Step, all};
-
-/// Asks `check` about both pictures of each step. It adds a complaint or `None` for each case that it has looked at, and
-/// there must be at least `cases`.
-fn each_picture(cases: usize, check: impl Fn(&Step, &Scene, &mut Vec<Option<String>>)) {
-    // What a caption leaves out must be true as well.
-    each_picture_of(all().map(|step| Step { cue: Cue::default(), ..step }), cases, check);
-}
-
-pub(crate) fn each_picture_of(
-    steps: impl Iterator<Item = Step>,
-    cases: usize,
-    check: impl Fn(&Step, &Scene, &mut Vec<Option<String>>),
-) {
-    let (mut seen, mut wrong) = (0, Vec::new());
-    for step in steps {
-        for size in STAGES {
-            let mut found = Vec::new();
-            check(&step, &step.picture(size), &mut found);
-            seen += found.len();
-            wrong.extend(
-                found
-                    .into_iter()
-                    .flatten()
-                    .map(|what| format!("{} at {}: {what} ({:.30})", step.name, size.0, step.text)),
-            );
-        }
-    }
-    assert!(wrong.is_empty(), "{} of {seen}: {:#?}", wrong.len(), &wrong[..wrong.len().min(25)]);
-    assert!(seen >= cases, "only {seen} cases");
-}
+use crate::check::Check;
+use crate::stage::{played, step, steps_of};
+use crate::steps::{STAGES, Step};
 
 fn running(step: &Step) -> impl Iterator<Item = &Node> {
     step.world.servers().filter_map(Server::node)
 }
 
-#[test]
-fn a_node_shows_or_counts_each_value_that_a_client_has_written() {
-    // On the board, the rows have the data.
-    let in_rings =
-        all().map(|step| Step { cue: Cue::default(), view: View { board: None, ..step.view }, ..step });
-    each_picture_of(in_rings, 2_000, |step, scene, found| {
+pub(crate) fn a_node_shows_or_counts_each_value_that_a_client_has_written() -> Check {
+    Check::of_pictures(2_000, |step, scene, found| {
+        // On the board, the rows have the data.
+        let scene = if step.view.board.is_some() {
+            &step.picture_in(&View { width: scene.width, height: scene.height, board: None, ..step.view })
+        } else {
+            scene
+        };
         for node in running(step).filter(|node| node.cluster().is_some() && node.exchange().is_none()) {
             let has = step
                 .world
@@ -66,12 +39,11 @@ fn a_node_shows_or_counts_each_value_that_a_client_has_written() {
                 mark.things.iter().filter(|thing| thing.presence == Presence::Kept).count() + mark.more;
             found.push((has != shown).then(|| format!("{} has {has} values, and shows {shown}", node.id())));
         }
-    });
+    })
 }
 
-#[test]
-fn equal_logs_look_equal() {
-    each_picture(2_000, |step, scene, found| {
+pub(crate) fn equal_logs_look_equal() -> Check {
+    Check::of_pictures(2_000, |step, scene, found| {
         let node = |strip: &Strip| step.world.server(strip.node).expect("it exists").node_or_disk();
         let content = |strip: &Strip| {
             strip.cells.iter().map(|cell| (cell.index, cell.term, cell.face.clone())).collect::<Vec<_>>()
@@ -86,12 +58,11 @@ fn equal_logs_look_equal() {
                 );
             }
         }
-    });
+    })
 }
 
-#[test]
-fn a_filled_cell_is_what_its_node_knows_and_the_band_covers_all_of_them() {
-    each_picture(10_000, |step, scene, found| {
+pub(crate) fn a_filled_cell_is_what_its_node_knows_and_the_band_covers_all_of_them() -> Check {
+    Check::of_pictures(10_000, |step, scene, found| {
         for strip in scene.strips() {
             let node = step.world.server(strip.node).expect("it exists").node_or_disk();
             for cell in strip.cells.iter().filter(|cell| cell.term.is_some()) {
@@ -100,12 +71,14 @@ fn a_filled_cell_is_what_its_node_knows_and_the_band_covers_all_of_them() {
                 found.push((!is_right).then(|| format!("entry {} of {}", cell.index, strip.node)));
             }
         }
-    });
+    })
 }
 
 #[test]
 fn the_band_outlasts_crashes_and_shows_which_entries_conflict() {
-    let mut step = all().find(|step| step.text.contains("Committed entries are safe")).expect("lesson 6");
+    let mut steps = steps_of("06-the-commit-rule");
+    let mut step =
+        steps.find(|step| step.text.contains("Committed entries are safe")).expect("a known caption");
     (step.cue, step.view.board) = (Cue::default(), None);
     let scene = step.picture(STAGES[0]);
     assert!(scene.strips().all(|strip| strip.band.is_some_and(|(last, _)| last == 3)));
@@ -114,9 +87,8 @@ fn the_band_outlasts_crashes_and_shows_which_entries_conflict() {
     assert_eq!(scene.strips().map(hatched).collect::<Vec<_>>(), [2, 0, 0, 0, 0]);
 }
 
-#[test]
-fn the_steps_of_splits_and_merges_have_their_letters() {
-    each_picture(500, |step, scene, found| {
+pub(crate) fn the_steps_of_splits_and_merges_have_their_letters() -> Check {
+    Check::of_pictures(500, |step, scene, found| {
         for strip in scene.strips() {
             let node = step.world.server(strip.node).expect("it exists").node_or_disk();
             for cell in strip.cells.iter().filter(|_| node.cluster().is_some()) {
@@ -132,12 +104,11 @@ fn the_steps_of_splits_and_merges_have_their_letters() {
                 );
             }
         }
-    });
+    })
 }
 
-#[test]
-fn the_joint_phase_has_trays_that_cover_no_node() {
-    each_picture(40, |step, scene, found| {
+pub(crate) fn the_joint_phase_has_trays_that_cover_no_node() -> Check {
+    Check::of_pictures(40, |step, scene, found| {
         let needs_both = |node: &Node| {
             matches!(node.configuration().stage, Stage::SplitEntering(_) | Stage::SplitLeaving(_))
                 && node.election_quorum().0.len() > 1
@@ -157,12 +128,11 @@ fn the_joint_phase_has_trays_that_cover_no_node() {
                 .find(|node| Rect::square(node.at, 0.7 * node.radius).overlaps(&ballots.bounds()));
             found.push(covered.map(|node| format!("a tray covers {}", node.id)));
         }
-    });
+    })
 }
 
-#[test]
-fn no_line_passes_behind_a_node_and_nothing_touches_the_edge() {
-    each_picture(3_000, |_, scene, found| {
+pub(crate) fn no_line_passes_behind_a_node_and_nothing_touches_the_edge() -> Check {
+    Check::of_pictures(3_000, |_, scene, found| {
         for link in scene.links() {
             let others = scene.nodes().filter(|node| node.id != link.ends.0 && node.id != link.ends.1);
             let points: Vec<Point> = (0..=20_u8).map(|step| link.path.at(f32::from(step) / 20.0)).collect();
@@ -177,21 +147,19 @@ fn no_line_passes_behind_a_node_and_nothing_touches_the_edge() {
                 .hulls()
                 .map(|hull| (!stage.contains(&Rect::around(&hull.outline), 0.0)).then(|| "edge".to_owned())),
         );
-    });
+    })
 }
 
-#[test]
-fn a_caption_stops_without_a_swarm_of_messages() {
-    each_picture(1_000, |_, scene, found| {
+pub(crate) fn a_caption_stops_without_a_swarm_of_messages() -> Check {
+    Check::of_pictures(1_000, |_, scene, found| {
         let count = scene.flights().filter(|flight| !flight.held).count();
         let has_swarm = scene.marks.iter().any(|mark| matches!(mark, Mark::Swarm(_)));
         found.push((has_swarm || count > 2 * scene.nodes().count()).then(|| format!("{count} messages")));
-    });
+    })
 }
 
-#[test]
-fn a_practice_question_shows_the_logs_whole() {
-    each_picture(400, |step, scene, found| {
+pub(crate) fn a_practice_question_shows_the_logs_whole() -> Check {
+    Check::of_pictures(400, |step, scene, found| {
         for strip in scene.strips().filter(|_| step.view.asks) {
             let first = strip.cells.first().map_or(1, |cell| cell.index);
             found.push(
@@ -199,7 +167,7 @@ fn a_practice_question_shows_the_logs_whole() {
                     .then(|| format!("the log of {} begins at {first}, in {} px", strip.node, strip.h)),
             );
         }
-    });
+    })
 }
 
 fn picture(text: &str) -> Scene {
@@ -246,16 +214,13 @@ fn labels_claim_only_what_has_happened() {
         ("21-puzzle-the-lost-write.09", ">(none)<", ">nothing<"),
         ("merge-coordinator-dies-before-prepare.01", ">c1<", ">Merge?<"),
     ];
-    let steps: Vec<Step> = all().collect();
-    let scene = |name: &str| steps.iter().find(|step| step.name == name).expect(name).picture(STAGES[0]);
     for (name, right, wrong) in cases {
-        let picture = recraft_scene::svg::svg(&scene(name));
+        let picture = recraft_scene::svg::svg(&step(name).picture(STAGES[0]));
         assert!(picture.contains(right) && !picture.contains(wrong), "{name}");
     }
     let served = |name: &str| {
-        let step = steps.iter().find(|step| step.name == name).expect(name);
         // Its captions do not name the keys.
-        still(&step.world, &View::sized(1280.0, 500.0)).keys().filter(|keys| keys.served).count()
+        still(&step(name).world, &View::sized(1280.0, 500.0)).keys().filter(|keys| keys.served).count()
     };
     assert_eq!(["split-votes-from-every-group.01", "split-votes-from-every-group.02"].map(served), [3, 0]);
 }
