@@ -232,6 +232,31 @@ impl Bow {
             self.from.towards(self.control, start).towards(self.control.towards(self.to, start), end);
         Self { from: self.at(start), control, to: self.at(end) }
     }
+
+    /// The parts of the path before and after a gap, which lies between two shares.
+    pub(crate) fn without(self, gap: Option<[f32; 2]>) -> impl Iterator<Item = Self> {
+        let pieces = match gap {
+            Some([from, to]) => [Some(self.stretch(0.0, from)), Some(self.stretch(to, 1.0))],
+            None => [Some(self), None],
+        };
+        pieces.into_iter().flatten()
+    }
+
+    /// The shares between which the path crosses some texts with these areas. `None` if it crosses none.
+    pub(crate) fn crossing(&self, areas: &[Rect]) -> Option<[f32; 2]> {
+        /// So many points of a path are nearer to each other than a text is high.
+        const POINTS: u8 = 60;
+        // Hardly any path comes near a text.
+        let reach = Rect::around(&[self.from, self.control, self.to]).grown(1.0);
+        if !areas.iter().any(|area| area.overlaps(&reach)) {
+            return None;
+        }
+        let share = |step: u8| f32::from(step) / f32::from(POINTS);
+        let is_covered = |step: &u8| areas.iter().any(|area| area.holds(self.at(share(*step))));
+        let first = (1..POINTS).find(is_covered)?;
+        let last = (first..POINTS).rfind(is_covered)?;
+        Some([share(first - 1), share(last + 1)])
+    }
 }
 
 /// A value within these limits. [`f32::clamp`] panics if the limits are in the wrong order, which can happen

@@ -164,11 +164,7 @@ pub struct Link {
 impl Link {
     /// The parts of the path that are drawn.
     pub fn pieces(&self) -> impl Iterator<Item = Bow> + use<> {
-        let pieces = match self.gap {
-            Some([from, to]) => [Some(self.path.stretch(0.0, from)), Some(self.path.stretch(to, 1.0))],
-            None => [Some(self.path), None],
-        };
-        pieces.into_iter().flatten()
+        self.path.without(self.gap)
     }
 }
 

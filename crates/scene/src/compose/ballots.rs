@@ -67,9 +67,9 @@ pub(super) fn ballots(subject: &Subject, motion: &Motion, scene: &mut Scene, pla
 }
 
 /// The arrows from voters to their candidates, while the run stands still for a caption.
-pub(super) fn arrows(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
+pub(super) fn arrows(subject: &Subject, view: &View, motion: &Motion) -> Vec<VoteArrow> {
     if !view.tidy || !subject.cue.shows(Kind::Votes) {
-        return;
+        return Vec::new();
     }
     let mut arrows = Vec::new();
     for election in &subject.elections {
@@ -82,12 +82,10 @@ pub(super) fn arrows(subject: &Subject, view: &View, motion: &Motion, scene: &mu
             }
             let bow = clear_bow(from, to, 0.0, &motion.seen().spots);
             let path = Bow::between(from, to, own_radius, 1.3 * radius, bow);
-            arrows.push(Mark::VoteArrow(VoteArrow { voter, path, hue: subject.hue(election.cluster) }));
+            arrows.push(VoteArrow { voter, path, gap: None, hue: subject.hue(election.cluster) });
         }
     }
-    if arrows.len() <= ARROWS_MAX {
-        scene.marks.extend(arrows);
-    }
+    if arrows.len() <= ARROWS_MAX { arrows } else { Vec::new() }
 }
 
 impl<'a> Count<'a> {

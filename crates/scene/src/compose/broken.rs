@@ -1,16 +1,23 @@
 //! Draws a key with two values in the middle of the cut, between the two leaders.
 
-use crate::geometry::Point;
 use crate::motion::Motion;
 use crate::scene::{Broken, Mark, Scene};
 use crate::subject::Subject;
 
+use super::cut::Division;
 use super::labels::{Placer, Rank, from_the_middle};
+use super::parting::Line;
 
 /// The sizes that are tried, in radii of a node.
 const SIZES: [f32; 4] = [1.85, 1.45, 1.1, 0.8];
 
-pub(super) fn broken(subject: &Subject, motion: &Motion, scene: &Scene, placer: &mut Placer) {
+pub(super) fn broken(
+    subject: &Subject,
+    motion: &Motion,
+    division: Option<&Division>,
+    scene: &Scene,
+    placer: &mut Placer,
+) {
     let Some(conflict) = subject.conflict.clone() else { return };
     let mut leaders = conflict.map(|(leader, value)| (motion.home_of(leader).unwrap_or_default(), value));
     if leaders[0].0.x > leaders[1].0.x {
@@ -18,7 +25,8 @@ pub(super) fn broken(subject: &Subject, motion: &Motion, scene: &Scene, placer: 
     }
     let between = (leaders[0].0, leaders[1].0);
     let values = leaders.map(|(_, value)| value);
-    let lines = longest_cut(scene).into_iter().chain([between]);
+    let cut = division.and_then(|division| longest(&division.lines(motion, scene)));
+    let lines = cut.into_iter().chain([between]);
     let places = lines.flat_map(|(from, to)| from_the_middle(from, to));
     let mut choices = Vec::new();
     for size in SIZES.map(|size| size * scene.unit) {
@@ -28,8 +36,7 @@ pub(super) fn broken(subject: &Subject, motion: &Motion, scene: &Scene, placer: 
     placer.offer(Rank::Harm, choices);
 }
 
-fn longest_cut(scene: &Scene) -> Option<(Point, Point)> {
-    let cut = scene.marks.iter().find_map(|mark| if let Mark::Cut(cut) = mark { Some(cut) } else { None })?;
-    let length = |(from, to): &(Point, Point)| from.distance(*to);
-    cut.lines.iter().max_by(|a, b| length(a).total_cmp(&length(b))).copied()
+fn longest(lines: &[Line]) -> Option<Line> {
+    let length = |(from, to): &Line| from.distance(*to);
+    lines.iter().max_by(|a, b| length(a).total_cmp(&length(b))).copied()
 }

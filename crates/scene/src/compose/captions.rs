@@ -7,13 +7,15 @@ use recraft_words::node_names;
 use crate::geometry::{Point, Rect, pt};
 use crate::motion::Motion;
 use crate::palette::Ink;
-use crate::scene::{Align, Mark, Pip, Pips, Scene, Words};
+use crate::scene::{Align, Mark, Pip, Pips, Words};
 use crate::subject::Subject;
 use crate::text::{width, wrap};
 use crate::view::View;
 use recraft_telling::waiting::{Awaited, Tally, Waiting};
 
-pub(super) fn captions(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
+use super::labels::{Placer, Rank};
+
+pub(super) fn captions(subject: &Subject, view: &View, motion: &Motion, placer: &mut Placer) {
     if !view.captions {
         return;
     }
@@ -32,7 +34,8 @@ pub(super) fn captions(subject: &Subject, view: &View, motion: &Motion, scene: &
     }
     for (cluster, room) in rooms {
         if let Some(waiting) = subject.cluster(cluster).and_then(|cluster| cluster.waiting.as_ref()) {
-            below(subject, cluster, room, waiting, motion.seen().word_size, scene);
+            let caption = below(subject, cluster, room, waiting, motion.seen().word_size, view.width);
+            placer.offer_groups(Rank::Reserved, [caption]);
         }
     }
 }
@@ -44,14 +47,14 @@ fn below(
     hull: Rect,
     Waiting { text, tallies, awaited }: &Waiting,
     size: f32,
-    scene: &mut Scene,
-) {
+    stage_width: f32,
+) -> Vec<Mark> {
     let tallies: &[Tally] = match awaited {
-        Awaited::Votes => return,
+        Awaited::Votes => return Vec::new(),
         Awaited::LostElection => &[],
         Awaited::Other => tallies,
     };
-    let room = hull.w.min(scene.width) - 8.0;
+    let room = hull.w.min(stage_width) - 8.0;
     let mut y = hull.bottom() + 1.1 * size;
     let (radius, row) = row_of(tallies, size, room);
     let lines = wrap(text, size, room, if row > 0.0 { 1 } else { 2 });
@@ -60,10 +63,11 @@ fn below(
     let total = if beside { row + size + widest } else { row.max(widest) };
     let half = total / 2.0 + 4.0;
     let middle =
-        hull.centre().x.clamp(half.min(scene.width / 2.0), (scene.width - half).max(scene.width / 2.0));
+        hull.centre().x.clamp(half.min(stage_width / 2.0), (stage_width - half).max(stage_width / 2.0));
     let from = middle - if beside { total } else { row } / 2.0;
+    let mut marks = Vec::new();
     if row > 0.0 {
-        scene.marks.push(Mark::Pips(pips(subject, cluster, tallies, pt(from, y), radius)));
+        marks.push(Mark::Pips(pips(subject, cluster, tallies, pt(from, y), radius)));
     }
     let (x, align) = if beside { (from + row + size, Align::Start) } else { (middle, Align::Middle) };
     if row > 0.0 && !beside {
@@ -71,9 +75,10 @@ fn below(
     }
     for text in lines {
         let words = Words::new(text, pt(x, y), size, Ink::Text);
-        scene.marks.push(Mark::Words(Words { align, about: Some(cluster), ..words }));
+        marks.push(Mark::Words(Words { align, about: Some(cluster), ..words }));
         y += size * 1.3;
     }
+    marks
 }
 
 const PIP_PITCH: f32 = 2.5;

@@ -48,6 +48,13 @@ impl Division {
         Some(Self { alone, parting, sites })
     }
 
+    /// The whole lines between the sides. The scene must have its hulls.
+    pub(super) fn lines(&self, motion: &Motion, scene: &Scene) -> Vec<Line> {
+        // The lines do not cross the key line.
+        let beyond = if motion.seen().head.total() > 0.0 { 0.0 } else { 6.0 };
+        self.parting.as_ref().map_or_else(Vec::new, |parting| parting.lines(frame(scene, beyond)))
+    }
+
     /// The parts of a cluster's hull on the side of these nodes. They are some of the cluster's nodes.
     fn region(&self, outline: &[Point], side: &NodeSet) -> Vec<Vec<Point>> {
         let group: Vec<Site> =
@@ -111,8 +118,7 @@ pub(super) fn idle(
     }
 }
 
-pub(super) fn cut(subject: &Subject, motion: &Motion, division: Option<&Division>, scene: &mut Scene) {
-    let Some(division) = division else { return };
+pub(super) fn cut(subject: &Subject, motion: &Motion, division: &Division, scene: &Scene) -> Option<Mark> {
     let ring = |node: NodeId| {
         let (at, radius) = motion.at(node)?;
         let cluster = subject.node(node)?.member_of?;
@@ -126,13 +132,12 @@ pub(super) fn cut(subject: &Subject, motion: &Motion, division: Option<&Division
         Some(CutRing { at: at.plus(pt(0.0, down)), radius: RING * radius, idle })
     };
     let rings: Vec<CutRing> = division.alone.iter().filter_map(ring).collect();
-    // The lines do not cross the key line.
-    let beyond = if motion.seen().head.total() > 0.0 { 0.0 } else { 6.0 };
-    let lines =
-        division.parting.as_ref().map_or_else(Vec::new, |parting| parting.lines(frame(scene, beyond)));
-    if !lines.is_empty() || !rings.is_empty() {
-        scene.marks.push(Mark::Cut(Cut { lines, rings, width: (0.05 * scene.unit).max(2.5) }));
+    let lines = division.lines(motion, scene);
+    if lines.is_empty() && rings.is_empty() {
+        return None;
     }
+    let width = (0.05 * scene.unit).max(2.5);
+    Some(Mark::Cut(Cut { lines: between_words(lines, width, scene), rings, width }))
 }
 
 /// The area for the lines of cuts: all hulls together, with some pixels `beyond` them.
@@ -144,24 +149,17 @@ fn frame(scene: &Scene, beyond: f32) -> Rect {
     Rect::new(x, y, all.right().min(stage.w) - x, all.bottom().min(stage.h) - y)
 }
 
-/// Interrupts the lines of cuts and seams where they would cross words, or the terms of a log.
-pub(super) fn avoid_words(scene: &mut Scene) {
-    let words: Vec<Rect> = (scene.words().map(|words| words.bounds().grown(5.0)))
-        .chain(scene.titles().flat_map(Title::areas).map(|area| area.grown(3.0)))
-        .chain(scene.marks.iter().filter_map(|mark| match mark {
-            Mark::Strip(strip) if strip.terms == CellTerms::Large => mark.node_area().map(|it| it.grown(2.0)),
-            Mark::Pips(pips) => Some(pips.bounds().grown(3.0)),
-            _ => None,
-        }))
-        .collect();
-    for mark in &mut scene.marks {
-        let (lines, width) = match mark {
-            Mark::Cut(cut) => (&mut cut.lines, cut.width),
-            Mark::Seam(seam) => (&mut seam.lines, 0.0),
-            _ => continue,
-        };
-        for room in words.iter().map(|room| room.grown(width / 2.0)) {
-            *lines = lines.iter().flat_map(|&line: &Line| outside(line, &room)).collect();
-        }
+/// The parts of a cut or a seam that cross no words, and not the terms of a log.
+pub(super) fn between_words(mut lines: Vec<Line>, width: f32, scene: &Scene) -> Vec<Line> {
+    let words = scene.words().map(|words| words.bounds().grown(5.0));
+    let titles = scene.titles().flat_map(Title::areas).map(|area| area.grown(3.0));
+    let numbers = scene.marks.iter().filter_map(|mark| match mark {
+        Mark::Strip(strip) if strip.terms == CellTerms::Large => mark.node_area().map(|it| it.grown(2.0)),
+        Mark::Pips(pips) => Some(pips.bounds().grown(3.0)),
+        _ => None,
+    });
+    for room in words.chain(titles).chain(numbers).map(|room| room.grown(width / 2.0)) {
+        lines = lines.iter().flat_map(|&line| outside(line, &room)).collect();
     }
+    lines
 }

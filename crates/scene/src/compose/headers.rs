@@ -12,6 +12,8 @@ use crate::subject::{Group, KeyValue, Role, Service, Subject};
 use crate::text::width;
 use crate::view::{Grip, View};
 
+use super::labels::{Placer, Rank};
+
 /// A longer key is shortened, so that it leaves room for others. Relative to the text size.
 const KEY_EMS: f32 = 8.0;
 /// The room for the number of the keys that are left out.
@@ -141,15 +143,21 @@ fn add_values(piece: &mut Keys, service: &Service) {
     piece.things = shown.into_iter().map(thing).collect();
 }
 
-/// A name for the spare nodes.
-pub(super) fn title_of_spares(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
+/// A name for the spare nodes: above the first, or else below the last.
+pub(super) fn title_of_spares(subject: &Subject, view: &View, motion: &Motion, placer: &mut Placer) {
     if !is_wide((view.width, view.height)) || view.width < SMALL {
         return;
     }
+    let places = motion.seen();
     let spares = subject.nodes.iter().filter(|node| node.role == Role::Spare && node.member_of.is_none());
-    let highest = spares.filter_map(|node| motion.at(node.id)).min_by(|a, b| a.0.y.total_cmp(&b.0.y));
-    if let Some((first, size)) = highest {
-        let at = pt(first.x, first.y - size - motion.seen().word_size * 1.2);
-        scene.marks.push(Mark::Words(Words::new(t!("spare"), at, motion.seen().word_size, Ink::Muted)));
-    }
+    let mut spots: Vec<_> = spares.filter_map(|node| places.spot(node.id)).collect();
+    spots.sort_by(|a, b| a.at.y.total_cmp(&b.at.y));
+    let (Some(first), Some(last)) = (spots.first(), spots.last()) else { return };
+    let size = places.word_size;
+    let above = pt(first.at.x, first.at.y - first.radius - size * 1.2);
+    let below = pt(last.at.x, last.at.y + last.radius + size * 1.2);
+    placer.offer(
+        Rank::Status,
+        [above, below].map(|at| Mark::Words(Words::new(t!("spare"), at, size, Ink::Muted))),
+    );
 }

@@ -8,7 +8,7 @@ use crate::scene::{Hull, Mark, Scene, Seam};
 use crate::subject::{Group, Subject};
 use crate::view::{Target, View};
 
-use super::cut::{Division, idle};
+use super::cut::{Division, between_words, idle};
 use super::parting::Line;
 
 pub(super) fn hulls(
@@ -31,12 +31,12 @@ pub(super) fn hulls(
             hovered: view.hover == Some(Target::Cluster(id)),
         }));
     }
-    seams(subject, motion, scene);
 }
 
 /// The lines between the future subclusters of each cluster that splits. A line stays as long as most nodes on both of its
 /// sides are in the old cluster.
-fn seams(subject: &Subject, motion: &Motion, scene: &mut Scene) {
+pub(super) fn seams(subject: &Subject, motion: &Motion, scene: &Scene) -> Vec<Mark> {
+    let mut seams = Vec::new();
     let places = motion.seen();
     // First the nodes sort themselves. Only then, the lines appear between them.
     for cluster in subject.clusters.iter().filter(|cluster| motion.is_shaped(cluster.id)) {
@@ -54,13 +54,14 @@ fn seams(subject: &Subject, motion: &Motion, scene: &mut Scene) {
             }
         }
         if !lines.is_empty() {
-            scene.marks.push(Mark::Seam(Seam {
+            seams.push(Mark::Seam(Seam {
                 cluster: cluster.id,
-                lines,
+                lines: between_words(lines, 0.0, scene),
                 agreed: !cluster.can_forget_split,
             }));
         }
     }
+    seams
 }
 
 /// The part of a level or upright line from its first to its last crossing with an outline.

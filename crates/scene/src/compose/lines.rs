@@ -1,4 +1,5 @@
-//! Draws lines between nodes: from followers to their leader, and links that are cut.
+//! Draws lines between nodes: from followers to their leader, links that are cut, and the arrows of votes. A line has a
+//! gap where a title or a status stands in its way.
 
 use recraft_history::lesson::Kind;
 use recraft_protocol::types::{ClusterId, NodeId};
@@ -8,56 +9,57 @@ use crate::geometry::{Bow, Rect};
 use crate::hit::inside;
 use crate::layout::Outline;
 use crate::motion::Motion;
-use crate::scene::{Link, LinkKind, Mark, Scene, Title};
+use crate::scene::{Link, LinkKind, Mark, Scene, Title, VoteArrow};
 use crate::subject::Subject;
 
+use super::space::CLEAR_OF_LINE;
 use super::ways::{clear_bow, way_inside};
 
-/// So many points of a line are nearer to each other than a title is high.
-const POINTS: u8 = 60;
-/// The distance between a title and the ends of a line that it interrupts, in pixels.
-const AROUND_TITLE: f32 = 4.0;
+fn around_titles(scene: &Scene) -> Vec<Rect> {
+    scene.titles().flat_map(Title::areas).map(|area| area.grown(CLEAR_OF_LINE)).collect()
+}
 
-pub(super) fn follows(subject: &Subject, motion: &Motion, scene: &mut Scene) {
+/// No title gives way to these lines, because it would then move with each new leader.
+pub(super) fn follows(subject: &Subject, motion: &Motion, scene: &Scene) -> Vec<Mark> {
     if !subject.cue.shows(Kind::Followers) {
-        return;
+        return Vec::new();
     }
+    let titles = around_titles(scene);
+    let mut links = Vec::new();
     for node in &subject.nodes {
-        if let Some(leader) = node.follows {
-            let hue = subject.hue(node.cluster.unwrap_or(ClusterId(0)));
-            link(motion, scene, (node.id, leader), LinkKind::Follows, hue);
-        }
+        let Some(leader) = node.follows else { continue };
+        let ends = (node.id, leader);
+        let Some(path) = path(motion, ends) else { continue };
+        let hue = subject.hue(node.cluster.unwrap_or(ClusterId(0)));
+        links.push(Mark::Link(Link {
+            ends,
+            path,
+            gap: path.crossing(&titles),
+            kind: LinkKind::Follows,
+            hue,
+        }));
     }
+    links
 }
 
-pub(super) fn cut_links(links: &[(NodeId, NodeId)], motion: &Motion, scene: &mut Scene) {
-    for &ends in links {
-        link(motion, scene, ends, LinkKind::Severed, 0);
-    }
+pub(super) fn cut_links(links: &[(NodeId, NodeId)], motion: &Motion) -> Vec<Mark> {
+    let link = |&ends: &(NodeId, NodeId)| {
+        let path = path(motion, ends)?;
+        Some(Mark::Link(Link { ends, path, gap: None, kind: LinkKind::Severed, hue: 0 }))
+    };
+    links.iter().filter_map(link).collect()
 }
 
-/// Interrupts the lines of followers where they would cross a title or a status.
-pub(super) fn avoid_titles(scene: &mut Scene) {
-    let areas: Vec<Rect> =
-        scene.titles().flat_map(Title::areas).map(|area| area.grown(AROUND_TITLE)).collect();
-    for mark in &mut scene.marks {
-        let Mark::Link(Link { path, gap, kind: LinkKind::Follows, .. }) = mark else { continue };
-        // Hardly any line comes near a title.
-        let reach = Rect::around(&[path.from, path.control, path.to]).grown(1.0);
-        if !areas.iter().any(|area| area.overlaps(&reach)) {
-            continue;
-        }
-        let share = |step: u8| f32::from(step) / f32::from(POINTS);
-        let is_covered = |step: &u8| areas.iter().any(|area| area.holds(path.at(share(*step))));
-        let Some(first) = (1..POINTS).find(is_covered) else { continue };
-        let last = (first..POINTS).rfind(is_covered).unwrap_or(first);
-        *gap = Some([share(first - 1), share(last + 1)]);
-    }
+/// An arrow stays even if a title has found no place beside it. Without it, a vote would seem to be missing.
+pub(super) fn votes(arrows: Vec<VoteArrow>, scene: &Scene) -> Vec<Mark> {
+    let titles = around_titles(scene);
+    let with_gap = |arrow: VoteArrow| VoteArrow { gap: arrow.path.crossing(&titles), ..arrow };
+    arrows.into_iter().map(with_gap).map(Mark::VoteArrow).collect()
 }
 
-fn link(motion: &Motion, scene: &mut Scene, ends: (NodeId, NodeId), kind: LinkKind, hue: u16) {
-    let Some((from, from_radius)) = motion.at(ends.0) else { return };
-    let Some((to, to_radius)) = motion.at(ends.1) else { return };
+fn path(motion: &Motion, ends: (NodeId, NodeId)) -> Option<Bow> {
+    let (from, from_radius) = motion.at(ends.0)?;
+    let (to, to_radius) = motion.at(ends.1)?;
     let places = motion.seen();
     let path = match places.grid {
         Some(grid) => grid.way(WayEnd { at: from, gap: from_radius }, WayEnd { at: to, gap: to_radius }, 0),
@@ -73,5 +75,5 @@ fn link(motion: &Motion, scene: &mut Scene, ends: (NodeId, NodeId), kind: LinkKi
             left.and_then(|outline| way_inside(from, to, &places.spots, &outline.points)).unwrap_or(even)
         }
     };
-    scene.marks.push(Mark::Link(Link { ends, path, gap: None, kind, hue }));
+    Some(path)
 }

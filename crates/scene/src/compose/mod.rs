@@ -1,7 +1,8 @@
 //! Turns a subject into a picture. [`frame`] takes the subject from a run, and [`logged`] from a log.
 //!
 //! Only this file knows these two sources. The others read the subject, and each makes one kind of mark. The marks are in
-//! drawing order, from the back to the front: hulls, lines and cuts, messages, nodes and logs, clients, bridges, words.
+//! drawing order, from the back to the front: hulls, lines and cuts, messages, nodes and logs, labels. The lines are made
+//! after the labels, because they leave gaps for words.
 
 mod alone;
 mod ballots;
@@ -39,15 +40,17 @@ use recraft_sim::world::World;
 use crate::board::Board;
 use crate::motion::Motion;
 use crate::proposal::Proposal;
-use crate::scene::Scene;
+use crate::scene::{Mark, Scene, VoteArrow};
 use crate::subject::Subject;
 use crate::subject::of_log::LogSource;
 pub use crate::subject::of_log::Logged;
 use crate::subject::of_run::RunSource;
 use crate::view::{Grip, View};
 
+use cut::Division;
 use labels::Placer;
 pub(crate) use message_labels::LabelSides;
+use space::Space;
 
 /// Draws `world` with everything where it belongs.
 #[must_use]
@@ -107,13 +110,9 @@ fn compose(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> Sc
 fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> Scene {
     let mut scene = Scene::lit(subject, view, motion.seen().radius);
     let mut placer = Placer::default();
-    let division = cut::Division::of(subject, motion, scene.unit);
+    let division = Division::of(subject, motion, scene.unit);
     hulls::hulls(subject, view, motion, division.as_ref(), &mut scene);
-    regions::columns(subject, motion, &mut scene);
-    cut::cut(subject, motion, division.as_ref(), &mut scene);
-    lines::follows(subject, motion, &mut scene);
-    lines::cut_links(&subject.cut_links, motion, &mut scene);
-    ballots::arrows(subject, view, motion, &mut scene);
+    let after_hulls = scene.marks.len();
     manager::manager(subject, motion, &mut scene);
     clients::answers(subject, motion, &mut scene);
     nodes::nodes(subject, view, motion, &mut scene);
@@ -125,38 +124,60 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     headers::key_line(subject, view, motion, &mut scene);
     titles::titles(subject, view, motion, &mut placer);
     bridge::bridges(subject, motion.seen(), &mut placer);
-    headers::title_of_spares(subject, view, motion, &mut scene);
-    regions::names(subject, motion, &mut scene);
+    headers::title_of_spares(subject, view, motion, &mut placer);
+    regions::disks(subject, motion, &scene, &mut placer);
+    regions::names(subject, motion, &mut placer);
     ballots::ballots(subject, motion, &mut scene, &mut placer);
     refusal::refusal(subject, motion, &mut placer);
     pointers::pointers(subject, &scene, &mut placer);
-    broken::broken(subject, motion, &scene, &mut placer);
+    broken::broken(subject, motion, division.as_ref(), &scene, &mut placer);
     lost::lost(subject, &mut scene, &mut placer);
-    captions::captions(subject, view, motion, &mut scene);
-    changed::changed_rules(subject, view, &mut scene);
-    let space = placer.place(view, motion, &mut scene);
+    captions::captions(subject, view, motion, &mut placer);
+    changed::changed_rules(subject, view, &mut placer);
+    let arrows = ballots::arrows(subject, view, motion);
+    let mut space = Space::around(&scene, &arrows, view, motion);
+    placer.place(&mut space, &mut scene);
     message_labels::place(space, view, motion.label_sides(), &mut scene);
+    let lines = all_lines(subject, motion, division.as_ref(), arrows, &scene);
+    scene.marks.splice(after_hulls..after_hulls, lines);
     motion.show_changes(subject.now_us, view, dt_s, &mut scene);
-    cut::avoid_words(&mut scene);
-    lines::avoid_titles(&mut scene);
-    titles::clear_of_arrows(&mut scene);
     traces::traces(subject, view, motion, &mut scene);
     scene
+}
+
+/// The lines behind the nodes. They leave gaps for words, so the scene must have its labels.
+fn all_lines(
+    subject: &Subject,
+    motion: &Motion,
+    division: Option<&Division>,
+    arrows: Vec<VoteArrow>,
+    scene: &Scene,
+) -> Vec<Mark> {
+    let mut marks = hulls::seams(subject, motion, scene);
+    marks.extend(regions::columns(subject, motion));
+    if let Some(division) = division {
+        marks.extend(cut::cut(subject, motion, division, scene));
+    }
+    marks.extend(lines::follows(subject, motion, scene));
+    marks.extend(lines::cut_links(&subject.cut_links, motion));
+    marks.extend(lines::votes(arrows, scene));
+    marks
 }
 
 /// The picture with the logs as rows.
 fn on_board(subject: &Subject, board: &Board, view: &View, motion: &mut Motion) -> Scene {
     let mut scene = Scene::lit(subject, view, motion.seen().radius);
     let mut placer = Placer::default();
-    lines::cut_links(&board.cut_links, motion, &mut scene);
+    scene.marks.extend(lines::cut_links(&board.cut_links, motion));
     nodes::nodes(subject, view, motion, &mut scene);
     board.draw(&subject.harm, motion, view, &mut scene);
     clients::clients(subject, view, motion, &mut placer);
     flights::flights(subject, view, motion, &mut scene);
     scene.sink_messages();
-    changed::changed_rules(subject, view, &mut scene);
+    changed::changed_rules(subject, view, &mut placer);
     ballots::ballots(subject, motion, &mut scene, &mut placer);
-    let space = placer.place(view, motion, &mut scene);
+    let mut space = Space::around(&scene, &[], view, motion);
+    placer.place(&mut space, &mut scene);
     message_labels::place(space, view, motion.label_sides(), &mut scene);
     traces::traces(subject, view, motion, &mut scene);
     scene

@@ -6,12 +6,15 @@ use recraft_telling::words::environment::span;
 use recraft_words::t;
 
 use crate::geometry::{Rect, pt};
+use crate::layout::Reach;
 use crate::layout::regions::{self, FOOT};
 use crate::motion::Motion;
 use crate::palette::Ink;
 use crate::scene::{Mark, Scene, Words};
 use crate::subject::{Role, Subject};
 use crate::text::{clip, width};
+
+use super::labels::{Placer, Rank};
 
 /// The distance between two columns.
 const APART: f32 = 8.0;
@@ -39,13 +42,11 @@ fn frames<'a>(around: &'a Environment, motion: &Motion) -> impl Iterator<Item = 
 }
 
 /// The outlines. They are behind the nodes.
-pub(super) fn columns(subject: &Subject, motion: &Motion, scene: &mut Scene) {
-    if let Some(around) = subject.with_regions() {
-        scene.marks.extend(
-            frames(around, motion)
-                .map(|(region, frame)| Mark::Region(frame, is_down(subject, &region.nodes))),
-        );
-    }
+pub(super) fn columns(subject: &Subject, motion: &Motion) -> Vec<Mark> {
+    let Some(around) = subject.with_regions() else { return Vec::new() };
+    frames(around, motion)
+        .map(|(region, frame)| Mark::Region(frame, is_down(subject, &region.nodes)))
+        .collect()
 }
 
 /// How long a message takes to each other region, if that was set.
@@ -68,23 +69,29 @@ fn distances(around: &Environment, region: &Region) -> Vec<String> {
     }
 }
 
-pub(super) fn names(subject: &Subject, motion: &Motion, scene: &mut Scene) {
+/// Writes the time of a write at each node whose disk differs: below its log, or else above it. Beside the node, the time
+/// would seem to be that of a link.
+pub(super) fn disks(subject: &Subject, motion: &Motion, scene: &Scene, placer: &mut Placer) {
     let Some(around) = subject.environment else { return };
     let size = motion.seen().word_size;
     for (&node, write) in around.disks.iter() {
-        if let Some((at, radius)) = motion.at(node) {
-            let words = Words::new(
-                t!("disk: {time}", time = span(*write)),
-                pt(at.x, at.y + 1.6 * radius + 0.8 * size),
-                size,
-                Ink::Text,
-            );
-            scene.marks.push(Mark::Words(Words { ground: true, ..words }));
-        }
+        let Some((at, radius)) = motion.at(node) else { continue };
+        let is_own_log = |mark: &&Mark| matches!(mark, Mark::Strip(strip) if strip.node == node);
+        let log = scene.marks.iter().find(is_own_log).and_then(Mark::node_area);
+        let bottom = log.map_or(at.y + 1.6 * radius, |log| log.bottom());
+        let top = at.y - Reach::FULL.up * radius;
+        let text = t!("disk: {time}", time = span(*write));
+        let words = |y| Words { ground: true, ..Words::new(&text, pt(at.x, y), size, Ink::Text) };
+        placer.offer(Rank::Setting, [bottom + 0.7 * size, top - 0.8 * size].map(words).map(Mark::Words));
     }
+}
+
+pub(super) fn names(subject: &Subject, motion: &Motion, placer: &mut Placer) {
+    let Some(around) = subject.environment else { return };
     if around.regions.is_empty() {
         return;
     }
+    let size = motion.seen().word_size;
     for (region, frame) in frames(around, motion) {
         let name = &region.name;
         let is_down = is_down(subject, &region.nodes);
@@ -99,8 +106,11 @@ pub(super) fn names(subject: &Subject, motion: &Motion, scene: &mut Scene) {
         let title = if 1.1 * width(&full, size) <= room { full } else { clip(name, size, room) };
         let at = |lines: f32| pt(frame.centre().x, frame.bottom() - lines * size);
         let title = Words::new(title, at(2.1), size, if is_down { Ink::Alarm } else { Ink::Text });
-        scene.marks.push(Mark::Words(Words { bold: true, ..title }));
-        let fitting = distances(around, region).into_iter().find(|text| width(text, size) <= room);
-        scene.marks.extend(fitting.map(|text| Mark::Words(Words::new(text, at(0.85), size, Ink::Muted))));
+        placer.offer(Rank::Reserved, [Mark::Words(Words { bold: true, ..title })]);
+        let fitting = distances(around, region).into_iter().filter(|text| width(text, size) <= room);
+        placer.offer(
+            Rank::Reserved,
+            fitting.map(|text| Mark::Words(Words::new(text, at(0.85), size, Ink::Muted))),
+        );
     }
 }

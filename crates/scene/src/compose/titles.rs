@@ -9,7 +9,7 @@ use crate::geometry::{Point, Rect, pt};
 use crate::hit::inside;
 use crate::layout::{LEAST_LETTERS, Outline, Places, Reach};
 use crate::motion::Motion;
-use crate::scene::{Align, Mark, Scene, Status, Title};
+use crate::scene::{Align, Mark, Status, Title};
 use crate::subject::{Cluster, Subject};
 use crate::text::clip;
 use crate::view::View;
@@ -20,8 +20,6 @@ use super::labels::{Placer, Rank};
 const LINE: f32 = 1.25;
 /// A cluster with many nodes has its title above one of the first.
 const NODES_MAX: usize = 4;
-/// So many points of an arrow are nearer to each other than a title is high.
-const ARROW_POINTS: u8 = 60;
 
 pub(super) fn titles<'a>(subject: &'a Subject, view: &'a View, motion: &'a Motion, placer: &mut Placer<'a>) {
     if !subject.has_titles() && !subject.cue.writes_cluster_name {
@@ -41,21 +39,6 @@ pub(super) fn titles<'a>(subject: &'a Subject, view: &'a View, motion: &'a Motio
         let aside = pt(now.x - outline.frame.x, now.y - outline.frame.y);
         let choices = Heading { cluster, outline, places, view }.choices();
         placer.offer_lazily(Rank::Title, choices.map(move |title| Mark::Title(moved(title, aside))));
-    }
-}
-
-/// Removes the arrows of votes if one crosses a title or a status. The ballots say the same, and with only some of the
-/// arrows, a vote would seem to be missing.
-pub(super) fn clear_of_arrows(scene: &mut Scene) {
-    let areas: Vec<Rect> = scene.titles().flat_map(Title::areas).collect();
-    let crosses = |mark: &Mark| {
-        let Mark::VoteArrow(arrow) = mark else { return false };
-        let mut points =
-            (0..=ARROW_POINTS).map(|step| arrow.path.at(f32::from(step) / f32::from(ARROW_POINTS)));
-        points.any(|at| areas.iter().any(|area| area.holds(at)))
-    };
-    if scene.marks.iter().any(crosses) {
-        scene.marks.retain(|mark| !matches!(mark, Mark::VoteArrow(_)));
     }
 }
 

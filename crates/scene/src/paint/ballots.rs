@@ -96,8 +96,10 @@ pub(super) fn vote_arrow(arrow: &VoteArrow, unit: f32, brush: &mut dyn Brush) {
     let back = path.heading(1.0).times(-(0.17 * unit).max(6.0));
     let aside = back.left().times(0.75);
     brush.begin();
-    brush.move_to(path.from);
-    brush.quad_to(path.control, path.to);
+    for piece in arrow.pieces() {
+        brush.move_to(piece.from);
+        brush.quad_to(piece.control, piece.to);
+    }
     brush.move_to(path.to.plus(back).plus(aside));
     brush.line_to(path.to);
     brush.line_to(path.to.plus(back).minus(aside));

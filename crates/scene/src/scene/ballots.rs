@@ -55,7 +55,16 @@ pub enum BallotForm {
 pub struct VoteArrow {
     pub voter: NodeId,
     pub path: Bow,
+    /// The shares of the path between which it is not drawn, because a text is there.
+    pub gap: Option<[f32; 2]>,
     pub hue: u16,
+}
+
+impl VoteArrow {
+    /// The parts of the path that are drawn.
+    pub fn pieces(&self) -> impl Iterator<Item = Bow> + use<> {
+        self.path.without(self.gap)
+    }
 }
 
 impl BallotForm {

@@ -4,8 +4,9 @@ use recraft_history::lesson::{Cue, Kind, Kinds};
 use recraft_protocol::node::Role;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_scene::compose::{still, still_at};
-use recraft_scene::scene::{Ballots, Mark, Scene};
+use recraft_scene::scene::{Ballots, Mark, Scene, VoteArrow};
 use recraft_scene::view::View;
+use recraft_script::library::Entry;
 use recraft_sim::command::Command;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
@@ -14,7 +15,7 @@ use crate::access::painted;
 use crate::check::Check;
 use crate::overlaps::faults;
 use crate::stage::{Stage, at_beat, played, script};
-use crate::steps::STAGES;
+use crate::steps::{self, STAGES};
 
 fn view((width, height): (f32, f32)) -> View {
     View { width, height, tidy: true, ..View::default() }
@@ -98,6 +99,37 @@ fn ballots_wait_until_they_are_shown_and_stay_only_in_a_question_that_names_them
     let mut unasked = picture(Kinds::ALL);
     unasked.hush();
     assert_eq!((counts(&scene), counts(&unasked)), (4, 0));
+}
+
+/// The picture at the answer of a practice question.
+fn answer(kind: &str, seed: u64, size: (f32, f32)) -> Scene {
+    let kinds = Entry::all_practice().into_iter().filter(|entry| entry.name() == kind).collect();
+    let name = format!("practice-{kind}-{seed}.02");
+    steps::of(Vec::new(), kinds).find(|step| step.name == name).expect("a known step").picture(size)
+}
+
+fn arrows(scene: &Scene) -> Vec<&VoteArrow> {
+    scene
+        .marks
+        .iter()
+        .filter_map(|mark| if let Mark::VoteArrow(it) = mark { Some(it) } else { None })
+        .collect()
+}
+
+#[test]
+fn a_status_moves_out_of_the_way_of_a_vote() {
+    let scene = answer("16-laggard", 0, STAGES[0]);
+    assert_eq!(arrows(&scene).iter().map(|arrow| arrow.gap).collect::<Vec<_>>(), [None]);
+    assert_eq!(scene.titles().filter(|title| title.status.is_some()).count(), 3);
+}
+
+#[test]
+fn all_arrows_stay_if_a_title_has_no_other_place() {
+    let scene = answer("14-split-cut", 3, STAGES[1]);
+    let mut gaps: Vec<_> = arrows(&scene).iter().map(|arrow| (arrow.voter.0, arrow.gap.is_some())).collect();
+    gaps.sort_unstable();
+    assert_eq!(gaps, [(1, false), (2, false), (4, true)]);
+    assert_eq!(scene.titles().filter(|title| title.status.is_some()).count(), 2);
 }
 
 /// Each candidate with the votes that have reached it.

@@ -4,15 +4,16 @@ use recraft_history::lesson::{Cue, Kinds, Shown, Sign};
 use recraft_protocol::config::Stage as ConfigStage;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::ClusterId;
-use recraft_scene::compose::still_at;
+use recraft_scene::compose::{still, still_at};
 use recraft_scene::geometry::Rect;
 use recraft_scene::scene::{Mark, Scene, Voice};
-use recraft_scene::view::View;
+use recraft_scene::view::{Covered, View};
 use recraft_sim::command::Command;
 
 use crate::access::painted;
 use crate::check::Check;
 use crate::failures::STALE;
+use crate::overlaps::faults;
 use crate::stage::{Stage, at_beat, leader, played, script, split_into_thirds, step, three_clusters};
 use crate::steps::STAGES;
 
@@ -120,6 +121,28 @@ fn the_broken_apple_covers_no_log() {
             assert!(!cells.any(|cell| cell.overlaps(&apple(&scene))), "{} at {size:?}", strip.node);
         }
     }
+}
+
+#[test]
+fn the_time_of_a_disk_covers_no_log() {
+    let world = played("nodes 3\nset n1 disk 20ms\nn1 times out\nuntil n1 leads\nk1 puts a = 1\nafter 1s");
+    for size in STAGES {
+        let scene = still(&world, &View { terms: true, ..view(size) });
+        assert!(scene.words().any(|words| words.text.starts_with("disk")), "{size:?}");
+        assert_eq!(faults(&scene), [""; 0], "{size:?}");
+    }
+}
+
+#[test]
+fn a_rule_that_is_off_takes_two_lines_beside_the_tools() {
+    let world = step("21-puzzle-the-lost-write.01").world;
+    let lines = |corner| {
+        let scene = still(&world, &View { covered: Covered { corner, top: 0.0 }, ..view(STAGES[1]) });
+        let mut heights: Vec<f32> = scene.words().map(|words| words.at.y).collect();
+        heights.dedup();
+        heights.len()
+    };
+    assert_eq!([(0.0, 0.0), (156.0, 62.0)].map(lines), [1, 2]);
 }
 
 fn wide_picture_of(name: &str) -> Scene {

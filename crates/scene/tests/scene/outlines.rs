@@ -6,7 +6,7 @@ use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_scene::compose::{still, still_at};
-use recraft_scene::geometry::{Rect, pt};
+use recraft_scene::geometry::{Bow, Rect, pt};
 use recraft_scene::hit::inside;
 use recraft_scene::scene::{Mark, Scene};
 use recraft_scene::view::View;
@@ -269,8 +269,9 @@ pub(crate) fn no_arrow_of_a_vote_crosses_a_title_or_a_status() -> Check {
     Check::of_pictures(20, |_, scene, found| {
         for mark in &scene.marks {
             let Mark::VoteArrow(arrow) = mark else { continue };
-            let is_crossed =
-                |area: Rect| (0..=40_u8).any(|step| area.holds(arrow.path.at(f32::from(step) / 40.0)));
+            let crosses =
+                |piece: Bow, area: Rect| (0..=40_u8).any(|step| area.holds(piece.at(f32::from(step) / 40.0)));
+            let is_crossed = |area: Rect| arrow.pieces().any(|piece| crosses(piece, area));
             let crossed = scene.titles().find(|title| title.areas().any(is_crossed));
             found.push(crossed.map(|title| format!("the vote of {} crosses {}", arrow.voter, title.name)));
         }
