@@ -8,7 +8,7 @@ use recraft_script::practice::quiz::Quiz;
 use recraft_share::hand_in::{HandIn, Practised, Work, read};
 
 /// Students have made these in English, for all lessons, levels and tasks, and for the quiz.
-const HAND_INS: &str = include_str!("../../cli/tests/saved/hand-ins.txt");
+const HAND_INS: &str = include_str!("../../../cli/tests/saved/hand-ins.txt");
 const QUIZ: &str = "practice-34";
 const HOST: Host = Host { threads: 1, stops: || false, tells: |_, _| () };
 

@@ -95,14 +95,14 @@ fn a_link_can_point_between_two_commands_of_the_same_time() {
 }
 
 /// The runs of the library in released versions, as the page loads them.
-const LIBRARY_RUNS: &str = include_str!("../../../assets/library-runs.txt");
+const LIBRARY_RUNS: &str = include_str!("../../../../assets/library-runs.txt");
 
 /// `library-links.txt` contains links of the released versions that begin with a scenario of their library.
 #[test]
 fn links_to_scenarios_of_earlier_libraries_still_open() {
     let runs = library::read(LIBRARY_RUNS);
     assert_eq!(runs.len(), LIBRARY_RUNS.lines().count());
-    let links = include_str!("library-links.txt").lines().filter(|line| !line.starts_with('#'));
+    let links = include_str!("../library-links.txt").lines().filter(|line| !line.starts_with('#'));
     let mut names = BTreeSet::new();
     for line in links {
         let (text, hash_then) = line.split_once(' ').expect("a link and the hash of its run");
@@ -206,7 +206,8 @@ fn in_edition(mut run: Run, edition: Edition) -> Run {
 /// `links.txt` contains links of every released version, each with the hash of its run.
 #[test]
 fn links_of_every_version_are_read() {
-    let lines = include_str!("links.txt").lines().filter(|line| !line.starts_with('#') && !line.is_empty());
+    let lines =
+        include_str!("../links.txt").lines().filter(|line| !line.starts_with('#') && !line.is_empty());
     let mut count = 0;
     for line in lines {
         let parts: Vec<&str> = line.split_whitespace().collect();
@@ -231,7 +232,7 @@ fn world_of(shared: &Shared) -> World {
 #[test]
 fn no_released_link_claims_to_differ() {
     let runs = library::read(LIBRARY_RUNS);
-    let lines = include_str!("links.txt").lines().chain(include_str!("library-links.txt").lines());
+    let lines = include_str!("../links.txt").lines().chain(include_str!("../library-links.txt").lines());
     let mut marked = [0, 0];
     for text in lines.filter_map(|line| line.split(' ').next()).filter(|text| text.starts_with("AQ")) {
         let (packing, packed) = read(text).expect("it is a link");

@@ -11,7 +11,7 @@ use recraft_script::practice::quiz::Quiz;
 use recraft_share::hand_in::{Answer, HandIn, Practised, Work};
 
 /// It has five questions in edition 3, and six in edition 4.
-const LEVEL_TEXT: &str = include_str!("../../cli/tests/saved/own-level.scenario");
+const LEVEL_TEXT: &str = include_str!("../../../cli/tests/saved/own-level.scenario");
 const LEVEL: &str = "level";
 const QUIZ: &str = "practice-1:1";
 const LONGER_QUIZ: &str = "practice-2:1";

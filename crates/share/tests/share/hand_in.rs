@@ -8,7 +8,7 @@ use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::presets::Preset;
 
 /// The same hand-in without a number and without practice, as version 1 wrote it. It must stay readable.
-const OLD: &str = include_str!("hand-in.txt");
+const OLD: &str = include_str!("../hand-in.txt");
 
 fn hand_in() -> HandIn {
     let mut run = Preset::Five.run(7);

@@ -1,0 +1,4 @@
+//! Marks for whole classes.
+
+mod languages;
+mod one_more_student;
