@@ -29,7 +29,7 @@ jobs:
       matrix:
         parts:
           - format scripts clippy tidy words native programs stories
-          - size e2e
+          - comparisons crate size e2e
           - e2e --browser firefox
     steps:
       - uses: actions/checkout@v7
@@ -40,6 +40,9 @@ jobs:
         with:
           path: target/tools
           key: tools-${{ matrix.parts }}-${{ hashFiles('Cargo.lock', 'xtask/src/setup/*') }}
+      - uses: taiki-e/install-action@v2
+        with:
+          tool: cargo-nextest
       # Each part runs alone on your machine, too: `cargo xtask test PART`.
       - run: cargo xtask test ${{ matrix.parts }}
 

@@ -7,7 +7,7 @@
 
 use std::cell::RefCell;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use lol_html::html_content::{ContentType, Element};
 use lol_html::{RewriteStrSettings, comments, element, rewrite_str};
@@ -19,7 +19,12 @@ use crate::process::{cargo, command, run_aside};
 use crate::{digest, project, setup};
 
 const TARGET: &str = "wasm32-unknown-unknown";
-const PACKAGE: &str = "recraft-lab";
+pub const PACKAGE: &str = "recraft-lab";
+
+/// Checks and debugging information would make the quick page slow and large. A profile could switch them off, too. But each
+/// profile has its own folder, and would compile the libraries for macros again.
+const QUICK_FLAGS: [&str; 4] =
+    ["-Cdebuginfo=0", "-Cdebug-assertions=off", "-Coverflow-checks=off", "-Ccodegen-units=16"];
 
 /// The names of a program's files in the page.
 struct Program {
@@ -31,19 +36,11 @@ struct Program {
 pub fn assemble(form: Form, folder: &Path) -> Outcome {
     let source =
         fs::read_to_string(project::root().join("index.html")).or_fail("index.html cannot be read")?;
-    run_aside(cargo().args([
-        "build",
-        "--profile",
-        form.profile(),
-        "--target",
-        TARGET,
-        "--package",
-        PACKAGE,
-    ]))?;
+    let compiled = compile(form)?;
     let preload = RefCell::new(String::new());
     let settings = RewriteStrSettings::new()
         .append_element_content_handler(element!("link[data-trunk][rel=rust]", |link| {
-            let program = program(link, form, folder)?;
+            let program = program(link, form, &compiled, folder)?;
             if link.get_attribute("data-type").as_deref() == Some("worker") {
                 link.remove();
                 return Ok(());
@@ -65,12 +62,29 @@ pub fn assemble(form: Form, folder: &Path) -> Outcome {
     fs::write(folder.join("index.html"), page).or_fail("the page cannot be written")
 }
 
+/// Compiles the programs of the page. Returns the folder that has them.
+fn compile(form: Form) -> Outcome<PathBuf> {
+    let mut build = cargo();
+    build.args(["build", "--target", TARGET, "--package", PACKAGE]);
+    let profile_folder = match form {
+        Form::Release => {
+            build.arg("--release");
+            "release"
+        }
+        Form::Quick => {
+            build.arg("--config").arg(format!("target.{TARGET}.rustflags = {QUICK_FLAGS:?}"));
+            "debug"
+        }
+    };
+    run_aside(&mut build)?;
+    Ok(project::build_folder().join(TARGET).join(profile_folder))
+}
+
 /// Writes the compiled program of this tag and its JavaScript into the folder.
-fn program(link: &Element, form: Form, folder: &Path) -> Outcome<Program> {
+fn program(link: &Element, form: Form, compiled: &Path, folder: &Path) -> Outcome<Program> {
     let name = link.get_attribute("data-bin").unwrap_or_default();
     eprintln!("Preparing {name} for the browser");
-    let compiled =
-        project::build_folder().join(TARGET).join(form.profile()).join(&name).with_extension("wasm");
+    let compiled = compiled.join(&name).with_extension("wasm");
     let mut bindgen = Bindgen::new();
     bindgen.input_path(compiled).out_name(&name).typescript(false).omit_default_module_path(false);
     // Only the alternate form of the error has its causes.

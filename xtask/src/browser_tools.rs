@@ -18,7 +18,7 @@ pub fn run(program: &str, arguments: &[String]) -> Outcome {
     page::build(form)?;
     let mut cargo = process::cargo();
     cargo.args(["run", "--package", "recraft-e2e", "--bin", program, "--"]).args(arguments);
-    process::run(cargo.env(PAGE, form.profile()))
+    process::run(cargo.env(PAGE, form.name()))
 }
 
 fn chosen_browser(arguments: &[String]) -> Outcome<Browser> {

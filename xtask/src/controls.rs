@@ -6,6 +6,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use crate::failure::{Failure, OrFail, Outcome};
+use crate::progress::HINT;
 use crate::project;
 use crate::setup::Browser;
 
@@ -30,8 +31,8 @@ pub fn forget(browser: Browser) {
 pub fn report_unused(browser: Browser) -> Outcome {
     let notes = fs::read_to_string(notes(browser)).or_fail("the notes on controls cannot be read")?;
     let unused = unused(&notes).map_err(|failure| failure.at(browser))?;
-    if !unused.is_empty() {
-        println!("Controls that no story uses ({browser}):\n  {}", unused.join("\n  "));
+    for control in unused {
+        println!("{HINT}no story uses this control in {browser}: {control}");
     }
     Ok(())
 }

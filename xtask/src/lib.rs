@@ -4,10 +4,11 @@
 //! library, to find the installed tools and to serve the built page.
 //!
 //! - [`setup`] finds or installs every tool;
-//! - [`page`] builds the page: [`assemble`] follows `index.html`, and [`complete`] adds the files that are made
+//! - [`page`] builds the page when its [`page_sources`] have changed: [`assemble`] follows `index.html`, and [`complete`] adds the files that are made
 //!   of the sources, such as the [`essay`];
 //! - [`site`] serves a folder, and [`serve`] builds and serves the page;
-//! - [`test`] runs the parts of the test suite: [`stories`] runs the browser tests, [`scripts`] checks the
+//! - [`test`] runs each part of the test suite as a [`part_process`], and shows its [`progress`]. [`native`] runs the lints
+//!   and the native tests, [`stories`] runs the browser tests, [`scripts`] checks the
 //!   JavaScript and the workflows, [`etcd`] tests the reader of logs against a real server, and [`trunk`] compares the
 //!   two ways to build the page. [`controls`] and [`long_files`] only report;
 //! - [`size`] measures the page, [`bundle`] packs it into one file, and [`package`] makes the packages of a release;
@@ -29,13 +30,17 @@ pub mod essay;
 pub mod etcd;
 pub mod failure;
 pub mod long_files;
+pub mod native;
 pub mod offline;
 pub mod options;
 pub mod package;
 pub mod page;
+pub mod page_sources;
+pub mod part_process;
 pub mod preview;
 pub mod process;
 pub mod programs;
+pub mod progress;
 pub mod project;
 pub mod scripts;
 pub mod serve;
@@ -44,5 +49,7 @@ pub mod site;
 pub mod size;
 pub mod stories;
 pub mod test;
+#[cfg(test)]
+mod tests;
 pub mod trunk;
 pub mod words;

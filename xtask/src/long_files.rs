@@ -3,6 +3,7 @@
 use std::fs;
 
 use crate::failure::{OrFail, Outcome};
+use crate::progress::HINT;
 use crate::project;
 
 /// A longer file may have more than one subject.
@@ -15,7 +16,7 @@ pub fn report() -> Outcome {
             .lines()
             .count();
         if lines > LINES_MAX {
-            println!("hint: {} has {lines} lines. Does it have more than one subject?", file.display());
+            println!("{HINT}{} has {lines} lines. Does it have more than one subject?", file.display());
         }
     }
     Ok(())

@@ -7,48 +7,8 @@ use std::thread;
 use std::time::SystemTime;
 
 use crate::failure::{OrFail, Outcome};
+use crate::page_sources::{Sources, changed_at};
 use crate::{assemble, complete, preview, project, setup, words};
-
-/// The files from which the page is built. Tests, tools and most documents do not belong to it.
-pub const SOURCES: &[&str] = &[
-    "Cargo.lock",
-    "Cargo.toml",
-    "Trunk.toml",
-    "assets",
-    "crates/checks",
-    "crates/experiment",
-    "crates/history",
-    "crates/marks",
-    "crates/protocol",
-    "crates/rules",
-    "crates/scene",
-    "crates/script",
-    "crates/search",
-    "crates/share",
-    "crates/sim",
-    "crates/telling",
-    "crates/trace",
-    "crates/words",
-    "crates/worker",
-    "docs/how-a-cluster-splits",
-    "docs/how-a-cluster-splits.md",
-    "experiments",
-    "index.html",
-    "lessons",
-    "levels",
-    "practice",
-    "scenarios",
-    "src",
-    "styles",
-    "tasks",
-    "words",
-    "xtask/src/assemble.rs",
-    "xtask/src/complete.rs",
-    "xtask/src/essay.rs",
-    "xtask/src/offline.rs",
-    "xtask/src/preview.rs",
-    "xtask/src/words",
-];
 
 /// The two forms of the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -74,21 +34,20 @@ impl Form {
         if is_quick { Self::Quick } else { Self::Release }
     }
 
-    /// The form with this profile.
-    pub fn named(profile: &str) -> Option<Self> {
-        [Self::Release, Self::Quick].into_iter().find(|form| form.profile() == profile)
+    /// The form with this name.
+    pub fn named(name: &str) -> Option<Self> {
+        [Self::Release, Self::Quick].into_iter().find(|form| form.name() == name)
     }
 
     /// How long the first build takes. Later builds need a fraction of that.
     fn first_build(self) -> String {
         setup::shown_time(match self {
             Self::Release => 480,
-            Self::Quick => 150,
+            Self::Quick => 120,
         })
     }
 
-    /// The profile of Cargo.
-    pub fn profile(self) -> &'static str {
+    pub fn name(self) -> &'static str {
         match self {
             Self::Release => "release",
             Self::Quick => "quick",
@@ -98,8 +57,8 @@ impl Form {
 
 /// Builds the page, unless it was already built from the same sources with the same tools.
 pub fn build(form: Form) -> Outcome {
-    let stamp = project::root().join("target").join(format!("{}-page-is-built", form.profile()));
-    if is_current(form, &stamp) {
+    let stamp = project::root().join("target").join(format!("{}-page-is-built", form.name()));
+    if is_current(form, &stamp, &Sources::find()?) {
         eprintln!("The page is built already, from these sources.");
         return Ok(());
     }
@@ -110,7 +69,7 @@ pub fn build(form: Form) -> Outcome {
     let _ = fs::remove_file(&stamp);
     let begin = SystemTime::now();
     // The old page stays until the new one is complete.
-    let making = project::root().join("target").join(format!("{}-page-in-progress", form.profile()));
+    let making = project::root().join("target").join(format!("{}-page-in-progress", form.name()));
     let _ = fs::remove_dir_all(&making);
     fs::create_dir_all(&making).or_fail("the folder for the page cannot be made")?;
     // A small change is compiled on one processor, so another one is free for the texts.
@@ -128,15 +87,10 @@ pub fn build(form: Form) -> Outcome {
     note.set_modified(begin).or_fail("the build cannot be noted")
 }
 
-fn is_current(form: Form, stamp: &Path) -> bool {
-    let (Some(built), Some(changed)) = (changed_at(stamp), last_change()) else { return false };
+fn is_current(form: Form, stamp: &Path, sources: &Sources) -> bool {
+    let (Some(built), Some(changed)) = (changed_at(stamp), sources.last_change()) else { return false };
     let is_there = form.folder().join("index.html").is_file();
     is_there && changed < built && fs::read_to_string(stamp).is_ok_and(|with| with == built_with(form))
-}
-
-/// When a source of the page was last changed.
-pub fn last_change() -> Option<SystemTime> {
-    SOURCES.iter().filter_map(|source| newest(&project::root().join(source))).max()
 }
 
 fn built_with(form: Form) -> String {
@@ -144,19 +98,4 @@ fn built_with(form: Form) -> String {
         Form::Release => format!("{:?} for {:?}", setup::optimiser(), preview::lab()),
         Form::Quick => "nothing else".to_owned(),
     }
-}
-
-fn changed_at(file: &Path) -> Option<SystemTime> {
-    fs::metadata(file).and_then(|data| data.modified()).ok()
-}
-
-/// The time of the last change in a file or a folder. The time of a folder itself changes when a file in it
-/// is deleted.
-fn newest(place: &Path) -> Option<SystemTime> {
-    let own = changed_at(place);
-    if !place.is_dir() {
-        return own;
-    }
-    let inside = fs::read_dir(place).ok()?.flatten().filter_map(|entry| newest(&entry.path())).max();
-    own.max(inside)
 }

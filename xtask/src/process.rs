@@ -1,9 +1,9 @@
 //! Runs other programs.
 
-use std::io;
+use std::io::{self, BufRead as _, BufReader, Read};
 use std::panic::resume_unwind;
 use std::path::Path;
-use std::process::{Command, ExitStatus, Output, Stdio};
+use std::process::{Command, ExitStatus, Stdio};
 use std::thread::{self, JoinHandle};
 
 use crate::failure::{Failure, OrFail, Outcome};
@@ -22,11 +22,21 @@ pub fn cargo() -> Command {
     command(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()).as_os_str())
 }
 
-/// Cargo for all packages that need no browser. Cargo compiles a library again if other packages are chosen, because
-/// each package may ask for other features of it. So everything that runs natively chooses the same packages.
-pub fn cargo_natively(verb: &str) -> Command {
+/// The package that compares the project with other implementations. Only it needs their libraries.
+pub const COMPARISONS: &str = "recraft-bench";
+
+/// Cargo for all packages but [`COMPARISONS`]. Cargo compiles a library again if other packages are chosen, because
+/// each package may ask for other features of it. So the usual checks choose the same packages.
+pub fn cargo_without_comparisons(verb: &str) -> Command {
     let mut cargo = cargo();
-    cargo.args([verb, "--workspace", "--exclude", "recraft-e2e"]);
+    cargo.args(verb.split(' ')).args(["--workspace", "--exclude", COMPARISONS]);
+    cargo
+}
+
+/// The same for the packages that need no browser.
+pub fn cargo_natively(verb: &str) -> Command {
+    let mut cargo = cargo_without_comparisons(verb);
+    cargo.args(["--exclude", "recraft-e2e"]);
     cargo
 }
 
@@ -62,26 +72,37 @@ pub fn run_quietly(command: &mut Command) -> Outcome {
     succeeded(output.status, shown(command))
 }
 
-/// A command that runs in parallel to others. Its output is shown at the end.
+/// A command that runs in parallel to others.
 pub struct Aside {
     place: String,
-    output: JoinHandle<io::Result<Output>>,
+    status: JoinHandle<io::Result<ExitStatus>>,
 }
 
 impl Aside {
-    pub fn start(mut command: Command) -> Self {
-        command.stdin(Stdio::null());
-        Self { place: shown(&command), output: thread::spawn(move || command.output()) }
+    /// Each line of its standard output gets `[label]` in front of it.
+    pub fn start(mut command: Command, label: &'static str) -> Self {
+        command.stdin(Stdio::null()).stdout(Stdio::piped());
+        let place = shown(&command);
+        let status = thread::spawn(move || {
+            let mut child = command.spawn()?;
+            for line in child.stdout.take().into_iter().flat_map(lines_of) {
+                println!("[{label}] {line}");
+            }
+            child.wait()
+        });
+        Self { place, status }
     }
 
-    /// Waits for its end, and prints its output.
     pub fn wait(self) -> Outcome {
-        let output = self.output.join().unwrap_or_else(|panic| resume_unwind(panic));
-        let Output { status, stdout, stderr } = output.or_fail("a program cannot be started")?;
-        eprint!("{}", String::from_utf8_lossy(&stderr));
-        print!("{}", String::from_utf8_lossy(&stdout));
-        succeeded(status, self.place)
+        let status = self.status.join().unwrap_or_else(|panic| resume_unwind(panic));
+        succeeded(status.or_fail("a program cannot be started")?, self.place)
     }
+}
+
+/// The lines of an output, as soon as they are complete. A test may print bytes that are no text.
+pub fn lines_of(output: impl Read) -> impl Iterator<Item = String> {
+    let lines = BufReader::new(output).split(b'\n').map_while(Result::ok);
+    lines.map(|bytes| String::from_utf8_lossy(&bytes).trim_end().to_owned())
 }
 
 /// Fails if a program has failed. `place` is the command.

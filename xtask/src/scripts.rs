@@ -4,11 +4,11 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use crate::failure::Outcome;
-use crate::process::{command, run};
+use crate::process::{cargo_natively, command, run};
 use crate::{project, setup};
 
-/// Checks the format, the types and the usual mistakes of all scripts. Then checks the workflows, and tests the reader of
-/// code blocks.
+/// Checks the format, the types and the usual mistakes of all scripts. Then checks the workflows, tests the reader of code
+/// blocks, and compares our interpreter of rules with Node.js.
 pub fn check() -> Outcome {
     let scripts = project::sources(&["*.js", "*.mjs", "*.d.ts"])?;
     let is_script = |file: &&PathBuf| file.extension().is_some_and(|extension| extension != "ts");
@@ -31,6 +31,7 @@ pub fn check() -> Outcome {
         ),
         workflows(),
         reader_of_code_blocks(),
+        rules_against_node(),
     ];
     // One mistake does not hide the others.
     let mut outcome = Ok(());
@@ -50,6 +51,12 @@ fn reader_of_code_blocks() -> Command {
     let mut node = command("node");
     node.arg("--test").arg("crates/figure/tests/options/fence.test.mjs");
     node
+}
+
+fn rules_against_node() -> Command {
+    let mut test = cargo_natively("test");
+    test.args(["--test", "rules", "--", "--ignored"]);
+    test
 }
 
 fn workflows() -> Command {

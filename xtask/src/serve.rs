@@ -9,6 +9,7 @@ use lol_html::{RewriteStrSettings, element, rewrite_str};
 
 use crate::failure::{Failure, OrFail, Outcome};
 use crate::page::Form;
+use crate::page_sources::Sources;
 use crate::site::{Running, Site};
 use crate::{page, setup};
 
@@ -22,7 +23,8 @@ const RELOADING: &str = include_str!("reload.js");
 /// open pages reload.
 pub fn serve(port: Option<u16>, watch: bool) -> Outcome {
     setup::for_page(Form::Quick)?;
-    let mut built = page::last_change();
+    let mut sources = Sources::find()?;
+    let mut built = sources.last_change();
     page::build(Form::Quick)?;
     if watch {
         reload_after_builds()?;
@@ -31,7 +33,7 @@ pub fn serve(port: Option<u16>, watch: bool) -> Outcome {
     println!("\n  ReCraft Lab is at  {}\n  Ctrl-C stops it.\n", running.url());
     loop {
         if watch {
-            build_if_changed(&mut built, page::last_change, build_again);
+            build_if_changed(&mut built, sources.last_change(), || build_again(&mut sources));
             thread::sleep(Duration::from_millis(300));
         } else {
             thread::park();
@@ -53,8 +55,7 @@ fn start(port: Option<u16>) -> Outcome<Running> {
 
 /// Builds if the sources have changed since the last build began. A change during a build belongs to the next one, so
 /// the time of the last change is read first.
-fn build_if_changed<T: PartialEq>(built: &mut T, last_change: impl Fn() -> T, build: impl FnOnce()) {
-    let changed = last_change();
+fn build_if_changed<T: PartialEq>(built: &mut T, changed: T, build: impl FnOnce()) {
     if changed != *built {
         *built = changed;
         build();
@@ -62,7 +63,11 @@ fn build_if_changed<T: PartialEq>(built: &mut T, last_change: impl Fn() -> T, bu
 }
 
 /// Builds the page again. A mistake in the sources is only printed: the next change may correct it.
-fn build_again() {
+fn build_again(sources: &mut Sources) {
+    // The change may have added a crate.
+    if let Ok(found) = Sources::find() {
+        *sources = found;
+    }
     if let Err(failure) = page::build(Form::Quick).and_then(|()| reload_after_builds()) {
         eprintln!("{failure}");
     }
@@ -98,15 +103,11 @@ mod tests {
         let (saves, builds) = (Cell::new(1), Cell::new(0));
         let mut built = 0;
         for _ in 0..4 {
-            build_if_changed(
-                &mut built,
-                || saves.get(),
-                || {
-                    builds.set(builds.get() + 1);
-                    // The user saves a file while the first build runs.
-                    saves.set(2);
-                },
-            );
+            build_if_changed(&mut built, saves.get(), || {
+                builds.set(builds.get() + 1);
+                // The user saves a file while the first build runs.
+                saves.set(2);
+            });
         }
         assert_eq!(builds.get(), 2);
     }

@@ -7,7 +7,7 @@ use crate::browser_tools::PAGE;
 use crate::failure::Outcome;
 use crate::options::Tests;
 use crate::page::Form;
-use crate::process::{self, Aside, cargo};
+use crate::process::{self, Aside, cargo_without_comparisons};
 use crate::setup::{self, Browser};
 use crate::test::{Part, Verdict};
 use crate::{controls, page};
@@ -84,7 +84,7 @@ fn chosen_in(part: Part, browser: Browser, options: &Tests) -> Vec<&str> {
 }
 
 /// Runs the browser tests of a part. Chromium and Firefox run at the same time: a busy machine shows races in the
-/// page. The output of each browser is printed in one piece.
+/// page.
 pub fn run(part: Part, options: &Tests) -> Outcome<Verdict> {
     if !cfg!(unix) {
         return Ok(Verdict::Skipped("the browser tests need Linux or macOS".into()));
@@ -111,7 +111,7 @@ fn run_in(browsers: &[Browser], part: Part, options: &Tests) -> Outcome {
     let form = options.form(part);
     if form == Form::Quick && part != Part::Stories {
         eprintln!(
-            "On the quickly built page. Tests of embedded pictures and of use without a network need --release."
+            "These tests use the quickly built page. Tests of embedded pictures and of use without a network need --release."
         );
     }
     setup::for_page(form)?;
@@ -128,8 +128,12 @@ fn run_in(browsers: &[Browser], part: Part, options: &Tests) -> Outcome {
         }
         let mut test = stories();
         test.args(["--", "--test-threads=2"]).args(&chosen);
-        test.env("RECRAFT_BROWSERS", browser.name()).env(PAGE, form.profile());
-        running.push(Running { browser, has_all_tests: chosen.is_empty(), tests: Aside::start(test) });
+        test.env("RECRAFT_BROWSERS", browser.name()).env(PAGE, form.name());
+        running.push(Running {
+            browser,
+            has_all_tests: chosen.is_empty(),
+            tests: Aside::start(test, browser.name()),
+        });
     }
     outcome.and(finish(running))
 }
@@ -141,11 +145,10 @@ struct Running {
     tests: Aside,
 }
 
-/// Waits for the tests in these browsers, and prints their results.
+/// Waits for the tests in these browsers.
 fn finish(running: Vec<Running>) -> Outcome {
     let mut outcome = Ok(());
     for Running { browser, has_all_tests, tests } in running {
-        eprintln!("in {browser}:");
         let report = || if has_all_tests { controls::report_unused(browser) } else { Ok(()) };
         outcome = outcome.and(tests.wait().and_then(|()| report()));
     }
@@ -154,8 +157,8 @@ fn finish(running: Vec<Running>) -> Outcome {
 
 /// The browser tests, with the libraries that the native tests have compiled.
 fn stories() -> Command {
-    let mut test = cargo();
-    test.args(["test", "--workspace", "--test", "stories"]);
+    let mut test = cargo_without_comparisons("test");
+    test.args(["--test", "stories"]);
     test
 }
 

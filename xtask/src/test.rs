@@ -1,14 +1,14 @@
 //! `cargo xtask test`: the checks of the project, in parts that can also run alone.
 
-use std::time::{Duration, Instant};
-
 use clap::ValueEnum;
 
 use crate::failure::{Failure, Outcome};
 use crate::options::Tests;
-use crate::process::{self, cargo, cargo_natively};
+use crate::part_process::{self, log_of};
+use crate::process::{self, cargo};
+use crate::progress::{Line, Progress};
 use crate::setup::{self, ForTests};
-use crate::{etcd, long_files, programs, scripts, size, stories, trunk, words};
+use crate::{etcd, native, programs, project, scripts, size, stories, trunk, words};
 
 /// A part of the checks. The fast and most useful ones come first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -25,11 +25,15 @@ pub enum Part {
     Native,
     /// `recraft test` with programs in Go and Python, and the hook for MkDocs
     Programs,
-    /// Format, types and usual mistakes of the scripts, the workflows, and the reader of code blocks
+    /// Format, types and usual mistakes of the scripts, the workflows, the reader of code blocks, and our JavaScript against Node.js
     Scripts,
     /// The main browser tests, in Chromium, on the quickly built page
     Stories,
-    /// The size of a first visit. Only with --all, like all parts below
+    /// The search and the checks against stateright, and the lints of the benchmarks. Only with --all, like all parts below
+    Comparisons,
+    /// The package of the protocol, in a project of its own
+    Crate,
+    /// The size of a first visit
     Size,
     /// The release page in three browsers. Controls without a test are only listed
     #[value(name = "e2e")]
@@ -55,6 +59,11 @@ impl Part {
         Self::Stories,
     ];
 
+    /// Whether `--name` chooses among its tests.
+    const fn takes_name(self) -> bool {
+        matches!(self, Self::Native | Self::Programs | Self::Stories | Self::EndToEnd | Self::Sites)
+    }
+
     pub fn name(self) -> String {
         self.to_possible_value().map_or_else(String::new, |value| value.get_name().to_owned())
     }
@@ -70,12 +79,17 @@ pub enum Verdict {
 
 struct PartResult {
     part: Part,
-    verdict: Outcome<Verdict>,
-    took: Duration,
+    /// `None` if it has failed.
+    verdict: Option<Verdict>,
+    progress: Progress,
 }
 
-/// Runs the chosen parts, and prints a summary.
+/// Runs the chosen parts, and prints one line for each.
 pub fn test(options: &Tests) -> Outcome {
+    if let Some(part) = options.this_process_runs {
+        part_process::report(&check(part, options)?);
+        return Ok(());
+    }
     let parts = options.chosen_parts();
     setup::for_tests(&ForTests {
         browsers: parts.iter().flat_map(|&part| options.browsers(part)).collect(),
@@ -84,19 +98,23 @@ pub fn test(options: &Tests) -> Outcome {
         bundlers: parts.contains(&Part::EndToEnd) || parts.contains(&Part::Sites),
         generators: parts.contains(&Part::Sites) && setup::generators::has_new_node(),
     })?;
-    let results: Vec<PartResult> = parts.iter().map(|&part| run(part, options)).collect();
-    print!("\n{}", summary(&results));
-    outcome(&results, setup::is_ci())
+    let results = parts.iter().map(|&part| run(part, options)).collect::<Outcome<Vec<_>>>()?;
+    println!("{}", summary(&results));
+    outcome(&results)
 }
 
-fn run(part: Part, options: &Tests) -> PartResult {
-    eprintln!("\n── {} ──", part.name());
-    let begin = Instant::now();
-    let verdict = check(part, options);
-    if let Err(failure) = &verdict {
-        eprintln!("{}: {failure}", part.name());
+fn run(part: Part, options: &Tests) -> Outcome<PartResult> {
+    let mut line = Line::begin(part.name());
+    let ended = part_process::run(part, &mut line)?;
+    let mut result = PartResult { part, verdict: ended.verdict, progress: ended.progress };
+    if let Some(name) = &options.name {
+        result.demand_a_test(name);
     }
-    PartResult { part, verdict, took: begin.elapsed() }
+    line.end(&result.text());
+    if result.verdict.is_none() {
+        eprintln!("\n{}\n", ended.said.join("\n").trim());
+    }
+    Ok(result)
 }
 
 fn check(part: Part, options: &Tests) -> Outcome<Verdict> {
@@ -108,24 +126,14 @@ fn check(part: Part, options: &Tests) -> Outcome<Verdict> {
     }
     match part {
         Part::Format => process::run(cargo().args(["fmt", "--all", "--check"]))?,
-        Part::Clippy => {
-            process::run(cargo().args([
-                "clippy",
-                "--workspace",
-                "--all-targets",
-                "--",
-                "--deny",
-                "warnings",
-            ]))?;
-        }
-        Part::Tidy => {
-            long_files::report()?;
-            process::run(cargo_natively("test").args(["--test", "tidy"]))?;
-        }
+        Part::Clippy => native::clippy()?,
+        Part::Tidy => native::tidy()?,
         Part::Words => words::test()?,
-        Part::Native => process::run(cargo_natively("test").arg("--no-fail-fast").args(&options.name))?,
+        Part::Native => native::tests(options.name.as_deref())?,
         Part::Programs => return programs::test(options),
         Part::Scripts => scripts::check()?,
+        Part::Comparisons => native::comparisons()?,
+        Part::Crate => native::protocol_crate()?,
         Part::Size => size::size(false)?,
         Part::Stories | Part::EndToEnd | Part::Sites => return stories::run(part, options),
         Part::Etcd => return etcd::test(),
@@ -134,56 +142,88 @@ fn check(part: Part, options: &Tests) -> Outcome<Verdict> {
     Ok(Verdict::Passed)
 }
 
-fn summary(results: &[PartResult]) -> String {
-    let mut text = format!("{:<10} {:>8}  result\n", "part", "seconds");
-    let mut passed = 0;
-    let mut failed = 0;
-    let mut skipped = 0;
-    for result in results {
-        let (count, verdict) = match &result.verdict {
-            Ok(Verdict::Passed) => (&mut passed, "passed".to_owned()),
-            Ok(Verdict::Skipped(why)) => (&mut skipped, format!("skipped: {why}")),
-            Err(_) => (&mut failed, "FAILED".to_owned()),
-        };
-        *count += 1;
-        text += &format!("{:<10} {:>8.1}  {verdict}\n", result.part.name(), result.took.as_secs_f32());
+impl PartResult {
+    /// A test program succeeds if no test has the name that it should run.
+    fn demand_a_test(&mut self, name: &str) {
+        if self.part.takes_name() && self.has_passed() && self.progress.tests == 0 {
+            self.verdict = Some(Verdict::Skipped(format!("no test has “{name}” in its name")));
+        }
     }
-    text + &format!("parts: {passed} passed, {failed} failed, {skipped} skipped\n")
+
+    fn has_passed(&self) -> bool {
+        self.verdict == Some(Verdict::Passed)
+    }
+
+    fn text(&self) -> String {
+        let log = project::shown(&log_of(self.part));
+        let mut text = match (&self.verdict, self.progress.tests) {
+            (None, _) => return format!("FAILED: all output is in {log}"),
+            (Some(Verdict::Skipped(why)), _) => return format!("SKIPPED: {why}"),
+            (Some(Verdict::Passed), 0) => "passed".to_owned(),
+            (Some(Verdict::Passed), 1) => "passed 1 test".to_owned(),
+            (Some(Verdict::Passed), tests) => format!("passed {tests} tests"),
+        };
+        if self.progress.hints > 0 {
+            text += &format!(", with hints in {log}");
+        }
+        text
+    }
 }
 
-/// In CI, no person reads the summary, and a publication can depend on the exit code. So every part must run there.
-fn outcome(results: &[PartResult], is_ci: bool) -> Outcome {
-    let counts = |result: &&PartResult| match result.verdict {
-        Ok(Verdict::Passed) => false,
-        Ok(Verdict::Skipped(_)) => is_ci,
-        Err(_) => true,
-    };
-    let names: Vec<_> = results.iter().filter(counts).map(|result| result.part.name()).collect();
-    if names.is_empty() {
-        return Ok(());
+fn summary(results: &[PartResult]) -> String {
+    let passed = results.iter().filter(|result| result.has_passed()).count();
+    let failed = results.iter().filter(|result| result.verdict.is_none()).count();
+    let skipped = results.len() - passed - failed;
+    format!("parts: {passed} passed, {failed} failed, {skipped} skipped")
+}
+
+/// A script or a publication can depend on the exit code. So the command succeeds only if each part has run and passed.
+fn outcome(results: &[PartResult]) -> Outcome {
+    let open: Vec<&PartResult> = results.iter().filter(|result| !result.has_passed()).collect();
+    let names = open.iter().map(|result| result.part.name()).collect::<Vec<_>>().join(", ");
+    if open.iter().any(|result| result.verdict.is_none()) {
+        return Err(Failure::new("some checks have not passed")
+            .at(names)
+            .advice("see above why; each part runs alone: `cargo xtask test PART`"));
     }
-    Err(Failure::new("some checks have not passed")
-        .at(names.join(", "))
-        .advice("see above why; each part runs alone: `cargo xtask test PART`"))
+    if !open.is_empty() {
+        return Err(Failure::new("nothing has failed, but some checks could not run")
+            .at(names)
+            .advice("see above what they need, or name only the other parts: `cargo xtask test PART`"));
+    }
+    Ok(())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
+    fn result(part: Part, verdict: Option<Verdict>) -> PartResult {
+        PartResult { part, verdict, progress: Progress::default() }
+    }
+
     #[test]
     fn a_part_that_could_not_run_never_counts_as_passed() {
-        let result = |part, verdict| PartResult { part, verdict, took: Duration::ZERO };
-        let mut results = vec![
-            result(Part::Format, Ok(Verdict::Passed)),
-            result(Part::Trunk, Ok(Verdict::Skipped("Trunk is not installed".into()))),
-        ];
-        let text = summary(&results);
-        assert!(text.contains("0.0  skipped: Trunk is not installed\n"), "{text}");
-        assert!(text.ends_with("parts: 1 passed, 0 failed, 1 skipped\n"), "{text}");
-        assert!(outcome(&results, false).is_ok());
-        assert!(outcome(&results, true).is_err_and(|failure| failure.to_string().contains("trunk")));
-        results.push(result(Part::Native, Err(Failure::new("a test failed"))));
-        assert!(outcome(&results, false).is_err_and(|failure| failure.to_string().contains("native")));
+        let mut results = vec![result(Part::Format, Some(Verdict::Passed))];
+        assert!(outcome(&results).is_ok());
+        results.push(result(Part::Trunk, Some(Verdict::Skipped("Trunk is not installed".into()))));
+        assert_eq!(results[1].text(), "SKIPPED: Trunk is not installed");
+        assert_eq!(summary(&results), "parts: 1 passed, 0 failed, 1 skipped");
+        let said = outcome(&results).unwrap_err().to_string();
+        assert!(said.contains("could not run") && said.contains("trunk"), "{said}");
+        results.push(result(Part::Native, None));
+        let said = outcome(&results).unwrap_err().to_string();
+        assert!(said.contains("have not passed") && said.contains("native"), "{said}");
+    }
+
+    #[test]
+    fn a_name_that_no_test_has_is_no_pass() {
+        let mut native = result(Part::Native, Some(Verdict::Passed));
+        native.progress.tests = 2;
+        native.demand_a_test("vote");
+        assert_eq!(native.text(), "passed 2 tests");
+        native.progress.tests = 0;
+        native.demand_a_test("veto");
+        assert_eq!(native.text(), "SKIPPED: no test has “veto” in its name");
     }
 }

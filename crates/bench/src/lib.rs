@@ -1,9 +1,11 @@
 //! Compares ReCraft Lab with other programs, for correctness and for speed.
 //!
-//! - `tests/agreement.rs`: the project's exhaustive search and an independent model checker, [`stateright`],
+//! - `tests/bench/agreement.rs`: the project's exhaustive search and an independent model checker, [`stateright`],
 //!   must count the same states. [`checked`] describes the small worlds for `stateright`, and
 //!   `recraft_search::exhaustive` describes them for the project's search. [`actors`] runs `stateright`'s own
 //!   example in the project's search.
+//! - `tests/bench/linearizability.rs`: both must give the same verdict on the histories of clients.
+//!   `cargo xtask test comparisons` runs these tests.
 //! - `cargo run --profile native -p recraft-bench` prints ratios. Both numbers of a ratio are measured in the
 //!   same run on the same machine. [`replication`] compares the protocol with TiKV's `raft`. [`simulator`]
 //!   compares the simulator with and without its checks. [`searching`] compares the search with `stateright`.

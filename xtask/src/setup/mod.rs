@@ -89,7 +89,7 @@ fn system_packages(mut packages: Vec<&'static str>) -> Option<Need> {
 }
 
 /// Whether this runs in continuous integration, where no person can answer a question.
-pub fn is_ci() -> bool {
+fn is_ci() -> bool {
     std::env::var("CI").is_ok_and(|value| value == "true")
 }
 

@@ -3,13 +3,13 @@
 
 use std::fs;
 use std::iter;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use proc_macro2::{Delimiter, TokenStream, TokenTree};
 use syn::LitStr;
 
 use crate::failure::{Failure, OrFail, Outcome};
-use crate::{page, project};
+use crate::{page_sources, project};
 
 use super::po::Message;
 
@@ -17,18 +17,19 @@ use super::po::Message;
 pub const BRACES: &str = "python-brace-format";
 
 /// The folders with texts of the page, in the order in which a translator reads them.
-fn folders() -> impl Iterator<Item = String> {
-    let crates = page::SOURCES.iter().filter(|source| source.starts_with("crates/"));
+fn folders() -> Outcome<Vec<PathBuf>> {
+    let root = project::root();
     // This crate contains only examples of texts.
-    let crates = crates.filter(|source| **source != "crates/words").map(|source| format!("{source}/src"));
-    iter::once("src".to_owned()).chain(crates).chain(iter::once("assets".to_owned()))
+    let crates = page_sources::crates()?.into_iter().filter(|folder| !folder.ends_with("crates/words"));
+    let crates = crates.map(|folder| folder.join("src"));
+    Ok(iter::once(root.join("src")).chain(crates).chain([root.join("assets")]).collect())
 }
 
 /// All messages in the order of the sources. A text that is used in several places appears only once.
 pub fn gather() -> Outcome<Vec<Message>> {
     let mut found: Vec<Message> = Vec::new();
-    for folder in folders() {
-        for file in project::files(&project::root().join(folder))? {
+    for folder in folders()? {
+        for file in project::files(&folder)? {
             let name = project::shown(&file);
             for message in of_file(&file).map_err(|failure| failure.at(&name))? {
                 add(&mut found, message, &name)?;

@@ -15,6 +15,7 @@ use std::path::{Path, PathBuf};
 use recraft_words::table::Rule;
 
 use crate::failure::{Failure, OrFail, Outcome};
+use crate::progress::HINT;
 use crate::project;
 
 use self::po::{Catalogue, Message};
@@ -92,8 +93,8 @@ pub fn test() -> Outcome {
         wrong.extend(found.wrong.into_iter().chain(check::wrong_references(&translated)).map(named));
         missing.extend(found.missing.into_iter().chain(data).map(named));
     }
-    if !missing.is_empty() {
-        println!("To do for translators ({}):\n  {}", missing.len(), missing.join("\n  "));
+    for to_do in missing {
+        println!("{HINT}{to_do}");
     }
     if wrong.is_empty() {
         return Ok(());

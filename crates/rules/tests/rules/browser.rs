@@ -191,6 +191,7 @@ for (const text of texts) {
 }";
 
 #[test]
+#[ignore = "needs Node.js: `cargo xtask test scripts`"]
 fn random_programs_have_the_same_results_as_in_javascript() {
     let programs: Vec<_> = (0..PROGRAMS)
         .map(Writer::program)
@@ -198,10 +199,12 @@ fn random_programs_have_the_same_results_as_in_javascript() {
         .collect();
     assert!(programs.len() > 300, "only {} programs ran to their end", programs.len());
     let mut node = Command::new("node");
-    let Ok(mut node) = node.args(["-e", COMPARE]).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn() else {
-        eprintln!("Node is not installed, so the programs are not compared with JavaScript.");
-        return;
-    };
+    let mut node = node
+        .args(["-e", COMPARE])
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .spawn()
+        .expect("Node.js starts");
     let texts: String = programs.iter().map(|(text, _)| format!("{text}\0")).collect();
     node.stdin.take().unwrap().write_all(texts.as_bytes()).unwrap();
     let output = node.wait_with_output().unwrap();

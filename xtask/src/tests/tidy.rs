@@ -21,7 +21,7 @@ const WITHOUT_YEW: [&str; 3] = ["src/session/", "src/activity/", "crates/"];
 const UNFINISHED: [&str; 3] = [concat!("to", "do!("), concat!("unimple", "mented!("), concat!("FIX", "ME")];
 
 fn root() -> &'static Path {
-    xtask::project::root()
+    crate::project::root()
 }
 
 /// A Rust file with its path from the root.
@@ -84,7 +84,9 @@ fn expect_none(rule: &str, places: &[String]) {
 #[test]
 fn only_the_browser_folder_uses_browser_crates() {
     let mut places = Vec::new();
-    for source in sources().iter().filter(|source| !source.is_in(&[BROWSER_FOLDER, "xtask/tests/tidy.rs"])) {
+    for source in
+        sources().iter().filter(|source| !source.is_in(&[BROWSER_FOLDER, "xtask/src/tests/tidy.rs"]))
+    {
         for (number, line) in source.code() {
             // This one prepares the program for the browser, and runs on the developer's machine.
             let line = &line.replace("wasm_bindgen_cli_support", "");

@@ -4,11 +4,11 @@
 use std::fs;
 use std::path::PathBuf;
 
+use crate::options::Options;
+use crate::project;
+use crate::test::Part;
 use clap::error::ErrorKind;
 use clap::{Parser, ValueEnum};
-use xtask::options::Options;
-use xtask::project;
-use xtask::test::Part;
 use yaml_rust2::{Yaml, YamlLoader};
 
 /// Fails if a command cannot be read as the command line does.

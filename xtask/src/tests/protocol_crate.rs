@@ -4,8 +4,8 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use crate::project;
 use flate2::read::GzDecoder;
-use xtask::project;
 
 fn cargo(folder: &Path) -> Command {
     let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
@@ -14,8 +14,9 @@ fn cargo(folder: &Path) -> Command {
 }
 
 #[test]
+#[ignore = "compiles everything from nothing: `cargo xtask test crate`"]
 fn the_example_of_the_protocol_runs_from_its_package() {
-    let place = Path::new(env!("CARGO_TARGET_TMPDIR")).join("protocol-crate");
+    let place = project::build_folder().join("tmp/protocol-crate");
     let _ = fs::remove_dir_all(&place);
     fs::create_dir_all(place.join("src")).unwrap();
     let mut package = cargo(project::root());

@@ -1,0 +1,8 @@
+//! Tests of the project as a whole.
+//!
+//! They are not in a folder `tests`. For such tests, Cargo builds this program again, and Windows cannot replace a program
+//! that runs.
+
+mod commands;
+mod protocol_crate;
+mod tidy;
