@@ -217,7 +217,7 @@ impl App {
             Msg::Stage(StageMsg::Cell(right, down)) => self.stage.select_cell(right, down, page),
             Msg::Stage(msg @ (StageMsg::Winners | StageMsg::Safe)) => self.stage.toggle_answer(&msg, page),
             Msg::Stage(look) => return self.stage.look_at(look, page),
-            Msg::Narrate => return page.narrator.speak(&page.on),
+            Msg::Narrate => return page.narrator.speak(&page.on, page.session.names()),
             Msg::Act(Action::OpenOwnRun) => self.go_to_own_run(),
             Msg::Act(action) if self.course.is_stray_click(&action) => {}
             Msg::Act(Action::Lesson(LessonStep::Next)) if self.practice.refuse_next_without_choice(page) => {}

@@ -35,13 +35,16 @@ impl Arrival {
         }
         let node = self.you?;
         if session.world().server(node).is_none() {
-            return Some(t!("This link asks you to be {node}, but its run has no such node.", node));
+            return Some(t!(
+                "This link asks you to be {node}, but its run has no such node.",
+                node = session.names().of(node)
+            ));
         }
         // A task allows only its own actions, and a level has its own node.
         if session.has_task() || session.lesson().is_some_and(|card| card.lesson.part == Some(Part::Levels)) {
             return Some(t!(
                 "This link asks you to be {node}. That is not possible in a task or a level.",
-                node
+                node = session.names().of(node)
             ));
         }
         let was_playing = session.playback().is_playing();

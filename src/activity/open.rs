@@ -2,7 +2,6 @@
 
 use recraft_history::lesson::{Beat, Link, Says};
 use recraft_script::library::Entry;
-use recraft_words::node_names;
 
 use crate::session::{Action, LogSession, Session};
 
@@ -121,7 +120,6 @@ impl Activities {
         }
         let left = std::mem::replace(&mut self.now, visit);
         self.kept.push(Kept::new(left, &std::mem::replace(session, next)));
-        node_names::set(&session.origin.names);
         self.returning = None;
         self.arrived = Arrival::default();
         self.events = vec![Event::Opened];

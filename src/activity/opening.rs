@@ -14,7 +14,7 @@ use recraft_share::hand_in::Played;
 use recraft_sim::command::Command;
 use recraft_sim::run::Run;
 use recraft_words::punctuation::paragraph;
-use recraft_words::{node_names, t};
+use recraft_words::t;
 
 use crate::session::{Action, LogSession, Preset, Selection, Session, Solution, TaskPlayer};
 
@@ -113,8 +113,6 @@ impl Opening {
     /// # Errors
     /// Says why the activity cannot begin.
     pub(super) fn begin(self, before: &Session, setting: Setting) -> Result<Begun, String> {
-        // The names of the run on the stage do not belong to the next one.
-        let _numbers = node_names::using_numbers();
         let mut session = before.blank();
         let mut problem = None;
         let (activity, title) = match self {
@@ -254,10 +252,7 @@ impl Written {
         } else if is_embedded {
             lesson = with_opening(lesson);
         }
-        let scenario = parse(&self.played.text).ok();
-        let names = scenario.as_ref().map(|scenario| scenario.names.clone()).unwrap_or_default();
-        let _names = node_names::using(&names);
-        let with_task = match scenario {
+        let with_task = match parse(&self.played.text).ok() {
             Some(scenario) if scenario.task.is_some() => Some(scenario.as_of(self.edition())),
             _ => None,
         };
@@ -279,7 +274,6 @@ impl Written {
         }
         let text = with_task.map_or_else(|| self.played.text.clone(), |scenario| scenario.without_solution());
         session.origin.text = Some(text.into());
-        session.origin.names = names;
         session.origin.task = task.map(Box::new);
         problem
     }

@@ -11,7 +11,7 @@ use crate::session::{LogSession, Saved, Session};
 use super::{Activities, Activity, Asker, Kept, Question, Visit, Written};
 
 /// It must go up with each change of the code below, and of that of [`Saved`].
-const VERSION: u64 = 3;
+const VERSION: u64 = 4;
 
 impl Activities {
     /// The texts to store, from the best to the shortest: everything, what the user would miss, and only the stage.
@@ -54,8 +54,9 @@ fn read(text: &str) -> Option<(u32, Vec<Kept>)> {
     let mut from = Reader::of_own(bytes);
     let read_run = match from.number().ok()? {
         1 => Saved::read_without_role,
-        2 => Saved::read_without_names,
-        VERSION => Saved::read,
+        3 => Saved::read_with_names_apart,
+        // Version 2 is the same, but its runs have no names.
+        2 | VERSION => Saved::read,
         _ => return None,
     };
     let visits = u32::read(&mut from).ok()?;

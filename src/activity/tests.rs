@@ -586,3 +586,16 @@ fn the_names_of_nodes_come_and_go_with_their_run() {
     lab.go_back(named);
     assert!(tells(&mut lab, "etcd-0") && !tells(&mut lab, "n1"));
 }
+
+#[test]
+fn a_task_with_names_that_an_earlier_page_has_stored_comes_back() {
+    let mut lines = include_str!("named-by-e0a9fdd6.txt").lines();
+    let (_, stored) = recraft_share::text::read(lines.next().unwrap()).unwrap();
+    let (number, hash) = lines.next().unwrap().split_once(' ').unwrap();
+    let mut lab = Lab::new(Setting::Page);
+    assert!(lab.activities.read(&stored.into_iter().map(char::from).collect::<String>()));
+    lab.go_back(number.parse().unwrap());
+    assert_eq!(format!("{:016x}", lab.session.world().state_hash()), hash);
+    assert_eq!(lab.session.names().of(NodeId(1)), "etcd-0");
+    assert_eq!(lab.seen().task.map(|card| card.actions.len()), Some(1));
+}

@@ -49,7 +49,7 @@ impl App {
             Some(card) if !self.page.session.has_chosen_node() => {
                 card::heading(card, self.page.activity(), on)
             }
-            _ => you::card::heading(self.page.session.you()?),
+            _ => you::card::heading(self.page.session.you()?, self.page.session.names()),
         };
         Some(heading.draw(self.page.places.presenting, on))
     }
@@ -122,7 +122,7 @@ impl App {
             return bars.addition(names.on);
         }
         if let Some(stairs) = Stairs::of(card, names.session) {
-            return Addition::of_text(stairs.draw(names.theme));
+            return Addition::of_text(stairs.draw(names.theme, names.session.names()));
         }
         if card.is_over()
             && let Some(chapter) = self.course.finished_chapter(activity)

@@ -185,7 +185,10 @@ impl App {
         let node = self.page.session.you()?;
         Some(
             p("empty small")
-                .child(t!("The details of the run stay hidden until you have decided for {node}.", node))
+                .child(t!(
+                    "The details of the run stay hidden until you have decided for {node}.",
+                    node = self.page.session.names().of(node)
+                ))
                 .into(),
         )
     }
@@ -302,6 +305,7 @@ impl App {
             now_us: self.panels.timeline.now_us,
             playing: self.panels.playback.is_playing(),
             advice: None,
+            names: self.page.session.names().clone(),
             on: self.page.on.clone(),
         }
     }
@@ -332,8 +336,11 @@ impl App {
         // A teacher's own task belongs to another course than ours.
         let after = (self.page.embedded.is_none() && self.page.activity().needs_course())
             .then(|| button("button").id("task-next").on_click(press(&self.page.on, leads)).child(name));
-        let tools =
-            self.page.embedded.is_some().then(|| all_tools(card, &self.panels.inspected, &self.page.on));
+        let tools = self
+            .page
+            .embedded
+            .is_some()
+            .then(|| all_tools(card, &self.panels.inspected, &self.page.on, self.page.session.names()));
         let title = self.page.session.title();
         fragment()
             .child(task(
@@ -381,7 +388,7 @@ impl App {
     fn inspector(&self) -> Html {
         let panels = &self.panels;
         if let (Some(task), Inspected::Nothing(card)) = (&panels.task, &panels.inspected) {
-            return tools(task, card, &self.page.on);
+            return tools(task, card, &self.page.on, self.page.session.names());
         }
         let is_node_of_story =
             self.page.tells_story() && matches!(self.page.session.selection(), Some(Selection::Node(_)));
@@ -400,6 +407,7 @@ impl App {
                 suggestions: panels.suggestions.clone(),
                 editor: self.page.session.editor(),
                 planned: panels.planned.clone(),
+                names: self.page.session.names().clone(),
                 theme: self.page.device.palette(),
                 on: self.page.on.clone(),
             },

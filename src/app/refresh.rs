@@ -3,8 +3,6 @@
 //! First the features hear what has *happened* (`events.rs`). Then everything that is only *derived* is computed again, from the
 //! run and from the open places.
 
-use recraft_words::node_names::{self, NodeNames};
-
 use crate::features::stage::Preview;
 use crate::features::you;
 use crate::msg::{HallView, Tab};
@@ -23,12 +21,6 @@ impl App {
         self.hear_end_of_link();
         self.hear_events();
         let draft = self.start_logs.draft();
-        if draft.is_some() {
-            // The stage shows the logs that the user types, whose rows have numbers.
-            node_names::set(&NodeNames::new());
-        } else {
-            node_names::set(&self.page.session.origin.names);
-        }
         self.stage.preview =
             draft.map(|draft| Preview { world: draft.world.clone(), crowning: draft.crowning() });
         if !self.page.has_run() {

@@ -177,7 +177,11 @@ impl App {
                 .into_iter()
                 .filter(|act| all.iter().all(|known| known.title != act.title));
             all.extend(acts.map(entry).collect::<Vec<_>>());
-            all.push(act(t!("Inspect {node}", node = server.id()), "", Action::Select(Some(node))));
+            all.push(act(
+                t!("Inspect {node}", node = self.page.session.names().of(server.id())),
+                "",
+                Action::Select(Some(node)),
+            ));
         }
         let items = clusters.iter().map(|view| Some(Selection::Cluster(view.cluster))).chain([None]);
         all.extend(items.flat_map(|item| session.acts(item)).map(entry));

@@ -76,7 +76,16 @@ impl App {
     fn memo_view<M: PartialEq + 'static>(&self, draw: fn(&ViewProps<M>) -> Html, shown: Rc<M>) -> Html {
         let selection = self.page.session.selection();
         let theme = self.page.device.palette();
-        memo(draw, ViewProps { shown, selection, theme, on: self.page.on.clone() })
+        memo(
+            draw,
+            ViewProps {
+                shown,
+                selection,
+                theme,
+                names: self.page.session.names().clone(),
+                on: self.page.on.clone(),
+            },
+        )
     }
 
     fn charts_pane(&self, charts: &Charts) -> Html {

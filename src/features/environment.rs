@@ -5,7 +5,7 @@ use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_sim::command::Command;
 use recraft_sim::environment::{Change, Environment, LinkSetup, REGIONS_MAX, Region, Site};
 use recraft_telling::words::environment::{link_words, site, span};
-use recraft_words::node_names::{self, Named, NodeNames};
+use recraft_words::NodeNames;
 use recraft_words::punctuation::with_colon;
 use recraft_words::{t, tn};
 use yew::prelude::*;
@@ -125,7 +125,7 @@ pub fn environment(session: &Session, on: &Callback<Msg>) -> Html {
         .child(setting(0, region_counts(around, &nodes), on))
         .child(el("ul").class("regions").children(around.regions.iter().map(|region| one_region(region, session, on))))
         .child(setting(1, choices(&LATENCIES, around.between_regions.latency, t!("like the others"), span, &between), on))
-        .child(component::<OneLink>(LinkProps { around: around.clone(), nodes, names: node_names::current(), on: on.clone() }))
+        .child(component::<OneLink>(LinkProps { around: around.clone(), nodes, names: session.names().clone(), on: on.clone() }))
         .child(setting(3, choices(&WRITES, around.disk, t!("no time"), span, &|write| set(Change::Disk { node: None, write })), on))
         .child(setting(4, switch(around.heartbeats_skip_disk, |on| Change::HeartbeatsSkipDisk { on }), on))
         .child(setting(5, places.map(place).collect(), on))
@@ -169,14 +169,18 @@ fn one_region(region: &Region, session: &Session, on: &Callback<Msg>) -> Element
         [region::crash(session, region), region::cut_off(session, region)].map(|act| session.checked(act));
     let bring = |node: NodeId| {
         let regions = vec![Region { name: name.clone(), nodes: NodeSet::from_iter([node]) }];
-        (node.named(), false, Msg::Act(command(Change::Regions { regions })))
+        (session.names().of(node), false, Msg::Act(command(Change::Regions { regions })))
     };
     let others = session.world().everyone().without(&region.nodes);
     let first = (t!("Move here…").to_owned(), true, Msg::Acts(Vec::new()));
     let bringing = menu("", on, vec![("", [first].into_iter().chain(others.iter().map(bring)).collect())]);
     el("li")
         .class("row")
-        .child(div("grow").child(el("strong").child(name)).child(format!(" {}", region.nodes.named())))
+        .child(
+            div("grow")
+                .child(el("strong").child(name))
+                .child(format!(" {}", session.names().list(&region.nodes))),
+        )
         // A new menu shows its title again.
         .child(
             bringing
@@ -197,13 +201,12 @@ fn one_region(region: &Region, session: &Session, on: &Callback<Msg>) -> Element
 struct LinkProps {
     around: Environment,
     nodes: NodeSet,
-    /// With other names, the form must be rendered again.
     names: NodeNames,
     on: Callback<Msg>,
 }
 
 #[component]
-fn OneLink(LinkProps { around, nodes, on, .. }: &LinkProps) -> Html {
+fn OneLink(LinkProps { around, nodes, names, on }: &LinkProps) -> Html {
     // The two ends, and whether only one direction is meant.
     let chosen = use_state(|| [0, 1, 0]);
     let regions = around.regions.iter().map(|region| Site::Region(region.name.clone()));
@@ -247,8 +250,10 @@ fn OneLink(LinkProps { around, nodes, on, .. }: &LinkProps) -> Html {
     let set_loss = |ppm: Option<u64>| set(LinkSetup { loss_ppm: ppm.map(|ppm| ppm as u32), ..now });
     let set_rate = |bytes_per_second| set(LinkSetup { bytes_per_second, ..now });
     let told = around.links.iter().map(|link| {
-        el("li")
-            .child(with_colon(format!("{} → {}", site(&link.from), site(&link.to)), link_words(link.setup)))
+        el("li").child(with_colon(
+            format!("{} → {}", site(&link.from, names), site(&link.to, names)),
+            link_words(link.setup),
+        ))
     });
     div("one-link")
         .child(
@@ -257,9 +262,19 @@ fn OneLink(LinkProps { around, nodes, on, .. }: &LinkProps) -> Html {
         )
         .child(
             div("row")
-                .child(pick(id, t!("One end of the link"), 0, sites.iter().map(site).collect()))
+                .child(pick(
+                    id,
+                    t!("One end of the link"),
+                    0,
+                    sites.iter().map(|one| site(one, names)).collect(),
+                ))
                 .child(pick("link-way", t!("Direction"), 2, vec!["↔".into(), "→".into()]))
-                .child(pick("link-to", t!("The other end of the link"), 1, sites.iter().map(site).collect()))
+                .child(pick(
+                    "link-to",
+                    t!("The other end of the link"),
+                    1,
+                    sites.iter().map(|one| site(one, names)).collect(),
+                ))
                 .child(value(
                     "link-latency",
                     t!("Latency"),

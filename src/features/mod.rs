@@ -41,6 +41,7 @@ pub mod you;
 use std::rc::Rc;
 
 use recraft_scene::palette::Theme;
+use recraft_words::NodeNames;
 use yew::Callback;
 
 use crate::msg::Msg;
@@ -53,5 +54,6 @@ pub struct ViewProps<M> {
     pub shown: Rc<M>,
     pub selection: Option<Selection>,
     pub theme: Theme,
+    pub names: NodeNames,
     pub on: Callback<Msg>,
 }

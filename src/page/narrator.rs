@@ -7,8 +7,8 @@ use recraft_protocol::types::NodeSet;
 use recraft_sim::event::What;
 use recraft_telling::words::lists::all_of;
 use recraft_words::punctuation::signs;
-use recraft_words::t;
 use recraft_words::wide::word_count;
+use recraft_words::{NodeNames, t};
 use yew::{AttrValue, Callback};
 
 use crate::browser::Timeout;
@@ -82,17 +82,18 @@ impl Narrator {
     }
 
     /// Announces the waiting events. Returns whether there were any.
-    pub fn speak(&mut self, on: &Callback<Msg>) -> bool {
-        let Some(reading_ms) = self.announce() else { return false };
+    pub fn speak(&mut self, on: &Callback<Msg>, names: &NodeNames) -> bool {
+        let Some(reading_ms) = self.announce(names) else { return false };
         self.wait(Next::AfterReading, reading_ms, on);
         true
     }
 
     /// Returns how long it takes to read the announcement, if there is one.
-    fn announce(&mut self) -> Option<u32> {
+    fn announce(&mut self, names: &NodeNames) -> Option<u32> {
         self.next = Next::Open;
-        let events =
-            sentences(&std::mem::take(&mut self.waiting)).into_iter().map(|text| text + signs().full_stop);
+        let events = sentences(&std::mem::take(&mut self.waiting), names)
+            .into_iter()
+            .map(|text| text + signs().full_stop);
         let text = events.reduce(|text, more| text + signs().space + &more)?;
         self.say(&text);
         Some(WORD_MS * word_count(&text) as u32)
@@ -118,7 +119,7 @@ fn is_urgent(line: &Line) -> bool {
 
 /// A single event is told with its reason. Of several, only the facts are told: the first, because it caused the
 /// others, and then the urgent ones and the last ones. All elections share one sentence.
-fn sentences(lines: &[Rc<Line>]) -> Vec<String> {
+fn sentences(lines: &[Rc<Line>], names: &NodeNames) -> Vec<String> {
     let mut candidates = NodeSet::new();
     let mut leaders = NodeSet::new();
     let mut told: Vec<&Line> = Vec::new();
@@ -154,9 +155,9 @@ fn sentences(lines: &[Rc<Line>]) -> Vec<String> {
     let elections = match (leaders.len(), candidates.len()) {
         (0, 0) => None,
         (0, 1) => stood.map(|line| text(line)),
-        (0, _) => Some(t!("{nodes} start elections", nodes = all_of(candidates.iter()))),
+        (0, _) => Some(t!("{nodes} start elections", nodes = all_of(names.each(candidates.iter())))),
         (1, _) => won.map(|line| text(line)),
-        _ => Some(t!("{nodes} become leaders", nodes = all_of(leaders.iter()))),
+        _ => Some(t!("{nodes} become leaders", nodes = all_of(names.each(leaders.iter())))),
     };
     while told.len() + usize::from(elections.is_some()) > SENTENCES_MAX {
         let least = told.iter().skip(1).position(|line| !is_urgent(line));
@@ -172,6 +173,7 @@ mod tests {
     use recraft_protocol::types::ClusterId;
     use recraft_sim::command::Command;
     use recraft_sim::presets::figure_3_parts;
+    use recraft_words::NUMBERS;
 
     fn play_to(session: &mut Session, us: u64) {
         session.history_mut().play_to(us);
@@ -183,7 +185,7 @@ mod tests {
     fn heard(narrator: &mut Narrator, session: &mut Session, us: u64) -> String {
         play_to(session, us);
         assert!(narrator.take(&session.feed().lines), "there is something to say");
-        narrator.announce();
+        narrator.announce(NUMBERS);
         narrator.text.to_string()
     }
 

@@ -51,7 +51,7 @@ fn name(history: &History, branch: &Branch) -> String {
             let mut later = branch.commands().skip(fork.at.given);
             change_words(history, branch, fork.at.given + later.position(|timed| timed.command == *command)?)
         });
-        change.unwrap_or_else(|| command_words(command))
+        change.unwrap_or_else(|| command_words(command, history.world().names()))
     };
     match (&fork.with, &fork.without) {
         (Some(with), _) => t!("With: {command}", command = words(Some(branch), with)),

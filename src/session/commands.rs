@@ -14,7 +14,7 @@ use recraft_telling::words::lists::sentence;
 use recraft_telling::words::outside::command_error;
 use recraft_telling::words::sentence as told;
 use recraft_words::punctuation::with_full_stop;
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 
 use super::{Action, Editor, Session};
 
@@ -59,7 +59,7 @@ impl Session {
     pub(super) fn explain(&mut self, done: Result<(), NotDone>) {
         match done {
             Ok(()) => {}
-            Err(NotDone::Refused(error)) => self.complaint = Some(complaint(&error)),
+            Err(NotDone::Refused(error)) => self.complaint = Some(complaint(&error, self.names())),
             Err(NotDone::TooManyBranches) => {
                 let text = t!(
                     "There are already {limit} branches with names. Delete one first.",
@@ -99,7 +99,7 @@ impl Session {
                 let seq = self.world().last_seq();
                 world
                     .command(command.clone())
-                    .map_or_else(|error| Some(complaint(&error)), |()| refused(&world, seq))
+                    .map_or_else(|error| Some(complaint(&error, self.names())), |()| refused(&world, seq))
             };
             return self.task_refuses(ActionKind::of(command)).or_else(fails);
         }
@@ -125,15 +125,15 @@ impl Session {
 }
 
 /// Why a command failed, and what to do.
-fn complaint(error: &CommandError) -> String {
-    sentence(&command_error(error))
+fn complaint(error: &CommandError, names: &NodeNames) -> String {
+    sentence(&command_error(error, names), names)
 }
 
 /// Why a leader has refused a request since the event with this number.
 fn refused(world: &World, since: u64) -> Option<String> {
     world.events_since(since).find_map(|event| match &event.what {
         What::Observed { observation: Observation::RequestRefused { .. }, .. } => {
-            Some(with_full_stop(&told(event).text))
+            Some(with_full_stop(&told(event, world.names()).text))
         }
         _ => None,
     })

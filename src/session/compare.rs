@@ -64,7 +64,7 @@ impl Compared {
                 let change = history
                     .get(ids[nth])
                     .and_then(|branch| change_words(history, branch, comparison.same_until.given));
-                (timed.at_us, change.unwrap_or_else(|| command_words(&timed.command)))
+                (timed.at_us, change.unwrap_or_else(|| command_words(&timed.command, session.names())))
             };
             Side {
                 name: names
@@ -72,7 +72,9 @@ impl Compared {
                     .find(|item| item.id == ids[nth])
                     .map_or(String::new(), |item| item.name.clone()),
                 command: comparison.commands[nth].as_ref().map(told),
-                event: comparison.events[nth].as_ref().map(|event| (event.at_us, sentence(event).text)),
+                event: comparison.events[nth]
+                    .as_ref()
+                    .map(|event| (event.at_us, sentence(event, session.names()).text)),
                 until_us: end.now_us(),
                 clusters: clusters(end),
                 keys: end.checks().must_hold().count(),
@@ -103,8 +105,10 @@ fn clusters(end: &World) -> Vec<String> {
                 commit = cluster.commit
             );
         }
-        let leader =
-            cluster.leader.map_or_else(|| t!("no leader").into(), |leader| t!("leader {leader}", leader));
+        let leader = cluster.leader.map_or_else(
+            || t!("no leader").into(),
+            |leader| t!("leader {leader}", leader = end.names().of(leader)),
+        );
         t!(
             "{cluster}: {leader} in {at}, committed up to {commit}",
             cluster = cluster.cluster,

@@ -7,6 +7,7 @@ use recraft_protocol::table::SmallSet;
 use recraft_sim::client::FIRST_LOAD_CLIENT;
 use recraft_sim::event::{Event, What};
 use recraft_telling::words::{Importance, Kind, Sentence, sentence};
+use recraft_words::NodeNames;
 
 /// An event with its sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,8 +17,8 @@ pub struct Line {
 }
 
 impl Line {
-    pub fn of(event: &Event) -> Self {
-        Self { event: event.clone(), sentence: sentence(event) }
+    pub fn of(event: &Event, names: &NodeNames) -> Self {
+        Self { event: event.clone(), sentence: sentence(event, names) }
     }
 
     pub fn is_major(&self) -> bool {
@@ -57,23 +58,24 @@ impl Feed {
         &mut self,
         story: impl Iterator<Item = &'a Event>,
         last: impl Iterator<Item = &'a Event>,
+        names: &NodeNames,
     ) {
         *self = Self::default();
         let mut last = last.peekable();
         let first_seq = last.peek().map_or(u64::MAX, |event| event.seq);
-        self.take(story.take_while(|event| event.seq < first_seq));
-        self.take(last);
+        self.take(story.take_while(|event| event.seq < first_seq), names);
+        self.take(last, names);
     }
 
     /// Adds the events after the last one in the list.
-    pub fn take<'a>(&mut self, events: impl Iterator<Item = &'a Event>) {
+    pub fn take<'a>(&mut self, events: impl Iterator<Item = &'a Event>, names: &NodeNames) {
         let mut events = events.peekable();
         if events.peek().is_none() {
             return;
         }
         let lines = Rc::make_mut(&mut self.lines);
         for event in events {
-            let line = Rc::new(Line::of(event));
+            let line = Rc::new(Line::of(event, names));
             self.kinds.insert(line.sentence.kind);
             lines.push(line);
         }
@@ -104,16 +106,20 @@ fn shorten(lines: &mut Vec<Rc<Line>>, steps: usize, others: usize) {
 mod tests {
     use super::*;
     use recraft_protocol::types::NodeId;
+    use recraft_words::NUMBERS;
 
     fn line(seq: u64, importance: Importance) -> Rc<Line> {
         let what = What::Crashed { node: NodeId(1) };
-        let mut line = Line::of(&Event {
-            seq,
-            at_us: seq,
-            what,
-            is_overruled: false,
-            rules: recraft_sim::event::RunRules::default(),
-        });
+        let mut line = Line::of(
+            &Event {
+                seq,
+                at_us: seq,
+                what,
+                is_overruled: false,
+                rules: recraft_sim::event::RunRules::default(),
+            },
+            NUMBERS,
+        );
         line.sentence.importance = importance;
         Rc::new(line)
     }

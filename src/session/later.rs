@@ -9,7 +9,7 @@ use recraft_telling::words::lists::duration;
 use recraft_telling::words::outside::{command_error, command_words};
 use recraft_telling::words::sentence;
 use recraft_words::punctuation::{with_brackets, with_colon};
-use recraft_words::{t, tn};
+use recraft_words::{NodeNames, t, tn};
 
 use super::Session;
 
@@ -49,7 +49,7 @@ impl Session {
             "This new branch does not have the command that came later:",
             "This new branch does not have the {count} commands that came later:"
         );
-        let missing = listed(self.history.left_out().map(timed_words), count);
+        let missing = listed(self.history.left_out().map(|timed| timed_words(timed, self.names())), count);
         Some(Rc::new(Later { branch: branch.id(), text, missing, can_keep: true }))
     }
 
@@ -58,7 +58,9 @@ impl Session {
             return;
         }
         match self.history.keep_left_out() {
-            Ok(kept) => self.record.kept = Some(Rc::new(report(self.history.branch().id(), &kept))),
+            Ok(kept) => {
+                self.record.kept = Some(Rc::new(report(self.history.branch().id(), &kept, self.names())));
+            }
             Err(why) => self.explain(Err(why)),
         }
     }
@@ -69,7 +71,7 @@ impl Session {
     }
 }
 
-fn report(branch: BranchId, Kept { count, misfits }: &Kept) -> Later {
+fn report(branch: BranchId, Kept { count, misfits }: &Kept, names: &NodeNames) -> Later {
     let text = if misfits.is_empty() {
         tn!(
             *count,
@@ -85,22 +87,23 @@ fn report(branch: BranchId, Kept { count, misfits }: &Kept) -> Later {
             all = count + misfits.len()
         )
     };
-    let lines = misfits.iter().map(|(timed, why)| with_brackets(timed_words(timed), reason(why)));
+    let lines =
+        misfits.iter().map(|(timed, why)| with_brackets(timed_words(timed, names), reason(why, names)));
     Later { branch, text, missing: listed(lines, misfits.len()), can_keep: false }
 }
 
-fn reason(misfit: &Misfit) -> String {
+fn reason(misfit: &Misfit, names: &NodeNames) -> String {
     match misfit {
         Misfit::NoSuchMessage => t!("this message does not exist here").into(),
         Misfit::Fails(CommandError::UnknownCluster(cluster)) => t!("{cluster} does not exist here", cluster),
         // After the semicolon comes advice for a command that you give now.
-        Misfit::Fails(error) => command_error(error).split(';').next().unwrap_or_default().into(),
-        Misfit::Refused(event) => sentence(event).text,
+        Misfit::Fails(error) => command_error(error, names).split(';').next().unwrap_or_default().into(),
+        Misfit::Refused(event) => sentence(event, names).text,
     }
 }
 
-fn timed_words(timed: &TimedCommand) -> String {
-    with_colon(duration(timed.at_us), command_words(&timed.command))
+fn timed_words(timed: &TimedCommand, names: &NodeNames) -> String {
+    with_colon(duration(timed.at_us), command_words(&timed.command, names))
 }
 
 /// The first of these `count` lines, and how many more there are.

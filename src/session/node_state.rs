@@ -10,9 +10,8 @@ use recraft_sim::world::World;
 use recraft_telling::words::lists::ranges;
 use recraft_telling::words::outside::timer_words;
 use recraft_telling::words::roles;
-use recraft_words::node_names::Named;
 use recraft_words::punctuation::signs;
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 
 use super::past::place_of;
 use super::{Selection, Session};
@@ -88,9 +87,9 @@ fn parts(server: &Server, world: &World) -> Vec<Part> {
     let mut parts = vec![
         (t!("Role"), roles::title_of(server, world).to_owned()),
         time_fact(node.at()),
-        (t!("Voted for"), node.voted_for().map_or_else(|| t!("none").into(), |to| to.named())),
+        (t!("Voted for"), node.voted_for().map_or_else(|| t!("none").into(), |to| world.names().of(to))),
         (t!("Cluster"), node.cluster().map_or_else(|| t!("none").into(), |cluster| cluster.to_string())),
-        (t!("Members"), config.members.named()),
+        (t!("Members"), world.names().list(&config.members)),
         (t!("Quorum"), config.quorum.to_string()),
         (t!("Keys"), ranges(&config.ranges)),
         (t!("Log starts after"), log.base().to_string()),
@@ -98,13 +97,13 @@ fn parts(server: &Server, world: &World) -> Vec<Part> {
         (t!("Ended clusters it has left"), names(node.durable().passed.keys())),
     ];
     if !config.learners.is_empty() {
-        parts.push((t!("Learners"), config.learners.named()));
+        parts.push((t!("Learners"), world.names().list(&config.learners)));
     }
-    if let Some(stage) = recraft_telling::words::reconfiguration::stage(&config.stage) {
+    if let Some(stage) = recraft_telling::words::reconfiguration::stage(&config.stage, world.names()) {
         parts.push((t!("In progress"), stage));
     }
     if server.is_up() {
-        in_memory(node, &mut parts);
+        in_memory(node, &mut parts, world.names());
         let timers = [Timer::Election, Timer::Heartbeat, Timer::Pull, Timer::Merge];
         parts.push((
             t!("Active timers"),
@@ -114,16 +113,20 @@ fn parts(server: &Server, world: &World) -> Vec<Part> {
     parts
 }
 
-fn in_memory(node: &Node, parts: &mut Vec<Part>) {
+fn in_memory(node: &Node, parts: &mut Vec<Part>, names: &NodeNames) {
     parts.push((t!("Committed"), node.commit().to_string()));
     parts.push((t!("Applied"), node.applied().to_string()));
     parts.push((t!("Sessions"), node.machine().sessions.len().to_string()));
     match node.role() {
-        Role::PreCandidate { votes } | Role::Candidate { votes, .. } => parts.push((t!("Votes"), set(votes))),
+        Role::PreCandidate { votes } | Role::Candidate { votes, .. } => {
+            parts.push((t!("Votes"), set(votes, names)));
+        }
         Role::Leader(leading) => {
             let peers = leading.progress.iter();
             let known: Vec<String> = peers
-                .map(|(peer, progress)| t!("{peer}: {matched}", peer, matched = progress.matched))
+                .map(|(peer, progress)| {
+                    t!("{peer}: {matched}", peer = names.of(peer), matched = progress.matched)
+                })
                 .collect();
             parts.push((
                 t!("Match index"),
@@ -134,8 +137,8 @@ fn in_memory(node: &Node, parts: &mut Vec<Part>) {
     }
 }
 
-fn set(nodes: &NodeSet) -> String {
-    if nodes.is_empty() { t!("none").into() } else { nodes.named() }
+fn set(nodes: &NodeSet, names: &NodeNames) -> String {
+    if nodes.is_empty() { t!("none").into() } else { names.list(nodes) }
 }
 
 fn names<T: ToString>(items: impl Iterator<Item = T>) -> String {

@@ -8,12 +8,17 @@ use recraft_sim::flight::Flight;
 use recraft_sim::server::Server;
 use recraft_telling::facts::Facts;
 use recraft_telling::waiting::{node_waits_for, waiting_for};
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 
 use super::Session;
 use super::commands::OWN_CLIENTS;
 
 impl Session {
+    /// What pictures and sentences call the nodes of this run.
+    pub fn names(&self) -> &NodeNames {
+        self.world().names()
+    }
+
     /// Whether the run has a leader without an election.
     pub fn starts_with_leader(&self) -> bool {
         self.world().setup().stage.values().any(|node| node.leads)
@@ -70,7 +75,7 @@ impl Session {
     /// What a node waits for: data, or whatever its cluster waits for if the node is leader or candidate.
     pub fn waits_of_node(&self, node: NodeId) -> Vec<String> {
         let Some(node) = self.world().server(node).and_then(Server::node) else { return Vec::new() };
-        let mut waits = node_waits_for(node);
+        let mut waits = node_waits_for(node, self.names());
         let leads = matches!(node.role(), Role::Leader(_) | Role::Candidate { .. });
         if leads && let Some(cluster) = node.cluster() {
             waits.extend(self.waits_of_cluster(cluster));

@@ -7,7 +7,6 @@ use recraft_protocol::table::Table;
 use recraft_protocol::types::ClusterId;
 use recraft_scene::kin::Kin;
 use recraft_scene::spacetime::Lives;
-use recraft_words::node_names::{self, NodeNames};
 
 use super::compare::Compared;
 use super::feed::Feed;
@@ -19,8 +18,6 @@ pub struct Record {
     /// How many jumps of the history it has seen. `None` if it has not read the run yet.
     leaps: Option<u64>,
     pub feed: Feed,
-    /// The names that the nodes have in its sentences.
-    names: NodeNames,
     /// The colour of each cluster.
     kin: Table<ClusterId, Kin>,
     pub lives: Lives,
@@ -46,14 +43,13 @@ impl Record {
     /// Takes in what has happened since the last call. Returns whether the run has jumped to another moment. After a jump, the event list stays
     /// empty until [`Self::refresh`].
     pub fn catch_up(&mut self, history: &History) -> bool {
-        self.follow_names();
         let leapt = self.leaps.replace(history.leaps()) != Some(history.leaps());
         if leapt {
             self.feed.forgotten = true;
             self.lives.clear();
             self.node_changes = NodeChanges::default();
         } else if !self.feed.forgotten {
-            self.feed.take(history.world().events_since(self.feed.last_seq()));
+            self.feed.take(history.world().events_since(self.feed.last_seq()), history.world().names());
         }
         let lineage = history.world().lineage();
         if leapt || lineage.iter().count() != self.kin.len() {
@@ -62,27 +58,19 @@ impl Record {
         leapt
     }
 
-    /// A run can begin while another one is on the stage. Sentences with other names must be written again.
-    fn follow_names(&mut self) {
-        let names = node_names::current();
-        if self.names == names {
-            return;
-        }
-        self.names = names;
-        self.feed.forgotten = true;
-        self.node_changes = NodeChanges::default();
-    }
-
     pub fn hue_of(&self, cluster: ClusterId) -> u16 {
         self.kin.get(&cluster).map_or(250, Kin::hue)
     }
 
     /// Builds the event list again after a jump. Only the panels need this, so a frame does not do it.
     pub fn refresh(&mut self, history: &History) {
-        self.follow_names();
         if self.feed.forgotten {
             let from = history.world().last_seq().saturating_sub(WINDOW);
-            self.feed.build_again(history.story(), history.world().events_since(from));
+            self.feed.build_again(
+                history.story(),
+                history.world().events_since(from),
+                history.world().names(),
+            );
         }
     }
 }

@@ -9,7 +9,6 @@ use recraft_protocol::types::{ClientId, ClusterId};
 use recraft_sim::presets::Preset;
 use recraft_sim::run::Run;
 use recraft_sim::world::World;
-use recraft_words::node_names::NodeNames;
 
 use super::action::{Action, Editor, Selection};
 use super::compare::Compared;
@@ -55,8 +54,6 @@ pub struct Origin {
     pub title: Option<Rc<str>>,
     /// The scenario of the run, as its author has written it.
     pub text: Option<Rc<str>>,
-    /// What its scenario calls the nodes. The names stay when the user changes the run.
-    pub names: NodeNames,
     /// The task that follows the captions of the scenario.
     pub task: Option<Box<TaskPlayer>>,
     /// How many commands the run had when it was opened.
@@ -110,13 +107,11 @@ impl Session {
             let left = self.save().alone();
             self.outbox.displaced.push(left);
         }
-        let Origin { title, text, task, names, .. } = &mut self.origin;
+        let Origin { title, text, task, .. } = &mut self.origin;
         let title = title.take();
         let text = text.take();
         let task = task.take();
-        let names = std::mem::take(names);
         open(self);
-        self.origin.names = names;
         (self.origin.title, self.origin.text, self.origin.task) = (title, text, task);
     }
 
@@ -146,15 +141,7 @@ impl Session {
             you: You::default(),
             record,
             past: Past::default(),
-            origin: Origin {
-                preset,
-                title: None,
-                text: None,
-                names: NodeNames::new(),
-                task: None,
-                commands,
-                awaits_client: false,
-            },
+            origin: Origin { preset, title: None, text: None, task: None, commands, awaits_client: false },
             requests: Requests::default(),
             complaint: None,
             outbox: Outbox::default(),

@@ -12,7 +12,6 @@ use recraft_protocol::types::NodeId;
 use recraft_sim::code::{Code, Reader, Unreadable, write_run};
 use recraft_sim::code_of_record;
 use recraft_sim::hash::StableHasher;
-use recraft_words::node_names::{self, NodeNames};
 
 use super::lesson::Reading;
 use super::pace::pace;
@@ -41,7 +40,6 @@ pub struct Saved {
     script_hash: u64,
     /// The node that the user has chosen to be.
     you: Option<NodeId>,
-    names: NodeNames,
 }
 
 code_of_record!(Saved {
@@ -60,11 +58,10 @@ code_of_record!(Saved {
     task,
     script_hash,
     you,
-    names,
 });
 
 impl Saved {
-    /// Reads what the first version of the storage has: everything but the role and the names.
+    /// Reads what the first version of the storage has: everything but the role.
     pub fn read_without_role(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         Ok(Self {
             history: Code::read(from)?,
@@ -82,14 +79,14 @@ impl Saved {
             task: Code::read(from)?,
             script_hash: Code::read(from)?,
             you: None,
-            names: NodeNames::new(),
         })
     }
 
-    /// Reads what the second version of the storage has.
-    pub fn read_without_names(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
-        let saved = Self::read_without_role(from)?;
-        Ok(Self { you: Code::read(from)?, ..saved })
+    /// Reads what the third version of the storage has: the names of the nodes come last, and not in the run.
+    pub fn read_with_names_apart(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        let mut saved = Self::read(from)?;
+        saved.history.set_names(Code::read(from)?);
+        Ok(saved)
     }
 
     fn preset(&self) -> Preset {
@@ -137,7 +134,6 @@ impl Session {
             task: self.task.as_ref().map(|task| task.trying.clone()),
             script_hash: self.script_hash(),
             you: self.you.chosen,
-            names: self.origin.names.clone(),
         }
     }
 
@@ -153,7 +149,7 @@ impl Session {
         let start = self.task.as_ref().map(|task| task.judge.start());
         let run = start.or_else(|| Some(&self.player.as_ref()?.lesson.script.run));
         let mut hasher = StableHasher::default();
-        hasher.write(&run.map(write_run).unwrap_or_default());
+        hasher.write(&run.map(|run| write_run(&run.without_names())).unwrap_or_default());
         hasher.finish()
     }
 
@@ -180,14 +176,11 @@ impl Session {
 
     /// Takes the saved run, paused. `history` is its [replay](Saved::replay).
     pub fn restore(&mut self, saved: Saved, history: History) {
-        // Another run is still on the stage.
-        let _names = node_names::using(&saved.names);
         (self.record, self.history) = (Record::new(&history), history);
         self.playback = Playback::with(Speed::rung(saved.speed));
         self.playback.auto = saved.has_auto_speed.then(|| pace(self.world()));
         let origin = &mut self.origin;
         (origin.preset, origin.commands) = (saved.preset(), saved.commands);
-        origin.names = saved.names;
         origin.awaits_client = saved.awaits_client;
         origin.title = origin.title.take().or(saved.title.map(Rc::from));
         origin.text = origin.text.take().or(saved.text.map(Rc::from));

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use recraft_history::{Kinds, Moment, Played, Stop};
 use recraft_telling::words::{Importance, sentence};
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 
 use super::Session;
 use super::action::Travel;
@@ -97,7 +97,7 @@ impl Session {
         self.arrive();
         self.release_after_the_end();
         let now_us = self.world().now_us();
-        let told = |event: &_| sentence(event).importance == Importance::Major;
+        let told = |event: &_| sentence(event, self.names()).importance == Importance::Major;
         let to = self.history.next_event(SKIP_US_MAX, &told);
         self.playback.skip(now_us, to.map_or(now_us + SKIP_US_MAX, |to| to.at_us));
     }
@@ -159,7 +159,8 @@ impl Session {
         match travel {
             Travel::Back(stop) => {
                 let to = self.history.previous(stop);
-                self.go(to, || nothing_before(stop));
+                let otherwise = nothing_before(stop, self.names());
+                self.go(to, || otherwise);
             }
             Travel::On(stop) => self.go_on(stop),
             Travel::Undo => {
@@ -242,15 +243,17 @@ impl Session {
             Some(to) if to <= self.history.branch().head() => self.history.seek(to),
             Some(to) => self.playback.skip(self.world().now_us(), to.at_us),
             None => {
-                self.complaint = Some(nothing_after(stop));
+                self.complaint = Some(nothing_after(stop, self.names()));
             }
         }
     }
 }
 
-fn nothing_before(stop: Stop) -> String {
+fn nothing_before(stop: Stop, names: &NodeNames) -> String {
     match stop {
-        Stop::ArrivalAt(node) => t!("There is no earlier message to {node} in this run.", node),
+        Stop::ArrivalAt(node) => {
+            t!("There is no earlier message to {node} in this run.", node = names.of(node))
+        }
         Stop::At(Kinds::ELECTIONS) => t!("There is no earlier election in this run.").to_owned(),
         Stop::At(Kinds::COMMITS) => t!("There is no earlier commit in this run.").to_owned(),
         Stop::At(Kinds::RECONFIGURATIONS) => {
@@ -262,10 +265,13 @@ fn nothing_before(stop: Stop) -> String {
     }
 }
 
-fn nothing_after(stop: Stop) -> String {
+fn nothing_after(stop: Stop, names: &NodeNames) -> String {
     match stop {
         Stop::ArrivalAt(node) => {
-            t!("There is no message to {node} in the next ten seconds unless you change something.", node)
+            t!(
+                "There is no message to {node} in the next ten seconds unless you change something.",
+                node = names.of(node)
+            )
         }
         Stop::At(Kinds::ELECTIONS) => {
             t!("There is no election in the next ten seconds unless you change something.").to_owned()

@@ -7,7 +7,6 @@
 use std::any::Any;
 use std::rc::Rc;
 
-use recraft_words::node_names::{self, NodeNames};
 use yew::prelude::*;
 use yew::virtual_dom::Key;
 
@@ -25,7 +24,7 @@ pub fn memo_of<P: PartialEq + 'static>(key: impl Into<Key>, draw: fn(&P) -> Html
 }
 
 fn made(key: Key, part: Rc<dyn Draw>) -> Html {
-    keyed::<Memo>(key, Props { part, names: node_names::current() })
+    keyed::<Memo>(key, Props { part })
 }
 
 struct Part<P> {
@@ -57,18 +56,15 @@ impl<P: PartialEq + 'static> Draw for Part<P> {
 #[derive(Properties)]
 struct Props {
     part: Rc<dyn Draw>,
-    /// The same data looks different with other names.
-    names: NodeNames,
 }
 
 impl PartialEq for Props {
     fn eq(&self, other: &Self) -> bool {
-        self.names == other.names && self.part.is_same(&*other.part)
+        self.part.is_same(&*other.part)
     }
 }
 
 #[component]
 fn Memo(props: &Props) -> Html {
-    let _names = node_names::using(&props.names);
     props.part.draw()
 }

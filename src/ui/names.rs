@@ -3,9 +3,10 @@
 //! A name is a `span` without a role, so a screen reader reads the sentence in one piece. Only the first name of a paragraph is a
 //! stop for Tab. The arrow keys lead to the others.
 //!
-//! The text of a caption has the numbers of its nodes. Only here do they become the names of a line `names`.
+//! The text of a caption has the numbers of its nodes. They give the colours, and only here do they become the names of the run.
+//! So the sentences that the lab writes for a caption use [`NUMBERS`](recraft_words::NUMBERS), as authors do.
 
-use recraft_history::lesson::{Emphasis, Kind, Phrase, Shown, pieces, read_links, with_node_names};
+use recraft_history::lesson::{Emphasis, Kind, Phrase, Shown, nodes_by_name, pieces, read_links};
 use recraft_protocol::config::Stage;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeId};
@@ -13,7 +14,7 @@ use recraft_scene::palette::{Theme, Tone};
 use recraft_telling::doing::Joint;
 use recraft_telling::facts::Facts;
 use recraft_words::wide::columns;
-use recraft_words::{node_names, t};
+use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use crate::browser::focus_sibling;
@@ -37,12 +38,6 @@ impl Words {
     /// A text that can contain what users have typed. Its brackets stay as they are.
     pub fn plain(text: impl Into<String>) -> Self {
         Self { text: text.into(), phrases: Vec::new() }
-    }
-
-    /// The same for a text about nodes. It is written with their numbers, by which the caption finds their colours.
-    pub fn about_nodes(write: impl FnOnce() -> String) -> Self {
-        let _numbers = node_names::using_numbers();
-        Self::plain(write())
     }
 
     /// A text with links such as `[these](votes)`, as in a scenario.
@@ -122,7 +117,7 @@ impl Names<'_> {
             .on_focus(self.on.reform(move |_: FocusEvent| point()))
             .on_blur(self.on.reform(move |_: FocusEvent| stop_pointing()))
             .on_key_down(go_to_other_name)
-            .child(with_node_names(text));
+            .child(nodes_by_name(text, self.session.names()));
         match look(text, shown, self.session) {
             Look::Hue(hue) => {
                 let colour = |tone| css(hue, 0, tone, self.theme);
@@ -140,11 +135,9 @@ impl Names<'_> {
 }
 
 /// An author's text whose names do not point at the stage, such as an answer on a button.
-pub fn styled(text: &str) -> Element {
-    fragment().children(pieces(text, &[]).into_iter().map(|piece| {
-        let words = if piece.names.is_some() { with_node_names(piece.text) } else { piece.text.to_owned() };
-        with_emphasis(words.into(), piece.emphasis)
-    }))
+pub fn styled(text: &str, names: &NodeNames) -> Element {
+    let pieces = pieces(text, &[]);
+    fragment().children(pieces.iter().map(|piece| with_emphasis(piece.shown(names).into(), piece.emphasis)))
 }
 
 fn with_emphasis(mut words: Html, emphasis: Emphasis) -> Html {

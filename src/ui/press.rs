@@ -2,9 +2,8 @@
 
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::command::Command;
-use recraft_words::node_names::Named;
 use recraft_words::punctuation::with_brackets;
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use crate::msg::Msg;
@@ -145,8 +144,8 @@ pub fn link(on: &Callback<Msg>, target: Selection, name: &str) -> Html {
 }
 
 /// A node's name, which selects the node.
-pub fn node_link(on: &Callback<Msg>, node: NodeId) -> Html {
-    link(on, Selection::Node(node), &node.named())
+pub fn node_link(on: &Callback<Msg>, node: NodeId, names: &NodeNames) -> Html {
+    link(on, Selection::Node(node), &names.of(node))
 }
 
 /// A cluster's name, which selects the cluster.

@@ -2,9 +2,8 @@
 
 use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_telling::words::lists::all_of;
-use recraft_words::node_names::Named;
 use recraft_words::wide::is_wide_letter;
-use recraft_words::{decimal_mark, t};
+use recraft_words::{NodeNames, decimal_mark, t};
 
 use crate::session::Selection;
 
@@ -59,9 +58,9 @@ pub fn file_part(title: &str) -> String {
 }
 
 /// The name of an item that can be selected.
-pub fn target(target: &Selection) -> String {
+pub fn target(target: &Selection, names: &NodeNames) -> String {
     match target {
-        Selection::Node(node) => node.named(),
+        Selection::Node(node) => names.of(node),
         Selection::Cluster(cluster) => cluster.to_string(),
         Selection::Client(client) => client.to_string(),
         Selection::Flight(flight) => flight.to_string(),

@@ -19,6 +19,7 @@ use recraft_sim::event::{Event, What};
 use recraft_sim::run::Run;
 use recraft_sim::world::World;
 use recraft_telling::words::violations;
+use recraft_words::NUMBERS;
 
 use crate::files::{print, save};
 use crate::interrupt;
@@ -271,7 +272,7 @@ const fn is_telling(what: &What) -> bool {
 
 fn failure_words(failure: &Failure) -> String {
     match failure {
-        Failure::Unsafe(violation) => violations::with_name(violation),
+        Failure::Unsafe(violation) => violations::with_name(violation, NUMBERS),
         Failure::Lost(what) => format!("lost or duplicated: {what}"),
         Failure::Stuck(what) => format!("not settled: {what}"),
         Failure::Late(what) => format!("too late: {what}"),

@@ -10,7 +10,6 @@ use recraft_history::Moment;
 use recraft_scene::palette::Theme;
 use recraft_scene::spacetime::{self, Diagram, Lives, Look};
 use recraft_script::{Report, play_in_its_edition};
-use recraft_words::node_names;
 
 use crate::files::{complain, load, print, save};
 use crate::link;
@@ -129,7 +128,6 @@ fn style(options: &Options) -> Style {
 
 /// The space-time diagram up to this moment.
 fn space_time(report: &Report, options: &Options, at: Moment) -> String {
-    let _names = node_names::using(&report.node_names);
     let world = report.run.world_at(at);
     let at_us = at.at_us;
     let mut lives = Lives::default();

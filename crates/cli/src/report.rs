@@ -15,6 +15,7 @@ use recraft_script::player::{Telling, Told};
 use recraft_script::{Report, ScenarioError, command_lines};
 use recraft_sim::event::Event;
 use recraft_telling::words::{Importance, sentence, violations};
+use recraft_words::NUMBERS;
 use serde::Serialize;
 
 use crate::files::Bad;
@@ -280,7 +281,7 @@ fn check_json(report: &Report, property: Property) -> CheckJson {
         at_us: violation.at_us,
         nodes: violation.nodes.iter().map(ToString::to_string).collect(),
         events: violation.events.clone(),
-        detail: violations::detail(&violation.what),
+        detail: violations::detail(&violation.what, NUMBERS),
     };
     CheckJson {
         property,
@@ -293,7 +294,7 @@ fn check_json(report: &Report, property: Property) -> CheckJson {
 
 /// An observation, with the same sentence as in the page's event list.
 fn event_json(event: &Event) -> EventJson {
-    let sentence = sentence(event);
+    let sentence = sentence(event, NUMBERS);
     EventJson {
         seq: event.seq,
         at_us: event.at_us,

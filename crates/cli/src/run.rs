@@ -14,6 +14,7 @@ use recraft_script::player::{Telling, Told};
 use recraft_script::{Report, edition_note, kebab, play_in_its_edition_until, time_text};
 use recraft_share::file::{self, RunFile};
 use recraft_telling::words::violations;
+use recraft_words::NUMBERS;
 
 use crate::files::{complain, load, print, save};
 use crate::verdict::Verdict;
@@ -146,7 +147,7 @@ fn words(name: &str, scenario: &Scenario, report: &Report, quiet: bool) -> Strin
     }
     for violation in report.unforeseen() {
         let when = time_text(violation.at_us);
-        let _ = writeln!(out, "  ✗ {when:>10}  {}", violations::with_name(violation));
+        let _ = writeln!(out, "  ✗ {when:>10}  {}", violations::with_name(violation, NUMBERS));
     }
     let expectations = report.told.iter().filter(|told| matches!(told.what, Telling::Expected(_))).count();
     let happened = |property: &&Property| !report.world.checks().status(**property).violations.is_empty();

@@ -70,8 +70,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         if !replay.problem.is_empty() {
             eprintln!("recraft: {}", replay.problem);
         }
-        let written = recraft_script::write(&replay.run, replay.at.at_us + 2 * design.within_us);
-        print(&recraft_script::write::with_names(&written, &replay.names));
+        print(&recraft_script::write(&replay.run, replay.at.at_us + 2 * design.within_us));
         return Ok(Verdict::Held);
     }
     let quantity = options.measure.map_or(design.quantity, |measure| Quantity::ALL[measure as usize]);

@@ -1,10 +1,12 @@
 //! What an experiment compares and measures.
 
+use recraft_history::lesson::nodes_by_name;
 use recraft_protocol::edition::Edition;
 use recraft_script::model::{ClusterFact, Condition, Instruction, Quantity, Scenario};
 use recraft_script::player::Player;
 use recraft_script::source::{Source, SpanKind};
 use recraft_sim::code_of_record;
+use recraft_words::NodeNames;
 use recraft_words::punctuation::signs;
 use recraft_words::t;
 
@@ -57,7 +59,7 @@ impl Until {
             Some(Condition::Cluster { cluster, fact: ClusterFact::OtherLeader(_) }) => {
                 t!("Until {cluster} has another leader", cluster)
             }
-            Some(_) => t!("Until “{condition}”", condition = written),
+            Some(_) => t!("Until “{condition}”", condition = nodes_by_name(&written, &cases[0].setup.names)),
         };
         Some(Self { written, title })
     }
@@ -76,8 +78,9 @@ fn written_condition(scenario: &Scenario) -> Option<String> {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Case {
-    /// One for each block `vary`.
+    /// One for each block `vary`, as they are written.
     pub labels: Vec<String>,
+    names: NodeNames,
     /// For each block: the place of its case. Labels can repeat, so they do not tell cases apart.
     pub places: Vec<usize>,
     /// Medians that others have published: who, and the time in microseconds.
@@ -85,9 +88,14 @@ pub struct Case {
 }
 
 impl Case {
+    /// What readers call this case.
     #[must_use]
     pub fn label(&self) -> String {
-        if self.labels.is_empty() { t!("all runs").into() } else { self.labels.join(" · ") }
+        if self.labels.is_empty() {
+            t!("all runs").into()
+        } else {
+            nodes_by_name(&self.labels.join(" · "), &self.names)
+        }
     }
 }
 
@@ -114,6 +122,7 @@ impl Experiment {
     #[must_use]
     pub fn design(&self) -> Design {
         let first = &self.cases[0];
+        let names = &first.setup.names;
         let (quantity, until, within_us) = match measure_of(first) {
             Some(Instruction::Measure { quantity, until, within_us }) => {
                 (*quantity, until.as_ref(), *within_us)
@@ -123,13 +132,14 @@ impl Experiment {
         };
         let case = |(place, scenario): (usize, &Scenario)| Case {
             labels: self.outline.chosen(place).iter().map(|case| case.label.clone()).collect(),
+            names: scenario.setup.names.clone(),
             places: self.outline.places(place),
             published: scenario.published.clone(),
         };
         Design {
             title: first.title.clone().unwrap_or_else(|| t!("What if?").into()),
-            about: first.about.clone(),
-            varied: self.outline.blocks.iter().map(|block| block.title.clone()).collect(),
+            about: first.about.iter().map(|text| nodes_by_name(text, names)).collect(),
+            varied: self.outline.blocks.iter().map(|block| nodes_by_name(&block.title, names)).collect(),
             cases: self.cases.iter().enumerate().map(case).collect(),
             first_seed: self.first_seed,
             seeds: self.seeds,
@@ -171,4 +181,4 @@ code_of_record!(Design {
     real
 });
 code_of_record!(Until { written, title });
-code_of_record!(Case { labels, places, published });
+code_of_record!(Case { labels, names, places, published });

@@ -15,13 +15,14 @@ mod variations;
 
 use std::ops::Range;
 
+use recraft_history::lesson::nodes_by_name;
 use recraft_protocol::settings::Delay;
 use recraft_script::model::Instruction;
 use recraft_script::source::{self, Block, CASES_MAX, Line, Origin, RUNS_MAX, Source, SpanKind, Statement};
 use recraft_script::write::{quoted, time};
 use recraft_sim::code_of_record;
 use recraft_telling::words::environment::span;
-use recraft_words::{t, tn};
+use recraft_words::{NodeNames, t, tn};
 
 use crate::{Design, Experiment};
 
@@ -102,17 +103,18 @@ impl Form {
     pub fn of(experiment: &Experiment) -> Self {
         let source = Source::of(&experiment.outline);
         let design = experiment.design();
+        let names = &experiment.cases[0].setup.names;
         let story = Story { source: &source, scenario: &experiment.cases[0] };
         // Each block multiplies the number of rows by the number of its cases.
         let rows = design.cases.len();
         let rows_max = CASES_MAX.min((RUNS_MAX / design.seeds) as usize);
         let variation = |block: &Block| {
             let has_room = rows / block.cases.len() * (block.cases.len() + 1) <= rows_max;
-            Variation::of(&source, block, has_room)
+            Variation::of(&source, block, has_room, names)
         };
         Self {
             text: source.text(),
-            story: common_sentences(&source),
+            story: common_sentences(&source, names),
             variations: source.blocks.iter().map(variation).collect(),
             more: variations::offers(&story, &design, rows_max / rows),
             faults: faults::offers(&story),
@@ -148,13 +150,16 @@ impl Field {
 }
 
 /// The sentences for what all cases have in common. A block is one sentence, which shows where it happens.
-fn common_sentences(source: &Source) -> Vec<Sentence> {
+fn common_sentences(source: &Source, names: &NodeNames) -> Vec<Sentence> {
     let mut sentences = Vec::new();
     for place in 0..source.lines.len() {
         match source.block_at(place) {
-            None => sentences.extend(sentence(source, place)),
+            None => sentences.extend(sentence(source, place, names)),
             Some(block) if block.start == place => {
-                sentences.push(Sentence::fixed(t!("This varies: {title}.", title = block.title)));
+                sentences.push(Sentence::fixed(t!(
+                    "This varies: {title}.",
+                    title = nodes_by_name(&block.title, names)
+                )));
             }
             Some(_) => {}
         }
@@ -163,7 +168,7 @@ fn common_sentences(source: &Source) -> Vec<Sentence> {
 }
 
 impl Variation {
-    fn of(source: &Source, block: &Block, has_room: bool) -> Self {
+    fn of(source: &Source, block: &Block, has_room: bool, names: &NodeNames) -> Self {
         let first = &block.cases[0];
         let kept: Vec<String> =
             copy_of(source, first, "").iter().map(|line| line.trim().to_owned()).collect();
@@ -171,8 +176,8 @@ impl Variation {
         let label = t!("row {number}", number = block.cases.len() + 1);
         let added = copy_of(source, last, &format!("  case {} ", quoted(&label)));
         Self {
-            title: block.title.clone(),
-            cases: block.cases.iter().map(|case| VariedCase::of(source, block, case)).collect(),
+            title: nodes_by_name(&block.title, names),
+            cases: block.cases.iter().map(|case| VariedCase::of(source, block, case, names)).collect(),
             without: source.text_with(block.start..block.end + 1, &kept),
             longer: has_room.then(|| source.text_with(block.end..block.end, &added)),
         }
@@ -180,10 +185,10 @@ impl Variation {
 }
 
 impl VariedCase {
-    fn of(source: &Source, block: &Block, case: &source::Case) -> Self {
+    fn of(source: &Source, block: &Block, case: &source::Case, names: &NodeNames) -> Self {
         Self {
             label: Field::of(source, case.lines.start, &case.label_range),
-            story: case.lines.clone().filter_map(|place| sentence(source, place)).collect(),
+            story: case.lines.clone().filter_map(|place| sentence(source, place, names)).collect(),
             without: (block.cases.len() > 1).then(|| source.text_with(case.lines.clone(), &[])),
         }
     }

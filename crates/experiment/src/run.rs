@@ -1,6 +1,7 @@
 //! Plays one run of an experiment: for its [`Dot`], or so that the user can watch it.
 
 use recraft_history::Moment;
+use recraft_history::lesson::nodes_by_name;
 use recraft_history::measure::Lasted;
 use recraft_script::model::Instruction;
 use recraft_script::player::{Player, Report, Until};
@@ -9,7 +10,6 @@ use recraft_sim::run::Run;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_telling::words::violations;
-use recraft_words::node_names::NodeNames;
 use recraft_words::t;
 
 use crate::roles::reconfigures;
@@ -23,10 +23,9 @@ pub struct Replay {
     pub at: Moment,
     /// Why it did not apply, or the property that it violates. Empty otherwise.
     pub problem: String,
-    pub names: NodeNames,
 }
 
-code_of_record!(Replay { run, at, problem, names });
+code_of_record!(Replay { run, at, problem });
 
 impl Experiment {
     /// Plays the run of a case with the seed that has this place. Returns `None` if `stop` has ended it.
@@ -52,14 +51,17 @@ impl Experiment {
         }
         let report = play(Player::new(self.scenario(case, nth))).report;
         let failure = first_failure(&report);
+        let names = &report.run.setup.names;
         let problem = match (report.unforeseen().next(), &failure) {
-            (Some(violation), _) => violations::with_name(violation),
-            (None, Some(Failure { line, why, .. })) => t!("line {line}: {why}", line, why),
+            (Some(violation), _) => violations::with_name(violation, names),
+            (None, Some(Failure { line, why, .. })) => {
+                t!("line {line}: {why}", line, why = nodes_by_name(why, names))
+            }
             (None, None) => String::new(),
         };
         let window = report.measured.map_or(Moment::default(), |measured| measured.from);
         let at = fault_after(&report.run, window).or(failure.map(|failure| failure.at)).unwrap_or(window);
-        Some(Replay { run: report.run, at, problem, names: report.node_names })
+        Some(Replay { run: report.run, at, problem })
     }
 }
 

@@ -4,7 +4,7 @@ use recraft_protocol::settings::Delay;
 use recraft_telling::words::environment::span;
 use recraft_telling::words::lists::{all_of, sentence};
 use recraft_words::punctuation::{signs, two_sentences, with_colon, with_full_stop};
-use recraft_words::{t, tn};
+use recraft_words::{NUMBERS, t, tn};
 
 use crate::{Chart, Design, Impossible, Results, Row, Unrecovered, Value, comparison, real};
 
@@ -159,7 +159,7 @@ pub(crate) fn reasons(design: &Design, results: &Results) -> Vec<String> {
     }
     let say = |stopped: &Stopped<'_>| {
         let count = tn!(stopped.runs, "{count} run did not apply", "{count} runs did not apply");
-        let said = two_sentences(with_full_stop(&count), sentence(&stopped.first.words()));
+        let said = two_sentences(with_full_stop(&count), sentence(&stopped.first.words(), NUMBERS));
         match stopped.cases[..] {
             [case] if design.cases.len() > 1 => with_colon(quoted(&design.cases[case].label()), said),
             _ => said,

@@ -10,7 +10,6 @@ use recraft_scene::text::wrap;
 use recraft_scene::view::View;
 use recraft_script::Report;
 use recraft_sim::world::World;
-use recraft_words::node_names;
 use recraft_words::wide::word_count;
 
 use crate::Style;
@@ -37,7 +36,6 @@ const MARGIN: f32 = 18.0;
 /// The run between two moments, as an animated SVG document.
 #[must_use]
 pub fn film(report: &Report, (from_us, to_us): (u64, u64), title: &str, style: Style) -> String {
-    let _names = node_names::using(&report.node_names);
     let captions = captions(report, from_us, to_us);
     let mut film = Film::new(report, from_us, style, &captions);
     for caption in &captions {

@@ -29,7 +29,6 @@ use recraft_script::model::Scenario;
 use recraft_script::player::Telling;
 use recraft_sim::run::Moment;
 use recraft_sim::world::World;
-use recraft_words::node_names;
 
 pub use address::{data_address, path_address};
 pub use block::{Passed, fragment, html, link, with_figures};
@@ -99,7 +98,6 @@ pub fn picture(report: &Report, at: Moment, title: &str, style: Style) -> String
 /// The stage at one moment of a run, in the layout of its caption.
 #[must_use]
 pub fn scene(report: &Report, at: Moment, style: Style) -> Scene {
-    let _names = node_names::using(&report.node_names);
     let world = report.run.world_at(at);
     let showing = report.told.iter().find_map(|told| match &told.what {
         Telling::Said { showing, .. } if told.at == at => Some(&showing[..]),
@@ -111,7 +109,6 @@ pub fn scene(report: &Report, at: Moment, style: Style) -> Scene {
 
 /// The stage at a caption or a question, with the marks that it names.
 fn scene_of_beat(report: &Report, place: usize, style: Style) -> Scene {
-    let _names = node_names::using(&report.node_names);
     let script = script(report.clone());
     let world = report.run.world_at(script.beats[place].at);
     let cue = script.cue_at(place);

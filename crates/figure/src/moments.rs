@@ -46,7 +46,7 @@ pub(crate) fn captions(report: &Report, from_us: u64, to_us: u64) -> Vec<Caption
         {
             said.push(Caption {
                 at: beat.at,
-                text: with_node_names(text),
+                text: with_node_names(text, &report.run.setup.names),
                 cue,
                 terms: script.shows_terms_at(place),
                 layout: script.layout_at(place),
@@ -66,7 +66,7 @@ fn events(report: &Report, from_us: u64, to_us: u64) -> Vec<Caption> {
         let next_us = world.next_event_us().unwrap_or(to_us).clamp(world.now_us() + 1, to_us);
         done = report.run.play_on(&mut world, done, next_us);
         for event in world.events_since(seen) {
-            let said = sentence(event);
+            let said = sentence(event, world.names());
             if said.importance == Importance::Major
                 && captions.last().is_none_or(|last| last.at.at_us + SAME_US < event.at_us)
             {

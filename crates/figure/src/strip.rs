@@ -10,7 +10,6 @@ use recraft_scene::text::wrap;
 use recraft_scene::view::View;
 use recraft_script::Report;
 use recraft_sim::world::World;
-use recraft_words::node_names;
 use recraft_words::punctuation::paragraph;
 
 use crate::Style;
@@ -25,7 +24,6 @@ const MARGIN: f32 = 16.0;
 /// Draws these moments as an SVG document, with this number of pictures in a row. The title can be empty.
 #[must_use]
 pub fn strip(report: &Report, moments: &[u64], columns: usize, title: &str, style: Style) -> String {
-    let _names = node_names::using(&report.node_names);
     let columns = columns.clamp(1, moments.len().max(1));
     let (w, h) = style.size;
     let from_us = moments.first().copied().unwrap_or(0);
@@ -86,7 +84,6 @@ mod tests {
         let text = "recraft scenario 1\nnodes 3\nnames n1 \"<a>\"\nsay \"n1 waits for n2.\"";
         let svg = strip(&play(&parse(text).unwrap()), &[0], 1, "", Style::default());
         assert!(svg.contains(">&lt;a&gt;<") && svg.contains("&lt;a&gt; waits for n2."), "{svg}");
-        assert!(node_names::current().is_empty());
     }
 
     #[test]

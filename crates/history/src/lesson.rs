@@ -20,7 +20,9 @@ use crate::Moment;
 
 pub use cue::{Cue, Kind, Kinds, Marks};
 pub use emphasis::Emphasis;
-pub use names::{Phrase, Piece, Sign, link_targets, named_by_link, pieces, read_links, with_node_names};
+pub use names::{
+    Phrase, Piece, Sign, link_targets, named_by_link, nodes_by_name, pieces, read_links, with_node_names,
+};
 
 /// The parts of the course, each for different readers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

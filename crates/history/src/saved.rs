@@ -8,6 +8,7 @@ use recraft_sim::code_of_record;
 use recraft_sim::command::TimedCommand;
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
+use recraft_words::NodeNames;
 
 use super::{BRANCHES_MAX, Branch, BranchId, Fork, History, Kinds, Moment, Played, SPACING, Watch};
 
@@ -93,6 +94,10 @@ impl SavedHistory {
     #[must_use]
     pub const fn setup(&self) -> &Setup {
         &self.setup
+    }
+
+    pub fn set_names(&mut self, names: NodeNames) {
+        self.setup.names = names;
     }
 
     /// The run of the open branch.

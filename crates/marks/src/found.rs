@@ -182,7 +182,7 @@ fn saved_run(text: &str) -> Result<HandIn, NoHandIn> {
             NoHandIn::Unreadable(t!(
                 "This scenario has an error in line {line}: {error}",
                 line = errors[0].line,
-                error = errors[0].problem
+                error = errors[0].problem.to_string()
             ))
         })?;
         (scenario.title.clone(), played(&scenario).map_err(NoHandIn::Unreadable)?)

@@ -353,7 +353,7 @@ fn equal_runs(course: &Course, jobs: &[Job], students: &[Student]) -> Vec<EqualR
                 // Runs without an action of the student are all equal.
                 let has_acted =
                     judge.is_some_and(|judge| played.run.commands.len() > judge.start().commands.len());
-                has_acted.then(|| code::write_run(&played.run))
+                has_acted.then(|| code::write_run(&played.run.without_names()))
             }
             // Each student begins with another seed.
             Done::Quiz(answers) => answers.first().map(|first| code::write(&first.seed)),

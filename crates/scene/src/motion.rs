@@ -184,7 +184,8 @@ impl Motion {
         let fades = view.reduced_motion && self.begun && !resized;
         let real = dt_s.clamp(0.0, LONGEST_STEP);
         let plan = plan(subject, view.captions);
-        let seating = subject.board.as_ref().map(|board| Seating::of(board, &subject.clients, view));
+        let seating =
+            subject.board.as_ref().map(|board| Seating::of(board, &subject.clients, view, subject.names));
         let replaced = resized || self.covered != view.covered || plan != self.plan || !self.begun;
         let replaced = replaced || seating != self.seating;
         if replaced {

@@ -3,9 +3,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use recraft_protocol::table::Table;
 use recraft_protocol::types::NodeId;
 use recraft_trace::short;
-use recraft_words::node_names::{self, NodeNames};
+use recraft_words::NodeNames;
+use recraft_words::safe_name::safe_name;
 use recraft_words::wide::columns;
 
 use crate::text::width;
@@ -15,30 +17,30 @@ const LONGEST: usize = 10;
 /// One character and an ellipsis.
 const SHORTEST: usize = 2;
 
-pub(crate) struct ShortNames(NodeNames);
+pub(crate) struct ShortNames(Table<NodeId, String>);
 
 impl ShortNames {
     /// For places that grow with their text.
-    pub(crate) fn usual() -> Self {
-        Self::of_length(LONGEST)
+    pub(crate) fn usual(names: &NodeNames) -> Self {
+        Self::of_length(LONGEST, names)
     }
 
     /// The longest forms that all fit into this width, in letters of this size.
-    pub(crate) fn fitting(room: f32, size: f32) -> Self {
-        let mut forms = (SHORTEST..=LONGEST).rev().map(Self::of_length);
-        let fitting = forms.find(|names| names.0.values().all(|name| width(name, size) <= room));
-        fitting.unwrap_or_else(|| Self::of_length(SHORTEST))
+    pub(crate) fn fitting(room: f32, size: f32, names: &NodeNames) -> Self {
+        let mut forms = (SHORTEST..=LONGEST).rev().map(|length| Self::of_length(length, names));
+        let fitting = forms.find(|form| form.0.values().all(|name| width(name, size) <= room));
+        fitting.unwrap_or_else(|| Self::of_length(SHORTEST, names))
     }
 
-    fn of_length(length_max: usize) -> Self {
-        let names = node_names::current();
+    fn of_length(length_max: usize, names: &NodeNames) -> Self {
+        let names = names.written();
         let whole: Vec<Arc<str>> = names.values().map(|name| name.as_str().into()).collect();
         let shortened = short(&whole, length_max);
         let mut uses: BTreeMap<&str, usize> = BTreeMap::new();
         for form in &shortened {
             *uses.entry(form).or_default() += 1;
         }
-        let mut labels = NodeNames::new();
+        let mut labels = Table::new();
         for ((node, name), form) in names.iter().zip(&shortened) {
             let number = node.to_string();
             // Two nodes must not look like one. Each place has room for a number, and so for a name of that length.
@@ -49,7 +51,7 @@ impl ShortNames {
             } else {
                 number
             };
-            labels.insert(*node, label);
+            labels.insert(*node, safe_name(&label));
         }
         Self(labels)
     }
@@ -77,10 +79,10 @@ mod tests {
             "kube-master02.fra.example.com",
             "kube-master01.ams.example.com",
         ];
-        let _names = node_names::using(&(1..).map(NodeId).zip(names.map(String::from)).collect());
+        let names = (1..).map(NodeId).zip(names.map(String::from)).collect();
         for length in SHORTEST..=LONGEST {
             let labels: BTreeSet<String> =
-                (1..=3).map(|node| ShortNames::of_length(length).of(NodeId(node))).collect();
+                (1..=3).map(|node| ShortNames::of_length(length, &names).of(NodeId(node))).collect();
             assert_eq!(labels.len(), 3, "{labels:?}");
         }
     }

@@ -1,5 +1,6 @@
 //! Draws a scene as an SVG document, for exports, figures and tests.
 
+use recraft_words::safe_name::is_forbidden_in_xml;
 use std::fmt::Write as _;
 
 use crate::geometry::Point;
@@ -70,7 +71,7 @@ pub(crate) fn document(width: f32, height: f32, body: &str) -> String {
     )
 }
 
-/// Escapes the characters of `text` that have a meaning in XML.
+/// Escapes the characters of `text` that have a meaning in XML, and replaces those that XML forbids.
 #[must_use]
 pub fn escape(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
@@ -81,8 +82,8 @@ pub fn escape(text: &str) -> String {
             '>' => out.push_str("&gt;"),
             '"' => out.push_str("&quot;"),
             '\'' => out.push_str("&#39;"),
-            // XML does not allow control characters.
             c if c.is_control() => out.push(' '),
+            c if is_forbidden_in_xml(c) => out.push(char::REPLACEMENT_CHARACTER),
             c => out.push(c),
         }
     }

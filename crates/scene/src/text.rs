@@ -1,6 +1,7 @@
 //! Estimates the width of texts. The layout must work without access to fonts. So the widths are those of
 //! common sans-serif fonts, and a little larger to be safe.
 
+use recraft_words::safe_name::is_invisible;
 use recraft_words::{is_chinese, wide};
 
 /// How much wider than the estimate a font can be.
@@ -14,6 +15,7 @@ pub fn width(text: &str, size: f32) -> f32 {
 
 fn char_ems(c: char) -> f32 {
     match c {
+        _ if is_invisible(c) => 0.0,
         // These are exactly square in every font, so they need no margin.
         _ if wide::is_wide(c) => 1.0 / MARGIN,
         // Chinese fonts have wide forms of these signs.

@@ -10,7 +10,7 @@ mod request;
 use recraft_protocol::config::Outcome;
 use recraft_protocol::node::Node;
 use recraft_protocol::text::Text;
-use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_protocol::types::{ClusterId, NodeId, TxId};
 use recraft_protocol::value::Value;
 use recraft_search::explore::settle::restless;
 use recraft_sim::flight::{Endpoint, Fate, Flight};
@@ -92,10 +92,11 @@ fn pool_of(world: &World, names: Scope<'_>, pool: &Pool) -> Result<Vec<NodeId>, 
 }
 
 fn is_met(world: &World, names: Scope<'_>, condition: &Condition) -> Met {
+    let node_names = world.names();
     match condition {
         Condition::Not(condition) => match is_met(world, names, condition) {
             Ok(()) if let Condition::Node { node, fact: NodeFact::CanCommit } = &**condition => {
-                Err(t!("{node} can commit entries", node = the_node(world, names, node)?))
+                Err(t!("{node} can commit entries", node = node_names.of(the_node(world, names, node)?)))
             }
             Ok(()) => Err(t!("the condition after `not` is true").into()),
             Err(_) => Ok(()),
@@ -114,7 +115,7 @@ fn is_met(world: &World, names: Scope<'_>, condition: &Condition) -> Met {
         }
         Condition::Node { node: who, fact } => {
             let id = the_node(world, names, who)?;
-            let server = world.server(id).ok_or_else(|| t!("there is no {id}", id))?;
+            let server = world.server(id).ok_or_else(|| t!("there is no {id}", id = node_names.of(id)))?;
             check_node(world, names, server, fact)
         }
         Condition::Among { every, nodes, of_it } => {
@@ -142,33 +143,27 @@ fn is_met(world: &World, names: Scope<'_>, condition: &Condition) -> Met {
         }
         Condition::Client { client, fact } => check_client(world, *client, fact),
         Condition::Sends { from, kind, to } => check_sends(world, names, from, kind, to.as_ref()),
-        Condition::Merge { txid, committed, cluster } => {
-            match speaker(world, *cluster)?.machine().outcomes.get(txid) {
-                None => Err(t!("{cluster} does not know how {txid} ended", cluster, txid)),
-                Some(Outcome::Committed(_)) if *committed => Ok(()),
-                Some(Outcome::Aborted(_)) if !*committed => Ok(()),
-                Some(Outcome::Committed(_)) => Err(t!("{txid} was committed", txid)),
-                Some(Outcome::Aborted(reason)) => {
-                    Err(t!("{txid} was aborted: {reason}", txid, reason = refusals::abort_reason(reason)))
-                }
-            }
-        }
+        Condition::Merge { txid, committed, cluster } => check_outcome(world, *cluster, *txid, *committed),
         Condition::NoViolation => match world.checks().violations().next() {
-            Some(violation) => Err(violations::with_name(violation)),
+            Some(violation) => Err(violations::with_name(violation, node_names)),
             None => Ok(()),
         },
         Condition::Violation(property) => match world.checks().status(*property).violations {
-            [] => Err(t!("{property} has held so far", property)),
+            [] => Err(t!("{property} has held so far", property = property.to_string())),
             _ => Ok(()),
         },
         Condition::Refused(name) => check_refused(world, name),
         Condition::Accepted => last_response(world)?.map_err(|reason| {
-            t!("it was refused ({name}): {reason}", name = kebab(reason), reason = refusals::refusal(reason))
+            t!(
+                "it was refused ({name}): {reason}",
+                name = kebab(reason),
+                reason = refusals::refusal(reason, node_names)
+            )
         }),
         Condition::Entry { entry, is_lost } => {
             let prospects = prospects(world, names, entry)?;
             let possible = if *is_lost { &prospects.lose } else { &prospects.keep };
-            if possible.is_empty() { Err(prospects.account()) } else { Ok(()) }
+            if possible.is_empty() { Err(prospects.account(node_names)) } else { Ok(()) }
         }
         // The player looks at the other choices.
         Condition::Otherwise => Err(t!("another choice is right").into()),
@@ -189,6 +184,20 @@ fn is_met(world: &World, names: Scope<'_>, condition: &Condition) -> Met {
             )),
             None => Err(t!("the run has no own text of the rule `{rule}`", rule = rule.name())),
         },
+    }
+}
+
+fn check_outcome(world: &World, cluster: ClusterId, txid: TxId, committed: bool) -> Met {
+    match speaker(world, cluster)?.machine().outcomes.get(&txid) {
+        None => Err(t!("{cluster} does not know how {txid} ended", cluster, txid)),
+        Some(Outcome::Committed(_)) if committed => Ok(()),
+        Some(Outcome::Aborted(_)) if !committed => Ok(()),
+        Some(Outcome::Committed(_)) => Err(t!("{txid} was committed", txid)),
+        Some(Outcome::Aborted(reason)) => Err(t!(
+            "{txid} was aborted: {reason}",
+            txid,
+            reason = refusals::abort_reason(reason, world.names())
+        )),
     }
 }
 

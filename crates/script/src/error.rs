@@ -63,7 +63,11 @@ impl fmt::Display for ScenarioError {
     /// The place, the problem, and the line with a mark under it.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { line, column, width, problem, text } = self;
-        writeln!(f, "{}", t!("line {line}, column {column}: {problem}", line, column, problem))?;
+        writeln!(
+            f,
+            "{}",
+            t!("line {line}, column {column}: {problem}", line, column, problem = problem.to_string())
+        )?;
         let is_long = text.chars().count() > SHOWN_MAX;
         let from = if is_long { (column - 1).saturating_sub(SHOWN_MAX / 2) } else { 0 };
         let text: String = text.chars().skip(from).take(SHOWN_MAX).collect();
@@ -91,7 +95,7 @@ fn any_of(expected: &[Expected]) -> String {
         [] => t!("nothing").into(),
         [one] => one.to_string(),
         [first @ .., last] if expected.len() <= EXPECTED_LISTED => {
-            t!("{before} or {last}", before = joined(first), last)
+            t!("{before} or {last}", before = joined(first), last = last.to_string())
         }
         _ => {
             let (first, others) = expected.split_at(EXPECTED_LISTED - 1);

@@ -13,7 +13,7 @@ mod telling;
 
 pub use conditions::{Condition, End};
 pub use facts::{Amount, ClientFact, ClusterFact, EntryOf, NodeFact, Pattern, Says};
-pub use nodes::{Group, NODE_NAME_MAX, Names, NodeName, Pick, Pool, Who};
+pub use nodes::{Group, Names, NodeName, Pick, Pool, Who};
 pub(crate) use nodes::{IT, RIGHT, WRONG};
 pub use orders::{Handling, Link, Order, Place, Which};
 pub use scenario::{OBSERVED_MAX, Observed, Present, Scenario};

@@ -20,8 +20,9 @@ use recraft_protocol::types::NodeId;
 use recraft_sim::command::{Command, CommandError, TimedCommand};
 use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
+use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
-use recraft_words::node_names::{self, NodeNames};
+use recraft_words::NodeNames;
 use recraft_words::t;
 
 use crate::check::{check, is_request, last_refusal};
@@ -126,12 +127,11 @@ const LOOK_EVERY: u32 = 4_096;
 pub struct Report {
     /// The setup and the commands, which replay the run.
     pub run: Run,
+    /// The state at the end. Like the lines of the scenario, it calls nodes by their numbers. The run has their names.
     pub world: World,
     pub told: Vec<Told>,
     /// The names that the scenario has given to nodes.
     pub names: Names,
-    /// What its pictures call the nodes.
-    pub node_names: NodeNames,
     /// The safety properties that the scenario expects to be violated.
     pub foreseen: SmallSet<Property>,
     /// The figures for the line `measure`, if there is one.
@@ -182,7 +182,8 @@ impl<'a> Player<'a> {
         Self {
             scenario,
             next: 0,
-            world: World::new(scenario.setup.clone()),
+            // Errors quote the lines of the scenario, and captions get their names when they are shown.
+            world: World::new(Setup { names: NodeNames::new(), ..scenario.setup.clone() }),
             run: Run::new(scenario.setup.clone()),
             names: Names::new(),
             chance: RefCell::new(Rng::new(scenario.setup.seed ^ CHOOSES)),
@@ -237,8 +238,6 @@ impl<'a> Player<'a> {
 
     /// Plays the next step. Returns `false` if there was none.
     pub fn step(&mut self) -> bool {
-        // A report must not depend on what the page shows. Captions get their names when they are shown.
-        let _numbers = node_names::using_numbers();
         let Some(Step { line, instruction }) = self.next_step() else { return false };
         self.next += 1;
         let failure = self.take(*line, instruction).err();
@@ -274,7 +273,6 @@ impl<'a> Player<'a> {
             world,
             told,
             names,
-            node_names: scenario.names.clone(),
             layout: scenario.layout,
             marks: if scenario.shows_only_named { Marks::Named(scenario.kept.clone()) } else { Marks::All },
             measured: None,

@@ -76,7 +76,7 @@ impl Question {
 
 fn hash(run: &Run, more: &[u8]) -> u64 {
     // The same question must keep its points in a later edition of the protocol.
-    let mut run = run.clone();
+    let mut run = run.without_names();
     run.setup.edition = UNRECORDED_EDITION;
     let mut hasher = StableHasher::default();
     hasher.write(&write_run(&run));

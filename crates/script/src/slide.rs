@@ -31,7 +31,7 @@ use recraft_sim::setup::{Setup, SetupError};
 use recraft_sim::stage::{self, NodeStage, STAGED_ENTRIES_MAX, StageFault, StagedEntry};
 use recraft_telling::words::lists::sentence;
 use recraft_telling::words::past;
-use recraft_words::t;
+use recraft_words::{NUMBERS, t};
 
 use crate::grammar::VERSION;
 use crate::typed::{self, Plain};
@@ -245,7 +245,7 @@ impl Slide {
         let members = stage::members(&everyone, &setup.stage);
         if let Some(&danger) = dangers(&members).first() {
             let objection = Objection::of_danger(danger, &members);
-            return Err(Objection { why: sentence(&objection.why), ..objection });
+            return Err(Objection { why: sentence(&objection.why, NUMBERS), ..objection });
         }
         if let Some(leader) = self.leader() {
             if let Some(stage) = setup.stage.get_mut(&leader) {
@@ -313,7 +313,7 @@ impl Slide {
 
 /// The error in whole sentences, with the entries that it is about.
 fn objection(error: &SetupError, setup: &Setup) -> Objection {
-    let why = sentence(&setup_error(error));
+    let why = sentence(&setup_error(error), NUMBERS);
     let SetupError::Stage { node, fault } = error else { return Objection::new(NodeId(1), why) };
     let mut objection = Objection::new(*node, why);
     let StageFault::Contradiction(contradiction) = fault else { return objection };

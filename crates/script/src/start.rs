@@ -10,7 +10,7 @@ use recraft_sim::stage::{self, elect};
 use recraft_telling::safety::Rows;
 use recraft_telling::words::past;
 use recraft_words::punctuation::two_sentences;
-use recraft_words::t;
+use recraft_words::{NUMBERS, t};
 
 /// Gives each leader its votes. Nodes that are not in `with_term` enter the term of their leader.
 pub(crate) fn elect_leaders(setup: &mut Setup, with_term: &NodeSet) {
@@ -62,7 +62,7 @@ impl Objection {
                 let node = members[node].id;
                 let why = t!(
                     "{node} can become a second leader of term {term}, which already has entries. Let all nodes start in term {highest}",
-                    node,
+                    node = NUMBERS.of(node),
                     term,
                     highest
                 );
@@ -77,9 +77,9 @@ impl Objection {
                     "term {term} starts at index {first} on {other}, but at index {index} on {node}",
                     term,
                     first = one.index,
-                    other = id(one),
+                    other = NUMBERS.of(id(one)),
                     index = other.index,
-                    node = id(other)
+                    node = NUMBERS.of(id(other))
                 );
                 Self::new(id(other), why).at(id(one), one.index as Index).at(id(other), other.index as Index)
             }
@@ -90,13 +90,17 @@ impl Objection {
 fn not_committed(index: Index, why: NotCommitted, members: &[Member]) -> String {
     match why {
         NotCommitted::CanWin(node) => {
-            t!("entry {index} cannot be committed: {node} can win without it", index, node = members[node].id)
+            t!(
+                "entry {index} cannot be committed: {node} can win without it",
+                index,
+                node = NUMBERS.of(members[node].id)
+            )
         }
         NotCommitted::NoMajority => t!("entry {index} cannot be committed: no majority has it", index),
         NotCommitted::LaterTerm(node) => t!(
             "entry {index} cannot be committed: {node} lacks it, but has an entry of a later term",
             index,
-            node = members[node].id
+            node = NUMBERS.of(members[node].id)
         ),
     }
 }

@@ -8,16 +8,19 @@ use recraft_sim::setup::SetupError;
 use recraft_sim::stage::{STAGED_ENTRIES_MAX, StageFault};
 use recraft_telling::chances::Chance;
 use recraft_telling::words::outside::command_error;
-use recraft_words::t;
+use recraft_words::node_names::{BadName, NODE_NAME_MAX, NameFault};
+use recraft_words::{NUMBERS, t};
 
 /// Why a run cannot start with this setup.
 #[must_use]
 pub fn setup_error(error: &SetupError) -> String {
     match error {
         SetupError::NoNodes => t!("there are no nodes; add a line such as `nodes 5`").into(),
-        SetupError::TooManyNodes { limit } => command_error(&CommandError::TooManyNodes { limit: *limit }),
+        SetupError::TooManyNodes { limit } => {
+            command_error(&CommandError::TooManyNodes { limit: *limit }, NUMBERS)
+        }
         SetupError::NamedTwice(node) => {
-            t!("{node} is listed twice; a node belongs to one cluster, or is spare", node)
+            t!("{node} is listed twice; a node belongs to one cluster, or is spare", node = NUMBERS.of(node))
         }
         SetupError::ClusterNamedTwice(cluster) => t!("cluster {cluster} is defined twice", cluster),
         SetupError::EmptyCluster(cluster) => t!("{cluster} has no members or no keys", cluster),
@@ -28,14 +31,36 @@ pub fn setup_error(error: &SetupError) -> String {
                 other
             )
         }
-        SetupError::BadTiming(what) => command_error(&CommandError::BadTiming(*what)),
+        SetupError::BadTiming(what) => command_error(&CommandError::BadTiming(*what), NUMBERS),
         SetupError::Stage { node, fault } => stage_fault(*node, fault),
+        SetupError::BadName(bad) => bad_name(bad),
+    }
+}
+
+pub(crate) fn bad_name(bad: &BadName) -> String {
+    let node = NUMBERS.of(bad.node);
+    match &bad.fault {
+        NameFault::Length => t!("a name must have 1 to {limit} characters", limit = NODE_NAME_MAX),
+        NameFault::ControlCharacter => {
+            t!("a name cannot have a line break or another control character").into()
+        }
+        NameFault::Second => t!("{node} already has a name", node),
+        NameFault::Taken { other, name } => {
+            t!("{other} and {node} cannot both have the name `{name}`", other = NUMBERS.of(other), node, name)
+        }
+        NameFault::NumberOf(other) => {
+            t!(
+                "{node} can have the name `{other}` only if {other} gets another name",
+                node,
+                other = NUMBERS.of(other)
+            )
+        }
     }
 }
 
 /// Why a line of a scenario cannot be carried out. A text cannot select anything, so it gets no such advice.
 pub(crate) fn line_error(error: &CommandError) -> String {
-    let words = command_error(error);
+    let words = command_error(error, NUMBERS);
     let advises_to_select = matches!(
         error,
         CommandError::UnknownNode(_) | CommandError::UnknownCluster(_) | CommandError::UnknownFlight(_)
@@ -48,12 +73,22 @@ pub(crate) fn line_error(error: &CommandError) -> String {
 
 fn stage_fault(node: NodeId, fault: &StageFault) -> String {
     match fault {
-        StageFault::NotMember => t!("{node} does not belong to any cluster, so it has no log", node),
+        StageFault::NotMember => {
+            t!("{node} does not belong to any cluster, so it has no log", node = NUMBERS.of(node))
+        }
         StageFault::VoteForStranger(vote) => {
-            t!("{node} cannot have voted for {vote}, which is not in its cluster", node, vote)
+            t!(
+                "{node} cannot have voted for {vote}, which is not in its cluster",
+                node = NUMBERS.of(node),
+                vote = NUMBERS.of(vote)
+            )
         }
         StageFault::LogTooLong => {
-            t!("{node}'s log has more than {limit} entries", node, limit = STAGED_ENTRIES_MAX)
+            t!(
+                "{node}'s log has more than {limit} entries",
+                node = NUMBERS.of(node),
+                limit = STAGED_ENTRIES_MAX
+            )
         }
         StageFault::Contradiction(why) => contradiction(node, why),
     }
@@ -61,27 +96,51 @@ fn stage_fault(node: NodeId, fault: &StageFault) -> String {
 
 fn contradiction(node: NodeId, why: &Contradiction) -> String {
     match why {
-        Contradiction::TermFalls(1) => t!("{node}'s log: the first term must be 1, not 0", node),
+        Contradiction::TermFalls(1) => {
+            t!("{node}'s log: the first term must be 1, not 0", node = NUMBERS.of(node))
+        }
         Contradiction::TermFalls(index) => {
-            t!("{node}'s log: entry {index} has a lower term than the one before it", node, index)
+            t!(
+                "{node}'s log: entry {index} has a lower term than the one before it",
+                node = NUMBERS.of(node),
+                index
+            )
         }
         Contradiction::TermBehindLog(term) => {
-            t!("{node} must have reached term {term}: its log has an entry of that term", node, term)
+            t!(
+                "{node} must have reached term {term}: its log has an entry of that term",
+                node = NUMBERS.of(node),
+                term
+            )
         }
         Contradiction::CommitBeyondLog(index) => {
-            t!("{node} cannot have committed entry {index}: its log is shorter", node, index)
+            t!(
+                "{node} cannot have committed entry {index}: its log is shorter",
+                node = NUMBERS.of(node),
+                index
+            )
         }
         Contradiction::LogsDiverge { other, at } => t!(
             "the logs of {node} and {other} cannot differ at entry {at}, because this entry or a later one has the same index and term in both",
-            node,
-            other,
+            node = NUMBERS.of(node),
+            other = NUMBERS.of(other),
             at
         ),
         Contradiction::CommittedDiffer { other, at } => {
-            t!("{node} and {other} have committed different entries at index {at}", node, other, at)
+            t!(
+                "{node} and {other} have committed different entries at index {at}",
+                node = NUMBERS.of(node),
+                other = NUMBERS.of(other),
+                at
+            )
         }
         Contradiction::NotLeader { term, why } => {
-            t!("{node} cannot be the leader of term {term}. {why}", node, term, why = not_leader(node, why))
+            t!(
+                "{node} cannot be the leader of term {term}. {why}",
+                node = NUMBERS.of(node),
+                term,
+                why = not_leader(node, why)
+            )
         }
     }
 }
@@ -90,22 +149,27 @@ fn contradiction(node: NodeId, why: &Contradiction) -> String {
 fn not_leader(node: NodeId, why: &NotLeader) -> String {
     match why {
         NotLeader::TermZero => t!("The first election starts term 1.").into(),
-        NotLeader::Rival(other) => t!("{other} starts as leader, too.", other),
+        NotLeader::Rival(other) => t!("{other} starts as leader, too.", other = NUMBERS.of(other)),
         NotLeader::LacksOwn { other, at } => {
             t!(
                 "Entry {at} of {other} has this term or a later one, but {node} does not have it.",
                 at,
-                other,
-                node
+                other = NUMBERS.of(other),
+                node = NUMBERS.of(node)
             )
         }
         NotLeader::LacksCommitted { other, at } => {
-            t!("{other} has committed entry {at}, but {node} does not have it.", other, at, node)
+            t!(
+                "{other} has committed entry {at}, but {node} does not have it.",
+                other = NUMBERS.of(other),
+                at,
+                node = NUMBERS.of(node)
+            )
         }
         NotLeader::NoMajority(election) => {
             let Election { votes, later, longer, members } = (**election).clone();
             Chance { candidate: node, votes, later, longer, quorum: Quorum(vec![Count::majority(&members)]) }
-                .account()
+                .account(NUMBERS)
         }
     }
 }

@@ -12,7 +12,6 @@ use recraft_sim::command::Command;
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
-use recraft_words::node_names::NodeNames;
 
 use crate::check::{is_request, last_refusal};
 use crate::grammar::VERSION;
@@ -48,18 +47,6 @@ pub fn write(run: &Run, until_us: u64) -> String {
         let _ = writeln!(text, "\nat {}", time(until_us));
     }
     text
-}
-
-/// Adds the line `names` to a scenario that the lab has written.
-#[must_use]
-pub fn with_names(written: &str, names: &NodeNames) -> String {
-    if names.is_empty() {
-        return written.to_owned();
-    }
-    let items: Vec<String> = names.iter().map(|(node, name)| format!("{node} {}", quoted(name))).collect();
-    // The setup begins after the first empty line, or else after the header.
-    let gap = if written.contains("\n\n") { "\n\n" } else { "\n" };
-    written.replacen(gap, &format!("{gap}names {}\n", items.join(", ")), 1)
 }
 
 /// Gives a command to the world. Returns `false` if it fails, or if the leader refuses it. Its line then needs `try`.
@@ -109,6 +96,10 @@ fn setup(text: &mut String, setup: &Setup, detail: Detail) {
     }
     if !setup.spares.is_empty() {
         let _ = writeln!(text, "spares {}", set(&setup.spares));
+    }
+    if !setup.names.is_empty() {
+        let each = setup.names.written().iter().map(|(node, name)| format!("{node} {}", quoted(name)));
+        let _ = writeln!(text, "names {}", each.collect::<Vec<_>>().join(", "));
     }
     let plain = Present::default();
     for setting in settings::settings(&plain.settings, &setup.settings) {

@@ -172,6 +172,10 @@ impl HandIn {
                 *words = cut(words, WORDS_MAX);
             }
         }
+        // The task has the names of the nodes.
+        for played in short.works.iter_mut().filter_map(|work| work.played.as_mut()) {
+            played.run = played.run.without_names();
+        }
         let content = code::write(&short);
         let mut bytes = vec![VERSION];
         write_number(content.len() as u64, &mut bytes);

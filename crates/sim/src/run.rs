@@ -1,5 +1,6 @@
 //! A run: a setup and a list of timed commands. Nothing else is needed to repeat it, bit for bit.
 
+use recraft_words::NodeNames;
 use serde::{Deserialize, Serialize};
 
 use crate::command::TimedCommand;
@@ -38,6 +39,14 @@ impl Run {
     #[must_use]
     pub const fn new(setup: Setup) -> Self {
         Self { setup, commands: Vec::new() }
+    }
+
+    /// The same run without the names of its nodes. Hashes and hand-ins use it, so an author can change names at any time.
+    #[must_use]
+    pub fn without_names(&self) -> Self {
+        let mut run = self.clone();
+        run.setup.names = NodeNames::new();
+        run
     }
 
     /// The world at `until_us`, after all commands up to then. A command that failed before fails again in

@@ -6,6 +6,7 @@ use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::settings::{Delay, Settings, Timing};
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_words::node_names::{BadName, NodeNames};
 use serde::{Deserialize, Serialize};
 
 use crate::baseline::ManagerSetup;
@@ -41,6 +42,9 @@ pub struct Setup {
     /// How long the baseline's manager needs for its work.
     #[serde(default, skip_serializing_if = "is_default")]
     pub manager: ManagerSetup,
+    /// What pictures and sentences call the nodes. The run goes the same way with any names.
+    #[serde(default, skip_serializing_if = "NodeNames::is_empty")]
+    pub names: NodeNames,
 }
 
 const fn unrecorded_edition() -> Edition {
@@ -106,7 +110,11 @@ pub enum SetupError {
     /// A time is 0 or longer than [`LONGEST_US`], or its minimum is greater than its maximum.
     BadTiming(TimeSetting),
     /// A node cannot start with the state that the stage gives it.
-    Stage { node: NodeId, fault: StageFault },
+    Stage {
+        node: NodeId,
+        fault: StageFault,
+    },
+    BadName(BadName),
 }
 
 /// A time that a setup or a command sets.
@@ -127,8 +135,7 @@ impl Setup {
     /// Says why the setup is not valid.
     pub fn check(&self) -> Result<(), SetupError> {
         let mut named = NodeSet::new();
-        let nodes = self.clusters.iter().flat_map(|cluster| cluster.members.iter()).chain(self.spares.iter());
-        for node in nodes {
+        for node in self.nodes() {
             if !named.insert(node) {
                 return Err(SetupError::NamedTwice(node));
             }
@@ -154,16 +161,24 @@ impl Setup {
         }
         stage::check(&self.stage, &self.clusters)
             .map_err(|(node, fault)| SetupError::Stage { node, fault })?;
+        self.names.check(&named).map_err(SetupError::BadName)?;
         if is_bad(self.network.latency) {
             return Err(SetupError::BadTiming(TimeSetting::Latency));
         }
         bad_timing(&self.settings.timing).map_or(Ok(()), |time| Err(SetupError::BadTiming(time)))
     }
 
-    /// Whether both are the same, except perhaps for the edition. So a saved run still belongs to its scenario or task.
+    /// The members of all clusters, and then the spare nodes.
+    pub fn nodes(&self) -> impl Iterator<Item = NodeId> {
+        self.clusters.iter().flat_map(|cluster| cluster.members.iter()).chain(self.spares.iter())
+    }
+
+    /// Whether both are the same, except perhaps for the edition and the names. So a saved run still belongs to its scenario or
+    /// task.
     #[must_use]
     pub fn is_like(&self, other: &Self) -> bool {
-        self.seed == other.seed && *self == Self { edition: self.edition, ..other.clone() }
+        self.seed == other.seed
+            && *self == Self { edition: self.edition, names: self.names.clone(), ..other.clone() }
     }
 
     /// One cluster of `size` nodes that owns every key.
@@ -182,6 +197,7 @@ impl Setup {
             settings: Settings::default(),
             stage: Table::new(),
             manager: ManagerSetup::default(),
+            names: NodeNames::new(),
         }
     }
 }

@@ -6,7 +6,7 @@ use recraft_protocol::log::Log;
 use recraft_protocol::quorum::{Count, Quorum};
 use recraft_protocol::types::{ClusterId, Index, LogId, NodeId, NodeSet};
 use recraft_words::punctuation::signs;
-use recraft_words::{t, tn};
+use recraft_words::{NodeNames, t, tn};
 
 use crate::facts::{Facts, NodeFacts};
 use crate::reach::has_data;
@@ -44,21 +44,21 @@ impl Chance {
 
     /// How many votes the node gets, how many it needs, and who refuses. One or two whole sentences.
     #[must_use]
-    pub fn account(&self) -> String {
+    pub fn account(&self, names: &NodeNames) -> String {
         let node = self.candidate;
         let mut account = match self.quorum.0.as_slice() {
             [one] => tn!(
                 self.counted(),
                 "{node} can get {count} vote, and needs {need}.",
                 "{node} can get {count} votes, and needs {need}.",
-                node,
+                node = names.of(node),
                 need = one.need
             ),
             _ => t!(
                 "{node} can get the votes of {votes}, and needs {quorum}.",
-                node,
-                votes = all_of(self.votes.intersection(&self.quorum.voters()).iter()),
-                quorum = quorum(&self.quorum)
+                node = names.of(node),
+                votes = all_of(names.each(self.votes.intersection(&self.quorum.voters()).iter())),
+                quorum = quorum(&self.quorum, names)
             ),
         };
         let refuses = |nodes: &NodeSet, one: String, more: String| match nodes.len() {
@@ -66,7 +66,7 @@ impl Chance {
             1 => signs().space.to_owned() + &one,
             _ => signs().space.to_owned() + &more,
         };
-        let names = |nodes: &NodeSet| all_of(nodes.iter());
+        let names = |nodes: &NodeSet| all_of(names.each(nodes.iter()));
         account += &refuses(
             &self.later,
             t!("{node} refuses, because its last entry has a later term.", node = names(&self.later)),
@@ -94,8 +94,8 @@ pub struct Prospects {
 impl Prospects {
     /// Who could win with the entry, and who without it. A whole sentence.
     #[must_use]
-    pub fn account(&self) -> String {
-        let names = |nodes: &NodeSet| all_of(nodes.iter());
+    pub fn account(&self, names: &NodeNames) -> String {
+        let names = |nodes: &NodeSet| all_of(names.each(nodes.iter()));
         match (self.keep.is_empty(), self.lose.is_empty()) {
             (true, true) => t!("No node can win an election now.").to_owned(),
             (false, true) => {
@@ -134,8 +134,8 @@ impl Facts<'_> {
                 same.len(),
                 "{nodes} can win, with the votes of {votes}.",
                 "{nodes} can each win, with the votes of {votes}.",
-                nodes = all_of(same.iter()),
-                votes = all_of(votes.iter())
+                nodes = all_of(self.names.each(same.iter())),
+                votes = all_of(self.names.each(votes.iter()))
             ));
         }
         if sentences.is_empty() {

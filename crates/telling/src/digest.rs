@@ -26,6 +26,7 @@ impl<'a> Facts<'a> {
         Self {
             now_us: world.now_us(),
             nodes,
+            names: world.names(),
             clusters,
             lineage,
             joining: joining(world),

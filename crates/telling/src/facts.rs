@@ -15,6 +15,7 @@ use recraft_protocol::types::{ClusterId, Epoch, EpochTerm, Index, NodeId, NodeSe
 use recraft_sim::client::ClientView;
 use recraft_sim::flight::Flight;
 use recraft_sim::requests::Requests;
+use recraft_words::NodeNames;
 
 pub use crate::digest::plain_raft;
 
@@ -82,6 +83,8 @@ pub struct ClusterFacts<'a> {
 pub struct Facts<'a> {
     pub now_us: u64,
     pub nodes: Vec<NodeFacts<'a>>,
+    /// What pictures and sentences call the nodes.
+    pub names: &'a NodeNames,
     /// The clusters that have nodes, in the order of their keys.
     pub clusters: Vec<ClusterFacts<'a>>,
     /// All clusters, including those that have ended.

@@ -17,6 +17,8 @@
 //! - [`node_log`] reads the log of a node across epoch boundaries.
 //! - [`target`] names an item of a run, so that a text can point at it.
 //!
+//! A text about nodes takes the names of its run, as an argument or from its facts.
+//!
 //! Texts never guess: they use observations, the state of the nodes, and the quorums of the protocol itself.
 
 pub mod chances;

@@ -8,7 +8,7 @@ use recraft_protocol::durable::Durable;
 use recraft_protocol::log::{Entry, Log, Payload};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClusterId, Index, LogId};
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 
 use crate::words::reconfiguration::{config_entry, config_short};
 
@@ -65,11 +65,11 @@ impl<'a> NodeLog<'a> {
 
 /// What an entry says, in words.
 #[must_use]
-pub fn content(entry: &Entry) -> String {
+pub fn content(entry: &Entry, names: &NodeNames) -> String {
     match &entry.payload {
         Payload::Noop => t!("no-op: starts the leader's term").into(),
         Payload::Command(command) => command.operation.to_string(),
-        Payload::Config(config) => config_entry(config),
+        Payload::Config(config) => config_entry(config, names),
     }
 }
 

@@ -11,14 +11,13 @@ use recraft_protocol::quorum::Count;
 use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet};
 use recraft_sim::world::World;
 use recraft_words::punctuation::two_sentences;
-use recraft_words::{t, tn};
+use recraft_words::{Argument, NodeNames, t, tn};
 
 use crate::facts::{ClusterFacts, Facts, NodeFacts, Standing};
 use crate::managing::Managing;
 use crate::reach::Obstacle;
 use crate::situation::{Candidate, Situation, members};
 use crate::waiting::waiting_for;
-use crate::words::lists::Listed;
 use crate::words::lists::{all_clauses, all_of, attempt, duration, entries, missing, sentence, time};
 use crate::words::{checks, violations};
 
@@ -82,7 +81,7 @@ impl Now {
 fn broken_rule(world: &World) -> Option<Now> {
     let first = world.checks().violations().min_by_key(|violation| violation.at_us)?;
     let rule = checks::title(first.property);
-    let mut why = sentence(&violations::detail(&first.what));
+    let mut why = sentence(&violations::detail(&first.what, world.names()), world.names());
     // The stage shows the present, in which the nodes may have other roles.
     if world.now_us() > first.at_us {
         why = t!("At {time}: {what}", time = duration(first.at_us), what = why);
@@ -135,18 +134,19 @@ fn first_with_leader(facts: &Facts, cluster: &ClusterFacts) -> Option<Now> {
         return None;
     }
     let leader = cluster.leader?;
-    let what = t!("{cluster} already has a leader: {leader}", cluster = cluster.id, leader);
+    let what =
+        t!("{cluster} already has a leader: {leader}", cluster = cluster.id, leader = facts.names.of(leader));
     Some(Now::new(what, t!("{clusters} must elect one first.", clusters = all_of(waiting))))
 }
 
 /// What a cluster waits for, as a sentence.
 fn next_step(facts: &Facts, cluster: &ClusterFacts) -> String {
-    waiting_for(facts, cluster.id).map_or_else(String::new, |waiting| sentence(&waiting.text))
+    waiting_for(facts, cluster.id).map_or_else(String::new, |waiting| sentence(&waiting.text, facts.names))
 }
 
 fn several(facts: &Facts, clusters: &[&ClusterFacts]) -> Now {
     let led = |cluster: &&ClusterFacts| {
-        Some(t!("{leader} leads {cluster}", leader = cluster.leader?, cluster = cluster.id))
+        Some(t!("{leader} leads {cluster}", leader = facts.names.of(cluster.leader?), cluster = cluster.id))
     };
     let leaders: Vec<String> = clusters.iter().filter_map(led).collect();
     let count = clusters.len();
@@ -163,7 +163,7 @@ fn several(facts: &Facts, clusters: &[&ClusterFacts]) -> Now {
             leaders = all_clauses(leaders)
         )
     } else {
-        let nodes = all_of(behind.iter());
+        let nodes = all_of(facts.names.each(behind.iter()));
         tn!(
             behind.len(),
             "{nodes} has not moved to its new cluster yet.",
@@ -175,6 +175,7 @@ fn several(facts: &Facts, clusters: &[&ClusterFacts]) -> Now {
 }
 
 fn of_cluster(world: &World, facts: &Facts, cluster: &ClusterFacts) -> (Weight, Now) {
+    let names = facts.names;
     let members = members(facts, cluster);
     match Situation::of(facts, cluster) {
         Situation::Ended => (Weight::Works, between_clusters(facts)),
@@ -200,7 +201,7 @@ fn of_cluster(world: &World, facts: &Facts, cluster: &ClusterFacts) -> (Weight, 
             (Weight::Stuck, Now::new(what, why))
         }
         Situation::Powerless { leader, is_heard } => {
-            let what = t!("{node} still leads, but cannot commit anything", node = leader);
+            let what = t!("{node} still leads, but cannot commit anything", node = names.of(leader));
             if is_heard {
                 let why = t!(
                     "It does not reach a majority, but the others still get its heartbeats. So they do not elect a new leader."
@@ -230,7 +231,7 @@ fn of_cluster(world: &World, facts: &Facts, cluster: &ClusterFacts) -> (Weight, 
         Situation::Leaderless { lost: Some(leader) } => (
             Weight::Elects,
             Now::new(
-                t!("{leader}, the leader, is down", leader),
+                t!("{leader}, the leader, is down", leader = names.of(leader)),
                 t!("The others notice it when a timer runs out. Then they elect a new leader."),
             ),
         ),
@@ -245,8 +246,8 @@ fn of_cluster(world: &World, facts: &Facts, cluster: &ClusterFacts) -> (Weight, 
         Situation::Working { leader } => {
             let now = two_leaders(facts, leader, &members)
                 .or_else(|| writes::retry(world))
-                .or_else(|| election_under_a_leader(leader, &members))
-                .or_else(|| without_own_entry(leader, &members))
+                .or_else(|| election_under_a_leader(leader, &members, names))
+                .or_else(|| without_own_entry(leader, &members, names))
                 .or_else(|| writes::replicates(world, leader, &members))
                 .unwrap_or_else(|| works(world, leader, &members));
             (Weight::Works, now)
@@ -271,7 +272,7 @@ fn lack(facts: &Facts, obstacle: &Obstacle) -> String {
             nodes.len(),
             "{nodes} is paused, and the others are too few. Resume it.",
             "{nodes} are paused, and the others are too few. Resume them.",
-            nodes = all_of(nodes.iter())
+            nodes = all_of(facts.names.each(nodes.iter()))
         ),
         Obstacle::Partition { count, largest } => t!(
             "The largest part of the network has {largest} of {of} nodes, and {need} are needed. Heal the network.",
@@ -290,19 +291,22 @@ fn lack(facts: &Facts, obstacle: &Obstacle) -> String {
 
 /// An election is in progress. This says which nodes ask for votes, and whether any of them can still win.
 fn election(facts: &Facts, candidates: &[Candidate]) -> Now {
+    let names = facts.names;
     let can_win = candidates.iter().filter(|candidate| candidate.can_win);
     let Some(best) = can_win.max_by_key(|candidate| candidate.votes.len()) else {
         let term = candidates.first().map_or(0, |candidate| candidate.at.term);
         let why = t!("The next timer that runs out starts term {next}.", next = term + 1);
         return match candidates {
-            [Candidate { id: node, .. }] => Now::new(t!("{node} cannot win term {term}", node, term), why),
+            [Candidate { id: node, .. }] => {
+                Now::new(t!("{node} cannot win term {term}", node = names.of(node), term), why)
+            }
             _ => Now::new(t!("Split vote: no node has a majority"), why),
         };
     };
     let role = facts.node(best.id).and_then(|node| node.node).map(Node::role);
     if matches!(role, Some(Role::PreCandidate { .. })) {
         return Now::new(
-            t!("{node} asks if it could win an election", node = best.id),
+            t!("{node} asks if it could win an election", node = names.of(best.id)),
             t!("It starts a new term only if a majority would vote for it."),
         );
     }
@@ -311,7 +315,7 @@ fn election(facts: &Facts, candidates: &[Candidate]) -> Now {
         votes = tn!(best.votes.len(), "{count} vote", "{count} votes"),
         more = missing(best.quorum, best.votes)
     );
-    Now::new(t!("{node} asks for votes in {time}", node = best.id, time = time(best.at)), why)
+    Now::new(t!("{node} asks for votes in {time}", node = names.of(best.id), time = time(best.at)), why)
 }
 
 fn change(facts: &Facts, cluster: &ClusterFacts) -> Now {
@@ -329,21 +333,25 @@ fn change(facts: &Facts, cluster: &ClusterFacts) -> Now {
     Now::new(what, next_step(facts, cluster))
 }
 
-fn merging<T: Listed>(clusters: impl Iterator<Item = T>) -> String {
+fn merging<T: Argument>(clusters: impl Iterator<Item = T>) -> String {
     t!("{clusters} merge", clusters = all_of(clusters))
 }
 
 /// An old leader has not learned yet that there is a later term.
 fn two_leaders(facts: &Facts, leader: &Node, members: &[&NodeFacts]) -> Option<Now> {
+    let names = facts.names;
     let old = members.iter().find(|node| node.standing == Standing::Leader && node.id != leader.id())?;
     let node = leader.id();
     let other = old.id;
     let why = if facts.can_commit(other) {
         t!("Both can commit entries. That must never happen.").to_owned()
     } else {
-        t!("Nothing that {other} appends can be committed.", other)
+        t!("Nothing that {other} appends can be committed.", other = names.of(other))
     };
-    Some(Now::new(t!("{node} leads now. {other} does not know it yet", node, other), why))
+    Some(Now::new(
+        t!("{node} leads now. {other} does not know it yet", node = names.of(node), other = names.of(other)),
+        why,
+    ))
 }
 
 fn is_candidate(node: &NodeFacts) -> bool {
@@ -351,17 +359,17 @@ fn is_candidate(node: &NodeFacts) -> bool {
 }
 
 /// A node starts an election, although the leader still works.
-fn election_under_a_leader(leader: &Node, members: &[&NodeFacts]) -> Option<Now> {
+fn election_under_a_leader(leader: &Node, members: &[&NodeFacts], names: &NodeNames) -> Option<Now> {
     let other = members.iter().find(|node| is_candidate(node) && node.at > leader.at())?;
     Some(Now::new(
-        t!("{node} asks for votes in {time}", node = other.id, time = time(other.at)),
-        t!("Its timer ran out, although {leader} still leads.", leader = leader.id()),
+        t!("{node} asks for votes in {time}", node = names.of(other.id), time = time(other.at)),
+        t!("Its timer ran out, although {leader} still leads.", leader = names.of(leader.id())),
     ))
 }
 
 /// Normal work: which node is the leader, and why.
 /// A leader that a scenario starts with has no no-op entry. So it can neither commit entries nor remove extra ones yet.
-fn without_own_entry(leader: &Node, members: &[&NodeFacts]) -> Option<Now> {
+fn without_own_entry(leader: &Node, members: &[&NodeFacts], names: &NodeNames) -> Option<Now> {
     let node = leader.id();
     let last = leader.log().last();
     if last.at >= leader.at() {
@@ -370,20 +378,24 @@ fn without_own_entry(leader: &Node, members: &[&NodeFacts]) -> Option<Now> {
     let has_more = |member: &&&NodeFacts| member.log.last().index > last.index && member.log.holds(last);
     let longer: NodeSet = members.iter().filter(has_more).map(|member| member.id).collect();
     let why = match longer.len() {
-        0 => t!("{node} commits nothing until it has an entry of its own term. Write something.", node),
+        0 => t!(
+            "{node} commits nothing until it has an entry of its own term. Write something.",
+            node = names.of(node)
+        ),
         count => tn!(
             count,
             "{nodes} keeps its extra entries until {node} appends one. Write something.",
             "{nodes} keep their extra entries until {node} appends one. Write something.",
-            nodes = all_of(longer.iter()),
-            node
+            nodes = all_of(names.each(longer.iter())),
+            node = names.of(node)
         ),
     };
-    Some(Now::new(t!("{leader} leads {time}", leader = node, time = time(leader.at())), why))
+    Some(Now::new(t!("{leader} leads {time}", leader = names.of(node), time = time(leader.at())), why))
 }
 
 fn works(world: &World, leader: &Node, members: &[&NodeFacts]) -> Now {
-    let what = t!("{leader} leads {time}", leader = leader.id(), time = time(leader.at()));
+    let names = world.names();
+    let what = t!("{leader} leads {time}", leader = names.of(leader.id()), time = time(leader.at()));
     let latest = leader.log().slice(1, leader.commit()).rev().take(8);
     let mut own = latest.filter(|entry| entry.id.at == leader.at());
     let write = own.find_map(|entry| Some((entry.id, writes::written(&entry.payload)?)));
@@ -402,9 +414,9 @@ fn works(world: &World, leader: &Node, members: &[&NodeFacts]) -> Now {
             ),
             None => t!("{written} is committed: a majority has it in its log.", written),
         },
-        (None, true) => voters(leader, members),
+        (None, true) => voters(leader, members, names),
         (Some(_), false) => {
-            let nodes = all_of(down.iter());
+            let nodes = all_of(names.each(down.iter()));
             tn!(
                 down.len(),
                 "{nodes} is down. The other nodes are still a majority.",
@@ -413,8 +425,8 @@ fn works(world: &World, leader: &Node, members: &[&NodeFacts]) -> Now {
             )
         }
         (None, false) => {
-            let nodes = all_of(down.iter());
-            let voters = voters(leader, members);
+            let nodes = all_of(names.each(down.iter()));
+            let voters = voters(leader, members, names);
             tn!(down.len(), "{voters} {nodes} is down.", "{voters} {nodes} are down.", voters, nodes)
         }
     };
@@ -425,7 +437,7 @@ fn has_applied(node: &NodeFacts, index: Index) -> bool {
     node.node.is_some_and(|node| node.applied() >= index)
 }
 
-fn voters(leader: &Node, members: &[&NodeFacts]) -> String {
+fn voters(leader: &Node, members: &[&NodeFacts], names: &NodeNames) -> String {
     let voted = |node: &&&NodeFacts| {
         node.at == leader.at() && node.node.and_then(Node::voted_for) == Some(leader.id())
     };
@@ -439,7 +451,7 @@ fn voters(leader: &Node, members: &[&NodeFacts]) -> String {
     let who = if voters.len() > VOTERS_NAMED {
         t!("{count} nodes", count = voters.len())
     } else {
-        all_of(voters.iter())
+        all_of(names.each(voters.iter()))
     };
     t!("{who} voted for it: {need} of {of} are enough.", who, need, of)
 }

@@ -6,7 +6,7 @@ use recraft_sim::flight::Cargo;
 use recraft_sim::stage::STAGED_ENTRIES_MAX;
 use recraft_sim::world::World;
 use recraft_words::punctuation::two_sentences;
-use recraft_words::{t, tn};
+use recraft_words::{NodeNames, t, tn};
 
 use crate::facts::{Facts, NodeFacts, Standing};
 
@@ -79,7 +79,7 @@ impl SafeEntries {
 
     /// Which entries are safe, and why the next one is not.
     #[must_use]
-    pub fn account(&self) -> String {
+    pub fn account(&self, names: &NodeNames) -> String {
         let holder = self.holder();
         let safe = match self.last() {
             0 => t!("No entry is safe.").to_owned(),
@@ -87,7 +87,7 @@ impl SafeEntries {
                 last,
                 "Entry {count} of {holder} is safe.",
                 "Entries 1–{count} of {holder} are safe.",
-                holder
+                holder = names.of(holder)
             ),
         };
         let Some(Threat { node, can_win_now }) = self.safety.threat else { return safe };
@@ -96,16 +96,16 @@ impl SafeEntries {
         let threat = if can_win_now {
             t!(
                 "{node} lacks entry {index} of {holder}, and can win if all nodes take part.",
-                node,
+                node = names.of(node),
                 index,
-                holder
+                holder = names.of(holder)
             )
         } else {
             t!(
                 "{node} lacks entry {index} of {holder}. It can win later, after other leaders have overwritten entries of its voters.",
-                node,
+                node = names.of(node),
                 index,
-                holder
+                holder = names.of(holder)
             )
         };
         two_sentences(safe, threat)

@@ -12,7 +12,7 @@ use recraft_protocol::quorum::Quorum;
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet};
 use recraft_words::punctuation::signs;
-use recraft_words::{t, tn};
+use recraft_words::{NodeNames, t, tn};
 
 use crate::doing::Doing;
 use crate::facts::{ClusterFacts, Facts, NodeFacts, Standing};
@@ -60,6 +60,7 @@ impl Waiting {
 /// What `cluster` waits for. `None` if it is idle.
 #[must_use]
 pub fn waiting_for(facts: &Facts, cluster: ClusterId) -> Option<Waiting> {
+    let names = facts.names;
     let cluster = facts.cluster(cluster)?;
     let members = members(facts, cluster);
     Some(match Situation::of(facts, cluster) {
@@ -71,24 +72,28 @@ pub fn waiting_for(facts: &Facts, cluster: ClusterId) -> Option<Waiting> {
         Situation::NoQuorum(obstacle) => {
             let reason = overcome(facts, &obstacle);
             Waiting::plain(match cluster.leader {
-                Some(leader) => t!("{leader} cannot commit anything: {reason}", leader, reason),
+                Some(leader) => {
+                    t!("{leader} cannot commit anything: {reason}", leader = names.of(leader), reason)
+                }
                 None => t!("no node can become leader: {text}", text = reason),
             })
         }
-        Situation::Gathering => gathering(&members)?,
+        Situation::Gathering => gathering(&members, names)?,
         Situation::Powerless { leader, is_heard: true } => Waiting::plain(t!(
             "{leader} does not reach a quorum, but the other nodes still get its heartbeats and keep it; heal the network",
-            leader
+            leader = names.of(leader)
         )),
         Situation::Powerless { leader, is_heard: false } => Waiting::plain(t!(
             "{leader} does not reach a quorum, so it cannot commit anything: the other nodes can elect a new leader",
-            leader
+            leader = names.of(leader)
         )),
         Situation::Electing(candidates) | Situation::Undecided(candidates) => {
             votes_for(facts, &members, &candidates)?
         }
         Situation::Leaderless { .. } => Waiting::plain(match next_timer(&members) {
-            Some(node) => t!("waiting for an election: {node}'s timer runs out first", node),
+            Some(node) => {
+                t!("waiting for an election: {node}'s timer runs out first", node = names.of(node))
+            }
             None => t!("{cluster} has no leader", cluster = cluster.id),
         }),
         Situation::Changing { leader } | Situation::Working { leader } => {
@@ -114,7 +119,7 @@ fn superseded(facts: &Facts, cluster: &ClusterFacts, members: &[&NodeFacts]) -> 
     let term = stale.at.term;
     let can_commit = facts.can_commit(stale.id);
     Some(Waiting::plain(if stale.at == latest.at {
-        let nodes = all_of(NodeSet::from_iter([node, latest.id]).iter());
+        let nodes = all_of(facts.names.each(NodeSet::from_iter([node, latest.id]).iter()));
         if can_commit && facts.can_commit(latest.id) {
             t!("{nodes} are both leaders in term {term}, and both can commit entries", nodes, term)
         } else {
@@ -123,13 +128,13 @@ fn superseded(facts: &Facts, cluster: &ClusterFacts, members: &[&NodeFacts]) -> 
     } else if can_commit {
         t!(
             "{node} still believes that it is the leader in term {term}, and it can commit entries",
-            node,
+            node = facts.names.of(node),
             term
         )
     } else {
         t!(
             "{node} still believes that it is the leader, but its term {term} has ended: it cannot commit anything",
-            node,
+            node = facts.names.of(node),
             term
         )
     }))
@@ -158,18 +163,18 @@ fn left_behind(facts: &Facts, cluster: &ClusterFacts, members: &[&NodeFacts]) ->
         count,
         "{nodes} still has to move from {cluster} to {heirs}; {how}",
         "{nodes} still have to move from {cluster} to {heirs}; {how}",
-        nodes = all_of(cluster.nodes.iter()),
+        nodes = all_of(facts.names.each(cluster.nodes.iter())),
         cluster = cluster.id,
         heirs = all_of(to.iter()),
         how
     ))
 }
 
-fn gathering(members: &[&NodeFacts]) -> Option<Waiting> {
+fn gathering(members: &[&NodeFacts], names: &NodeNames) -> Option<Waiting> {
     let lacking: Vec<String> = members
         .iter()
         .filter_map(|node| node.parts.filter(|(held, of)| held < of).map(|(held, of)| (node.id, held, of)))
-        .map(|(id, held, of)| t!("{node} has {held} of {parts}", node = id, held, parts = of))
+        .map(|(id, held, of)| t!("{node} has {held} of {parts}", node = names.of(id), held, parts = of))
         .collect();
     if lacking.is_empty() {
         return None;
@@ -189,6 +194,7 @@ fn gathering(members: &[&NodeFacts]) -> Option<Waiting> {
 
 /// The votes of the candidates in the latest term.
 fn votes_for(facts: &Facts, members: &[&NodeFacts], candidates: &[Candidate]) -> Option<Waiting> {
+    let names = facts.names;
     let first = candidates.first()?;
     let is_lost = !candidates.iter().any(|candidate| candidate.can_win);
     let node = first.id;
@@ -196,24 +202,32 @@ fn votes_for(facts: &Facts, members: &[&NodeFacts], candidates: &[Candidate]) ->
     let quorum = first.quorum;
     let text = match candidates.len() {
         1 if is_lost => match first.will_not.intersection(&running(members)).without(votes) {
-            lost if lost.is_empty() || lost.len() > 4 => t!("{node} cannot win this election", node),
+            lost if lost.is_empty() || lost.len() > 4 => {
+                t!("{node} cannot win this election", node = names.of(node))
+            }
             lost => {
-                let nodes = all_of(lost.iter());
-                t!("{node} cannot win this election: {nodes} will not vote for it", node, nodes)
+                let nodes = all_of(names.each(lost.iter()));
+                t!(
+                    "{node} cannot win this election: {nodes} will not vote for it",
+                    node = names.of(node),
+                    nodes
+                )
             }
         },
         _ if is_lost => t!("split vote: the next timer that runs out starts a new term").to_owned(),
         1 => match (missing(quorum, votes), asked(facts, quorum, votes, &first.will_not)) {
-            (0, _) => t!("waiting for votes: {node} has the votes it needs", node),
-            (more, None) => t!("waiting for votes: {node} needs {more} more", node, more),
+            (0, _) => t!("waiting for votes: {node} has the votes it needs", node = names.of(node)),
+            (more, None) => {
+                t!("waiting for votes: {node} needs {more} more", node = names.of(node), more)
+            }
             (more, Some(nodes)) => {
-                t!("waiting for votes: {node} needs {more} more: {nodes}", node, more, nodes)
+                t!("waiting for votes: {node} needs {more} more: {nodes}", node = names.of(node), more, nodes)
             }
         },
         _ => {
             let needs = candidates.iter().map(|candidate| {
                 let more = missing(candidate.quorum, candidate.votes);
-                t!("{node} needs {more}", node = candidate.id, more)
+                t!("{node} needs {more}", node = names.of(candidate.id), more)
             });
             t!("votes: {needs}", needs = needs.collect::<Vec<_>>().join(signs().comma))
         }
@@ -245,9 +259,9 @@ fn under_a_leader(
         Stage::MergePrepared(plan) => Some(prepared(cluster.id, leader, plan)),
         Stage::SplitEntering(_) => Some(Waiting::plain(t!("J is committed: N is next"))),
         Stage::Joint { new: target, .. } | Stage::Changing { target } => {
-            Some(Waiting::plain(t!("next step: members {target}", target)))
+            Some(Waiting::plain(t!("next step: members {target}", target = facts.names.list(target))))
         }
-        _ => gathering(members),
+        _ => gathering(members, facts.names),
     }
 }
 
@@ -302,9 +316,13 @@ fn any_who_can(facts: &Facts, open: &NodeSet) -> String {
     let down: NodeSet = open.iter().filter(|&id| is_down(id)).collect();
     let up = open.without(&down);
     match (up.is_empty(), down.is_empty()) {
-        (_, true) => any_of(up.iter()),
-        (true, false) => are_down(&down),
-        (false, false) => t!("{nodes} ({others})", nodes = any_of(up.iter()), others = are_down(&down)),
+        (_, true) => any_of(facts.names.each(up.iter())),
+        (true, false) => are_down(&down, facts.names),
+        (false, false) => t!(
+            "{nodes} ({others})",
+            nodes = any_of(facts.names.each(up.iter())),
+            others = are_down(&down, facts.names)
+        ),
     }
 }
 
@@ -367,14 +385,14 @@ fn overcome(facts: &Facts, obstacle: &Obstacle) -> String {
                 nodes.len(),
                 "{nodes} is paused; resume it",
                 "{nodes} are paused; resume them",
-                nodes = all_of(nodes.iter())
+                nodes = all_of(facts.names.each(nodes.iter()))
             );
         }
         Obstacle::Partition { count, .. } => {
             return t!(
                 "{need} of {nodes} are needed, but the partition separates them; heal the network",
                 need = count.need,
-                nodes = all_of(count.of.iter())
+                nodes = all_of(facts.names.each(count.of.iter()))
             );
         }
         Obstacle::Apart => {
@@ -385,7 +403,7 @@ fn overcome(facts: &Facts, obstacle: &Obstacle) -> String {
     let up: NodeSet =
         count.of.iter().filter(|&id| facts.node(id).is_some_and(|node| node.node.is_some())).collect();
     let need = count.need;
-    let nodes = all_of(count.of.iter());
+    let nodes = all_of(facts.names.each(count.of.iter()));
     if up.is_empty() {
         t!("{need} of {nodes} are needed, but none is up; restart one", need, nodes)
     } else {
@@ -395,20 +413,23 @@ fn overcome(facts: &Facts, obstacle: &Obstacle) -> String {
             "{need} of {nodes} are needed, but only {up} are up; restart one",
             need,
             nodes,
-            up = all_of(up.iter())
+            up = all_of(facts.names.each(up.iter()))
         )
     }
 }
 
-fn are_down(nodes: &NodeSet) -> String {
-    tn!(nodes.len(), "{nodes} is down", "{nodes} are down", nodes = all_of(nodes.iter()))
+fn are_down(nodes: &NodeSet, names: &NodeNames) -> String {
+    tn!(nodes.len(), "{nodes} is down", "{nodes} are down", nodes = all_of(names.each(nodes.iter())))
 }
 
 /// The data that a node waits for, and who can give it. The documentation of `recraft_protocol` lists all such waits.
 #[must_use]
-pub fn node_waits_for(node: &Node) -> Vec<String> {
+pub fn node_waits_for(node: &Node, names: &NodeNames) -> Vec<String> {
     let pull = node.pulling().map(|pulling| {
-        t!("it has fallen behind and is waiting for the missing entries from {from}", from = pulling.from)
+        t!(
+            "it has fallen behind and is waiting for the missing entries from {from}",
+            from = names.of(pulling.from)
+        )
     });
     let exchange = node.exchange().map(|exchange| {
         let held = exchange.held;
@@ -431,6 +452,6 @@ pub fn node_waits_for(node: &Node) -> Vec<String> {
     });
     let members = node.keeps_snapshot_for();
     let keeps = (!members.is_empty())
-        .then(|| t!("it keeps the snapshot of its old cluster, and asks {members} again and again whether it is still needed", members));
+        .then(|| t!("it keeps the snapshot of its old cluster, and asks {members} again and again whether it is still needed", members = names.list(&members)));
     [pull, exchange, keeps].into_iter().flatten().collect()
 }

@@ -3,6 +3,43 @@
 //! In the source code, arguments have names. In the compiled program, they have only places, in the order in
 //! which the English text first mentions them. The compiler checks this order here.
 
+use std::borrow::Cow;
+use std::fmt::Display;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use recraft_protocol::edition::Edition;
+use recraft_protocol::keys::KeyRanges;
+use recraft_protocol::machine::Operation;
+use recraft_protocol::text::Text;
+use recraft_protocol::types::{ClientId, ClusterId, LogId, TxId};
+use recraft_protocol::value::Value;
+
+/// A value that is written in the same way in every run. A node is none, because each run has its own names for nodes.
+#[diagnostic::on_unimplemented(
+    message = "`{Self}` cannot stand in a text as it is",
+    note = "write a node with `names.of(node)`, and several with `names.list(nodes)`",
+    note = "other types need `to_string()`, or an empty `impl Argument`"
+)]
+pub trait Argument: Display {
+    fn shown(&self) -> &dyn Display
+    where
+        Self: Sized,
+    {
+        self
+    }
+}
+
+macro_rules! arguments {
+    ($($plain:ty),+) => {
+        $(impl Argument for $plain {})+
+    };
+}
+arguments!(str, String, Cow<'_, str>, Rc<str>, Arc<str>, char, u8, u16, u32, u64, usize, i32, i64, f32, f64);
+arguments!(ClientId, ClusterId, Edition, KeyRanges, LogId, Operation, Text, TxId, Value);
+
+impl<A: Argument + ?Sized> Argument for &A {}
+
 pub trait Count {
     /// The number as a `u64`. A negative number becomes 0.
     fn number(&self) -> u64;

@@ -20,7 +20,7 @@
 //! - [`tn!`] is for numbers with a singular and a plural. Its first argument is the number, which the text
 //!   calls `{count}`.
 //! - `t!(in "button": "Split")` adds a context. It is for English words that have several translations.
-//! - An argument that is a node is written by the name that its scenario gives it: see [`node_names`].
+//! - A node is no [`Argument`]. Its run says what it is called: see [`node_names`].
 //!
 //! Each message is a whole sentence. Do not build sentences from parts, because other languages have another
 //! word order and other endings. Join lists and whole sentences with [`punctuation`]. Measure and break texts with [`wide`].
@@ -49,10 +49,12 @@ mod macros;
 mod message;
 pub mod node_names;
 pub mod punctuation;
+pub mod safe_name;
 pub mod table;
 pub mod wide;
 
-pub use argument::{Count, agree, agree_on_count};
+pub use argument::{Argument, Count, agree, agree_on_count};
 pub use key::{key, key_with_context};
 pub use message::{Message, Plural};
+pub use node_names::{NUMBERS, NodeNames};
 pub use table::{BadTable, decimal_mark, direction, is_chinese, language, language_tag, load, source};

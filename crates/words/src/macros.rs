@@ -63,6 +63,6 @@ macro_rules! argument {
         $crate::argument!($name = $name)
     };
     ($name:ident = $value:expr) => {
-        &$crate::node_names::Argument($crate::node_names::Plain(&$value)).shown() as &dyn ::std::fmt::Display
+        $crate::Argument::shown(&$value)
     };
 }

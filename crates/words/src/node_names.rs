@@ -1,133 +1,164 @@
 //! What readers call the nodes: `etcd-0` instead of `n1`, after a line `names` in a scenario.
 //!
-//! Like the language, the names belong to the thread. [`t!`](crate::t) writes each argument that is a node, or a set of
-//! nodes, by its name. It finds these by their type, so a key with the text `n1` stays as it is. Outside a message, use
-//! [`Named::named`]. `Display` always writes the number, which is right for ids, scenarios and programs.
+//! The names belong to a run, which has them in its setup. Each function that writes a node for readers takes them as an
+//! argument, and asks [`NodeNames::of`]. [`t!`](crate::t) does not accept a bare node, so the compiler finds a text that forgets
+//! them. `Display` always writes the number, which is right for ids, scenarios and programs.
 //!
 //! ```
 //! use recraft_protocol::types::NodeId;
-//! use recraft_words::{node_names, t};
+//! use recraft_words::{NodeNames, t};
 //!
-//! let _names = node_names::using(&[(NodeId(1), "etcd-0".into())].into_iter().collect());
-//! assert_eq!(t!("{node} has {key}", node = NodeId(1), key = "n1"), "etcd-0 has n1");
+//! let names: NodeNames = [(NodeId(1), "etcd-0".to_owned())].into_iter().collect();
+//! assert_eq!(t!("{node} has {key}", node = names.of(NodeId(1)), key = "n1"), "etcd-0 has n1");
+//! assert_eq!(names.of(NodeId(2)), "n2");
+//! ```
+//!
+//! ```compile_fail,E0277
+//! # use recraft_protocol::types::NodeId;
+//! # use recraft_words::t;
+//! t!("{node} has {key}", node = NodeId(1), key = "n1");
 //! ```
 
-use std::cell::RefCell;
-use std::fmt;
-use std::ops::Deref;
+use std::borrow::Borrow;
 
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{NodeId, NodeSet};
+use serde::{Deserialize, Serialize};
 
 use crate::punctuation::signs;
+use crate::safe_name::safe_name;
 use crate::wide::is_in_word;
 
-/// A node that is not in the table keeps its number.
-pub type NodeNames = Table<NodeId, String>;
+/// The longest name, in characters.
+pub const NODE_NAME_MAX: usize = 40;
 
-thread_local! {
-    static NAMES: RefCell<NodeNames> = RefCell::default();
-}
+/// No names. This is for texts that programs read, and for texts about the lines of a scenario.
+pub const NUMBERS: &NodeNames = &NodeNames::new();
 
-/// Uses these names from now on.
-pub fn set(names: &NodeNames) {
-    NAMES.set(names.clone());
-}
+/// A node that has no name here keeps its number. A run need not have all nodes that have a name.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct NodeNames(Table<NodeId, String>);
 
-/// The names that are in use.
-#[must_use]
-pub fn current() -> NodeNames {
-    NAMES.with_borrow(Clone::clone)
-}
-
-/// Uses these names until the result is dropped.
-pub fn using(names: &NodeNames) -> Scope {
-    Scope { before: NAMES.replace(names.clone()) }
-}
-
-/// Uses no names until the result is dropped. This is for texts about another run, or about the lines of a scenario.
-pub fn using_numbers() -> Scope {
-    using(&NodeNames::new())
-}
-
-/// Brings the earlier names back when it is dropped.
-#[must_use]
-pub struct Scope {
-    before: NodeNames,
-}
-
-impl Drop for Scope {
-    fn drop(&mut self) {
-        NAMES.set(std::mem::take(&mut self.before));
-    }
-}
-
-/// Whether the first word of this text is the name of a node.
-#[must_use]
-pub fn starts_with_name(text: &str) -> bool {
-    let is_first =
-        |name: &String| text.strip_prefix(name.as_str()).is_some_and(|rest| !rest.starts_with(is_in_word));
-    NAMES.with_borrow(|names| names.values().any(is_first))
-}
-
-pub trait Named {
-    /// The text for readers.
-    fn named(&self) -> String;
-}
-
-impl Named for NodeId {
-    fn named(&self) -> String {
-        NAMES.with_borrow(|names| names.get(self).cloned()).unwrap_or_else(|| self.to_string())
-    }
-}
-
-impl Named for NodeSet {
-    fn named(&self) -> String {
-        self.iter().map(|node| node.named()).collect::<Vec<_>>().join(signs().list)
-    }
-}
-
-impl<T: Named> Named for &T {
-    fn named(&self) -> String {
-        T::named(self)
-    }
-}
-
-/// An argument of a message. It has the method `shown` only if it is [`Named`]. For all other types, Rust goes on through
-/// `Deref`, and finds that of [`Plain`].
-#[doc(hidden)]
-pub struct Argument<'a, T>(pub Plain<'a, T>);
-
-#[doc(hidden)]
-pub struct Plain<'a, T>(pub &'a T);
-
-#[doc(hidden)]
-pub struct ByName<'a, T>(&'a T);
-
-impl<'a, T: Named> Argument<'a, T> {
+impl NodeNames {
     #[must_use]
-    pub const fn shown(&self) -> ByName<'a, T> {
-        ByName(self.0.0)
+    pub const fn new() -> Self {
+        Self(Table::new())
     }
-}
 
-impl<'a, T> Plain<'a, T> {
     #[must_use]
-    pub const fn shown(&self) -> &'a T {
-        self.0
+    pub const fn is_empty(&self) -> bool {
+        self.0.is_empty()
     }
-}
 
-impl<'a, T> Deref for Argument<'a, T> {
-    type Target = Plain<'a, T>;
-
-    fn deref(&self) -> &Self::Target {
+    /// The names exactly as their author has written them, for files and links.
+    #[must_use]
+    pub const fn written(&self) -> &Table<NodeId, String> {
         &self.0
     }
+
+    /// What readers call this node. The result is [safe](safe_name) in any sentence.
+    #[must_use]
+    pub fn of(&self, node: impl Borrow<NodeId>) -> String {
+        let node = node.borrow();
+        self.0.get(node).map_or_else(|| node.to_string(), |name| safe_name(name))
+    }
+
+    /// What readers call each of these nodes.
+    pub fn each(&self, nodes: impl IntoIterator<Item: Borrow<NodeId>>) -> impl Iterator<Item = String> {
+        nodes.into_iter().map(|node| self.of(node))
+    }
+
+    /// The nodes with commas between them.
+    #[must_use]
+    pub fn list(&self, nodes: &NodeSet) -> String {
+        self.each(nodes.iter()).collect::<Vec<_>>().join(signs().list)
+    }
+
+    /// Whether the first word of this text is the name of a node.
+    #[must_use]
+    pub fn begin(&self, text: &str) -> bool {
+        let is_first =
+            |name: String| text.strip_prefix(&name).is_some_and(|rest| !rest.starts_with(is_in_word));
+        self.each(self.0.keys()).any(is_first)
+    }
+
+    /// Gives a node its name.
+    ///
+    /// # Errors
+    /// If it has one already.
+    pub fn add(&mut self, node: NodeId, name: String) -> Result<(), BadName> {
+        if self.0.contains_key(&node) {
+            return Err(BadName { node, fault: NameFault::Second });
+        }
+        self.0.insert(node, name);
+        Ok(())
+    }
+
+    /// Checks that readers can tell the nodes apart. `nodes` are those of the run.
+    ///
+    /// # Errors
+    /// Says which name is wrong, and why.
+    pub fn check(&self, nodes: &NodeSet) -> Result<(), BadName> {
+        let mut owners = Table::new();
+        for (&node, name) in self.0.iter() {
+            check_name(node, name)?;
+            if let Some(other) = owners.insert(name.clone(), node) {
+                return Err(BadName { node, fault: NameFault::Taken { other, name: name.clone() } });
+            }
+        }
+        for other in nodes.iter().filter(|other| !self.0.contains_key(other)) {
+            if let Some(&node) = owners.get(&other.to_string()) {
+                return Err(BadName { node, fault: NameFault::NumberOf(other) });
+            }
+        }
+        Ok(())
+    }
 }
 
-impl<T: Named> fmt::Display for ByName<'_, T> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0.named())
+impl Default for &NodeNames {
+    fn default() -> Self {
+        NUMBERS
     }
+}
+
+impl FromIterator<(NodeId, String)> for NodeNames {
+    fn from_iter<T: IntoIterator<Item = (NodeId, String)>>(names: T) -> Self {
+        Self(names.into_iter().collect())
+    }
+}
+
+/// Checks one name by itself.
+///
+/// # Errors
+/// If it is empty or too long, or if it has a control character.
+pub fn check_name(node: NodeId, name: &str) -> Result<(), BadName> {
+    if name.trim().is_empty() || name.chars().count() > NODE_NAME_MAX {
+        return Err(BadName { node, fault: NameFault::Length });
+    }
+    if name.contains(char::is_control) {
+        return Err(BadName { node, fault: NameFault::ControlCharacter });
+    }
+    Ok(())
+}
+
+/// Why a node cannot have its name.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct BadName {
+    pub node: NodeId,
+    pub fault: NameFault,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum NameFault {
+    Length,
+    ControlCharacter,
+    /// The node has a name already.
+    Second,
+    Taken {
+        other: NodeId,
+        name: String,
+    },
+    /// The name is the number under which this other node is shown.
+    NumberOf(NodeId),
 }

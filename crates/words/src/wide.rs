@@ -3,10 +3,15 @@
 //! Libraries such as `unicode-linebreak` and `unicode-width` know every script, but each visitor would load their tables.
 //! They would also break lines inside of names such as `etcd-0`. Chinese needs only the few rules here.
 
+use crate::safe_name::is_invisible;
+
 /// A line must not begin with one of these.
 const CLOSING: &str = "，。、；：？！）］｝】》〉」』”’…—％·,.;:?!)]}%";
 /// A line must not end with one of these.
 const OPENING: &str = "（［｛【《〈「『“‘([{";
+
+/// The space of zero width: a line can break after it.
+pub const CAN_BREAK: char = '\u{200b}';
 
 /// Whether a character is as wide as it is high.
 #[must_use]
@@ -38,7 +43,7 @@ pub fn is_in_word(c: char) -> bool {
 /// The width of a text in a terminal, where a wide character takes two columns.
 #[must_use]
 pub fn columns(text: &str) -> usize {
-    text.chars().map(|c| if is_wide(c) { 2 } else { 1 }).sum()
+    text.chars().filter(|&c| !is_invisible(c)).map(|c| if is_wide(c) { 2 } else { 1 }).sum()
 }
 
 /// The spaces that fill a cell of `width` columns beside this text.
@@ -87,7 +92,7 @@ fn can_break(before: char, after: char) -> bool {
     if is_wide(before) || is_wide(after) {
         return !OPENING.contains(before) && !CLOSING.contains(after);
     }
-    before == ' '
+    before == ' ' || before == CAN_BREAK
 }
 
 #[cfg(test)]

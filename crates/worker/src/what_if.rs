@@ -2,11 +2,9 @@
 
 use recraft_experiment::export::{self, Format};
 use recraft_experiment::{Design, Dot, Experiment, Form, Quantity, Replay, Results, from_run};
-use recraft_script::write::with_names;
 use recraft_search::explore::Shard;
 use recraft_sim::code_of_choice;
 use recraft_sim::run::Run;
-use recraft_words::node_names::NodeNames;
 
 use crate::ask::Answer;
 use crate::serve::{EVERY_MS, flaws};
@@ -15,7 +13,7 @@ use crate::serve::{EVERY_MS, flaws};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WhatIf {
     /// Turn a run into an experiment: [`Finding::Form`].
-    FromRun { run: Run, names: NodeNames },
+    FromRun { run: Run },
     /// Read an experiment: [`Finding::Form`].
     Read { text: String },
     /// Play this part of its runs: [`Finding::Dots`].
@@ -38,7 +36,7 @@ pub enum Finding {
 }
 
 code_of_choice!(WhatIf {
-    0 => FromRun { run, names },
+    0 => FromRun { run },
     1 => Read { text },
     2 => Play { text, shard },
     3 => Replay { text, case, nth },
@@ -48,8 +46,8 @@ code_of_choice!(Finding { 0 => Form(form), 1 => Dots { dots, last }, 2 => Replay
 
 pub(crate) fn serve(request: WhatIf, now_ms: &dyn Fn() -> f64, answer: &mut dyn FnMut(Answer)) {
     let last = match request {
-        WhatIf::FromRun { run, names } => {
-            return serve(WhatIf::Read { text: with_names(&from_run(&run), &names) }, now_ms, answer);
+        WhatIf::FromRun { run } => {
+            return serve(WhatIf::Read { text: from_run(&run) }, now_ms, answer);
         }
         WhatIf::Read { text } => {
             Experiment::read(&text).map(|experiment| Answer::WhatIf(Finding::Form(Form::of(&experiment))))

@@ -162,8 +162,7 @@ fn suggestions_split_and_merge_a_cluster_as_in_figure_3() {
     session.refresh();
     assert_eq!(session.selection(), Some(Selection::Cluster(ClusterId(5))), "what came of the selected one");
     let outline = crate::features::outline::model::Outline::of(&session);
-    let lines: Vec<String> =
-        outline.clusters.iter().map(crate::features::outline::model::ClusterItem::line).collect();
+    let lines: Vec<String> = outline.clusters.iter().map(|cluster| cluster.line(session.names())).collect();
     assert_eq!(lines.len(), 2, "{lines:?}");
     for cluster in &outline.clusters {
         assert!(cluster.view.leader.is_some() && !cluster.view.ended, "{lines:?}");

@@ -6,7 +6,6 @@ use recraft_scene::compose::still;
 use recraft_scene::svg::svg;
 use recraft_scene::view::{BoardView, View};
 use recraft_sim::command::Command;
-use recraft_words::node_names;
 
 use crate::activity::{Activities, Setting};
 use crate::app::panels::Panels;
@@ -23,7 +22,6 @@ fn before_numbers(text: &str) -> Vec<String> {
 
 #[test]
 fn panels_and_pictures_of_the_library_have_only_names() {
-    let _names = node_names::using(&(1..=100).map(|nth| (NodeId(nth), format!("s{nth}"))).collect());
     let activities = Activities::new(Setting::Page);
     for entry in scenarios() {
         // A load writes keys that look like nodes, and these must stay as they are.
@@ -31,9 +29,14 @@ fn panels_and_pictures_of_the_library_have_only_names() {
             continue;
         }
         let mut session = Session::new(Preset::Five, 1);
-        session.load(entry.run().clone(), entry.run().last_command_us() + 20_000);
+        let mut run = entry.run().clone();
+        run.setup.names = (1..=100).map(|nth| (NodeId(nth), format!("s{nth}"))).collect();
+        session.load(run, entry.run().last_command_us() + 20_000);
         session.act(Action::Select(Some(Selection::Node(NodeId(1)))));
-        let mut text = format!("{:?}", Panels::of(&mut session, &activities, Tab::SpaceTime));
+        let mut text = String::new();
+        for tab in [Tab::SpaceTime, Tab::Charts, Tab::Lineage, Tab::Quorums, Tab::Data, Tab::Checks] {
+            text += &format!("{:?}", Panels::of(&mut session, &activities, tab));
+        }
         for board in [None, Some(BoardView::default())] {
             text += &svg(&still(session.world(), &View { board, ..View::sized(1200.0, 600.0) }));
         }

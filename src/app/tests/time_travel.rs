@@ -6,6 +6,7 @@ use recraft_search::explore::{explore, seed_of};
 use recraft_sim::command::Command;
 use recraft_sim::presets::figure_3_script;
 use recraft_telling::words::{Importance, sentence};
+use recraft_words::NUMBERS;
 
 use super::panels_of;
 use crate::app::panels::Panels;
@@ -107,7 +108,7 @@ fn every_important_event_counts_as_a_step() {
         let outcome = explore(seed_of(3, nth));
         for event in outcome.run.play(outcome.world.now_us()).events() {
             seen += 1;
-            if sentence(event).importance == Importance::Major {
+            if sentence(event, NUMBERS).importance == Importance::Major {
                 steps += 1;
                 assert!(is_step(&event.what), "{event:?}");
             }

@@ -10,6 +10,7 @@ use recraft_share::hand_in;
 use recraft_sim::command::Command;
 use recraft_sim::turn::{Answer, Turn};
 use recraft_telling::words::lists::all_of;
+use recraft_words::NUMBERS;
 use recraft_worker::Request;
 
 use crate::activity::{Activities, Activity, Opening, Returned, Setting, Shelves};
@@ -89,7 +90,7 @@ fn the_verdict_names_who_lost_the_entry_and_the_stage_lights_them() {
     let Some(YouCard::Decided { choice, steps }) = session.you_card() else { panic!("a verdict") };
     let text = verdict::words(&choice, steps).text;
     assert!(text.starts_with("You committed x = 2. Then "), "{text}");
-    assert!(text.ends_with(&format!("overwrote it on {}.", all_of(&losers))), "{text}");
+    assert!(text.ends_with(&format!("overwrote it on {}.", all_of(NUMBERS.each(&losers)))), "{text}");
     let cue = cue(&Activity::Course(level.name().into()), &session, Default::default());
     assert!(cue.names(Shown::Index(2)) && losers.iter().all(|node| cue.names(Shown::Node(*node))));
     assert_eq!(look("x = 2", Shown::Index(2), &session), Look::Harm);

@@ -78,7 +78,7 @@ impl Charts {
         let commands = history.run().commands;
         let fault = |fault: AfterFault| {
             let more = if fault.commands.len() > 1 { ", …" } else { "" };
-            (command_words(&commands[fault.commands[0]].command) + more, fault.figures)
+            (command_words(&commands[fault.commands[0]].command, session.names()) + more, fault.figures)
         };
         let (from_us, until_us) = session.summed_up().unwrap_or((0, 1_000_000));
         Self {

@@ -43,5 +43,8 @@ pub fn checked_properties(world: &World) -> Vec<CheckedProperty> {
 
 fn proof(violation: &Violation, world: &World) -> Proof {
     let kept = violation.events.iter().filter_map(|&seq| event(world, seq));
-    Proof { violation: violation.clone(), evidence: kept.map(Line::of).collect() }
+    Proof {
+        violation: violation.clone(),
+        evidence: kept.map(|event| Line::of(event, world.names())).collect(),
+    }
 }

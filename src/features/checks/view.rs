@@ -52,10 +52,12 @@ fn violation(proof: &Proof, props: &ViewProps<Vec<CheckedProperty>>) -> Html {
             el("p")
                 .child(el("time").child(milliseconds(violation.at_us)).child(" ms"))
                 .child(" ")
-                .child(el("strong").child(violations::detail(&violation.what)))
+                .child(el("strong").child(violations::detail(&violation.what, &props.names)))
                 .child(" ")
                 .child(
-                    span("names").children(violation.nodes.iter().map(|&node| node_link(&props.on, node))),
+                    span("names").children(
+                        violation.nodes.iter().map(|&node| node_link(&props.on, node, &props.names)),
+                    ),
                 ),
         )
         .child(el("ol").class("evidence").label(t!("The events that prove it")).children(

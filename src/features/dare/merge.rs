@@ -4,7 +4,7 @@ use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_telling::words::lists::all_of;
-use recraft_words::t;
+use recraft_words::{NUMBERS, t};
 
 use crate::session::Session;
 use crate::session::dare::{DareStep, MergeAttempt, MergeEnd};
@@ -48,7 +48,7 @@ impl Outcome {
 
     pub fn text(self, world: &World) -> String {
         let down = down(world);
-        let nodes = all_of(down.iter());
+        let nodes = all_of(NUMBERS.each(down.iter()));
         match self {
             Self::NotStarted => t!("Time has run back. Start the merge, then press a node.").into(),
             Self::Playing if down.is_empty() => t!("The merge is running. Press a node to crash it now.").into(),
@@ -57,7 +57,7 @@ impl Outcome {
             Self::Merged { into, coordinator, next_leader: Some(leader) } => t!(
                 "Not stuck: {coordinator} elected {leader}, which continued from its log. They have merged into {into}.",
                 coordinator,
-                leader,
+                leader = NUMBERS.of(leader),
                 into
             ),
             Self::Merged { into, .. } if down.is_empty() => {

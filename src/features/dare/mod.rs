@@ -35,7 +35,7 @@ struct Parts {
     /// The nodes that are cut off, or down.
     picked: NodeSet,
     /// What the button of a node does.
-    label: fn(NodeId) -> String,
+    label: fn(&str) -> String,
     button: Option<Element>,
     /// Each gives more away than the one before.
     hints: Vec<&'static str>,
@@ -50,7 +50,7 @@ pub fn dare(card: &LessonCard, names: Names<'_>) -> Addition {
     let pick = |node: NodeId| {
         move_button(DareStep::Pick(node), names)
             .id(format!("dare-{node}"))
-            .label((parts.label)(node))
+            .label((parts.label)(&node.to_string()))
             .truth("aria-pressed", parts.picked.contains(node))
             .child(node.to_string())
     };

@@ -7,7 +7,7 @@ use recraft_telling::doing::Joint;
 use recraft_telling::facts::Facts;
 use recraft_telling::waiting::Tally;
 use recraft_telling::words::lists::all_of;
-use recraft_words::{t, tn};
+use recraft_words::{NUMBERS, t, tn};
 
 use crate::session::LessonCard;
 use crate::session::dare::{DareStep, cut_off, is_rule_off};
@@ -70,8 +70,8 @@ impl Outcome {
         match self {
             Self::TwoApples([one, other]) => Words::plain(t!(
                 "You win: {one} and {other} have saved two different apples. This is why a split needs the AND.",
-                one,
-                other
+                one = NUMBERS.of(one),
+                other = NUMBERS.of(other)
             )),
             Self::Stopped(election) => Words::linked(&format!("{}\n{}", election.result(), election.lack())),
             Self::OneApple { saved_by } => Words::plain(match saved_by[..] {
@@ -79,7 +79,7 @@ impl Outcome {
                 [node] => {
                     t!(
                         "Only the side of {node} has saved a new apple. To win, both sides must save one.",
-                        node
+                        node = NUMBERS.of(node)
                     )
                 }
                 _ => t!("Still one apple. Try another cut.").to_owned(),
@@ -106,13 +106,18 @@ impl Election {
     fn result(&self) -> String {
         let Self { candidate: node, votes, voters, .. } = *self;
         if self.fails_only_at_the_and() {
-            t!("{node} has {votes} votes of {voters}, but it fails at the [AND](votes).", node, votes, voters)
+            t!(
+                "{node} has {votes} votes of {voters}, but it fails at the [AND](votes).",
+                node = NUMBERS.of(node),
+                votes,
+                voters
+            )
         } else {
             tn!(
                 votes,
                 "{node} has only {count} vote of {voters}.",
                 "{node} has only {count} votes of {voters}.",
-                node,
+                node = NUMBERS.of(node),
                 voters
             )
         }
@@ -121,11 +126,11 @@ impl Election {
     /// The group is named by its members, because it is on the left only on a wide stage.
     fn lack(&self) -> String {
         let Tally { of, have, need } = &self.lacking;
-        let group = all_of(of.iter());
+        let group = all_of(NUMBERS.each(of.iter()));
         if have.is_empty() {
             t!("It needs {need} [from {group}](votes), and has none.", need, group)
         } else {
-            let nodes = all_of(have.iter());
+            let nodes = all_of(NUMBERS.each(have.iter()));
             t!("It needs {need} [from {group}](votes), and has only the vote of {nodes}.", need, group, nodes)
         }
     }

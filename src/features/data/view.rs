@@ -92,10 +92,10 @@ fn held(holding: &Holding, props: &ViewProps<Data>) -> Html {
                         .child(value)
                 }))
                 .child((*more > 0).then(|| span("dim small").child(t!("and {more} more", more))))
-                .child(
-                    span("dim small")
-                        .around(&t!("according to {node}", node = SLOT), node_link(&props.on, *node)),
-                ),
+                .child(span("dim small").around(
+                    &t!("according to {node}", node = SLOT),
+                    node_link(&props.on, *node, &props.names),
+                )),
             _ => p("dim small").child(t!("It has no keys yet.")),
         })
         .into()
@@ -109,7 +109,7 @@ fn applied(node: &Applied, last: Index, props: &ViewProps<Data>) -> Html {
         None => t!("down").into(),
     };
     el("li")
-        .child(node_link(&props.on, node.node))
+        .child(node_link(&props.on, node.node, &props.names))
         .child(span("bar").style(format!("--held:{share}%")))
         .child(span("dim small").child(says))
         .into()

@@ -10,7 +10,7 @@ use recraft_search::form::Form;
 use recraft_search::search_job::Report;
 use recraft_sim::event::Event;
 use recraft_telling::words::{checks, sentence, violations};
-use recraft_words::{node_names, t, tn};
+use recraft_words::{NUMBERS, t, tn};
 
 use super::goals::found;
 
@@ -134,8 +134,6 @@ pub struct FindCard {
 impl FindCard {
     /// Describes a found run. This plays the run again to read the result from its events.
     pub fn of(find: &Find) -> Self {
-        // This is not the run on the stage.
-        let _numbers = node_names::using_numbers();
         let mut detail = String::new();
         let mut evidence = Vec::new();
         let mut node = None;
@@ -143,7 +141,7 @@ impl FindCard {
             Found::Violated(property) => {
                 let world = find.run.play(find.at_us);
                 if let Some(violation) = world.checks().status(*property).violations.first() {
-                    detail = violations::detail(&violation.what);
+                    detail = violations::detail(&violation.what, NUMBERS);
                     node = violation.nodes.first().copied();
                     let proves = |event: &&Event| violation.events.contains(&event.seq);
                     evidence = world.events().filter(proves).map(told).collect();
@@ -151,7 +149,7 @@ impl FindCard {
             }
             Found::Shown(wish) => {
                 let event = shown_in(&find.run, *wish, find.at_us);
-                node = event.as_ref().and_then(|event| sentence(event).nodes.first().copied());
+                node = event.as_ref().and_then(|event| sentence(event, NUMBERS).nodes.first().copied());
                 evidence = event.as_ref().map(told).into_iter().collect();
             }
             Found::Lost(what) | Found::Stuck(what) => detail.clone_from(what),
@@ -174,7 +172,7 @@ impl FindCard {
 }
 
 fn told(event: &Event) -> (u64, String) {
-    (event.at_us, sentence(event).text)
+    (event.at_us, sentence(event, NUMBERS).text)
 }
 
 #[cfg(test)]

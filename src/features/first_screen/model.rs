@@ -5,7 +5,7 @@ use recraft_protocol::types::NodeId;
 use recraft_sim::command::Command;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
-use recraft_words::t;
+use recraft_words::{NUMBERS, t};
 
 use crate::session::{Action, Session};
 
@@ -46,9 +46,15 @@ impl Phase {
     pub fn sentence(self) -> String {
         match self {
             Self::Electing => t!("They need a leader, so they vote.").to_owned(),
-            Self::Copying { leader } => t!("{leader} leads. It gives everyone the apple.", leader),
-            Self::Keeping { leader, down: 0 } => t!("{leader} leads. All five have the apple.", leader),
-            Self::Keeping { leader, .. } => t!("{leader} leads. The apple is still there.", leader),
+            Self::Copying { leader } => {
+                t!("{leader} leads. It gives everyone the apple.", leader = NUMBERS.of(leader))
+            }
+            Self::Keeping { leader, down: 0 } => {
+                t!("{leader} leads. All five have the apple.", leader = NUMBERS.of(leader))
+            }
+            Self::Keeping { leader, .. } => {
+                t!("{leader} leads. The apple is still there.", leader = NUMBERS.of(leader))
+            }
             Self::NoMajority { down } => t!("{down} of 5 are down. Nothing new can be saved.", down),
         }
     }

@@ -3,7 +3,6 @@
 use recraft_history::lesson::Layout;
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::Command;
-use recraft_words::node_names::Named;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -48,7 +47,7 @@ pub fn bar(page: &Page) -> Element {
                 .id("hall-node")
                 .title(t!("Select the next node"))
                 .on_click(act(on, Action::Select(node_after(selected, session).map(Selection::Node))))
-                .child(selected.map_or_else(|| t!("Node").into(), |node| node.named()))
+                .child(selected.map_or_else(|| t!("Node").into(), |node| page.session.names().of(node)))
                 .child(Icon::Forward.draw()),
         )
         .child(div("acts").children(acts.iter().take(ACTS_MAX).enumerate().map(|(nth, own)| {

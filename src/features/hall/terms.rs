@@ -42,7 +42,7 @@ pub fn terms(page: &Page) -> Option<Element> {
                 let colour = rgb(facts.ink(cluster.id, term, Tone::Solid), page.device.palette()).hex();
                 item.class("led")
                     .style(format!("border-color:{colour}"))
-                    .child(span("").child(t!("leader: {node}", node)))
+                    .child(span("").child(t!("leader: {node}", node = page.session.names().of(node))))
             }
             Leader::Nobody => item.child(span("").child(t!("no leader"))),
             Leader::Unknown => item.child(span("").child(t!("before the run"))),

@@ -18,8 +18,8 @@ use recraft_script::library::Entry;
 use recraft_sim::command::Command;
 use recraft_telling::words::lists::without_repeats;
 use recraft_words::punctuation::signs;
-use recraft_words::t;
 use recraft_words::wide::columns;
+use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use crate::activity::{Activity, Asker, Kept};
@@ -154,8 +154,12 @@ pub fn lesson(
                 .child((!is_dared).then(|| says(card, activity, after, has_task, names)))
                 .child(addition.text),
         )
-        .child(if card.is_over() { task.map(|task| now_you(task, after, on)) } else { None })
-        .child(choices(card, hands, on))
+        .child(if card.is_over() {
+            task.map(|task| now_you(task, after, on, around.names.session.names()))
+        } else {
+            None
+        })
+        .child(choices(card, hands, on, around.names.session.names()))
         .child(div("besides").child(addition.buttons).child(other_ways(card, after, around)))
         .child((!links.is_empty()).then(|| see(links, on)))
         .child(ways(card, after, has_task, around))
@@ -216,9 +220,9 @@ fn see(links: &[(Link, String)], on: &Callback<Msg>) -> Html {
     el("ul").class("see").label(t!("See also")).children(links.iter().enumerate().map(one)).into()
 }
 
-fn now_you(task: NowYou, after: After<'_>, on: &Callback<Msg>) -> Html {
+fn now_you(task: NowYou, after: After<'_>, on: &Callback<Msg>, names: &NodeNames) -> Html {
     div("now-you")
-        .child(p("caption-text").child(el("strong").child(t!("Now you: "))).child(styled(&task.text)))
+        .child(p("caption-text").child(el("strong").child(t!("Now you: "))).child(styled(&task.text, names)))
         .child(
             button("button")
                 .class_if("primary", !after.is_on_path())
@@ -239,12 +243,12 @@ fn says(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
             )))
             .into();
     }
-    let Some(says) = card.says() else { return over(card, activity, after, has_task) };
+    let Some(says) = card.says() else { return over(card, activity, after, has_task, names.session.names()) };
     match says {
         Says::Caption { text, phrases, .. } => fragment()
             .child(title(card, after).filter(|title| *title != text).map(|title| p("asks").child(title)))
             .child(names.paragraph_with(text, phrases))
-            .child(highlighted(card))
+            .child(highlighted(card, names.session.names()))
             .into(),
         Says::Question { text, choices, .. } => fragment()
             .child(p("asks lead-in").child(if choices.is_empty() {
@@ -261,7 +265,7 @@ fn says(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
             }))
             .into(),
         Says::Answer { text, because, whys } => fragment()
-            .child(verdict(card, text))
+            .child(verdict(card, text, names.session.names()))
             .child(because.as_ref().map(|because| names.paragraph_with(because, &[])))
             .child(
                 Some(reasons(card, text, whys))
@@ -279,12 +283,13 @@ fn title<'a>(card: &'a LessonCard, after: After<'_>) -> Option<&'a String> {
 }
 
 /// Tells screen readers what `showing` lights besides the names in the caption.
-fn highlighted(card: &LessonCard) -> Option<Element> {
+fn highlighted(card: &LessonCard, names: &NodeNames) -> Option<Element> {
     let beat = card.lesson.script.beats.get(card.place)?;
     let targets = beat.shows().iter().copied().filter_map(target_of);
-    let names =
-        targets.map(|target| crate::ui::words::target(&target)).collect::<Vec<_>>().join(signs().list);
-    (!names.is_empty()).then(|| p("hidden-visually").child(t!("Highlighted on the stage: {names}.", names)))
+    let shown =
+        targets.map(|target| crate::ui::words::target(&target, names)).collect::<Vec<_>>().join(signs().list);
+    (!shown.is_empty())
+        .then(|| p("hidden-visually").child(t!("Highlighted on the stage: {names}.", names = shown)))
 }
 
 /// Why the right answer is right, and why the chosen one is wrong.
@@ -294,25 +299,25 @@ fn reasons(card: &LessonCard, right: &str, whys: &[String]) -> String {
 }
 
 /// Whether the chosen answer is the result of the run.
-fn verdict(card: &LessonCard, right: &str) -> Html {
+fn verdict(card: &LessonCard, right: &str, names: &NodeNames) -> Html {
     let chosen = card.chosen.and_then(|place| card.choices().get(place));
     match chosen {
         Some(chosen) if chosen == right => p("came good")
             .child(Icon::Check.draw())
             .child(el("strong").child(t!("Correct: ")))
-            .child(styled(right))
+            .child(styled(right, names))
             .into(),
         Some(chosen) => p("came")
-            .child(span("dim").child(t!("Your answer: {answer}.", answer = with_node_names(chosen))))
+            .child(span("dim").child(t!("Your answer: {answer}.", answer = with_node_names(chosen, names))))
             .child(signs().space)
             .child(el("strong").child(t!("Correct answer: ")))
-            .child(styled(right))
+            .child(styled(right, names))
             .into(),
-        None => p("came").child(el("strong").child(t!("Answer: "))).child(styled(right)).into(),
+        None => p("came").child(el("strong").child(t!("Answer: "))).child(styled(right, names)).into(),
     }
 }
 
-fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool) -> Html {
+fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool, names: &NodeNames) -> Html {
     let lesson = &card.lesson;
     let last = match lesson.script.beats.last().map(|beat| &beat.says) {
         Some(Says::Caption { text, .. } | Says::Answer { because: Some(text), .. }) => Some(text),
@@ -320,7 +325,7 @@ fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
     };
     let end = match last {
         // In another page, the author's last sentence stays.
-        Some(last) if matches!(after, After::Again) => p("caption-text").child(styled(last)),
+        Some(last) if matches!(after, After::Again) => p("caption-text").child(styled(last, names)),
         _ if lesson.script.beats.is_empty() => {
             p("caption-text").child(t!("This scenario has no captions. Press Play to run it."))
         }
@@ -335,7 +340,7 @@ fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
             fragment().child(p("came").child(el("strong").child(t!("What you know now:")))).child(
                 el("ul")
                     .class("learnt")
-                    .children(lesson.learned.iter().map(|what| el("li").child(styled(what)))),
+                    .children(lesson.learned.iter().map(|what| el("li").child(styled(what, names)))),
             )
         }))
         .child(
@@ -349,7 +354,7 @@ fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
 }
 
 /// The answers to choose from. After the run has shown the result, the correct one is marked.
-fn choices(card: &LessonCard, hands: Option<&Hands>, on: &Callback<Msg>) -> Html {
+fn choices(card: &LessonCard, hands: Option<&Hands>, on: &Callback<Msg>, names: &NodeNames) -> Html {
     let choices = card.choices();
     if choices.is_empty() {
         return Html::default();
@@ -369,7 +374,7 @@ fn choices(card: &LessonCard, hands: Option<&Hands>, on: &Callback<Msg>) -> Html
                     .truth("aria-pressed", card.chosen == Some(place))
                     .attr("disabled", is_right.is_some() || card.moving)
                     .on_click(act(on, Action::Lesson(LessonStep::Choose(place))))
-                    .child(el("span").child(styled(text)))
+                    .child(el("span").child(styled(text, names)))
                     .child((is_right == Some(true)).then(|| Icon::Check.draw()))
                     .child(if is_right.is_none() {
                         card.key_of(place).map(|key| el("kbd").attr("aria-hidden", "true").child(key))
@@ -381,7 +386,7 @@ fn choices(card: &LessonCard, hands: Option<&Hands>, on: &Callback<Msg>) -> Html
     };
     el("ol")
         .class("choices")
-        .class_if("short", choices.iter().all(|choice| columns(&with_node_names(choice)) <= SHORT_MAX))
+        .class_if("short", choices.iter().all(|choice| columns(&with_node_names(choice, names)) <= SHORT_MAX))
         .label(t!("Answers"))
         .children(choices.iter().enumerate().map(one))
         .into()
@@ -460,7 +465,7 @@ fn ways(card: &LessonCard, after: After<'_>, has_task: bool, around: Around<'_>)
         _ if !over => way()
             .title(title)
             .on_click(act(on, Action::Lesson(LessonStep::Next)))
-            .child(with_node_names(word))
+            .child(with_node_names(word, around.names.session.names()))
             .child((!card.left).then(|| Icon::Forward.draw())),
         After::Next(next) => way()
             .title(t!("Continue (Enter)"))

@@ -3,7 +3,7 @@
 
 use recraft_protocol::types::{ClusterId, EpochTerm, NodeId};
 use recraft_scene::palette::{Theme, Tone};
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use crate::session::{LessonCard, Selection, Session};
@@ -70,7 +70,7 @@ impl Stairs {
         Some(Self { node, steps: path.iter().enumerate().filter_map(step).collect() })
     }
 
-    pub fn draw(&self, theme: Theme) -> Html {
+    pub fn draw(&self, theme: Theme, names: &NodeNames) -> Html {
         let one = |(place, step): (usize, &Step)| {
             let ink = |tone| css(step.hue, 2, tone, theme);
             let ground = ink(Tone::Tint);
@@ -88,13 +88,16 @@ impl Stairs {
                         },
                     ),
                 )
-                .child(step.is_here.then(|| span("here").child(t!("{node} is here", node = self.node))))
+                .child(
+                    step.is_here
+                        .then(|| span("here").child(t!("{node} is here", node = names.of(self.node)))),
+                )
         };
         div("stairs-pane")
             .child(
                 el("ol")
                     .class("stairs")
-                    .label(t!("The epochs of {node}", node = self.node))
+                    .label(t!("The epochs of {node}", node = names.of(self.node)))
                     .style(format!("--steps:{}", self.steps.len()))
                     .children(self.steps.iter().enumerate().map(one)),
             )

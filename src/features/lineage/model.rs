@@ -7,7 +7,7 @@ use recraft_scene::kin::Kin;
 use recraft_telling::words::lists::{all_of, ranges};
 use recraft_telling::words::sentence;
 use recraft_words::punctuation::signs;
-use recraft_words::{t, tn};
+use recraft_words::{NodeNames, t, tn};
 
 use crate::session::Session;
 use crate::session::past::event;
@@ -88,7 +88,7 @@ impl Lineage {
 fn life(record: &ClusterRecord, row: f64, session: &Session) -> Life {
     let view = session.world().cluster(record.cluster).filter(|view| !view.ended);
     let members = view.map_or_else(|| record.members.clone(), |view| view.configuration.members);
-    let changes = changes(&record.members, &members);
+    let changes = changes(&record.members, &members, session.names());
     let keys = ranges(&record.ranges);
     let from = match record.parents.as_slice() {
         [] => t!("existed from the beginning").to_owned(),
@@ -101,7 +101,7 @@ fn life(record: &ClusterRecord, row: f64, session: &Session) -> Life {
     };
     let id = record.cluster.to_string();
     let epoch = t!("epoch {epoch}", epoch = record.epoch);
-    let of = t!("members {members}", members);
+    let of = t!("members {members}", members = session.names().list(&members));
     let parts = [Some(&id), Some(&epoch), Some(&from), Some(&of), changes.as_ref(), Some(&keys), Some(&end)];
     let says = parts.into_iter().flatten().map(String::as_str).collect::<Vec<_>>().join(signs().comma);
     Life {
@@ -131,7 +131,8 @@ fn ticks(record: &ClusterRecord, session: &Session) -> Vec<Tick> {
         match ticks.last_mut().filter(|(tick, _)| part - tick.part.min(part) < APART) {
             Some((_, more)) => *more += mark.count,
             None => {
-                let told = event(session.world(), mark.first_seq).map(|event| sentence(event).text);
+                let told =
+                    event(session.world(), mark.first_seq).map(|event| sentence(event, session.names()).text);
                 let says = told.unwrap_or_else(|| t!("a step of a membership change").into());
                 ticks.push((Tick { at_us: mark.first_us, part, says }, mark.count - 1));
             }
@@ -148,14 +149,14 @@ fn ticks(record: &ClusterRecord, session: &Session) -> Vec<Tick> {
 }
 
 /// Which nodes joined and which left.
-fn changes(before: &NodeSet, now: &NodeSet) -> Option<String> {
+fn changes(before: &NodeSet, now: &NodeSet, names: &NodeNames) -> Option<String> {
     let (joined, left) = (now.without(before), before.without(now));
     let mut parts = Vec::new();
     if !joined.is_empty() {
-        parts.push(t!("{joined} joined", joined = all_of(joined.iter())));
+        parts.push(t!("{joined} joined", joined = all_of(names.each(joined.iter()))));
     }
     if !left.is_empty() {
-        parts.push(t!("{left} left", left = all_of(left.iter())));
+        parts.push(t!("{left} left", left = all_of(names.each(left.iter()))));
     }
     (!parts.is_empty()).then(|| parts.join(signs().comma))
 }

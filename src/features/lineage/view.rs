@@ -4,7 +4,6 @@
 use recraft_checks::lineage::ClusterRecord;
 use recraft_protocol::types::ClusterId;
 use recraft_scene::palette::Tone;
-use recraft_words::node_names::Named;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -101,7 +100,7 @@ fn box_of(life: &Life, props: &ViewProps<Lineage>) -> Html {
                         .child(cluster.to_string())
                         .child(el("small").child(time)),
                 )
-                .child(el("span").child(life.members.named()))
+                .child(el("span").child(props.names.list(&life.members)))
                 .child(el("span").child(life.changes.clone().unwrap_or_else(|| life.keys.clone()))),
         )
         .child((!life.ticks.is_empty()).then(|| {

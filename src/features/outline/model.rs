@@ -5,7 +5,7 @@ use recraft_sim::flight::FlightId;
 use recraft_sim::view::ClusterView;
 use recraft_telling::words::reconfiguration::stage;
 use recraft_words::punctuation::signs;
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 
 use crate::ui::words::keys;
 
@@ -70,22 +70,22 @@ pub struct ClientItem {
 
 impl ClusterItem {
     /// The cluster in one line, for example "c2: epoch 1, members n1, n2, n3, leader n1".
-    pub fn line(&self) -> String {
+    pub fn line(&self, names: &NodeNames) -> String {
         let view = &self.view;
         let leader = match view.leader {
-            Some(leader) => t!("leader {leader}", leader),
+            Some(leader) => t!("leader {leader}", leader = names.of(leader)),
             None => t!("no leader").to_owned(),
         };
         let mut line = t!(
             "{cluster}: epoch {epoch}, members {members}, {leader}",
             cluster = view.cluster,
             epoch = view.epoch,
-            members = view.configuration.members,
+            members = names.list(&view.configuration.members),
             leader
         );
         let ended = view.ended.then(|| t!("ended").to_owned());
         let keys = (view.epoch > 0).then(|| keys(view.ranges()));
-        for more in ended.into_iter().chain(keys).chain(stage(view.stage())) {
+        for more in ended.into_iter().chain(keys).chain(stage(view.stage(), names)) {
             line.push_str(signs().comma);
             line.push_str(&more);
         }

@@ -19,9 +19,8 @@ use recraft_telling::words::lists::{all_of, duration, missing};
 use recraft_telling::words::reconfiguration::{config_letter, config_short};
 use recraft_telling::words::turn::knowledge;
 use recraft_telling::words::{messages, roles};
-use recraft_words::node_names::Named;
 use recraft_words::punctuation::{signs, with_brackets, with_colon};
-use recraft_words::{t, tn};
+use recraft_words::{NodeNames, t, tn};
 
 use crate::session::Session;
 
@@ -38,7 +37,8 @@ impl Outline {
         {
             let turn = world.next_turn(server.id());
             let me = turn.as_ref().map_or(server.node_or_disk(), |turn| &turn.me);
-            let alone = Some((server.id(), knowledge(me, turn.as_ref()).join(signs().space)));
+            let alone =
+                Some((server.id(), knowledge(me, turn.as_ref(), session.names()).join(signs().space)));
             return Self { alone, flights: Some(0), has_inspector: true, ..Self::default() };
         }
         let mut facts = Facts::of(world);
@@ -60,7 +60,7 @@ impl Outline {
             let nodes = view.nodes.iter().filter_map(item).collect();
             ClusterItem { view, nodes }
         };
-        let messages = world.flights().map(|flight| (flight.id, message(flight)));
+        let messages = world.flights().map(|flight| (flight.id, message(flight, session.names())));
         let managing = Managing::of(world);
         Self {
             manager: (managing != Managing::Idle).then(|| managing.headline()),
@@ -107,7 +107,7 @@ fn node<'a>(
     }
     Some(NodeItem {
         id: node.id,
-        name: node.id.named(),
+        name: facts.names.of(node.id),
         role: roles::title_of(world.server(node.id)?, world),
         term: Some(node.at.term.to_string()),
         details,
@@ -150,12 +150,17 @@ fn commits(facts: &Facts, node: &NodeFacts) -> Vec<String> {
     details
 }
 
-fn message(flight: &Flight) -> String {
+fn message(flight: &Flight, names: &NodeNames) -> String {
     let Flight { id, from, to, cargo, .. } = flight;
-    let content = messages::content(cargo, *from, *to);
+    let content = messages::content(cargo, *from, *to, names);
     let text = match cargo {
         Cargo::Message(_) => {
-            t!("{from} to {to}: {content}", from = messages::end(*from), to = messages::end(*to), content)
+            t!(
+                "{from} to {to}: {content}",
+                from = messages::end(*from, names),
+                to = messages::end(*to, names),
+                content
+            )
         }
         _ => content,
     };
@@ -165,16 +170,19 @@ fn message(flight: &Flight) -> String {
 
 /// The leader that a node follows or the votes that it has, and the nodes that its messages do not reach.
 fn connections(facts: &Facts, node: &NodeFacts) -> impl Iterator<Item = String> {
+    let names = facts.names;
     let role = match &node.standing {
-        Standing::Follower { leader: Some(leader) } => Some(t!("follows {leader}", leader)),
+        Standing::Follower { leader: Some(leader) } => {
+            Some(t!("follows {leader}", leader = names.of(leader)))
+        }
         Standing::Candidate { votes, quorum } if quorum.0.len() > 1 => Some(t!(
             "has votes from {votes}, and needs {quorum}",
-            votes = all_of(votes.iter()),
-            quorum = recraft_telling::words::lists::quorum(quorum)
+            votes = all_of(names.each(votes.iter())),
+            quorum = recraft_telling::words::lists::quorum(quorum, names)
         )),
         Standing::Candidate { votes, quorum } => Some(t!(
             "has votes from {votes}, and needs {more} more",
-            votes = all_of(votes.iter()),
+            votes = all_of(names.each(votes.iter())),
             more = missing(quorum, votes)
         )),
         _ => None,
@@ -183,8 +191,9 @@ fn connections(facts: &Facts, node: &NodeFacts) -> impl Iterator<Item = String> 
     let (both, one): (Vec<NodeId>, Vec<NodeId>) = others
         .filter(|&other| !facts.reaches(node.id, other))
         .partition(|&other| !facts.reaches(other, node.id));
-    let both = (!both.is_empty()).then(|| t!("cut off from {nodes}", nodes = all_of(both)));
-    let one = (!one.is_empty()).then(|| t!("its messages do not reach {nodes}", nodes = all_of(one)));
+    let both = (!both.is_empty()).then(|| t!("cut off from {nodes}", nodes = all_of(names.each(both))));
+    let one =
+        (!one.is_empty()).then(|| t!("its messages do not reach {nodes}", nodes = all_of(names.each(one))));
     [role, both, one].into_iter().flatten()
 }
 

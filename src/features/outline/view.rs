@@ -19,7 +19,8 @@
 
 use std::rc::Rc;
 
-use recraft_words::t;
+use recraft_words::NodeNames;
+use recraft_words::{NUMBERS, t};
 use yew::prelude::*;
 
 use crate::browser::{focus, focused_id};
@@ -39,6 +40,7 @@ pub struct Props {
     pub playing: bool,
     /// What Enter does, if it does not select.
     pub advice: Option<&'static str>,
+    pub names: NodeNames,
     pub on: Callback<Msg>,
 }
 
@@ -110,8 +112,8 @@ fn cluster_section(cluster: &ClusterItem, stop: &str, props: &Props) -> Html {
         .attr("data-members", members.join(" "))
         .attr("data-quorum", config.quorum.to_string())
         .attr("data-ended", view.ended.to_string())
-        .label(cluster.line())
-        .child(item(Selection::Cluster(view.cluster), cluster.line(), stop, props))
+        .label(cluster.line(&props.names))
+        .child(item(Selection::Cluster(view.cluster), cluster.line(&props.names), stop, props))
         .children(cluster.nodes.iter().map(|node| node_button(node, stop, props)))
         .into()
 }
@@ -167,7 +169,7 @@ fn item(target: Selection, text: String, stop: &str, props: &Props) -> Element {
 fn id_of(item: Selection) -> String {
     match item {
         Selection::Node(node) => format!("outline-{node}"),
-        other => format!("outline-{}", target(&other)),
+        other => format!("outline-{}", target(&other, NUMBERS)),
     }
 }
 

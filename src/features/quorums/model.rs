@@ -10,7 +10,7 @@ use recraft_telling::facts::Facts;
 use recraft_telling::waiting::{Tally, Waiting, waiting_for};
 use recraft_telling::words::reconfiguration::stage;
 use recraft_words::punctuation::{signs, with_colon};
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 
 use crate::session::{Selection, Session};
 
@@ -58,7 +58,7 @@ impl Quorums {
         Self {
             cluster: Some(view.cluster),
             hue: session.hue_of(view.cluster),
-            says: says(view.cluster, config, waiting.as_ref()),
+            says: says(view.cluster, config, waiting.as_ref(), session.names()),
             counting: waiting.map_or_else(Vec::new, |waiting| waiting.tallies),
             election: running(&config.election_quorum()),
             commit: running(&config.commit_quorum(leader)),
@@ -91,8 +91,8 @@ fn busiest(facts: &Facts) -> Option<ClusterId> {
     facts.clusters.iter().map(|cluster| cluster.id).min_by_key(|&id| rank(id))
 }
 
-fn says(cluster: ClusterId, config: &Configuration, waiting: Option<&Waiting>) -> String {
-    let stage = stage(&config.stage).map(|stage| t!("{cluster} is {stage}", cluster, stage));
+fn says(cluster: ClusterId, config: &Configuration, waiting: Option<&Waiting>, names: &NodeNames) -> String {
+    let stage = stage(&config.stage, names).map(|stage| t!("{cluster} is {stage}", cluster, stage));
     let waiting = waiting.map(|waiting| waiting.text.clone());
     match (stage, waiting) {
         (None, None) => t!("{cluster} is idle: no votes are pending", cluster),

@@ -6,7 +6,7 @@ use recraft_scene::palette::Tone;
 use recraft_telling::waiting::Tally;
 use recraft_telling::words::lists::all_of;
 use recraft_words::punctuation::{with_colon, with_full_stop};
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use crate::features::ViewProps;
@@ -35,7 +35,7 @@ pub fn quorums(props: &ViewProps<Quorums>) -> Html {
                 .child(group(t!("Votes being counted"), &quorums.counting, props))
                 .child(group(t!("An election needs"), &quorums.election, props))
                 .child(group(t!("A commit needs"), &quorums.commit, props))
-                .child(quorums.change.as_ref().map(overlap)),
+                .child(quorums.change.as_ref().map(|change| overlap(change, &props.names))),
         )
         .child(component::<Calculator>(figure_5::Props { members: quorums.members }))
         .into()
@@ -65,7 +65,7 @@ fn group(title: &str, counts: &[Tally], props: &ViewProps<Quorums>) -> Html {
                     el("li")
                         .class("vote")
                         .class(class)
-                        .child(node_link(&props.on, node))
+                        .child(node_link(&props.on, node, &props.names))
                         .child(span("hidden-visually").child(with_colon("", word)))
                 })))
                 .child(span("dim small").child(missing(count)))
@@ -82,7 +82,7 @@ fn missing(count: &Tally) -> String {
 }
 
 /// How much the quorums before and after a change overlap.
-fn overlap((old, new): &(Quorum, Quorum)) -> Html {
+fn overlap((old, new): &(Quorum, Quorum), names: &NodeNames) -> Html {
     let size = |quorum: &Quorum| {
         all_of(quorum.0.iter().map(|count| t!("{need} of {of}", need = count.need, of = count.of.len())))
     };
@@ -94,7 +94,7 @@ fn overlap((old, new): &(Quorum, Quorum)) -> Html {
         least => t!(
             "Any two of these quorums have at least {least} of {shared} in common: a leader elected after the change has everything that was committed before it.",
             least,
-            shared = old.voters().intersection(&new.voters())
+            shared = names.list(&old.voters().intersection(&new.voters()))
         ),
     };
     div("counts")

@@ -159,7 +159,12 @@ impl RuleBook {
         let mistake = event.rules.acted;
         self.open(
             rule,
-            asked.map(|asked| Decided { event: sentence(&event).text, at_us, mistake, asked }),
+            asked.map(|asked| Decided {
+                event: sentence(&event, page.session.names()).text,
+                at_us,
+                mistake,
+                asked,
+            }),
             page,
         );
     }

@@ -16,7 +16,7 @@ use recraft_sim::setup::Setup;
 use recraft_telling::words::lists::sentence;
 use recraft_telling::words::rules::{rule_subject, wrong_rule};
 use recraft_telling::words::{Kind, checks, violations};
-use recraft_words::{node_names, t};
+use recraft_words::{NUMBERS, t};
 
 /// How many smaller runs are tried to make a found run shorter.
 const REPLAYS_MAX: u32 = 200;
@@ -199,16 +199,15 @@ impl Rules {
 }
 
 fn promise(find: &Find) -> String {
-    // This is not the run on the stage.
-    let _numbers = node_names::using_numbers();
     match &find.what {
         Found::Violated(property) => {
             let world = find.run.play(find.at_us);
             let violation = world.checks().status(*property).violations.first();
-            let detail = violation.map_or_else(String::new, |violation| violations::detail(&violation.what));
-            format!("“{}”. {}", checks::title(*property), sentence(&detail))
+            let detail =
+                violation.map_or_else(String::new, |violation| violations::detail(&violation.what, NUMBERS));
+            format!("“{}”. {}", checks::title(*property), sentence(&detail, NUMBERS))
         }
-        Found::Lost(what) | Found::Stuck(what) => sentence(what),
+        Found::Lost(what) | Found::Stuck(what) => sentence(what, NUMBERS),
         Found::Shown(_) => String::new(),
     }
 }

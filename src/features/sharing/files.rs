@@ -2,7 +2,6 @@
 
 use recraft_protocol::edition::Edition;
 use recraft_script::with_edition;
-use recraft_script::write::with_names;
 use recraft_share::hand_in::MARK;
 use recraft_words::punctuation::{ends_sentence, signs};
 use recraft_words::t;
@@ -102,10 +101,7 @@ impl Sharing {
         self.patience = None;
         page.notice.take_if(|notice| *notice == playing());
         match news {
-            Ok(Answer::Written(text)) => {
-                let text = with_names(&text, &page.session.origin.names);
-                self.say_saved(save(page, &text));
-            }
+            Ok(Answer::Written(text)) => self.say_saved(save(page, &text)),
             Ok(Answer::Played(played)) => {
                 page.open_scenario(played, Asker::Reader, self.start);
                 if std::mem::take(&mut self.plays_on) && page.embedded.is_none() {

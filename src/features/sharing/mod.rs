@@ -297,7 +297,10 @@ impl Sharing {
     }
 
     fn refuse(&mut self, bad: &Bad) {
-        let text = t!("This link cannot be opened. {bad} The run on this page has not changed.", bad);
+        let text = t!(
+            "This link cannot be opened. {bad} The run on this page has not changed.",
+            bad = bad.to_string()
+        );
         self.outcome = Some(LinkOutcome::Refused(text));
     }
 

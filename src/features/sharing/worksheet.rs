@@ -9,7 +9,7 @@ use recraft_scene::svg::svg;
 use recraft_scene::view::{BoardView, View, You};
 use recraft_telling::words::turn as words;
 use recraft_words::punctuation::two_sentences;
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use crate::browser;
@@ -40,7 +40,7 @@ pub struct Sheet {
 }
 
 impl Sheet {
-    pub fn of(stage: OnStage<'_>) -> Self {
+    pub fn of(stage: OnStage<'_>, names: &NodeNames) -> Self {
         let session = stage.session;
         let world = session.world();
         let height = (HEAD + ROW * world.servers().count() as f32).min(WIDTH);
@@ -59,10 +59,10 @@ impl Sheet {
             return Self { role: None, question, choices, now, afterwards: Some(afterwards) };
         };
         let role = match session.you_card() {
-            Some(YouCard::Turn(turn)) => words::role(&turn),
-            _ => t!("You are {node}", node),
+            Some(YouCard::Turn(turn)) => words::role(&turn, names),
+            _ => t!("You are {node}", node = names.of(node)),
         };
-        let role = t!("{role}. You see only what {node} knows.", role, node);
+        let role = t!("{role}. You see only what {node} knows.", role, node = names.of(node));
         let board = BoardView { you: Some(You { node, sees_only_own_node: true }), ..BoardView::default() };
         let now = still_at(world, &View { board: Some(board), terms: true, ..view }, &cue);
         Self { role: Some(role), question, choices, now, afterwards: None }
@@ -71,15 +71,17 @@ impl Sheet {
 
 /// The question on the stage, with its choices.
 fn question(session: &Session) -> (String, Vec<String>) {
+    let names = session.names();
     if let Some(YouCard::Turn(turn)) = session.you_card() {
-        let text = two_sentences(words::situation(&turn), words::question(&turn));
+        let text = two_sentences(words::situation(&turn, names), words::question(&turn, names));
         return (text, turn.answers().into_iter().map(words::choice).collect());
     }
     let card = session.lesson();
     match card.as_ref().and_then(|card| card.says()) {
-        Some(Says::Question { text, choices, .. }) => {
-            (with_node_names(text), choices.iter().map(|choice| with_node_names(choice)).collect())
-        }
+        Some(Says::Question { text, choices, .. }) => (
+            with_node_names(text, names),
+            choices.iter().map(|choice| with_node_names(choice, names)).collect(),
+        ),
         // The empty rows are missing.
         _ if session.sees_only_own_node() => (t!("What happens next?").into(), Vec::new()),
         _ => {
@@ -90,7 +92,7 @@ fn question(session: &Session) -> (String, Vec<String>) {
 
 pub fn worksheet(form: &Form, page: &Page) -> Html {
     let stage = OnStage::of(page);
-    let sheet = Sheet::of(stage);
+    let sheet = Sheet::of(stage, page.session.names());
     let link = form.link_to(&stage.address(Purpose::Solution));
     let solution = match qr::code(&link) {
         Ok(code) => el("figure").child(code).child(el("figcaption").child(t!("Solution"))),

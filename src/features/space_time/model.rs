@@ -5,7 +5,7 @@ use recraft_sim::traffic::{End, Sent};
 use recraft_telling::glyph::Glyph;
 use recraft_telling::words::lists::duration;
 use recraft_telling::words::{Importance, messages};
-use recraft_words::{t, tn};
+use recraft_words::{NodeNames, t, tn};
 
 use crate::session::log::EVENT_US;
 use crate::session::{LogSession, Selection, Session};
@@ -101,7 +101,7 @@ impl Words {
             if let Selection::Flight(id) = line.target
                 && let Some(sent) = world.traffic().get(id)
             {
-                line.text = words_of(sent);
+                line.text = words_of(sent, session.names());
             }
         }
         Self { lines, more }
@@ -109,7 +109,7 @@ impl Words {
 }
 
 /// Describes a message in one line.
-fn words_of(sent: &Sent) -> String {
+fn words_of(sent: &Sent, names: &NodeNames) -> String {
     let end = match sent.end {
         Some(End::Arrived(at)) => t!("arrives after {duration}", duration = duration(at.us - sent.at.us)),
         Some(End::Lost { .. }) => t!("is lost").to_owned(),
@@ -120,8 +120,8 @@ fn words_of(sent: &Sent) -> String {
         "{message} {number}, {from} to {to}: {end}",
         message = title,
         number = sent.id,
-        from = messages::end(sent.from),
-        to = messages::end(sent.to),
+        from = messages::end(sent.from, names),
+        to = messages::end(sent.to, names),
         end
     )
 }

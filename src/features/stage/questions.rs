@@ -81,7 +81,7 @@ pub fn questions(stage: &Stage, page: &Page) -> Option<Element> {
         }
         if answers.safe {
             words = words.child(match SafeEntries::of(world, &facts) {
-                Ok(safe) => p("").child(safe.account()),
+                Ok(safe) => p("").child(safe.account(page.session.names())),
                 Err(unknown) => p("").child(unknown.account()),
             });
         }

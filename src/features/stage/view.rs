@@ -212,7 +212,7 @@ fn result(draft: &Draft, session: &Session) -> String {
         t!(
             "{cluster}: {nodes}, {keys}.",
             cluster,
-            nodes = all_of(part.members.iter()),
+            nodes = all_of(session.names().each(part.members.iter())),
             keys = keys(&part.ranges)
         )
     };

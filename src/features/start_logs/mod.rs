@@ -4,7 +4,7 @@
 pub mod model;
 pub mod view;
 
-use recraft_words::{node_names, t};
+use recraft_words::t;
 
 use crate::browser::select_in;
 use crate::msg::{Msg, SharingMsg, StartLogsMsg};
@@ -32,8 +32,6 @@ impl StartLogs {
     }
 
     pub fn update(&mut self, msg: StartLogsMsg, page: &mut Page) {
-        // The typed logs become a scenario of their own.
-        let _numbers = node_names::using_numbers();
         match (msg, &mut self.draft) {
             (StartLogsMsg::Open, _) => self.open(page),
             (StartLogsMsg::Close, _) => {

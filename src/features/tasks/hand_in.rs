@@ -145,7 +145,7 @@ impl HandIn {
         let begins = page.session.task_begins().map_or(0, |begins| begins.given);
         let played = self.work.as_ref().and_then(|work| work.played.as_ref());
         let commands = played.map_or(&[][..], |played| &played.run.commands).iter().skip(begins);
-        self.done = commands.map(|timed| command_words(&timed.command)).collect();
+        self.done = commands.map(|timed| command_words(&timed.command, page.session.names())).collect();
         self.not_you = false;
         self.is_solved = page.session.task().map(|card| card.has_solution);
         let quiz = self.work.as_ref().and_then(|work| Quiz::named(&work.of));

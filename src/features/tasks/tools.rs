@@ -2,7 +2,7 @@
 //! Where there is no inspector, they also include those of the selected node.
 
 use recraft_script::task::ActionKind;
-use recraft_words::node_names::{self, Named};
+use recraft_words::NodeNames;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -15,7 +15,7 @@ use crate::session::TaskCard;
 use crate::ui::element::{component, div, p};
 
 /// The controls while nothing is selected.
-pub fn tools(task: &TaskCard, card: &StartCard, on: &Callback<Msg>) -> Html {
+pub fn tools(task: &TaskCard, card: &StartCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
     let asks = task.allows(ActionKind::Write) || task.allows(ActionKind::Read);
     div("card task-tools")
         .child(p("dim small").child(t!("Select a node or a message on the stage to act on it.")))
@@ -24,7 +24,7 @@ pub fn tools(task: &TaskCard, card: &StartCard, on: &Callback<Msg>) -> Html {
         .child((!card.cut && task.allows(ActionKind::Partition)).then(|| {
             component::<Partition>(PartitionProps {
                 nodes: card.nodes.clone(),
-                names: node_names::current(),
+                names: names.clone(),
                 on: on.clone(),
             })
         }))
@@ -32,11 +32,11 @@ pub fn tools(task: &TaskCard, card: &StartCard, on: &Callback<Msg>) -> Html {
 }
 
 /// The controls where there is no inspector.
-pub fn all_tools(task: &TaskCard, inspected: &Inspected, on: &Callback<Msg>) -> Html {
+pub fn all_tools(task: &TaskCard, inspected: &Inspected, on: &Callback<Msg>, names: &NodeNames) -> Html {
     match inspected {
-        Inspected::Nothing(card) => tools(task, card, on),
+        Inspected::Nothing(card) => tools(task, card, on, names),
         Inspected::Node(card) => div("card task-tools")
-            .child(p("dim small").child(card.id.named()))
+            .child(p("dim small").child(names.of(card.id)))
             .child(actions(card.acts.iter(), on))
             .into(),
         _ => Html::default(),

@@ -7,6 +7,7 @@ use recraft_history::{Branch, Mark, MarkKind, Marks, Reign};
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_scene::kin::{Kin, hue_of_first};
 use recraft_telling::words::outside::command_words;
+use recraft_words::NodeNames;
 
 use crate::session::branches::{BranchItem, branches};
 use crate::session::compare::Compared;
@@ -18,6 +19,8 @@ use super::river::model::{River, places};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Timeline {
+    /// What the tooltips of its marks call the nodes.
+    pub names: NodeNames,
     /// The cursor, in simulated microseconds.
     pub now_us: u64,
     /// The end of the played part.
@@ -125,12 +128,13 @@ impl Timeline {
             dots: Rc::new(dots(branch.marks(), span_us, is_known)),
             river: Rc::new(River::of(session, &bands, head_us)),
             bands: Rc::new(bands),
+            names: session.names().clone(),
             branches: Rc::new(branches(history)),
-            undo: history.last_command().map(|timed| command_words(&timed.command)),
+            undo: history.last_command().map(|timed| command_words(&timed.command, session.names())),
             redo: history
                 .redone()
                 .filter(|timed| is_known(timed.at_us))
-                .map(|timed| command_words(&timed.command)),
+                .map(|timed| command_words(&timed.command, session.names())),
             node: match session.selection() {
                 Some(Selection::Node(node)) => Some(node),
                 _ => None,

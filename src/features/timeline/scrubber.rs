@@ -7,9 +7,8 @@ use std::rc::Rc;
 
 use recraft_history::{MarkKind, Stop};
 use recraft_scene::palette::{Theme, Tone};
-use recraft_words::node_names::Named;
 use recraft_words::punctuation::{with_brackets, with_colon};
-use recraft_words::{t, tn};
+use recraft_words::{NodeNames, t, tn};
 use yew::prelude::*;
 
 use crate::browser::{capture, part_of_width};
@@ -195,12 +194,14 @@ fn tip(line: &Timeline, part: f64) -> Html {
         .child(if let Some(log) = &line.log {
             span("said").child(log.said((us / EVENT_US) as usize))
         } else {
-            fragment().child(el("b").child(milliseconds(us)).child(" ms")).child(dot.map(mark_words))
+            fragment()
+                .child(el("b").child(milliseconds(us)).child(" ms"))
+                .child(dot.map(|dot| mark_words(dot, &line.names)))
         })
         .into()
 }
 
-fn mark_words(dot: &Dot) -> String {
+fn mark_words(dot: &Dot, names: &NodeNames) -> String {
     if dot.count > 1 {
         return many_words(dot.kind, dot.count);
     }
@@ -220,7 +221,7 @@ fn mark_words(dot: &Dot) -> String {
     };
     let cluster = dot.cluster.map_or_else(String::new, |cluster| with_brackets("", cluster));
     match dot.node {
-        Some(node) => with_colon(node.named(), format!("{one}{cluster}")),
+        Some(node) => with_colon(names.of(node), format!("{one}{cluster}")),
         None => one.into(),
     }
 }

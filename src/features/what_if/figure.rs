@@ -1,7 +1,7 @@
 //! An experiment as a figure in another page: the chart comes first, and the reader cannot change or close it.
 
 use recraft_experiment::export::heading;
-use recraft_words::{node_names, t};
+use recraft_words::t;
 use yew::prelude::*;
 
 use crate::msg::Msg;
@@ -13,8 +13,6 @@ use super::{WhatIf, view};
 
 /// `lab` is the address of the whole lab, in which the reader can change the experiment.
 pub fn figure(state: &WhatIf, lab: &AttrValue, on: &Callback<Msg>) -> Html {
-    // The run behind the chart can have names.
-    let _numbers = node_names::using_numbers();
     let content = match &state.played {
         Some(played) => findings(state, played, lab, on),
         None => view::waiting(state),

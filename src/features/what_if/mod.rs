@@ -15,7 +15,6 @@ use std::rc::Rc;
 
 use recraft_experiment::export::Format;
 use recraft_experiment::{Form, Replay};
-use recraft_history::lesson::with_node_names;
 use recraft_protocol::edition::Edition;
 use recraft_script::library::{Entry, experiments};
 use recraft_script::with_edition;
@@ -23,7 +22,7 @@ use recraft_search::explore::Shard;
 use recraft_sim::hash::StableHasher;
 use recraft_sim::setup::UNRECORDED_EDITION_OF_TEXTS;
 use recraft_words::punctuation::with_brackets;
-use recraft_words::{node_names, t};
+use recraft_words::t;
 use recraft_worker::{Answer, Finding, Request, WhatIf as Ask};
 
 use crate::activity::Opening;
@@ -94,8 +93,6 @@ fn message(msg: WhatIfMsg) -> Msg {
 
 impl WhatIf {
     pub fn update(&mut self, msg: WhatIfMsg, page: &mut Page) {
-        // The names of the run on the stage must not get into the text of an experiment.
-        let _numbers = node_names::using_numbers();
         // These come many times in a second, and a reload brings back neither dots nor the selection.
         if matches!(msg, WhatIfMsg::Answered(_) | WhatIfMsg::Select(_)) {
             return self.handle(msg, page);
@@ -205,9 +202,8 @@ impl WhatIf {
         if is_after_reload && !page.activities.has_work(&page.session) {
             return;
         }
-        let names = page.session.origin.names.clone();
-        if self.begin_unless_same(&(&run, &names)) {
-            self.start(Ask::FromRun { run, names }, page);
+        if self.begin_unless_same(&run) {
+            self.start(Ask::FromRun { run }, page);
         }
     }
 
@@ -296,7 +292,7 @@ impl WhatIf {
         self.store(page);
     }
 
-    fn watch(&mut self, Replay { run, at, problem, names }: Replay, page: &mut Page) {
+    fn watch(&mut self, Replay { run, at, problem }: Replay, page: &mut Page) {
         let Some(played) = &self.played else { return };
         let Some(selected) = played.selected else { return };
         let words = played.words_of(selected);
@@ -306,9 +302,6 @@ impl WhatIf {
         let title = t!("A run of the experiment");
         let at_us = at.at_us.saturating_sub(BEFORE_US);
         page.open(Opening::Example { title, run: Box::new(run), at_us, selection: None });
-        let _names = node_names::using(&names);
-        let words = with_node_names(&words);
-        page.session.origin.names = names;
         page.places.open(None);
         page.places.focus("play");
         self.watched = Some(Watched { from, visit: page.activities.now().number, words, is_away: true });

@@ -4,7 +4,7 @@ use recraft_experiment::Quantity;
 use recraft_experiment::export::{Format, cells, heading};
 use recraft_script::library::Entry;
 use recraft_words::punctuation::{signs, split_sentences};
-use recraft_words::{node_names, t};
+use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::{take_choice, text_and_caret};
@@ -27,8 +27,6 @@ fn action(id: &'static str, name: &'static str, msg: WhatIfMsg, on: &Callback<Ms
 }
 
 pub fn what_if(state: &WhatIf, on: &Callback<Msg>) -> Html {
-    // The run on the stage can be another one, with other names.
-    let _numbers = node_names::using_numbers();
     let content = match &state.played {
         Some(played) => findings(state, played, on),
         None => waiting(state),

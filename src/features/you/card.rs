@@ -10,7 +10,7 @@ use std::mem::discriminant;
 use recraft_protocol::types::NodeId;
 use recraft_sim::turn::{Answer, Turn};
 use recraft_telling::words::turn as words;
-use recraft_words::t;
+use recraft_words::{NUMBERS, NodeNames, t};
 use yew::prelude::*;
 
 use crate::browser::focused_id;
@@ -30,10 +30,10 @@ use super::verdict::verdict;
 const SAYS: &str = "you-says";
 
 /// The heading of a reader who has chosen to be this node. A level has the heading of its lesson.
-pub fn heading(node: NodeId) -> Heading {
+pub fn heading(node: NodeId, names: &NodeNames) -> Heading {
     let label = t!("Stop being this node");
     let close = Close { id: "you-close", label, title: label, sends: Msg::Act(Action::You(YouStep::Stop)) };
-    Heading { title: t!("You are {node}", node), progress: None, button: None, close }
+    Heading { title: t!("You are {node}", node = names.of(node)), progress: None, button: None, close }
 }
 
 /// `level` is the card of the level, if this is one. `heading` is empty if the header of the page has it.
@@ -92,24 +92,27 @@ pub fn move_focus(before: Option<&YouCard>, now: Option<&YouCard>, page: &mut Pa
 }
 
 fn waiting(node: NodeId, plays: bool, names: Names<'_>) -> Element {
-    let text = || {
-        if plays {
-            t!("The lab plays the other nodes. The run stops when {node} must decide something.", node)
-        } else {
-            t!("The run is paused. When it plays, it stops at each decision of {node}.", node)
-        }
+    let node = NUMBERS.of(node);
+    let text = if plays {
+        t!("The lab plays the other nodes. The run stops when {node} must decide something.", node)
+    } else {
+        t!("The run is paused. When it plays, it stops at each decision of {node}.", node)
     };
     fragment()
-        .child(names.paragraph(&Words::about_nodes(text)))
+        .child(names.paragraph(&Words::plain(text)))
         .child(p("aside").child(t!("Heartbeats need no decision. Write a value, or crash the leader.")))
 }
 
 fn question(turn: &Turn, names: Names<'_>) -> Element {
-    let role = t!("{role}. You see only what {node} knows.", role = words::role(turn), node = turn.me.id());
+    let role = t!(
+        "{role}. You see only what {node} knows.",
+        role = words::role(turn, names.session.names()),
+        node = names.session.names().of(turn.me.id())
+    );
     fragment()
         .child(p("aside").child(role))
-        .child(names.paragraph(&Words::about_nodes(|| words::situation(turn))))
-        .child(names.paragraph(&Words::about_nodes(|| words::question(turn))).class("question"))
+        .child(names.paragraph(&Words::plain(words::situation(turn, NUMBERS))))
+        .child(names.paragraph(&Words::plain(words::question(turn, NUMBERS))).class("question"))
 }
 
 /// The key of an answer: the index that it names, or else its place.

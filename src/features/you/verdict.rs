@@ -6,7 +6,7 @@ use recraft_telling::words::checks::title;
 use recraft_telling::words::lists::{all_of, sentence};
 use recraft_telling::words::turn::{correction, deed, delay, reason};
 use recraft_words::punctuation::{signs, two_sentences};
-use recraft_words::{node_names, t, tn};
+use recraft_words::{NUMBERS, t, tn};
 use yew::prelude::*;
 
 use crate::msg::{Msg, Tab};
@@ -18,9 +18,7 @@ use crate::ui::press::{act, press};
 
 /// The caption of a wrong answer, after so many steps of its harm. It names the harm only when the stage shows it.
 pub fn words(choice: &Choice, played: usize) -> Words {
-    // A caption gets its names when it is drawn.
-    let _numbers = node_names::using_numbers();
-    let deed = sentence(&deed(&choice.turn, choice.answer));
+    let deed = sentence(&deed(&choice.turn, choice.answer, NUMBERS), NUMBERS);
     let Some(harm) = choice.harm() else { return Words::plain(deed) };
     if let Some(step) = harm.steps.get(played) {
         return Words::plain(&step.text);
@@ -28,7 +26,8 @@ pub fn words(choice: &Choice, played: usize) -> Words {
     if let Some(noticed) = &harm.for_clients {
         return Words::plain(two_sentences(deed, noticed));
     }
-    loss(choice, harm, &deed).unwrap_or_else(|| Words::plain(two_sentences(deed, sentence(&harm.what))))
+    loss(choice, harm, &deed)
+        .unwrap_or_else(|| Words::plain(two_sentences(deed, sentence(&harm.what, NUMBERS))))
 }
 
 /// Says how a committed entry was overwritten, if that is the harm.
@@ -40,20 +39,20 @@ fn loss(choice: &Choice, harm: &Harm, deed: &str) -> Option<Words> {
     }
     let entry = format!("[{}](entry {})", lost.what, lost.index);
     let leader = lost.by;
-    let nodes = all_of(lost.on.iter());
+    let nodes = all_of(NUMBERS.each(lost.on.iter()));
     let written = if choice.answer == Answer::Commit(true) && choice.turn.entry.index == lost.index {
         let you = choice.turn.me.id();
         t!(
             "[You]({you}) committed {entry}. Then {leader} won without it, and overwrote it on {nodes}.",
-            you,
+            you = NUMBERS.of(you),
             entry,
-            leader,
+            leader = NUMBERS.of(leader),
             nodes
         )
     } else {
         let then = t!(
             "Then {leader} won without the committed {entry}, and overwrote it on {nodes}.",
-            leader,
+            leader = NUMBERS.of(leader),
             entry,
             nodes
         );
@@ -66,11 +65,12 @@ fn loss(choice: &Choice, harm: &Harm, deed: &str) -> Option<Words> {
 pub fn verdict(choice: &Choice, played: usize, has_views: bool, names: Names<'_>) -> Element {
     let turn = &choice.turn;
     let caption = names.paragraph(&words(choice, played));
-    let why = p("aside").child(two_sentences(correction(turn), reason(turn)) + signs().space);
+    let why = p("aside")
+        .child(two_sentences(correction(turn), reason(turn, names.session.names())) + signs().space);
     let finding = match &choice.search {
         HarmSearch::Needless => {
             let right = p("came good").child(Icon::Check.draw()).child(el("strong").child(t!("Right.")));
-            return fragment().child(right).child(names.paragraph(&Words::about_nodes(|| reason(turn))));
+            return fragment().child(right).child(names.paragraph(&Words::plain(reason(turn, NUMBERS))));
         }
         // The steps of the harm come next. They have the same room, so the picture keeps its size.
         HarmSearch::Running => return fragment().child(caption).child(searching(names.on)),
@@ -83,8 +83,8 @@ pub fn verdict(choice: &Choice, played: usize, has_views: bool, names: Names<'_>
     match finding {
         Finding::OnlySlow => {
             let slow = p("came").id("no-harm").child(el("strong").child(t!("Safe, but it costs time.")));
-            let cost = || two_sentences(words(choice, played).text, delay(turn));
-            fragment().child(slow).child(names.paragraph(&Words::about_nodes(cost))).child(why)
+            let cost = two_sentences(words(choice, played).text, delay(turn, NUMBERS));
+            fragment().child(slow).child(names.paragraph(&Words::plain(cost))).child(why)
         }
         Finding::NotFound { steps } => fragment().child(caption).child(why).child(no_harm(choice, *steps)),
         Finding::Harm(harm) if played < harm.steps.len() => {

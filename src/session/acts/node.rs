@@ -33,7 +33,8 @@ pub(super) const ACTS: [Entry<NodeId>; 13] = [
     entry("be", Some(('y', || t!("Be the selected node"))), |session, node| {
         let about = t!("The run stops when this node must decide something, and you decide in its place.");
         let act =
-            Act::new(t!("Be {node}", node), about, Action::You(YouStep::Be(node))).named(t!("Be this node"));
+            Act::new(t!("Be {node}", node = session.names().of(node)), about, Action::You(YouStep::Be(node)))
+                .named(t!("Be this node"));
         let is_guided = session.has_lesson() || session.has_task();
         Some(act.unless(is_guided.then(|| t!("Close the lesson or the task first."))))
     }),
@@ -41,23 +42,30 @@ pub(super) const ACTS: [Entry<NodeId>; 13] = [
         let about =
             t!("A snapshot replaces the applied entries. Nodes that still need them get the snapshot.");
         let compact = Action::Do(Command::Compact { node, up_to: None });
-        let act = Act::new(t!("Compact the log of {node}", node), about, compact);
+        let act = Act::new(t!("Compact the log of {node}", node = session.names().of(node)), about, compact);
         let log_is_empty =
             running(session, node).is_some_and(|node| node.applied() <= node.log().base().index);
-        let why_not = t!("{node} has no applied entries that are not in its snapshot.", node);
+        let why_not = t!(
+            "{node} has no applied entries that are not in its snapshot.",
+            node = session.names().of(node)
+        );
         Some(act.named(t!("Compact log")).rare().unless(log_is_empty.then_some(why_not)))
     }),
-    entry("lose-disk", None, |_, node| {
+    entry("lose-disk", None, |session, node| {
         let about = t!("It loses its log, its term and its vote. It still counts as a member.");
         let lose = Action::Do(Command::LoseDisk { node });
-        Some(Act::new(t!("Delete the disk of {node}", node), about, lose).named(t!("Delete disk")).rare())
+        Some(
+            Act::new(t!("Delete the disk of {node}", node = session.names().of(node)), about, lose)
+                .named(t!("Delete disk"))
+                .rare(),
+        )
     }),
     entry("own-disk", None, |session, node| {
         let set =
             |write| Action::Do(Command::SetEnvironment { change: Change::Disk { node: Some(node), write } });
         let act = if session.world().environment().disks.contains_key(&node) {
             Act::new(
-                t!("Make the disk of {node} like the others", node),
+                t!("Make the disk of {node} like the others", node = session.names().of(node)),
                 t!("Its writes take as long as theirs."),
                 set(None),
             )
@@ -65,7 +73,7 @@ pub(super) const ACTS: [Entry<NodeId>; 13] = [
         } else {
             let about = t!("Each write (fsync) takes 100 ms, and the node waits for it.");
             Act::new(
-                t!("Slow the disk of {node} down", node),
+                t!("Slow the disk of {node} down", node = session.names().of(node)),
                 about,
                 set(Some(Delay::exactly(SLOW_WRITE_US))),
             )
@@ -83,12 +91,20 @@ pub(super) const ACTS: [Entry<NodeId>; 13] = [
         let set = |speed_ppm| Action::Do(Command::SetClock { node, speed_ppm });
         let act = if session.world().by_clock(node, SECOND_US) == SECOND_US {
             let about = t!("All its timers take twice as long. Its messages are as fast as before.");
-            Act::new(t!("Slow the clock of {node} down", node), about, set(USUAL_PPM / 2))
-                .named(t!("Slow clock"))
+            Act::new(
+                t!("Slow the clock of {node} down", node = session.names().of(node)),
+                about,
+                set(USUAL_PPM / 2),
+            )
+            .named(t!("Slow clock"))
         } else {
             let about = t!("Its timers are as fast as those of the others.");
-            Act::new(t!("Set the clock of {node} right", node), about, set(USUAL_PPM))
-                .named(t!("Usual clock"))
+            Act::new(
+                t!("Set the clock of {node} right", node = session.names().of(node)),
+                about,
+                set(USUAL_PPM),
+            )
+            .named(t!("Usual clock"))
         };
         Some(act.rare())
     }),
@@ -98,12 +114,20 @@ pub(super) const ACTS: [Entry<NodeId>; 13] = [
         let act = if session.world().settings_of(node).timing.election == usual {
             let short = Delay { min_us: usual.min_us / 2, max_us: usual.max_us / 2 };
             let about = t!("It waits half as long as the others, so it often starts the next election.");
-            Act::new(t!("Give {node} a short election timeout", node), about, set(Some(short)))
-                .named(t!("Short timeout"))
+            Act::new(
+                t!("Give {node} a short election timeout", node = session.names().of(node)),
+                about,
+                set(Some(short)),
+            )
+            .named(t!("Short timeout"))
         } else {
             let about = t!("It waits as long as the others.");
-            Act::new(t!("Give {node} the usual election timeout", node), about, set(None))
-                .named(t!("Usual timeout"))
+            Act::new(
+                t!("Give {node} the usual election timeout", node = session.names().of(node)),
+                about,
+                set(None),
+            )
+            .named(t!("Usual timeout"))
         };
         Some(act.rare())
     }),
@@ -113,12 +137,17 @@ pub(super) const ACTS: [Entry<NodeId>; 13] = [
             "The leader brings this node's log up to date, then tells it to start an election immediately"
         );
         let transfer = Action::Do(Command::TransferLeadership { cluster, to });
-        Some(Act::new(t!("Transfer leadership of {cluster} to {to}", cluster, to), about, transfer))
+        Some(Act::new(
+            t!("Transfer leadership of {cluster} to {to}", cluster, to = session.names().of(to)),
+            about,
+            transfer,
+        ))
     }),
 ];
 
 /// Crashes a node, or restarts it if it is down.
 pub fn crash(session: &Session, node: NodeId) -> Act {
+    let names = session.names();
     let crash = Action::Do(Command::Crash { node });
     let world = session.world();
     if !world.server(node).is_some_and(Server::is_up) {
@@ -127,8 +156,12 @@ pub fn crash(session: &Session, node: NodeId) -> Act {
         } else {
             t!("It restarts with what is on its disk, and catches up with the others.")
         };
-        return Act::new(t!("Restart {node}", node), about, Action::Do(Command::Restart { node }))
-            .named(t!("Restart"));
+        return Act::new(
+            t!("Restart {node}", node = names.of(node)),
+            about,
+            Action::Do(Command::Restart { node }),
+        )
+        .named(t!("Restart"));
     }
     let clusters = world.clusters();
     let mut running = clusters.iter().filter(|view| !view.ended);
@@ -136,12 +169,12 @@ pub fn crash(session: &Session, node: NodeId) -> Act {
     let title = match running.find(|view| view.leader == Some(node)) {
         None => {
             let about = t!("It stops. Its memory is lost, but its disk is kept.");
-            return Act::new(t!("Crash {node}", node), about, crash).named(t!("Crash"));
+            return Act::new(t!("Crash {node}", node = names.of(node)), about, crash).named(t!("Crash"));
         }
         Some(view) if has_several => {
-            t!("Crash {leader}, the leader of {cluster}", leader = node, cluster = view.cluster)
+            t!("Crash {leader}, the leader of {cluster}", leader = names.of(node), cluster = view.cluster)
         }
-        Some(_) => t!("Crash {node}, the leader", node),
+        Some(_) => t!("Crash {node}, the leader", node = names.of(node)),
     };
     let about = t!(
         "The others stop hearing from it, and one of them wins the next election. The event list shows why."
@@ -154,7 +187,8 @@ pub fn cut_off(session: &Session, node: NodeId) -> Act {
     let toggle = Action::Do(session.isolation(node));
     if session.is_isolated(node) {
         let about = t!("Messages reach this node again.");
-        return Act::new(t!("Reconnect {node}", node), about, toggle).named(t!("Reconnect"));
+        return Act::new(t!("Reconnect {node}", node = session.names().of(node)), about, toggle)
+            .named(t!("Reconnect"));
     }
     let about = if running(session, node).is_some_and(Node::is_leader) {
         t!(
@@ -163,31 +197,39 @@ pub fn cut_off(session: &Session, node: NodeId) -> Act {
     } else {
         t!("A partition separates this node from all others.")
     };
-    Act::new(t!("Cut {node} off", node), about, toggle).named(t!("Cut off"))
+    Act::new(t!("Cut {node} off", node = session.names().of(node)), about, toggle).named(t!("Cut off"))
 }
 
 fn pause(session: &Session, node: NodeId) -> Act {
     if session.world().is_paused(node) {
         let about = t!("Its process runs again, and handles the messages that have waited.");
         let resume = Action::Do(Command::Resume { node });
-        return Act::new(t!("Resume {node}", node), about, resume).named(t!("Resume"));
+        return Act::new(t!("Resume {node}", node = session.names().of(node)), about, resume)
+            .named(t!("Resume"));
     }
     let about = t!("Its process stands still, but keeps its memory. The others think that it has crashed.");
-    Act::new(t!("Pause {node}", node), about, Action::Do(Command::Pause { node })).named(t!("Pause"))
+    Act::new(t!("Pause {node}", node = session.names().of(node)), about, Action::Do(Command::Pause { node }))
+        .named(t!("Pause"))
 }
 
 /// Ends the election timer of a node. A leader has a heartbeat timer instead.
 fn end_timer(session: &Session, node: NodeId) -> Act {
+    let names = session.names();
     let role = running(session, node).map(Node::role);
     if let Some(Role::Leader(_)) = role {
         let about = t!("It does not wait for its heartbeat timer.");
         let fire = Action::Do(Command::FireTimer { node, timer: Timer::Heartbeat });
-        return Act::new(t!("Let {node} send heartbeats", node), about, fire).named(t!("Heartbeat"));
+        return Act::new(t!("Let {node} send heartbeats", node = names.of(node)), about, fire)
+            .named(t!("Heartbeat"));
     }
     let about = t!("It starts an election in the next term. A leader of an earlier term then steps down.");
-    let act = Act::new(t!("End the timer of {node}", node), about, Action::Do(Command::Timeout { node }));
+    let act = Act::new(
+        t!("End the timer of {node}", node = names.of(node)),
+        about,
+        Action::Do(Command::Timeout { node }),
+    );
     let votes = matches!(role, None | Some(Role::Follower { .. } | Role::Candidate { .. }));
-    let why_not = t!("{node} has no election timer at the moment.", node);
+    let why_not = t!("{node} has no election timer at the moment.", node = names.of(node));
     act.named(t!("End its timer")).unless((!votes).then_some(why_not))
 }
 

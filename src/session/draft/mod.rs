@@ -107,7 +107,7 @@ impl Draft {
     pub fn warning(&self, world: &World) -> Option<String> {
         self.command(world)?;
         match self {
-            Self::Split(draft) => draft.warning(),
+            Self::Split(draft) => draft.warning(world.names()),
             Self::Merge(_) => None,
         }
     }

@@ -6,7 +6,7 @@ use recraft_protocol::quorum::majority;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::command::{Command, Part};
 use recraft_telling::words::lists::{all_of, ranges};
-use recraft_words::{t, tn};
+use recraft_words::{NodeNames, t, tn};
 
 /// How to split a cluster: the subcluster of each member, and the keys between the subclusters.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -178,9 +178,10 @@ impl SplitDraft {
 
     /// Warns of a subcluster with one or two nodes: it cannot survive a crash. A single node also has the only copy
     /// of its keys.
-    pub fn warning(&self) -> Option<String> {
+    pub fn warning(&self, names: &NodeNames) -> Option<String> {
         let proposed = self.proposed();
-        if let Some(warning) = proposed.iter().find_map(|part| only_copy(&part.members, &part.ranges)) {
+        if let Some(warning) = proposed.iter().find_map(|part| only_copy(&part.members, &part.ranges, names))
+        {
             return Some(warning);
         }
         let weak = proposed.iter().position(|part| part.members.len() == 2)?;
@@ -192,14 +193,14 @@ impl SplitDraft {
 
     /// Says which subclusters have no quorum of running members. They cannot elect a leader until enough
     /// members are back.
-    pub fn stuck(&self, down: &NodeSet) -> Vec<String> {
+    pub fn stuck(&self, down: &NodeSet, names: &NodeNames) -> Vec<String> {
         let stuck = |(place, part): (usize, Part)| {
             let missing = part.members.intersection(down);
             let lacking = (majority(part.members.len()) + missing.len()).saturating_sub(part.members.len());
             if missing.is_empty() || lacking == 0 {
                 return None;
             }
-            let nodes = all_of(missing.iter());
+            let nodes = all_of(names.each(missing.iter()));
             let part = self.name(place);
             Some(match (missing.len(), lacking) {
                 (1, _) => {
@@ -228,11 +229,11 @@ impl SplitDraft {
 }
 
 /// Warns of a cluster with a single node, which has the only copy of its keys.
-pub fn only_copy(members: &NodeSet, keys: &KeyRanges) -> Option<String> {
+pub fn only_copy(members: &NodeSet, keys: &KeyRanges, names: &NodeNames) -> Option<String> {
     (members.len() == 1).then(|| {
         t!(
             "{node} will be the only node of its cluster. If {node} fails, the data of this cluster ({keys}) is gone.",
-            node = members,
+            node = names.list(members),
             keys = ranges(keys)
         )
     })
@@ -328,6 +329,7 @@ fn even_cuts(ranges: &KeyRanges, parts: usize) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use recraft_words::NUMBERS;
 
     fn draft(members: u32, parts: usize) -> SplitDraft {
         let members: NodeSet = (1..=members).map(NodeId).collect();
@@ -355,8 +357,12 @@ mod tests {
             for node in 1..=count {
                 let down = NodeSet::from([node]);
                 let draft = SplitDraft::even(ClusterId(1), &members, &down, &KeyRanges::everything(), parts);
-                assert_eq!(draft.stuck(&down), Vec::<String>::new(), "n{node} of {count} in {parts}");
-                assert_eq!((draft.problems(), draft.with_parts(2).stuck(&down)), (vec![], vec![]));
+                assert_eq!(
+                    draft.stuck(&down, NUMBERS),
+                    Vec::<String>::new(),
+                    "n{node} of {count} in {parts}"
+                );
+                assert_eq!((draft.problems(), draft.with_parts(2).stuck(&down, NUMBERS)), (vec![], vec![]));
             }
         }
         // The running members stay in order.
@@ -424,24 +430,29 @@ mod tests {
         draft.send(NodeId(2), 1);
         draft.send(NodeId(3), 1);
         assert_eq!(
-            draft.warning().unwrap_or_default(),
+            draft.warning(NUMBERS).unwrap_or_default(),
             "n1 will be the only node of its cluster. If n1 fails, the data of this cluster (… – n) is gone."
         );
         assert!(draft.command().is_some());
         draft.send(NodeId(2), 0);
-        assert!(draft.warning().is_some_and(|warning| warning.starts_with("c2 needs all of its nodes")));
+        assert!(
+            draft.warning(NUMBERS).is_some_and(|warning| warning.starts_with("c2 needs all of its nodes"))
+        );
     }
 
     #[test]
     fn a_subcluster_without_a_running_quorum_is_reported() {
         let down = |nodes: &[u32]| nodes.iter().copied().map(NodeId).collect::<NodeSet>();
         let four = draft(4, 2);
-        assert_eq!(four.stuck(&down(&[])), Vec::<String>::new());
-        assert_eq!(four.stuck(&down(&[4])), ["n4 is down: c3 cannot elect a leader until it is back."]);
-        let six = draft(6, 2);
-        assert_eq!(six.stuck(&down(&[6])), Vec::<String>::new(), "two of three are a quorum");
+        assert_eq!(four.stuck(&down(&[]), NUMBERS), Vec::<String>::new());
         assert_eq!(
-            six.stuck(&down(&[5, 6])),
+            four.stuck(&down(&[4]), NUMBERS),
+            ["n4 is down: c3 cannot elect a leader until it is back."]
+        );
+        let six = draft(6, 2);
+        assert_eq!(six.stuck(&down(&[6]), NUMBERS), Vec::<String>::new(), "two of three are a quorum");
+        assert_eq!(
+            six.stuck(&down(&[5, 6]), NUMBERS),
             ["n5 and n6 are down: c3 cannot elect a leader until one of them is back."]
         );
     }

@@ -71,6 +71,7 @@ impl Session {
 
     /// What the page shows of the task on the stage.
     pub fn task(&self) -> Option<TaskCard> {
+        let names = self.names();
         let player = self.task.as_ref()?;
         let task = player.task();
         let verdict = &player.verdict;
@@ -80,12 +81,12 @@ impl Session {
         let done = done.take(if verdict.is_solved() { verdict.actions as usize } else { usize::MAX });
         let shown = player.trying.hints.min(task.hints.len());
         Some(TaskCard {
-            text: with_node_names(&task.text),
+            text: with_node_names(&task.text, names),
             allowed: task.allowed.clone(),
             actions: done
                 .map(|(place, timed)| {
                     let after = Moment { at_us: timed.at_us, given: place + 1 };
-                    (sentence(&command_words(&timed.command)), after)
+                    (sentence(&command_words(&timed.command, names), names), after)
                 })
                 .collect(),
             actions_max: task.actions_max,
@@ -97,13 +98,13 @@ impl Session {
                 .iter()
                 .enumerate()
                 .map(|(place, goal)| Goal {
-                    text: with_node_names(&goal.text),
+                    text: with_node_names(&goal.text, names),
                     reached: place < verdict.reached.len(),
                 })
                 .collect(),
-            instead: verdict.missing.as_ref().map(|missing| sentence(&missing.why)),
+            instead: verdict.missing.as_ref().map(|missing| sentence(&missing.why, names)),
             faults: verdict.faults.iter().map(ToString::to_string).collect(),
-            hints: task.hints[..shown].iter().map(|hint| with_node_names(hint)).collect(),
+            hints: task.hints[..shown].iter().map(|hint| with_node_names(hint, names)).collect(),
             rule: task.goals.iter().find_map(|goal| goal.condition.rule()),
             more_hints: task.hints.len() - shown,
             is_solved: verdict.is_solved(),

@@ -13,6 +13,7 @@ use recraft_sim::client::ClientView;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_telling::words::reconfiguration::config_entry;
+use recraft_words::NUMBERS;
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -172,7 +173,7 @@ fn entry(entry: &Entry) -> EntryJson {
         |kind, text| EntryJson { id: id(entry.id), kind, text, client: None, request: None, operation: None };
     match &entry.payload {
         Payload::Noop => bare("noop", "no-op".into()),
-        Payload::Config(change) => bare("configuration", config_entry(change)),
+        Payload::Config(change) => bare("configuration", config_entry(change, NUMBERS)),
         Payload::Command(command) => EntryJson {
             client: Some(command.client.to_string()),
             request: Some(command.seq),

@@ -11,6 +11,7 @@ mod grade;
 mod json;
 mod lessons;
 mod names;
+mod node_names;
 mod open;
 mod outages;
 mod programs;

@@ -5,6 +5,7 @@
 
 use std::ops::Range;
 
+use recraft_protocol::types::NodeId;
 use recraft_script::model::{ClusterFact, Condition, Instruction, NodeFact, Order};
 use recraft_script::source::SpanKind::{
     self, Changes, Cluster, ElectionTimeout, Keys, Latency, Name, Nodes, Number, Object, Setting, Time,
@@ -13,8 +14,8 @@ use recraft_script::source::SpanKind::{
 use recraft_script::source::{Line, Source, Statement};
 use recraft_sim::command::Command;
 use recraft_sim::environment::{Change, LinkSetup};
-use recraft_words::punctuation::signs;
-use recraft_words::t;
+use recraft_words::punctuation::{signs, with_brackets};
+use recraft_words::{NUMBERS, NodeNames, t};
 
 use super::{FIELD, Field, Sentence};
 
@@ -29,7 +30,7 @@ impl Sentence {
 }
 
 /// The sentence for the line that has this place. `None` if the form does not show the line.
-pub(super) fn sentence(source: &Source, place: usize) -> Option<Sentence> {
+pub(super) fn sentence(source: &Source, place: usize, names: &NodeNames) -> Option<Sentence> {
     let line = &source.lines[place];
     let statement = line.span(&SpanKind::Statement, 0)?;
     if is_hidden(line) {
@@ -44,12 +45,29 @@ pub(super) fn sentence(source: &Source, place: usize) -> Option<Sentence> {
         source.block_at(place).is_some_and(|block| block.cases.iter().any(|case| case.lines.start == place));
     let can_go = !begins_case && !is_needed_by_others(line);
     Some(Sentence {
-        words,
+        words: with_names(&words, &fields, line, names),
         fields: fields.iter().map(|range| Field::of(source, place, range)).collect(),
         is_quoted: matches!(line.statement, Some(Statement::Names(_))),
         origin: line.origin(),
         without: can_go.then(|| source.text_with(place..place + 1, &[])),
     })
+}
+
+/// A field is a part of the scenario, and so it has the numbers of its nodes. Their names follow it in brackets.
+fn with_names(words: &str, fields: &[Range<usize>], line: &Line, names: &NodeNames) -> String {
+    let mut text = String::new();
+    for (nth, part) in words.split_inclusive(FIELD).enumerate() {
+        text += part;
+        let Some(field) = fields.get(nth) else { continue };
+        let spans = line.spans.iter().filter(|span| field.contains(&span.range.start));
+        let nodes: Vec<NodeId> = spans
+            .filter_map(|span| if let SpanKind::Node(node) = span.kind { Some(node) } else { None })
+            .collect();
+        if nodes.iter().any(|node| names.written().contains_key(node)) {
+            text = with_brackets(text, names.each(nodes).collect::<Vec<_>>().join(signs().list));
+        }
+    }
+    text
 }
 
 /// These lines are no part of what happens. The page shows them in other places.
@@ -116,7 +134,8 @@ fn of_statement(values: &Values<'_>) -> Option<Wording> {
             vec![values.first(&Cluster)?, values.first(&Nodes)?, values.first(&Keys)?],
         ),
         Statement::Names(names) => {
-            let each: Vec<String> = names.iter().map(|named| t!("{a} is {b}.", a = named.node, b)).collect();
+            let each: Vec<String> =
+                names.iter().map(|named| t!("{a} is {b}.", a = NUMBERS.of(named.node), b)).collect();
             (each.join(signs().space), values.line.spans_of(&SpanKind::Text).collect())
         }
         Statement::Observed(_) => {

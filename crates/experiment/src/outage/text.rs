@@ -7,12 +7,13 @@ use std::sync::Arc;
 use recraft_protocol::settings::Delay;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_script::VERSION;
-use recraft_script::model::{NODE_NAME_MAX, OBSERVED_MAX};
+use recraft_script::model::OBSERVED_MAX;
 use recraft_script::source::Origin;
 use recraft_script::write::{delay, quoted, set, time};
 use recraft_trace::event::Node;
 use recraft_trace::incident::Failover;
 use recraft_trace::{Length, OnsetKind, short};
+use recraft_words::node_names::NODE_NAME_MAX;
 use recraft_words::t;
 
 use super::{Fault, Plan};

@@ -1,6 +1,6 @@
 //! The sentences and the offers of a form follow the meaning of a line, and not its words.
 
-use recraft_experiment::{FIELD, Form};
+use recraft_experiment::{FIELD, Form, Sentence};
 
 use crate::experiments::read;
 
@@ -165,4 +165,29 @@ fn a_choice_among_all_followers_fits_each_number_of_nodes() {
     let renamed = "n1 times out\nuntil n1 leads\nmeasure elections within 1s\n\
         let x be any node of c1 except n1\ncrash 2 nodes of c1 except n1, x\npause any node of c1 except n1\n";
     assert!(text.ends_with(renamed), "{text}");
+}
+
+#[test]
+fn sentences_and_rows_have_the_names_of_the_nodes() {
+    let form = form(
+        "nodes 3\nnames n1 \"etcd-0\", n2 \"etcd-1\"\nn1 times out\nmeasure elections within 1s\n\
+         vary \"After n1\"\ncase \"n2 stops\" crash n2 n3\ncase \"n3 stops\" crash n3\nend",
+    );
+    let words = |sentence: &Sentence| sentence.words.replace(FIELD, "_");
+    assert_eq!(
+        form.story[1..3].iter().map(words).collect::<Vec<_>>(),
+        ["n1 is _. n2 is _.", "_ (etcd-0) times out."]
+    );
+    let varied = &form.variations[0];
+    assert_eq!(varied.title, "After etcd-0");
+    assert_eq!(
+        varied.cases.iter().map(|case| words(&case.story[0])).collect::<Vec<_>>(),
+        ["Crash _ (etcd-1, n3).", "Crash _."]
+    );
+    let first = &form.design.cases[0];
+    assert_eq!(
+        (first.label().as_str(), first.labels[0].as_str()),
+        ("etcd-1 stops", "n2 stops"),
+        "CSV keeps the label"
+    );
 }

@@ -3,6 +3,7 @@
 use recraft_experiment::drawing::{Frame, Mark, RealStrip, Strip};
 use recraft_experiment::{Chart, Dot, Experiment, Form, PlayOptions, Quantity, Results, Value};
 use recraft_script::source::{Origin, Outline};
+use recraft_sim::setup::Setup;
 
 const TEXT: &str = r#"recraft scenario 1
 nodes 5  # from the log
@@ -105,7 +106,9 @@ fn whatever_varies_the_first_row_keeps_the_settings_of_the_outage() {
     assert!(form.more.len() > 6);
     for offer in &form.more {
         let first = &cases(&offer.text)[0];
-        assert_eq!((&first.setup, first.steps.len()), (&before.setup, before.steps.len()), "{}", offer.label);
+        // The leader can get another number, and takes its name along.
+        let setup = Setup { names: before.setup.names.clone(), ..first.setup.clone() };
+        assert_eq!((&setup, first.steps.len()), (&before.setup, before.steps.len()), "{}", offer.label);
         assert!(first.text.contains("crash the leader of c1"), "{}", offer.label);
     }
     let text_of = |label: &str| &form.more.iter().find(|offer| offer.label == label).unwrap().text;

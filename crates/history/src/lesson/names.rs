@@ -2,7 +2,7 @@
 
 use recraft_protocol::types::{ClientId, ClusterId, NodeId};
 use recraft_sim::{code_of_choice, code_of_record};
-use recraft_words::node_names;
+use recraft_words::NodeNames;
 use recraft_words::wide::is_in_word;
 
 use super::emphasis::{Emphasis, Span, spans};
@@ -44,6 +44,14 @@ pub struct Piece<'a> {
     pub text: &'a str,
     pub names: Option<Shown>,
     pub emphasis: Emphasis,
+}
+
+impl Piece<'_> {
+    /// Its text as readers see it. The words of a link can contain nodes, too.
+    #[must_use]
+    pub fn shown(&self, names: &NodeNames) -> String {
+        if self.names.is_some() { nodes_by_name(self.text, names) } else { self.text.to_owned() }
+    }
 }
 
 /// Takes the links out of a caption. Brackets that link to nothing on the stage stay as they are.
@@ -143,16 +151,22 @@ pub fn pieces<'a>(text: &'a str, phrases: &[Phrase]) -> Vec<Piece<'a>> {
     pieces
 }
 
-/// The plain text of a caption as readers see it: with the names of the line `names` in the place of `n1` and `n2`.
+/// The plain text of a caption as readers see it: with the names of the run in the place of `n1` and `n2`.
 #[must_use]
-pub fn with_node_names(text: &str) -> String {
-    let names = node_names::current();
-    let mut shown = String::new();
-    for piece in pieces(text, &[]) {
-        let name = if let Some(Shown::Node(node)) = piece.names { names.get(&node) } else { None };
-        shown += name.map_or(piece.text, String::as_str);
-    }
-    shown
+pub fn with_node_names(text: &str, names: &NodeNames) -> String {
+    pieces(text, &[]).iter().map(|piece| piece.shown(names)).collect()
+}
+
+/// A text of an author with the names of the run in the place of `n1` and `n2`. All else stays as it is.
+#[must_use]
+pub fn nodes_by_name(text: &str, names: &NodeNames) -> String {
+    let mut pieces = Vec::new();
+    add_names(text, Emphasis::default(), &mut pieces);
+    let shown = |piece: &Piece| match piece.names {
+        Some(Shown::Node(node)) if names.written().contains_key(&node) => names.of(node),
+        _ => piece.text.to_owned(),
+    };
+    pieces.iter().map(shown).collect()
 }
 
 fn add_names<'a>(text: &'a str, emphasis: Emphasis, pieces: &mut Vec<Piece<'a>>) {

@@ -2,8 +2,8 @@
 
 use recraft_history::lesson::Kind;
 use recraft_protocol::types::NodeId;
-use recraft_words::t;
 use recraft_words::wide;
+use recraft_words::{NodeNames, t};
 
 use crate::camera::Camera;
 use crate::geometry::{Bow, Point, Rect, pt};
@@ -107,14 +107,14 @@ pub struct Grid {
 }
 
 impl Seating {
-    pub(crate) fn of(board: &Board<'_>, clients: &[Client], view: &View) -> Self {
+    pub(crate) fn of(board: &Board<'_>, clients: &[Client], view: &View, names: &NodeNames) -> Self {
         let longest = |text: fn(&super::Row<'_>) -> usize| board.rows().map(text).max().unwrap_or(0).max(2);
         let if_used = |kind, characters: usize| if board.cue.uses(kind) { Some(characters) } else { None };
         let voters = board.groups.iter().map(|group| group.rows.len()).max();
         let shows_chances = view.board.is_some_and(|board| board.chances) && !view.asks;
         let counted = board.rows().filter_map(|row| row.chance.as_ref()).map(|votes| votes.of).max();
         let names_voters = view.board.is_some_and(|board| board.names_voters);
-        let short = ShortNames::usual();
+        let short = ShortNames::usual(names);
         let names =
             || board.rows().map(|row| BOLD * NAMES * width(&format!("{} ", short.of(row.node)), 1.0)).sum();
         let titles = board.groups.iter().map(|group| BOLD * width(&group.name.text, 1.0));

@@ -1,7 +1,7 @@
 //! Writes the lines around the rows. Above are the title, the headings and the indexes. Below are the names of bands and symbols.
 
 use recraft_history::lesson::Kind;
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 
 use crate::geometry::pt;
 use crate::layout::{LEAST_LETTERS, SMALL};
@@ -34,7 +34,7 @@ pub(super) fn heading_of_votes(hides_logs: bool) -> &'static str {
 }
 
 impl PlacedBoard<'_> {
-    pub(super) fn headings(&self, rows: &[RowMark], scene: &mut Scene) {
+    pub(super) fn headings(&self, rows: &[RowMark], scene: &mut Scene, names: &NodeNames) {
         for (nth, group) in self.board.groups.iter().enumerate() {
             let y = self.top_of_columns(nth) + 0.6 * LINE * self.grid.letters;
             let mut texts = if self.board.cue.hides_logs() { Vec::new() } else { self.indexes(group, y) };
@@ -45,7 +45,7 @@ impl PlacedBoard<'_> {
             scene.marks.push(Mark::Board(BoardMark::Head(group.name.cluster, texts)));
         }
         if self.grid.foot_lines > 0 {
-            self.foot(rows, scene);
+            self.foot(rows, scene, names);
         }
     }
 
@@ -121,7 +121,7 @@ impl PlacedBoard<'_> {
     }
 
     /// The symbols with their names, from the right, and then the names of the bands that still have room.
-    fn foot(&self, rows: &[RowMark], scene: &mut Scene) {
+    fn foot(&self, rows: &[RowMark], scene: &mut Scene, names: &NodeNames) {
         let grid = self.grid;
         let Some(group) = self.board.groups.last() else { return };
         let y = self.bottom_of_rows(self.board.groups.len() - 1) + 0.56 * LINE * grid.letters;
@@ -129,7 +129,7 @@ impl PlacedBoard<'_> {
         let keys_y = if has_own_line { y + 1.25 * LINE * grid.letters } else { y };
         let edge = grid.right - if has_own_line { 0.0 } else { 0.9 * grid.letters };
         let mut right = edge;
-        for (symbol, text) in self.keys(rows) {
+        for (symbol, text) in self.keys(rows, names) {
             let mut words = self.small(text, right, keys_y, Align::Start);
             words.at.x -= words.bounds().w;
             if words.at.x - 1.8 * words.size > grid.left {
@@ -154,12 +154,12 @@ impl PlacedBoard<'_> {
     }
 
     /// The symbols in the rows that need a name, the most important first.
-    fn keys(&self, rows: &[RowMark]) -> Vec<(Symbol, String)> {
+    fn keys(&self, rows: &[RowMark], names: &NodeNames) -> Vec<(Symbol, String)> {
         let mut keys = Vec::new();
         if let Some(leader) = self.board.leader_of_progress
             && rows.iter().any(|row| row.next.is_some())
         {
-            keys.push((Symbol::NextIndex, t!("nextIndex of {leader}", leader)));
+            keys.push((Symbol::NextIndex, t!("nextIndex of {leader}", leader = names.of(leader))));
             if rows.iter().any(|row| row.matched.is_some()) {
                 keys.push((Symbol::MatchIndex, "matchIndex".into()));
             }

@@ -29,6 +29,7 @@ use recraft_protocol::log::Payload;
 use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet, Term};
 use recraft_sim::stage::staged_client;
 use recraft_telling::node_log::brief_content;
+use recraft_words::NodeNames;
 
 use crate::face::{CellFace, says_nothing};
 use crate::facts::Facts;
@@ -272,7 +273,14 @@ impl Board<'_> {
 
     /// Adds everything but messages and clients to a scene that has the nodes. The rows appear when the nodes have come from the
     /// ring.
-    pub(crate) fn draw(&self, harm: &[Harm], motion: &Motion, view: &View, scene: &mut Scene) {
+    pub(crate) fn draw(
+        &self,
+        harm: &[Harm],
+        motion: &Motion,
+        view: &View,
+        scene: &mut Scene,
+        names: &NodeNames,
+    ) {
         let Some(grid) = &motion.seen().grid else { return };
         scene.leave_only_names(grid.letters);
         let place =
@@ -286,7 +294,7 @@ impl Board<'_> {
         scene.marks.splice(0..0, ground);
         let rows = placed.rows(scene);
         placed.frames(scene);
-        placed.headings(&rows, scene);
+        placed.headings(&rows, scene, names);
         placed.you(scene);
         placed.cut(scene);
         placed.add_rows(rows, scene);

@@ -127,7 +127,8 @@ impl<'a> Knowledge<'a> {
         };
         if node == me.id() {
             row.term = me.at().term.to_string();
-            row.vote = me.voted_for().map_or_else(|| NO_VOTE.into(), |it| ShortNames::usual().of(it));
+            row.vote =
+                me.voted_for().map_or_else(|| NO_VOTE.into(), |it| ShortNames::usual(facts.names).of(it));
             row.snapshot = me.log().base().index;
             row.last = me.log().last().index;
             row.commit = me.commit();
@@ -146,7 +147,9 @@ impl<'a> Knowledge<'a> {
                 row.last = turn.matched(node);
                 veil.first = me.log().base().index + 1;
             }
-            Answer::Lead(_) if turn.votes().contains(node) => row.vote = ShortNames::usual().of(me.id()),
+            Answer::Lead(_) if turn.votes().contains(node) => {
+                row.vote = ShortNames::usual(facts.names).of(me.id());
+            }
             Answer::Vote(_) | Answer::Accept(_) | Answer::Keep(_) if turn.sender() == node => {
                 row.last = turn.sent();
                 veil.first = turn.entry.index.max(1);

@@ -82,7 +82,7 @@ impl<'a> Board<'a> {
             board.groups.push(Group { name: name(facts, cluster, true), rows: rows.collect(), bands });
         }
         if let [cluster] = &facts.clusters[..] {
-            board.leader = cluster.leader.map(|leader| ShortNames::usual().of(leader));
+            board.leader = cluster.leader.map(|leader| ShortNames::usual(facts.names).of(leader));
         }
         board.narrow_to(selected_cluster(facts, view));
         board
@@ -199,7 +199,7 @@ fn row<'a>(
         })
     };
     let shows_chances = view.board.is_some_and(|board| board.chances) && !asks;
-    let names = ShortNames::usual();
+    let names = ShortNames::usual(facts.names);
     let names_voters = view.board.is_some_and(|board| board.names_voters);
     let chance = if shows_chances { facts.chance(node.id) } else { None };
     Row {

@@ -5,9 +5,8 @@ use recraft_sim::world::World;
 use recraft_telling::harm::HarmedEntry;
 use recraft_telling::words::lists::entries;
 use recraft_telling::words::turn::knowledge;
-use recraft_words::node_names::Named;
 use recraft_words::punctuation::{signs, with_colon};
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 
 use crate::facts::Facts;
 use crate::view::{BoardView, View};
@@ -19,7 +18,7 @@ use super::{Board, Knowledge, NO_VOTE, Row};
 #[must_use]
 pub fn in_words(world: &World, view: &View) -> Vec<String> {
     if let Some(known) = Knowledge::of(world, view) {
-        return knowledge(known.me(), known.turn.as_ref());
+        return knowledge(known.me(), known.turn.as_ref(), world.names());
     }
     let facts = Facts::of(world);
     // The page has its own sentence for the safe entries. Here, a band always means “committed”.
@@ -35,12 +34,12 @@ pub fn in_words(world: &World, view: &View) -> Vec<String> {
                 lines.push(line);
             }
         }
-        lines.extend(group.rows.iter().map(|row| line(row, &harm)));
+        lines.extend(group.rows.iter().map(|row| line(row, &harm, world.names())));
     }
     lines
 }
 
-fn line(row: &Row<'_>, harm: &[HarmedEntry]) -> String {
+fn line(row: &Row<'_>, harm: &[HarmedEntry], names: &NodeNames) -> String {
     let vote =
         if row.vote == NO_VOTE { t!("no vote").into() } else { t!("voted for {node}", node = &row.vote) };
     let progress =
@@ -53,7 +52,7 @@ fn line(row: &Row<'_>, harm: &[HarmedEntry]) -> String {
     let parts = [Some(t!("last index {index}", index = row.last)), Some(vote), differs, progress, chance];
     let harm = harm.iter().filter_map(|harmed| harmed.words(row.node));
     with_colon(
-        row.node.named(),
+        names.of(row.node),
         harm.chain(parts.into_iter().flatten()).collect::<Vec<_>>().join(signs().semicolon),
     )
 }

@@ -17,7 +17,7 @@ pub(super) fn as_one_node_knows_it(
 ) -> Scene {
     let mut scene = Scene::lit(subject, view, motion.seen().radius);
     nodes::nodes(subject, view, motion, &mut scene);
-    board.draw(&subject.harm, motion, view, &mut scene);
+    board.draw(&subject.harm, motion, view, &mut scene, subject.names);
     for mark in &mut scene.marks {
         if let Mark::Node(node) = mark {
             hide_the_unknown(node, board, viewpoint);

@@ -7,7 +7,7 @@ use recraft_history::lesson::{Kind, Shown};
 use recraft_protocol::types::NodeId;
 use recraft_telling::waiting::Tally;
 use recraft_words::punctuation::{signs, with_brackets, with_colon};
-use recraft_words::{t, tn};
+use recraft_words::{NodeNames, t, tn};
 
 use crate::geometry::{Bow, Point, Rect, limited, pt};
 use crate::layout::{LEAST_LETTERS, Places, Reach};
@@ -56,7 +56,7 @@ pub(super) fn ballots(subject: &Subject, motion: &Motion, scene: &mut Scene, pla
     }
     let count = Count::new(subject, motion.seen());
     let strip = count.places.ballots.filter(|strip| scene.frame().contains(strip, 1.0));
-    let first = |number: usize| count.in_strip(&count.elections[..number], strip?);
+    let first = |number: usize| count.in_strip(&count.elections[..number], strip?, subject.names);
     let in_strip = (1..=count.elections.len()).rev().find_map(first).unwrap_or_default();
     let others = &count.elections[in_strip.len()..];
     scene.marks.extend(in_strip.into_iter().map(Mark::Ballots));
@@ -99,7 +99,7 @@ impl<'a> Count<'a> {
     }
 
     /// The ballots of these elections, in the fullest form for which the strip has room.
-    fn in_strip(&self, elections: &[&'a Election], strip: Rect) -> Option<Vec<Ballots>> {
+    fn in_strip(&self, elections: &[&'a Election], strip: Rect, names: &NodeNames) -> Option<Vec<Ballots>> {
         // The order does not depend on the votes, so that no tray jumps when a vote arrives.
         let mut elections = elections.to_vec();
         let x = |election: &Election| anchor(self.places, election).centre().x.round() as i32;
@@ -114,7 +114,7 @@ impl<'a> Count<'a> {
                 for (tray, tally) in mark.trays.iter_mut().zip(self.tallies(election)) {
                     tray.frame = row;
                     tray.form = form;
-                    tray.ballots = self.ballots(tally, form, size);
+                    tray.ballots = self.ballots(tally, form, size, names);
                 }
                 mark
             };
@@ -128,10 +128,10 @@ impl<'a> Count<'a> {
     }
 
     /// The ballots of a group, each in the column of its voter.
-    fn ballots(&self, tally: &Tally, form: BallotForm, size: f32) -> Vec<Ballot> {
+    fn ballots(&self, tally: &Tally, form: BallotForm, size: f32, names: &NodeNames) -> Vec<Ballot> {
         let names = match form {
-            BallotForm::NameBeside => ShortNames::usual(),
-            BallotForm::NameInside => ShortNames::fitting(1.7 * form.radius(size), size),
+            BallotForm::NameBeside => ShortNames::usual(names),
+            BallotForm::NameInside => ShortNames::fitting(1.7 * form.radius(size), size, names),
         };
         let ballot = |voter| Ballot {
             voter,

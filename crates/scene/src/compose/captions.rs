@@ -2,7 +2,6 @@
 //! page around it that says this. Votes are counted only by the ballots.
 
 use recraft_protocol::types::ClusterId;
-use recraft_words::node_names;
 
 use crate::geometry::{Point, Rect, pt};
 use crate::motion::Motion;
@@ -100,7 +99,7 @@ fn row_of(tallies: &[Tally], size: f32, room: f32) -> (f32, f32) {
 /// The nodes of each majority that is needed. Those that have answered come first, and a bar marks how many
 /// are needed.
 fn pips(subject: &Subject, cluster: ClusterId, tallies: &[Tally], from: Point, radius: f32) -> Pips {
-    let names = node_names::current();
+    let names = subject.names.written();
     let mut row = Pips { cluster, pips: Vec::new(), bars: Vec::new(), radius };
     let mut x = from.x + radius * PIP_PITCH / 2.0;
     for tally in tallies {

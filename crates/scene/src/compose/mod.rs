@@ -170,7 +170,7 @@ fn on_board(subject: &Subject, board: &Board, view: &View, motion: &mut Motion) 
     let mut placer = Placer::default();
     scene.marks.extend(lines::cut_links(&board.cut_links, motion));
     nodes::nodes(subject, view, motion, &mut scene);
-    board.draw(&subject.harm, motion, view, &mut scene);
+    board.draw(&subject.harm, motion, view, &mut scene, subject.names);
     clients::clients(subject, view, motion, &mut placer);
     flights::flights(subject, view, motion, &mut scene);
     scene.sink_messages();

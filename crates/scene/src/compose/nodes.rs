@@ -25,7 +25,8 @@ struct Badge {
 
 pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
     let radii = subject.nodes.iter().filter_map(|node| motion.at(node.id)).map(|(_, radius)| radius);
-    let names = ShortNames::fitting(NodeMark::NAME_ROOM * radii.fold(0.0, f32::max), LEAST_LETTERS);
+    let names =
+        ShortNames::fitting(NodeMark::NAME_ROOM * radii.fold(0.0, f32::max), LEAST_LETTERS, subject.names);
     for node in &subject.nodes {
         let Some((at, radius)) = motion.at(node.id) else { continue };
         if !scene.frame().overlaps(&Rect::square(at, 2.5 * radius)) {

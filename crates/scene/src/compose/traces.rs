@@ -62,10 +62,18 @@ fn node_text(subject: &Subject, motion: &Motion, node: NodeId, at: Point, scene:
     };
     scene.marks.push(Mark::Trace(Trace::Gap { at: home, radius }));
     match motion.dropped(subject.partition, node, at) {
-        (Landing::With(other), Some(_)) => t!("put {node} on {other}\u{2019}s side", node, other),
-        (Landing::Alone, Some(_)) => t!("isolate {node}", node),
-        (Landing::With(other), None) => t!("{node} can already reach {other}", node, other),
-        (Landing::Alone, None) => t!("{node} is already isolated", node),
+        (Landing::With(other), Some(_)) => t!(
+            "put {node} on {other}\u{2019}s side",
+            node = subject.names.of(node),
+            other = subject.names.of(other)
+        ),
+        (Landing::Alone, Some(_)) => t!("isolate {node}", node = subject.names.of(node)),
+        (Landing::With(other), None) => t!(
+            "{node} can already reach {other}",
+            node = subject.names.of(node),
+            other = subject.names.of(other)
+        ),
+        (Landing::Alone, None) => t!("{node} is already isolated", node = subject.names.of(node)),
         (Landing::Back, _) => String::new(),
     }
 }
@@ -93,9 +101,9 @@ fn link(subject: &Subject, motion: &Motion, from: NodeId, to: Point, scene: &mut
         Some(Target::Node(node)) if node != from => {
             let cut = subject.cut_links.contains(&(from, node));
             if cut {
-                t!("restore {from} → {node}", from, node)
+                t!("restore {from} → {node}", from = subject.names.of(from), node = subject.names.of(node))
             } else {
-                t!("cut {from} \u{2192} {node}", from, node)
+                t!("cut {from} \u{2192} {node}", from = subject.names.of(from), node = subject.names.of(node))
             }
         }
         _ => t!("to which node?").to_owned(),

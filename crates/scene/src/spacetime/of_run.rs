@@ -8,7 +8,6 @@ use recraft_sim::flight::{Endpoint, Fate, FlightId};
 use recraft_sim::traffic::{End, Sent};
 use recraft_sim::world::World;
 use recraft_telling::glyph::Glyph;
-use recraft_words::node_names;
 
 use crate::kin::Kin;
 use crate::short_names::ShortNames;
@@ -20,8 +19,8 @@ use super::lives::{Lives, State};
 /// The time that `look` shows, with its cone.
 pub(super) fn chronicle<'a>(world: &'a World, lives: &'a Lives, look: &'a Look<'a>) -> Chronicle<'a> {
     // The name of a cluster stands on the left of its first node. A single cluster leaves this room to the names.
-    let labels_clusters = node_names::current().is_empty() || world.lineage().iter().count() > 1;
-    let names = ShortNames::fitting(NAMES - if labels_clusters { 31.0 } else { 12.0 }, 12.0);
+    let labels_clusters = world.names().is_empty() || world.lineage().iter().count() > 1;
+    let names = ShortNames::fitting(NAMES - if labels_clusters { 31.0 } else { 12.0 }, 12.0, world.names());
     let past = Past { world, lives, look, names, kin: Kin::of_all(world.lineage()) };
     let mut nodes: Vec<Life> =
         world.servers().map(|server| past.life(server.id(), server.node_or_disk().cluster())).collect();

@@ -22,6 +22,7 @@ use recraft_telling::glyph::Glyph;
 use recraft_telling::managing::Managing;
 use recraft_telling::promise::Forbidden;
 use recraft_telling::waiting::Waiting;
+use recraft_words::NodeNames;
 
 use crate::board::Board;
 use crate::face::CellFace;
@@ -39,6 +40,8 @@ pub(crate) struct Subject<'a> {
     pub now_us: u64,
     /// In the order of their ids.
     pub nodes: Vec<Node<'a>>,
+    /// What a run calls its nodes. A log leaves it empty, because each of its nodes has its name.
+    pub names: &'a NodeNames,
     /// First those that have nodes, in the order of their keys. Then those that have ended, or are only planned.
     pub clusters: Vec<Cluster>,
     /// The nodes that stand together, in the order of the stage. Nodes without a cluster are in no group.

@@ -10,6 +10,7 @@ use recraft_sim::command::Command;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_telling::words::sentence;
+use recraft_words::NUMBERS;
 
 use crate::stage::{Stage, leader, split_into_thirds, three_clusters};
 
@@ -300,7 +301,7 @@ fn a_vote_against_a_merge_is_shown_briefly() {
     stage.command(Command::Merge { coordinator: ClusterId(2), others: vec![ClusterId(3)], members: None });
     let says_no = |picture: &Scene| states(picture)[1] == "has voted no";
     assert!(!says_no(&stage.picture()));
-    stage.until(|world| world.events().any(|event| sentence(event).text.contains(" votes no on ")));
+    stage.until(|world| world.events().any(|event| sentence(event, NUMBERS).text.contains(" votes no on ")));
     assert!(says_no(&stage.picture()));
     stage.run_ms(1000);
     assert!(!says_no(&stage.picture()), "only for a moment");

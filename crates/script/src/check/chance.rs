@@ -6,7 +6,7 @@ use recraft_sim::world::World;
 use recraft_telling::chances::{self, Chance, Reserve};
 use recraft_telling::facts::Facts;
 use recraft_telling::words::lists::sentence;
-use recraft_words::{t, tn};
+use recraft_words::{NodeNames, t, tn};
 
 use crate::model::{ClusterFact, Condition, EntryOf, Names, NodeFact, Pool};
 
@@ -14,16 +14,20 @@ use super::node::describe_role;
 use super::past::Past;
 use super::{Met, Scope, includes, the_node, the_nodes};
 
-fn conflict(entries: u64, node: NodeId, with: NodeId) -> String {
+fn conflict(entries: u64, node: NodeId, with: NodeId, node_names: &NodeNames) -> String {
     if entries == 0 {
-        return t!("no entry of {node} conflicts with the log of {with}", node, with);
+        return t!(
+            "no entry of {node} conflicts with the log of {with}",
+            node = node_names.of(node),
+            with = node_names.of(with)
+        );
     }
     tn!(
         entries,
         "{node} has {count} entry that conflicts with the log of {with}",
         "{node} has {count} entries that conflict with the log of {with}",
-        node,
-        with
+        node = node_names.of(node),
+        with = node_names.of(with)
     )
 }
 
@@ -33,18 +37,25 @@ pub(super) fn reserve(reserve: Reserve) -> String {
 }
 
 /// The votes that a node would get, as a sentence.
-fn account_of(node: NodeId, chance: Option<Chance>) -> String {
-    chance.map_or_else(|| t!("{node} cannot start an election", node), |chance| chance.account())
+fn account_of(node: NodeId, chance: Option<Chance>, node_names: &NodeNames) -> String {
+    chance.map_or_else(
+        || t!("{node} cannot start an election", node = node_names.of(node)),
+        |chance| chance.account(node_names),
+    )
 }
 
 /// The node whose log a scenario names, and the id of the entry.
 pub(super) fn the_entry(world: &World, names: Scope<'_>, entry: &EntryOf) -> Result<(NodeId, LogId), String> {
     let id = the_node(world, names, &entry.node)?;
-    let log = world.server(id).ok_or_else(|| t!("there is no {id}", id))?.node_or_disk().log();
+    let log = world
+        .server(id)
+        .ok_or_else(|| t!("there is no {id}", id = world.names().of(id)))?
+        .node_or_disk()
+        .log();
     let index = entry.index.unwrap_or(log.last().index);
     match log.id(index) {
         Some(found) if index > 0 => Ok((id, found)),
-        _ => Err(t!("{id} has no entry {index}", id, index)),
+        _ => Err(t!("{id} has no entry {index}", id = world.names().of(id), index)),
     }
 }
 
@@ -54,7 +65,9 @@ pub(super) fn prospects(
     entry: &EntryOf,
 ) -> Result<chances::Prospects, String> {
     let (id, entry) = the_entry(world, names, entry)?;
-    Facts::of(world).prospects(id, entry.index).ok_or_else(|| t!("{id} does not belong to any cluster", id))
+    Facts::of(world)
+        .prospects(id, entry.index)
+        .ok_or_else(|| t!("{id} does not belong to any cluster", id = world.names().of(id)))
 }
 
 /// Explains whether a condition is met by what the nodes can do now. `it` is the node that a choice is about. `None`
@@ -69,6 +82,7 @@ pub(crate) fn account(
 }
 
 pub(super) fn account_for(world: &World, names: Scope<'_>, condition: &Condition) -> Option<String> {
+    let node_names = world.names();
     match condition {
         Condition::Not(condition) => account_for(world, names, condition),
         Condition::All(parts) | Condition::Any(parts) => {
@@ -81,23 +95,25 @@ pub(super) fn account_for(world: &World, names: Scope<'_>, condition: &Condition
             let facts = Facts::of(world);
             let chances =
                 the_nodes(world, names, group).ok()?.into_iter().filter_map(|node| facts.chance(node));
-            chances.max_by_key(|chance| (chance.wins(), chance.counted())).map(|chance| chance.account())
+            chances
+                .max_by_key(|chance| (chance.wins(), chance.counted()))
+                .map(|chance| chance.account(node_names))
         }
         Condition::Node { node, fact } => {
             let id = the_node(world, names, node).ok()?;
             let log = |node: NodeId| Some(world.server(node)?.node_or_disk().log());
             match fact {
                 NodeFact::CanWin | NodeFact::CanGet(_) => {
-                    Some(sentence(&account_of(id, Facts::of(world).chance(id))))
+                    Some(sentence(&account_of(id, Facts::of(world).chance(id), node_names), node_names))
                 }
                 NodeFact::CanCommit => {
                     let facts = Facts::of(world);
                     let Some(found) = facts.reach_of(id) else {
-                        return Some(sentence(&describe_role(world.server(id)?)));
+                        return Some(sentence(&describe_role(world.server(id)?, node_names), node_names));
                     };
                     Some(t!(
                         "{node} is a leader. It reaches {running} of {all} members, and needs {need}.",
-                        node = id,
+                        node = node_names.of(id),
                         running = found.running,
                         all = found.of,
                         need = found.need
@@ -105,19 +121,22 @@ pub(super) fn account_for(world: &World, names: Scope<'_>, condition: &Condition
                 }
                 NodeFact::Conflicts(with, _) => {
                     let with = the_node(world, names, with).ok()?;
-                    Some(sentence(&conflict(chances::conflicts(log(id)?, log(with)?), id, with)))
+                    Some(sentence(
+                        &conflict(chances::conflicts(log(id)?, log(with)?), id, with, node_names),
+                        node_names,
+                    ))
                 }
                 _ => None,
             }
         }
         Condition::Cluster { cluster, fact: ClusterFact::Survives(_) } => {
-            Facts::of(world).reserve(*cluster).map(|found| sentence(&reserve(found)))
+            Facts::of(world).reserve(*cluster).map(|found| sentence(&reserve(found), node_names))
         }
         Condition::Cluster { cluster, fact: ClusterFact::LogsCanOccur(_) } => {
             Some(Past::of(world, *cluster).account)
         }
         Condition::Entry { entry, .. } => {
-            prospects(world, names, entry).ok().map(|prospects| prospects.account())
+            prospects(world, names, entry).ok().map(|prospects| prospects.account(node_names))
         }
         _ => None,
     }
@@ -130,38 +149,47 @@ pub(super) fn check_chance(world: &World, names: Scope<'_>, server: &Server, fac
     match fact {
         NodeFact::CanWin => match Facts::of(world).chance(id) {
             Some(chance) if chance.wins() => Ok(()),
-            chance => Err(account_of(id, chance)),
+            chance => Err(account_of(id, chance, world.names())),
         },
         NodeFact::CanGet(votes) => {
             let chance = Facts::of(world).chance(id);
             let counted = chance.as_ref().map_or(0, Chance::counted);
-            includes(&counted, votes, |_| account_of(id, chance.clone()))
+            includes(&counted, votes, |_| account_of(id, chance.clone(), world.names()))
         }
         NodeFact::CanCommit if world.can_commit(id) => Ok(()),
-        NodeFact::CanCommit if world.is_paused(id) => Err(t!("{id} is paused", id)),
+        NodeFact::CanCommit if world.is_paused(id) => Err(t!("{id} is paused", id = world.names().of(id))),
         NodeFact::CanCommit if server.is_up() && node.is_leader() => {
-            Err(t!("{id} is a leader, but does not reach enough nodes", id))
+            Err(t!("{id} is a leader, but does not reach enough nodes", id = world.names().of(id)))
         }
         NodeFact::Has(entry) => {
             let (of, entry) = the_entry(world, names, entry)?;
             if chances::has(node.log(), entry) {
                 Ok(())
             } else {
-                Err(t!("{id} does not have this entry of {of}", id, of))
+                Err(t!(
+                    "{id} does not have this entry of {of}",
+                    id = world.names().of(id),
+                    of = world.names().of(of)
+                ))
             }
         }
         NodeFact::Conflicts(with, entries) => {
             let with = the_node(world, names, with)?;
-            let leader = world.server(with).ok_or_else(|| t!("there is no {with}", with))?;
+            let leader =
+                world.server(with).ok_or_else(|| t!("there is no {with}", with = world.names().of(with)))?;
             let found = chances::conflicts(node.log(), leader.node_or_disk().log());
-            includes(&found, entries, |found| conflict(*found, id, with))
+            includes(&found, entries, |found| conflict(*found, id, with, world.names()))
         }
         NodeFact::NeedsSnapshot(from) => {
             let from = the_node(world, names, from)?;
             let base =
                 world.server(from).map(|server| server.node_or_disk().log().base()).unwrap_or_default();
             if chances::has(node.log(), base) {
-                Err(t!("{id} has every entry that {from} has replaced by a snapshot", id, from))
+                Err(t!(
+                    "{id} has every entry that {from} has replaced by a snapshot",
+                    id = world.names().of(id),
+                    from = world.names().of(from)
+                ))
             } else {
                 Ok(())
             }
@@ -172,9 +200,13 @@ pub(super) fn check_chance(world: &World, names: Scope<'_>, server: &Server, fac
             if runs(id) && runs(other) && Facts::of(world).are_connected(id, other) {
                 Ok(())
             } else {
-                Err(t!("{id} does not reach {other}", id, other))
+                Err(t!(
+                    "{id} does not reach {other}",
+                    id = world.names().of(id),
+                    other = world.names().of(other)
+                ))
             }
         }
-        _ => Err(describe_role(server)),
+        _ => Err(describe_role(server, world.names())),
     }
 }

@@ -5,7 +5,7 @@ use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::world::World;
 use recraft_telling::facts::Facts;
 use recraft_telling::words::lists::{self};
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 
 use crate::model::ClusterFact;
 use crate::write;
@@ -28,11 +28,11 @@ pub(super) fn check_cluster(world: &World, names: Scope<'_>, cluster: ClusterId,
             if leader(world, cluster)? != not {
                 return Ok(());
             }
-            Err(t!("{leader} is still the leader of {cluster}", leader = not, cluster))
+            Err(t!("{leader} is still the leader of {cluster}", leader = world.names().of(not), cluster))
         }
-        ClusterFact::NoLeader => view
-            .leader
-            .map_or(Ok(()), |leader| Err(t!("{leader} is the leader of {cluster}", leader, cluster))),
+        ClusterFact::NoLeader => view.leader.map_or(Ok(()), |leader| {
+            Err(t!("{leader} is the leader of {cluster}", leader = world.names().of(leader), cluster))
+        }),
         ClusterFact::TwoLeaders => {
             let leads = |node: &NodeId| {
                 world.server(*node).is_some_and(|one| one.is_up() && one.node_or_disk().is_leader())
@@ -58,7 +58,7 @@ pub(super) fn check_cluster(world: &World, names: Scope<'_>, cluster: ClusterId,
             None => Err(t!("every node of {cluster} is down", cluster)),
         },
         ClusterFact::Members(members) => equal(&config.members, members, |found| {
-            t!("the members of {cluster} are {found}", cluster, found)
+            t!("the members of {cluster} are {found}", cluster, found = world.names().list(found))
         }),
         ClusterFact::Learners(learners) => equal(&config.learners, learners, |found| {
             t!("the learners of {cluster} are {found}", cluster, found = write::set(found))
@@ -78,7 +78,7 @@ pub(super) fn check_cluster(world: &World, names: Scope<'_>, cluster: ClusterId,
         ClusterFact::LogsAgree => {
             let mut nodes = view.nodes.iter().filter_map(|node| world.server(node)?.node());
             let first = nodes.next().ok_or_else(|| t!("every node of {cluster} is down", cluster))?;
-            nodes.try_for_each(|other| check_agreement(first, other))
+            nodes.try_for_each(|other| check_agreement(first, other, world.names()))
         }
         ClusterFact::LogsCanOccur(expected) => {
             let past = Past::of(world, cluster);
@@ -90,7 +90,7 @@ pub(super) fn check_cluster(world: &World, names: Scope<'_>, cluster: ClusterId,
 
 /// Checks whether two logs end with the same entry, and have the same entries before it. Entries that one of
 /// them has replaced by a snapshot are not compared.
-pub(super) fn check_agreement(one: &Node, other: &Node) -> Met {
+pub(super) fn check_agreement(one: &Node, other: &Node, node_names: &NodeNames) -> Met {
     let (log, other_log) = (one.log(), other.log());
     let from = log.base().index.max(other_log.base().index);
     let has_same_end = log.last() == other_log.last() && log.id(from) == other_log.id(from);
@@ -100,9 +100,9 @@ pub(super) fn check_agreement(one: &Node, other: &Node) -> Met {
     }
     Err(t!(
         "{id}'s log is `{log}`, {other}'s `{log_2}`",
-        id = one.id(),
+        id = node_names.of(one.id()),
         log = write::log(log),
-        other = other.id(),
+        other = node_names.of(other.id()),
         log_2 = write::log(other_log)
     ))
 }

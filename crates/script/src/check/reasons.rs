@@ -49,7 +49,7 @@ fn reason(world: &World, names: Scope<'_>, condition: &Condition) -> Option<Stri
             let found = facts.reserve(*cluster)?;
             if found.spare().is_some() && !facts.cluster_can_commit(*cluster) {
                 // Enough members are running, so their number explains nothing.
-                return waiting_for(&facts, *cluster).map(|waiting| sentence(&waiting.text));
+                return waiting_for(&facts, *cluster).map(|waiting| sentence(&waiting.text, world.names()));
             }
             Some(tn!(
                 found.running,
@@ -69,15 +69,26 @@ fn reason(world: &World, names: Scope<'_>, condition: &Condition) -> Option<Stri
 }
 
 fn of_node(world: &World, names: Scope<'_>, node: NodeId, fact: &NodeFact) -> Option<String> {
+    let node_names = world.names();
     let disk = |node| Some(world.server(node)?.node_or_disk());
     match fact {
         NodeFact::Leads => election(world, node),
         NodeFact::Has(entry) => {
             let (of, entry) = the_entry(world, names, entry).ok()?;
             Some(if chances::has(disk(node)?.log(), entry) {
-                t!("{node} has entry {index} of {of}, so it would keep it.", node, index = entry.index, of)
+                t!(
+                    "{node} has entry {index} of {of}, so it would keep it.",
+                    node = node_names.of(node),
+                    index = entry.index,
+                    of = node_names.of(of)
+                )
             } else {
-                t!("{node} lacks entry {index} of {of}.", node, index = entry.index, of)
+                t!(
+                    "{node} lacks entry {index} of {of}.",
+                    node = node_names.of(node),
+                    index = entry.index,
+                    of = node_names.of(of)
+                )
             })
         }
         NodeFact::NeedsSnapshot(from) => {
@@ -86,14 +97,14 @@ fn of_node(world: &World, names: Scope<'_>, node: NodeId, fact: &NodeFact) -> Op
             Some(if chances::has(disk(node)?.log(), base) {
                 t!(
                     "{node} has entry {index} of term {term}, the last one in the snapshot.",
-                    node,
+                    node = node_names.of(node),
                     index,
                     term
                 )
             } else {
                 t!(
                     "{node} lacks entry {index} of term {term}, which the leader has only in its snapshot.",
-                    node,
+                    node = node_names.of(node),
                     index,
                     term
                 )
@@ -103,10 +114,15 @@ fn of_node(world: &World, names: Scope<'_>, node: NodeId, fact: &NodeFact) -> Op
             Some(match disk(node)?.cluster()? {
                 own if own == *cluster => t!(
                     "{node} is still in {cluster}, so it does not know how {cluster} ended.",
-                    node,
+                    node = node_names.of(node),
                     cluster
                 ),
-                own => t!("{node} is in {own}, so it has the last entries of {cluster}.", node, own, cluster),
+                own => t!(
+                    "{node} is in {own}, so it has the last entries of {cluster}.",
+                    node = node_names.of(node),
+                    own,
+                    cluster
+                ),
             })
         }
         _ => None,
@@ -115,6 +131,7 @@ fn of_node(world: &World, names: Scope<'_>, node: NodeId, fact: &NodeFact) -> Op
 
 /// The votes and the refusals in the latest election of a node.
 fn election(world: &World, candidate: NodeId) -> Option<String> {
+    let names = world.names();
     let mut votes = NodeSet::from_iter([candidate]);
     let mut refusals = Vec::new();
     for event in world.events().rev() {
@@ -122,14 +139,14 @@ fn election(world: &World, candidate: NodeId) -> Option<String> {
         match observation {
             Observation::VoteGranted { to, .. } if *to == candidate => _ = votes.insert(*node),
             Observation::VoteRefused { to, .. } if *to == candidate => {
-                refusals.push(sentence(&observed(*node, observation).text));
+                refusals.push(sentence(&observed(*node, observation, names).text, names));
             }
             Observation::StoodForElection { quorum: need, .. } if *node == candidate => {
-                let votes = all_of(votes.iter());
-                let quorum = quorum(need);
+                let votes = all_of(names.each(votes.iter()));
+                let quorum = quorum(need, names);
                 refusals.push(t!(
                     "{node} needs {quorum} votes, and gets those of {votes}.",
-                    node,
+                    node = names.of(node),
                     quorum,
                     votes
                 ));

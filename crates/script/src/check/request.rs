@@ -48,7 +48,7 @@ pub(super) fn check_client(world: &World, id: ClientId, fact: &ClientFact) -> Me
 /// The reason why the leader refused the last request of an administrator: its name, and a sentence.
 pub(crate) fn last_refusal(world: &World) -> Option<(String, String)> {
     let reason = last_response(world).ok()?.err()?;
-    Some((kebab(reason), refusals::refusal(reason)))
+    Some((kebab(reason), refusals::refusal(reason, world.names())))
 }
 
 /// The leader's response to the last request of an administrator, if there is one. The inner `Err` is a refusal.
@@ -82,6 +82,6 @@ pub(super) fn check_refused(world: &World, expected: &str) -> Met {
     if expected == broken || expected == name {
         return Ok(());
     }
-    let reason = refusals::refusal(reason);
+    let reason = refusals::refusal(reason, world.names());
     Err(t!("it was refused for another reason ({name}): {reason}", name, reason))
 }

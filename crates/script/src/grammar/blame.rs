@@ -14,6 +14,8 @@ pub(super) struct Origins {
     times: Vec<(TimeSetting, usize)>,
     /// The lines that set the initial states of nodes.
     pub(super) stages: Table<NodeId, usize>,
+    /// The lines that give nodes their names.
+    pub(super) names: Table<NodeId, usize>,
 }
 
 /// A line that creates a cluster, or spare nodes.
@@ -49,6 +51,7 @@ impl Origins {
         let mut groups = self.groups.iter();
         let group = match error {
             SetupError::Stage { node, .. } => return self.stages.get(node).copied(),
+            SetupError::BadName(bad) => return self.names.get(&bad.node).copied(),
             SetupError::BadTiming(bad) => {
                 return self.times.iter().rfind(|(time, _)| time == bad).map(|(_, line)| *line);
             }

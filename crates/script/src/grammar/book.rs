@@ -4,15 +4,16 @@ use recraft_history::lesson::Layout;
 use recraft_protocol::types::{ClusterId, NodeSet, Term};
 use recraft_sim::rng::Rng;
 use recraft_sim::stage::STAGED_ENTRIES_MAX;
-use recraft_words::t;
+use recraft_words::{NUMBERS, t};
 
 use super::blame::Origins;
 use super::drawing::{Chance, Drawing};
-use super::{Statement, first_cluster, node_names, telling, whole_line};
+use super::{Statement, first_cluster, telling, whole_line};
 use crate::data::StartData;
 use crate::error::ScenarioError;
 use crate::model::{Instruction, NodeName, OBSERVED_MAX, Observed, Order, Present, Scenario, Step};
 use crate::warning::{self, Warning};
+use crate::words::bad_name;
 use crate::{doubtful, plausible, start};
 
 /// The scenario as far as it has been read.
@@ -24,8 +25,6 @@ pub(super) struct Book {
     /// The nodes whose line names their term.
     with_term: NodeSet,
     last_line: usize,
-    /// The last line `names`.
-    names_line: Option<usize>,
     /// What the seed chooses: the number of nodes of c1, and the number of terms in its past.
     size: Option<(u32, u32)>,
     terms: Option<(Term, Term)>,
@@ -51,7 +50,6 @@ impl Book {
             origins: Origins::default(),
             with_term: NodeSet::new(),
             last_line: 1,
-            names_line: None,
             size: None,
             terms: None,
             chance: None,
@@ -128,7 +126,8 @@ impl Book {
                 }
                 self.origins.stages.insert(node, number);
                 if setup.stage.insert(node, stage).is_some() {
-                    let what = t!("the initial state of {node} has already been set", node);
+                    let what =
+                        t!("the initial state of {node} has already been set", node = NUMBERS.of(node));
                     self.errors.push(whole_line(number, text, what));
                 }
             }
@@ -166,9 +165,11 @@ impl Book {
     }
 
     fn take_names(&mut self, number: usize, text: &str, names: Vec<NodeName>) {
-        self.names_line = Some(number);
-        if let Err(what) = node_names::add(&mut self.scenario.names, names) {
-            self.errors.push(whole_line(number, text, what));
+        for NodeName { node, name } in names {
+            if let Err(bad) = self.scenario.setup.names.add(node, name) {
+                return self.errors.push(whole_line(number, text, bad_name(&bad)));
+            }
+            self.origins.names.insert(node, number);
         }
     }
 
@@ -196,11 +197,11 @@ impl Book {
 
     pub(super) fn finish(mut self, lines: &[&str]) -> Result<Scenario, Vec<ScenarioError>> {
         // This comes before the seed chooses the size, so that all seeds have the same errors.
-        if let Some(line) = self.names_line
-            && self.errors.is_empty()
-            && let Err(what) = node_names::check(&self.scenario.names, &self.scenario.setup)
+        if self.errors.is_empty()
+            && let Err(bad) = self.scenario.setup.names.check(&self.scenario.setup.nodes().collect())
         {
-            self.errors.push(whole_line(line, lines.get(line - 1).unwrap_or(&""), what));
+            let line = self.origins.names[&bad.node];
+            self.errors.push(whole_line(line, lines.get(line - 1).unwrap_or(&""), bad_name(&bad)));
         }
         self.choose();
         start::elect_leaders(&mut self.scenario.setup, &self.with_term);

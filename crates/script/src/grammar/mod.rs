@@ -28,7 +28,6 @@ use recraft_sim::code::LASTS_US_MAX;
 use recraft_sim::command::Command;
 use recraft_sim::setup::ClusterSetup;
 use recraft_sim::stage::{NodeStage, StagedEntry};
-use recraft_words::node_names::using_numbers;
 use recraft_words::t;
 use winnow::error::EmptyError;
 use winnow::stream::{LocatingSlice, Location, Stateful};
@@ -90,8 +89,6 @@ pub fn parse(text: &str) -> Result<Scenario, Vec<ScenarioError>> {
 
 /// Reads a scenario without `vary`. `seed` replaces the one in the text.
 pub(crate) fn parse_plain(text: &str, seed: Option<u64>) -> Result<Scenario, Vec<ScenarioError>> {
-    // An error is about the text, which has the numbers of the nodes.
-    let _numbers = using_numbers();
     let notes = Notes::default();
     let lines = typed::lines(text);
     let mut plain: Vec<Cow<'_, str>> = lines.iter().map(|&line| line.into()).collect();

@@ -4,7 +4,7 @@ use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::text::Text;
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, NodeId, NodeSet, TxId};
-use recraft_words::t;
+use recraft_words::{NUMBERS, t};
 use winnow::error::EmptyError;
 use winnow::stream::{Location, Stream};
 
@@ -153,7 +153,15 @@ fn numbers(line: &mut Line<'_>) -> Read<Vec<NodeId>> {
     let upto = |line: &mut Line<'_>| words(line, "to").and_then(|()| written_id(line));
     let last = maybe(line, upto).unwrap_or(first);
     if last < first || last.0 - first.0 >= LIST_MAX {
-        return wrong(line, from, t!("{first} to {last} is not a valid range of nodes", first, last));
+        return wrong(
+            line,
+            from,
+            t!(
+                "{first} to {last} is not a valid range of nodes",
+                first = NUMBERS.of(first),
+                last = NUMBERS.of(last)
+            ),
+        );
     }
     Ok((first.0..=last.0).map(|number| meant(line, NodeId(number))).collect())
 }

@@ -53,9 +53,6 @@ pub(crate) const IT: &str = "it";
 pub(crate) const RIGHT: &str = "right";
 pub(crate) const WRONG: &str = "wrong";
 
-/// The longest name in a line `names`, in characters.
-pub const NODE_NAME_MAX: usize = 40;
-
 /// One item of a line `names`: what pictures and sentences call a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeName {

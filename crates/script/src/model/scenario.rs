@@ -2,8 +2,6 @@
 
 use recraft_history::lesson;
 use recraft_protocol::settings::Settings;
-use recraft_protocol::table::Table;
-use recraft_protocol::types::NodeId;
 use recraft_sim::code_of_record;
 use recraft_sim::command::Command;
 use recraft_sim::setup::{NetworkSetup, Setup};
@@ -24,8 +22,6 @@ pub struct Scenario {
     /// What students know after the scenario, with one sentence in each string.
     pub learned: Vec<String>,
     pub setup: Setup,
-    /// What pictures and sentences call the nodes. The names are no part of the run, which need not have all these nodes.
-    pub names: Table<NodeId, String>,
     /// Whether the edition in the setup comes from a line of the scenario. If not, it is the latest one, or that of
     /// [a link or an answer](Self::as_of).
     pub names_edition: bool,
@@ -65,7 +61,6 @@ impl Scenario {
             after: None,
             learned: Vec::new(),
             setup: Setup::one_cluster(1, crate::grammar::USUAL_SEED),
-            names: Table::new(),
             names_edition: false,
             data: None,
             shows_only_named: false,

@@ -6,7 +6,7 @@ use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{Index, NodeId};
 use recraft_sim::command::Command;
 use recraft_sim::flight::{Endpoint, Flight, FlightId};
-use recraft_words::t;
+use recraft_words::{NUMBERS, t};
 
 use crate::check::describe_role;
 use crate::grammar::names::kind_of;
@@ -26,7 +26,11 @@ impl Player<'_> {
         let Some(server) = self.world.server(node) else { return Ok(()) };
         let asks_first = matches!(server.node_or_disk().role(), Role::PreCandidate { .. });
         if Some(server.durable().at) == before && !asks_first {
-            return Err(t!("{node} does not start an election: {why}", node, why = describe_role(server)));
+            return Err(t!(
+                "{node} does not start an election: {why}",
+                node = NUMBERS.of(node),
+                why = describe_role(server, NUMBERS)
+            ));
         }
         for _ in 0..self.rounds_max {
             let votes = self.standing(since, |flight| {
@@ -46,13 +50,13 @@ impl Player<'_> {
         let to: Vec<NodeId> = self.nodes(to)?.into_iter().filter(|&to| to != from).collect();
         let since = self.begin()?;
         if !self.leads(from) {
-            return Err(t!("{from} is not the leader", from));
+            return Err(t!("{from} is not the leader", from = NUMBERS.of(from)));
         }
         if let Some(other) = to.iter().find(|&&to| self.matched(from, to).is_none()) {
             return Err(t!(
                 "{from} does not replicate its log to {other}: it is not in its cluster",
-                from,
-                other
+                from = NUMBERS.of(from),
+                other = NUMBERS.of(other)
             ));
         }
         for _ in 0..self.rounds_max {
@@ -72,7 +76,7 @@ impl Player<'_> {
             }
         }
         self.drop_rest(since)?;
-        Err(t!("{from} cannot replicate the log that far", from))
+        Err(t!("{from} cannot replicate the log that far", from = NUMBERS.of(from)))
     }
 
     pub(super) fn talk(&mut self, group: &[Who]) -> Result<(), String> {

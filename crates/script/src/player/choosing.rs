@@ -3,7 +3,7 @@
 use recraft_protocol::types::NodeId;
 use recraft_sim::server::Server;
 use recraft_telling::words::lists::all_of;
-use recraft_words::t;
+use recraft_words::{NUMBERS, t};
 
 use crate::check::{account, check_of, nodes, nodes_of, reasons};
 use crate::model::{Choice, Condition, Pick, Question, RIGHT, WRONG};
@@ -68,7 +68,7 @@ impl Player<'_> {
     pub(super) fn with_names(&self, text: &str) -> String {
         self.names.iter().fold(text.to_owned(), |text, (name, nodes)| {
             let name = format!("{{{name}}}");
-            if text.contains(&name) { text.replace(&name, &all_of(nodes.iter())) } else { text }
+            if text.contains(&name) { text.replace(&name, &all_of(NUMBERS.each(nodes.iter()))) } else { text }
         })
     }
 

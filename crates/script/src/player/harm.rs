@@ -22,7 +22,7 @@ use recraft_sim::{code_of_choice, code_of_record};
 use recraft_telling::words::lists::{all_of, time};
 use recraft_telling::words::violations::{detail, known_as};
 use recraft_words::punctuation::two_sentences;
-use recraft_words::t;
+use recraft_words::{NUMBERS, t};
 
 use crate::model::{Scenario, Who};
 
@@ -253,17 +253,20 @@ impl Search<'_> {
             let before = holders(&player.world, entry);
             let after = holders(&next.world, entry);
             let on: NodeSet = before.iter().filter(|&node| !after.contains(node)).collect();
-            let lost = all_of(on.iter());
+            let lost = all_of(NUMBERS.each(on.iter()));
             if after.len() < before.len() {
-                last.text =
-                    t!("{leader} sends its log, and overwrites the committed entry on {lost}.", leader, lost);
+                last.text = t!(
+                    "{leader} sends its log, and overwrites the committed entry on {lost}.",
+                    leader = NUMBERS.of(leader),
+                    lost
+                );
                 steps.push(last);
                 player = next;
                 let what = known_as(entry, content.as_ref());
                 overwritten = Some(Overwritten { index: entry.index, what, by: leader, on });
             }
         }
-        let what = detail(&violation.what);
+        let what = detail(&violation.what, NUMBERS);
         Harm {
             commands: player.run.commands,
             steps,
@@ -379,8 +382,14 @@ impl<'a> Player<'a> {
         let mut text = match step {
             Step::Deliver(Some(_)) => t!("Your messages arrive.").into(),
             Step::Deliver(None) => t!("All messages that are on their way arrive.").into(),
-            Step::Elect(node) | Step::ElectLater(node) => t!("{node} starts an election.", node),
-            Step::Replicate(from, to) => t!("{from} sends its log to {to}.", from, to = all_of(to.iter())),
+            Step::Elect(node) | Step::ElectLater(node) => {
+                t!("{node} starts an election.", node = NUMBERS.of(node))
+            }
+            Step::Replicate(from, to) => t!(
+                "{from} sends its log to {to}.",
+                from = NUMBERS.of(from),
+                to = all_of(NUMBERS.each(to.iter()))
+            ),
         };
         let mut results = Vec::new();
         let mut first_commit = None;
@@ -388,12 +397,16 @@ impl<'a> Player<'a> {
             let What::Observed { node, observation } = &event.what else { continue };
             match observation {
                 Observation::BecameLeader { at, how: Leadership::Elected { .. } } => {
-                    results.push(t!("{node} becomes the leader of {time}.", node, time = time(*at)));
+                    results.push(t!(
+                        "{node} becomes the leader of {time}.",
+                        node = NUMBERS.of(node),
+                        time = time(*at)
+                    ));
                 }
                 Observation::Committed { index, how: CommitEvidence::Counted { .. }, .. }
                     if first_commit.is_none() =>
                 {
-                    first_commit = Some(t!("{node} commits entry {index}.", node, index));
+                    first_commit = Some(t!("{node} commits entry {index}.", node = NUMBERS.of(node), index));
                 }
                 _ => {}
             }

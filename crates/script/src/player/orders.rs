@@ -5,7 +5,7 @@ use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::command::Command;
 use recraft_sim::environment::{Change, Site};
 use recraft_sim::flight::{Cargo, Endpoint, Flight, FlightId};
-use recraft_words::t;
+use recraft_words::{NUMBERS, t};
 
 use crate::check::{is_in_flight, last_refusal};
 use crate::grammar::PATIENCE_US;
@@ -158,8 +158,8 @@ impl Player<'_> {
 
     fn isolate(&mut self, node: NodeId, cut_off: bool) -> Result<(), String> {
         match (cut_off, self.world.is_isolated(node)) {
-            (true, true) => Err(t!("{node} is already cut off", node)),
-            (false, false) => Err(t!("{node} is not cut off", node)),
+            (true, true) => Err(t!("{node} is already cut off", node = NUMBERS.of(node))),
+            (false, false) => Err(t!("{node} is not cut off", node = NUMBERS.of(node))),
             _ => self.give(self.world.isolation(node)),
         }
     }

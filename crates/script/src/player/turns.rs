@@ -1,6 +1,7 @@
 //! After `you are n3`, each decision of this node is a question. The run itself goes on with the right answer.
 
 use recraft_telling::words::turn::{choice, question, reason, situation};
+use recraft_words::NUMBERS;
 
 use crate::model::{Choice, Question};
 
@@ -21,7 +22,7 @@ impl Player<'_> {
             }
             let offer = |answer| Choice { text: choice(answer), when: None, among: None };
             let asked = Question {
-                text: format!("{} {}", situation(&turn), question(&turn)),
+                text: format!("{} {}", situation(&turn, NUMBERS), question(&turn, NUMBERS)),
                 choices: turn.answers().into_iter().map(offer).collect(),
                 you: self.you,
                 showing: self.scenario.kept.clone(),
@@ -31,7 +32,7 @@ impl Player<'_> {
             if self.try_to(turn.command(turn.right)).is_err() {
                 break;
             }
-            let because = Some(reason(&turn));
+            let because = Some(reason(&turn, NUMBERS));
             answer = Some(Telling::Revealed { answer: choice(turn.right), because, whys: Vec::new() });
         }
         self.world.step();

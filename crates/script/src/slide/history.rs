@@ -10,7 +10,7 @@ use recraft_telling::safety::Rows;
 use recraft_telling::words::lists::all_of;
 use recraft_telling::words::past;
 use recraft_words::punctuation::signs;
-use recraft_words::{t, tn};
+use recraft_words::{NUMBERS, t, tn};
 
 use crate::grammar::VERSION;
 use crate::start;
@@ -111,7 +111,7 @@ impl Writer<'_> {
         // A leader has no election timer.
         if self.leader == Some(leader) {
             self.lines.extend([format!("crash {leader}"), "after 5ms".into(), format!("restart {leader}")]);
-            caption.push(t!("{leader} crashes and restarts.", leader));
+            caption.push(t!("{leader} crashes and restarts.", leader = NUMBERS.of(leader)));
         }
         let failed = reign.term - self.term - 1;
         if failed > 0 {
@@ -178,7 +178,7 @@ impl Writer<'_> {
                 down.len(),
                 "Then {nodes} crashes.",
                 "Then {nodes} crash.",
-                nodes = all_of(down.iter())
+                nodes = all_of(NUMBERS.each(down.iter()))
             ));
         }
         self.say(t!("These are the logs of the question. Other histories can lead to them, too."));

@@ -69,9 +69,10 @@ impl Judge {
         self.rules.begins
     }
 
-    /// A history of this run that the judge watches. It stops where the run solves the task.
+    /// A history of this run that the judge watches. It stops where the run solves the task. Its nodes have the names of the task.
     #[must_use]
-    pub fn watch(&self, run: Run) -> History {
+    pub fn watch(&self, mut run: Run) -> History {
+        run.setup.names.clone_from(&self.start.setup.names);
         History::watched(run, self.watcher())
     }
 
@@ -97,16 +98,20 @@ impl Judge {
         // Later commands do not count.
         let known = history.moment().given.min(self.start.commands.len() + 1);
         let commands: Vec<TimedCommand> = history.branch().commands().take(known).cloned().collect();
+        let shown = |text: &str| with_node_names(text, history.world().names());
         if let Some(fault) = self.other_start(history.world().setup(), &commands) {
-            return Verdict::of_other_start(fault, self.task().goals.first().map_or("", |goal| &goal.text));
+            return Verdict::of_other_start(
+                fault,
+                &shown(self.task().goals.first().map_or("", |goal| &goal.text)),
+            );
         }
         let mut verdict =
             history.watcher::<Progress>().map(|progress| progress.verdict.clone()).unwrap_or_default();
         verdict.missing = self.task().goals.get(verdict.reached.len()).map(|goal| Missing {
             goal: verdict.reached.len(),
-            text: goal.text.clone(),
+            text: shown(&goal.text),
             why: match check_goal(history.world(), &self.rules.names, &goal.condition) {
-                Err(why) => goal.otherwise.as_deref().map_or(why, with_node_names),
+                Err(why) => goal.otherwise.as_deref().map_or(why, shown),
                 Ok(()) => t!(
                     "this is true now, and must stay true for {time}. Let the run go on",
                     time = write::time(goal.for_us)
@@ -252,9 +257,13 @@ impl Progress {
             now_us - *since_us.get_or_insert(now_us) >= goal.for_us
         };
         for (never, since_us) in rules.task.never.iter().zip(&mut self.never_since_us) {
-            let is_new = |fault: &Fault| !matches!(fault, Fault::Never { text, .. } if *text == never.text);
-            if is_true(never, since_us) && self.verdict.faults.iter().all(is_new) {
-                self.verdict.faults.push(Fault::Never { text: never.text.clone(), at_us: now_us });
+            if !is_true(never, since_us) {
+                continue;
+            }
+            let text = with_node_names(&never.text, world.names());
+            let is_new = |fault: &Fault| !matches!(fault, Fault::Never { text: known, .. } if *known == text);
+            if self.verdict.faults.iter().all(is_new) {
+                self.verdict.faults.push(Fault::Never { text, at_us: now_us });
             }
         }
         while let Some(goal) = rules.task.goals.get(self.verdict.reached.len())

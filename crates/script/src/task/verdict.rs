@@ -2,7 +2,6 @@
 
 use std::fmt;
 
-use recraft_history::lesson::with_node_names;
 use recraft_words::punctuation::{signs, without_full_stop};
 use recraft_words::{t, tn};
 
@@ -105,11 +104,9 @@ impl fmt::Display for Fault {
             Self::TooLate { limit_us } => {
                 f.write_str(&t!("The run took longer than {time}.", time = time(*limit_us)))
             }
-            Self::Never { text, at_us } => f.write_str(&t!(
-                "This must not happen: {text} (at {time}).",
-                text = with_node_names(text),
-                time = time(*at_us)
-            )),
+            Self::Never { text, at_us } => {
+                f.write_str(&t!("This must not happen: {text} (at {time}).", text, time = time(*at_us)))
+            }
         }
     }
 }
@@ -124,11 +121,9 @@ impl fmt::Display for Verdict {
             write!(f, "{fault}{}", signs().space)?;
         }
         match (&self.missing, self.solved_us()) {
-            (Some(Missing { text, why, .. }), _) => f.write_str(&t!(
-                "Not reached: {goal}. Instead: {why}.",
-                goal = with_node_names(without_full_stop(text)),
-                why
-            )),
+            (Some(Missing { text, why, .. }), _) => {
+                f.write_str(&t!("Not reached: {goal}. Instead: {why}.", goal = without_full_stop(text), why))
+            }
             (None, Some(at_us)) => f.write_str(&tn!(
                 self.actions,
                 "Solved at {time}, with {count} action.",

@@ -1,20 +1,64 @@
 //! The line `names`.
 
 use recraft_protocol::types::NodeId;
-use recraft_script::model::{NODE_NAME_MAX, Scenario};
+use recraft_script::model::Scenario;
 use recraft_script::source::{Line, SpanKind};
+use recraft_script::task::Judge;
 use recraft_script::{ScenarioError, complete, parse, play, write};
-use recraft_words::node_names;
+use recraft_words::node_names::NODE_NAME_MAX;
 
 fn read(lines: &str) -> Result<Scenario, Vec<ScenarioError>> {
     parse(&format!("recraft scenario 1\nnodes 3\n{lines}\n"))
 }
 
 #[test]
-fn names_are_no_part_of_the_setup() {
-    let named = read(r#"names n1 "etcd-0", n5 "10.0.0.5:2380""#).unwrap();
-    assert_eq!(named.names.get(&NodeId(1)).unwrap(), "etcd-0");
-    assert_eq!(named.setup, read("").unwrap().setup);
+fn a_run_has_its_names_and_goes_the_same_way_without_them() {
+    let story = "until c1 has a leader
+crash n1
+after 1s";
+    let named = play(
+        &read(&format!(
+            "names n1 \"etcd-0\", n5 \"10.0.0.5:2380\"
+{story}"
+        ))
+        .unwrap(),
+    )
+    .run;
+    let plain = play(&read(story).unwrap()).run;
+    assert_eq!(named.play(0).names().of(NodeId(1)), "etcd-0");
+    assert_eq!(named.without_names(), plain);
+    assert!(named.setup.is_like(&plain.setup));
+    assert_eq!(named.play(2_000_000).full_hash(), plain.play(2_000_000).full_hash());
+}
+
+#[test]
+fn the_errors_of_a_scenario_have_the_numbers_of_its_lines() {
+    let report = play(
+        &read(
+            "names n1 \"etcd-0\"
+crash n1
+expect n1 leads",
+        )
+        .unwrap(),
+    );
+    let failure = report.told.iter().find_map(|told| told.failure()).unwrap();
+    assert!(failure.contains("n1") && !failure.contains("etcd-0"), "{failure}");
+}
+
+#[test]
+fn a_task_tells_its_verdict_with_its_names_also_for_a_run_without_them() {
+    let task = read(
+        "names n1 \"n2\", n2 \"ada\"
+task \"Elect n1.\"
+goal n1 leads",
+    )
+    .unwrap();
+    let judge = Judge::new(&task).unwrap();
+    let verdict = judge.judge(&judge.start().without_names(), judge.begins()).to_string();
+    assert!(
+        verdict.matches("n2").count() == 2 && !verdict.contains("n1") && !verdict.contains("ada"),
+        "{verdict}"
+    );
 }
 
 #[test]
@@ -53,10 +97,9 @@ fn a_node_can_still_be_called_names() {
 #[test]
 fn a_run_is_written_with_numbers_and_one_line_of_names() {
     let named = read("names n1 \"a \\\"b\\\"\"\nset link n1 -> n2 latency 5ms\ncrash n1").unwrap();
-    let _names = node_names::using(&named.names);
     let run = play(&named).run;
-    let again = parse(&write::with_names(&write(&run, 0), &named.names)).unwrap();
-    assert_eq!(again.names, named.names);
+    let again = parse(&write(&run, 0)).unwrap();
+    assert_eq!(again.setup.names, named.setup.names);
     assert_eq!(play(&again).run, run);
 }
 

@@ -13,6 +13,7 @@ use recraft_script::parse;
 use recraft_script::player::Player;
 use recraft_sim::event::What;
 use recraft_telling::words::{Importance, Sentence, sentence};
+use recraft_words::NUMBERS;
 
 const RECORDED: &str = "#> ";
 
@@ -48,7 +49,11 @@ fn record(text: &str) -> (String, Option<String>) {
         story += &format!("{line}\n");
         while player.next_step().is_some_and(|step| step.line == place + 1) && player.step() {}
         let is_news = |what: &What| !matches!(what, What::Commanded { .. } | What::MessageLost { .. });
-        let sentences = player.world().events_since(seq).filter(|event| is_news(&event.what)).map(sentence);
+        let sentences = player
+            .world()
+            .events_since(seq)
+            .filter(|event| is_news(&event.what))
+            .map(|event| sentence(event, NUMBERS));
         for told in summarise(sentences.filter(|told| told.importance != Importance::Detail)) {
             story += &format!("{RECORDED}{told}\n");
         }

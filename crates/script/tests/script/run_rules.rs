@@ -7,6 +7,7 @@ use recraft_sim::world::World;
 use recraft_telling::facts::Facts;
 use recraft_telling::now::Now;
 use recraft_telling::words::sentence;
+use recraft_words::NUMBERS;
 
 use crate::stories::must_pass;
 
@@ -15,7 +16,11 @@ fn end_of(name: &str) -> World {
 }
 
 fn marked(world: &World) -> Vec<String> {
-    world.events().filter(|event| event.rules.acted.is_some()).map(|event| sentence(event).text).collect()
+    world
+        .events()
+        .filter(|event| event.rules.acted.is_some())
+        .map(|event| sentence(event, NUMBERS).text)
+        .collect()
 }
 
 #[test]
@@ -38,7 +43,9 @@ fn a_mistake_that_does_not_act_marks_nothing() {
 #[test]
 fn no_event_gives_a_rule_that_is_off_as_its_reason() {
     let quotes = |name| {
-        end_of(name).events().any(|event| sentence(event).text.contains("a majority of every subcluster"))
+        end_of(name)
+            .events()
+            .any(|event| sentence(event, NUMBERS).text.contains("a majority of every subcluster"))
     };
     assert!(quotes("watch-a-split") && !quotes("elect-by-appended-split-new"));
 }

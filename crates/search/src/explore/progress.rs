@@ -274,7 +274,11 @@ fn behind(world: &World) -> Option<String> {
         let cluster = view.cluster;
         let up: Vec<&Node> = view.nodes.iter().filter_map(|node| world.server(node)?.node()).collect();
         if let (true, Some(node)) = (view.ended, up.first()) {
-            return Some(t!("{node} is still in {cluster}, which has ended", node = node.id(), cluster));
+            return Some(t!(
+                "{node} is still in {cluster}, which has ended",
+                node = world.names().of(node.id()),
+                cluster
+            ));
         }
         if view.leader.and_then(|leader| world.server(leader)?.node()).is_none() {
             if up.is_empty() {
@@ -291,7 +295,11 @@ fn behind(world: &World) -> Option<String> {
         let missing = members.iter().filter(is_up).find(|&node| !view.nodes.contains(node));
         let slow = lagging_nodes(world, &view).first().copied();
         if let Some(node) = strange.or(missing).or(slow) {
-            return Some(t!("{node} does not catch up with {cluster}", node, cluster));
+            return Some(t!(
+                "{node} does not catch up with {cluster}",
+                node = world.names().of(node),
+                cluster
+            ));
         }
     }
     None

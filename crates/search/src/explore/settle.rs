@@ -19,7 +19,7 @@ use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
 use recraft_words::punctuation::signs;
-use recraft_words::{t, tn};
+use recraft_words::{NodeNames, t, tn};
 
 /// The first reason why the run has not settled, or `None` if it has.
 ///
@@ -43,18 +43,18 @@ pub fn restless(world: &World) -> Option<String> {
             view.nodes.len(),
             "{nodes} has not left {cluster}, which has ended",
             "{nodes} have not left {cluster}, which has ended",
-            nodes = view.nodes,
+            nodes = world.names().list(&view.nodes),
             cluster = view.cluster
         )
     };
     paused
-        .map(|server| t!("{node} is paused", node = server.id()))
+        .map(|server| t!("{node} is paused", node = world.names().of(server.id())))
         .or_else(|| ended().map(left))
         .or_else(|| views.iter().find_map(|view| restless_cluster(world, view)))
         .or_else(|| world.servers().find_map(|server| restless_node(world, server.node_or_disk())))
         .or_else(|| restless_ranges(world, &views))
         .or_else(|| world.manager().unfinished().map(unfinished))
-        .or_else(|| world.clients().find_map(unanswered))
+        .or_else(|| world.clients().find_map(|client| unanswered(client, world.names())))
 }
 
 /// Whether the run waits for this node. Before [`Edition::RECOVERY`], the disk of a node that is down counts too.
@@ -75,10 +75,15 @@ fn unfinished((job, phase): (JobId, Phase)) -> String {
     }
 }
 
-fn unanswered(client: &ClientView) -> Option<String> {
+fn unanswered(client: &ClientView, names: &NodeNames) -> Option<String> {
     let Outstanding { operation, node, .. } = client.outstanding.as_ref()?;
     let client = client.client;
-    Some(t!("{client} is waiting for {node}'s response to “{operation}”", client, node, operation))
+    Some(t!(
+        "{client} is waiting for {node}'s response to “{operation}”",
+        client,
+        node = names.of(node),
+        operation
+    ))
 }
 
 fn restless_cluster(world: &World, view: &ClusterView) -> Option<String> {
@@ -92,8 +97,8 @@ fn restless_cluster(world: &World, view: &ClusterView) -> Option<String> {
         return Some(t!(
             "the members and learners of {cluster} are {nodes}, but {others} are in it",
             cluster,
-            nodes = config.everyone(),
-            others = view.nodes
+            nodes = world.names().list(&config.everyone()),
+            others = world.names().list(&view.nodes)
         ));
     }
     let leader = world.server(leader)?.node()?;
@@ -115,28 +120,32 @@ fn restless_cluster(world: &World, view: &ClusterView) -> Option<String> {
         if committed != last.index {
             return Some(t!(
                 "{id} has committed {committed} of the {last} entries of {cluster}",
-                id,
+                id = world.names().of(id),
                 committed,
                 last = last.index,
                 cluster
             ));
         }
         if node.log().last() != last {
-            return Some(t!("{id} has entries that the leader of {cluster} does not have", id, cluster));
+            return Some(t!(
+                "{id} has entries that the leader of {cluster} does not have",
+                id = world.names().of(id),
+                cluster
+            ));
         }
         if node.machine() != leader.machine() {
             return Some(t!(
                 "{one} and {other} of {cluster} differ in their state",
-                one = node.id(),
-                other = leader.id(),
+                one = world.names().of(node.id()),
+                other = world.names().of(leader.id()),
                 cluster
             ));
         }
         if node.configuration() != leader.configuration() {
             return Some(t!(
                 "{one} and {other} of {cluster} differ in their configuration",
-                one = node.id(),
-                other = leader.id(),
+                one = world.names().of(node.id()),
+                other = world.names().of(leader.id()),
                 cluster
             ));
         }
@@ -145,22 +154,27 @@ fn restless_cluster(world: &World, view: &ClusterView) -> Option<String> {
 }
 
 fn restless_node(world: &World, node: &Node) -> Option<String> {
+    let names = world.names();
     if !counts(world, node.id()) {
         return None;
     }
     if let Some(exchange) = node.exchange() {
         return Some(t!(
             "{node} has {held} of {of} merge snapshots",
-            node = node.id(),
+            node = names.of(node.id()),
             held = exchange.held,
             of = exchange.of
         ));
     }
     if !counted(world, &node.keeps_snapshot_for()).is_empty() {
-        return Some(t!("{node} still keeps its snapshot for a merge", node = node.id()));
+        return Some(t!("{node} still keeps its snapshot for a merge", node = names.of(node.id())));
     }
     node.pulling().map(|pulling| {
-        t!("{node} is still waiting for its pull from {from}", node = node.id(), from = pulling.from)
+        t!(
+            "{node} is still waiting for its pull from {from}",
+            node = names.of(node.id()),
+            from = names.of(pulling.from)
+        )
     })
 }
 
@@ -244,13 +258,14 @@ fn tokens_lost_or_doubled(world: &World) -> Option<String> {
                 value,
                 key,
                 times,
-                node
+                node = world.names().of(node)
             ));
         }
     }
     values.iter().find_map(|(key, (value, node))| {
         let tokens = || value.split_inclusive(';');
-        (key.ends_with('+') && tokens().collect::<SmallSet<_>>().len() != tokens().count())
-            .then(|| t!("{key} has a value twice on {node}: {value}", key, node, value))
+        (key.ends_with('+') && tokens().collect::<SmallSet<_>>().len() != tokens().count()).then(|| {
+            t!("{key} has a value twice on {node}: {value}", key, node = world.names().of(node), value)
+        })
     })
 }

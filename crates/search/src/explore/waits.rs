@@ -81,7 +81,7 @@ impl Explorer {
         if left.is_some_and(|left| left.by <= before) {
             return Err(Failure::Late(t!(
                 "{node} has left {cluster} because of an entry from before it was added",
-                node = new,
+                node = self.world.names().of(new),
                 cluster
             )));
         }
@@ -126,7 +126,7 @@ impl Explorer {
         if self.world.snapshots_received(slow) > received {
             return Err(Failure::Late(t!(
                 "{node} has received all data from its leader, although the snapshot of the merge was only slow",
-                node = slow
+                node = self.world.names().of(slow)
             )));
         }
         Ok(())

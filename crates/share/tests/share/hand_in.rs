@@ -101,3 +101,14 @@ fn long_names_are_cut_and_long_hand_ins_are_refused() {
     let work = Work { of: "a".repeat(CODE_MAX), ..Work::default() };
     assert_eq!(HandIn { works: vec![work], ..HandIn::default() }.write(), Err(Bad::TooLong));
 }
+
+#[test]
+fn names_of_nodes_do_not_change_a_hand_in() {
+    let code = |run| {
+        let played = Some(Played { run, at: Moment::default() });
+        HandIn { works: vec![Work { played, ..Work::default() }], ..HandIn::default() }.write()
+    };
+    let mut named = Preset::Three.run(1);
+    named.setup.names = [(NodeId(1), "etcd-0".to_owned())].into_iter().collect();
+    assert_eq!(code(named), code(Preset::Three.run(1)));
+}

@@ -301,3 +301,18 @@ fn a_link_contains_two_branches_and_notices_a_difference_in_either() {
         assert!(open(&text[..end]).is_err(), "{end}");
     }
 }
+
+#[test]
+fn a_link_has_the_names_of_its_nodes_and_refuses_names_that_a_scenario_could_not_have() {
+    let with_names = |names: [&str; 2]| {
+        let mut run = Preset::Three.run(1);
+        run.setup.names = (1..).map(NodeId).zip(names.map(String::from)).collect();
+        run.commands.push(at(5, Command::Crash { node: NodeId(2) }));
+        shared(run, 100)
+    };
+    let named = with_names(["etcd-0", "אלף"]);
+    assert_eq!(open(&link(&named)), Ok(named));
+    for wrong in [["a", "a"], ["a", ""], ["a", "b\n"], ["a", "n3"], ["a", &"b".repeat(41)]] {
+        assert!(open(&link(&with_names(wrong))).is_err(), "{wrong:?}");
+    }
+}

@@ -7,6 +7,8 @@ use recraft_protocol::io::Timer;
 use recraft_protocol::keys::KeyRange;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::settings::{Delay, Extensions, MembershipScheme, Reads, Settings, Timing};
+use recraft_protocol::table::Table;
+use recraft_words::NodeNames;
 
 use crate::baseline::ManagerSetup;
 use crate::command::{Command, Part, TimedCommand};
@@ -43,44 +45,54 @@ crate::code_of_record!(ClusterSetup { cluster, members, ranges });
 crate::code_of_record!(StagedEntry { term, operation });
 
 /// Flags in the number of duplicated messages, which needs only the lower 32 bits. They say that a bandwidth, a manager
-/// setup or an edition follows. Old codes have none of them, so they can still be read.
+/// setup, an edition or names follow. Old codes have none of them, so they can still be read.
 const HAS_BANDWIDTH: u64 = 1 << 32;
 const HAS_MANAGER: u64 = 1 << 33;
 const HAS_EDITION: u64 = 1 << 34;
+const HAS_NAMES: u64 = 1 << 35;
 
 /// The parts of a setup that are written with its network.
-#[derive(Clone, Copy, Default, PartialEq)]
+#[derive(Default, PartialEq)]
 struct Extras {
     manager: Option<ManagerSetup>,
     edition: Option<Edition>,
+    names: NodeNames,
 }
 
-fn write_network(network: &NetworkSetup, Extras { manager, edition }: Extras, out: &mut Vec<u8>) {
+fn write_network(network: &NetworkSetup, Extras { manager, edition, names }: Extras, out: &mut Vec<u8>) {
     let NetworkSetup { latency, loss_ppm, duplication_ppm, bytes_per_second } = network;
     latency.write(out);
     loss_ppm.write(out);
     let said = |is: bool, flag: u64| if is { flag } else { 0 };
     let more = said(bytes_per_second.is_some(), HAS_BANDWIDTH)
         | said(manager.is_some(), HAS_MANAGER)
-        | said(edition.is_some(), HAS_EDITION);
+        | said(edition.is_some(), HAS_EDITION)
+        | said(!names.is_empty(), HAS_NAMES);
     write_number(u64::from(*duplication_ppm) | more, out);
     bytes_per_second.iter().for_each(|rate| rate.write(out));
     manager.iter().for_each(|manager| manager.write(out));
     edition.iter().for_each(|edition| edition.write(out));
+    if !names.is_empty() {
+        names.write(out);
+    }
 }
 
 fn read_network(from: &mut Reader<'_>) -> Result<(NetworkSetup, Extras), Unreadable> {
     let latency = Code::read(from)?;
     let loss_ppm = Code::read(from)?;
     let number = from.number()?;
-    if number >= 2 * HAS_EDITION {
+    if number >= 2 * HAS_NAMES {
         return Err(Unreadable::Number);
     }
     let bytes_per_second = if number & HAS_BANDWIDTH == 0 { None } else { Some(Code::read(from)?) };
     let manager = if number & HAS_MANAGER == 0 { None } else { Some(Code::read(from)?) };
     let edition = if number & HAS_EDITION == 0 { None } else { Some(Code::read(from)?) };
+    let names = if number & HAS_NAMES == 0 { NodeNames::new() } else { Code::read(from)? };
     let duplication_ppm = number as u32;
-    Ok((NetworkSetup { latency, loss_ppm, duplication_ppm, bytes_per_second }, Extras { manager, edition }))
+    Ok((
+        NetworkSetup { latency, loss_ppm, duplication_ppm, bytes_per_second },
+        Extras { manager, edition, names },
+    ))
 }
 
 impl Code for Edition {
@@ -91,6 +103,16 @@ impl Code for Edition {
     fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         let number = u32::read(from)?;
         Self::try_from(number).map_err(|_| Unreadable::Kind(number.into()))
+    }
+}
+
+impl Code for NodeNames {
+    fn write(&self, out: &mut Vec<u8>) {
+        self.written().write(out);
+    }
+
+    fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        Ok(Table::read(from)?.into_iter().collect())
     }
 }
 
@@ -134,13 +156,13 @@ impl Code for NodeStage {
 
 impl Code for Setup {
     fn write(&self, out: &mut Vec<u8>) {
-        let Self { seed, edition, clusters, spares, network, settings, stage, manager } = self;
+        let Self { seed, edition, clusters, spares, network, settings, stage, manager, names } = self;
         seed.write(out);
         clusters.write(out);
         spares.write(out);
         let manager = Some(*manager).filter(|manager| *manager != ManagerSetup::default());
         let edition = Some(*edition).filter(|edition| *edition != UNRECORDED_EDITION);
-        write_network(network, Extras { manager, edition }, out);
+        write_network(network, Extras { manager, edition, names: names.clone() }, out);
         settings.write(out);
         stage.write(out);
     }
@@ -149,12 +171,12 @@ impl Code for Setup {
         let seed = Code::read(from)?;
         let clusters = Code::read(from)?;
         let spares = Code::read(from)?;
-        let (network, Extras { manager, edition }) = read_network(from)?;
+        let (network, Extras { manager, edition, names }) = read_network(from)?;
         let manager = manager.unwrap_or_default();
         let edition = edition.unwrap_or(UNRECORDED_EDITION);
         let settings = Code::read(from)?;
         let stage = Code::read(from)?;
-        Ok(Self { seed, edition, clusters, spares, network, settings, stage, manager })
+        Ok(Self { seed, edition, clusters, spares, network, settings, stage, manager, names })
     }
 }
 

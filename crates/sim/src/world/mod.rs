@@ -39,6 +39,7 @@ use recraft_protocol::settings::Settings;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, NodeId, NodeSet};
 use recraft_rules::ChangedRules;
+use recraft_words::NodeNames;
 
 use crate::ballot::Ballots;
 use crate::baseline::Manager;
@@ -233,6 +234,12 @@ impl World {
     #[must_use]
     pub fn setup(&self) -> &Setup {
         &self.setup
+    }
+
+    /// What pictures and sentences call the nodes.
+    #[must_use]
+    pub fn names(&self) -> &NodeNames {
+        &self.setup.names
     }
 
     /// The rules that replace those of the papers.

@@ -37,7 +37,7 @@ pub(super) fn in_log(world: &World, facts: &Facts, cluster: &ClusterFacts, leade
 pub(super) fn waiting(world: &World, facts: &Facts, cluster: &ClusterFacts) -> Option<String> {
     if let Some(leader) = cluster.leader {
         let written = in_log(world, facts, cluster, leader)?;
-        return Some(t!("{written} waits in the log of {leader}.", written, leader));
+        return Some(t!("{written} waits in the log of {leader}.", written, leader = facts.names.of(leader)));
     }
     let written = requests(world, cluster).find_map(|(operation, _)| change_of(operation))?;
     Some(t!("{written} waits for a leader.", written))
@@ -52,12 +52,12 @@ pub(super) fn retry(world: &World) -> Option<Now> {
     })?;
     if is_down(node) {
         return Some(Now::new(
-            t!("Client {client} gets no response from {node}", client, node),
-            t!("{node} is down. Soon, the client will ask another node.", node),
+            t!("Client {client} gets no response from {node}", client, node = world.names().of(node)),
+            t!("{node} is down. Soon, the client will ask another node.", node = world.names().of(node)),
         ));
     }
     Some(Now::new(
-        t!("Client {client} sends its request again, to {node}", client, node),
+        t!("Client {client} sends its request again, to {node}", client, node = world.names().of(node)),
         t!("This is normal. A client repeats its request until it gets a response from the leader."),
     ))
 }
@@ -80,13 +80,16 @@ pub(super) fn replicates(world: &World, leader: &Node, members: &[&NodeFacts]) -
             "{have} of {of} nodes have it. {leader} commits it when it knows that {need} have it.",
             have,
             of,
-            leader = leader.id(),
+            leader = world.names().of(leader.id()),
             need
         )
     } else {
         t!("{have} of {of} nodes have it. It is committed when {need} have it.", have, of, need)
     };
-    Some(Now::new(t!("{leader} sends {written} to the others", leader = leader.id(), written), why))
+    Some(Now::new(
+        t!("{leader} sends {written} to the others", leader = world.names().of(leader.id()), written),
+        why,
+    ))
 }
 
 /// The change that a client's entry makes, such as "apple = 1".

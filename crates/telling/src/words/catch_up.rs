@@ -2,49 +2,49 @@
 
 use recraft_protocol::observation::{Crossing, Observation};
 use recraft_protocol::types::{ClusterId, EpochTerm, LogId, NodeId};
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 
 use super::lists::nodes;
 use super::{Importance, Kind, Sentence};
 
 /// The sentence for an observation of this group.
-pub(super) fn sentence(node: NodeId, observation: &Observation) -> Sentence {
+pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeNames) -> Sentence {
     use Observation as O;
     match observation {
-        O::EpochEntered { left, entered, at, boundary, how } => crossed(node, (*left, *entered), *at, *boundary, *how),
+        O::EpochEntered { left, entered, at, boundary, how } => crossed(node, (*left, *entered), *at, *boundary, *how, names),
         O::PullStarted { from, cluster, first, because_of } => Sentence::minor(
             Kind::CatchUp,
             nodes([node, *from]),
-            t!("{node} pulls from {from} the committed entries of {cluster}, starting at entry {first}: it has learned that epoch {epoch} exists", node, from, cluster, first, epoch = because_of.epoch),
+            t!("{node} pulls from {from} the committed entries of {cluster}, starting at entry {first}: it has learned that epoch {epoch} exists", node = names.of(node), from = names.of(from), cluster, first, epoch = because_of.epoch),
         )
         .of(*cluster),
         O::PullServed { to, cluster, boundary } => Sentence::minor(
             Kind::CatchUp,
             nodes([node, *to]),
-            t!("{node} sends {to} the committed entries of {cluster}, up to its last entry ({index}) and no further", node, to, cluster, index = boundary.index),
+            t!("{node} sends {to} the committed entries of {cluster}, up to its last entry ({index}) and no further", node = names.of(node), to = names.of(to), cluster, index = boundary.index),
         )
         .of(*cluster),
         O::PullUnknown { to, cluster } => Sentence::minor(
             Kind::CatchUp,
             nodes([node, *to]),
-            t!("{node} cannot help {to}: it has not crossed the end of {cluster} itself; {to} will ask another node", node, to, cluster),
+            t!("{node} cannot help {to}: it has not crossed the end of {cluster} itself; {to} will ask another node", node = names.of(node), to = names.of(to), cluster),
         )
         .of(*cluster),
         O::Notified { to, boundary } => Sentence::detail(
             Kind::CatchUp,
             nodes([node, *to]),
-            t!("{node} tells {to} that the epoch ended at entry {index}", node, to, index = boundary.index),
+            t!("{node} tells {to} that the epoch ended at entry {index}", node = names.of(node), to = names.of(to), index = boundary.index),
         ),
         O::Joined { cluster, last, from } => Sentence::minor(
             Kind::Config,
             nodes([node, *from]),
-            t!("{node} takes over the state of {cluster} from {from}, up to entry {index}", node, cluster, from, index = last.index),
+            t!("{node} takes over the state of {cluster} from {from}, up to entry {index}", node = names.of(node), cluster, from = names.of(from), index = last.index),
         )
         .of(*cluster),
         O::BecameSpare { left } => {
             let text = match left {
-                Some(left) => t!("{node} no longer belongs to a cluster: {left} continued without it", node, left),
-                None => t!("{node} does not belong to any cluster", node),
+                Some(left) => t!("{node} no longer belongs to a cluster: {left} continued without it", node = names.of(node), left),
+                None => t!("{node} does not belong to any cluster", node = names.of(node)),
             };
             Sentence::minor(Kind::Config, nodes([node]), text)
         }
@@ -58,6 +58,7 @@ fn crossed(
     at: EpochTerm,
     boundary: LogId,
     how: Crossing,
+    names: &NodeNames,
 ) -> Sentence {
     let index = boundary.index;
     let (importance, other, reason) = match how {
@@ -69,7 +70,7 @@ fn crossed(
             Some(leader),
             t!(
                 "{leader} reported that entry {index}, the last entry of {left}, is committed",
-                leader,
+                leader = names.of(leader),
                 index,
                 left
             ),
@@ -77,7 +78,12 @@ fn crossed(
         Crossing::Notified(other) => (
             Importance::Minor,
             Some(other),
-            t!("{other} notified it that {left} ended at entry {index}", other, left, index),
+            t!(
+                "{other} notified it that {left} ended at entry {index}",
+                other = names.of(other),
+                left,
+                index
+            ),
         ),
         Crossing::Pulled(other) => (
             Importance::Minor,
@@ -86,17 +92,23 @@ fn crossed(
                 "it pulled the missing entries of {left}, up to entry {index}, from {other}",
                 left,
                 index,
-                other
+                other = names.of(other)
             ),
         ),
     };
     let text = match entered {
         Some(cluster) => {
-            t!("{node} enters {cluster} in epoch {epoch}: {reason}", node, cluster, epoch = at.epoch, reason)
+            t!(
+                "{node} enters {cluster} in epoch {epoch}: {reason}",
+                node = names.of(node),
+                cluster,
+                epoch = at.epoch,
+                reason
+            )
         }
         None => t!(
             "{node} leaves {left} and joins no other cluster: {reason}, and the merge does not include {node}",
-            node,
+            node = names.of(node),
             left,
             reason
         ),

@@ -3,9 +3,8 @@
 use recraft_protocol::settings::Delay;
 use recraft_sim::environment::{Change, LinkSetup, Site};
 use recraft_sim::world::World;
-use recraft_words::node_names::Named;
 use recraft_words::punctuation::{signs, with_colon};
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 
 use super::lists::{all_clauses, all_of, duration};
 
@@ -26,9 +25,9 @@ pub fn span(delay: Delay) -> String {
 }
 
 #[must_use]
-pub fn site(site: &Site) -> String {
+pub fn site(site: &Site, names: &NodeNames) -> String {
     match site {
-        Site::Node(node) => node.named(),
+        Site::Node(node) => names.of(node),
         Site::Region(name) => name.clone(),
     }
 }
@@ -49,15 +48,16 @@ pub fn link_words(setup: LinkSetup) -> String {
 }
 
 /// A change as an imperative.
-pub(super) fn change_words(change: &Change) -> String {
+pub(super) fn change_words(change: &Change, names: &NodeNames) -> String {
     match change {
         Change::Regions { regions } if regions.is_empty() => t!("remove all regions").into(),
         Change::Regions { regions } => {
-            let each = regions.iter().map(|region| format!("{} {{{}}}", region.name, region.nodes.named()));
+            let each =
+                regions.iter().map(|region| format!("{} {{{}}}", region.name, names.list(&region.nodes)));
             t!("put nodes into regions: {regions}", regions = all_of(each))
         }
         Change::Link { from, to, both, setup } => {
-            let link = format!("{} {} {}", site(from), if *both { '↔' } else { '→' }, site(to));
+            let link = format!("{} {} {}", site(from, names), if *both { '↔' } else { '→' }, site(to, names));
             t!("set the link {link}: {how}", link, how = link_words(*setup))
         }
         Change::BetweenRegions { setup } => {
@@ -67,9 +67,11 @@ pub(super) fn change_words(change: &Change) -> String {
         Change::Disk { node: None, write: Some(write) } => {
             t!("let a write to disk take {time}", time = span(*write))
         }
-        Change::Disk { node: Some(node), write: None } => t!("make the disk of {node} like the others", node),
+        Change::Disk { node: Some(node), write: None } => {
+            t!("make the disk of {node} like the others", node = names.of(node))
+        }
         Change::Disk { node: Some(node), write: Some(write) } => {
-            t!("let a write to the disk of {node} take {time}", node, time = span(*write))
+            t!("let a write to the disk of {node} take {time}", node = names.of(node), time = span(*write))
         }
         Change::HeartbeatsSkipDisk { on: true } => t!("let heartbeats skip the disk").into(),
         Change::HeartbeatsSkipDisk { on: false } => t!("let heartbeats wait for the disk").into(),
@@ -87,6 +89,7 @@ pub(super) fn change_words(change: &Change) -> String {
 /// What figures about this world depend on: latency, disks and the patience of clients.
 #[must_use]
 pub fn simulated(world: &World) -> String {
+    let names = world.names();
     let around = world.environment();
     let mut parts = vec![t!("messages take {time}", time = span(world.network().latency))];
     if let Some(latency) = around.between_regions.latency
@@ -100,7 +103,10 @@ pub fn simulated(world: &World) -> String {
             && around.links[..place].iter().any(|other| other.from == link.to && other.to == link.from);
         let arrow = if is_mirrored { '↔' } else { '→' };
         (!is_told).then(|| {
-            with_colon(format!("{} {arrow} {}", site(&link.from), site(&link.to)), link_words(link.setup))
+            with_colon(
+                format!("{} {arrow} {}", site(&link.from, names), site(&link.to, names)),
+                link_words(link.setup),
+            )
         })
     });
     parts.extend(links);
@@ -108,7 +114,12 @@ pub fn simulated(world: &World) -> String {
         Some(write) => t!("a write to disk takes {time}", time = span(write)),
         None => t!("disks take no time").into(),
     });
-    parts.extend(around.disks.iter().map(|(node, write)| t!("{time} on {node}", time = span(*write), node)));
+    parts.extend(
+        around
+            .disks
+            .iter()
+            .map(|(node, write)| t!("{time} on {node}", time = span(*write), node = names.of(node))),
+    );
     parts.push(t!("clients try again after {time}", time = span(Delay::exactly(around.patience_us))));
     t!("Simulated: {facts}.", facts = parts.join(signs().comma))
 }

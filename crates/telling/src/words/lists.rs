@@ -1,41 +1,14 @@
 //! Builds parts of sentences: lists, times and quorums.
 
-use std::fmt::Display;
-
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::quorum::{Count, Quorum};
-use recraft_protocol::types::{ClusterId, EpochTerm, Index, NodeId, NodeSet};
-use recraft_words::node_names::{Named, starts_with_name};
+use recraft_protocol::types::{EpochTerm, Index, NodeId, NodeSet};
 use recraft_words::punctuation::{paragraph, signs, split_sentences, with_full_stop};
-use recraft_words::{decimal_mark, t};
-
-/// An item of a list in a sentence.
-pub trait Listed: Display {
-    fn listed(&self) -> String {
-        self.to_string()
-    }
-}
-
-impl Listed for str {}
-impl Listed for String {}
-impl Listed for ClusterId {}
-impl Listed for u64 {}
-
-impl Listed for NodeId {
-    fn listed(&self) -> String {
-        self.named()
-    }
-}
-
-impl<T: Listed + ?Sized> Listed for &T {
-    fn listed(&self) -> String {
-        T::listed(self)
-    }
-}
+use recraft_words::{Argument, NodeNames, decimal_mark, t};
 
 /// "a", "a and b", "a, b and c".
 #[must_use]
-pub fn all_of<T: Listed>(items: impl IntoIterator<Item = T>) -> String {
+pub fn all_of<T: Argument>(items: impl IntoIterator<Item = T>) -> String {
     joined(items, signs().list, |before, last| t!("{before} and {last}", before, last))
 }
 
@@ -47,16 +20,16 @@ pub fn all_clauses(clauses: impl IntoIterator<Item = String>) -> String {
 
 /// "a", "a or b", "a, b or c".
 #[must_use]
-pub fn any_of<T: Listed>(items: impl IntoIterator<Item = T>) -> String {
+pub fn any_of<T: Argument>(items: impl IntoIterator<Item = T>) -> String {
     joined(items, signs().list, |before, last| t!("{before} or {last}", before, last))
 }
 
 /// Turns `text` into a sentence with a capital letter and a full stop. A name such as n5 keeps its small
 /// letter. A full stop that is there already stays the only one.
 #[must_use]
-pub fn sentence(text: &str) -> String {
+pub fn sentence(text: &str, names: &NodeNames) -> String {
     let mut letters = text.chars();
-    let is_name = text.chars().nth(1).is_some_and(|second| second.is_ascii_digit()) || starts_with_name(text);
+    let is_name = text.chars().nth(1).is_some_and(|second| second.is_ascii_digit()) || names.begin(text);
     let sentence: String = match letters.next() {
         Some(first) if !is_name => first.to_uppercase().chain(letters).collect(),
         _ => text.to_owned(),
@@ -81,12 +54,12 @@ const ALL_NAMED: usize = 10;
 /// Longer lists name this many items, and then say how many more there are.
 const SOME_NAMED: usize = 8;
 
-fn joined<T: Listed>(
+fn joined<T: Argument>(
     items: impl IntoIterator<Item = T>,
     between: &str,
     with: fn(&str, &str) -> String,
 ) -> String {
-    let mut items: Vec<String> = items.into_iter().map(|item| item.listed()).collect();
+    let mut items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
     if items.len() > ALL_NAMED {
         let more = items.len() - SOME_NAMED;
         items.truncate(SOME_NAMED);
@@ -139,11 +112,12 @@ pub fn entries(first: Index, last: Index) -> String {
 
 /// "3 of 5", or for several majorities "2 of {n1, n2, n3} and 2 of {n4, n5, n6}".
 #[must_use]
-pub fn quorum(quorum: &Quorum) -> String {
+pub fn quorum(quorum: &Quorum, names: &NodeNames) -> String {
     match quorum.0.as_slice() {
         [one] => t!("{need} of {count}", need = one.need, count = one.of.len()),
         counts => {
-            let part = |count: &Count| t!("{need} of {{{nodes}}}", need = count.need, nodes = count.of);
+            let part =
+                |count: &Count| t!("{need} of {{{nodes}}}", need = count.need, nodes = names.list(&count.of));
             let parts = counts.iter().map(part);
             parts.reduce(|before, last| t!("{before} and {last}", before, last)).unwrap_or_default()
         }
@@ -203,12 +177,16 @@ pub fn ranges(ranges: &KeyRanges) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use recraft_words::NUMBERS;
 
     #[test]
     fn sentences_get_a_capital_letter_but_node_names_do_not() {
-        assert_eq!(sentence("waiting for votes"), "Waiting for votes.");
-        assert_eq!(sentence("Nothing happened."), "Nothing happened.");
-        assert_eq!((sentence("n5 leads").as_str(), sentence("").as_str()), ("n5 leads.", "."));
+        assert_eq!(sentence("waiting for votes", NUMBERS), "Waiting for votes.");
+        assert_eq!(sentence("Nothing happened.", NUMBERS), "Nothing happened.");
+        assert_eq!(
+            (sentence("n5 leads", NUMBERS).as_str(), sentence("", NUMBERS).as_str()),
+            ("n5 leads.", ".")
+        );
     }
 
     #[test]
@@ -234,6 +212,6 @@ mod tests {
         let answered = NodeSet::from([1, 2, 4]);
         assert_eq!(missing(&both, &answered), 1);
         assert_eq!(still_asked(&both, &answered), NodeSet::from([5]));
-        assert_eq!(quorum(&both), "2 of {n1, n2, n3} and 2 of {n4, n5}");
+        assert_eq!(quorum(&both, NUMBERS), "2 of {n1, n2, n3} and 2 of {n4, n5}");
     }
 }

@@ -5,7 +5,7 @@ use recraft_protocol::log::{Entry, Payload};
 use recraft_protocol::machine::Response;
 use recraft_protocol::observation::{CommitEvidence, Observation};
 use recraft_protocol::types::{Index, NodeId};
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 
 use super::lists::{all_of, entries, nodes, quorum, time};
 use super::reconfiguration::config_entry;
@@ -13,20 +13,25 @@ use super::refusals::append_refusal;
 use super::{Kind, Sentence};
 
 /// The sentence for an observation of this group.
-pub(super) fn sentence(node: NodeId, observation: &Observation) -> Sentence {
+pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeNames) -> Sentence {
     match observation {
-        Observation::Proposed { entry } => proposed(node, entry),
+        Observation::Proposed { entry } => proposed(node, entry, names),
         Observation::Appended { from, first, last } => Sentence::detail(
             Kind::Log,
             nodes([node, *from]),
-            t!("{node} appends {entries} from {from}", node, entries = entries(*first, *last), from),
+            t!(
+                "{node} appends {entries} from {from}",
+                node = names.of(node),
+                entries = entries(*first, *last),
+                from = names.of(from)
+            ),
         ),
         Observation::Truncated { first, last } => Sentence::major(
             Kind::Log,
             nodes([node]),
             t!(
                 "{node} deletes {entries}: the leader's log is different there",
-                node,
+                node = names.of(node),
                 entries = entries(*first, *last)
             ),
         ),
@@ -35,21 +40,21 @@ pub(super) fn sentence(node: NodeId, observation: &Observation) -> Sentence {
             nodes([node, *from]),
             t!(
                 "{node} refuses {from}'s entries: {reason}",
-                node,
-                from,
-                reason = append_refusal(reason, *from)
+                node = names.of(node),
+                from = names.of(from),
+                reason = append_refusal(reason, *from, names)
             ),
         ),
-        Observation::Committed { index, how } => committed(node, *index, how),
+        Observation::Committed { index, how } => committed(node, *index, how, names),
         Observation::ClientAnswered(ClientReply { client, seq, result }) => Sentence::detail(
             Kind::Client,
             nodes([node]),
             t!(
                 "{node} responds to request {seq} of {client}: {answer}",
-                node,
+                node = names.of(node),
                 seq,
                 client,
-                answer = client_result(result)
+                answer = client_result(result, names)
             ),
         ),
         Observation::RuleFailed { reason } => Sentence::major(
@@ -57,7 +62,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation) -> Sentence {
             nodes([node]),
             t!(
                 "{node} gets no answer from the changed rule, so all nodes decide by the rules of the papers: {what}",
-                node,
+                node = names.of(node),
                 what = reason.what
             ),
         ),
@@ -66,7 +71,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation) -> Sentence {
             nodes([node]),
             t!(
                 "{node} restarts with the data on its disk: {time}, log up to entry {index}; it must learn again what is committed",
-                node,
+                node = names.of(node),
                 time = time(*at),
                 index = last.index
             ),
@@ -75,19 +80,19 @@ pub(super) fn sentence(node: NodeId, observation: &Observation) -> Sentence {
     }
 }
 
-fn proposed(node: NodeId, entry: &Entry) -> Sentence {
+fn proposed(node: NodeId, entry: &Entry, names: &NodeNames) -> Sentence {
     let index = entry.id.index;
     let text = match &entry.payload {
         Payload::Noop => t!(
             "{node} starts {time} with a no-op entry ({index}): by counting, a leader can commit only entries of its own term",
-            node,
+            node = names.of(node),
             time = time(entry.id.at),
             index
         ),
         Payload::Command(command) => {
             t!(
                 "{node} appends entry {index} for {client}: {operation}",
-                node,
+                node = names.of(node),
                 index,
                 client = command.client,
                 operation = command.operation
@@ -95,15 +100,15 @@ fn proposed(node: NodeId, entry: &Entry) -> Sentence {
         }
         Payload::Config(config) => t!(
             "{node} appends entry {index}: {config_entry}",
-            node,
+            node = names.of(node),
             index,
-            config_entry = config_entry(config)
+            config_entry = config_entry(config, names)
         ),
     };
     Sentence::detail(Kind::Log, nodes([node]), text)
 }
 
-fn committed(node: NodeId, index: Index, how: &CommitEvidence) -> Sentence {
+fn committed(node: NodeId, index: Index, how: &CommitEvidence, names: &NodeNames) -> Sentence {
     match how {
         CommitEvidence::Counted { holders, quorum: need } => {
             let mut involved = vec![node];
@@ -112,26 +117,31 @@ fn committed(node: NodeId, index: Index, how: &CommitEvidence) -> Sentence {
                 holders.len(),
                 "{node} commits up to entry {index}: {holders} has it ({quorum} needed)",
                 "{node} commits up to entry {index}: {holders} have it ({quorum} needed)",
-                node,
+                node = names.of(node),
                 index,
-                holders = all_of(holders.iter()),
-                quorum = quorum(need)
+                holders = all_of(names.each(holders.iter())),
+                quorum = quorum(need, names)
             );
             Sentence::minor(Kind::Commit, involved, text)
         }
         CommitEvidence::ToldBy(leader) => Sentence::detail(
             Kind::Commit,
             nodes([node, *leader]),
-            t!("{node} commits up to entry {index}: {leader} reported it as committed", node, index, leader),
+            t!(
+                "{node} commits up to entry {index}: {leader} reported it as committed",
+                node = names.of(node),
+                index,
+                leader = names.of(leader)
+            ),
         ),
         CommitEvidence::NotifiedBy(other) => Sentence::minor(
             Kind::Commit,
             nodes([node, *other]),
             t!(
                 "{node} commits up to entry {index}: {other} notified it that the epoch ended there",
-                node,
+                node = names.of(node),
                 index,
-                other
+                other = names.of(other)
             ),
         ),
         CommitEvidence::PulledFrom(other) => Sentence::minor(
@@ -139,16 +149,16 @@ fn committed(node: NodeId, index: Index, how: &CommitEvidence) -> Sentence {
             nodes([node, *other]),
             t!(
                 "{node} commits up to entry {index}: it pulled these entries from {other}",
-                node,
+                node = names.of(node),
                 index,
-                other
+                other = names.of(other)
             ),
         ),
     }
 }
 
 /// The response to a client, in words.
-pub(crate) fn client_result(result: &ClientResult) -> String {
+pub(crate) fn client_result(result: &ClientResult, names: &NodeNames) -> String {
     match result {
         // A read does not always add an entry.
         ClientResult::Applied { response: response @ Response::Value(_), entry } => {
@@ -161,10 +171,12 @@ pub(crate) fn client_result(result: &ClientResult) -> String {
                 index = entry.index
             )
         }
-        ClientResult::NotLeader { leader: Some(leader) } => t!("not the leader; ask {leader}", leader),
+        ClientResult::NotLeader { leader: Some(leader) } => {
+            t!("not the leader; ask {leader}", leader = names.of(leader))
+        }
         ClientResult::NotLeader { leader: None } => t!("not the leader; ask another node").to_owned(),
         ClientResult::WrongShard { owner: Some((cluster, members)) } => {
-            t!("the key belongs to {cluster} ({members})", cluster, members)
+            t!("the key belongs to {cluster} ({members})", cluster, members = names.list(members))
         }
         ClientResult::WrongShard { owner: None } => t!("the key belongs to another cluster").to_owned(),
         ClientResult::Merging => t!("the cluster is merging; try again").to_owned(),

@@ -1,13 +1,13 @@
 //! Texts about the external manager of the stop-and-coordinate baseline: what it does, and its messages.
 
 use recraft_sim::baseline::{Done, Order, Step, Unfit};
-use recraft_words::{t, tn};
+use recraft_words::{NodeNames, t, tn};
 
 use super::lists::{all_of, nodes};
 use super::{Kind, Sentence};
 
 /// The sentence for a step of the manager.
-pub(super) fn sentence(step: &Step) -> Sentence {
+pub(super) fn sentence(step: &Step, names: &NodeNames) -> Sentence {
     let major = |text: String| Sentence::major(Kind::Config, Vec::new(), text);
     match step {
         Step::Crashed => Sentence::major(
@@ -23,7 +23,10 @@ pub(super) fn sentence(step: &Step) -> Sentence {
         Step::NodeStopped { node } => Sentence::minor(
             Kind::Config,
             nodes([*node]),
-            t!("{node} is stopped by the manager: it does nothing until the manager starts it again", node),
+            t!(
+                "{node} is stopped by the manager: it does nothing until the manager starts it again",
+                node = names.of(node)
+            ),
         ),
         Step::Ended { clusters } => major(tn!(
             clusters.len(),
@@ -37,17 +40,17 @@ pub(super) fn sentence(step: &Step) -> Sentence {
         Step::NodeBegan { node, cluster } => Sentence::minor(
             Kind::Config,
             nodes([*node]),
-            t!("{node} starts fresh in {cluster}, as told by the manager", node, cluster),
+            t!("{node} starts fresh in {cluster}, as told by the manager", node = names.of(node), cluster),
         ),
         Step::NodeRetired { node } => Sentence::minor(
             Kind::Config,
             nodes([*node]),
-            t!("{node} no longer belongs to a cluster, as told by the manager", node),
+            t!("{node} no longer belongs to a cluster, as told by the manager", node = names.of(node)),
         ),
         Step::NodeResumed { node } => Sentence::minor(
             Kind::Config,
             nodes([*node]),
-            t!("{node} continues as before, as told by the manager", node),
+            t!("{node} continues as before, as told by the manager", node = names.of(node)),
         ),
         Step::Published { clusters } => major(t!(
             "The manager tells clients about {clusters}: a majority of each has started",

@@ -6,9 +6,8 @@ use recraft_protocol::log::Entry;
 use recraft_protocol::message::{AppendRefusal, Body, Candidacy, MergeVote, Message, VoteRefusal};
 use recraft_protocol::types::NodeId;
 use recraft_sim::flight::{Cargo, Endpoint, Flight, Loss};
-use recraft_words::node_names::Named;
 use recraft_words::punctuation::{with_brackets, without_full_stop};
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 
 use crate::glyph::Glyph;
 
@@ -102,15 +101,15 @@ pub fn meaning(glyph: Glyph) -> &'static str {
 
 /// The short label of a message on the stage.
 #[must_use]
-pub fn label(cargo: &Cargo) -> String {
+pub fn label(cargo: &Cargo, names: &NodeNames) -> String {
     match cargo {
-        Cargo::Message(message) => body_label(message),
+        Cargo::Message(message) => body_label(message, names),
         Cargo::Request(command) => command.operation.to_string(),
         Cargo::Order(_, order) => manager::order(order).to_owned(),
         Cargo::Done(_, done) => manager::done(done).to_owned(),
         Cargo::Reply(reply) => match &reply.result {
             ClientResult::Applied { .. } => t!("done").to_owned(),
-            ClientResult::NotLeader { leader: Some(leader) } => t!("ask {leader}", leader),
+            ClientResult::NotLeader { leader: Some(leader) } => t!("ask {leader}", leader = names.of(leader)),
             ClientResult::NotLeader { leader: None } => t!("not the leader").to_owned(),
             ClientResult::WrongShard { owner: Some((cluster, _)) } => t!("ask {cluster}", cluster),
             ClientResult::WrongShard { owner: None } => t!("wrong cluster").to_owned(),
@@ -119,7 +118,7 @@ pub fn label(cargo: &Cargo) -> String {
     }
 }
 
-fn body_label(message: &Message) -> String {
+fn body_label(message: &Message, names: &NodeNames) -> String {
     match &message.body {
         Body::RequestVote { last, how } => match (how, last.index) {
             (Candidacy::PreVote, 0) => t!("pre-vote? log empty").to_owned(),
@@ -127,7 +126,7 @@ fn body_label(message: &Message) -> String {
             (_, 0) => t!("vote in {at}? log empty", at = short_time(message.at)),
             (_, index) => t!("vote in {at}? log ends at {index}", at = short_time(message.at), index),
         },
-        Body::AskThese(left) => t!("ask {members}", members = left.members),
+        Body::AskThese(left) => t!("ask {members}", members = names.list(&left.members)),
         Body::TimeoutNow => t!("start an election").to_owned(),
         Body::ChunkAccepted { next, .. } => t!("{next} items received", next),
         Body::SnapshotTaken { last } => t!("snapshot at {index} received", index = last.index),
@@ -166,7 +165,7 @@ fn body_label(message: &Message) -> String {
         Body::Commit2PC { outcome: Outcome::Committed(_), .. } => t!("merge committed").to_owned(),
         Body::Commit2PC { outcome: Outcome::Aborted(_), .. } => t!("merge aborted").to_owned(),
         Body::Commit2PCAck { .. } => t!("stored").to_owned(),
-        Body::MergeRedirect { leader: Some(leader), .. } => t!("ask {leader}", leader),
+        Body::MergeRedirect { leader: Some(leader), .. } => t!("ask {leader}", leader = names.of(leader)),
         Body::MergeRedirect { leader: None, .. } => t!("no leader here").to_owned(),
         Body::QueryOutcome { txid, .. } => format!("{txid}?"),
         Body::PullSnapshot { part, .. } => t!("snapshot of {part}?", part),
@@ -176,11 +175,11 @@ fn body_label(message: &Message) -> String {
 
 /// What the stage always says beside a message: that it is a copy, or to whom a node sends a client on.
 #[must_use]
-pub fn remark(flight: &Flight) -> Option<String> {
+pub fn remark(flight: &Flight, names: &NodeNames) -> Option<String> {
     if flight.is_copy {
         return Some(t!(in "message": "copy").to_owned());
     }
-    matches!(Glyph::of(&flight.cargo), Glyph::ReplyElsewhere).then(|| label(&flight.cargo))
+    matches!(Glyph::of(&flight.cargo), Glyph::ReplyElsewhere).then(|| label(&flight.cargo, names))
 }
 
 /// The configuration change in a message, if any. The stage always shows this label.
@@ -228,58 +227,73 @@ fn short_append_refusal(reason: &AppendRefusal) -> &'static str {
 
 /// The content of a message in one sentence, for the inspector and for screen readers.
 #[must_use]
-pub fn content(cargo: &Cargo, from: Endpoint, to: Endpoint) -> String {
+pub fn content(cargo: &Cargo, from: Endpoint, to: Endpoint, names: &NodeNames) -> String {
     match cargo {
-        Cargo::Message(message) => body_content(message),
+        Cargo::Message(message) => body_content(message, names),
         Cargo::Order(_, order) => {
-            t!("The manager tells {to}: {order}", to = end(to), order = manager::order(order))
+            t!("The manager tells {to}: {order}", to = end(to, names), order = manager::order(order))
         }
         Cargo::Done(_, done) => {
-            t!("{from} tells the manager: {done}", from = end(from), done = manager::done(done))
+            t!("{from} tells the manager: {done}", from = end(from, names), done = manager::done(done))
         }
         Cargo::Request(command) => {
-            t!("{from} asks {to}: {operation}", from = end(from), to = end(to), operation = command.operation)
+            t!(
+                "{from} asks {to}: {operation}",
+                from = end(from, names),
+                to = end(to, names),
+                operation = command.operation
+            )
         }
         Cargo::Reply(reply) => t!(
             "{from} responds to {to}: {answer}",
-            from = end(from),
-            to = end(to),
-            answer = client_result(&reply.result)
+            from = end(from, names),
+            to = end(to, names),
+            answer = client_result(&reply.result, names)
         ),
     }
 }
 
-fn body_content(message: &Message) -> String {
+fn body_content(message: &Message, names: &NodeNames) -> String {
     let (from, to) = (message.from, message.to);
     match &message.body {
         Body::VoteRefused { reason } => {
-            t!("{from} refuses to vote for {to}: {reason}", from, to, reason = vote_refusal(reason, from, to))
+            t!(
+                "{from} refuses to vote for {to}: {reason}",
+                from = names.of(from),
+                to = names.of(to),
+                reason = vote_refusal(reason, from, to, names)
+            )
         }
         Body::AppendRefused { reason } => {
-            t!("{from} refuses {to}'s entries: {reason}", from, to, reason = append_refusal(reason, to))
+            t!(
+                "{from} refuses {to}'s entries: {reason}",
+                from = names.of(from),
+                to = names.of(to),
+                reason = append_refusal(reason, to, names)
+            )
         }
         Body::Append { entries: list, previous, commit, .. } if !list.is_empty() => t!(
             "{from} sends {entries} (after entry {index}); it has committed up to entry {commit}",
-            from,
+            from = names.of(from),
             entries = entries_label(list),
             index = previous.index,
             commit
         ),
         Body::MergeVote { vote: MergeVote::No(reason), cluster, .. } => {
-            t!("{cluster} votes no: {reason}", cluster, reason = refusal(reason))
+            t!("{cluster} votes no: {reason}", cluster, reason = refusal(reason, names))
         }
         Body::Commit2PC { txid, outcome: Outcome::Aborted(reason) } => {
-            t!("{txid} is aborted: {reason}", txid, reason = abort_reason(reason))
+            t!("{txid} is aborted: {reason}", txid, reason = abort_reason(reason, names))
         }
-        body => with_brackets(without_full_stop(meaning(Glyph::of_body(body))), body_label(message)),
+        body => with_brackets(without_full_stop(meaning(Glyph::of_body(body))), body_label(message, names)),
     }
 }
 
 /// The name of a sender or receiver.
 #[must_use]
-pub fn end(endpoint: Endpoint) -> String {
+pub fn end(endpoint: Endpoint, names: &NodeNames) -> String {
     match endpoint {
-        Endpoint::Node(node) => node.named(),
+        Endpoint::Node(node) => names.of(node),
         Endpoint::Client(client) => client.to_string(),
         Endpoint::Manager => t!("the manager").to_owned(),
     }
@@ -287,12 +301,12 @@ pub fn end(endpoint: Endpoint) -> String {
 
 /// The reason why a message was lost. It comes after a colon.
 #[must_use]
-pub fn loss(why: Loss, to: Endpoint) -> String {
+pub fn loss(why: Loss, to: Endpoint, names: &NodeNames) -> String {
     match why {
         Loss::Chance => t!("the network lost it").to_owned(),
-        Loss::Cut => t!("{to} cannot be reached from the sender", to = end(to)),
+        Loss::Cut => t!("{to} cannot be reached from the sender", to = end(to, names)),
         Loss::Dropped => t!("it was dropped on purpose").to_owned(),
-        Loss::ReceiverDown => t!("{to} is down", to = end(to)),
+        Loss::ReceiverDown => t!("{to} is down", to = end(to, names)),
     }
 }
 

@@ -36,7 +36,7 @@ pub mod worlds;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::event::{Event, What};
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 
 use run_rules::of_this_run;
 
@@ -154,16 +154,18 @@ impl Sentence {
 
 /// The sentence for an event.
 #[must_use]
-pub fn sentence(event: &Event) -> Sentence {
+pub fn sentence(event: &Event, names: &NodeNames) -> Sentence {
     match &event.what {
-        What::Observed { node, observation } => of_this_run(observed(*node, observation), observation, event),
-        what => outside::sentence(what),
+        What::Observed { node, observation } => {
+            of_this_run(observed(*node, observation, names), observation, event)
+        }
+        what => outside::sentence(what, names),
     }
 }
 
 /// The sentence for an observation of `node`.
 #[must_use]
-pub fn observed(node: NodeId, observation: &Observation) -> Sentence {
+pub fn observed(node: NodeId, observation: &Observation, names: &NodeNames) -> Sentence {
     use Observation as O;
     match observation {
         O::StoodForElection { .. }
@@ -172,7 +174,7 @@ pub fn observed(node: NodeId, observation: &Observation) -> Sentence {
         | O::VoteReceived { .. }
         | O::BecameLeader { .. }
         | O::SteppedDown { .. }
-        | O::TermRaised { .. } => election::sentence(node, observation),
+        | O::TermRaised { .. } => election::sentence(node, observation, names),
         O::Proposed { .. }
         | O::Appended { .. }
         | O::Truncated { .. }
@@ -180,19 +182,19 @@ pub fn observed(node: NodeId, observation: &Observation) -> Sentence {
         | O::Committed { .. }
         | O::ClientAnswered { .. }
         | O::RuleFailed { .. }
-        | O::Restarted { .. } => log::sentence(node, observation),
+        | O::Restarted { .. } => log::sentence(node, observation, names),
         O::ConfigurationAppended { .. }
         | O::ConfigurationCommitted { .. }
         | O::ConfigurationUndone { .. }
         | O::RequestAccepted { .. }
-        | O::RequestRefused { .. } => reconfiguration::sentence(node, observation),
+        | O::RequestRefused { .. } => reconfiguration::sentence(node, observation, names),
         O::EpochEntered { .. }
         | O::PullStarted { .. }
         | O::PullServed { .. }
         | O::PullUnknown { .. }
         | O::Notified { .. }
         | O::Joined { .. }
-        | O::BecameSpare { .. } => catch_up::sentence(node, observation),
+        | O::BecameSpare { .. } => catch_up::sentence(node, observation, names),
         O::MergeVoteRefused { .. }
         | O::MergeVotedYes { .. }
         | O::MergeVoteReceived { .. }
@@ -200,7 +202,7 @@ pub fn observed(node: NodeId, observation: &Observation) -> Sentence {
         | O::OutcomeHeard { .. }
         | O::Sealed { .. }
         | O::PartReceived { .. }
-        | O::MergeCompleted { .. } => merge::sentence(node, observation),
+        | O::MergeCompleted { .. } => merge::sentence(node, observation, names),
         O::AskedForPreVotes { .. }
         | O::PreVoteGranted { .. }
         | O::HeldBack { .. }
@@ -209,6 +211,6 @@ pub fn observed(node: NodeId, observation: &Observation) -> Sentence {
         | O::LeadershipConfirmed { .. }
         | O::Compacted { .. }
         | O::ChunkReceived { .. }
-        | O::BoundaryReleased { .. } => extensions::sentence(node, observation),
+        | O::BoundaryReleased { .. } => extensions::sentence(node, observation, names),
     }
 }

@@ -2,15 +2,14 @@
 
 use recraft_protocol::io::{ClientResult, Timer};
 use recraft_protocol::settings::{Delay, Settings};
-use recraft_protocol::types::{NodeId, NodeSet};
-use recraft_sim::command::{Command, CommandError, CommandKind};
+use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_sim::command::{Command, CommandError, CommandKind, Part};
 use recraft_sim::environment::{NAME_MAX, REGIONS_MAX};
 use recraft_sim::event::What;
 use recraft_sim::flight::FlightId;
 use recraft_sim::setup::{NetworkSetup, TimeSetting};
 use recraft_sim::turn::Answer;
-use recraft_words::node_names::Named;
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 
 use super::lists::{all_of, attempt, duration, nodes};
 use super::log::client_result;
@@ -20,7 +19,7 @@ use super::settings::mistakes_words;
 use super::{Importance, Kind, Sentence, checks, election, environment, manager, violations};
 
 /// The sentence for an event that is not a node's observation.
-pub(super) fn sentence(what: &What) -> Sentence {
+pub(super) fn sentence(what: &What, names: &NodeNames) -> Sentence {
     match what {
         What::Observed { .. } => unreachable!("nodes' own observations are told elsewhere"),
         What::Commanded { command } => {
@@ -29,7 +28,7 @@ pub(super) fn sentence(what: &What) -> Sentence {
                 kind,
                 importance,
                 command.nodes(),
-                t!("Command: {command}", command = command_words(command)),
+                t!("Command: {command}", command = command_words(command, names)),
             )
         }
         What::CommandFailed { command, error } => Sentence::major(
@@ -37,36 +36,42 @@ pub(super) fn sentence(what: &What) -> Sentence {
             command.nodes(),
             t!(
                 "Could not {command}: {reason}",
-                command = command_words(command),
-                reason = command_error(error)
+                command = command_words(command, names),
+                reason = command_error(error, names)
             ),
         ),
         What::Crashed { node } => Sentence::major(
             Kind::Fault,
             nodes([*node]),
-            t!("{node} crashes: its disk is kept, but everything in memory is lost", node),
+            t!("{node} crashes: its disk is kept, but everything in memory is lost", node = names.of(node)),
         ),
         What::MessageLost { from, to, why, .. } => Sentence::detail(
             Kind::Fault,
             nodes_of([*from, *to]),
             t!(
                 "A message from {from} to {to} is lost: {reason}",
-                from = end(*from),
-                to = end(*to),
-                reason = loss(*why, *to)
+                from = end(*from, names),
+                to = end(*to, names),
+                reason = loss(*why, *to, names)
             ),
         ),
         What::ClientAsked { client, operation, node, attempt, .. } => {
             let text = if *attempt > 1 {
-                t!("{client} asks {node} (attempt {attempt}): {operation}", client, node, attempt, operation)
+                t!(
+                    "{client} asks {node} (attempt {attempt}): {operation}",
+                    client,
+                    node = names.of(node),
+                    attempt,
+                    operation
+                )
             } else {
-                t!("{client} asks {node}: {operation}", client, node, operation)
+                t!("{client} asks {node}: {operation}", client, node = names.of(node), operation)
             };
             Sentence::detail(Kind::Client, nodes([*node]), text)
         }
         What::ClientAnswered { client, operation, result, took_us, retried, .. } => {
             let duration = duration(*took_us);
-            let answer = client_result(result);
+            let answer = client_result(result, names);
             let text = match retried {
                 Some(number) => t!(
                     "{client} gets a response to “{operation}” after {duration}: {answer}, at {attempt}",
@@ -90,15 +95,15 @@ pub(super) fn sentence(what: &What) -> Sentence {
             };
             Sentence::new(Kind::Client, importance, Vec::new(), text)
         }
-        What::Managed { step } => manager::sentence(step),
-        What::VoteSplit { vote } => election::split_vote(vote),
+        What::Managed { step } => manager::sentence(step, names),
+        What::VoteSplit { vote } => election::split_vote(vote, names),
         What::Violated { violation } => Sentence::major(
             Kind::Check,
             violation.nodes.clone(),
             t!(
                 "{title} is violated: {detail}",
                 title = checks::title(violation.property),
-                detail = violations::detail(&violation.what)
+                detail = violations::detail(&violation.what, names)
             ),
         ),
     }
@@ -106,23 +111,29 @@ pub(super) fn sentence(what: &What) -> Sentence {
 
 /// A command as an imperative, such as "crash n1".
 #[must_use]
-pub fn command_words(command: &Command) -> String {
+pub fn command_words(command: &Command, names: &NodeNames) -> String {
     match command {
-        Command::Crash { node } => t!("crash {node}", node),
-        Command::Restart { node } => t!("restart {node}", node),
-        Command::Pause { node } => t!("pause {node}", node),
-        Command::Resume { node } => t!("resume {node}", node),
-        Command::SkipNoOp { node } => t!("let {node} start its next term without a no-op entry", node),
-        Command::LoseDisk { node } => t!("delete the disk of {node}", node),
-        Command::Compact { node, up_to: None } => t!("compact the log of {node}", node),
-        Command::Compact { node, up_to: Some(index) } => {
-            t!("compact the log of {node} up to entry {index}", node, index)
+        Command::Crash { node } => t!("crash {node}", node = names.of(node)),
+        Command::Restart { node } => t!("restart {node}", node = names.of(node)),
+        Command::Pause { node } => t!("pause {node}", node = names.of(node)),
+        Command::Resume { node } => t!("resume {node}", node = names.of(node)),
+        Command::SkipNoOp { node } => {
+            t!("let {node} start its next term without a no-op entry", node = names.of(node))
         }
-        Command::Timeout { node } => t!("make {node} time out", node),
-        Command::Partition { groups } => partition_words(groups),
+        Command::LoseDisk { node } => t!("delete the disk of {node}", node = names.of(node)),
+        Command::Compact { node, up_to: None } => t!("compact the log of {node}", node = names.of(node)),
+        Command::Compact { node, up_to: Some(index) } => {
+            t!("compact the log of {node} up to entry {index}", node = names.of(node), index)
+        }
+        Command::Timeout { node } => t!("make {node} time out", node = names.of(node)),
+        Command::Partition { groups } => partition_words(groups, names),
         Command::Heal => t!("heal the network").to_owned(),
-        Command::CutLink { from, to } => t!("cut the link from {from} to {to}", from, to),
-        Command::MendLink { from, to } => t!("restore the link from {from} to {to}", from, to),
+        Command::CutLink { from, to } => {
+            t!("cut the link from {from} to {to}", from = names.of(from), to = names.of(to))
+        }
+        Command::MendLink { from, to } => {
+            t!("restore the link from {from} to {to}", from = names.of(from), to = names.of(to))
+        }
         Command::Drop { flight } => t!("drop message {flight}", flight),
         Command::Delay { flight, by_us } => {
             t!("delay message {flight} by {duration}", flight, duration = duration(*by_us))
@@ -138,49 +149,37 @@ pub fn command_words(command: &Command) -> String {
             t!("release message {flight} with its entries up to {index}", flight, index)
         }
         Command::FireTimer { node, timer } => {
-            t!("make a timer of {node} run out ({timer})", node, timer = timer_words(*timer))
+            t!("make a timer of {node} run out ({timer})", node = names.of(node), timer = timer_words(*timer))
         }
         Command::Request { client, operation } => t!("let {client} send “{operation}”", client, operation),
         Command::RequestAt { client, node, operation } => {
-            t!("let {client} send to {node}: “{operation}”", client, node, operation)
+            t!("let {client} send to {node}: “{operation}”", client, node = names.of(node), operation)
         }
         Command::Load { clients: 0, .. } => t!("stop the load").to_owned(),
         Command::Load { clients, pause_us } => {
             let duration = duration(*pause_us);
             t!("let {clients} clients read and write, with a pause of {duration}", clients, duration)
         }
-        Command::AddSpare { node } => t!("add {node} as a spare node", node),
+        Command::AddSpare { node } => t!("add {node} as a spare node", node = names.of(node)),
         Command::ChangeMembers { cluster, add, remove } => {
-            t!("change {cluster}: {change}", cluster, change = change_words(add, remove))
+            t!("change {cluster}: {change}", cluster, change = change_words(add, remove, names))
         }
         Command::Split { cluster, into } => {
-            t!(
-                "split {cluster} into {parts}",
-                cluster,
-                parts = all_of(into.iter().map(|part| format!("{{{}}}", part.members.named())))
-            )
+            t!("split {cluster} into {parts}", cluster, parts = parts_words(into, names))
         }
         Command::Merge { coordinator, others, members } => {
-            let others = all_of(others.iter());
-            match members {
-                Some(members) => {
-                    t!("merge {coordinator} with {others}, keeping {members}", coordinator, others, members)
-                }
-                None => t!("merge {coordinator} with {others}", coordinator, others),
-            }
+            merge_words(*coordinator, others, members.as_ref(), names)
         }
-        Command::ManagedSplit { cluster, into } => t!(
-            "let the manager stop {cluster} and start {parts}",
-            cluster,
-            parts = all_of(into.iter().map(|part| format!("{{{}}}", part.members.named())))
-        ),
+        Command::ManagedSplit { cluster, into } => {
+            t!("let the manager stop {cluster} and start {parts}", cluster, parts = parts_words(into, names))
+        }
         Command::ManagedMerge { clusters, members } => {
             let clusters = all_of(clusters.iter());
             match members {
                 Some(members) => t!(
                     "let the manager stop {clusters} and start one cluster instead, keeping {members}",
                     clusters,
-                    members
+                    members = names.list(members)
                 ),
                 None => t!("let the manager stop {clusters} and start one cluster instead", clusters),
             }
@@ -189,29 +188,51 @@ pub fn command_words(command: &Command) -> String {
         Command::RestartManager => t!("restart the manager").to_owned(),
         Command::CancelMerge { cluster, txid } => t!("cancel merge {txid} of {cluster}", txid, cluster),
         Command::TransferLeadership { cluster, to } => {
-            t!("transfer leadership of {cluster} to {to}", cluster, to)
+            t!("transfer leadership of {cluster} to {to}", cluster, to = names.of(to))
         }
         Command::ChangeLearners { cluster, add, remove } => {
-            t!("change {cluster}: {change} as learners", cluster, change = change_words(add, remove))
+            t!("change {cluster}: {change} as learners", cluster, change = change_words(add, remove, names))
         }
         Command::SetSettings { settings } => settings_words(settings),
         Command::SetRules { text } => rules_words(text),
-        Command::SetClock { node, speed_ppm } => clock_words(*node, *speed_ppm),
-        Command::SetElectionTimeout { node, timeout } => timeout_words(*node, *timeout),
-        Command::SetEnvironment { change } => environment::change_words(change),
+        Command::SetClock { node, speed_ppm } => clock_words(*node, *speed_ppm, names),
+        Command::SetElectionTimeout { node, timeout } => timeout_words(*node, *timeout, names),
+        Command::SetEnvironment { change } => environment::change_words(change, names),
         Command::CrashRegion { region } => t!("crash the region {region}", region),
         Command::RestartRegion { region } => t!("restart the region {region}", region),
-        Command::DecideAtTimer { node, timer, answer } => timer_answer_words(*node, *timer, *answer),
+        Command::DecideAtTimer { node, timer, answer } => timer_answer_words(*node, *timer, *answer, names),
         Command::Decide { flight, answer } => message_answer_words(*flight, *answer),
     }
 }
 
-fn timer_answer_words(node: NodeId, timer: Timer, answer: Answer) -> String {
+fn parts_words(parts: &[Part], names: &NodeNames) -> String {
+    all_of(parts.iter().map(|part| format!("{{{}}}", names.list(&part.members))))
+}
+
+fn merge_words(
+    coordinator: ClusterId,
+    others: &[ClusterId],
+    members: Option<&NodeSet>,
+    names: &NodeNames,
+) -> String {
+    let others = all_of(others);
+    match members {
+        Some(members) => t!(
+            "merge {coordinator} with {others}, keeping {members}",
+            coordinator,
+            others,
+            members = names.list(members)
+        ),
+        None => t!("merge {coordinator} with {others}", coordinator, others),
+    }
+}
+
+fn timer_answer_words(node: NodeId, timer: Timer, answer: Answer, names: &NodeNames) -> String {
     let answer = super::turn::choice(answer);
     t!(
         "answer “{answer}” when a timer of {node} runs out ({timer})",
         answer,
-        node,
+        node = names.of(node),
         timer = timer_words(timer)
     )
 }
@@ -234,30 +255,30 @@ fn rules_words(text: &str) -> String {
     if text.is_empty() { t!("decide by the rules of the papers") } else { t!("change the rules") }.into()
 }
 
-fn clock_words(node: NodeId, speed_ppm: u32) -> String {
+fn clock_words(node: NodeId, speed_ppm: u32, names: &NodeNames) -> String {
     let speed = f64::from(speed_ppm) / 1e4;
-    t!("let the clock of {node} run at {speed} % of the usual speed", node, speed)
+    t!("let the clock of {node} run at {speed} % of the usual speed", node = names.of(node), speed)
 }
 
-fn timeout_words(node: NodeId, timeout: Option<Delay>) -> String {
+fn timeout_words(node: NodeId, timeout: Option<Delay>, names: &NodeNames) -> String {
     match timeout {
         Some(timeout) => t!(
             "set the election timeout of {node} to {least} – {most}",
-            node,
+            node = names.of(node),
             least = duration(timeout.min_us),
             most = duration(timeout.max_us)
         ),
-        None => t!("give {node} the same election timeout as the others", node),
+        None => t!("give {node} the same election timeout as the others", node = names.of(node)),
     }
 }
 
-fn partition_words(groups: &[NodeSet]) -> String {
+fn partition_words(groups: &[NodeSet], names: &NodeNames) -> String {
     match groups {
-        [group] if group.len() == 1 => t!("isolate {node}", node = group),
-        [group] => t!("cut {nodes} off from the other nodes", nodes = all_of(group.iter())),
+        [group] if group.len() == 1 => t!("isolate {node}", node = names.list(group)),
+        [group] => t!("cut {nodes} off from the other nodes", nodes = all_of(names.each(group.iter()))),
         _ => t!(
             "partition the network into {groups}",
-            groups = all_of(groups.iter().map(|group| format!("{{{}}}", group.named())))
+            groups = all_of(groups.iter().map(|group| format!("{{{}}}", names.list(group))))
         ),
     }
 }
@@ -274,9 +295,11 @@ fn settings_words(settings: &Settings) -> String {
 
 /// The reason why a command cannot be carried out, and what the user can do.
 #[must_use]
-pub fn command_error(error: &CommandError) -> String {
+pub fn command_error(error: &CommandError, names: &NodeNames) -> String {
     match error {
-        CommandError::UnknownNode(node) => t!("there is no {node}; choose one on the stage", node),
+        CommandError::UnknownNode(node) => {
+            t!("there is no {node}; choose one on the stage", node = names.of(node))
+        }
         CommandError::UnknownFlight(flight) => {
             t!("message {flight} is no longer in flight; pause to select one", flight)
         }
@@ -292,10 +315,15 @@ pub fn command_error(error: &CommandError) -> String {
         }
         CommandError::HeldAlready => t!("everything is already held").to_owned(),
         CommandError::NothingHeld => t!("nothing is held at the moment").to_owned(),
-        CommandError::NodeExists(node) => t!("{node} already exists; choose another number", node),
-        CommandError::NodeDown(node) => t!("{node} is down; restart it first", node),
+        CommandError::NodeExists(node) => {
+            t!("{node} already exists; choose another number", node = names.of(node))
+        }
+        CommandError::NodeDown(node) => t!("{node} is down; restart it first", node = names.of(node)),
         CommandError::NodeStopped(node) => {
-            t!("{node} was stopped by the manager; only the manager can start it again", node)
+            t!(
+                "{node} was stopped by the manager; only the manager can start it again",
+                node = names.of(node)
+            )
         }
         CommandError::ManagerDown => t!("the manager is down; restart it first").to_owned(),
         CommandError::ManagerUp => t!("the manager is already running").to_owned(),
@@ -306,10 +334,13 @@ pub fn command_error(error: &CommandError) -> String {
             "the subclusters must divide {cluster} completely: each needs members and keys, and together they must include all of them",
             cluster
         ),
-        CommandError::NodePaused(node) => t!("{node} is paused; resume it first", node),
-        CommandError::NodeUp(node) => t!("{node} is already running", node),
+        CommandError::NodePaused(node) => t!("{node} is paused; resume it first", node = names.of(node)),
+        CommandError::NodeUp(node) => t!("{node} is already running", node = names.of(node)),
         CommandError::InOtherCluster(node) => {
-            t!("{node} belongs to another cluster, or is joining one; remove it from there first", node)
+            t!(
+                "{node} belongs to another cluster, or is joining one; remove it from there first",
+                node = names.of(node)
+            )
         }
         CommandError::NoLeader(cluster) => {
             t!(

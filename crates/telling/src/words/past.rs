@@ -1,10 +1,11 @@
 //! Whether logs can occur: the reason against them, or their history.
+//!
+//! The reader has typed these logs with the numbers of their nodes, and the history becomes a scenario. So there are no names.
 
 use recraft_logs::{Cell, Delivery, History, LostElection, Reason, Reign};
 use recraft_protocol::types::Term;
-use recraft_words::node_names::Named;
 use recraft_words::punctuation::{signs, two_sentences, with_brackets};
-use recraft_words::{t, tn};
+use recraft_words::{NUMBERS, t, tn};
 
 use crate::safety::Rows;
 
@@ -29,13 +30,17 @@ pub fn reason(reason: &Reason, rows: &Rows) -> String {
     let name = |cell: &Cell| rows.nodes[cell.node];
     match reason {
         Reason::TermFalls(cell) => {
-            t!("The terms of {node} go down at entry {index}.", node = name(cell), index = cell.index)
+            t!(
+                "The terms of {node} go down at entry {index}.",
+                node = NUMBERS.of(name(cell)),
+                index = cell.index
+            )
         }
         Reason::TwoBeginnings { term, one, other } => t!(
             "Term {term} has only one leader, but {one} and {other} differ before its first entry.",
             term,
-            one = name(one),
-            other = name(other)
+            one = NUMBERS.of(name(one)),
+            other = NUMBERS.of(name(other))
         ),
         Reason::NoWinner(lost) => {
             let why = tn!(
@@ -55,8 +60,8 @@ pub fn reason(reason: &Reason, rows: &Rows) -> String {
         }
         Reason::CannotLead { leader, ahead } => t!(
             "{leader} cannot be the leader: it does not get the votes of {nodes}.",
-            leader = rows.nodes[*leader],
-            nodes = all_of(ahead.iter().map(name))
+            leader = NUMBERS.of(rows.nodes[*leader]),
+            nodes = all_of(NUMBERS.each(ahead.iter().map(name)))
         ),
         Reason::NotCommitted(cell) => t!(
             "Entry {index} cannot be committed: no leader can have had it on a majority, together with an entry of its own term.",
@@ -80,7 +85,7 @@ fn lost_election(lost: &LostElection, why: &str, rows: &Rows) -> String {
 
 fn logs_ahead(lost: &LostElection, rows: &Rows) -> String {
     let log = |cell: &Cell| {
-        with_brackets(quoted(&rows.logs[cell.node][..cell.index]), rows.nodes[cell.node].named())
+        with_brackets(quoted(&rows.logs[cell.node][..cell.index]), NUMBERS.of(rows.nodes[cell.node]))
     };
     all_of(lost.ahead.iter().map(log))
 }
@@ -100,12 +105,12 @@ pub fn election(reign: &Reign, rows: &Rows) -> String {
     let votes = if reign.refusers.is_empty() {
         t!("all nodes").to_owned()
     } else {
-        all_of(voters.map(|node| rows.nodes[node]))
+        all_of(NUMBERS.each(voters.map(|node| rows.nodes[node])))
     };
     match reign.log.len() - reign.inherited() {
         0 => t!(
             "{leader} wins term {term} with the votes of {votes}, and does not append anything.",
-            leader,
+            leader = NUMBERS.of(leader),
             term,
             votes
         ),
@@ -113,7 +118,7 @@ pub fn election(reign: &Reign, rows: &Rows) -> String {
             new,
             "{leader} wins term {term} with the votes of {votes}, and appends {count} entry.",
             "{leader} wins term {term} with the votes of {votes}, and appends {count} entries.",
-            leader,
+            leader = NUMBERS.of(leader),
             term,
             votes
         ),
@@ -123,13 +128,13 @@ pub fn election(reign: &Reign, rows: &Rows) -> String {
 #[must_use]
 pub fn delivery(delivery: &Delivery, reign: &Reign, rows: &Rows) -> String {
     let leader = rows.nodes[reign.leader];
-    let nodes = all_of(delivery.to.iter().map(|&node| rows.nodes[node]));
+    let nodes = all_of(NUMBERS.each(delivery.to.iter().map(|&node| rows.nodes[node])));
     if delivery.up_to == reign.log.len() {
-        t!("{leader} copies its whole log to {nodes}.", leader, nodes)
+        t!("{leader} copies its whole log to {nodes}.", leader = NUMBERS.of(leader), nodes)
     } else {
         t!(
             "{leader} copies its log to {nodes}, but only up to index {index}.",
-            leader,
+            leader = NUMBERS.of(leader),
             nodes,
             index = delivery.up_to
         )

@@ -4,25 +4,24 @@ use recraft_protocol::config::{ConfigEntry, MembershipStep, Stage, SubCluster};
 use recraft_protocol::io::AdminRequest;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{NodeId, NodeSet};
-use recraft_words::node_names::Named;
 use recraft_words::punctuation::{signs, with_brackets};
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 
 use super::lists::{all_of, nodes};
 use super::refusals::{abort_reason, refusal};
 use super::{Kind, Sentence};
 
 /// The sentence for an observation of this group.
-pub(super) fn sentence(node: NodeId, observation: &Observation) -> Sentence {
+pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeNames) -> Sentence {
     match observation {
-        Observation::ConfigurationAppended { id, entry } => appended(node, id.index, entry),
+        Observation::ConfigurationAppended { id, entry } => appended(node, id.index, entry, names),
         Observation::ConfigurationCommitted { id, entry } => Sentence::minor(
             kind_of(entry),
             nodes([node]),
             t!(
                 "{config_entry} is committed on {node} (entry {index})",
-                config_entry = config_entry(entry),
-                node,
+                config_entry = config_entry(entry, names),
+                node = names.of(node),
                 index = id.index
             ),
         ),
@@ -31,7 +30,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation) -> Sentence {
             nodes([node]),
             t!(
                 "{node} returns to its previous configuration: entry {index} was deleted before it was committed",
-                node,
+                node = names.of(node),
                 index = id.index
             ),
         ),
@@ -40,8 +39,8 @@ pub(super) fn sentence(node: NodeId, observation: &Observation) -> Sentence {
             nodes([node]),
             t!(
                 "{node} accepts the request to {request}: it starts with entry {index}",
-                node,
-                request = request_words(request),
+                node = names.of(node),
+                request = request_words(request, names),
                 index = id.index
             ),
         ),
@@ -50,22 +49,22 @@ pub(super) fn sentence(node: NodeId, observation: &Observation) -> Sentence {
             nodes([node]),
             t!(
                 "{node} refuses the request to {request}: {reason}",
-                node,
-                request = request_words(request),
-                reason = refusal(reason)
+                node = names.of(node),
+                request = request_words(request, names),
+                reason = refusal(reason, names)
             ),
         ),
         _ => unreachable!("not an observation of this group"),
     }
 }
 
-fn appended(node: NodeId, index: u64, entry: &ConfigEntry) -> Sentence {
+fn appended(node: NodeId, index: u64, entry: &ConfigEntry, names: &NodeNames) -> Sentence {
     let effect = match entry {
         ConfigEntry::Membership { members, quorum, .. } => {
             t!("from now on, {quorum} of {members} nodes must agree", quorum, members = members.len())
         }
         ConfigEntry::Joint { old, new } => {
-            t!("from now on, a majority of {{{old}}} and a majority of {{{new}}} must agree", old, new)
+            t!("from now on, a majority of {{{old}}} and a majority of {{{new}}} must agree", old = names.list(old), new = names.list(new))
         }
         ConfigEntry::Learners(_) => t!("learners receive the log but do not count for a quorum").to_owned(),
         ConfigEntry::SplitJoint(_) => {
@@ -86,8 +85,8 @@ fn appended(node: NodeId, index: u64, entry: &ConfigEntry) -> Sentence {
         nodes([node]),
         t!(
             "{node} has {config_entry} in its log (entry {index}): {effect}",
-            node,
-            config_entry = config_entry(entry),
+            node = names.of(node),
+            config_entry = config_entry(entry, names),
             index,
             effect
         ),
@@ -96,14 +95,16 @@ fn appended(node: NodeId, index: u64, entry: &ConfigEntry) -> Sentence {
 
 /// The name of a configuration entry, and its content.
 #[must_use]
-pub fn config_entry(entry: &ConfigEntry) -> String {
+pub fn config_entry(entry: &ConfigEntry, names: &NodeNames) -> String {
     match entry {
         ConfigEntry::Membership { step, members, quorum, .. } => {
             t!("{step} ({quorum} of {members})", step = step_name(*step), quorum, members = members.len())
         }
-        ConfigEntry::Joint { old, new } => t!("C_old,new ({{{old}}} and {{{new}}})", old, new),
+        ConfigEntry::Joint { old, new } => {
+            t!("C_old,new ({{{old}}} and {{{new}}})", old = names.list(old), new = names.list(new))
+        }
         ConfigEntry::Learners(learners) if learners.is_empty() => t!("no learners").to_owned(),
-        ConfigEntry::Learners(learners) => t!("learners {learners}", learners),
+        ConfigEntry::Learners(learners) => t!("learners {learners}", learners = names.list(learners)),
         ConfigEntry::SplitJoint(plan) => {
             t!("C_joint (split {parent} into {subs})", parent = plan.parent, subs = sub_names(&plan.subs))
         }
@@ -120,7 +121,7 @@ pub fn config_entry(entry: &ConfigEntry) -> String {
             t!("C_new (merge into {into}, {txid})", into = decision.into, txid = decision.txid)
         }
         ConfigEntry::MergeAbort { txid, reason } => {
-            t!("C_abort ({txid}: {reason})", txid, reason = abort_reason(reason))
+            t!("C_abort ({txid}: {reason})", txid, reason = abort_reason(reason, names))
         }
         ConfigEntry::Genesis(decision) => t!(
             "genesis (the log of {into} starts here, with all the data of {clusters})",
@@ -175,11 +176,13 @@ pub const fn step_name(step: MembershipStep) -> &'static str {
 
 /// The reconfiguration in progress. `None` if there is none.
 #[must_use]
-pub fn stage(stage: &Stage) -> Option<String> {
+pub fn stage(stage: &Stage, names: &NodeNames) -> Option<String> {
     Some(match stage {
         Stage::Stable => return None,
-        Stage::Changing { target } => t!("changing its members to {target}", target),
-        Stage::Joint { new, .. } => t!("changing its members to {new} by joint consensus", new),
+        Stage::Changing { target } => t!("changing its members to {target}", target = names.list(target)),
+        Stage::Joint { new, .. } => {
+            t!("changing its members to {new} by joint consensus", new = names.list(new))
+        }
         Stage::SplitEntering(plan) => t!("splitting into {subs}", subs = sub_names(&plan.subs)),
         Stage::SplitLeaving(plan) => t!("completing the split into {subs}", subs = sub_names(&plan.subs)),
         Stage::MergePrepared(plan) => t!("prepared to merge into {into}", into = plan.into),
@@ -188,14 +191,14 @@ pub fn stage(stage: &Stage) -> Option<String> {
 }
 
 /// A request to the leader of a cluster. The text comes after "to".
-fn request_words(request: &AdminRequest) -> String {
+fn request_words(request: &AdminRequest, names: &NodeNames) -> String {
     match request {
-        AdminRequest::ChangeMembers { add, remove } => change_words(add, remove),
+        AdminRequest::ChangeMembers { add, remove } => change_words(add, remove, names),
         AdminRequest::Split { subs } => {
             let parts = subs.iter().map(|sub| {
                 with_brackets(
                     sub.cluster,
-                    [sub.members.named(), sub.ranges.to_string()].join(signs().semicolon),
+                    [names.list(&sub.members), sub.ranges.to_string()].join(signs().semicolon),
                 )
             });
             t!("split into {parts}", parts = all_of(parts))
@@ -204,27 +207,36 @@ fn request_words(request: &AdminRequest) -> String {
             let named = all_of(others.iter().map(|other| other.cluster));
             match members {
                 Some(members) => {
-                    t!("merge with {named} into {into} with members {members}", named, into, members)
+                    t!(
+                        "merge with {named} into {into} with members {members}",
+                        named,
+                        into,
+                        members = names.list(members)
+                    )
                 }
                 None => t!("merge with {named} into {into}", named, into),
             }
         }
         AdminRequest::CancelMerge { txid } => t!("cancel merge {txid}", txid),
-        AdminRequest::TransferLeadership { to } => t!("transfer leadership to {to}", to),
+        AdminRequest::TransferLeadership { to } => t!("transfer leadership to {to}", to = names.of(to)),
         AdminRequest::ChangeLearners { add, remove } => {
-            t!("{change} as learners", change = change_words(add, remove))
+            t!("{change} as learners", change = change_words(add, remove, names))
         }
     }
 }
 
 /// A membership change. The text comes after "to".
-pub(crate) fn change_words(add: &NodeSet, remove: &NodeSet) -> String {
+pub(crate) fn change_words(add: &NodeSet, remove: &NodeSet, names: &NodeNames) -> String {
     match (add.is_empty(), remove.is_empty()) {
         (true, true) => t!("change no members").to_owned(),
-        (false, true) => t!("add {add}", add = all_of(add.iter())),
-        (true, false) => t!("remove {remove}", remove = all_of(remove.iter())),
+        (false, true) => t!("add {add}", add = all_of(names.each(add.iter()))),
+        (true, false) => t!("remove {remove}", remove = all_of(names.each(remove.iter()))),
         (false, false) => {
-            t!("add {add} and remove {remove}", add = all_of(add.iter()), remove = all_of(remove.iter()))
+            t!(
+                "add {add} and remove {remove}",
+                add = all_of(names.each(add.iter())),
+                remove = all_of(names.each(remove.iter()))
+            )
         }
     }
 }

@@ -5,28 +5,31 @@ use recraft_protocol::config::AbortReason;
 use recraft_protocol::io::Refusal;
 use recraft_protocol::message::{AppendRefusal, VoteRefusal};
 use recraft_protocol::types::{LogId, NodeId};
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 
 use super::lists::time;
 
 /// Why a vote for `candidate` was refused.
 #[must_use]
-pub fn vote_refusal(reason: &VoteRefusal, voter: NodeId, candidate: NodeId) -> String {
+pub fn vote_refusal(reason: &VoteRefusal, voter: NodeId, candidate: NodeId, names: &NodeNames) -> String {
     match reason {
-        VoteRefusal::StaleTerm => t!("{candidate}'s term is out of date", candidate),
+        VoteRefusal::StaleTerm => t!("{candidate}'s term is out of date", candidate = names.of(candidate)),
         VoteRefusal::AlreadyVoted { voted_for } => {
-            t!("it has already voted for {voted_for} in this term", voted_for)
+            t!("it has already voted for {voted_for} in this term", voted_for = names.of(voted_for))
         }
         VoteRefusal::LogBehind { mine, theirs } => more_up_to_date(*mine, *theirs),
         VoteRefusal::LeaderAlive { leader } if *leader == Some(voter) => {
             t!("it is the leader itself").to_owned()
         }
         VoteRefusal::LeaderAlive { leader: Some(leader) } => {
-            t!("it has just heard from {leader}, the leader", leader)
+            t!("it has just heard from {leader}, the leader", leader = names.of(leader))
         }
         VoteRefusal::LeaderAlive { leader: None } => t!("it has just heard from a leader").to_owned(),
         VoteRefusal::LowerEpoch => {
-            t!("{candidate}'s epoch has ended; {candidate} must catch up first", candidate)
+            t!(
+                "{candidate}'s epoch has ended; {candidate} must catch up first",
+                candidate = names.of(candidate)
+            )
         }
         VoteRefusal::ChangedRule => t!("its changed rule says no").to_owned(),
         VoteRefusal::HigherEpoch { mine } => {
@@ -39,7 +42,7 @@ pub fn vote_refusal(reason: &VoteRefusal, voter: NodeId, candidate: NodeId) -> S
             t!(
                 "a committed configuration (entry {index}) no longer includes {candidate}",
                 index = by.index,
-                candidate
+                candidate = names.of(candidate)
             )
         }
     }
@@ -69,10 +72,12 @@ fn more_up_to_date(mine: LogId, theirs: LogId) -> String {
 
 /// Why entries of `leader` were refused.
 #[must_use]
-pub fn append_refusal(reason: &AppendRefusal, leader: NodeId) -> String {
+pub fn append_refusal(reason: &AppendRefusal, leader: NodeId, names: &NodeNames) -> String {
     match reason {
-        AppendRefusal::StaleTerm => t!("{leader}'s term is out of date", leader),
-        AppendRefusal::LowerEpoch => t!("{leader}'s epoch has ended; {leader} must catch up first", leader),
+        AppendRefusal::StaleTerm => t!("{leader}'s term is out of date", leader = names.of(leader)),
+        AppendRefusal::LowerEpoch => {
+            t!("{leader}'s epoch has ended; {leader} must catch up first", leader = names.of(leader))
+        }
         AppendRefusal::HigherEpoch { mine } => {
             t!(
                 "it is still in epoch {mine} and does not accept entries from another epoch; it pulls the entries that it missed",
@@ -82,7 +87,7 @@ pub fn append_refusal(reason: &AppendRefusal, leader: NodeId) -> String {
         AppendRefusal::Mismatch { at, try_after } => {
             t!(
                 "its log does not contain {leader}'s entry {at}; {leader} should try again after entry {try_after}",
-                leader,
+                leader = names.of(leader),
                 at,
                 try_after
             )
@@ -101,9 +106,11 @@ pub fn append_refusal(reason: &AppendRefusal, leader: NodeId) -> String {
 /// Why the leader refused a reconfiguration, and what the user can do. The text names the precondition that
 /// is not met (P1, P2', P3).
 #[must_use]
-pub fn refusal(reason: &Refusal) -> String {
+pub fn refusal(reason: &Refusal, names: &NodeNames) -> String {
     match reason {
-        Refusal::NotLeader { leader: Some(leader) } => t!("it is not the leader; ask {leader}", leader),
+        Refusal::NotLeader { leader: Some(leader) } => {
+            t!("it is not the leader; ask {leader}", leader = names.of(leader))
+        }
         Refusal::NotLeader { leader: None } => {
             t!("it is not the leader, and does not know one; wait for an election").to_owned()
         }
@@ -131,15 +138,17 @@ pub fn refusal(reason: &Refusal) -> String {
             cluster
         ),
         Refusal::NoChange => t!("nothing would change").to_owned(),
-        Refusal::AlreadyMember(node) => t!("{node} is already a member", node),
-        Refusal::NotMember(node) => t!("{node} is not a member", node),
+        Refusal::AlreadyMember(node) => t!("{node} is already a member", node = names.of(node)),
+        Refusal::NotMember(node) => t!("{node} is not a member", node = names.of(node)),
         Refusal::NoMembersLeft => t!("no members would be left").to_owned(),
         Refusal::TooFewSubClusters => t!("a split needs at least two subclusters").to_owned(),
         Refusal::EmptySubCluster(cluster) => t!("{cluster} would have no members or no keys", cluster),
         Refusal::InTwoSubClusters(node) => {
-            t!("{node} is in two subclusters; it can belong to only one", node)
+            t!("{node} is in two subclusters; it can belong to only one", node = names.of(node))
         }
-        Refusal::InNoSubCluster(node) => t!("{node} is not in any subcluster; assign it to one", node),
+        Refusal::InNoSubCluster(node) => {
+            t!("{node} is not in any subcluster; assign it to one", node = names.of(node))
+        }
         Refusal::RangesDoNotPartition => {
             t!("together, the subclusters must own every key of the cluster exactly once").to_owned()
         }
@@ -159,25 +168,27 @@ pub fn refusal(reason: &Refusal) -> String {
         Refusal::ChangedRule => t!("its changed rule says no").to_owned(),
         Refusal::SwitchedOff => t!("this extension is switched off; switch it on first").to_owned(),
         Refusal::TransferInProgress { to } => {
-            t!("it is transferring leadership to {to}; wait until that has finished", to)
+            t!("it is transferring leadership to {to}; wait until that has finished", to = names.of(to))
         }
         Refusal::HasLearners(learners) => {
             t!(
                 "learners cannot take part in a split or a merge; remove {learners} or make them members first",
-                learners
+                learners = names.list(learners)
             )
         }
-        Refusal::NotLearner(node) => t!("{node} is not a learner", node),
+        Refusal::NotLearner(node) => t!("{node} is not a learner", node = names.of(node)),
     }
 }
 
 /// Why a merge was aborted.
 #[must_use]
-pub fn abort_reason(reason: &AbortReason) -> String {
+pub fn abort_reason(reason: &AbortReason, names: &NodeNames) -> String {
     match reason {
         AbortReason::VotedNo(cluster) => t!("{cluster} voted no", cluster),
         AbortReason::Cancelled => t!("it was cancelled before it was decided").to_owned(),
-        AbortReason::UnknownMember(node) => t!("{node} is not a member of any of these clusters", node),
+        AbortReason::UnknownMember(node) => {
+            t!("{node} is not a member of any of these clusters", node = names.of(node))
+        }
     }
 }
 
@@ -185,19 +196,21 @@ pub fn abort_reason(reason: &AbortReason) -> String {
 mod tests {
     use super::*;
     use recraft_protocol::types::EpochTerm;
+    use recraft_words::NUMBERS;
 
     #[test]
     fn a_refused_vote_explains_how_the_logs_differ() {
         let id = |term, index| LogId { at: EpochTerm::new(0, term), index };
-        let refusal =
-            |mine, theirs| vote_refusal(&VoteRefusal::LogBehind { mine, theirs }, NodeId(1), NodeId(4));
+        let refusal = |mine, theirs| {
+            vote_refusal(&VoteRefusal::LogBehind { mine, theirs }, NodeId(1), NodeId(4), NUMBERS)
+        };
         assert_eq!(refusal(id(2, 7), id(2, 5)), "its own log is longer (last index 7, not 5)");
         assert_eq!(refusal(id(3, 4), id(2, 9)), "its own log is newer (last term 3, not 2)");
     }
 
     #[test]
     fn a_refused_removal_names_the_rule_and_the_limit() {
-        let text = refusal(&Refusal::TooManyRemoved { removed: 3, quorum: 3 });
+        let text = refusal(&Refusal::TooManyRemoved { removed: 3, quorum: 3 }, NUMBERS);
         assert!(text.starts_with("P2'") && text.ends_with("remove at most 2 at a time"), "{text}");
     }
 }

@@ -5,27 +5,26 @@ use recraft_protocol::message::Body;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{Index, LogId, NodeId};
 use recraft_sim::turn::{Answer, OldCluster, Turn};
-use recraft_words::node_names::Named;
 use recraft_words::punctuation::signs;
-use recraft_words::{t, tn};
+use recraft_words::{NodeNames, t, tn};
 
 use super::lists::{all_of, entries, missing, quorum, time};
 
 #[must_use]
-pub fn role(turn: &Turn) -> String {
+pub fn role(turn: &Turn, names: &NodeNames) -> String {
     let node = turn.me.id();
     match turn.right {
-        Answer::Vote(_) => t!("You are {node}, a voter", node),
-        Answer::Accept(_) | Answer::Keep(_) => t!("You are {node}, a follower", node),
-        Answer::Commit(_) | Answer::Alone(_) => t!("You are {node}, the leader", node),
-        Answer::Start(_) => t!("You are {node}, in a merged cluster", node),
-        Answer::Lead(_) => t!("You are {node}, a candidate", node),
+        Answer::Vote(_) => t!("You are {node}, a voter", node = names.of(node)),
+        Answer::Accept(_) | Answer::Keep(_) => t!("You are {node}, a follower", node = names.of(node)),
+        Answer::Commit(_) | Answer::Alone(_) => t!("You are {node}, the leader", node = names.of(node)),
+        Answer::Start(_) => t!("You are {node}, in a merged cluster", node = names.of(node)),
+        Answer::Lead(_) => t!("You are {node}, a candidate", node = names.of(node)),
     }
 }
 
 /// What the message says, or what the node waits for.
 #[must_use]
-pub fn situation(turn: &Turn) -> String {
+pub fn situation(turn: &Turn, names: &NodeNames) -> String {
     let from = turn.sender();
     let now = time(turn.at());
     let index = turn.entry.index;
@@ -41,32 +40,32 @@ pub fn situation(turn: &Turn) -> String {
             match turn.body() {
                 Some(Body::PartSnapshot { snapshot, .. }) => {
                     let cluster = snapshot.cluster;
-                    t!("{from} sends you the data of {cluster}.", from, cluster) + signs().space + &data
+                    t!("{from} sends you the data of {cluster}.", from = names.of(from), cluster) + signs().space + &data
                 }
                 _ => data + signs().space + t!("Clients must wait until the merged cluster starts."),
             }
         }
         Answer::Vote(_) if has_same_data(turn) => {
-            let asks = t!("{from} has the same data as you, and wants to be the leader of {now}.", from, now);
+            let asks = t!("{from} has the same data as you, and wants to be the leader of {now}.", from = names.of(from), now);
             let Some(other) = turn.me.voted_for() else { return asks };
-            asks + signs().space + &t!("In {then}, you voted for {other}.", then = time(turn.me.at()), other)
+            asks + signs().space + &t!("In {then}, you voted for {other}.", then = time(turn.me.at()), other = names.of(other))
         }
         Answer::Vote(_) if index == 0 => {
-            t!("{from} asks for your vote in {now}. Its log is empty.", from, now)
+            t!("{from} asks for your vote in {now}. Its log is empty.", from = names.of(from), now)
         }
         Answer::Vote(_) => t!(
             "{from} asks for your vote in {now}. Its last entry has index {index} and {then}.",
-            from,
+            from = names.of(from),
             now,
             index,
             then
         ),
         Answer::Accept(_) if index == 0 => {
-            t!("{from} is the leader of {now}, and sends you {sent}. Its log begins there.", from, now, sent)
+            t!("{from} is the leader of {now}, and sends you {sent}. Its log begins there.", from = names.of(from), now, sent)
         }
         Answer::Accept(_) => t!(
             "{from} is the leader of {now}, and sends you {sent}. In its log, entry {index} has {then}.",
-            from,
+            from = names.of(from),
             now,
             sent,
             index,
@@ -74,26 +73,26 @@ pub fn situation(turn: &Turn) -> String {
         ),
         Answer::Keep(_) => t!(
             "{from} sends you {sent}, and you accept the message. Your own log already goes up to entry {last}.",
-            from,
+            from = names.of(from),
             sent,
             last = turn.me.log().last().index
         ),
         Answer::Commit(_) => t!(
             "You lead in {now}, and {from} answers. Now {nodes} have entry {index}, which is from {then}.",
             now,
-            from,
+            from = names.of(from),
             nodes =
-                all_of(turn.me.configuration().members.iter().filter(|&node| turn.matched(node) >= index)),
+                all_of(names.each(turn.me.configuration().members.iter().filter(|&node| turn.matched(node) >= index))),
             index,
             then
         ),
         Answer::Lead(_) => {
             let votes = t!(
                 "With the answer of {from}, you now have the votes of {nodes}.",
-                from,
-                nodes = all_of(turn.votes().iter())
+                from = names.of(from),
+                nodes = all_of(names.each(turn.votes().iter()))
             );
-            match subclusters(&turn.me) {
+            match subclusters(&turn.me, names) {
                 Some(groups) => t!("Your cluster is splitting into {groups}.", groups) + signs().space + &votes,
                 None => votes,
             }
@@ -121,17 +120,17 @@ fn merged_data(clusters: &[OldCluster]) -> String {
     }
 }
 
-fn subclusters(me: &Node) -> Option<String> {
+fn subclusters(me: &Node, names: &NodeNames) -> Option<String> {
     let (Stage::SplitEntering(plan) | Stage::SplitLeaving(plan)) = &me.configuration().stage else {
         return None;
     };
-    Some(all_of(plan.subs.iter().map(|sub| format!("{{{}}}", sub.members.named()))))
+    Some(all_of(plan.subs.iter().map(|sub| format!("{{{}}}", names.list(&sub.members)))))
 }
 
 #[must_use]
-pub fn question(turn: &Turn) -> String {
+pub fn question(turn: &Turn, names: &NodeNames) -> String {
     match turn.right {
-        Answer::Vote(_) => t!("Do you vote for {from}?", from = turn.sender()),
+        Answer::Vote(_) => t!("Do you vote for {from}?", from = names.of(turn.sender())),
         Answer::Accept(_) => t!("Do you accept {sent}?", sent = entries(turn.entry.index + 1, turn.sent())),
         Answer::Keep(_) => t!("Which is the last entry of your own log that you keep?").into(),
         Answer::Commit(_) => t!("Do you commit entry {index}?", index = turn.entry.index),
@@ -162,9 +161,9 @@ pub fn choice(answer: Answer) -> String {
 
 /// What the person has done.
 #[must_use]
-pub fn deed(turn: &Turn, answer: Answer) -> String {
+pub fn deed(turn: &Turn, answer: Answer, names: &NodeNames) -> String {
     match answer {
-        Answer::Vote(true) => t!("You voted for {from}", from = turn.sender()),
+        Answer::Vote(true) => t!("You voted for {from}", from = names.of(turn.sender())),
         Answer::Accept(true) => t!("You accepted").into(),
         Answer::Vote(false) | Answer::Accept(false) => t!("You refused").into(),
         Answer::Keep(0) => t!("You kept nothing").into(),
@@ -200,12 +199,12 @@ pub fn correction(turn: &Turn) -> String {
 
 /// Why the right answer is right.
 #[must_use]
-pub fn reason(turn: &Turn) -> String {
+pub fn reason(turn: &Turn, names: &NodeNames) -> String {
     let index = turn.entry.index;
     let then = time(turn.entry.at);
     let log = turn.me.log();
     match turn.right {
-        Answer::Vote(_) => reason_of_vote(turn),
+        Answer::Vote(_) => reason_of_vote(turn, names),
         Answer::Alone(_) => t!(
             "The coordinator relies on your promise, and may already have decided to merge. So you ask again, and serve your clients meanwhile."
         )
@@ -246,10 +245,10 @@ pub fn reason(turn: &Turn) -> String {
         ),
         Answer::Lead(_) => {
             let needed = turn.me.election_quorum();
-            let rule = if subclusters(&turn.me).is_some() && needed.0.len() > 1 {
-                t!("During a split, you need a majority of every subcluster. That means {votes}.", votes = quorum(&needed))
+            let rule = if subclusters(&turn.me, names).is_some() && needed.0.len() > 1 {
+                t!("During a split, you need a majority of every subcluster. That means {votes}.", votes = quorum(&needed, names))
             } else {
-                t!("You need these votes: {votes}.", votes = quorum(&needed))
+                t!("You need these votes: {votes}.", votes = quorum(&needed, names))
             };
             match missing(&needed, &turn.votes()) {
                 0 => rule + signs().space + t!("You have them."),
@@ -261,11 +260,15 @@ pub fn reason(turn: &Turn) -> String {
 
 /// What it costs to say no where the rule allows a yes.
 #[must_use]
-pub fn delay(turn: &Turn) -> String {
+pub fn delay(turn: &Turn, names: &NodeNames) -> String {
     let from = turn.sender();
     match turn.right {
-        Answer::Vote(_) => t!("{from} must win without your vote, or the nodes need a new election.", from),
-        Answer::Accept(_) | Answer::Keep(_) => t!("{from} must send these entries again.", from),
+        Answer::Vote(_) => {
+            t!("{from} must win without your vote, or the nodes need a new election.", from = names.of(from))
+        }
+        Answer::Accept(_) | Answer::Keep(_) => {
+            t!("{from} must send these entries again.", from = names.of(from))
+        }
         Answer::Commit(_) => t!("Clients wait longer for their responses.").into(),
         Answer::Lead(_) => t!("You need one more vote now, or a new election.").into(),
         Answer::Alone(_) | Answer::Start(_) => {
@@ -274,7 +277,7 @@ pub fn delay(turn: &Turn) -> String {
     }
 }
 
-fn reason_of_vote(turn: &Turn) -> String {
+fn reason_of_vote(turn: &Turn, names: &NodeNames) -> String {
     let from = turn.sender();
     let theirs = turn.entry;
     let mine = turn.me.log().last();
@@ -283,19 +286,19 @@ fn reason_of_vote(turn: &Turn) -> String {
     {
         return t!(
             "You have already voted for {other} in this term. With one vote each, only one node can get more than half of the votes.",
-            other
+            other = names.of(other)
         );
     }
     if has_same_data(turn) {
         return match turn.me.voted_for() {
             Some(_) => t!(
                 "A new term is a new election, so you have a new vote. It counts only when it reaches {from}.",
-                from
+                from = names.of(from)
             ),
             None => {
                 t!(
                     "You had not voted in this term, and the nodes need a leader. Your vote counts only when it reaches {from}.",
-                    from
+                    from = names.of(from)
                 )
             }
         };
@@ -305,41 +308,47 @@ fn reason_of_vote(turn: &Turn) -> String {
     let logs = match theirs.at.cmp(&mine.at) {
         _ if theirs == mine => t!("Both logs end in the same way.").into(),
         _ if mine.index == 0 => t!("Your own log is empty.").into(),
-        _ if theirs.index == 0 => t!("The log of {from} is empty.", from),
+        _ if theirs.index == 0 => t!("The log of {from} is empty.", from = names.of(from)),
         std::cmp::Ordering::Equal if theirs.index > mine.index => {
-            t!("Both last entries have {own}, and the log of {from} is longer.", own, from)
+            t!("Both last entries have {own}, and the log of {from} is longer.", own, from = names.of(from))
         }
         std::cmp::Ordering::Equal => t!("Both last entries have {own}, and your log is longer.", own),
         later if later.reverse() == theirs.index.cmp(&mine.index) => t!(
             "Your last entry has {own}, and that of {from} has {then}. The later term wins, even against a longer log.",
             own,
-            from,
+            from = names.of(from),
             then
         ),
         _ => t!(
             "Your last entry has {own}, and that of {from} has {then}. The later term wins.",
             own,
-            from,
+            from = names.of(from),
             then
         ),
     };
     match turn.right {
         Answer::Vote(true) => t!("You have not voted in this term.").to_owned() + signs().space + &logs,
         _ => {
-            logs + signs().space + &t!("Your last entry may be committed, and {from} does not have it.", from)
+            logs + signs().space
+                + &t!("Your last entry may be committed, and {from} does not have it.", from = names.of(from))
         }
     }
 }
 
 /// Everything that a node knows, in lines for a screen reader. `turn` adds the entries that its message brings.
 #[must_use]
-pub fn knowledge(me: &Node, turn: Option<&Turn>) -> Vec<String> {
+pub fn knowledge(me: &Node, turn: Option<&Turn>, names: &NodeNames) -> Vec<String> {
     /// More entries would take too long to read out.
     const ENTRIES_MAX: Index = 12;
     let terms = |owner: NodeId, ids: Vec<LogId>| {
         let terms: Vec<String> = ids.iter().map(|id| id.at.term.to_string()).collect();
         let entries = entries(ids.first()?.index, ids.last()?.index);
-        Some(t!("Log of {owner}, terms of {entries}: {terms}", owner, entries, terms = terms.join(" ")))
+        Some(t!(
+            "Log of {owner}, terms of {entries}: {terms}",
+            owner = names.of(owner),
+            entries,
+            terms = terms.join(" ")
+        ))
     };
     let node = me.id();
     let now = time(me.at());
@@ -354,15 +363,22 @@ pub fn knowledge(me: &Node, turn: Option<&Turn>) -> Vec<String> {
         _ => None,
     });
     let situation = match turn {
-        Some(turn) => Some(situation(turn)),
+        Some(turn) => Some(situation(turn, names)),
         None => me.exchange().map(|_| merged_data(&OldCluster::all(me))),
     };
     let lines = [
         Some(match me.voted_for() {
             Some(other) => {
-                t!("You are {node}, in {now}. In this term, you have voted for {other}.", node, now, other)
+                t!(
+                    "You are {node}, in {now}. In this term, you have voted for {other}.",
+                    node = names.of(node),
+                    now,
+                    other = names.of(other)
+                )
             }
-            None => t!("You are {node}, in {now}. In this term, you have not voted.", node, now),
+            None => {
+                t!("You are {node}, in {now}. In this term, you have not voted.", node = names.of(node), now)
+            }
         }),
         own.or_else(|| Some(t!("Your own log is empty.").into())),
         (me.commit() > 0)

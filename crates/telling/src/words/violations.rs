@@ -6,7 +6,7 @@ use recraft_protocol::machine::{Command, Operation};
 use recraft_protocol::types::{ClusterId, LogId};
 use recraft_protocol::value::Value;
 use recraft_words::punctuation::with_brackets;
-use recraft_words::{t, tn};
+use recraft_words::{NodeNames, t, tn};
 
 use super::lists::{all_of, ranges as keys, time};
 use super::reconfiguration::config_short;
@@ -18,22 +18,22 @@ const VALUES_NAMED: usize = 3;
 
 /// The sentence with the name that the property has in scenarios.
 #[must_use]
-pub fn with_name(violation: &Violation) -> String {
-    let property = violation.property;
-    let detail = detail(&violation.what);
+pub fn with_name(violation: &Violation, names: &NodeNames) -> String {
+    let property = violation.property.to_string();
+    let detail = detail(&violation.what, names);
     t!("{property} is violated: {detail}", property, detail)
 }
 
 #[must_use]
 #[expect(clippy::too_many_lines, reason = "one sentence for each variant")]
-pub fn detail(what: &Contradiction) -> String {
+pub fn detail(what: &Contradiction, names: &NodeNames) -> String {
     use Contradiction as C;
     match what {
         C::TwoLeaders { leaders: [one, other], cluster, at } => {
             t!(
                 "{one} and {other} are both leaders of {cluster} in {time}",
-                one,
-                other,
+                one = names.of(one),
+                other = names.of(other),
                 cluster,
                 time = time(*at)
             )
@@ -41,7 +41,7 @@ pub fn detail(what: &Contradiction) -> String {
         C::LeaderLostEntry { leader, at, lost, .. } => {
             t!(
                 "{leader}, the leader in {time}, has lost {lost}",
-                leader,
+                leader = names.of(leader),
                 time = time(*at),
                 lost = entry(*lost)
             )
@@ -49,89 +49,121 @@ pub fn detail(what: &Contradiction) -> String {
         C::LeaderLacksCommitted { leader, entry, content, .. } => t!(
             "{what} was committed, but the new leader {leader} does not have it",
             what = known_as(*entry, content.as_ref()),
-            leader
+            leader = names.of(leader)
         ),
         C::NoQuorum { leader, cluster, entry: id, holders, members } => tn!(
             holders.len(),
             "{leader} committed {entry} in {cluster}, but only {holders} has it, and {cluster} has {members} nodes",
             "{leader} committed {entry} in {cluster}, but only {holders} have it, and {cluster} has {members} nodes",
-            leader,
+            leader = names.of(leader),
             entry = entry(*id),
             cluster,
-            holders = all_of(holders.iter()),
+            holders = all_of(names.each(holders.iter())),
             members = members.len()
         ),
         C::TwoVotes { node, votes: [one, other], cluster, at } => t!(
             "{node} voted for {one} and for {other} in {time} of {cluster}",
-            node,
-            one,
-            other,
+            node = names.of(node),
+            one = names.of(one),
+            other = names.of(other),
             time = time(*at),
             cluster
         ),
         C::DifferentEntries { entry: id, cluster, nodes: [one, other] } => {
             t!(
                 "{one} and {other} have different content in {entry} of {cluster}",
-                one,
-                other,
+                one = names.of(one),
+                other = names.of(other),
                 entry = entry(*id),
                 cluster
             )
         }
         C::DifferentEntriesBefore { entry: id, cluster, nodes: [one, other] } => t!(
             "{one} and {other} have different entries before {entry} of {cluster}",
-            one,
-            other,
+            one = names.of(one),
+            other = names.of(other),
             entry = entry(*id),
             cluster
         ),
         C::DifferentCommits { cluster, nodes: [one, other], entries: [first, second] } => t!(
             "in {cluster}, {one} committed {first}, but {other} committed {second} at the same place",
             cluster,
-            one,
+            one = names.of(one),
             first = entry(*first),
-            other,
+            other = names.of(other),
             second = entry(*second)
         ),
         C::MergeEndedTwice { txid, nodes: [one, other], cluster, committed } => {
             let other = match cluster {
-                Some(cluster) => t!("{node} in {cluster}", node = other, cluster),
+                Some(cluster) => t!("{node} in {cluster}", node = names.of(other), cluster),
                 None => other.to_string(),
             };
             match committed {
                 [true, true] => {
-                    t!("{txid} was decided one way for {one} and another for {other}", txid, one, other)
+                    t!(
+                        "{txid} was decided one way for {one} and another for {other}",
+                        txid,
+                        one = names.of(one),
+                        other
+                    )
                 }
                 [true, false] => {
-                    t!("{txid} was committed for {one} and aborted for {other}", txid, one, other)
+                    t!(
+                        "{txid} was committed for {one} and aborted for {other}",
+                        txid,
+                        one = names.of(one),
+                        other
+                    )
                 }
-                [false, _] => t!("{txid} was aborted for {one} and committed for {other}", txid, one, other),
+                [false, _] => t!(
+                    "{txid} was aborted for {one} and committed for {other}",
+                    txid,
+                    one = names.of(one),
+                    other
+                ),
             }
         }
         C::WentBack { node, times: [before, now], cluster: None } => {
-            t!("{node} went back from {before} to {now}", node, before = time(*before), now = time(*now))
+            t!(
+                "{node} went back from {before} to {now}",
+                node = names.of(node),
+                before = time(*before),
+                now = time(*now)
+            )
         }
         C::WentBack { node, times: [before, now], cluster: Some(cluster) } => {
             let (before, now) = (time(*before), time(*now));
-            t!("{node} had reached {before} in {cluster}, but is back at {now}", node, before, cluster, now)
+            t!(
+                "{node} had reached {before} in {cluster}, but is back at {now}",
+                node = names.of(node),
+                before,
+                cluster,
+                now
+            )
         }
         C::WentBackAtBoundary { node, times: [before, now], left } => {
             let (before, now) = (time(*before), time(*now));
-            t!("{node} went back from {before} to {now} when it left {left}", node, before, now, left)
+            t!(
+                "{node} went back from {before} to {now} when it left {left}",
+                node = names.of(node),
+                before,
+                now,
+                left
+            )
         }
         C::DifferentBoundaries { left, nodes: [one, other], boundaries: [first, second] } => t!(
             "{one} left {left} after {first}, but {other} left it after {second}",
-            one,
+            one = names.of(one),
             left,
             first = entry(*first),
-            other,
+            other = names.of(other),
             second = entry(*second)
         ),
         C::WrongSuccessor { node, left, boundary, clusters: [right, wrong] } => t!(
             "{boundary} of {left} sends {node} to {right}, but it went to {wrong}",
             boundary = entry(*boundary),
             left,
-            node,
+            node = names.of(node),
             right = or_none(*right),
             wrong = or_none(*wrong)
         ),
@@ -141,14 +173,14 @@ pub fn detail(what: &Contradiction) -> String {
         }
         C::CommittedAfterBoundary { node, cluster, entry: id, boundary } => t!(
             "{node} has committed {entry} in {cluster}, which ended with {boundary}",
-            node,
+            node = names.of(node),
             entry = entry(*id),
             cluster,
             boundary = entry(*boundary)
         ),
         C::CommittedBeforeParentEnded { node, cluster, entry: id, parent } => t!(
             "{node} has committed {entry} in {cluster}, but {parent}, the cluster that it came from, has not ended",
-            node,
+            node = names.of(node),
             entry = entry(*id),
             cluster,
             parent
@@ -165,7 +197,7 @@ pub fn detail(what: &Contradiction) -> String {
         }
         C::WrongRanges { node, cluster, ranges: [has, owned] } => t!(
             "{node} of {cluster} has {has}, but its cluster owns {owned}",
-            node,
+            node = names.of(node),
             cluster,
             has = keys(has),
             owned = keys(owned)
@@ -185,7 +217,7 @@ pub fn detail(what: &Contradiction) -> String {
         ),
         C::AppliedTwice { node, cluster, entry: id, key, value } => t!(
             "{node} of {cluster} has applied a command twice up to {entry}: {key} is {value}",
-            node,
+            node = names.of(node),
             cluster,
             entry = entry(*id),
             key,
@@ -193,7 +225,7 @@ pub fn detail(what: &Contradiction) -> String {
         ),
         C::WrongValue { node, cluster, entry: id, key, value } => t!(
             "{node} of {cluster} has the wrong data after {entry}: {key} is {value}",
-            node,
+            node = names.of(node),
             cluster,
             entry = entry(*id),
             key,
@@ -201,7 +233,7 @@ pub fn detail(what: &Contradiction) -> String {
         ),
         C::WrongValueAtStart { node, cluster, key, values: [has, committed] } => t!(
             "{node} of {cluster} starts with {key} = {has}, but the committed entries give {committed}",
-            node,
+            node = names.of(node),
             cluster,
             key,
             has = shown(has.as_ref()),
@@ -260,6 +292,7 @@ fn shown(value: Option<&Value>) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use recraft_words::NUMBERS;
 
     #[test]
     fn only_the_end_of_a_long_value_is_shown() {
@@ -283,11 +316,11 @@ mod tests {
         };
         let write = Payload::Command(Command { client: ClientId(1), seq: 1, operation });
         assert_eq!(
-            detail(&lost(Some(write))),
+            detail(&lost(Some(write)), NUMBERS),
             "apple = 1 was committed, but the new leader n4 does not have it"
         );
         assert_eq!(
-            detail(&lost(Some(Payload::Noop))),
+            detail(&lost(Some(Payload::Noop)), NUMBERS),
             "entry 2 of term 1 was committed, but the new leader n4 does not have it"
         );
     }

@@ -11,6 +11,7 @@ use recraft_telling::now::Now;
 use recraft_telling::situation::Situation;
 use recraft_telling::waiting::waiting_for;
 use recraft_telling::words::sentence;
+use recraft_words::NUMBERS;
 
 use crate::run::{Run, leader, split_into_thirds, three_clusters};
 
@@ -146,7 +147,7 @@ fn a_lost_write_is_committed_when_the_client_sends_it_again() {
     let ends = " attempt: the client had sent it again.";
     let now = Now::of(&run.world);
     assert!(now.why.starts_with("apple = 1 is committed at the ") && now.why.ends_with(ends), "{}", now.why);
-    let sentences = run.world.events().map(|event| sentence(event).text);
+    let sentences = run.world.events().map(|event| sentence(event, NUMBERS).text);
     let responses: Vec<String> = sentences.filter(|text| text.contains("gets a response")).collect();
     assert!(
         matches!(&responses[..], [only] if only.contains(", committed as entry ") && only.ends_with(" attempt")),

@@ -11,6 +11,7 @@ use recraft_sim::stage::{NodeStage, StagedEntry};
 use recraft_telling::facts::Facts;
 use recraft_telling::waiting::waiting_for;
 use recraft_telling::words::{Importance, sentence};
+use recraft_words::NUMBERS;
 
 use crate::run::{Run, leader};
 
@@ -120,7 +121,7 @@ fn a_split_vote_is_reported_as_an_important_event() {
     run.command(Command::Hold);
     (1..=3).for_each(|node| run.command(Command::Timeout { node: NodeId(node) }));
     let split = |event: &&Event| matches!(event.what, What::VoteSplit { .. });
-    let events: Vec<_> = run.world.events().filter(split).map(sentence).collect();
+    let events: Vec<_> = run.world.events().filter(split).map(|event| sentence(event, NUMBERS)).collect();
     assert_eq!(events.len(), 1);
     assert_eq!(
         events[0].text,
@@ -138,7 +139,11 @@ fn a_leader_that_steps_down_is_an_important_event() {
     run.until(|world| leader(world, 1).is_some_and(|leader| leader != old));
     run.command(Command::Heal);
     run.until(|world| {
-        let last = world.events().rev().map(sentence).find(|said| said.importance == Importance::Major);
+        let last = world
+            .events()
+            .rev()
+            .map(|event| sentence(event, NUMBERS))
+            .find(|said| said.importance == Importance::Major);
         last.is_some_and(|said| said.text.starts_with(&format!("{old} steps down")))
     });
 }

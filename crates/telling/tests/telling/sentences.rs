@@ -11,6 +11,7 @@ use recraft_sim::world::World;
 use recraft_telling::facts::Facts;
 use recraft_telling::waiting::waiting_for;
 use recraft_telling::words::{observed, sentence};
+use recraft_words::NUMBERS;
 
 use crate::run::{Run, leader, three_clusters};
 
@@ -22,7 +23,7 @@ fn unreadable(text: &str) -> bool {
 
 fn all_readable(world: &World) {
     for event in world.events() {
-        let said = sentence(event);
+        let said = sentence(event, NUMBERS);
         assert!(!unreadable(&said.text), "{:?}: {}", event.what, said.text);
     }
 }
@@ -63,7 +64,7 @@ fn every_event_of_a_faulty_run_has_a_readable_sentence() {
 fn a_refused_vote_gives_the_reason() {
     let id = |index| LogId { at: EpochTerm::new(0, 2), index };
     let reason = VoteRefusal::LogBehind { mine: id(7), theirs: id(5) };
-    let said = observed(NodeId(2), &Observation::VoteRefused { to: NodeId(4), reason });
+    let said = observed(NodeId(2), &Observation::VoteRefused { to: NodeId(4), reason }, NUMBERS);
     assert_eq!(said.text, "n2 refuses to vote for n4: its own log is longer (last index 7, not 5)");
     assert_eq!(said.nodes, [NodeId(2), NodeId(4)]);
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use recraft_protocol::types::EpochTerm;
 use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
-use recraft_words::node_names;
+use recraft_words::NUMBERS;
 
 use crate::browser::Value;
 use crate::page::Page;
@@ -80,8 +80,7 @@ fn of_lines(lines: &[Rc<Line>], after: u64, level: Level) -> Vec<Value> {
 
 fn event(line: &Line) -> Value {
     // Programs know the nodes by their numbers.
-    let _numbers = node_names::using_numbers();
-    let Line { event, sentence } = &Line::of(&line.event);
+    let Line { event, sentence } = &Line::of(&line.event, NUMBERS);
     Value::Record(vec![
         ("seq", Value::count(event.seq)),
         ("ms", Value::ms(event.at_us)),

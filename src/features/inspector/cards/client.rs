@@ -28,13 +28,13 @@ impl ClientCard {
             match request.attempt {
                 0 | 1 => t!(
                     "it is waiting for {node} to respond to “{operation}”, for {since} so far",
-                    node,
+                    node = session.names().of(node),
                     operation,
                     since
                 ),
                 attempt => t!(
                     "it is waiting for {node} to respond to “{operation}”, for {since} so far (attempt {attempt})",
-                    node,
+                    node = session.names().of(node),
                     operation,
                     since,
                     attempt

@@ -28,7 +28,7 @@ impl EntryCard {
             let Some(page) = NodeLog::of(node.durable()).at(id.index) else { continue };
             if page.entry.id == id && page.cluster == cluster {
                 card.held.push((server.id(), id.index <= node.commit()));
-                card.text = content(page.entry);
+                card.text = content(page.entry, session.names());
                 card.boundary = page.entry.ends_epoch();
             } else if node.cluster() == Some(cluster) {
                 card.others.push((server.id(), page.entry.id));

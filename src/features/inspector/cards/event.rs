@@ -30,23 +30,24 @@ pub struct EventCard {
 
 impl EventCard {
     pub fn new(event: &Event, session: &Session) -> Self {
+        let names = session.names();
         let world = session.world();
         let title = |sent: &Sent| messages::title(Glyph::of(&sent.cargo));
         let from = |sent: &Sent| {
-            t!("{message} from {sender}", message = title(sent), sender = messages::end(sent.from))
+            t!("{message} from {sender}", message = title(sent), sender = messages::end(sent.from, names))
         };
         let to = |sent: &Sent| {
-            t!("{message} to {receiver}", message = title(sent), receiver = messages::end(sent.to))
+            t!("{message} to {receiver}", message = title(sent), receiver = messages::end(sent.to, names))
         };
         let sent: Vec<&Sent> = consequences(event, world).collect();
         Self {
-            line: Line::of(event),
+            line: Line::of(event, names),
             cause: cause(event, world).map(|sent| (sent.id, from(sent))),
             sent: sent.iter().take(SENT_MAX).map(|sent| (sent.id, to(sent))).collect(),
             more: sent.len().saturating_sub(SENT_MAX),
             along: session.past().along.map(|item| match item {
                 Selection::Entry(_, id) => t!("entry {index}", index = id.index),
-                other => target(&other),
+                other => target(&other, names),
             }),
         }
     }

@@ -1,6 +1,6 @@
 //! The inspector of a client.
 
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use crate::features::inspector::cards::ClientCard;
@@ -9,7 +9,7 @@ use crate::ui::element::{div, p};
 
 use super::parts::{heading, recent, waiting};
 
-pub fn client_card(card: &ClientCard, on: &Callback<Msg>) -> Html {
+pub fn client_card(card: &ClientCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
     let client = &card.client;
     let name = t!("client {client}", client = client.client);
     let standing = if client.under_load {
@@ -24,7 +24,7 @@ pub fn client_card(card: &ClientCard, on: &Callback<Msg>) -> Html {
         .attr("data-inspecting", name.clone())
         .child(heading(&name, "", None, on))
         .child(p("dim").child(standing))
-        .child(waiting(None, &card.waits))
+        .child(waiting(None, &card.waits, names))
         .child(p("dim").child(count))
         .child(recent(&card.recent, on))
         .into()

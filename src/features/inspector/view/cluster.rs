@@ -7,7 +7,7 @@ use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_scene::palette::{Theme, Tone};
 use recraft_sim::command::Command;
 use recraft_telling::words::reconfiguration;
-use recraft_words::{t, tn};
+use recraft_words::{NodeNames, t, tn};
 use yew::prelude::*;
 
 use crate::features::inspector::cards::ClusterCard;
@@ -32,6 +32,7 @@ pub fn cluster_card(
     planned: Option<&Planned>,
     theme: Theme,
     on: &Callback<Msg>,
+    names: &NodeNames,
 ) -> Html {
     let swatch = Some(css(card.hue, 2, Tone::Solid, theme));
     div("card cluster")
@@ -42,19 +43,19 @@ pub fn cluster_card(
             fragment().child(p("dim").child(meaning(card))).child(descendants(card, on))
         } else {
             fragment()
-                .child(editors(card, editor, planned, theme, on))
+                .child(editors(card, editor, planned, theme, on, names))
                 .child(p("dim").child(meaning(card)))
-                .child(stage(card))
-                .child(facts(card, on))
+                .child(stage(card, names))
+                .child(facts(card, on, names))
                 .child(titled(t!("Read or write its keys")).child(key_form(card.id.0, &card.asking, on)))
-                .child(learners(card, on))
-                .child(holds(card, on))
+                .child(learners(card, on, names))
+                .child(holds(card, on, names))
         })
         .into()
 }
 
 /// The data of the cluster, and the node from which it was read.
-fn holds(card: &ClusterCard, on: &Callback<Msg>) -> Html {
+fn holds(card: &ClusterCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
     let Some((from, copy)) = &card.data else { return Html::default() };
     let words = if card.leader == Some(*from) {
         t!("According to {node}, the leader.", node = SLOT)
@@ -63,7 +64,7 @@ fn holds(card: &ClusterCard, on: &Callback<Msg>) -> Html {
     };
     titled(t!("Stored data"))
         .child(data(copy))
-        .child(p("dim small").around(&words, node_link(on, *from)))
+        .child(p("dim small").around(&words, node_link(on, *from, names)))
         .into()
 }
 
@@ -71,14 +72,15 @@ fn list(items: impl Iterator<Item = Html>) -> Html {
     span("names").children(items).into()
 }
 
-fn facts(card: &ClusterCard, on: &Callback<Msg>) -> Html {
+fn facts(card: &ClusterCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
     let Configuration { members, quorum, ranges, .. } = &card.config;
     el("dl")
         .class("facts")
-        .child(fact(t!("Members"), list(members.iter().map(|node| node_link(on, node)))))
+        .child(fact(t!("Members"), list(members.iter().map(|node| node_link(on, node, names)))))
         .child(fact(
             t!("Leader"),
-            card.leader.map_or_else(|| span("dim").child(t!("none")).into(), |node| node_link(on, node)),
+            card.leader
+                .map_or_else(|| span("dim").child(t!("none")).into(), |node| node_link(on, node, names)),
         ))
         .child(fact(t!("Quorum"), t!("{quorum} of {members}", quorum, members = members.len())))
         // Before the first split or merge, there is only one epoch, and the cluster owns all keys.
@@ -121,10 +123,10 @@ fn meaning(card: &ClusterCard) -> &'static str {
     }
 }
 
-fn stage(card: &ClusterCard) -> Html {
-    let words = reconfiguration::stage(&card.config.stage);
+fn stage(card: &ClusterCard, names: &NodeNames) -> Html {
+    let words = reconfiguration::stage(&card.config.stage, names);
     let words = words.map(|stage| t!("{cluster} is {stage}.", cluster = card.id, stage));
-    waiting(words.as_deref(), &card.waits)
+    waiting(words.as_deref(), &card.waits, names)
 }
 
 fn editors(
@@ -133,25 +135,29 @@ fn editors(
     planned: Option<&Planned>,
     theme: Theme,
     on: &Callback<Msg>,
+    names: &NodeNames,
 ) -> Html {
     // Without an editor, a draft has its buttons on the stage.
     let draft = if editor.is_some() { planned.map(|planned| (&planned.draft, &planned.hues)) } else { None };
     match (draft, editor) {
         (Some((Draft::Split(draft), hues)), _) => {
-            titled(t!(in "button": "Split")).child(split_editor(card, draft, hues, theme, on)).into()
+            titled(t!(in "button": "Split")).child(split_editor(card, draft, hues, theme, on, names)).into()
         }
         (Some((Draft::Merge(draft), _)), _) => {
-            titled(t!(in "button": "Merge")).child(merge_editor(card, draft, on)).into()
+            titled(t!(in "button": "Merge")).child(merge_editor(card, draft, on, names)).into()
         }
         (None, Some(Editor::Members)) => titled(t!("Change members"))
-            .child(keyed::<MembersEditor>(card.id.0, members::Props { card: card.clone(), on: on.clone() }))
+            .child(keyed::<MembersEditor>(
+                card.id.0,
+                members::Props { card: card.clone(), names: names.clone(), on: on.clone() },
+            ))
             .into(),
         _ => actions(card.acts.iter(), on),
     }
 }
 
 /// The learners of a cluster, and the spare nodes that can become learners.
-fn learners(card: &ClusterCard, on: &Callback<Msg>) -> Html {
+fn learners(card: &ClusterCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
     let Some(learners) = &card.learners else { return Html::default() };
     let change = |add: Option<NodeId>, remove: Option<NodeId>| {
         let command = Command::ChangeLearners {
@@ -164,11 +170,11 @@ fn learners(card: &ClusterCard, on: &Callback<Msg>) -> Html {
     titled(t!("Learners"))
         .child(p("dim small").child(t!("They receive the log, but they cannot vote.")))
         .children(learners.iter().map(|node| {
-            div("row").key(node.0).child(span("grow").child(node_link(on, node))).child(
+            div("row").key(node.0).child(span("grow").child(node_link(on, node, names))).child(
                 button("button")
                     .id(format!("unlearn-{node}"))
                     .on_click(change(None, Some(node)))
-                    .child(t!("Remove {node}", node)),
+                    .child(t!("Remove {node}", node = names.of(node))),
             )
         }))
         .child(
@@ -178,7 +184,7 @@ fn learners(card: &ClusterCard, on: &Callback<Msg>) -> Html {
                         .key(node.0)
                         .id(format!("learn-{node}"))
                         .on_click(change(Some(node), None))
-                        .child(t!("Add {node}", node))
+                        .child(t!("Add {node}", node = names.of(node)))
                 }))
                 .child(
                     button("button")

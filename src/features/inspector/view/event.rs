@@ -1,7 +1,7 @@
 //! The inspectors of events and of log entries.
 
 use recraft_sim::flight::FlightId;
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use crate::features::inspector::cards::{EntryCard, EventCard};
@@ -17,7 +17,7 @@ use crate::ui::words::milliseconds;
 
 use super::parts::{heading, titled};
 
-pub fn event_card(card: &EventCard, on: &Callback<Msg>) -> Html {
+pub fn event_card(card: &EventCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
     let Line { event, sentence } = &card.line;
     let role = t!("event {seq}", seq = event.seq);
     let nodes = &sentence.nodes;
@@ -34,7 +34,10 @@ pub fn event_card(card: &EventCard, on: &Callback<Msg>) -> Html {
                 .class("facts")
                 .child(fact(t!("When"), format!("{} ms", milliseconds(event.at_us))))
                 .child((!nodes.is_empty()).then(|| {
-                    fact(t!("Nodes"), span("names").children(nodes.iter().map(|&node| node_link(on, node))))
+                    fact(
+                        t!("Nodes"),
+                        span("names").children(nodes.iter().map(|&node| node_link(on, node, names))),
+                    )
                 }))
                 .child(cluster.map(|cluster| fact(t!("Cluster"), cluster_link(on, cluster))))
                 .child(card.cause.as_ref().map(|cause| fact(t!("Caused by"), message(cause)))),
@@ -89,17 +92,17 @@ fn walk(along: Option<&str>, on: &Callback<Msg>) -> Html {
         .into()
 }
 
-pub fn entry_card(card: &EntryCard, on: &Callback<Msg>) -> Html {
-    let names = |nodes: Vec<_>| {
+pub fn entry_card(card: &EntryCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
+    let links = |nodes: Vec<_>| {
         if nodes.is_empty() {
             span("dim").child(t!("no nodes"))
         } else {
-            span("names").children(nodes.into_iter().map(|node| node_link(on, node)))
+            span("names").children(nodes.into_iter().map(|node| node_link(on, node, names)))
         }
     };
     let held = |committed: Option<bool>| {
         let those = card.held.iter().filter(|(_, knows)| committed.is_none_or(|wanted| wanted == *knows));
-        names(those.map(|&(node, _)| node).collect())
+        links(those.map(|&(node, _)| node).collect())
     };
     div("card entry")
         .key("entry")
@@ -139,7 +142,7 @@ pub fn entry_card(card: &EntryCard, on: &Callback<Msg>) -> Html {
                                 node = SLOT,
                                 at = recraft_telling::words::lists::time(id.at)
                             ),
-                            node_link(on, node),
+                            node_link(on, node, names),
                         )
                         .child(" ")
                         .child(link(on, Selection::Entry(card.cluster, id), t!("show it")))

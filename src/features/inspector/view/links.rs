@@ -2,6 +2,7 @@
 
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::Command;
+use recraft_words::NodeNames;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -18,12 +19,14 @@ pub struct Props {
     /// back is cut.
     pub links: Vec<(NodeId, bool, bool)>,
     pub no_cut: Option<String>,
+    pub names: NodeNames,
     pub on: Callback<Msg>,
 }
 
 /// Cuts and restores the link to another node, in one direction or in both.
 #[component]
 pub fn Links(props: &Props) -> Html {
+    let names = &props.names;
     let chosen = use_state(|| None::<NodeId>);
     let Some(&first) = props.links.first() else { return Html::default() };
     let (other, out, back) = *props.links.iter().find(|link| Some(link.0) == *chosen).unwrap_or(&first);
@@ -36,9 +39,15 @@ pub fn Links(props: &Props) -> Html {
     let way = |id: &'static str, from: NodeId, to: NodeId, cut: bool| {
         let command = if cut { Command::MendLink { from, to } } else { Command::CutLink { from, to } };
         let (title, word) = if cut {
-            (t!("Restore the link from {from} to {to}", from, to), t!("Restore {from} → {to}", from, to))
+            (
+                t!("Restore the link from {from} to {to}", from = names.of(from), to = names.of(to)),
+                t!("Restore {from} → {to}", from = names.of(from), to = names.of(to)),
+            )
         } else {
-            (t!("Cut the link from {from} to {to}", from, to), t!("Cut {from} → {to}", from, to))
+            (
+                t!("Cut the link from {from} to {to}", from = names.of(from), to = names.of(to)),
+                t!("Cut {from} → {to}", from = names.of(from), to = names.of(to)),
+            )
         };
         let why_not = if cut { None } else { props.no_cut.as_deref() };
         unless(button("button").id(id).title(title).child(word), why_not, Action::Do(command), on)
@@ -47,9 +56,9 @@ pub fn Links(props: &Props) -> Html {
         .child(el("select").class("select").id("link").label(t!("Link to")).on_change(onchange).children(
             props.links.iter().map(|&(to, out, back)| {
                 el("option").value(to.0.to_string()).attr("selected", to == other).child(if out || back {
-                    t!("Link to {to}: cut", to)
+                    t!("Link to {to}: cut", to = names.of(to))
                 } else {
-                    t!("Link to {to}", to)
+                    t!("Link to {to}", to = names.of(to))
                 })
             }),
         ))

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use recraft_protocol::types::NodeSet;
 use recraft_sim::command::Command;
 use recraft_telling::words::refusals::refusal;
-use recraft_words::node_names::Named;
+use recraft_words::NodeNames;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -22,11 +22,13 @@ use super::parts::{edit, finish};
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub card: Rc<ClusterCard>,
+    pub names: NodeNames,
     pub on: Callback<Msg>,
 }
 
 #[component]
 pub fn MembersEditor(props: &Props) -> Html {
+    let names = &props.names;
     let card = &props.card;
     let draft = use_state(|| MembersDraft::new(card.id));
     let mut current = (*draft).clone();
@@ -47,11 +49,11 @@ pub fn MembersEditor(props: &Props) -> Html {
                 let onchange = edit(&draft, move |next, _: Event| toggle(set(next), node));
                 checkbox(format!("{name}-{node}"), chosen.contains(node), onchange)
                     .key(node.0)
-                    .child(node.named())
+                    .child(names.of(node))
             }))
         };
     let members = card.config.members.union(&current.add).without(&current.remove);
-    let warning = (!current.is_empty()).then(|| only_copy(&members, &card.config.ranges)).flatten();
+    let warning = (!current.is_empty()).then(|| only_copy(&members, &card.config.ranges, names)).flatten();
     let is_possible = current.plan(&card.config, card.scheme).is_ok();
     section("editor")
         .id("members-editor")
@@ -68,7 +70,7 @@ pub fn MembersEditor(props: &Props) -> Html {
                     .child(button("button").id("add-spare").on_click(new_node).child(t!("New node"))),
             ),
         )
-        .child(steps(&current, card))
+        .child(steps(&current, card, names))
         .child(warning.map(|text| p("note warn").role("status").child(text)))
         .child(div("row").child(finish(
             "change-members",
@@ -79,14 +81,14 @@ pub fn MembersEditor(props: &Props) -> Html {
         .into()
 }
 
-fn steps(draft: &MembersDraft, card: &ClusterCard) -> Html {
+fn steps(draft: &MembersDraft, card: &ClusterCard, names: &NodeNames) -> Html {
     if draft.is_empty() {
         return p("dim small")
             .child(t!("You can add any number of nodes at once, but you can only remove fewer than a quorum at once."))
             .into();
     }
     match draft.plan(&card.config, card.scheme) {
-        Err(reason) => p("note bad").role("status").child(refusal(&reason)).into(),
+        Err(reason) => p("note bad").role("status").child(refusal(&reason, names)).into(),
         Ok(steps) => el("ol")
             .class("outcome")
             .label(t!("Steps"))

@@ -2,8 +2,7 @@
 
 use recraft_protocol::types::NodeId;
 use recraft_sim::view::ClusterView;
-use recraft_words::node_names::Named;
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use crate::features::inspector::cards::ClusterCard;
@@ -17,7 +16,7 @@ use crate::ui::words::keys_alone;
 
 use super::parts::{finish, outcome};
 
-pub fn merge_editor(card: &ClusterCard, draft: &MergeDraft, on: &Callback<Msg>) -> Html {
+pub fn merge_editor(card: &ClusterCard, draft: &MergeDraft, on: &Callback<Msg>, names: &NodeNames) -> Html {
     let candidates = &card.candidates;
     let change = |change: Redraft| on.reform(move |_: Event| Msg::Act(Action::Redraft(change.clone())));
     let other_cluster = |other: &ClusterView| {
@@ -30,11 +29,11 @@ pub fn merge_editor(card: &ClusterCard, draft: &MergeDraft, on: &Callback<Msg>) 
     };
     let command = draft.command(candidates);
     let (epoch, merged) = draft.proposed(candidates);
-    let warning = command.as_ref().and_then(|_| only_copy(&merged.members, &merged.ranges));
+    let warning = command.as_ref().and_then(|_| only_copy(&merged.members, &merged.ranges, names));
     let node = |node: NodeId| {
         checkbox(format!("along-{node}"), !draft.left_out.contains(node), change(Redraft::Keep(node)))
             .key(node.0)
-            .child(node.named())
+            .child(names.of(node))
     };
     let nodes: Vec<NodeId> =
         draft.participants(candidates).flat_map(|part| part.configuration.members.iter()).collect();
@@ -50,7 +49,7 @@ pub fn merge_editor(card: &ClusterCard, draft: &MergeDraft, on: &Callback<Msg>) 
                 )
                 .child(div("picks").children(candidates.iter().skip(1).map(other_cluster))),
         )
-        .child(command.is_some().then(|| outcome(vec![(t!("Epoch {epoch}", epoch), merged)])))
+        .child(command.is_some().then(|| outcome(vec![(t!("Epoch {epoch}", epoch), merged)], names)))
         .children(draft.problems(candidates).iter().map(|problem| p("note").role("status").child(problem)))
         .child(warning.map(|text| p("note warn").role("status").child(text)))
         .child(

@@ -3,7 +3,7 @@
 use recraft_sim::flight::Endpoint;
 use recraft_telling::glyph::Glyph;
 use recraft_telling::words::messages;
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use crate::features::inspector::cards::MessageCard;
@@ -15,13 +15,13 @@ use crate::ui::words::milliseconds;
 
 use super::parts::heading;
 
-pub fn message_card(card: &MessageCard, on: &Callback<Msg>) -> Html {
+pub fn message_card(card: &MessageCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
     let message = &card.flight;
     let flight = message.id;
     let glyph = Glyph::of(&message.cargo);
     let held = !card.gone && message.is_held();
     let end = |end: Endpoint| match end {
-        Endpoint::Node(node) => node_link(on, node),
+        Endpoint::Node(node) => node_link(on, node, names),
         Endpoint::Client(client) => text(t!("client {client}", client)),
         Endpoint::Manager => text(t!("the manager")),
     };
@@ -35,7 +35,7 @@ pub fn message_card(card: &MessageCard, on: &Callback<Msg>) -> Html {
             acting(made.class_if("primary", held && act.id == "hold"), act, on)
         })))
         .child(p("dim").child(messages::meaning(glyph)))
-        .child(p("say").child(messages::content(&message.cargo, message.from, message.to)))
+        .child(p("say").child(messages::content(&message.cargo, message.from, message.to, names)))
         .child(
             el("dl")
                 .class("facts")

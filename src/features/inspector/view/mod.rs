@@ -17,6 +17,7 @@ mod start;
 use std::rc::Rc;
 
 use recraft_scene::palette::Theme;
+use recraft_words::NodeNames;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -46,6 +47,7 @@ pub struct Props {
     pub editor: Option<Editor>,
     /// The split or merge that the user is planning.
     pub planned: Option<Planned>,
+    pub names: NodeNames,
     pub theme: Theme,
     pub on: Callback<Msg>,
 }
@@ -72,15 +74,18 @@ pub fn inspector(props: &Props) -> Html {
 /// The card of the selected item. Each kind has its own key, so that text from one form does not appear in
 /// another.
 fn card(props: &Props) -> Html {
+    let names = &props.names;
     let on = &props.on;
     let theme = props.theme;
     match &props.inspected {
-        Inspected::Nothing(card) => start_card(card, &props.suggestions, props.closes, on),
-        Inspected::Node(card) => node_card(card, theme, on),
-        Inspected::Cluster(card) => cluster_card(card, props.editor, props.planned.as_ref(), theme, on),
-        Inspected::Client(card) => client_card(card, on),
-        Inspected::Event(card) => event_card(card, on),
-        Inspected::Entry(card) => entry_card(card, on),
-        Inspected::Message(card) => message_card(card, on),
+        Inspected::Nothing(card) => start_card(card, &props.suggestions, props.closes, on, names),
+        Inspected::Node(card) => node_card(card, theme, on, names),
+        Inspected::Cluster(card) => {
+            cluster_card(card, props.editor, props.planned.as_ref(), theme, on, names)
+        }
+        Inspected::Client(card) => client_card(card, on, names),
+        Inspected::Event(card) => event_card(card, on, names),
+        Inspected::Entry(card) => entry_card(card, on, names),
+        Inspected::Message(card) => message_card(card, on, names),
     }
 }

@@ -4,7 +4,7 @@ use recraft_protocol::settings::Delay;
 use recraft_protocol::types::NodeSet;
 use recraft_sim::command::Command;
 use recraft_sim::setup::NetworkSetup;
-use recraft_words::node_names::{Named, NodeNames};
+use recraft_words::NodeNames;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -63,7 +63,6 @@ pub fn network(network: NetworkSetup, on: &Callback<Msg>) -> Html {
 #[derive(Properties, PartialEq)]
 pub struct PartitionProps {
     pub nodes: NodeSet,
-    /// With other names, the form must be rendered again.
     pub names: NodeNames,
     pub on: Callback<Msg>,
 }
@@ -90,7 +89,7 @@ pub fn Partition(props: &PartitionProps) -> Html {
                     let onchange = edit(&side, move |next, _: Event| toggle(next, node));
                     checkbox(format!("side-{node}"), chosen.contains(node), onchange)
                         .key(node.0)
-                        .child(node.named())
+                        .child(props.names.of(node))
                 }))),
         )
         .child(unless(

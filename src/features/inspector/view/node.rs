@@ -1,8 +1,7 @@
 //! The inspector of a node: its role and why, what it waits for, and how to change it.
 
 use recraft_scene::palette::{Theme, Tone, step_of_term};
-use recraft_words::node_names::Named;
-use recraft_words::{t, tn};
+use recraft_words::{NodeNames, t, tn};
 use yew::prelude::*;
 
 use crate::features::inspector::cards::{NodeCard, Peer};
@@ -17,13 +16,13 @@ use super::key_form::key_form;
 use super::links::{self, Links};
 use super::parts::{actions, data, heading, recent, titled, waiting};
 
-pub fn node_card(card: &NodeCard, theme: Theme, on: &Callback<Msg>) -> Html {
+pub fn node_card(card: &NodeCard, theme: Theme, on: &Callback<Msg>, names: &NodeNames) -> Html {
     let node = card.id;
     let swatch = card.hue.map(|hue| css(hue, step_of_term(card.at.term), Tone::Solid, theme));
     div("card node")
         .key("node")
         .attr("data-inspecting", card.id.to_string())
-        .child(heading(&card.id.named(), &card.role, swatch, on))
+        .child(heading(&names.of(card.id), &card.role, swatch, on))
         .child(actions(card.acts.iter(), on))
         .child(
             (card.up && card.cluster.is_some()).then(|| {
@@ -31,24 +30,28 @@ pub fn node_card(card: &NodeCard, theme: Theme, on: &Callback<Msg>) -> Html {
             }),
         )
         .child(component::<Links>(links::Props {
+            names: names.clone(),
             node,
             links: card.links.clone(),
             no_cut: card.no_cut.clone(),
             on: on.clone(),
         }))
         .child(p("dim").child(card.meaning))
-        .child(waiting(None, &card.waits))
-        .child(facts(card, on))
-        .child((!card.peers.is_empty()).then(|| titled(t!("Replication progress")).child(peers(card, on))))
+        .child(waiting(None, &card.waits, names))
+        .child(facts(card, on, names))
+        .child(
+            (!card.peers.is_empty())
+                .then(|| titled(t!("Replication progress")).child(peers(card, on, names))),
+        )
         .child(card.data.as_ref().map(|copy| titled(t!("Its copy of the data")).child(data(copy))))
         .child(whole(card))
         .child(recent(&card.recent, on))
         .into()
 }
 
-fn facts(card: &NodeCard, on: &Callback<Msg>) -> Html {
+fn facts(card: &NodeCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
     let none = || span("dim").child(t!("none")).into();
-    let named = |node| if node == card.id { text(t!("itself")) } else { node_link(on, node) };
+    let named = |node| if node == card.id { text(t!("itself")) } else { node_link(on, node, names) };
     let leader = card.leader.map_or_else(|| span("dim").child(t!("unknown")).into(), named);
     let (name, value) = time_fact(card.at);
     let time = fact(name, text(value));
@@ -102,13 +105,13 @@ fn whole(card: &NodeCard) -> Html {
         .into()
 }
 
-fn peers(card: &NodeCard, on: &Callback<Msg>) -> Html {
+fn peers(card: &NodeCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
     let last = card.last.max(1);
     let share = |index: u64| index.min(last) * 100 / last;
     let row = |peer: &Peer| {
         el("li")
             .key(peer.node.0)
-            .child(node_link(on, peer.node))
+            .child(node_link(on, peer.node, names))
             .child(span("bar").style(format!("--held:{}%", share(peer.matched))))
             .child(span("dim small").child(known(peer, card.last)))
     };

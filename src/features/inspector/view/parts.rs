@@ -5,9 +5,8 @@ use std::rc::Rc;
 use recraft_protocol::quorum::majority;
 use recraft_sim::command::{Command, Part};
 use recraft_telling::words::lists::sentence;
-use recraft_words::node_names::Named;
-use recraft_words::t;
 use recraft_words::wide::columns;
+use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use crate::features::data::model::Stored;
@@ -50,14 +49,14 @@ pub fn titled(title: &'static str) -> Element {
 }
 
 /// The current reconfiguration, and what the item waits for. Empty if it is idle.
-pub fn waiting(stage: Option<&str>, sentences: &[String]) -> Html {
+pub fn waiting(stage: Option<&str>, sentences: &[String], names: &NodeNames) -> Html {
     if stage.is_none() && sentences.is_empty() {
         return Html::default();
     }
     section("waiting")
         .label(t!("Waiting for"))
         .child(stage.map(|stage| el("strong").child(glossed(stage))))
-        .children(sentences.iter().map(|text| el("p").child(glossed(&sentence(text)))))
+        .children(sentences.iter().map(|text| el("p").child(glossed(&sentence(text, names)))))
         .into()
 }
 
@@ -128,9 +127,9 @@ pub fn edit<D: Clone + 'static, E>(
 }
 
 /// The clusters that a split or a merge would create, with their names.
-pub fn outcome(clusters: Vec<(String, Part)>) -> Html {
+pub fn outcome(clusters: Vec<(String, Part)>, names: &NodeNames) -> Html {
     let row = |(name, Part { members, ranges })| {
-        let nodes = if members.is_empty() { t!("no nodes").to_owned() } else { members.named() };
+        let nodes = if members.is_empty() { t!("no nodes").to_owned() } else { names.list(&members) };
         el("li").child(el("strong").child(name)).child(el("span").child(nodes)).child(span("dim").child(t!(
             "{keys} · quorum {quorum} of {members}",
             keys = keys(&ranges),

@@ -3,8 +3,7 @@
 
 use recraft_protocol::types::NodeSet;
 use recraft_scene::palette::{Theme, Tone};
-use recraft_words::node_names::Named;
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use crate::browser::value_of;
@@ -26,21 +25,22 @@ pub fn split_editor(
     hues: &[u16],
     theme: Theme,
     on: &Callback<Msg>,
+    names: &NodeNames,
 ) -> Html {
     let problems = draft.problems();
     let warnings: Vec<_> = if problems.is_empty() {
-        draft.stuck(&card.down).into_iter().chain(draft.warning()).collect()
+        draft.stuck(&card.down, names).into_iter().chain(draft.warning(names)).collect()
     } else {
         Vec::new()
     };
-    let names = (0..draft.parts()).map(|part| draft.name(part).to_string());
+    let clusters = (0..draft.parts()).map(|part| draft.name(part).to_string());
     section("editor")
         .id("split-editor")
         .label(t!("Split {cluster}", cluster = card.id))
         .child(parts_chooser(draft, parts_max(&card.config.members), on))
-        .child(members(draft, &card.down, hues, theme, on))
+        .child(members(draft, &card.down, hues, theme, on, names))
         .child(boundaries(draft, on))
-        .child(outcome(names.zip(draft.proposed()).collect()))
+        .child(outcome(clusters.zip(draft.proposed()).collect(), names))
         .children(problems.iter().map(|problem| p("note bad").role("status").child(problem)))
         .children(warnings.into_iter().map(|text| p("note warn").role("status").child(text)))
         .child(p("dim small").child(glossed(&t!(
@@ -78,7 +78,14 @@ fn parts_chooser(draft: &SplitDraft, most: usize, on: &Callback<Msg>) -> Option<
 }
 
 /// A button for each node, in the colour of its new cluster. It moves the node to the next cluster.
-fn members(draft: &SplitDraft, down: &NodeSet, hues: &[u16], theme: Theme, on: &Callback<Msg>) -> Html {
+fn members(
+    draft: &SplitDraft,
+    down: &NodeSet,
+    hues: &[u16],
+    theme: Theme,
+    on: &Callback<Msg>,
+    names: &NodeNames,
+) -> Html {
     let one = |(node, home)| {
         let hue = |tone| css(hues.get(home).copied().unwrap_or_default(), 2, tone, theme);
         let own = draft.name(home);
@@ -87,10 +94,15 @@ fn members(draft: &SplitDraft, down: &NodeSet, hues: &[u16], theme: Theme, on: &
             .key(format!("{node}"))
             .id(format!("home-{node}"))
             .attr("data-home", own.to_string())
-            .label(t!("{node} goes to {cluster}. Press to move it to {next}", node, cluster = own, next))
+            .label(t!(
+                "{node} goes to {cluster}. Press to move it to {next}",
+                node = names.of(node),
+                cluster = own,
+                next
+            ))
             .style(format!("--hue:{};--tint:{}", hue(Tone::Word), hue(Tone::Tint)))
             .on_click(act(on, Action::Redraft(Redraft::SendOn(node))))
-            .child(el("strong").child(node.named()))
+            .child(el("strong").child(names.of(node)))
             .child(el("small").child(if down.contains(node) {
                 t!("down").to_owned()
             } else {

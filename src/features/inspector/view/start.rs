@@ -1,6 +1,6 @@
 //! The inspector when nothing is selected: what to try next, and the settings of the network and the load.
 
-use recraft_words::{node_names, t};
+use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use crate::features::inspector::cards::StartCard;
@@ -16,7 +16,13 @@ use super::network::{Partition, PartitionProps, network};
 use super::parts::{actions, titled};
 
 /// `closes` says whether closing it hides the panel.
-pub fn start_card(card: &StartCard, suggestions: &[Act], closes: bool, on: &Callback<Msg>) -> Html {
+pub fn start_card(
+    card: &StartCard,
+    suggestions: &[Act],
+    closes: bool,
+    on: &Callback<Msg>,
+    names: &NodeNames,
+) -> Html {
     let open = |id: &'static str, title: &'static str, dialog: Dialog, name: &'static str| {
         button("button").id(id).title(title).on_click(press(on, Msg::Open(Some(dialog)))).child(name)
     };
@@ -74,7 +80,7 @@ pub fn start_card(card: &StartCard, suggestions: &[Act], closes: bool, on: &Call
                 .child((!card.cut).then(|| {
                     component::<Partition>(PartitionProps {
                         nodes: card.nodes.clone(),
-                        names: node_names::current(),
+                        names: names.clone(),
                         on: on.clone(),
                     })
                 })),

@@ -72,7 +72,7 @@ fn question(facts: &Facts, operation: &Operation, partner: Option<NodeId>) -> Ve
     // A fruit shows its key, but a label does not.
     let shows_key = value.as_ref().is_some_and(|value| value.fruit.is_some());
     let words = match (operation, partner) {
-        (Operation::Get { .. }, Some(node)) => t!("{node}, {key}?", node, key),
+        (Operation::Get { .. }, Some(node)) => t!("{node}, {key}?", node = facts.names.of(node), key),
         (Operation::Get { .. }, None) => t!("{key}?", key),
         (Operation::Delete { .. }, _) => t!("delete {key}", key),
         (Operation::Append { .. }, _) => t!("{key}: add", key),

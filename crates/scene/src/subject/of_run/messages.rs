@@ -50,9 +50,9 @@ fn message<'a>(facts: &'a Facts<'a>, flight: &'a Flight) -> Message<'a> {
         is_idle: is_idle(facts, flight),
         is_in_focus: false,
         change: carried_change(&flight.cargo),
-        remark: remark(flight),
+        remark: remark(flight, facts.names),
         alarm: None,
-        text: Box::new(|| label(&flight.cargo)),
+        text: Box::new(|| label(&flight.cargo, facts.names)),
         contents: Box::new(|| contents(facts, &flight.cargo)),
     }
 }

@@ -67,6 +67,7 @@ impl<'a> RunSource<'a> {
         let mut subject = Subject {
             now_us: facts.now_us,
             nodes: nodes::all(facts),
+            names: facts.names,
             clusters: clusters::all(facts, view),
             groups: groups::all(facts),
             is_titled: facts.is_titled(),

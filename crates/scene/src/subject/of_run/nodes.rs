@@ -15,7 +15,7 @@ use crate::subject::{Entry, Log, Node, Origin, Role};
 use crate::thing::Thing;
 
 pub(super) fn all<'a>(facts: &'a Facts<'a>) -> Vec<Node<'a>> {
-    let names = ShortNames::usual();
+    let names = ShortNames::usual(facts.names);
     facts.nodes.iter().map(|one| node(facts, one, &names)).collect()
 }
 

@@ -14,7 +14,7 @@ use recraft_sim::server::Server;
 use recraft_sim::turn::Answer;
 use recraft_telling::data::{KEYS_MAX, LONG_US};
 use recraft_telling::words::violations::detail;
-use recraft_words::t;
+use recraft_words::{NUMBERS, t};
 
 use super::{Harm, HarmStep, Player, ROUNDS_MAX, Search, Step, followers};
 
@@ -53,7 +53,7 @@ impl Search<'_> {
             let first = self.violations(&trial.player.world).min_by_key(|violation| violation.at_us)?;
             Some(Harm {
                 property: first.property,
-                what: detail(&first.what),
+                what: detail(&first.what, NUMBERS),
                 commands: trial.player.run.commands,
                 steps: trial.steps,
                 overwritten: None,
@@ -115,8 +115,8 @@ impl Trial<'_> {
         }
         Some(t!(
             "Now {one} and {other} both lead. Each told a client “saved”, so “{key}” has two values.",
-            one,
-            other,
+            one = NUMBERS.of(one),
+            other = NUMBERS.of(other),
             key
         ))
     }
@@ -153,7 +153,7 @@ impl Trial<'_> {
             writer,
             key,
             value,
-            heir,
+            heir = NUMBERS.of(heir),
             reader
         ))
     }
@@ -178,7 +178,7 @@ impl Trial<'_> {
         }
         Some(t!(
             "Now {you} leads without “{key}”. It was saved, but {reader} hears that it does not exist.",
-            you,
+            you = NUMBERS.of(you),
             key,
             reader
         ))
@@ -242,7 +242,7 @@ impl Trial<'_> {
         self.tell(t!(
             "A client, {client}, asks {leader} to save {key} = {value}.",
             client,
-            leader,
+            leader = NUMBERS.of(leader),
             key,
             value
         ));
@@ -254,7 +254,7 @@ impl Trial<'_> {
         let reader = self.ask(Some(leader), Operation::Get { key: key.clone() })?;
         self.player.take_by_hand(&Step::Replicate(leader, self.followers(leader)?), &self.search.nodes);
         self.response(reader)?;
-        self.tell(t!("{reader} asks {leader} for “{key}”.", reader, leader, key));
+        self.tell(t!("{reader} asks {leader} for “{key}”.", reader, leader = NUMBERS.of(leader), key));
         Some(reader)
     }
 
