@@ -6,7 +6,6 @@ use recraft_script::model::{ClusterFact, Condition, Instruction, Quantity, Scena
 use recraft_script::player::Player;
 use recraft_script::source::{Source, SpanKind};
 use recraft_sim::code_of_record;
-use recraft_words::NodeNames;
 use recraft_words::punctuation::signs;
 use recraft_words::t;
 
@@ -20,6 +19,8 @@ pub struct Design {
     pub about: Vec<String>,
     /// The title of each block `vary`.
     pub varied: Vec<String>,
+    /// The same with the numbers of the nodes, for files that programs read.
+    pub written_varied: Vec<String>,
     pub cases: Vec<Case>,
     pub first_seed: u64,
     pub seeds: u32,
@@ -78,9 +79,10 @@ fn written_condition(scenario: &Scenario) -> Option<String> {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Case {
-    /// One for each block `vary`, as they are written.
+    /// One for each block `vary`, with the names of the nodes.
     pub labels: Vec<String>,
-    names: NodeNames,
+    /// The same with their numbers, for files that programs read.
+    pub written_labels: Vec<String>,
     /// For each block: the place of its case. Labels can repeat, so they do not tell cases apart.
     pub places: Vec<usize>,
     /// Medians that others have published: who, and the time in microseconds.
@@ -88,14 +90,9 @@ pub struct Case {
 }
 
 impl Case {
-    /// What readers call this case.
     #[must_use]
     pub fn label(&self) -> String {
-        if self.labels.is_empty() {
-            t!("all runs").into()
-        } else {
-            nodes_by_name(&self.labels.join(" · "), &self.names)
-        }
+        if self.labels.is_empty() { t!("all runs").into() } else { self.labels.join(" · ") }
     }
 }
 
@@ -130,16 +127,21 @@ impl Experiment {
             // `read` has refused such a text.
             _ => (Quantity::LongestGap, None, 0),
         };
-        let case = |(place, scenario): (usize, &Scenario)| Case {
-            labels: self.outline.chosen(place).iter().map(|case| case.label.clone()).collect(),
-            names: scenario.setup.names.clone(),
-            places: self.outline.places(place),
-            published: scenario.published.clone(),
+        let case = |(place, scenario): (usize, &Scenario)| {
+            let written: Vec<String> =
+                self.outline.chosen(place).iter().map(|case| case.label.clone()).collect();
+            Case {
+                labels: written.iter().map(|label| nodes_by_name(label, &scenario.setup.names)).collect(),
+                written_labels: written,
+                places: self.outline.places(place),
+                published: scenario.published.clone(),
+            }
         };
         Design {
             title: first.title.clone().unwrap_or_else(|| t!("What if?").into()),
             about: first.about.iter().map(|text| nodes_by_name(text, names)).collect(),
             varied: self.outline.blocks.iter().map(|block| nodes_by_name(&block.title, names)).collect(),
+            written_varied: self.outline.blocks.iter().map(|block| block.title.clone()).collect(),
             cases: self.cases.iter().enumerate().map(case).collect(),
             first_seed: self.first_seed,
             seeds: self.seeds,
@@ -171,6 +173,7 @@ code_of_record!(Design {
     title,
     about,
     varied,
+    written_varied,
     cases,
     first_seed,
     seeds,
@@ -181,4 +184,4 @@ code_of_record!(Design {
     real
 });
 code_of_record!(Until { written, title });
-code_of_record!(Case { labels, names, places, published });
+code_of_record!(Case { labels, written_labels, places, published });

@@ -13,7 +13,7 @@ fn outline(page: &Page) -> Outcome<String> {
 }
 
 /// Opens the sheet for sharing, and returns the link.
-fn link(page: &Page) -> Outcome<String> {
+pub(crate) fn link(page: &Page) -> Outcome<String> {
     page.find("#menu-button")?.click()?;
     page.find("#menu-share")?.click()?;
     page.wait_for("the link", || {

@@ -70,12 +70,13 @@ fn columns(design: &Design, dot: &Dot) -> Columns<Cell> {
 }
 
 pub(super) fn csv(design: &Design, results: &Results) -> String {
-    let mut head: Vec<String> = design.varied.iter().map(|title| quoted(title)).collect();
+    let mut head: Vec<String> = design.written_varied.iter().map(|title| quoted(title)).collect();
     // Each run has the same columns. The head needs them even if no run is finished.
     head.extend(columns(design, &Dot::default()).0.iter().map(|(name, _)| (*name).to_owned()));
     let mut text = head.join(",") + "\n";
     for dot in results.dots() {
-        let mut line: Vec<String> = design.cases[dot.case].labels.iter().map(|label| quoted(label)).collect();
+        let mut line: Vec<String> =
+            design.cases[dot.case].written_labels.iter().map(|label| quoted(label)).collect();
         line.extend(columns(design, dot).0.iter().map(|(_, cell)| cell.in_csv()));
         text += &(line.join(",") + "\n");
     }
@@ -149,7 +150,7 @@ pub(super) fn json(design: &Design, results: &Results) -> String {
         let figures =
             charts.iter().map(|chart| (chart.quantity.key(), FiguresRecord::of(&chart.rows[place])));
         cases.push(CaseRecord {
-            labels: &case.labels,
+            labels: &case.written_labels,
             figures: Columns(figures.collect()),
             gap_is_patience: charts[Quantity::LongestGap as usize].rows[place].is_patience,
             runs: results.dots_of(place).map(|dot| columns(design, dot)).collect(),
@@ -165,7 +166,7 @@ pub(super) fn json(design: &Design, results: &Results) -> String {
         format: FORMAT,
         version: VERSION,
         title: &design.title,
-        varied: &design.varied,
+        varied: &design.written_varied,
         measure: design.quantity.key(),
         until: design.until.as_ref().map(|until| until.written.as_str()),
         within_us: design.within_us,

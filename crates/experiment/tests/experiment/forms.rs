@@ -1,6 +1,7 @@
 //! The sentences and the offers of a form follow the meaning of a line, and not its words.
 
-use recraft_experiment::{FIELD, Form, Sentence};
+use recraft_experiment::export::{self, Format};
+use recraft_experiment::{FIELD, Form, PlayOptions, Sentence};
 
 use crate::experiments::read;
 
@@ -168,7 +169,7 @@ fn a_choice_among_all_followers_fits_each_number_of_nodes() {
 }
 
 #[test]
-fn sentences_and_rows_have_the_names_of_the_nodes() {
+fn sentences_have_the_names_of_the_nodes() {
     let form = form(
         "nodes 3\nnames n1 \"etcd-0\", n2 \"etcd-1\"\nn1 times out\nmeasure elections within 1s\n\
          vary \"After n1\"\ncase \"n2 stops\" crash n2 n3\ncase \"n3 stops\" crash n3\nend",
@@ -184,10 +185,19 @@ fn sentences_and_rows_have_the_names_of_the_nodes() {
         varied.cases.iter().map(|case| words(&case.story[0])).collect::<Vec<_>>(),
         ["Crash _ (etcd-1, n3).", "Crash _."]
     );
-    let first = &form.design.cases[0];
-    assert_eq!(
-        (first.label().as_str(), first.labels[0].as_str()),
-        ("etcd-1 stops", "n2 stops"),
-        "CSV keeps the label"
+}
+
+#[test]
+fn a_chart_has_the_names_of_the_nodes_and_its_data_has_the_numbers() {
+    let experiment = read(
+        "recraft scenario 1\nnodes 3\nnames n1 \"ada\", n2 \"bob\"\nseeds 20\nn1 times out\nuntil n1 leads\n\
+         measure elections within 1s\nvary \"After n1\"\ncase \"n1 stops\" crash n1\ncase \"n2 stops\" crash n2\nend\n",
     );
+    let design = experiment.design();
+    let results = experiment.play_all(&design, PlayOptions::default());
+    let file = |format| export::write(&design, &results, design.quantity, format);
+    let chart = file(Format::Svg);
+    assert!(chart.contains("“bob stops”") && !chart.contains("n1") && !chart.contains("n2"), "{chart}");
+    let data = file(Format::Csv);
+    assert!(data.contains("After n1") && data.contains("n2 stops") && !data.contains("bob"), "{data}");
 }
