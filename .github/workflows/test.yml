@@ -29,7 +29,7 @@ jobs:
       matrix:
         parts:
           - format scripts clippy tidy words native programs stories
-          - comparisons crate size e2e
+          - comparisons crate writers size e2e
           - e2e --browser firefox
     steps:
       - uses: actions/checkout@v7

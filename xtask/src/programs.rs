@@ -1,5 +1,5 @@
-//! The tests that need Go or Python: of the hook for MkDocs, and of `recraft test` with real programs. `cargo test`
-//! ignores them.
+//! The tests that need other languages: of the hook for MkDocs, of `recraft test` with real programs, and of the examples
+//! that write traces. `cargo test` ignores them.
 
 use crate::failure::{Failure, Outcome};
 use crate::options::Tests;
@@ -22,5 +22,16 @@ pub fn test(options: &Tests) -> Outcome<Verdict> {
     process::run(command("python3").arg(project::root().join("crates/figure/tests/options/mkdocs_test.py")))?;
     let name = options.name.as_deref().unwrap_or("programs::");
     process::run(cargo_natively("test").args(["--test", "cli", name, "--", "--ignored"]))?;
+    Ok(Verdict::Passed)
+}
+
+/// Runs the manual's examples that write a trace.
+pub fn writers() -> Outcome<Verdict> {
+    let mut missing = vec!["python3", "node", "java", "go"];
+    missing.retain(|program| project::find_program(program).is_none());
+    if !missing.is_empty() {
+        return Ok(Verdict::Skipped(format!("it needs {}", missing.join(" and "))));
+    }
+    process::run(cargo_natively("test").args(["--test", "trace", "--", "writers::", "--ignored"]))?;
     Ok(Verdict::Passed)
 }

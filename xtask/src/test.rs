@@ -33,6 +33,8 @@ pub enum Part {
     Comparisons,
     /// The package of the protocol, in a project of its own
     Crate,
+    /// The manual's examples that write a trace. Install Java for this
+    Writers,
     /// The size of a first visit
     Size,
     /// The release page in three browsers. Controls without a test are only listed
@@ -58,6 +60,10 @@ impl Part {
         Self::Scripts,
         Self::Stories,
     ];
+
+    const fn runs_tests(self) -> bool {
+        !matches!(self, Self::Format | Self::Clippy | Self::Words | Self::Size | Self::Trunk)
+    }
 
     /// Whether `--name` chooses among its tests.
     const fn takes_name(self) -> bool {
@@ -94,7 +100,7 @@ pub fn test(options: &Tests) -> Outcome {
     setup::for_tests(&ForTests {
         browsers: parts.iter().flat_map(|&part| options.browsers(part)).collect(),
         script_checks: parts.contains(&Part::Scripts),
-        languages: parts.contains(&Part::Programs),
+        languages: parts.contains(&Part::Programs) || parts.contains(&Part::Writers),
         bundlers: parts.contains(&Part::EndToEnd) || parts.contains(&Part::Sites),
         generators: parts.contains(&Part::Sites) && setup::generators::has_new_node(),
     })?;
@@ -107,9 +113,7 @@ fn run(part: Part, options: &Tests) -> Outcome<PartResult> {
     let mut line = Line::begin(part.name());
     let ended = part_process::run(part, &mut line)?;
     let mut result = PartResult { part, verdict: ended.verdict, progress: ended.progress };
-    if let Some(name) = &options.name {
-        result.demand_a_test(name);
-    }
+    result.demand_a_test(options.name.as_deref());
     line.end(&result.text());
     if result.verdict.is_none() {
         eprintln!("\n{}\n", ended.said.join("\n").trim());
@@ -134,6 +138,7 @@ fn check(part: Part, options: &Tests) -> Outcome<Verdict> {
         Part::Scripts => scripts::check()?,
         Part::Comparisons => native::comparisons()?,
         Part::Crate => native::protocol_crate()?,
+        Part::Writers => return programs::writers(),
         Part::Size => size::size(false)?,
         Part::Stories | Part::EndToEnd | Part::Sites => return stories::run(part, options),
         Part::Etcd => return etcd::test(),
@@ -144,10 +149,15 @@ fn check(part: Part, options: &Tests) -> Outcome<Verdict> {
 
 impl PartResult {
     /// A test program succeeds if no test has the name that it should run.
-    fn demand_a_test(&mut self, name: &str) {
-        if self.part.takes_name() && self.has_passed() && self.progress.tests == 0 {
-            self.verdict = Some(Verdict::Skipped(format!("no test has “{name}” in its name")));
+    fn demand_a_test(&mut self, name: Option<&str>) {
+        if !self.part.runs_tests() || !self.has_passed() || self.progress.tests > 0 {
+            return;
         }
+        let why = match name {
+            Some(name) if self.part.takes_name() => format!("no test has “{name}” in its name"),
+            _ => "none of its tests was found".to_owned(),
+        };
+        self.verdict = Some(Verdict::Skipped(why));
     }
 
     fn has_passed(&self) -> bool {
@@ -220,10 +230,13 @@ mod tests {
     fn a_name_that_no_test_has_is_no_pass() {
         let mut native = result(Part::Native, Some(Verdict::Passed));
         native.progress.tests = 2;
-        native.demand_a_test("vote");
+        native.demand_a_test(Some("vote"));
         assert_eq!(native.text(), "passed 2 tests");
         native.progress.tests = 0;
-        native.demand_a_test("veto");
+        native.demand_a_test(Some("veto"));
         assert_eq!(native.text(), "SKIPPED: no test has “veto” in its name");
+        let mut tidy = result(Part::Tidy, Some(Verdict::Passed));
+        tidy.demand_a_test(None);
+        assert_eq!(tidy.text(), "SKIPPED: none of its tests was found");
     }
 }
