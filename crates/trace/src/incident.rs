@@ -24,6 +24,7 @@ impl Incident {
     /// # Errors
     /// If the lab cannot play this incident.
     pub fn failover(&self) -> Result<&Failover, Unplayable> {
+        // An outage without any length cannot be compared with runs. That matters more than the size of its cluster.
         let has_no_bounds = self.gap.length == Some(Length { min_us: 0, max_us: None });
         match &self.failover {
             Ok(_) | Err(Unplayable::TooFewMembers | Unplayable::TooManyMembers) if has_no_bounds => {

@@ -274,6 +274,12 @@ pub(crate) fn no_arrow_of_a_vote_crosses_a_title_or_a_status() -> Check {
             let is_crossed = |area: Rect| arrow.pieces().any(|piece| crosses(piece, area));
             let crossed = scene.titles().find(|title| title.areas().any(is_crossed));
             found.push(crossed.map(|title| format!("the vote of {} crosses {}", arrow.voter, title.name)));
+            // With a longer gap, the reader could not follow the arrow.
+            if let Some([from, to]) = arrow.gap
+                && to - from > 0.5
+            {
+                found.push(Some(format!("the vote of {} is hidden from {from} to {to}", arrow.voter)));
+            }
         }
     })
 }
