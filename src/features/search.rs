@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use recraft_words::full_width::narrowed;
+use recraft_words::safe_name::is_invisible;
 use recraft_words::t;
 use recraft_words::wide::is_wide;
 use yew::prelude::*;
@@ -216,15 +217,20 @@ fn missing(words: &[&str], is_found: impl Fn(&str) -> bool) -> usize {
     words.iter().filter(|word| !is_found(word)).count() - needless.count()
 }
 
+/// A text as the user would type it. The name of a node can have invisible characters.
+fn comparable(text: &str) -> String {
+    narrowed(text).replace(is_invisible, "").to_lowercase()
+}
+
 /// The entries that contain these words. If no entry contains all of them, those with the most words. First
 /// come the titles that start with the first word, then the other titles, then the descriptions.
 fn found<'a>(index: &'a Index, wanted: &str) -> Vec<&'a Entry> {
     let Index { entries, english, synonyms } = index;
-    let wanted = narrowed(&wanted.replace(['。', '，', '、', '？', '！'], " ")).to_lowercase();
+    let wanted = comparable(&wanted.replace(['。', '，', '、', '？', '！'], " "));
     let words = words(&wanted, synonyms);
     let place = |entry: &Entry| {
-        let title = narrowed(&format!("{} {}", entry.title, entry.kind)).to_lowercase();
-        let text = format!("{title} {}", narrowed(&entry.about).to_lowercase());
+        let title = comparable(&format!("{} {}", entry.title, entry.kind));
+        let text = format!("{title} {}", comparable(&entry.about));
         let missing = missing(&words, |word| contains(&text, word, synonyms));
         let place = match words.first() {
             Some(first) if title.starts_with(first) => 0,
@@ -267,6 +273,23 @@ mod tests {
         assert_eq!(titles("n3 crash"), ["Crash n3"]);
         assert_eq!(titles("FIG 8"), ["Figure 8"]);
         assert_eq!((titles("").len(), titles("paxos").len()), (4, 0));
+    }
+
+    #[test]
+    fn a_long_name_is_found_as_it_is_typed_and_as_it_is_copied() {
+        let name = "kube-master01.fra.example.com";
+        let shown = recraft_words::safe_name::safe_name(name);
+        assert_ne!(shown, name);
+        let crash = |node: &str| Entry {
+            title: format!("Crash {node}"),
+            about: String::new(),
+            kind: "Action",
+            does: Msg::Dismiss,
+        };
+        let index = Index::new(vec![crash("ada"), crash(&shown)]);
+        for wanted in [name, &shown] {
+            assert_eq!(found(&index, &format!("crash {wanted}"))[0].title, format!("Crash {shown}"));
+        }
     }
 
     #[test]

@@ -1,7 +1,6 @@
 //! Plays one run of an experiment: for its [`Dot`], or so that the user can watch it.
 
 use recraft_history::Moment;
-use recraft_history::lesson::nodes_by_name;
 use recraft_history::measure::Lasted;
 use recraft_script::model::Instruction;
 use recraft_script::player::{Player, Report, Until};
@@ -55,7 +54,7 @@ impl Experiment {
         let problem = match (report.unforeseen().next(), &failure) {
             (Some(violation), _) => violations::with_name(violation, names),
             (None, Some(Failure { line, why, .. })) => {
-                t!("line {line}: {why}", line, why = nodes_by_name(why, names))
+                t!("line {line}: {why}", line, why)
             }
             (None, None) => String::new(),
         };

@@ -111,7 +111,8 @@ fn judge_run(judge: &Judge, Played { run, at }: &Played, host: Host) -> Judged {
     // Commands after the last moment were undone.
     let is_given = |timed: &&TimedCommand| timed.at_us <= at.at_us;
     let commands = run.commands.iter().take(at.given).take_while(is_given).cloned().collect();
-    let mut history = judge.watch(Run { setup: run.setup.clone(), commands });
+    // Marks have the numbers of the nodes, however the run was handed in.
+    let mut history = judge.watch(Run { setup: run.setup.clone(), commands }.without_names());
     let begun = history.world().statistics().events;
     let mut now_us = judge.begins().at_us.min(end_us);
     loop {

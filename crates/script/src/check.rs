@@ -258,7 +258,7 @@ fn check_sends(world: &World, names: Scope<'_>, from: &End, kind: &str, to: Opti
         return Ok(());
     }
     let name = |end: Endpoint| match end {
-        Endpoint::Node(node) => node.to_string(),
+        Endpoint::Node(node) => world.names().of(node),
         Endpoint::Client(client) => client.to_string(),
         Endpoint::Manager => t!("the manager").to_owned(),
     };

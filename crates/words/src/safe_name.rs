@@ -1,4 +1,4 @@
-//! Makes a name from a user or from a log safe for any sentence, on the page and in SVG.
+//! Makes the name of a node safe for any sentence, on the page and in SVG.
 //!
 //! A name can be in a script that runs from right to left, can have characters that XML forbids, and can be wider than a phone.
 //! A usual name, such as `etcd-0`, stays exactly as it is, so that readers can copy it and search for it.

@@ -16,7 +16,6 @@ use recraft_share::scenario::{BEGINS, ScenarioLink};
 use recraft_share::text;
 use recraft_sim::code;
 use recraft_sim::command::Command;
-use recraft_words::NUMBERS;
 use recraft_worker::{Answer, Request, serve};
 
 use crate::activity::{
@@ -289,7 +288,7 @@ impl Lab {
         for question in questions {
             self.go_to(question);
             let Some(Says::Question { choices, .. }) = self.texts().says else { unreachable!() };
-            assert_eq!(Sheet::of(self.stage(), NUMBERS).choices, choices);
+            assert_eq!(Sheet::of(self.stage()).choices, choices);
             let reader = Self::at(&self.place(Purpose::Solution), Setting::Page);
             let is_answer = |place: &usize| {
                 matches!(self.session.lesson().unwrap().lesson.script.beats[*place].says, Says::Answer { .. })
@@ -348,7 +347,7 @@ fn a_run_is_shared_with_its_layout_and_the_node_that_you_are() {
         }
         assert!(lab.stage().omission_of_file().unwrap().contains("It shows every log"));
         assert!(!lab.shares_exactly());
-        assert!(Sheet::of(lab.stage(), NUMBERS).role.unwrap().starts_with("You are n3, a"));
+        assert!(Sheet::of(lab.stage()).role.unwrap().starts_with("You are n3, a"));
         assert_eq!(Lab::at(&lab.place(Purpose::Solution), Setting::Page).texts(), lab.texts());
         lab.act(Action::You(YouStep::Answer(0)));
         assert!(lab.shares_exactly(), "the verdict is not in the link");
@@ -401,7 +400,7 @@ fn the_sheet_of_a_level_shows_only_what_the_node_knows() {
             let Some(YouCard::Turn(turn)) = lab.session.you_card() else { panic!("it is a turn") };
             let me = turn.me.id();
             let sender = turn.sender();
-            let sheet = Sheet::of(lab.stage(), NUMBERS);
+            let sheet = Sheet::of(lab.stage());
             assert!(sheet.role.unwrap().starts_with(&format!("You are {me}, ")), "{name}");
             assert!(
                 sheet.afterwards.is_none()

@@ -9,7 +9,7 @@ use recraft_scene::svg::svg;
 use recraft_scene::view::{BoardView, View, You};
 use recraft_telling::words::turn as words;
 use recraft_words::punctuation::two_sentences;
-use recraft_words::{NodeNames, t};
+use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser;
@@ -40,7 +40,8 @@ pub struct Sheet {
 }
 
 impl Sheet {
-    pub fn of(stage: OnStage<'_>, names: &NodeNames) -> Self {
+    pub fn of(stage: OnStage<'_>) -> Self {
+        let names = stage.session.names();
         let session = stage.session;
         let world = session.world();
         let height = (HEAD + ROW * world.servers().count() as f32).min(WIDTH);
@@ -92,7 +93,7 @@ fn question(session: &Session) -> (String, Vec<String>) {
 
 pub fn worksheet(form: &Form, page: &Page) -> Html {
     let stage = OnStage::of(page);
-    let sheet = Sheet::of(stage, page.session.names());
+    let sheet = Sheet::of(stage);
     let link = form.link_to(&stage.address(Purpose::Solution));
     let solution = match qr::code(&link) {
         Ok(code) => el("figure").child(code).child(el("figcaption").child(t!("Solution"))),

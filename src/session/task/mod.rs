@@ -242,7 +242,9 @@ impl Session {
     /// Opens a run of the task in place of the present one with its branches.
     fn open_attempt(&mut self, run: impl FnOnce(&TaskPlayer) -> Run) {
         let Some(mut task) = self.task.take() else { return };
-        let run = run(&task);
+        let mut run = run(&task);
+        // The run of a hand-in has no names.
+        run.setup.names.clone_from(&task.judge.start().setup.names);
         task.use_edition(run.setup.edition);
         task.judged = None;
         let begins = task.judge.begins();

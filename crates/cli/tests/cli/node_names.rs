@@ -64,3 +64,16 @@ fn no_picture_has_a_character_that_xml_forbids() {
         assert!(svg.contains("a\u{fffd}") && !svg.contains(['\u{ffff}', '\u{fffe}']), "{svg}");
     }
 }
+
+#[test]
+fn the_check_of_a_task_and_its_marks_have_the_numbers() {
+    let start = scenario("n2 \"bob\"");
+    let task =
+        format!("{start}task \"Stop n3.\"\ngoal n3 is down\nnever n2 is down\nsolution\ncrash n2 n3\n");
+    let task = file("named-task", &task);
+    let checked = recraft(&["check", &task]);
+    let hand_in = file("named-hand-in", &format!("{start}crash n2 n3\n"));
+    for said in [out(&checked) + &err(&checked), out(&recraft(&["grade", &task, &hand_in, "--csv"]))] {
+        assert!(said.contains("n2 is down") && !said.contains("bob"), "{said}");
+    }
+}

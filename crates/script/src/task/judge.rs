@@ -69,10 +69,9 @@ impl Judge {
         self.rules.begins
     }
 
-    /// A history of this run that the judge watches. It stops where the run solves the task. Its nodes have the names of the task.
+    /// A history of this run that the judge watches. It stops where the run solves the task.
     #[must_use]
-    pub fn watch(&self, mut run: Run) -> History {
-        run.setup.names.clone_from(&self.start.setup.names);
+    pub fn watch(&self, run: Run) -> History {
         History::watched(run, self.watcher())
     }
 
@@ -92,7 +91,7 @@ impl Judge {
         })
     }
 
-    /// The verdict on a [watched](Self::watch) history, up to its cursor.
+    /// The verdict on a [watched](Self::watch) history, up to its cursor. Its texts have the names of that run.
     #[must_use]
     pub fn verdict(&self, history: &History) -> Verdict {
         // Later commands do not count.
@@ -305,7 +304,7 @@ pub fn needs_no_action(scenario: &Scenario) -> Option<Warning> {
     const SECONDS: u64 = 20;
     const EVENTS_MAX: u64 = 100_000;
     let judge = Judge::new(scenario).ok()?;
-    let mut history = judge.watch(judge.start().clone());
+    let mut history = judge.watch(judge.start().without_names());
     history.play_to(judge.begins().at_us);
     let begun = history.world().statistics().events;
     for second in 1..=SECONDS {
@@ -358,6 +357,6 @@ fn solve_once(scenario: &Scenario) -> Result<Option<(Report, Verdict)>, String> 
         return Err(t!("line {line}: {why}", line, why));
     }
     let end = Moment { at_us: report.world.now_us(), given: report.run.commands.len() };
-    let verdict = judge.judge(&report.run, end);
+    let verdict = judge.judge(&report.run.without_names(), end);
     Ok(Some((report, verdict)))
 }

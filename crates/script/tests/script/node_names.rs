@@ -46,7 +46,7 @@ expect n1 leads",
 }
 
 #[test]
-fn a_task_tells_its_verdict_with_its_names_also_for_a_run_without_them() {
+fn a_verdict_has_the_names_of_its_run_exactly_once() {
     let task = read(
         "names n1 \"n2\", n2 \"ada\"
 task \"Elect n1.\"
@@ -54,7 +54,7 @@ goal n1 leads",
     )
     .unwrap();
     let judge = Judge::new(&task).unwrap();
-    let verdict = judge.judge(&judge.start().without_names(), judge.begins()).to_string();
+    let verdict = judge.judge(judge.start(), judge.begins()).to_string();
     assert!(
         verdict.matches("n2").count() == 2 && !verdict.contains("n1") && !verdict.contains("ada"),
         "{verdict}"

@@ -96,7 +96,7 @@ pub fn detail(what: &Contradiction, names: &NodeNames) -> String {
         C::MergeEndedTwice { txid, nodes: [one, other], cluster, committed } => {
             let other = match cluster {
                 Some(cluster) => t!("{node} in {cluster}", node = names.of(other), cluster),
-                None => other.to_string(),
+                None => names.of(other),
             };
             match committed {
                 [true, true] => {
