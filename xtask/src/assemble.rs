@@ -21,10 +21,9 @@ use crate::{digest, project, setup};
 const TARGET: &str = "wasm32-unknown-unknown";
 pub const PACKAGE: &str = "recraft-lab";
 
-/// Checks and debugging information would make the quick page slow and large. A profile could switch them off, too. But each
+/// The checks of a debug build would make the quick page slow and large. A profile could switch them off, too. But each
 /// profile has its own folder, and would compile the libraries for macros again.
-const QUICK_FLAGS: [&str; 4] =
-    ["-Cdebuginfo=0", "-Cdebug-assertions=off", "-Coverflow-checks=off", "-Ccodegen-units=16"];
+const QUICK_FLAGS: [&str; 3] = ["-Cdebug-assertions=off", "-Coverflow-checks=off", "-Ccodegen-units=16"];
 
 /// The names of a program's files in the page.
 struct Program {
