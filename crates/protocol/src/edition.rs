@@ -1,22 +1,57 @@
 //! Editions of the protocol. A correction changes what nodes do, so a saved run could end differently. Each correction
-//! therefore belongs to an edition, and a node can still follow an earlier one.
-//!
-//! | Edition | What it corrects |
-//! | --- | --- |
-//! | 1 | |
-//! | 2 | A follower gets heartbeats while its snapshot is on its way, and the leader keeps the entries after it. A cluster remembers its past. The term of a removed node does not depose a leader |
-//! | 3 | A node does not wait for a certain machine or a single message if the present members can help |
-//! | 4 | A slow transfer is not given up while it makes progress. Entries do not wait for a heartbeat. A request that comes too early for a new cluster is handled later. A new member does not leave because of an older entry |
+//! therefore belongs to an edition, and a node can still follow an earlier one. [`Correction`] lists them.
 //!
 //! All editions are safe. They differ only in how long a cluster can wait.
 //!
-//! For the next correction, add an edition, and keep the earlier behaviour behind a comparison with it.
+//! The code in `node` is the latest edition. What nodes did before is in the folder `node/earlier`, which you can skip. For
+//! the next correction, add an edition and a row to the table below, and move the present behaviour into this folder.
 
 use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
 use crate::mistakes::Mistake;
+
+/// Makes an enum of the table of corrections. Each row has the edition, the name, and what a node does from then on.
+macro_rules! corrections {
+    ($($edition:literal $name:ident $rule:literal)*) => {
+        /// A correction of the protocol.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        #[non_exhaustive]
+        pub enum Correction {
+            $(#[doc = concat!("Edition ", $edition, ": ", $rule)] $name,)*
+        }
+
+        impl Correction {
+            /// The first edition with this correction.
+            #[must_use]
+            pub const fn edition(self) -> Edition {
+                match self {
+                    $(Self::$name => Edition($edition),)*
+                }
+            }
+        }
+    };
+}
+
+corrections! {
+    2 HeartbeatsBesideSnapshot       "A follower gets heartbeats while its snapshot is on its way."
+    2 KeepEntriesForFollowers        "A leader does not compact the entries that its followers need."
+    2 RememberPast                   "A cluster remembers from which clusters it comes, and which merges it has aborted."
+    2 LeaderIgnoresRemovedNode       "The term of a removed node does not depose a leader."
+    3 AcknowledgeSnapshotAgain       "The answer to a heartbeat replaces a lost answer to a snapshot."
+    3 LimitSnapshotPause             "The pause before a leader repeats a snapshot has a limit."
+    3 PresentDataAfterMerge          "A member that does not get the snapshots of a merge gets the present data."
+    3 FreedNodeJoins                 "A node that a merge has freed can join a cluster while it still keeps its snapshot."
+    3 RepeatAborts                   "The aborts of merges are announced in turn, and again. A node remembers that it has heard one."
+    4 EntriesWaitOnlyForAnswers      "Entries never wait for a heartbeat, or for the answer to one."
+    4 KeepMoreForSlowSnapshots       "A leader keeps more entries after a large or slow snapshot."
+    4 DoubtLateRequests              "One late request for a snapshot does not cost a second snapshot."
+    4 AskLeaderAfterMerge            "A member also asks its leader for the snapshots of a merge. No time limit ends the exchange."
+    4 KeepEarlyRequest               "A node handles a request again if it came too early for the new cluster."
+    4 NoteAddition                   "A new member does not leave because of an entry from before its addition."
+    4 FormerLeaderIgnoresRemovedNode "A former leader does not pass on the term of a removed node."
+}
 
 /// An edition of the protocol. The default is the latest one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -40,16 +75,22 @@ impl Edition {
         (Self::FIRST.0..self.0).rev().map(Self)
     }
 
+    /// Whether this edition has the correction.
+    #[must_use]
+    pub const fn has(self, correction: Correction) -> bool {
+        self.0 >= correction.edition().0
+    }
+
     /// Whether this edition behaves like a node with this deliberate mistake.
     pub(crate) const fn makes(self, mistake: Mistake) -> bool {
-        self.0 < Self::PROGRESS.0
-            && matches!(
-                mistake,
-                Mistake::SnapshotsForHeartbeats
-                    | Mistake::ForgetPast
-                    | Mistake::FollowRemovedNode
-                    | Mistake::CompactWithoutFollowers
-            )
+        let correction = match mistake {
+            Mistake::SnapshotsForHeartbeats => Correction::HeartbeatsBesideSnapshot,
+            Mistake::CompactWithoutFollowers => Correction::KeepEntriesForFollowers,
+            Mistake::ForgetPast => Correction::RememberPast,
+            Mistake::FollowRemovedNode => Correction::LeaderIgnoresRemovedNode,
+            _ => return false,
+        };
+        !self.has(correction)
     }
 }
 

@@ -6,7 +6,7 @@
 //! votes. The quorums come from the protocol code.
 
 use recraft_protocol::config::{ConfigEntry, MergePlan, Stage};
-use recraft_protocol::edition::Edition;
+use recraft_protocol::edition::Correction;
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::quorum::Quorum;
 use recraft_protocol::table::SmallSet;
@@ -434,10 +434,10 @@ pub fn node_waits_for(node: &Node, names: &NodeNames) -> Vec<String> {
     let exchange = node.exchange().map(|exchange| {
         let held = exchange.held;
         let of = exchange.of;
-        if node.edition() < Edition::RECOVERY {
+        if !node.edition().has(Correction::PresentDataAfterMerge) {
             return t!("it has {held} of {of} merge snapshots, and asks the nodes of the old clusters in turn", held, of);
         }
-        if node.edition() >= Edition::PATIENCE {
+        if node.edition().has(Correction::AskLeaderAfterMerge) {
             return t!(
                 "it has {held} of {of} merge snapshots, and asks the nodes of the old clusters and its leader in turn",
                 held,

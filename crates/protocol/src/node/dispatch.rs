@@ -35,13 +35,20 @@ impl Node {
 
     /// Handles a message like [`Node::handle`], but the caller keeps it.
     pub fn receive(&mut self, message: &Message, out: &mut Output) {
-        if message.to == self.id && message.from != self.id && message.could_be() {
-            self.on_message(message, out);
-            self.handle_early_request(out);
+        if message.to != self.id || message.from == self.id || !message.could_be() {
+            return;
         }
+        if self.is_of_earlier_edition() {
+            return self.earlier_receive(message, out);
+        }
+        self.on_message(message, out);
+        self.handle_early_request(out);
     }
 
     fn on_timer(&mut self, timer: Timer, out: &mut Output) {
+        if self.is_of_earlier_edition() {
+            self.earlier_before_timer(timer);
+        }
         if matches!(timer, Timer::Election | Timer::Pull | Timer::Merge) {
             self.volatile.referred_by = LogId::NONE; // A new round of questions begins.
         }
@@ -147,7 +154,7 @@ impl Node {
 
     /// A node that missed its own removal starts elections. Its term must not disturb the cluster, so it is told
     /// of its removal instead. Returns whether the message was from such a node.
-    fn turns_away_removed_node(&mut self, message: &Message, out: &mut Output) -> bool {
+    pub(super) fn turns_away_removed_node(&mut self, message: &Message, out: &mut Output) -> bool {
         let from = message.from;
         if let Body::RequestVote { last, .. } = message.body {
             let Some(left) = self.has_removed(from, last) else { return false };
@@ -157,7 +164,7 @@ impl Node {
             return true;
         }
         // A former leader can get a late answer, too. It would pass the term on to the present leader.
-        let would_depose = message.at > self.durable.at && (self.is_leader() || self.is_patient());
+        let would_depose = message.at > self.durable.at;
         let is_refusal = matches!(message.body, Body::AppendRefused { .. });
         if !would_depose || !is_refusal || self.makes(Mistake::FollowRemovedNode) {
             return false;
@@ -222,16 +229,8 @@ impl Node {
         if let Body::RequestVote { last, how } = message.body {
             return self.vote_as_spare(message, last, how, out);
         }
-        if self.durable.keeping.is_some() && !self.recovers() {
-            return; // It still keeps data for a merge. The leader will ask again.
-        }
-        let back = self.durable.base.as_ref().is_some_and(|base| Some(base.cluster) == message.cluster);
         match message.body {
-            Body::Append { .. }
-                if back && message.at.epoch == self.durable.at.epoch && !self.lacks_merged_data() =>
-            {
-                self.rejoin(message, out);
-            }
+            Body::Append { .. } if self.can_rejoin(message) => self.rejoin(message, out),
             Body::Append { .. } => self.refuse_append(message.from, AppendRefusal::NeedsSnapshot, out),
             Body::InstallSnapshot { .. } => self.join_by_chunk(message, out),
             _ => {}

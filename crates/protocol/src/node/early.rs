@@ -14,7 +14,7 @@ use crate::node::Node;
 
 impl Node {
     /// Whether the node must first enter the epoch of this request, or collect the snapshots of a merge.
-    fn is_early(&self, message: &Message) -> bool {
+    pub(super) fn is_early(&self, message: &Message) -> bool {
         let is_of_later_epoch = message.at.epoch > self.durable.at.epoch && !self.durable.spare;
         let lacks_data = self.durable.exchange.is_some() && message.cluster == self.cluster();
         match message.body {
@@ -25,7 +25,7 @@ impl Node {
     }
 
     pub(super) fn keep_if_early(&mut self, message: &Message) {
-        if self.is_patient() && self.is_early(message) {
+        if self.is_early(message) {
             self.volatile.early_request = Some(Box::new(message.clone()));
         }
     }

@@ -13,6 +13,7 @@
 use alloc::sync::Arc;
 
 use crate::config::{ConfigEntry, MergeDecision, Outcome};
+use crate::edition::Correction;
 use crate::io::{Output, Timer};
 use crate::log::Payload;
 use crate::machine::Machine;
@@ -24,19 +25,14 @@ use crate::rules::{Fact, Rule};
 use crate::snapshot::Snapshot;
 use crate::types::{ClusterId, NodeId, TxId};
 
-/// In edition 3: how often a member asks each node for a snapshot of the merge, before it asks for the present data.
-const TRIES_FOR_EACH_NODE: usize = 2;
-
 impl Node {
     /// Why the node refuses entries, if it still collects the snapshots of a merge.
     pub(super) fn refusal_during_exchange(&self) -> Option<AppendRefusal> {
         let Exchange { decision, held, of } = self.exchange()?;
-        let has_asked_all = self.volatile.rounds as usize > TRIES_FOR_EACH_NODE * decision.everyone().len();
-        Some(if has_asked_all && self.recovers() && !self.is_patient() {
-            AppendRefusal::NeedsSnapshot
-        } else {
-            AppendRefusal::MissingParts { held, of }
-        })
+        if self.earlier_gives_up_exchange(decision) {
+            return Some(AppendRefusal::NeedsSnapshot);
+        }
+        Some(AppendRefusal::MissingParts { held, of })
     }
 
     pub(super) fn holds_part(&self, cluster: ClusterId) -> bool {
@@ -70,7 +66,7 @@ impl Node {
         }
         let mut members = decision.members.clone();
         if let Some(leader) = self.leader()
-            && self.is_patient()
+            && !self.lacks(Correction::AskLeaderAfterMerge)
         {
             members.insert(leader);
         }
@@ -104,15 +100,21 @@ impl Node {
         if let Some(snapshot) = self.kept_part(part).cloned() {
             return self.send(from, Body::PartSnapshot { txid: decision.txid, snapshot }, out);
         }
-        if self.is_patient()
-            && let Some(left) = self.knows_removed(from, decision.into)
-        {
-            // The member cannot start an election without its snapshots, so it would not learn this in another way.
-            self.say_removed(from, decision.into, left, out);
-        }
-        if self.is_patient() && self.is_leader() && self.cluster() == Some(decision.into) {
+        self.tell_if_removed(from, decision, out);
+        if self.is_leader() && self.cluster() == Some(decision.into) {
             return self.on_needs_snapshot(from, out);
         }
+        self.learn_decision(from, decision, out);
+    }
+
+    /// A member cannot start an election without its snapshots, so it would not learn of its removal in another way.
+    pub(super) fn tell_if_removed(&self, member: NodeId, decision: &MergeDecision, out: &mut Output) {
+        if let Some(left) = self.knows_removed(member, decision.into) {
+            self.say_removed(member, decision.into, left, out);
+        }
+    }
+
+    pub(super) fn learn_decision(&mut self, from: NodeId, decision: &Arc<MergeDecision>, out: &mut Output) {
         if self.cluster().is_some_and(|cluster| decision.participant(cluster).is_some()) {
             self.on_outcome(from, decision.txid, &Outcome::Committed(decision.clone()), out);
         }

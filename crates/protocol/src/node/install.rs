@@ -12,6 +12,7 @@
 
 use alloc::sync::Arc;
 
+use crate::edition::Correction;
 use crate::entries::Entries;
 use crate::io::Output;
 use crate::log::Log;
@@ -28,8 +29,8 @@ use crate::types::{Index, LogId, NodeId};
 /// How many election timeouts a leader waits before it sends a whole snapshot again.
 const ELECTIONS_PER_SNAPSHOT: u32 = 4;
 /// The longest pause before a leader repeats a snapshot or a chunk, in election timeouts.
-const ELECTIONS_PER_SNAPSHOT_MAX: u32 = 32;
-/// How many entries a leader keeps at least for a follower whose snapshot is overdue. Before edition 4, it never keeps more.
+pub(super) const ELECTIONS_PER_SNAPSHOT_MAX: u32 = 32;
+/// How many entries a leader keeps at least for a follower whose snapshot is overdue.
 const KEPT_ENTRIES: Index = 800;
 /// The size of a typical entry, to compare a number of entries with a snapshot.
 const ENTRY_BYTES: usize = 100;
@@ -45,29 +46,45 @@ struct Chunk<'a> {
 impl Node {
     pub(super) fn send_snapshot(&mut self, peer: NodeId, out: &mut Output) {
         if !self.configuration().includes(peer) {
-            // The node is leaving, and a snapshot would tell it that it is being added. Until its removal has
-            // committed, it gets heartbeats. Otherwise it would start elections, which could prevent this commit.
-            let removed = self.has_removed(peer, LogId::NONE).map(Body::Removed);
-            let echo = Echo { round: NO_ROUND, membership: Index::default() };
-            return self.send(
-                peer,
-                removed.unwrap_or_else(|| heartbeat(self.durable.log.base(), 0, echo)),
-                out,
-            );
+            return self.send_to_leaving_node(peer, out);
         }
-        let Some(membership) = self.progress(peer).map(|progress| progress.membership) else { return };
         if self.waits_for_snapshot(peer) {
-            let round = self.leading().map_or(NO_ROUND, |leading| leading.reads.round);
             let sending = self.leading().and_then(|leading| leading.sending(peer));
-            let last = match sending {
-                Some(sending) if self.recovers() => sending.last,
-                _ => 0,
-            };
-            return self.send(peer, heartbeat(LogId::NONE, last, Echo { round, membership }), out);
+            return self.send_heartbeat_beside_snapshot(peer, sending.map_or(0, |sending| sending.last), out);
         }
         let kept = self.leading().and_then(|leading| leading.snapshots.get(&peer)).cloned();
         let Some((snapshot, offset)) = kept.or_else(|| Some((Arc::new(self.snapshot()?), 0))) else { return };
         self.note_sending(peer, &snapshot);
+        self.send_chunk(peer, snapshot, offset, out);
+    }
+
+    /// A snapshot would tell a leaving node that it is being added. Until its removal has committed, it gets heartbeats.
+    /// Otherwise it would start elections, which could prevent this commit.
+    pub(super) fn send_to_leaving_node(&self, peer: NodeId, out: &mut Output) {
+        let body = match self.has_removed(peer, LogId::NONE) {
+            Some(left) => Body::Removed(left),
+            None => heartbeat(self.durable.log.base(), 0, Echo { round: NO_ROUND, membership: 0 }),
+        };
+        self.send(peer, body, out);
+    }
+
+    /// Every follower accepts this heartbeat. It names the `last` entry of the snapshot as committed.
+    pub(super) fn send_heartbeat_beside_snapshot(&self, peer: NodeId, last: Index, out: &mut Output) {
+        let Role::Leader(leading) = &self.volatile.role else { return };
+        let Some(progress) = leading.progress.get(&peer) else { return };
+        let echo = Echo { round: leading.reads.round, membership: progress.membership };
+        self.send(peer, heartbeat(LogId::NONE, last, echo), out);
+    }
+
+    /// Sends the chunk that begins at `offset`. Without chunks, this is the whole snapshot.
+    pub(super) fn send_chunk(
+        &mut self,
+        peer: NodeId,
+        snapshot: Arc<Snapshot>,
+        offset: u32,
+        out: &mut Output,
+    ) {
+        let Some(membership) = self.progress(peer).map(|progress| progress.membership) else { return };
         let Some(chunk) = self.settings.extensions.chunk.map(|chunk| chunk.max(1)) else {
             let whole = Body::InstallSnapshot { snapshot, offset: 0, done: true, membership };
             return self.send(peer, whole, out);
@@ -84,9 +101,12 @@ impl Node {
     /// The heartbeats beside a snapshot name its last entry as committed. If this follower has committed it too, it
     /// acknowledges it again, because its answer to the snapshot may be lost. Committed entries are the same in all logs.
     pub(super) fn installed_snapshot(&self, message: Append<'_>) -> Option<Index> {
+        if self.lacks(Correction::AcknowledgeSnapshotAgain) {
+            return None;
+        }
         let is_beside_snapshot = message.previous == LogId::NONE && message.entries.is_empty();
         let is_installed = (1..=self.durable.log.base().index).contains(&message.commit);
-        (is_beside_snapshot && is_installed && self.recovers()).then_some(message.commit)
+        (is_beside_snapshot && is_installed).then_some(message.commit)
     }
 
     /// Whether `peer` gets heartbeats for now, because a snapshot is on its way to it, or because it does not answer.
@@ -98,15 +118,14 @@ impl Node {
     }
 
     /// Whether a node has not answered for an election timeout. Then it has probably crashed.
-    fn is_silent(&self, progress: &Progress) -> bool {
+    pub(super) fn is_silent(&self, progress: &Progress) -> bool {
         progress.silent_beats > self.beats_in_an_election_timeout()
     }
 
     /// A leader cannot know how long a snapshot takes. It waits longer before each repetition.
     fn note_sending(&mut self, peer: NodeId, snapshot: &Snapshot) {
         let last = snapshot.last.index;
-        let elections = if self.settings.extensions.chunk.is_some() { 1 } else { ELECTIONS_PER_SNAPSHOT };
-        let patience = self.beats_in_an_election_timeout().saturating_mul(elections);
+        let patience = self.first_pause();
         let longest = self.longest_pause();
         let Some(leading) = self.leading() else { return };
         let sending = leading.rare.sending.or_insert_with(peer, || Sending { last, beats_left: 0, patience });
@@ -115,6 +134,31 @@ impl Node {
         if sending.patience == longest {
             self.keep_at_least(peer, size_in_entries(&snapshot.machine));
         }
+    }
+
+    /// The pause before a snapshot or a chunk is repeated for the first time, in heartbeats.
+    pub(super) fn first_pause(&self) -> u32 {
+        let elections = if self.settings.extensions.chunk.is_some() { 1 } else { ELECTIONS_PER_SNAPSHOT };
+        self.beats_in_an_election_timeout().saturating_mul(elections)
+    }
+
+    /// `peer` has acknowledged the entries up to `matched`. Returns whether this only answers a heartbeat beside a snapshot.
+    pub(super) fn note_answer_beside_snapshot(&mut self, peer: NodeId, matched: Index) -> bool {
+        self.note_arrival_of_snapshot(peer, matched);
+        let Some(leading) = self.leading() else { return false };
+        if let Some(sending) = leading.sending(peer) {
+            if matched == NOTHING_MATCHED {
+                return true;
+            }
+            if matched >= sending.last {
+                leading.rare.sending.remove(&peer);
+            }
+        }
+        leading.rare.doubted.remove(&peer);
+        if leading.snapshots.get(&peer).is_some_and(|(snapshot, _)| matched >= snapshot.last.index) {
+            leading.snapshots.remove(&peer);
+        }
+        false
     }
 
     /// `peer` has the entries up to `last`. If this answers a snapshot that arrived too late, the leader learns from it.
@@ -128,8 +172,7 @@ impl Node {
     }
 
     fn keep_at_least(&mut self, peer: NodeId, entries: Index) {
-        if self.is_patient()
-            && entries > self.entries_kept_for(peer)
+        if entries > self.entries_kept_for(peer)
             && let Some(leading) = self.leading()
         {
             leading.rare.kept_entries.insert(peer, entries);
@@ -144,8 +187,7 @@ impl Node {
 
     /// The longest pause before a snapshot is repeated, in heartbeats.
     fn longest_pause(&self) -> u32 {
-        let elections = if self.recovers() { ELECTIONS_PER_SNAPSHOT_MAX } else { u32::MAX };
-        self.beats_in_an_election_timeout().saturating_mul(elections)
+        self.beats_in_an_election_timeout().saturating_mul(ELECTIONS_PER_SNAPSHOT_MAX)
     }
 
     /// Whether the leader no longer keeps the entries after this snapshot. If it still arrives, another one follows.
@@ -156,6 +198,9 @@ impl Node {
 
     /// Counts a heartbeat for each snapshot on its way. A node that has crashed has lost its snapshot.
     pub(super) fn count_down_snapshots(&mut self) {
+        if self.is_of_earlier_edition() {
+            return;
+        }
         let silence = self.beats_in_an_election_timeout();
         let Some(Leading { rare, progress, .. }) = self.leading() else { return };
         rare.sending.retain(|peer, sending| {
@@ -170,14 +215,16 @@ impl Node {
         if self.makes(Mistake::CompactWithoutFollowers) {
             return Index::MAX;
         }
+        if self.is_of_earlier_edition() {
+            return self.earlier_not_needed_by_followers(leading);
+        }
         let answering = leading.progress.iter().filter(|(peer, progress)| {
             !self.is_silent(progress)
                 && !leading.sending(**peer).is_some_and(|sending| self.is_given_up(**peer, sending))
         });
         let has = |(peer, progress): (&NodeId, &Progress)| {
             // After a late refusal, the leader goes back to entries that the follower has acknowledged.
-            let before_next = if self.is_patient() { progress.next.saturating_sub(1) } else { Index::MAX };
-            let acknowledged = progress.matched.min(before_next);
+            let acknowledged = progress.matched.min(progress.next.saturating_sub(1));
             leading.rare.sending.get(peer).map_or(0, |sending| sending.last).max(acknowledged)
         };
         answering.map(has).min().unwrap_or(Index::MAX)
@@ -198,7 +245,6 @@ impl Node {
 
     pub(super) fn on_needs_snapshot(&mut self, from: NodeId, out: &mut Output) {
         let applied = self.volatile.applied;
-        let is_patient = self.is_patient();
         if !self.configuration().includes(from) {
             return self.stop_tracking(from); // It has already left.
         }
@@ -209,7 +255,7 @@ impl Node {
             return progress.answered(); // The snapshot is on its way.
         }
         let was_doubted = leading.rare.doubted.remove(&from);
-        if is_patient && progress.matched != NOTHING_MATCHED && !was_doubted {
+        if progress.matched != NOTHING_MATCHED && !was_doubted {
             // The node has acknowledged entries, so this request is probably older than the acknowledgement. To believe
             // it would cost a snapshot. A node that has really lost its log refuses the next heartbeat, too.
             leading.rare.doubted.insert(from);
@@ -221,18 +267,7 @@ impl Node {
 
     pub(super) fn on_chunk_accepted(&mut self, from: NodeId, last: LogId, next: u32, out: &mut Output) {
         let Some(leading) = self.leading() else { return };
-        if let Some(progress) = leading.progress.get_mut(&from) {
-            progress.answered();
-        }
-        let news = match leading.snapshots.get_mut(&from) {
-            // The number can also go down, if the follower has restarted and lost its chunks.
-            Some((snapshot, offset)) if snapshot.last == last && *offset != next => {
-                *offset = next;
-                true
-            }
-            _ => false,
-        };
-        if news {
+        if leading.note_accepted_chunk(from, last, next) {
             leading.rare.sending.remove(&from);
             self.send_snapshot(from, out);
         }
@@ -294,9 +329,7 @@ impl Node {
                 let from = message.from;
                 let last = snapshot.last.index;
                 self.join(message, &snapshot, out);
-                if self.is_patient() {
-                    self.durable.added_after = Some(LogId { at: message.at, index: membership });
-                }
+                self.durable.added_after = Some(LogId { at: message.at, index: membership });
                 self.acknowledge(from, last, last, Echo { round: NO_ROUND, membership }, out);
             }
             Err(next) => {
@@ -335,8 +368,24 @@ impl Node {
     }
 }
 
+impl Leading {
+    /// `peer` has `next` items of the snapshot that ends with `last`. Returns whether it needs another chunk than before.
+    pub(super) fn note_accepted_chunk(&mut self, peer: NodeId, last: LogId, next: u32) -> bool {
+        if let Some(progress) = self.progress.get_mut(&peer) {
+            progress.answered();
+        }
+        let Some((snapshot, offset)) = self.snapshots.get_mut(&peer) else { return false };
+        if snapshot.last != last || *offset == next {
+            return false;
+        }
+        // The number can also go down, if the follower has restarted and lost its chunks.
+        *offset = next;
+        true
+    }
+}
+
 /// How many typical entries are as large as the data of `machine`.
-fn size_in_entries(machine: &Machine) -> Index {
+pub(super) fn size_in_entries(machine: &Machine) -> Index {
     let bytes: usize = machine.data.iter().map(|(key, value)| key.len() + value.len()).sum();
     (bytes / ENTRY_BYTES) as Index
 }

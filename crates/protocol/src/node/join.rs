@@ -3,7 +3,6 @@
 use alloc::sync::Arc;
 
 use crate::durable::Left;
-use crate::edition::Edition;
 use crate::io::{Output, Timer};
 use crate::log::Log;
 use crate::message::{AppendRefusal, Body, Candidacy, Message, VoteRefusal};
@@ -36,7 +35,7 @@ impl Node {
         self.durable.spare = false;
         self.durable.added_after = None;
         // If a merge has freed it, it stops offering its snapshot. It still has it, and sends it to whoever asks.
-        self.durable.keeping.take_if(|_| self.edition >= Edition::RECOVERY);
+        self.durable.keeping = None;
         out.observations.push(Observation::Joined { cluster: snapshot.cluster, last, from });
         if !keeps {
             self.volatile.commit = 0;
@@ -67,6 +66,12 @@ impl Node {
     /// Whether the log reaches the entry that removed the node earlier ([`Left::by`]). True if it was never removed.
     pub(super) fn has_log_up_to_removal(&self) -> bool {
         self.durable.log.last() >= self.removed_by()
+    }
+
+    /// Whether this spare node still has a log and data of the sender's cluster.
+    pub(super) fn can_rejoin(&self, message: &Message) -> bool {
+        let back = self.durable.base.as_ref().is_some_and(|base| Some(base.cluster) == message.cluster);
+        back && message.at.epoch == self.durable.at.epoch && !self.lacks_merged_data()
     }
 
     /// A leader of the spare node's last cluster has sent entries. If they add the node again, it becomes a

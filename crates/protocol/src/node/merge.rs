@@ -12,6 +12,7 @@ use alloc::vec::Vec;
 
 use crate::config::{AbortReason, ConfigEntry, MergeDecision, MergePlan, Outcome, Participant, Stage};
 use crate::durable::Left;
+use crate::edition::Correction;
 use crate::io::{Output, Refusal, Timer};
 use crate::keys::KeyRanges;
 use crate::log::Payload;
@@ -294,7 +295,7 @@ impl Node {
     /// A late request to prepare can reach a cluster after it has acknowledged the abort. Its leader may not remember
     /// this, and the members that it asks may be gone. So the aborts are announced again from time to time.
     pub(super) fn remind_of_earlier_aborts(&mut self, out: &mut Output) {
-        if !self.recovers() {
+        if self.lacks(Correction::RepeatAborts) {
             return;
         }
         let beats = self.beats_in_an_election_timeout();
@@ -334,10 +335,13 @@ impl Node {
     /// A cluster that does not acknowledge an abort may be switched off. So the aborts take turns. Returns whether another
     /// one has its turn now.
     fn turn_to_next_abort(&mut self, out: &mut Output) -> bool {
+        if self.lacks(Correction::RepeatAborts) {
+            return false;
+        }
         let present = self.leading().and_then(|leading| leading.coordination.as_ref());
         let stuck = present.filter(|present| present.aborted.is_some() && present.has_asked_all());
         let txid = stuck.map(|stuck| stuck.plan.txid);
-        txid.is_some() && self.recovers() && self.announce_next_abort(txid, out)
+        txid.is_some() && self.announce_next_abort(txid, out)
     }
 
     fn announce_abort(&self, out: &mut Output) {

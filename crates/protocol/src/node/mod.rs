@@ -11,6 +11,7 @@ mod client;
 mod commit;
 mod compaction;
 mod dispatch;
+mod earlier;
 mod early;
 mod election;
 mod exchange;
@@ -132,16 +133,6 @@ impl Node {
     /// Whether the node makes this mistake, deliberately or because its edition does.
     const fn makes(&self, mistake: Mistake) -> bool {
         self.settings.makes(mistake) || self.edition.makes(mistake)
-    }
-
-    /// Whether the node has the corrections of [`Edition::RECOVERY`].
-    fn recovers(&self) -> bool {
-        self.edition >= Edition::RECOVERY
-    }
-
-    /// Whether the node has the corrections of [`Edition::PATIENCE`].
-    fn is_patient(&self) -> bool {
-        self.edition >= Edition::PATIENCE
     }
 
     /// Sets the commit index to `commit`, but not beyond the end of the log. Call [`Node::start`] next.

@@ -225,7 +225,7 @@ impl Node {
             }
             // The abort has committed here, or is about a merge which this cluster never prepared for.
             (_, Outcome::Aborted(_)) => {
-                if self.recovers() && self.outcome_of(txid).is_none() {
+                if self.outcome_of(txid).is_none() {
                     self.heard_aborts.insert(txid);
                 }
                 self.send(from, Body::Commit2PCAck { txid, cluster }, out);

@@ -19,7 +19,7 @@ pub struct Progress {
     pub next: Index,
     /// The highest index up to which both logs are known to be the same. In Figure 2: `matchIndex`.
     pub matched: Index,
-    /// The number of messages without an answer. From edition 4, heartbeats do not count while the leader probes.
+    /// The number of messages without an answer. Heartbeats do not count while the leader probes.
     pub outstanding: u32,
     /// Whether the leader sends more entries without waiting for answers.
     pub streaming: bool,
@@ -91,9 +91,26 @@ impl Progress {
         }
     }
 
-    /// The node has the same entries up to `matched`. Returns whether this is new.
-    pub(super) fn accepted(&mut self, matched: Index, window: u32) -> bool {
-        let news = matched > self.matched;
+    /// The node has the same entries up to `matched`.
+    ///
+    /// While the leader probes, only the answer to the open message makes room for the next one. If the answer to a
+    /// heartbeat or to a copy did, the leader would send the same entries again, and more often with each heartbeat.
+    pub(super) fn accepted(&mut self, matched: Index, window: u32) {
+        if self.streaming {
+            return self.advance(matched, window);
+        }
+        let answers_probe = matched > self.matched || matched >= self.next;
+        let outstanding = if answers_probe { 0 } else { self.outstanding };
+        self.advance(matched, window);
+        self.outstanding = outstanding;
+        if self.next != self.matched + 1 {
+            // This answers an older message. If it ended the probing, the next old refusal would move `next` back.
+            self.streaming = false;
+        }
+    }
+
+    /// Raises `matched` and `next`, and makes room for one message.
+    pub(super) fn advance(&mut self, matched: Index, window: u32) {
         self.matched = self.matched.max(matched);
         self.next = self.next.max(self.matched + 1);
         self.outstanding = self.outstanding.saturating_sub(1);
@@ -103,43 +120,24 @@ impl Progress {
         }
         self.streaming = window > 1 && self.matched != NOTHING_MATCHED;
         self.answered();
-        news
     }
 
-    /// Like [`Self::accepted`], but only the answer to the open message makes room for the next one. If the answer to a
-    /// heartbeat or to a copy did, the leader would send the same entries again, and more often with each heartbeat.
-    pub(super) fn accepted_while_probing(&mut self, matched: Index, window: u32) -> bool {
-        let answers_probe = matched > self.matched || matched >= self.next;
-        let outstanding = if answers_probe { 0 } else { self.outstanding };
-        let news = self.accepted(matched, window);
-        self.outstanding = outstanding;
-        if self.next != self.matched + 1 {
-            // This answers an older message. If it ended the probing, the next old refusal would move `next` back.
-            self.streaming = false;
-        }
-        news
-    }
-
-    /// Whether a refusal of the entries after `at` is about entries that still have no acknowledgement, although the node
-    /// has acknowledged `at`. These entries overtook the message before them, and the answers overtook each other, too.
-    pub(super) const fn was_refused_too_early(&self, at: Index) -> bool {
-        self.streaming && at == self.matched && self.next > self.matched + 1
-    }
-
-    /// The node refused the entries after `at`, and suggests to continue after `try_after`. The leader's log
-    /// has the entries after `base`, up to `last`. Returns whether the leader should send again now.
-    pub(super) fn mismatched(&mut self, at: Index, try_after: Index, base: Index, last: Index) -> bool {
-        self.answered();
-        let answers_last_probe = self.next == at.saturating_add(1);
-        if answers_last_probe && at <= self.matched && (1..base.min(at)).contains(&try_after) {
-            // The node has acknowledged `at`, so this refusal is probably older than the acknowledgement. To
-            // believe it would cost a snapshot. So the leader asks again, and believes a second refusal. It
-            // believes an empty log at once: that node has lost its disk.
-            self.matched = try_after;
-            self.streaming = false;
-            self.outstanding = 0;
+    /// The node refused the entries after `at`, and suggests to continue after `try_after`. The leader's log ends at
+    /// `last`. Returns whether the leader should send again now.
+    pub(super) fn mismatched(&mut self, at: Index, try_after: Index, last: Index) -> bool {
+        if self.streaming && at == self.matched && self.next > self.matched + 1 {
+            // These entries overtook the message before them, and the answers overtook each other, too.
+            self.answered();
+            self.probe();
             return true;
         }
+        self.go_back(at, try_after, last)
+    }
+
+    /// Lowers `next`, unless the refusal answers an earlier message. Returns whether the next message would be a new one.
+    pub(super) fn go_back(&mut self, at: Index, try_after: Index, last: Index) -> bool {
+        self.answered();
+        let answers_last_probe = self.next == at.saturating_add(1);
         self.outstanding = if self.streaming { self.outstanding.saturating_sub(1) } else { 0 };
         if self.streaming && at > self.matched {
             self.probe(); // Messages arrived in a different order, or one was lost.
@@ -167,7 +165,7 @@ mod tests {
         let mut peer = Progress::new(4);
         peer.sent(2);
         assert!(!peer.has_room(4) && peer.next == 5);
-        assert!(peer.accepted(6, 4));
+        peer.accepted(6, 4);
         for _ in 0..4 {
             assert!(peer.has_room(4));
             peer.sent(1);
@@ -178,24 +176,24 @@ mod tests {
     #[test]
     fn only_the_answer_to_the_open_message_makes_room() {
         let mut peer = Progress::new(4);
-        peer.accepted_while_probing(4, 1);
+        peer.accepted(4, 1);
         peer.sent(2);
-        peer.accepted_while_probing(4, 1);
+        peer.accepted(4, 1);
         assert!(!peer.has_room(1), "this answers a heartbeat");
         peer.sent(2);
-        peer.accepted_while_probing(6, 1);
+        peer.accepted(6, 1);
         assert!(peer.has_room(1), "the copy does not need an answer");
     }
 
     #[test]
     fn old_answers_do_not_move_a_probe_back_into_the_snapshot() {
         let mut peer = Progress::new(8);
-        peer.accepted_while_probing(8, 4);
-        assert!(peer.mismatched(8, 5, 7, 20), "the leader doubts this refusal, and probes");
-        peer.accepted_while_probing(6, 4);
-        assert!(!peer.mismatched(7, 6, 7, 20), "an answer to an earlier message");
+        peer.accepted(8, 4);
+        assert!(peer.doubts_refusal(8, 5, 7), "the leader doubts this refusal, and probes");
+        peer.accepted(6, 4);
+        assert!(!peer.mismatched(7, 6, 20), "an answer to an earlier message");
         assert_eq!((peer.next, peer.streaming), (9, false));
-        peer.accepted_while_probing(10, 4);
+        peer.accepted(10, 4);
         assert!(peer.streaming);
     }
 
@@ -223,9 +221,9 @@ mod tests {
     #[test]
     fn a_refused_probe_goes_back_to_the_suggested_index() {
         let mut peer = Progress::new(8);
-        assert!(peer.mismatched(8, 3, 0, 20));
+        assert!(peer.mismatched(8, 3, 20));
         assert_eq!(peer.next, 4);
-        assert!(!peer.mismatched(8, 2, 0, 20), "an answer to an earlier message");
+        assert!(!peer.mismatched(8, 2, 20), "an answer to an earlier message");
     }
 
     #[test]
@@ -233,9 +231,9 @@ mod tests {
         for window in [1, 4] {
             let mut peer = Progress::new(8);
             peer.accepted(8, window);
-            assert!(peer.mismatched(8, 0, 7, 20), "window {window}");
+            assert!(peer.mismatched(8, 0, 20), "window {window}");
             assert_eq!((peer.next, peer.streaming), (1, false), "window {window}");
-            assert!(!peer.mismatched(0, 0, 0, 20), "it would be the same message");
+            assert!(!peer.mismatched(0, 0, 20), "it would be the same message");
         }
     }
 
@@ -243,8 +241,8 @@ mod tests {
     fn only_the_first_refusal_of_acknowledged_entries_is_doubted() {
         let mut peer = Progress::new(8);
         peer.accepted(8, 4);
-        assert!(peer.mismatched(8, 6, 7, 20) && peer.next == 9, "entry 7 is only in the snapshot");
-        assert!(peer.mismatched(8, 6, 7, 20) && peer.next == 7);
+        assert!(peer.doubts_refusal(8, 6, 7) && peer.next == 9, "entry 7 is only in the snapshot");
+        assert!(!peer.doubts_refusal(8, 6, 7) && peer.mismatched(8, 6, 20) && peer.next == 7);
     }
 
     #[test]
@@ -253,7 +251,7 @@ mod tests {
         peer.accepted(6, 4);
         peer.sent(2);
         peer.sent(2);
-        assert!(peer.mismatched(8, 6, 0, 20));
+        assert!(peer.mismatched(8, 6, 20));
         assert_eq!((peer.next, peer.streaming), (7, false));
     }
 }

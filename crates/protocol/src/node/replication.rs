@@ -66,9 +66,7 @@ impl Node {
             for peer in new_peers.iter() {
                 leading.progress.insert(peer, Progress::new(last));
                 leading.snapshots.remove(&peer);
-                leading.rare.sending.remove(&peer);
-                leading.rare.kept_entries.remove(&peer);
-                leading.rare.doubted.remove(&peer);
+                leading.rare.forget(peer);
             }
         }
     }
@@ -110,8 +108,10 @@ impl Node {
 
     /// Sends the next entries to `peer`. If it already has all entries, the message is an empty heartbeat.
     pub(super) fn send_append(&mut self, peer: NodeId, out: &mut Output) {
+        if self.is_of_earlier_edition() {
+            return self.earlier_send_append(peer, out);
+        }
         let batch = Index::from(self.settings.extensions.batch.max(1));
-        let is_patient = self.is_patient();
         let Role::Leader(leading) = &mut self.volatile.role else { return };
         let Some(progress) = leading.progress.get_mut(&peer) else { return };
         let next = progress.next;
@@ -123,7 +123,7 @@ impl Node {
         let last = self.durable.log.last().index.min(next + batch - 1);
         let entries = self.durable.log.slice(next, last).cloned().collect::<Entries>();
         // While the leader probes, only one message is open. A heartbeat must not take its place.
-        if !entries.is_empty() || progress.streaming || !is_patient {
+        if !entries.is_empty() || progress.streaming {
             progress.sent(entries.len());
         }
         let round = leading.reads.round;
@@ -137,60 +137,38 @@ impl Node {
         if !self.is_of_present_membership(from, echo) {
             return;
         }
-        let last = self.durable.log.last().index;
+        let matched = matched.min(self.durable.log.last().index);
         let window = self.settings.extensions.window;
-        let is_patient = self.is_patient();
-        self.note_arrival_of_snapshot(from, matched);
+        let waits_for_snapshot = self.note_answer_beside_snapshot(from, matched);
         let Some(leading) = self.leading() else { return };
-        let answers_heartbeat = matched == NOTHING_MATCHED && leading.sending(from).is_some();
         let Some(progress) = leading.progress.get_mut(&from) else { return };
         progress.round = progress.round.max(echo.round.min(leading.reads.round));
-        if answers_heartbeat {
-            progress.answered(); // The snapshot is still on its way.
+        if waits_for_snapshot {
+            progress.answered();
             return self.confirm_reads(out);
         }
-        if leading.rare.sending.get(&from).is_some_and(|sending| matched >= sending.last) {
-            leading.rare.sending.remove(&from);
-        }
-        leading.rare.doubted.remove(&from);
-        let news = if is_patient && !progress.streaming {
-            progress.accepted_while_probing(matched.min(last), window)
-        } else {
-            progress.accepted(matched.min(last), window)
-        };
-        if leading.snapshots.get(&from).is_some_and(|(snapshot, _)| matched >= snapshot.last.index) {
-            leading.snapshots.remove(&from);
-        }
+        progress.accepted(matched, window);
         if matched > self.volatile.commit {
             self.advance_commit_index(out); // Otherwise, the entries are already committed.
         }
         self.release_if_told(from, out);
         self.confirm_reads(out);
         self.send_timeout_now_if_ready(from, out);
-        self.send_more(from, news || is_patient, out);
+        self.send_more(from, out);
     }
 
     /// An answer from before the node left the cluster and returned does not count ([`Progress::membership`]).
-    fn is_of_present_membership(&self, from: NodeId, echo: Echo) -> bool {
+    pub(super) fn is_of_present_membership(&self, from: NodeId, echo: Echo) -> bool {
         self.progress(from).is_some_and(|progress| progress.membership == echo.membership)
             || self.settings.makes(Mistake::CountEarlierMembership)
     }
 
     /// Sends the entries that are waiting to `peer`, as far as its window allows. Lost messages are repeated with the
     /// next heartbeat.
-    ///
-    /// Before edition 4, a leader that probes sends more only after an answer with news.
-    fn send_more(&mut self, peer: NodeId, may_probe: bool, out: &mut Output) {
+    pub(super) fn send_more(&mut self, peer: NodeId, out: &mut Output) {
         let window = self.settings.extensions.window;
-        loop {
-            let last = self.durable.log.last().index;
-            let lacks = |progress: &Progress| {
-                progress.has_room(window) && progress.next <= last && (may_probe || progress.streaming)
-            };
-            let progress = self.leading().and_then(|leading| leading.progress.get(&peer));
-            if !progress.is_some_and(lacks) {
-                return;
-            }
+        let last = self.durable.log.last().index;
+        while self.progress(peer).is_some_and(|progress| progress.has_room(window) && progress.next <= last) {
             self.send_append(peer, out);
         }
     }
@@ -199,23 +177,17 @@ impl Node {
     pub(super) fn on_append_refused(&mut self, from: NodeId, reason: AppendRefusal, out: &mut Output) {
         let base = self.durable.log.base().index;
         let last = self.durable.log.last().index;
-        let is_patient = self.is_patient();
         let Some(leading) = self.leading() else { return };
         let Some(progress) = leading.progress.get_mut(&from) else { return };
         let AppendRefusal::Mismatch { at, try_after } = reason else {
             progress.outstanding = 0;
             progress.answered();
-            if is_patient && matches!(reason, AppendRefusal::MissingParts { .. }) {
+            if matches!(reason, AppendRefusal::MissingParts { .. }) {
                 self.send_snapshot_if_log_is_too_long(from, out);
             }
             return;
         };
-        if is_patient && progress.was_refused_too_early(at) {
-            progress.answered();
-            progress.probe();
-            return self.send_append(from, out);
-        }
-        if progress.mismatched(at, try_after, base, last) {
+        if progress.doubts_refusal(at, try_after, base) || progress.mismatched(at, try_after, last) {
             self.send_append(from, out);
         }
     }
