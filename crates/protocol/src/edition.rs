@@ -51,6 +51,11 @@ corrections! {
     4 KeepEarlyRequest               "A node handles a request again if it came too early for the new cluster."
     4 NoteAddition                   "A new member does not leave because of an entry from before its addition."
     4 FormerLeaderIgnoresRemovedNode "A former leader does not pass on the term of a removed node."
+    5 FollowerStates                 "A follower is in one state. A silence does not end the transfer of its snapshot."
+    5 OneLogLimit                    "The log of a leader has one limit, whatever its followers do."
+    5 RefusalNamesEntry              "Late refusals do not cost a snapshot. A node that has lost its log names the entry that it lacks."
+    5 KeepLatestRequest              "Of several early requests, a node keeps the one with the latest epoch and term."
+    5 PullAfterEachCrossing          "A node that is still behind pulls again, however it has crossed the last boundary."
 }
 
 /// An edition of the protocol. The default is the latest one.
@@ -67,8 +72,10 @@ impl Edition {
     pub const RECOVERY: Self = Self(3);
     /// Edition 4: slow does not mean gone, and nothing waits for a timer if an answer has come.
     pub const PATIENCE: Self = Self(4);
+    /// Edition 5: a leader has one state for each follower, and one limit for its log.
+    pub const FOLLOWER_STATES: Self = Self(5);
     /// The edition with all corrections.
-    pub const LATEST: Self = Self::PATIENCE;
+    pub const LATEST: Self = Self::FOLLOWER_STATES;
 
     /// The editions before this one, the latest first.
     pub fn earlier(self) -> impl Iterator<Item = Self> {

@@ -97,11 +97,11 @@
 //! | leader | append a client's command, and respond when it is applied | [`on_client`][client], [`propose`][replication], [`apply_command`][commit] |
 //! | leader | send a follower the entries from `nextIndex` on | [`send_append`][replication] |
 //! | leader | after a success: raise `nextIndex` and `matchIndex` | [`on_append_accepted`][replication], [`accepted`][progress] |
-//! | leader | after a mismatch: lower `nextIndex`, and try again | [`on_append_refused`][replication], [`mismatched`][progress] |
+//! | leader | after a mismatch: lower `nextIndex`, and try again | [`on_mismatch`][replication], [`mismatched`][progress] |
 //! | leader | commit an entry `N` that a majority has, if it is from `currentTerm` | [`advance_commit_index`][commit], [`reached`][commit], [`commits`][commit] |
 //!
 //! A new leader's first message is not empty: it contains a no-op entry (§8). The rest of the paper is in
-//! [`compact`][compaction], [`send_snapshot`][install] and [`on_install_snapshot`][install] (§7), and in
+//! [`compact`][compaction], [`send_snapshot`][send_snapshot] and [`on_install_snapshot`][install] (§7), and in
 //! [`applies`][commit] and [`may_read`][read] (§8).
 //!
 //! # ReCraft, step by step
@@ -141,8 +141,8 @@
 //! | 3. A node that has crossed sends them, up to the epoch boundary | [`on_pull_log`][catch_up], [`entries_to_pull`][catch_up] |
 //! | 4. Without an answer, the lagging node asks the next member | [`on_pull_due`][catch_up] |
 //! | 5. It appends and commits the entries, and crosses the boundary in the same step | [`on_pulled_log`][catch_up], [`on_pulled_snapshot`][catch_up] |
-//! | 6. If it has missed several epochs, it pulls again | [`pull_again_if_behind`][boundary] |
-//! | 7. It handles the last request that it had to refuse | [`keep_if_early`][early], [`handle_early_request`][early] |
+//! | 6. If it has missed several epochs, it pulls again | [`pull_again_if_behind`][catch_up] |
+//! | 7. It handles the latest request that it had to refuse | [`keep_if_early`][early], [`handle_early_request`][early] |
 //!
 //! The stories in `crates/script/tests/raft` of the repository show all this at work, with what each node did and why.
 //!
@@ -166,6 +166,7 @@
 //! [read]: ../src/recraft_protocol/node/read.rs.html
 //! [reconfigure]: ../src/recraft_protocol/node/reconfigure.rs.html
 //! [replication]: ../src/recraft_protocol/node/replication.rs.html
+//! [send_snapshot]: ../src/recraft_protocol/node/send_snapshot.rs.html
 //! [state]: ../src/recraft_protocol/node/state.rs.html
 //!
 //! # Modules
@@ -255,7 +256,7 @@
 //! | a leader that transfers its leadership | the new leader | one member | no other node: it gives the transfer up | each heartbeat, for one timeout |
 //! | a new or lagging member | a snapshot | the leader | the next leader | after 4 timeouts (a chunk: 1). The pause doubles, up to 32 timeouts |
 //! | a leader | the answer to a snapshot | its receiver | the answer to any later heartbeat says the same | each heartbeat |
-//! | a leader that wants to compact | a follower that needs the entries | this follower | no other node: it gives up a silent follower, and one whose overdue snapshot is smaller than the entries after it. After a snapshot that came too late, it keeps more | each heartbeat |
+//! | a leader that wants to compact | a follower that needs the entries | this follower | no other node: at the limit of its log, it compacts anyway. The follower then gets a snapshot | each heartbeat |
 //! | a removed node | the news of its removal | the leader | any member, and any node that has left since | each timeout |
 //! | a node of an earlier epoch | the entries up to the epoch boundary | a node that has crossed | any member of its new cluster sends the present data | each retry, twice for each member. Then again after each message from a later epoch |
 //! | a coordinator | the votes for a merge | the leader of each cluster | any member names the leader. An administrator can cancel the merge | each retry, one member after the other |
@@ -273,7 +274,7 @@
 //! Each of Raft's extensions is a setting in [`settings::Extensions`]. In [`node`], they are in these files:
 //!
 //! - `progress`: fast log backtracking and pipelining;
-//! - `compaction` and `install`: log compaction, and snapshots in chunks;
+//! - `compaction`, `send_snapshot` and `install`: log compaction, and snapshots in chunks;
 //! - `read`: reads with ReadIndex or with a lease;
 //! - `election` and `transfer`: Pre-Vote, CheckQuorum and the transfer of leadership;
 //! - `reconfigure`: learners, and Raft's two ways to change members ([`membership`]).
@@ -281,8 +282,8 @@
 //! They add these rules:
 //!
 //! - **A snapshot can take longer than an election timeout.** Until it arrives, the follower gets heartbeats. The leader
-//!   repeats the snapshot only after some time, because it cannot know whether it was lost. On its own, it compacts only
-//!   entries that every answering follower has, so one snapshot is enough.
+//!   repeats the snapshot only after some time, because it cannot know whether it was lost. It keeps the entries that
+//!   its followers lack, up to one limit. So one snapshot is usually enough.
 //! - **A lease is counted in heartbeats**, because a node has no clock. It ends one heartbeat early. A
 //!   follower that may be part of a lease does not start an election, even if you make it time out. After a
 //!   restart, it waits as if it had just received a message from a leader. A leader that has told another

@@ -31,6 +31,26 @@ fn assert_fails_in_edition(name: &str, edition: &str) {
 }
 
 #[test]
+fn the_faults_that_edition_5_corrects_are_still_in_edition_4() {
+    for name in [
+        "a-log-without-a-limit",
+        "a-notice-ends-the-pull",
+        "a-notice-from-a-later-epoch",
+        "a-pause-every-five-seconds",
+        "a-short-silence-wastes-a-snapshot",
+        "an-old-request-replaces-the-kept-one",
+        "late-mismatches",
+        "many-late-refusals",
+        "members-between-dead-strangers",
+        "one-lost-request-and-dead-strangers",
+        "the-only-member-is-asked-again",
+        "two-late-refusals",
+    ] {
+        assert_fails_in_edition(name, "4");
+    }
+}
+
+#[test]
 fn the_faults_that_edition_4_corrects_are_still_in_edition_3() {
     for name in [
         "client-in-a-circle",

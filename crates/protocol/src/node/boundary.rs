@@ -11,6 +11,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use crate::config::{ConfigEntry, Configuration, MergeDecision, SplitPlan};
+use crate::edition::Correction;
 use crate::io::{Output, Timer};
 use crate::log::{Entry, Log, Payload};
 use crate::machine::Machine;
@@ -61,7 +62,7 @@ impl Node {
         if self.settings.makes(Mistake::DropBoundaryEarly) {
             self.release_boundary(left);
         }
-        self.pull_again_if_behind(how, out);
+        self.end_pull(how, out);
     }
 
     /// Stays leader in the new epoch, and now accepts the commands that had to wait for the end of the split.
@@ -96,7 +97,7 @@ impl Node {
             out.observations.push(Observation::SteppedDown { led: true, reason: StepDown::EpochEnded });
         }
         self.request_missing_parts(out);
-        self.pull_again_if_behind(how, out);
+        self.end_pull(how, out);
     }
 
     /// Starts a new log with the genesis entry. The data is complete when the node has all snapshots of the
@@ -189,15 +190,10 @@ impl Node {
         self.send_to_all(&sealed.config.members, &Body::NotifyCommit { cluster, boundary }, out);
     }
 
-    /// A pull crosses only one epoch boundary. If the node is still in an earlier epoch than it should be, it
-    /// asks again.
-    fn pull_again_if_behind(&mut self, how: Crossing, out: &mut Output) {
-        let pulling = self.volatile.pulling.take();
-        if let (Some(pulling), Crossing::Pulled(from)) = (pulling, how)
-            && pulling.because_of.epoch > self.durable.at.epoch
-            && !self.durable.spare
-        {
-            self.start_pull(from, pulling.because_of, out);
+    fn end_pull(&mut self, how: Crossing, out: &mut Output) {
+        if self.lacks(Correction::PullAfterEachCrossing) {
+            return self.earlier_end_pull(how, out);
         }
+        self.volatile.pulling = None;
     }
 }

@@ -36,6 +36,30 @@ impl Node {
         self.set_retry_timer(Timer::Pull, out);
     }
 
+    /// The node has entered an epoch because of `message`. If it knows of a later one, it pulls again. It may know this from
+    /// the message, from a request that came too early, or from the pull that it had before.
+    pub(super) fn pull_again_if_behind(
+        &mut self,
+        message: &Message,
+        before: Option<Pulling>,
+        out: &mut Output,
+    ) {
+        let epoch = self.durable.at.epoch;
+        if message.at.epoch > epoch {
+            self.start_pull(message.from, message.at, out);
+        }
+        if let Some(request) = &self.volatile.early_request
+            && request.at.epoch > epoch
+        {
+            self.start_pull(request.from, request.at, out);
+        }
+        if let Some(pulling) = before
+            && pulling.because_of.epoch > epoch
+        {
+            self.start_pull(pulling.from, pulling.because_of, out);
+        }
+    }
+
     fn ask_for_log(&self, whom: NodeId, cluster: ClusterId, out: &mut Output) {
         let has_state = self.durable.exchange.is_none();
         self.send(whom, Body::PullLog { cluster, from: self.volatile.commit + 1, has_state }, out);

@@ -1,18 +1,28 @@
 //! Log compaction (Raft §7): a snapshot replaces the applied entries.
 //!
+//! A leader keeps the entries that its followers lack, but only up to one limit. A follower that falls
+//! further behind gets a snapshot.
+//!
 //! The data of an earlier epoch is not affected. It stays in its own record ([`crate::snapshot::Passed`])
 //! until no node needs it any more (`release`).
 
 use alloc::sync::Arc;
 
 use crate::config::ConfigEntry;
+use crate::edition::Correction;
 use crate::io::Output;
 use crate::log::Payload;
 use crate::machine::Machine;
-use crate::node::{Node, Role};
+use crate::mistakes::Mistake;
+use crate::node::{Node, Progress, Role};
 use crate::observation::Observation;
 use crate::snapshot::Snapshot;
 use crate::types::Index;
+
+/// The lowest limit for the entries that a leader keeps for its followers.
+const LOG_LIMIT_MIN: Index = 800;
+/// The size of a typical entry, to compare a number of entries with a snapshot.
+const ENTRY_BYTES: usize = 100;
 
 impl Node {
     /// A snapshot of all applied entries.
@@ -45,6 +55,56 @@ impl Node {
         let up_to = self.not_needed_by_followers().min(applied);
         if up_to.saturating_sub(base) >= u64::from(after) {
             self.compact(up_to, out);
+        }
+    }
+
+    /// The last index that the node may compact on its own.
+    fn not_needed_by_followers(&self) -> Index {
+        let Role::Leader(leading) = &self.volatile.role else { return Index::MAX };
+        if self.makes(Mistake::CompactWithoutFollowers) {
+            return Index::MAX;
+        }
+        if self.lacks(Correction::OneLogLimit) {
+            return self.earlier_not_needed_by_followers(leading);
+        }
+        let applied = self.volatile.applied;
+        let waiting = leading.progress.values().filter(|progress| self.keeps_entries_for(progress));
+        let needed_after = waiting.map(Progress::needs_after).min().unwrap_or(applied);
+        if applied.saturating_sub(needed_after) <= LOG_LIMIT_MIN {
+            return needed_after; // This spares a look at all keys.
+        }
+        needed_after.max(applied.saturating_sub(self.log_limit()))
+    }
+
+    /// How many applied entries a leader keeps at most for its followers.
+    fn log_limit(&self) -> Index {
+        self.cost_of_snapshot().max(LOG_LIMIT_MIN)
+    }
+
+    /// A silent follower may have crashed. The leader does not keep its entries if a snapshot is cheaper, unless one is on
+    /// its way already.
+    fn keeps_entries_for(&self, follower: &Progress) -> bool {
+        if !self.is_silent(follower) || follower.sending().is_some() {
+            return true;
+        }
+        self.volatile.applied.saturating_sub(follower.needs_after()) <= self.cost_of_snapshot()
+    }
+
+    /// What a snapshot costs, in entries: as many as are as large as the data. On a slow link, it is twice as many as the
+    /// leader has applied during its slowest snapshot. With fewer, the next snapshot could arrive too late, too.
+    fn cost_of_snapshot(&self) -> Index {
+        let Role::Leader(leading) = &self.volatile.role else { return 0 };
+        size_in_entries(&self.volatile.machine).max(leading.rare.slowest_snapshot.saturating_mul(2))
+    }
+
+    /// A snapshot with the entries up to `last`, or one of its chunks, has arrived.
+    pub(super) fn note_time_of_snapshot(&mut self, last: Index) {
+        if self.settings.extensions.compact_after.is_none() {
+            return;
+        }
+        let applied_meanwhile = self.volatile.applied.saturating_sub(last);
+        if let Some(leading) = self.leading() {
+            leading.rare.slowest_snapshot = leading.rare.slowest_snapshot.max(applied_meanwhile);
         }
     }
 
@@ -90,4 +150,10 @@ impl Node {
         }
         Some(machine)
     }
+}
+
+/// How many typical entries are as large as the data of `machine`.
+pub(super) fn size_in_entries(machine: &Machine) -> Index {
+    let bytes: usize = machine.data.iter().map(|(key, value)| key.len() + value.len()).sum();
+    (bytes / ENTRY_BYTES) as Index
 }

@@ -41,7 +41,12 @@ impl Node {
         if self.is_of_earlier_edition() {
             return self.earlier_receive(message, out);
         }
+        let epoch = self.durable.at.epoch;
+        let pulling = self.volatile.pulling;
         self.on_message(message, out);
+        if self.durable.at.epoch > epoch {
+            self.pull_again_if_behind(message, pulling, out);
+        }
         self.handle_early_request(out);
     }
 
@@ -147,7 +152,7 @@ impl Node {
             Body::AppendRefused { reason } => self.on_append_refused(from, reason, out),
             Body::InstallSnapshot { .. } => self.on_install_snapshot(message, out),
             Body::ChunkAccepted { last, next } => self.on_chunk_accepted(from, last, next, out),
-            Body::SnapshotTaken { last } => self.on_snapshot_taken(from, last, out),
+            Body::SnapshotTaken { last } => self.on_snapshot_taken(from, last.index, out),
             _ => {}
         }
     }
@@ -231,7 +236,7 @@ impl Node {
         }
         match message.body {
             Body::Append { .. } if self.can_rejoin(message) => self.rejoin(message, out),
-            Body::Append { .. } => self.refuse_append(message.from, AppendRefusal::NeedsSnapshot, out),
+            Body::Append { .. } => self.refuse_append_as_spare(message, out),
             Body::InstallSnapshot { .. } => self.join_by_chunk(message, out),
             _ => {}
         }

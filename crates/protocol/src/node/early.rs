@@ -2,7 +2,7 @@
 //!
 //! After a split or a merge, the first request of the new cluster can overtake the notice that the old one has ended.
 //! The node must refuse this request. But the sender would repeat it only after a heartbeat or an election timeout. So the
-//! node keeps the latest such request, and handles it again when it is ready.
+//! node keeps the request with the latest epoch and term, and handles it again when it is ready.
 //!
 //! This is safe, because the network can also deliver a copy of any message at any later time.
 
@@ -25,7 +25,8 @@ impl Node {
     }
 
     pub(super) fn keep_if_early(&mut self, message: &Message) {
-        if self.is_early(message) {
+        let is_older = self.volatile.early_request.as_ref().is_some_and(|kept| message.at < kept.at);
+        if self.is_early(message) && !is_older {
             self.volatile.early_request = Some(Box::new(message.clone()));
         }
     }

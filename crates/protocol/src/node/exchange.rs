@@ -6,7 +6,7 @@
 //!
 //! The nodes with the snapshots may all be gone. So the member also asks its leader. A leader that does not have the
 //! snapshot sends the present data instead. The time that has passed decides nothing: a snapshot may only be slow.
-//! The leader also sends the present data when the entries that it keeps for the member have become too large (`install`).
+//! The leader also sends the present data when its log reaches its limit (`compaction`).
 //!
 //! A node that is not a member of the merged cluster keeps its snapshot until no member needs it any more.
 

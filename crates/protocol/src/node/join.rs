@@ -97,6 +97,20 @@ impl Node {
         }
     }
 
+    /// A spare node asks for a snapshot. But a heartbeat after an entry means that the leader takes it for a follower with
+    /// this entry, as after a lost disk. Then it names the entry, so that the leader knows that the refusal is new.
+    pub(super) fn refuse_append_as_spare(&self, message: &Message, out: &mut Output) {
+        let Message { from, cluster, at, ref body, .. } = *message;
+        match (cluster, body) {
+            (Some(cluster), Body::Append { previous, .. }) if body.is_heartbeat() && previous.index > 0 => {
+                let reason = AppendRefusal::Mismatch { at: previous.index, try_after: 0 };
+                out.observations.push(Observation::AppendRefused { from, reason });
+                self.send_for_cluster(from, cluster, at, Body::AppendRefused { reason }, out);
+            }
+            _ => self.refuse_append(from, AppendRefusal::NeedsSnapshot, out),
+        }
+    }
+
     /// A candidate asks a spare node for its vote. A new configuration counts this node's vote even before it
     /// has joined.
     ///

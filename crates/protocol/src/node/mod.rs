@@ -25,10 +25,11 @@ mod read;
 mod reconfigure;
 mod release;
 mod replication;
+mod send_snapshot;
 mod state;
 mod transfer;
 
-pub use progress::Progress;
+pub use progress::{FollowerState, Progress};
 pub use state::{
     Coordination, Leading, PendingRead, Prepared, Pulling, Rare, Reading, Role, Sending, Transfer, Volatile,
 };

@@ -1,16 +1,29 @@
-//! What a leader knows about another node, and how many messages it may send to it without an answer.
+//! What a leader knows about another node, and what it may send to it. As in etcd's Raft, each follower is in one state:
 //!
-//! At first, the leader does not know where the two logs agree. So it *probes*: it sends one message at a
-//! time, and repeats it from the same place.
+//! | State | What the leader sends | What ends the state |
+//! | --- | --- | --- |
+//! | probing | one message with entries at a time | a success, if the window is larger than 1 (pipelining) |
+//! | streaming | up to `window` messages, without waiting for answers | a refusal, or no answer since the last heartbeat |
+//! | installing | a snapshot, and heartbeats until it arrives | the follower has the snapshot (`send_snapshot`) |
 //!
-//! After the first success, it *streams* if the window is larger than 1 (pipelining). It sends up to `window`
-//! messages without waiting for answers. It probes again if the node refuses entries, or has not answered
-//! since the last heartbeat.
+//! At first, the leader does not know where the two logs agree, so it probes. It also probes after each other state.
 
 use serde::Serialize;
 
 use crate::message::{NO_ROUND, NOTHING_MATCHED};
+use crate::node::Sending;
 use crate::types::Index;
+
+/// How a leader brings a follower up to date.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
+pub enum FollowerState {
+    /// It sends one message with entries, and repeats it until there is an answer.
+    Probing,
+    /// It sends more entries without waiting for answers.
+    Streaming,
+    /// It has sent a snapshot, and waits for it to arrive.
+    Installing(Sending),
+}
 
 /// What a leader knows about the log of another node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
@@ -21,7 +34,9 @@ pub struct Progress {
     pub matched: Index,
     /// The number of messages without an answer. Heartbeats do not count while the leader probes.
     pub outstanding: u32,
-    /// Whether the leader sends more entries without waiting for answers.
+    /// The state of the node. Before edition 5, it is never `Installing`.
+    pub state: FollowerState,
+    /// Whether the state is `Streaming`. This is for programs that were written before there was `state`.
     pub streaming: bool,
     /// The number of heartbeats since the node's last answer.
     pub silent_beats: u32,
@@ -43,6 +58,7 @@ impl Progress {
             next: last + 1,
             matched: NOTHING_MATCHED,
             outstanding: 0,
+            state: FollowerState::Probing,
             streaming: false,
             silent_beats: 0,
             round: NO_ROUND,
@@ -50,9 +66,45 @@ impl Progress {
         }
     }
 
-    /// Starts again after the node has lost its log. It needs all entries after `index`.
-    pub(super) const fn start_again(&mut self, index: Index) {
-        *self = Self { membership: self.membership, ..Self::new(index) };
+    pub(super) const fn enter(&mut self, state: FollowerState) {
+        self.state = state;
+        self.streaming = self.is_streaming();
+    }
+
+    pub(super) const fn is_streaming(&self) -> bool {
+        matches!(self.state, FollowerState::Streaming)
+    }
+
+    /// The snapshot that is on its way to the node, if any.
+    pub(super) const fn sending(&self) -> Option<Sending> {
+        match self.state {
+            FollowerState::Installing(sending) => Some(sending),
+            FollowerState::Probing | FollowerState::Streaming => None,
+        }
+    }
+
+    /// The last entry that the node has acknowledged, and has not refused since.
+    pub(super) fn acknowledged(&self) -> Index {
+        self.matched.min(self.next.saturating_sub(1))
+    }
+
+    /// The node still needs the entries after this index.
+    pub(super) fn needs_after(&self) -> Index {
+        self.sending().map_or_else(|| self.acknowledged(), |sending| sending.last)
+    }
+
+    /// The leader sends a snapshot, and will continue after it.
+    pub(super) fn begin_installing(&mut self, sending: Sending) {
+        self.matched = self.acknowledged();
+        self.next = sending.last + 1;
+        self.enter(FollowerState::Installing(sending));
+    }
+
+    /// The node has the entries up to `last`, and needs entries again.
+    pub(super) fn end_installing(&mut self, last: Index) {
+        self.next = self.next.max(last + 1);
+        self.outstanding = 0;
+        self.enter(FollowerState::Probing);
     }
 
     /// The node has answered.
@@ -62,21 +114,24 @@ impl Progress {
 
     /// Whether the leader may send another message before an answer arrives.
     pub(super) const fn has_room(&self, window: u32) -> bool {
-        let most = if self.streaming && window > 1 { window } else { 1 };
-        self.outstanding < most
+        match self.state {
+            FollowerState::Streaming if window > 1 => self.outstanding < window,
+            FollowerState::Streaming | FollowerState::Probing => self.outstanding == 0,
+            FollowerState::Installing(_) => false,
+        }
     }
 
     /// The leader has sent a message with this number of entries.
     pub(super) const fn sent(&mut self, entries: usize) {
         self.outstanding = self.outstanding.saturating_add(1);
-        if self.streaming {
+        if self.is_streaming() {
             self.next += entries as Index;
         }
     }
 
     /// A heartbeat is due. Messages that were not answered since the last one count as lost.
     pub(super) const fn on_heartbeat(&mut self) {
-        if self.silent_beats > 0 || !self.streaming {
+        if self.silent_beats > 0 || !self.is_streaming() {
             self.probe();
         }
         self.silent_beats = self.silent_beats.saturating_add(1);
@@ -85,27 +140,31 @@ impl Progress {
     /// Goes back to the last place where both logs are known to agree.
     pub(super) const fn probe(&mut self) {
         self.outstanding = 0;
-        if self.streaming {
-            self.streaming = false;
+        if self.is_streaming() {
+            self.enter(FollowerState::Probing);
             self.next = self.matched + 1;
         }
     }
 
     /// The node has the same entries up to `matched`.
-    ///
-    /// While the leader probes, only the answer to the open message makes room for the next one. If the answer to a
-    /// heartbeat or to a copy did, the leader would send the same entries again, and more often with each heartbeat.
     pub(super) fn accepted(&mut self, matched: Index, window: u32) {
-        if self.streaming {
-            return self.advance(matched, window);
+        match self.state {
+            FollowerState::Probing => self.accepted_while_probing(matched, window),
+            FollowerState::Streaming => self.advance(matched, window),
+            FollowerState::Installing(_) => self.answered(),
         }
+    }
+
+    /// Only the answer to the open message makes room for the next one. If the answer to a heartbeat or to a copy did, the
+    /// leader would send the same entries again, and more often with each heartbeat.
+    fn accepted_while_probing(&mut self, matched: Index, window: u32) {
         let answers_probe = matched > self.matched || matched >= self.next;
         let outstanding = if answers_probe { 0 } else { self.outstanding };
         self.advance(matched, window);
         self.outstanding = outstanding;
         if self.next != self.matched + 1 {
             // This answers an older message. If it ended the probing, the next old refusal would move `next` back.
-            self.streaming = false;
+            self.enter(FollowerState::Probing);
         }
     }
 
@@ -114,18 +173,26 @@ impl Progress {
         self.matched = self.matched.max(matched);
         self.next = self.next.max(self.matched + 1);
         self.outstanding = self.outstanding.saturating_sub(1);
-        if self.streaming && self.outstanding >= window && self.next == self.matched + 1 {
+        if self.is_streaming() && self.outstanding >= window && self.next == self.matched + 1 {
             // No entry is on its way. So the window is full of messages that were lost.
             self.outstanding = 0;
         }
-        self.streaming = window > 1 && self.matched != NOTHING_MATCHED;
+        let streams = window > 1 && self.matched != NOTHING_MATCHED;
+        self.enter(if streams { FollowerState::Streaming } else { FollowerState::Probing });
         self.answered();
+    }
+
+    /// Whether this refusal says that the node lacks entries which it has acknowledged, and which are compacted up to `base`.
+    /// The log on a disk does not get shorter, so the refusal is older than the acknowledgement. But a whole disk can be
+    /// lost, so an empty log is possible.
+    pub(super) fn is_outdated(&self, at: Index, try_after: Index, base: Index) -> bool {
+        at <= self.matched && (1..base.min(at)).contains(&try_after)
     }
 
     /// The node refused the entries after `at`, and suggests to continue after `try_after`. The leader's log ends at
     /// `last`. Returns whether the leader should send again now.
     pub(super) fn mismatched(&mut self, at: Index, try_after: Index, last: Index) -> bool {
-        if self.streaming && at == self.matched && self.next > self.matched + 1 {
+        if self.is_streaming() && at == self.matched && self.next > self.matched + 1 {
             // These entries overtook the message before them, and the answers overtook each other, too.
             self.answered();
             self.probe();
@@ -138,8 +205,8 @@ impl Progress {
     pub(super) fn go_back(&mut self, at: Index, try_after: Index, last: Index) -> bool {
         self.answered();
         let answers_last_probe = self.next == at.saturating_add(1);
-        self.outstanding = if self.streaming { self.outstanding.saturating_sub(1) } else { 0 };
-        if self.streaming && at > self.matched {
+        self.outstanding = if self.is_streaming() { self.outstanding.saturating_sub(1) } else { 0 };
+        if self.is_streaming() && at > self.matched {
             self.probe(); // Messages arrived in a different order, or one was lost.
             return true;
         }
@@ -149,7 +216,7 @@ impl Progress {
         // `try_after` can be after `at`: the node has the entries, but does not acknowledge them yet, because
         // it left the cluster and returned. It can also be an index that the node has acknowledged before:
         // its disk has lost entries, and it needs them again.
-        self.streaming = false;
+        self.enter(FollowerState::Probing);
         self.outstanding = 0;
         self.next = try_after.saturating_add(1).min(last + 1);
         self.next != at.saturating_add(1) // The same message would be refused again.
@@ -189,10 +256,11 @@ mod tests {
     fn old_answers_do_not_move_a_probe_back_into_the_snapshot() {
         let mut peer = Progress::new(8);
         peer.accepted(8, 4);
-        assert!(peer.doubts_refusal(8, 5, 7), "the leader doubts this refusal, and probes");
+        peer.sent(2);
+        peer.probe();
         peer.accepted(6, 4);
         assert!(!peer.mismatched(7, 6, 20), "an answer to an earlier message");
-        assert_eq!((peer.next, peer.streaming), (9, false));
+        assert_eq!(peer.next, 9);
         peer.accepted(10, 4);
         assert!(peer.streaming);
     }
@@ -238,11 +306,25 @@ mod tests {
     }
 
     #[test]
-    fn only_the_first_refusal_of_acknowledged_entries_is_doubted() {
+    fn a_refusal_is_outdated_if_it_takes_back_an_acknowledgement_and_would_cost_a_snapshot() {
         let mut peer = Progress::new(8);
+        assert!(!peer.is_outdated(8, 6, 7), "nothing is acknowledged");
         peer.accepted(8, 4);
-        assert!(peer.doubts_refusal(8, 6, 7) && peer.next == 9, "entry 7 is only in the snapshot");
-        assert!(!peer.doubts_refusal(8, 6, 7) && peer.mismatched(8, 6, 20) && peer.next == 7);
+        assert!(peer.is_outdated(8, 6, 7), "entry 7 is only in the snapshot");
+        assert!(!peer.is_outdated(8, 7, 7), "the log has entry 8");
+        assert!(!peer.is_outdated(8, 0, 7), "the disk is lost");
+    }
+
+    #[test]
+    fn a_follower_gets_no_entries_until_it_has_its_snapshot() {
+        let mut peer = Progress::new(2);
+        peer.accepted(2, 4);
+        peer.begin_installing(Sending { last: 9, beats_left: 5, patience: 10 });
+        peer.on_heartbeat();
+        peer.accepted(3, 4);
+        assert!(!peer.has_room(4) && !peer.streaming && peer.needs_after() == 9);
+        peer.end_installing(9);
+        assert!(peer.has_room(4) && peer.next == 10);
     }
 
     #[test]

@@ -26,7 +26,7 @@ use crate::node::{Node, PendingRead, Role};
 use crate::observation::{Observation, ReadGround};
 use crate::rules::{Fact, Rule};
 use crate::settings::Reads;
-use crate::types::Index;
+use crate::types::{Index, NodeId};
 
 /// The number of unanswered rounds that a leader remembers. Older rounds could not renew the lease any more.
 const ROUNDS_REMEMBERED: usize = 16;
@@ -111,6 +111,14 @@ impl Node {
             beats.saturating_mul(timing.heartbeat_us) <= timing.election.min_us
         };
         self.uses_leases() && !leading.reads.lease_given_up && leading.reads.lease.is_some_and(within)
+    }
+
+    /// `peer` has answered a message of this round.
+    pub(super) fn note_answered_round(&mut self, peer: NodeId, round: u32) {
+        let Some(leading) = self.leading() else { return };
+        if let Some(progress) = leading.progress.get_mut(&peer) {
+            progress.round = progress.round.max(round.min(leading.reads.round));
+        }
     }
 
     /// Finds the latest round that a quorum has answered, and answers the reads that waited for it.

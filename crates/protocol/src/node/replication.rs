@@ -3,17 +3,18 @@
 //!
 //! With a window of 1, each follower has at most one message with entries that it has not answered, and each heartbeat
 //! repeats it. With a larger window, the leader sends more without waiting (`progress`). If the leader has already
-//! compacted the entries, it sends a snapshot.
+//! compacted the entries, it sends a snapshot (`send_snapshot`).
 
 use alloc::sync::Arc;
 
+use crate::edition::Correction;
 use crate::entries::Entries;
 use crate::io::Output;
 use crate::log::{Entry, Payload};
 use crate::message::{AppendRefusal, Body, NOTHING_MATCHED};
 use crate::mistakes::Mistake;
 use crate::node::append::Echo;
-use crate::node::{Leading, Node, Progress, Role};
+use crate::node::{FollowerState, Leading, Node, Progress, Role};
 use crate::observation::{Observation, StepDown};
 use crate::types::{Index, LogId, NodeId, NodeSet};
 
@@ -77,6 +78,10 @@ impl Node {
         leading.progress.get(&peer)
     }
 
+    pub(super) fn progress_mut(&mut self, peer: NodeId) -> Option<&mut Progress> {
+        self.leading()?.progress.get_mut(&peer)
+    }
+
     /// Sends a heartbeat to every node. It also repeats the entries that a node has not acknowledged.
     pub(super) fn on_heartbeat_due(&mut self, out: &mut Output) {
         let Some(leading) = self.leading() else { return };
@@ -108,22 +113,29 @@ impl Node {
 
     /// Sends the next entries to `peer`. If it already has all entries, the message is an empty heartbeat.
     pub(super) fn send_append(&mut self, peer: NodeId, out: &mut Output) {
-        if self.is_of_earlier_edition() {
+        if self.lacks(Correction::FollowerStates) {
             return self.earlier_send_append(peer, out);
         }
-        let batch = Index::from(self.settings.extensions.batch.max(1));
+        self.send_entries(peer, self.settings.extensions.batch.max(1), out);
+    }
+
+    /// Sends at most this number of entries, from `nextIndex` on. If they are compacted, `peer` needs a snapshot.
+    pub(super) fn send_entries(&mut self, peer: NodeId, most: u32, out: &mut Output) {
         let Role::Leader(leading) = &mut self.volatile.role else { return };
         let Some(progress) = leading.progress.get_mut(&peer) else { return };
+        if progress.sending().is_some() {
+            return self.send_snapshot(peer, out);
+        }
         let next = progress.next;
         let Some(previous) = self.durable.log.id(next.saturating_sub(1)) else {
-            progress.streaming = false;
+            progress.enter(FollowerState::Probing);
             progress.sent(0);
             return self.send_snapshot(peer, out);
         };
-        let last = self.durable.log.last().index.min(next + batch - 1);
+        let last = self.durable.log.last().index.min(previous.index + Index::from(most));
         let entries = self.durable.log.slice(next, last).cloned().collect::<Entries>();
         // While the leader probes, only one message is open. A heartbeat must not take its place.
-        if !entries.is_empty() || progress.streaming {
+        if !entries.is_empty() || progress.is_streaming() {
             progress.sent(entries.len());
         }
         let round = leading.reads.round;
@@ -132,24 +144,20 @@ impl Node {
         self.send(peer, Body::Append { previous, entries, commit, round, membership }, out);
     }
 
-    /// The follower has the leader's entries up to `matched`. The leader notes this, and may commit them.
+    /// The follower has the leader's entries up to `matched`. The leader raises `matchIndex` and `nextIndex`, may commit
+    /// these entries, and sends the next ones.
     pub(super) fn on_append_accepted(&mut self, from: NodeId, matched: Index, echo: Echo, out: &mut Output) {
         if !self.is_of_present_membership(from, echo) {
             return;
         }
         let matched = matched.min(self.durable.log.last().index);
         let window = self.settings.extensions.window;
-        let waits_for_snapshot = self.note_answer_beside_snapshot(from, matched);
-        let Some(leading) = self.leading() else { return };
-        let Some(progress) = leading.progress.get_mut(&from) else { return };
-        progress.round = progress.round.max(echo.round.min(leading.reads.round));
-        if waits_for_snapshot {
-            progress.answered();
-            return self.confirm_reads(out);
-        }
+        self.end_installing_if_done(from, matched);
+        self.note_answered_round(from, echo.round);
+        let Some(progress) = self.progress_mut(from) else { return };
         progress.accepted(matched, window);
         if matched > self.volatile.commit {
-            self.advance_commit_index(out); // Otherwise, the entries are already committed.
+            self.advance_commit_index(out);
         }
         self.release_if_told(from, out);
         self.confirm_reads(out);
@@ -173,23 +181,39 @@ impl Node {
         }
     }
 
-    /// If the logs do not match, the leader goes back and tries again.
-    pub(super) fn on_append_refused(&mut self, from: NodeId, reason: AppendRefusal, out: &mut Output) {
+    /// The follower lacks the entry `at`. The leader lowers `nextIndex`, and tries again after `try_after`.
+    fn on_mismatch(&mut self, from: NodeId, at: Index, try_after: Index, out: &mut Output) {
         let base = self.durable.log.base().index;
         let last = self.durable.log.last().index;
-        let Some(leading) = self.leading() else { return };
-        let Some(progress) = leading.progress.get_mut(&from) else { return };
-        let AppendRefusal::Mismatch { at, try_after } = reason else {
-            progress.outstanding = 0;
-            progress.answered();
-            if matches!(reason, AppendRefusal::MissingParts { .. }) {
-                self.send_snapshot_if_log_is_too_long(from, out);
+        let Some(known) = self.progress(from) else { return };
+        if known.sending().is_some() {
+            // Only the answer to a heartbeat beside the snapshot names entry 0. All other refusals are older.
+            if at == 0 {
+                self.on_snapshot_taken(from, try_after, out);
             }
             return;
-        };
-        if progress.doubts_refusal(at, try_after, base) || progress.mismatched(at, try_after, last) {
+        }
+        // An outdated refusal is no answer. So a follower whose disk has really lost entries becomes silent, and is believed.
+        if known.is_outdated(at, try_after, base) && !self.is_silent(known) {
+            return;
+        }
+        if self.progress_mut(from).is_some_and(|progress| progress.mismatched(at, try_after, last)) {
             self.send_append(from, out);
         }
+    }
+
+    pub(super) fn on_append_refused(&mut self, from: NodeId, reason: AppendRefusal, out: &mut Output) {
+        if let AppendRefusal::Mismatch { at, try_after } = reason {
+            self.on_mismatch(from, at, try_after, out);
+        } else if let Some(progress) = self.progress_mut(from) {
+            progress.outstanding = 0;
+            progress.answered();
+        }
+    }
+
+    /// Whether a node has not answered for an election timeout.
+    pub(super) fn is_silent(&self, progress: &Progress) -> bool {
+        progress.silent_beats > self.beats_in_an_election_timeout()
     }
 
     /// The highest index up to which `node` is known to have the leader's entries.

@@ -94,22 +94,20 @@ impl Leading {
     pub(super) fn into_waiting_commands(self) -> impl Iterator<Item = Command> {
         self.held.into_iter().chain(self.reads.pending.into_iter().map(|read| read.command))
     }
-
-    /// The snapshot or chunk that is on its way to `peer`.
-    pub(super) fn sending(&self, peer: NodeId) -> Option<Sending> {
-        self.rare.sending.get(&peer).copied()
-    }
 }
 
 /// The part of a leader's data that is usually empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize)]
 pub struct Rare {
-    /// The snapshots on their way, by the node that receives them.
+    /// The most entries that the leader has applied while one snapshot was on its way.
+    pub slowest_snapshot: Index,
+    /// Only in editions 1 to 4: the snapshots on their way, by the node that receives them. From edition 5 on, see
+    /// [`Progress::state`].
     pub sending: Table<NodeId, Sending>,
-    /// How many entries the leader keeps after an overdue snapshot, for the nodes that need more than usual.
+    /// Only in edition 4: how many entries the leader keeps for the nodes that need more than usual.
     #[serde(skip_serializing_if = "Table::is_empty")]
     pub kept_entries: Table<NodeId, Index>,
-    /// The nodes that have asked for a snapshot once since their last acknowledgement. The request may be older than it.
+    /// Only in edition 4: the nodes that have asked for a snapshot once since their last acknowledgement.
     #[serde(skip_serializing_if = "SmallSet::is_empty")]
     pub doubted: SmallSet<NodeId>,
     /// The aborted merges of earlier leaders that every cluster has acknowledged to this leader.
@@ -207,7 +205,7 @@ pub struct Volatile {
     pub hears_leader: bool,
     /// A snapshot that arrives in chunks, and the number of items so far.
     pub receiving: Option<(Snapshot, u32)>,
-    /// The latest request that arrived before the node was ready for it, after a split or a merge.
+    /// The request with the latest epoch and term that arrived before the node was ready for it, after a split or a merge.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub early_request: Option<Box<Message>>,
 }

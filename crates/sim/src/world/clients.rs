@@ -112,7 +112,7 @@ impl World {
         client.merge_waits = 0;
         let seq = client.view.asked;
         if self.setup.edition >= Edition::PATIENCE {
-            client.search = Some(LeaderSearch::new(&(self.setup.seed, id, seq)));
+            client.search = Some(LeaderSearch::new(&(self.setup.seed, id, seq), self.setup.edition));
         }
         let Some(node) = of.or_else(|| self.next_to_ask(id, operation.key())) else { return };
         let Some(client) = self.clients.get_mut(&id) else { return };
@@ -184,7 +184,7 @@ impl World {
         if let Some(search) = self.search_of(id)
             && from == asked
         {
-            search.note_response();
+            search.note_response(from);
         }
         match reply.result {
             ClientResult::Applied { .. } => {
@@ -249,7 +249,8 @@ impl World {
     fn follow_hint(&mut self, id: ClientId, hint: Option<NodeId>) {
         let Some(client) = self.clients.get_mut(&id) else { return };
         client.hops += 1;
-        let may_ask = |node: &NodeId| client.search.as_ref().is_none_or(|search| search.may_ask(*node));
+        let may_ask =
+            |node: &NodeId| client.search.as_ref().is_none_or(|search| search.follows_hint_to(*node));
         client.hint = if client.hops <= HOPS { hint.filter(may_ask) } else { None };
         if client.hint.is_some() {
             self.try_again(id);

@@ -146,7 +146,7 @@ fn the_seed_chooses_the_node_that_a_client_asks_first() {
 }
 
 #[test]
-fn a_client_leaves_out_a_silent_node_although_the_others_still_name_it() {
+fn a_client_leaves_out_a_node_after_its_third_silence_although_the_others_still_name_it() {
     for seed in 1..=20 {
         let mut world = cluster(5, 0, seed);
         let node = leader(&world, 1);
@@ -158,7 +158,7 @@ fn a_client_leaves_out_a_silent_node_although_the_others_still_name_it() {
         world.run_until(world.now_us() + 3 * SECOND);
         let asked = asked_nodes(&world);
         let tries: Vec<usize> = (0..asked.len()).filter(|&nth| asked[nth] == node).collect();
-        assert_eq!(tries[..3], [0, 4, 11], "seed {seed}: {asked:?}");
+        assert_eq!(tries[..4], [0, 2, 4, 11], "seed {seed}: {asked:?}");
     }
 }
 

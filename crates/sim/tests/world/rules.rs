@@ -74,7 +74,7 @@ fn compare(runs: u64, wrong_permille: u64) -> Table<Rule, u64> {
 #[test]
 fn the_texts_have_the_same_answers_as_the_protocol() {
     for wrong_permille in [0, 2, 50] {
-        let asked = compare(8, wrong_permille);
+        let asked = compare(12, wrong_permille);
         println!("{wrong_permille}: {asked:?}");
         for rule in Rule::ALL {
             assert!(asked.get(&rule).is_some_and(|&times| times >= 10), "{} was hardly asked", rule.name());

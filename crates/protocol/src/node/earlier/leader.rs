@@ -5,7 +5,7 @@ use crate::entries::Entries;
 use crate::io::Output;
 use crate::message::{AppendRefusal, Body, NOTHING_MATCHED};
 use crate::node::append::Echo;
-use crate::node::{Node, Progress, Role};
+use crate::node::{FollowerState, Node, Progress, Role};
 use crate::types::{Index, NodeId};
 
 impl Node {
@@ -16,13 +16,13 @@ impl Node {
         let Some(progress) = leading.progress.get_mut(&peer) else { return };
         let next = progress.next;
         let Some(previous) = self.durable.log.id(next.saturating_sub(1)) else {
-            progress.streaming = false;
+            progress.enter(FollowerState::Probing);
             progress.sent(0);
             return self.earlier_send_snapshot(peer, out);
         };
         let last = self.durable.log.last().index.min(next + batch - 1);
         let entries = self.durable.log.slice(next, last).cloned().collect::<Entries>();
-        if !entries.is_empty() || progress.streaming || counts_heartbeats {
+        if !entries.is_empty() || progress.is_streaming() || counts_heartbeats {
             progress.sent(entries.len());
         }
         let round = leading.reads.round;
@@ -72,7 +72,7 @@ impl Node {
         self.release_if_told(from, out);
         self.confirm_reads(out);
         self.send_timeout_now_if_ready(from, out);
-        let streams = self.progress(from).is_some_and(|progress| progress.streaming);
+        let streams = self.progress(from).is_some_and(Progress::is_streaming);
         if is_news || streams || !waits_for_news {
             self.send_more(from, out);
         }
@@ -113,14 +113,14 @@ impl Node {
 impl Progress {
     /// If the node has acknowledged `at`, the refusal is probably older than the acknowledgement. To believe it would cost a
     /// snapshot. So the leader asks again, and believes a second refusal. Returns whether it asks again.
-    pub(in crate::node) fn doubts_refusal(&mut self, at: Index, try_after: Index, base: Index) -> bool {
+    fn doubts_refusal(&mut self, at: Index, try_after: Index, base: Index) -> bool {
         let answers_last_probe = self.next == at.saturating_add(1);
         if !answers_last_probe || at > self.matched || !(1..base.min(at)).contains(&try_after) {
             return false;
         }
         self.answered();
         self.matched = try_after;
-        self.streaming = false;
+        self.enter(FollowerState::Probing);
         self.outstanding = 0;
         true
     }

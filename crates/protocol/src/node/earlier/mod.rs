@@ -14,6 +14,7 @@ use crate::io::{Output, Timer};
 use crate::message::{AppendRefusal, Body, Message};
 use crate::node::append::Echo;
 use crate::node::{Node, Role};
+use crate::observation::Crossing;
 
 impl Node {
     pub(super) fn is_of_earlier_edition(&self) -> bool {
@@ -43,6 +44,17 @@ impl Node {
     pub(super) fn earlier_before_timer(&mut self, timer: Timer) {
         if timer == Timer::Heartbeat {
             self.earlier_count_down_snapshots();
+        }
+    }
+
+    /// A node pulled again only if it had crossed the boundary with a pull.
+    pub(super) fn earlier_end_pull(&mut self, how: Crossing, out: &mut Output) {
+        let pulling = self.volatile.pulling.take();
+        if let (Some(pulling), Crossing::Pulled(from)) = (pulling, how)
+            && pulling.because_of.epoch > self.durable.at.epoch
+            && !self.durable.spare
+        {
+            self.start_pull(from, pulling.because_of, out);
         }
     }
 

@@ -9,7 +9,8 @@ use crate::edition::Correction;
 use crate::io::Output;
 use crate::message::NOTHING_MATCHED;
 use crate::mistakes::Mistake;
-use crate::node::install::{ELECTIONS_PER_SNAPSHOT_MAX, size_in_entries};
+use crate::node::compaction::size_in_entries;
+use crate::node::send_snapshot::ELECTIONS_PER_SNAPSHOT_MAX;
 use crate::node::{Leading, Node, Progress, Rare, Role, Sending};
 use crate::snapshot::Snapshot;
 use crate::types::{Index, LogId, NodeId};
@@ -158,7 +159,7 @@ impl Node {
             leading.rare.doubted.insert(from);
             return progress.answered();
         }
-        progress.start_again(kept.unwrap_or(applied));
+        *progress = Progress { membership: progress.membership, ..Progress::new(kept.unwrap_or(applied)) };
         self.earlier_send_snapshot(from, out);
     }
 
