@@ -1,5 +1,7 @@
 //! `recraft explore`: many random runs with faults and reconfigurations, on all cores.
 
+mod editions;
+
 use std::io::{IsTerminal, Write};
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
@@ -11,6 +13,7 @@ use recraft_protocol::edition::Edition;
 use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::observation::Observation;
 use recraft_rules::{ChangedRules, Flaw};
+use recraft_search::editions::Comparison;
 use recraft_search::explore::mistakes::{knobs_for, knobs_for_rules};
 use recraft_search::explore::shrink::{Limits, shrink};
 use recraft_search::explore::summary::Summary;
@@ -66,6 +69,13 @@ pub(crate) struct Options {
     /// Let the nodes follow this earlier edition of the protocol
     #[arg(long, value_name = "N", value_parser = crate::run::edition, conflicts_with_all = ["mistake", "rules"])]
     edition: Option<Edition>,
+    /// Compare the edition with this other one, on the same random faults. Name the kinds of runs in which it is clearly
+    /// worse. With --save, a typical run of each kind is saved in both editions
+    #[arg(long, value_name = "N", value_parser = crate::run::edition, conflicts_with_all = [
+        "mistake", "rules", "baseline", "no_pauses", "recovery", "waits", "disks", "only", "shrink", "shard", "report", "json",
+        "verbose", "messages",
+    ])]
+    against: Option<Edition>,
     /// Make failing runs as short as possible: remove all commands and settings that the failure does not
     /// need
     #[arg(long)]
@@ -150,6 +160,11 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     let began = Instant::now();
     let cores = std::thread::available_parallelism().map_or(1, |cores| cores.get() as u64);
     let jobs = options.jobs.unwrap_or(cores);
+    if let Some(earlier) = options.against {
+        let comparison =
+            Comparison { earlier, later: options.edition.unwrap_or_default(), seed: options.seed };
+        return editions::run(&comparison, options.runs, jobs, options.save.as_deref());
+    }
     let runs = options.runs.max(options.only.map_or(0, |only| only.saturating_add(1)));
     let campaign = Campaign { knobs: options.knobs()?, ..Campaign::new(options.seed, runs) };
     let summary = series(options, &campaign, jobs);

@@ -4,10 +4,12 @@
 //!   the run settles after the faults end. `recraft explore` (`crates/cli`) does this on all cores.
 //! - The [exhaustive] search visits every state of a small world.
 //! - A [comparison](compare) plays the same change with ReCraft and with an external manager.
+//! - A comparison of two [editions] looks for the kinds of runs that a correction has made worse.
 //! - A [search job](search_job) is one of the two searches, in the background of the page.
 
 mod code;
 pub mod compare;
+pub mod editions;
 pub mod exhaustive;
 pub mod explore;
 pub mod form;

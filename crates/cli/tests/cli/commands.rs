@@ -174,6 +174,23 @@ fn figure_5_prints_a_table_or_json() {
     );
 }
 
+/// In edition 1, a leader sends a snapshot with each heartbeat.
+#[test]
+fn explore_compares_two_editions_and_saves_a_worse_run() {
+    let folder = crate::grade::folder("against");
+    let folder = folder.to_str().expect("a path");
+    let output = recraft(&["explore", "--edition", "1", "--against", "2", "--runs", "80", "--save", folder]);
+    assert_eq!(output.status.code(), Some(1), "{}", out(&output));
+    assert!(out(&output).contains("\nsnapshots sent, in "), "{}", out(&output));
+    let text = out(&output);
+    let saved = text.lines().find_map(|line| line.strip_prefix("  saved as ")).expect("a file");
+    assert!(out(&recraft(&["run", saved])).contains("uses edition 2"));
+
+    let few = recraft(&["explore", "--against", "4", "--runs", "2"]);
+    assert!(few.status.success() && out(&few).contains("too few runs"), "{}", out(&few));
+    assert_eq!(recraft(&["explore", "--against", "latest"]).status.code(), Some(2));
+}
+
 #[test]
 fn explore_finds_shortens_and_saves_a_mistake() {
     let directory = format!("{}/found", env!("CARGO_TARGET_TMPDIR"));

@@ -48,6 +48,7 @@ use plan::Plan;
 pub use campaign::{Campaign, Shard};
 pub use failure::{Failure, Kind};
 pub use knobs::{Knobs, Span};
+pub(crate) use progress::behind;
 pub use random_action::RandomAction;
 pub use report::Report;
 

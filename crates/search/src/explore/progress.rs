@@ -119,7 +119,7 @@ impl Explorer {
     pub(super) fn catch_up(&mut self, patience: Patience) -> Progress {
         let began_us = self.world.now_us();
         let load = self.world.load();
-        while let Some(what) = behind(&self.world)
+        while let Some(what) = behind(&self.world, BEHIND_MAX)
             && self.goes_on()
         {
             if self.world.now_us() - began_us <= CATCH_UP_WITHIN_US {
@@ -144,7 +144,7 @@ impl Explorer {
             (applied, world.snapshots_received(node))
         };
         let views = self.world.clusters();
-        let lagging = views.iter().flat_map(|view| lagging_nodes(&self.world, view));
+        let lagging = views.iter().flat_map(|view| lagging_nodes(&self.world, view, BEHIND_MAX));
         let before: Vec<_> = lagging.map(|node| (node, state(&self.world, node))).collect();
         self.go_on_for(NEXT_ENTRY_WITHIN_US, patience)?;
         let got_entries = |&(node, (applied, snapshots)): &(NodeId, (Index, u64))| {
@@ -259,17 +259,17 @@ impl Explorer {
     }
 }
 
-/// The members and learners of a cluster that are up, and lack more than the latest entries of its leader.
-fn lagging_nodes(world: &World, view: &ClusterView) -> Vec<NodeId> {
+/// The members and learners of a cluster that are up, and lack more than `entries_max` committed entries.
+fn lagging_nodes(world: &World, view: &ClusterView, entries_max: Index) -> Vec<NodeId> {
     let Some(leader) = view.leader.and_then(|leader| world.server(leader)?.node()) else { return Vec::new() };
     let members = view.configuration.everyone();
     let up = members.iter().filter_map(|node| world.server(node)?.node());
-    up.filter(|node| node.applied() + BEHIND_MAX < leader.commit()).map(Node::id).collect()
+    up.filter(|node| node.applied() + entries_max < leader.commit()).map(Node::id).collect()
 }
 
 /// What the clusters still lack, although a majority of each is up: a leader, the end of a reconfiguration, or a node
-/// that is up and has all but the latest entries.
-fn behind(world: &World) -> Option<String> {
+/// that is up and has all but the latest `entries_max` entries.
+pub(crate) fn behind(world: &World, entries_max: Index) -> Option<String> {
     for view in world.clusters() {
         let cluster = view.cluster;
         let up: Vec<&Node> = view.nodes.iter().filter_map(|node| world.server(node)?.node()).collect();
@@ -293,7 +293,7 @@ fn behind(world: &World) -> Option<String> {
         let is_up = |&node: &NodeId| world.server(node).is_some_and(Server::is_up);
         let strange = up.iter().map(|node| node.id()).find(|&node| !members.contains(node));
         let missing = members.iter().filter(is_up).find(|&node| !view.nodes.contains(node));
-        let slow = lagging_nodes(world, &view).first().copied();
+        let slow = lagging_nodes(world, &view, entries_max).first().copied();
         if let Some(node) = strange.or(missing).or(slow) {
             return Some(t!(
                 "{node} does not catch up with {cluster}",

@@ -19,9 +19,17 @@ pub(super) struct Counted {
     truncated: SmallSet<NodeId>,
     /// How many snapshots have arrived at each node, each with its last chunk.
     snapshots: Table<NodeId, u64>,
+    /// How many snapshots the leaders have begun to send.
+    snapshots_sent: u64,
 }
 
 impl Counted {
+    pub(super) fn note_departure(&mut self, message: &Message) {
+        if let Body::InstallSnapshot { offset: 0, .. } = message.body {
+            self.snapshots_sent += 1;
+        }
+    }
+
     pub(super) fn note_arrival(&mut self, node: NodeId, message: &Message) {
         if let Body::InstallSnapshot { done: true, .. } = message.body {
             *self.snapshots.or_insert_with(node, || 0) += 1;
@@ -40,6 +48,12 @@ impl World {
     #[must_use]
     pub fn snapshots_received(&self, node: NodeId) -> u64 {
         self.counted.snapshots.get(&node).copied().unwrap_or(0)
+    }
+
+    /// How many snapshots all leaders have sent, with the copies. Of the chunks of a snapshot, only the first one counts.
+    #[must_use]
+    pub const fn snapshots_sent(&self) -> u64 {
+        self.counted.snapshots_sent
     }
 
     /// Counts what a node did, and updates the lineage. `cluster` is the cluster in which the node was when

@@ -85,6 +85,7 @@ impl World {
         out.timers.clear();
         self.keep_appends(id, &out.messages);
         for message in out.messages.drain(..) {
+            self.counted.note_departure(&message);
             let (from, to) = (Endpoint::Node(message.from), Endpoint::Node(message.to));
             self.send(from, to, Cargo::Message(message));
         }

@@ -3,6 +3,7 @@
 mod by_hand;
 mod clients;
 mod code;
+mod editions;
 mod elections;
 mod faults;
 mod figure_3;

@@ -1,0 +1,39 @@
+//! A short form of `recraft explore --against`: a correction must not harm other runs.
+
+use recraft_protocol::edition::Edition;
+use recraft_search::editions::{Circumstance, Comparison, Finding, Measure, Pair, findings};
+
+fn compare(earlier: Edition, later: Edition, runs: u64) -> Vec<Finding> {
+    let comparison = Comparison { earlier, later, seed: 1 };
+    let pairs: Vec<Pair> = (0..runs).map(|nth| comparison.play(nth)).collect();
+    findings(&pairs)
+}
+
+#[test]
+fn the_comparison_finds_that_edition_4_harms_clients_with_dead_strangers() {
+    let found = compare(Edition::RECOVERY, Edition::PATIENCE, 400);
+    let is_it = |finding: &Finding| {
+        finding.measure == Measure::LongestGap && finding.kind.has(Circumstance::DeadStrangers)
+    };
+    assert!(found.iter().any(is_it), "{found:#?}");
+}
+
+/// docs/protocol.md states the price: a leader keeps more entries for a follower that is away.
+#[test]
+fn the_latest_edition_has_no_other_price_than_a_longer_log() {
+    for earlier in Edition::LATEST.earlier().take(2) {
+        let mut found = compare(earlier, Edition::LATEST, 400);
+        found.retain(|finding| finding.measure != Measure::LongestLog);
+        assert_eq!(found, [], "explore --against {earlier} --runs 400");
+    }
+}
+
+#[test]
+fn a_plan_gives_a_run_that_can_be_replayed() {
+    let comparison = Comparison { earlier: Edition::PATIENCE, later: Edition::LATEST, seed: 1 };
+    for nth in 0..5 {
+        let played = comparison.plan(nth).play(Edition::LATEST);
+        assert_eq!(played.run.play(played.ended_us).snapshots_sent(), played.measured.snapshots_sent);
+        assert_eq!(comparison.play(nth).later, played.measured);
+    }
+}
