@@ -72,6 +72,7 @@ const fn is_by_hand(command: &Command) -> bool {
         | Command::CancelMerge { .. }
         | Command::TransferLeadership { .. }
         | Command::ChangeLearners { .. }
+        | Command::Promote { .. }
         | Command::SetSettings { .. }
         | Command::SetRules { .. }
         | Command::SetClock { .. }

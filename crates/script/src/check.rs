@@ -22,7 +22,7 @@ use recraft_telling::words::{refusals, violations};
 use recraft_words::punctuation::{signs, without_full_stop};
 use recraft_words::t;
 
-use crate::grammar::names::{kebab, kind_of};
+use crate::grammar::names::kind_of;
 use crate::model::{Amount, Condition, End, IT, Names, NodeFact, Pool, Who};
 use crate::write;
 
@@ -32,8 +32,8 @@ use cluster::check_cluster;
 use node::check_node;
 pub(crate) use node::describe_role;
 pub(crate) use reasons::reasons;
+pub(crate) use request::{Refused, is_request, last_refusal};
 use request::{check_client, check_refused, last_response};
-pub(crate) use request::{is_request, last_refusal};
 
 /// `Ok` if the condition is met. Otherwise a sentence that says what is true instead.
 type Met = Result<(), String>;
@@ -152,14 +152,9 @@ fn is_met(world: &World, names: Scope<'_>, condition: &Condition) -> Met {
             [] => Err(t!("{property} has held so far", property = property.to_string())),
             _ => Ok(()),
         },
-        Condition::Refused(name) => check_refused(world, name),
-        Condition::Accepted => last_response(world)?.map_err(|reason| {
-            t!(
-                "it was refused ({name}): {reason}",
-                name = kebab(reason),
-                reason = refusals::refusal(reason, node_names)
-            )
-        }),
+        Condition::Refused(name) => check_refused(world, name.as_deref()),
+        Condition::Accepted => last_response(world)?
+            .map_err(|Refused { name, reason, .. }| t!("it was refused ({name}): {reason}", name, reason)),
         Condition::Entry { entry, is_lost } => {
             let prospects = prospects(world, names, entry)?;
             let possible = if *is_lost { &prospects.lose } else { &prospects.keep };

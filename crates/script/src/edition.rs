@@ -22,6 +22,7 @@ impl Scenario {
     pub fn in_edition(&self, edition: Edition) -> Self {
         let mut scenario = Self { names_edition: true, ..self.clone() };
         scenario.setup.edition = edition;
+        scenario.setup.settings = self.like_etcd.settings_in(edition, self.setup.settings);
         if let Some(data) = &self.data {
             data.put_into(&mut scenario.setup);
         }

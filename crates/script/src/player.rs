@@ -25,7 +25,7 @@ use recraft_sim::world::World;
 use recraft_words::NodeNames;
 use recraft_words::t;
 
-use crate::check::{check, is_request, last_refusal};
+use crate::check::{Refused, check, is_request, last_refusal};
 use crate::model::{Condition, Instruction, Names, Question, Scenario, Shown, Step, Which, Who};
 use crate::words::line_error;
 use choosing::{Asked, RightAnswer};
@@ -373,7 +373,15 @@ impl<'a> Player<'a> {
         if !asked || self.looks_at_request() {
             return Ok(());
         }
-        let Some((name, reason)) = last_refusal(&self.world) else { return Ok(()) };
+        let Some(Refused { name, reason, missing_line }) = last_refusal(&self.world) else { return Ok(()) };
+        if let Some(line) = missing_line {
+            return Err(t!(
+                "the leader refused this: {reason}; write `{line}` before it, or `expect refused {name}` after it",
+                reason,
+                line,
+                name
+            ));
+        }
         Err(t!(
             "the leader refused this: {reason}; if you expect that, add `expect refused {name}`",
             reason,

@@ -186,6 +186,13 @@ pub enum Command {
         add: NodeSet,
         remove: NodeSet,
     },
+    /// Make learners members. Unlike `ChangeMembers`, this fails for other nodes.
+    Promote {
+        cluster: ClusterId,
+        learners: NodeSet,
+        /// Whether it also fails for a learner that has not caught up, as in etcd.
+        if_caught_up: bool,
+    },
     /// Change the settings of all nodes: timing, extensions and deliberate mistakes. Timers that are already
     /// set do not change.
     SetSettings {
@@ -286,6 +293,7 @@ impl Command {
             | Self::Merge { .. }
             | Self::CancelMerge { .. }
             | Self::TransferLeadership { .. }
+            | Self::Promote { .. }
             | Self::ChangeLearners { .. } => CommandKind::AdminRequest,
             Self::Load { .. }
             | Self::AddSpare { .. }
@@ -344,6 +352,7 @@ impl Command {
             Self::CutLink { from, to } | Self::MendLink { from, to } => vec![*from, *to],
             Self::TransferLeadership { to, .. } => vec![*to],
             Self::SetEnvironment { change } => change.nodes(),
+            Self::Promote { learners, .. } => learners.iter().collect(),
             Self::ChangeMembers { add, remove, .. } | Self::ChangeLearners { add, remove, .. } => {
                 add.union(remove).iter().collect()
             }
@@ -428,6 +437,16 @@ pub enum CommandError {
     NodePaused(NodeId),
     /// The node is in another cluster, or will soon join one.
     InOtherCluster(NodeId),
+    /// The node is not a learner of the cluster.
+    NotLearner(NodeId),
+    /// The learner has too few of the leader's entries.
+    LearnerNotReady {
+        node: NodeId,
+        /// How many of them it has.
+        entries: Index,
+        /// The last index in the leader's log.
+        last: Index,
+    },
     /// The cluster has no leader at present.
     NoLeader(ClusterId),
     /// The manager of the baseline has stopped the node, and only the manager can start it again.

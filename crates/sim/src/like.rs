@@ -5,7 +5,8 @@ use recraft_protocol::settings::{Delay, Reads, Settings};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Like {
-    /// A heartbeat every 100 ms, and an election timeout of 1 s. It reads by ReadIndex.
+    /// A heartbeat every 100 ms, and an election timeout of 1 s. It reads by ReadIndex, has learners, and can transfer
+    /// its leadership.
     Etcd,
     /// A tick of 1 s, a heartbeat every 2 ticks, and an election timeout of 10 ticks. It reads with a lease.
     Tikv,
@@ -39,6 +40,10 @@ impl Like {
         extensions.fast_backup = true;
         extensions.reads = reads;
         extensions.window = 8;
+        if matches!(self, Self::Etcd) {
+            extensions.learners = true;
+            extensions.transfer = true;
+        }
         settings
     }
 }

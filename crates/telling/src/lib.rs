@@ -23,6 +23,7 @@
 
 pub mod chances;
 pub mod committed;
+pub mod crashes;
 pub mod csv;
 pub mod data;
 mod digest;

@@ -53,6 +53,7 @@ places! {
     Load => ById("load"),
     AddSpare => ById("new-node"),
     ChangeMembers => ById("open-members"),
+    Promote => ById("open-members"),
     ChangeLearners => Form("the learners of a cluster"),
     Split => ById("open-split"),
     Merge => ById("open-merge"),

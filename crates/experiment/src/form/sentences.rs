@@ -148,7 +148,7 @@ fn of_statement(values: &Values<'_>) -> Option<Wording> {
         Statement::Data(_) => (t!("The data has {a} bytes.", a), vec![values.first(&Number)?]),
         Statement::Repeat(_) => (t!("Repeat {a} times:", a), vec![values.first(&Number)?]),
         Statement::End => (t!("End of the repetition.").into(), Vec::new()),
-        Statement::Set(..) => of_order(values, values.line.order()?)?,
+        Statement::Set { .. } => of_order(values, values.line.order()?)?,
         Statement::Story(instructions) => of_instruction(values, instructions.first()?)?,
         _ => return None,
     })

@@ -120,6 +120,7 @@ const fn is_setting(instruction: &Instruction) -> bool {
     matches!(
         order,
         Order::Plain(SetSettings { .. } | SetNetwork { .. } | SetEnvironment { .. })
+            | Order::SetLikeEtcd { .. }
             | Order::Disk { .. }
             | Order::SetLink { .. }
             | Order::Clock { .. }

@@ -172,7 +172,10 @@ fn settings(story: &Story<'_>) -> Vec<NewBlock> {
         ];
         blocks.push(block(t!("First election"), ways));
     }
-    if story.orders().any(|order| matches!(order, Order::Change { learners: false, .. })) {
+    if story
+        .orders()
+        .any(|order| matches!(order, Order::Change { learners: false, .. } | Order::Promote { .. }))
+    {
         let schemes = vec![
             case("ReCraft", "set membership recraft"),
             case(t!("joint consensus"), "set membership joint"),

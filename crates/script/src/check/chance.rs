@@ -1,11 +1,12 @@
 //! What can still happen to a node or an entry, and why.
 
-use recraft_protocol::types::{LogId, NodeId};
+use recraft_protocol::types::{ClusterId, LogId, NodeId};
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_telling::chances::{self, Chance, Reserve};
+use recraft_telling::crashes::{COMBINATIONS_MAX, Survival};
 use recraft_telling::facts::Facts;
-use recraft_telling::words::lists::sentence;
+use recraft_telling::words::lists::{all_of, sentence};
 use recraft_words::{NodeNames, t, tn};
 
 use crate::model::{ClusterFact, Condition, EntryOf, Names, NodeFact, Pool};
@@ -31,9 +32,31 @@ fn conflict(entries: u64, node: NodeId, with: NodeId, node_names: &NodeNames) ->
     )
 }
 
-pub(super) fn reserve(reserve: Reserve) -> String {
-    let Reserve { running, of, need } = reserve;
-    t!("{running} of {all} members are running and connected, and {need} are needed", running, all = of, need)
+/// Why a cluster survives this number of crashes, and no more.
+pub(super) fn why_it_survives(facts: &Facts<'_>, cluster: ClusterId, survival: &Survival) -> String {
+    let Some(reserve) = facts.reserve(cluster) else { return t!("every node of {cluster} is down", cluster) };
+    match survival {
+        Survival::Stopped if reserve.spare().is_some() => t!("{cluster} cannot commit any entry", cluster),
+        Survival::Stopped | Survival::Spare(_) => {
+            let Reserve { running, of, need } = reserve;
+            t!(
+                "{running} of {all} members are running and connected, and {need} are needed",
+                running,
+                all = of,
+                need
+            )
+        }
+        Survival::StoppedBy(nodes) => t!(
+            "some links are cut, so {cluster} cannot commit without {nodes}",
+            cluster,
+            nodes = all_of(facts.names.each(nodes.iter()))
+        ),
+        Survival::Unknown => t!(
+            "the cut links of {cluster} allow more than {limit} different combinations of crashes; cut fewer links, or use a partition",
+            cluster,
+            limit = COMBINATIONS_MAX
+        ),
+    }
 }
 
 /// The votes that a node would get, as a sentence.
@@ -130,7 +153,8 @@ pub(super) fn account_for(world: &World, names: Scope<'_>, condition: &Condition
             }
         }
         Condition::Cluster { cluster, fact: ClusterFact::Survives(_) } => {
-            Facts::of(world).reserve(*cluster).map(|found| sentence(&reserve(found), node_names))
+            let facts = Facts::of(world);
+            Some(sentence(&why_it_survives(&facts, *cluster, &facts.survival(*cluster)), node_names))
         }
         Condition::Cluster { cluster, fact: ClusterFact::LogsCanOccur(_) } => {
             Some(Past::of(world, *cluster).account)

@@ -10,7 +10,7 @@ use recraft_words::{NodeNames, t};
 use crate::model::ClusterFact;
 use crate::write;
 
-use super::chance::reserve;
+use super::chance::why_it_survives;
 use super::past::Past;
 use super::{Met, Scope, equal, includes, leader, the_node, view};
 
@@ -52,11 +52,14 @@ pub(super) fn check_cluster(world: &World, names: Scope<'_>, cluster: ClusterId,
                 }
             })
         }
-        ClusterFact::Survives(crashes) => match Facts::of(world).reserve(cluster) {
-            Some(found) if found.spare().is_some_and(|spare| crashes.includes(&spare)) => Ok(()),
-            Some(found) => Err(reserve(found)),
-            None => Err(t!("every node of {cluster} is down", cluster)),
-        },
+        ClusterFact::Survives(crashes) => {
+            let facts = Facts::of(world);
+            let survival = facts.survival(cluster);
+            if survival.crashes().is_some_and(|survived| crashes.includes(&survived)) {
+                return Ok(());
+            }
+            Err(why_it_survives(&facts, cluster, &survival))
+        }
         ClusterFact::Members(members) => equal(&config.members, members, |found| {
             t!("the members of {cluster} are {found}", cluster, found = world.names().list(found))
         }),

@@ -1,15 +1,16 @@
 //! What has become of the requests of clients and administrators.
 
-use recraft_protocol::io::{ClientResult, Refusal};
+use recraft_protocol::io::{AdminRequest, ClientResult, Refusal};
 use recraft_protocol::machine::Response;
 use recraft_protocol::observation::Observation;
-use recraft_protocol::types::ClientId;
+use recraft_protocol::types::{ClientId, ClusterId};
 use recraft_protocol::value::Value;
-use recraft_sim::command::{Command, CommandKind};
+use recraft_sim::command::{Command, CommandError, CommandKind};
 use recraft_sim::event::What;
 use recraft_sim::world::World;
+use recraft_telling::words::outside::command_error;
 use recraft_telling::words::refusals;
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 
 use crate::grammar::names::kebab;
 use crate::model::ClientFact;
@@ -45,19 +46,61 @@ pub(super) fn check_client(world: &World, id: ClientId, fact: &ClientFact) -> Me
     }
 }
 
-/// The reason why the leader refused the last request of an administrator: its name, and a sentence.
-pub(crate) fn last_refusal(world: &World) -> Option<(String, String)> {
-    let reason = last_response(world).ok()?.err()?;
-    Some((kebab(reason), refusals::refusal(reason, world.names())))
+/// Why the request of an administrator was refused.
+pub(crate) struct Refused {
+    /// The name for `expect refused`.
+    pub(crate) name: String,
+    pub(crate) reason: String,
+    /// A line that the scenario needs before the request.
+    pub(crate) missing_line: Option<String>,
+}
+
+impl Refused {
+    fn by_leader(request: &AdminRequest, refusal: &Refusal, names: &NodeNames) -> Self {
+        let missing_line = match (refusal, request) {
+            (Refusal::SwitchedOff, AdminRequest::ChangeLearners { .. }) => Some("set learners on".to_owned()),
+            (Refusal::SwitchedOff, AdminRequest::TransferLeadership { .. }) => {
+                Some("set transfer on".to_owned())
+            }
+            _ => None,
+        };
+        Self { name: kebab(refusal), reason: refusals::refusal(refusal, names), missing_line }
+    }
+
+    /// As in etcd, `promote` checks its nodes before the request reaches the protocol. `None` for other errors.
+    fn before_promotion(cluster: ClusterId, error: &CommandError, names: &NodeNames) -> Option<Self> {
+        let missing_line = match error {
+            CommandError::NotLearner(node) => format!("add learner {node} to {cluster}"),
+            CommandError::LearnerNotReady { node, .. } => {
+                format!("until {node} has the last entry of the leader of {cluster}")
+            }
+            _ => return None,
+        };
+        Some(Self {
+            name: kebab(error),
+            reason: command_error(error, names),
+            missing_line: Some(missing_line),
+        })
+    }
+}
+
+pub(crate) fn last_refusal(world: &World) -> Option<Refused> {
+    last_response(world).ok()?.err()
 }
 
 /// The leader's response to the last request of an administrator, if there is one. The inner `Err` is a refusal.
-pub(super) fn last_response(world: &World) -> Result<Result<(), &Refusal>, String> {
+pub(super) fn last_response(world: &World) -> Result<Result<(), Refused>, String> {
     for event in world.events().rev() {
         match &event.what {
             What::Observed { observation: Observation::RequestAccepted { .. }, .. } => return Ok(Ok(())),
-            What::Observed { observation: Observation::RequestRefused { reason, .. }, .. } => {
-                return Ok(Err(reason));
+            What::Observed { observation: Observation::RequestRefused { request, reason }, .. } => {
+                return Ok(Err(Refused::by_leader(request, reason, world.names())));
+            }
+            What::CommandFailed { command: Command::Promote { cluster, .. }, error } => {
+                match Refused::before_promotion(*cluster, error, world.names()) {
+                    Some(refused) => return Ok(Err(refused)),
+                    None => break,
+                }
             }
             What::Commanded { command } | What::CommandFailed { command, .. } if is_request(command) => break,
             _ => {}
@@ -70,9 +113,11 @@ pub(crate) const fn is_request(command: &Command) -> bool {
     matches!(command.kind(), CommandKind::AdminRequest)
 }
 
-pub(super) fn check_refused(world: &World, expected: &str) -> Met {
-    let Err(reason) = last_response(world)? else { return Err(t!("it was accepted").into()) };
-    let name = kebab(reason);
+pub(super) fn check_refused(world: &World, expected: Option<&str>) -> Met {
+    let Err(Refused { name, reason, .. }) = last_response(world)? else {
+        return Err(t!("it was accepted").into());
+    };
+    let Some(expected) = expected else { return Ok(()) };
     let broken = match name.as_str() {
         "uncommitted-configuration" | "reconfiguration-in-progress" | "merge-in-progress" => "P1",
         "too-many-removed" => "P2",
@@ -82,6 +127,5 @@ pub(super) fn check_refused(world: &World, expected: &str) -> Met {
     if expected == broken || expected == name {
         return Ok(());
     }
-    let reason = refusals::refusal(reason, world.names());
     Err(t!("it was refused for another reason ({name}): {reason}", name, reason))
 }

@@ -11,6 +11,7 @@ use super::drawing::{Chance, Drawing};
 use super::{Statement, first_cluster, telling, whole_line};
 use crate::data::StartData;
 use crate::error::ScenarioError;
+use crate::like_etcd::LikeEtcd;
 use crate::model::{Instruction, NodeName, OBSERVED_MAX, Observed, Order, Present, Scenario, Step};
 use crate::warning::{self, Warning};
 use crate::words::bad_name;
@@ -20,6 +21,8 @@ use crate::{doubtful, plausible, start};
 pub(super) struct Book {
     pub(super) scenario: Scenario,
     pub(super) present: Present,
+    /// What `set like etcd` has added to the present settings.
+    pub(super) like_etcd: LikeEtcd,
     pub(super) errors: Vec<ScenarioError>,
     origins: Origins,
     /// The nodes whose line names their term.
@@ -46,6 +49,7 @@ impl Book {
         Self {
             scenario,
             present: Present::default(),
+            like_etcd: LikeEtcd::default(),
             errors: Vec::new(),
             origins: Origins::default(),
             with_term: NodeSet::new(),
@@ -136,23 +140,17 @@ impl Book {
             Statement::Published(who, us) => self.scenario.published.push((who, us)),
             Statement::Observed(time) => self.take_observed(number, text, time),
             Statement::AlsoObserved(times) => self.take_also_observed(number, text, times),
-            Statement::Set(present, orders) => {
+            Statement::Set { present, like_etcd, orders } => {
                 let step =
                     |order| Step { line: number, instruction: Instruction::Do { order, trying: false } };
                 self.arranged.extend(orders.into_iter().map(step));
                 self.origins.note_settings(number, &self.present, &present);
                 self.present = present;
                 (setup.settings, setup.network) = (present.settings, present.network);
+                self.like_etcd = like_etcd;
+                self.scenario.like_etcd = like_etcd;
             }
-            Statement::Story(instructions) => {
-                let steps = task.as_mut().map_or(steps, |task| &mut task.solution);
-                for instruction in instructions {
-                    if let Instruction::Do { order: Order::Plain(command), .. } = &instruction {
-                        self.present.note(command);
-                    }
-                    steps.push(Step { line: number, instruction });
-                }
-            }
+            Statement::Story(instructions) => self.take_story(number, instructions),
             Statement::Draw(Drawing::StretchTerms) => self.stretches_terms = true,
             // They only say which line comes next, or how it is read.
             Statement::Header | Statement::Draw(_) | Statement::Repeat(_) | Statement::End => {}
@@ -161,6 +159,22 @@ impl Book {
                     self.errors.push(whole_line(number, text, what));
                 }
             }
+        }
+    }
+
+    fn take_story(&mut self, number: usize, instructions: Vec<Instruction>) {
+        let Scenario { steps, task, .. } = &mut self.scenario;
+        let steps = task.as_mut().map_or(steps, |task| &mut task.solution);
+        for instruction in instructions {
+            match &instruction {
+                Instruction::Do { order: Order::Plain(command), .. } => self.present.note(command),
+                Instruction::Do { order: Order::SetLikeEtcd { settings, like_etcd }, .. } => {
+                    self.present.settings = *settings;
+                    self.like_etcd = *like_etcd;
+                }
+                _ => {}
+            }
+            steps.push(Step { line: number, instruction });
         }
     }
 
@@ -203,6 +217,8 @@ impl Book {
             let line = self.origins.names[&bad.node];
             self.errors.push(whole_line(line, lines.get(line - 1).unwrap_or(&""), bad_name(&bad)));
         }
+        let Scenario { setup, like_etcd, .. } = &mut self.scenario;
+        setup.settings = like_etcd.settings_in(setup.edition, setup.settings);
         self.choose();
         start::elect_leaders(&mut self.scenario.setup, &self.with_term);
         if self.stretches_terms

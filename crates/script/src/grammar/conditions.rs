@@ -140,7 +140,7 @@ fn of_request(line: &mut Line<'_>) -> Read<Condition> {
         return Ok(Condition::Accepted);
     }
     words(line, "refused")?;
-    refusal(line).map(Condition::Refused)
+    Ok(Condition::Refused(maybe(line, refusal)))
 }
 
 /// `rule vote is right`

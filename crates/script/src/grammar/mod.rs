@@ -25,7 +25,6 @@ use recraft_protocol::types::{ClusterId, NodeId, Term};
 use recraft_search::compare::DATA_MAX;
 use recraft_sim::baseline::ManagerSetup;
 use recraft_sim::code::LASTS_US_MAX;
-use recraft_sim::command::Command;
 use recraft_sim::setup::ClusterSetup;
 use recraft_sim::stage::{NodeStage, StagedEntry};
 use recraft_words::t;
@@ -42,7 +41,7 @@ use crate::lex::{
     Line, Notes, Read, blanks, end, first_of, has, has_or_had, has_sign, maybe, number, quoted, spanned,
     time, word_as, words, wrong,
 };
-use crate::model::{Instruction, Order, Present, Says, Scenario};
+use crate::model::{Instruction, Order, Says, Scenario};
 use crate::source::{Outline, Span, SpanKind};
 use crate::typed::{self, Plain, is_blank};
 
@@ -286,21 +285,25 @@ fn statement(line: &mut Line<'_>, book: &Book) -> Read<Statement> {
             }
         }
         Some(task) if task.solution_line.is_none() => return task::line(line).map(Statement::Task),
-        Some(_) => return story(line, book.present).map(Statement::Story),
+        Some(_) => return story(line, book).map(Statement::Story),
     }
     if let Some(statement) = maybe(line, beginning).or_else(|| maybe(line, experiment::statement)) {
         return Ok(statement);
     }
-    let mut present = book.present;
     if !book.began() {
-        if let Some(named) = maybe(line, |line| settings::set(line, &mut present)) {
-            return Ok(Statement::Set(present, named.of_environment));
+        if let Some(set) = maybe(line, |line| settings::set(line, book)) {
+            let settings::Set { present, like_etcd, of_environment, .. } = set;
+            return Ok(Statement::Set { present, like_etcd, orders: of_environment });
         }
         if let Some(regions) = maybe(line, environment::regions) {
-            return Ok(Statement::Set(book.present, vec![regions]));
+            return Ok(Statement::Set {
+                present: book.present,
+                like_etcd: book.like_etcd,
+                orders: vec![regions],
+            });
         }
     }
-    story(line, book.present).map(Statement::Story)
+    story(line, book).map(Statement::Story)
 }
 
 /// `repeat 20 times` and `end`
@@ -476,7 +479,7 @@ fn staged_log(line: &mut Line<'_>) -> Read<Vec<StagedEntry>> {
     Ok(entries)
 }
 
-fn story(line: &mut Line<'_>, mut present: Present) -> Read<Vec<Instruction>> {
+fn story(line: &mut Line<'_>, book: &Book) -> Read<Vec<Instruction>> {
     let mut instructions = Vec::new();
     if let Some(when) = maybe(line, when) {
         instructions.push(when);
@@ -490,18 +493,17 @@ fn story(line: &mut Line<'_>, mut present: Present) -> Read<Vec<Instruction>> {
         return Ok(instructions);
     }
     let trying = has(line, "try");
-    let orders = match maybe(line, |line| settings::set(line, &mut present)) {
+    let mut orders = match maybe(line, |line| settings::set(line, book)) {
         None => maybe(line, orders::start_load)
             .map_or_else(|| orders::order(line).map(|order| vec![order]), Ok)?,
-        Some(settings::Named { of_nodes: true, of_network: true, .. }) => {
+        Some(settings::Set { of_nodes: true, of_network: true, .. }) => {
             return wrong(line, 0, t!("put the network settings on a line of their own").into());
         }
-        Some(settings::Named { of_nodes, of_network, of_environment }) => {
-            let settings = of_nodes.then_some(Command::SetSettings { settings: present.settings });
-            let network = of_network.then_some(Command::SetNetwork { network: present.network });
-            settings.or(network).map(Order::Plain).into_iter().chain(of_environment).collect()
-        }
+        Some(set) => set.into_orders(),
     };
+    if let [Order::Promote { if_caught_up, .. }] = &mut orders[..] {
+        *if_caught_up |= book.like_etcd.promotes_if_caught_up;
+    }
     instructions.extend(orders.into_iter().map(|order| Instruction::Do { order, trying }));
     Ok(instructions)
 }

@@ -41,6 +41,7 @@ const REFUSALS: &[&str] = &[
     "transfer-in-progress",
     "has-learners",
     "not-learner",
+    "learner-not-ready",
 ];
 
 const STAGES: &[&str] =

@@ -14,7 +14,7 @@ use crate::lex::{
     Line, Read, first_of, has, has_or_had, has_sign, maybe, note_span, number, numbered, one_word, percent,
     quoted, sign, spanned, time, words, wrong,
 };
-use crate::model::{Group, Handling, Link, Order, Place, Which};
+use crate::model::{End, Group, Handling, Link, Order, Place, Which};
 use crate::source::SpanKind;
 
 use super::environment;
@@ -233,9 +233,17 @@ fn which(line: &mut Line<'_>) -> Read<Which> {
     let any =
         if place.is_some() { has(line, "message") } else { has(line, "everything") || has(line, "messages") };
     let kind = if any { None } else { Some(message_kind(line)?) };
-    let from = if has(line, "from") { Some(chosen(line)?) } else { None };
-    let to = if has(line, "to") { Some(chosen(line)?) } else { None };
+    let from = if has(line, "from") { Some(end_of_way(line)?) } else { None };
+    let to = if has(line, "to") { Some(end_of_way(line)?) } else { None };
     Ok(Which::All { kind, from, to, place })
+}
+
+/// The sender or the receiver of a message.
+fn end_of_way(line: &mut Line<'_>) -> Read<End> {
+    if has(line, "the manager") {
+        return Ok(End::Manager);
+    }
+    first_of(line, &[|line| client(line).map(End::Client), |line| chosen(line).map(End::Node)])
 }
 
 fn place(line: &mut Line<'_>) -> Read<Place> {
@@ -332,12 +340,13 @@ fn add_or_remove(line: &mut Line<'_>) -> Read<Order> {
     Ok(Order::Change { cluster, add, remove, learners })
 }
 
-/// `promote n4 in c1`: a learner becomes a member.
+/// `promote n4 in c1`, `promote n4 in c1 if caught up`: a learner becomes a member.
 fn promote(line: &mut Line<'_>) -> Read<Order> {
     words(line, "promote")?;
-    let add = group(line)?;
+    let nodes = group(line)?;
     words(line, "in")?;
-    Ok(Order::Change { cluster: cluster(line)?, add, remove: Vec::new(), learners: false })
+    let cluster = cluster(line)?;
+    Ok(Order::Promote { cluster, nodes, if_caught_up: has(line, "if caught up") })
 }
 
 /// `demote n3 in c1`: a member becomes a learner.

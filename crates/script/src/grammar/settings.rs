@@ -2,6 +2,7 @@
 
 use recraft_protocol::mistakes::{Mistake, Mistakes};
 use recraft_protocol::settings::{Delay, Extensions, MembershipScheme, Reads, Timing};
+use recraft_sim::command::Command;
 use recraft_sim::like::Like;
 use recraft_sim::setup::NetworkSetup;
 use winnow::stream::Location;
@@ -10,44 +11,75 @@ use crate::expected::Kind;
 use crate::lex::{
     Line, Read, has, has_or_had, has_sign, maybe, note_span, number, one_word, percent, spanned, time, words,
 };
+use crate::like_etcd::LikeEtcd;
 use crate::model::{Order, Present};
 use crate::source::SpanKind;
 
+use super::book::Book;
 use super::environment;
 use super::names::named;
 
-/// What a line `set` names.
-#[derive(Default)]
-pub(super) struct Named {
+/// A line `set`: the settings after it, and what it names.
+pub(super) struct Set {
+    pub(super) present: Present,
+    pub(super) like_etcd: LikeEtcd,
     pub(super) of_nodes: bool,
     pub(super) of_network: bool,
     pub(super) of_environment: Vec<Order>,
 }
 
-/// Reads `set` and settings with commas between them. It changes those of the nodes and of the network in `present`.
-pub(super) fn set(line: &mut Line<'_>, present: &mut Present) -> Read<Named> {
+impl Set {
+    /// The orders for a line that comes after the setup.
+    pub(super) fn into_orders(self) -> Vec<Order> {
+        let Present { settings, network } = self.present;
+        let mut orders = Vec::new();
+        if self.of_nodes && self.like_etcd == LikeEtcd::default() {
+            orders.push(Order::Plain(Command::SetSettings { settings }));
+        } else if self.of_nodes {
+            orders.push(Order::SetLikeEtcd { settings, like_etcd: self.like_etcd });
+        } else if self.of_network {
+            orders.push(Order::Plain(Command::SetNetwork { network }));
+        }
+        orders.extend(self.of_environment);
+        orders
+    }
+}
+
+/// Reads `set` and settings with commas between them.
+pub(super) fn set(line: &mut Line<'_>, book: &Book) -> Read<Set> {
     words(line, "set")?;
-    let Present { settings, network } = present;
-    let mut named = Named::default();
+    let mut set = Set {
+        present: book.present,
+        like_etcd: book.like_etcd,
+        of_nodes: false,
+        of_network: false,
+        of_environment: Vec::new(),
+    };
     loop {
+        let Present { settings, network } = &mut set.present;
+        let like_etcd = &mut set.like_etcd;
         let from = line.current_token_start();
         if maybe(line, |line| timing(line, &mut settings.timing)).is_some() {
-            named.of_nodes = true;
+            set.of_nodes = true;
         } else if maybe(line, |line| self::network(line, network)).is_some() {
-            named.of_network = true;
+            set.of_network = true;
         } else if let Some(order) = maybe(line, environment::setting) {
-            named.of_environment.push(order);
+            set.of_environment.push(order);
         } else {
             if has(line, "like") {
-                *settings = one_word(line, &Like::ALL.map(|like| (like.name(), like)))?.settings(*settings);
-            } else if maybe(line, |line| extension(line, &mut settings.extensions)).is_none() {
+                let like = one_word(line, &Like::ALL.map(|like| (like.name(), like)))?;
+                if like == Like::Etcd {
+                    like_etcd.note_line(settings);
+                }
+                *settings = like.settings(*settings);
+            } else if maybe(line, |line| extension(line, &mut settings.extensions, like_etcd)).is_none() {
                 mistake(line, &mut settings.mistakes)?;
             }
-            named.of_nodes = true;
+            set.of_nodes = true;
         }
         note_span(line, from, SpanKind::Setting);
         if !has_sign(line, ",") {
-            return Ok(named);
+            return Ok(set);
         }
     }
 }
@@ -98,7 +130,7 @@ fn network(line: &mut Line<'_>, network: &mut NetworkSetup) -> Read<()> {
     Ok(())
 }
 
-fn extension(line: &mut Line<'_>, extensions: &mut Extensions) -> Read<()> {
+fn extension(line: &mut Line<'_>, extensions: &mut Extensions, like_etcd: &mut LikeEtcd) -> Read<()> {
     if has_or_had(line, "fast backtracking", "fast backup") {
         extensions.fast_backup = on_off(line)?;
     } else if has(line, "window") {
@@ -119,8 +151,10 @@ fn extension(line: &mut Line<'_>, extensions: &mut Extensions) -> Read<()> {
         extensions.check_quorum = on_off(line)?;
     } else if has(line, "transfer") {
         extensions.transfer = on_off(line)?;
+        like_etcd.transfer = false;
     } else if has(line, "learners") {
         extensions.learners = on_off(line)?;
+        like_etcd.learners = false;
     } else if has(line, "reads") {
         let ways = [
             ("through the log", Reads::ThroughLog),
@@ -138,6 +172,8 @@ fn extension(line: &mut Line<'_>, extensions: &mut Extensions) -> Read<()> {
     } else {
         words(line, "extensions")?;
         *extensions = one_word(line, &[("all", Extensions::all()), ("none", Extensions::default())])?;
+        like_etcd.transfer = false;
+        like_etcd.learners = false;
     }
     Ok(())
 }

@@ -7,6 +7,7 @@ use recraft_sim::baseline::ManagerSetup;
 use recraft_sim::setup::ClusterSetup;
 use recraft_sim::stage::NodeStage;
 
+use crate::like_etcd::LikeEtcd;
 use crate::model::{Instruction, NodeName, Observed, Order, Present};
 
 use super::drawing::Drawing;
@@ -45,7 +46,11 @@ pub enum Statement {
         names_term: bool,
     },
     /// Settings, and changes of the environment, before the first command.
-    Set(Present, Vec<Order>),
+    Set {
+        present: Present,
+        like_etcd: LikeEtcd,
+        orders: Vec<Order>,
+    },
     /// The clusters start with this many bytes of data.
     Data(u64),
     Seeds(u32),

@@ -54,8 +54,8 @@ pub enum Condition {
     NoViolation,
     Violation(Property),
     /// The leader refused the last request of an administrator for this reason. It is named by its own name
-    /// or by its precondition.
-    Refused(String),
+    /// or by its precondition. Without a name, any reason counts.
+    Refused(Option<String>),
     /// The leader accepted the last request of an administrator.
     Accepted,
     Settled,

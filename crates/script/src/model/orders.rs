@@ -3,13 +3,15 @@
 use recraft_protocol::io::Timer;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::settings::Delay;
+use recraft_protocol::settings::Settings;
 use recraft_protocol::types::{ClientId, ClusterId, Index};
 use recraft_sim::command::Command;
 use recraft_sim::environment::LinkSetup;
 use recraft_sim::flight::FlightId;
 use recraft_sim::turn::Answer;
 
-use super::{Group, Who};
+use super::{End, Group, Who};
+use crate::like_etcd::LikeEtcd;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Which {
@@ -18,8 +20,8 @@ pub enum Which {
     All {
         /// The name of the kind. If `None`, all messages between nodes match.
         kind: Option<String>,
-        from: Option<Who>,
-        to: Option<Who>,
+        from: Option<End>,
+        to: Option<End>,
         /// Only one of the matching messages, in the order in which they were sent.
         place: Option<Place>,
     },
@@ -142,6 +144,17 @@ pub enum Order {
         remove: Group,
         /// Whether the change is about learners.
         learners: bool,
+    },
+    /// Turn learners into members.
+    Promote {
+        cluster: ClusterId,
+        nodes: Group,
+        if_caught_up: bool,
+    },
+    /// Change the settings in or after a line `set like etcd`. The edition decides what this line has added.
+    SetLikeEtcd {
+        settings: Settings,
+        like_etcd: LikeEtcd,
     },
     /// Turn members into learners: remove them, then add them as learners.
     Demote {

@@ -7,6 +7,7 @@ use recraft_sim::command::Command;
 use recraft_sim::setup::{NetworkSetup, Setup};
 
 use crate::data::StartData;
+use crate::like_etcd::LikeEtcd;
 use crate::task::Task;
 use crate::warning::Warning;
 
@@ -27,6 +28,8 @@ pub struct Scenario {
     pub names_edition: bool,
     /// The line `data`, if there is one. The setup has its entries already.
     pub data: Option<StartData>,
+    /// What `set like etcd` has added to the settings of the setup.
+    pub like_etcd: LikeEtcd,
     /// Whether a kind of mark waits until a caption names it, and what a caption does not name steps back.
     pub shows_only_named: bool,
     /// The kinds of marks that each caption shows.
@@ -63,6 +66,7 @@ impl Scenario {
             setup: Setup::one_cluster(1, crate::grammar::USUAL_SEED),
             names_edition: false,
             data: None,
+            like_etcd: LikeEtcd::default(),
             shows_only_named: false,
             kept: Vec::new(),
             layout: lesson::Layout::Ring,

@@ -10,8 +10,9 @@ use recraft_words::{NUMBERS, t};
 use crate::check::{is_in_flight, last_refusal};
 use crate::grammar::PATIENCE_US;
 use crate::grammar::names::kind_of;
-use crate::model::{Handling, Link, Order, Place, Which, Who};
-use crate::write;
+use crate::model::{End, Handling, Link, Order, Place, Which, Who};
+use crate::words::line_error;
+use crate::{like_etcd, write};
 
 use super::Player;
 
@@ -75,6 +76,11 @@ impl Player<'_> {
                     Command::ChangeMembers { cluster, add, remove }
                 })
             }
+            Order::Promote { cluster, nodes, if_caught_up } => self.promote(*cluster, nodes, *if_caught_up),
+            Order::SetLikeEtcd { settings, like_etcd } => {
+                let settings = like_etcd.settings_in(self.world.setup().edition, *settings);
+                self.give(Command::SetSettings { settings })
+            }
             Order::Demote { cluster, nodes } => self.demote(*cluster, nodes),
             Order::Transfer { cluster, to } => {
                 let to = self.node(to)?;
@@ -91,6 +97,18 @@ impl Player<'_> {
             }
             Order::Replicate { from, to, up_to } => self.replicate(from, to, *up_to),
             Order::Talk(group) => self.talk(group),
+        }
+    }
+
+    fn promote(&mut self, cluster: ClusterId, nodes: &[Who], if_caught_up: bool) -> Result<(), String> {
+        let learners = self.set(nodes)?;
+        if self.world.setup().edition < like_etcd::FROM {
+            return self.give(Command::ChangeMembers { cluster, add: learners, remove: NodeSet::new() });
+        }
+        match self.try_to(Command::Promote { cluster, learners, if_caught_up }) {
+            // The scenario may expect a refusal.
+            Err(error) if last_refusal(&self.world).is_none() => Err(line_error(&error)),
+            _ => Ok(()),
         }
     }
 
@@ -168,8 +186,10 @@ impl Player<'_> {
     fn drop_for(&mut self, which: &Which, for_us: u64) -> Result<(), String> {
         let mut which = which.clone();
         if let Which::All { from, to, .. } = &mut which {
-            for who in [from, to].into_iter().flatten() {
-                *who = Who::Node(self.node(who)?);
+            for end in [from, to].into_iter().flatten() {
+                if let End::Node(who) = end {
+                    *who = Who::Node(self.node(who)?);
+                }
             }
         }
         self.dropping.push((which, self.world.now_us().saturating_add(for_us)));
@@ -212,13 +232,22 @@ impl Player<'_> {
         })
     }
 
+    fn endpoint(&self, end: &End) -> Result<Endpoint, String> {
+        Ok(match end {
+            End::Node(who) => Endpoint::Node(self.node(who)?),
+            End::Client(client) => Endpoint::Client(*client),
+            End::Manager => Endpoint::Manager,
+        })
+    }
+
     fn meant(&self, handling: Handling, which: &Which) -> Result<Vec<FlightId>, String> {
         let (kind, from, to, place) = match which {
             Which::One(flight) => return Ok(vec![*flight]),
             Which::All { kind, from, to, place } => (kind, from, to, place),
         };
-        let end = |who: &Option<Who>| who.as_ref().map(|who| self.node(who).map(Endpoint::Node)).transpose();
-        let (from, to) = (end(from)?, end(to)?);
+        let from = from.as_ref().map(|end| self.endpoint(end)).transpose()?;
+        let to = to.as_ref().map(|end| self.endpoint(end)).transpose()?;
+        let names_other_end = [from, to].iter().flatten().any(|end| !matches!(end, Endpoint::Node(_)));
         let is_meant = |flight: &&Flight| {
             let held = match handling {
                 Handling::Deliver(_) => flight.is_held(),
@@ -226,9 +255,9 @@ impl Player<'_> {
                 _ => true,
             };
             let ends = from.is_none_or(|from| from == flight.from) && to.is_none_or(|to| to == flight.to);
-            // Messages of clients and the manager match only if the scenario names their kind.
+            // Messages of clients and the manager match only if the scenario names their kind, or this sender or receiver.
             let is_meant = kind.as_ref().map_or_else(
-                || matches!(flight.cargo, Cargo::Message(_)),
+                || names_other_end || matches!(flight.cargo, Cargo::Message(_)),
                 |kind| *kind == kind_of(&flight.cargo),
             );
             is_in_flight(&self.world, flight) && held && ends && is_meant

@@ -124,7 +124,7 @@ impl Line {
     /// The order with which it begins, also in the setup. `None` if a wait or `try` comes first.
     #[must_use]
     pub fn order(&self) -> Option<&Order> {
-        if let Some(Statement::Set(_, orders)) = &self.statement {
+        if let Some(Statement::Set { orders, .. }) = &self.statement {
             return orders.first();
         }
         match self.instructions().first()? {

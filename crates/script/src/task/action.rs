@@ -98,7 +98,9 @@ impl ActionKind {
                 _ => Self::Write,
             },
             Command::Load { .. } => Self::Load,
-            Command::ChangeMembers { .. } | Command::AddSpare { .. } => Self::Members,
+            Command::ChangeMembers { .. } | Command::Promote { .. } | Command::AddSpare { .. } => {
+                Self::Members
+            }
             Command::ChangeLearners { .. } => Self::Learners,
             Command::Split { .. } => Self::Split,
             Command::Merge { .. } | Command::CancelMerge { .. } => Self::Merge,

@@ -49,6 +49,10 @@ pub fn command(command: &Command, present: &mut Present) -> String {
         Command::AddSpare { node } => format!("add spare {node}"),
         Command::ChangeMembers { cluster, add, remove } => change("members", *cluster, add, remove),
         Command::ChangeLearners { cluster, add, remove } => change("learners", *cluster, add, remove),
+        Command::Promote { cluster, learners, if_caught_up } => {
+            let condition = if *if_caught_up { " if caught up" } else { "" };
+            format!("promote {} in {cluster}{condition}", set(learners))
+        }
         Command::Split { cluster, into } => split(*cluster, into),
         Command::ManagedSplit { cluster, into } => format!("stop and {}", split(*cluster, into)),
         Command::ManagedMerge { clusters, members } => {

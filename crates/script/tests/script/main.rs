@@ -3,12 +3,14 @@
 mod by_hand;
 mod captions;
 mod conditions;
+mod crashes;
 mod earlier;
 mod editions;
 mod environment;
 mod errors;
 mod histories;
 mod lasting;
+mod learners;
 mod lessons;
 mod levels;
 mod library;

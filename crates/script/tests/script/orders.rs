@@ -152,3 +152,12 @@ fn the_stale_log_mistake_also_shows_with_pre_vote() {
         ));
     }
 }
+
+#[test]
+fn a_client_can_be_the_sender_or_the_receiver_of_messages() {
+    let asked = format!("{SETUP}k1 puts x = 1 at n1\nk2 puts y = 2 at n1\n");
+    for line in ["drop request from k1", "drop messages from k1", "drop reply to k1 for 200ms"] {
+        must_pass(&format!("{asked}{line}\nafter 200ms\nexpect k1 waits and k2 is answered"));
+    }
+    assert_eq!(must_fail(&format!("{asked}drop request from k3")), "no such message is in flight");
+}

@@ -147,6 +147,8 @@ fn every_command() -> Vec<Command> {
         Command::LoseDisk { node: n2 },
         Command::ChangeMembers { cluster: c1, add: NodeSet::from([9]), remove: NodeSet::new() },
         Command::ChangeMembers { cluster: c1, add: NodeSet::new(), remove: NodeSet::new() },
+        Command::Promote { cluster: c1, learners: NodeSet::from([9, 8]), if_caught_up: true },
+        Command::Promote { cluster: c1, learners: NodeSet::from([9]), if_caught_up: false },
         Command::ChangeLearners { cluster: c1, add: NodeSet::from([9, 8]), remove: NodeSet::from([1, 2]) },
         Command::Split { cluster: c1, into: parts },
         Command::Split { cluster: c1, into: whole },

@@ -244,6 +244,7 @@ crate::code_of_choice!(Command {
     42 => Decide { flight, answer },
     43 => DecideAtTimer { node, timer, answer },
     44 => SkipNoOp { node },
+    45 => Promote { cluster, learners, if_caught_up },
 });
 
 crate::code_of_record!(TimedCommand { at_us, command });

@@ -5,12 +5,15 @@ use recraft_checks::lineage::ClusterRecord;
 use recraft_protocol::config::{Participant, Stage, SubCluster};
 use recraft_protocol::io::{AdminRequest, Input};
 use recraft_protocol::node::Node;
-use recraft_protocol::types::{ClusterId, NodeId, NodeSet, TxId};
+use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet, TxId};
 
 use crate::command::{Command, CommandError, Part};
 use crate::server::Server;
 use crate::view::ClusterView;
 use crate::world::World;
+
+/// A learner has caught up if it has this share of the leader's log. The number is etcd's.
+const CAUGHT_UP_PERCENT: u64 = 90;
 
 impl World {
     /// A cluster that has not ended.
@@ -41,6 +44,31 @@ impl World {
         }
         self.feed(leader, Input::Admin(request));
         Ok(())
+    }
+
+    /// As in etcd, the server checks the learners, and the protocol only gets a request to add members.
+    pub(super) fn promote(
+        &mut self,
+        cluster: ClusterId,
+        learners: &NodeSet,
+        if_caught_up: bool,
+    ) -> Result<(), CommandError> {
+        let leader = self.existing(self.leader_of(cluster)?)?.node_or_disk();
+        let last = leader.log().last().index;
+        for node in learners.iter() {
+            let learner = self.existing(node)?.node_or_disk();
+            if !leader.configuration().learners.contains(node) {
+                return Err(CommandError::NotLearner(node));
+            }
+            let entries = common_entries(leader, learner);
+            if if_caught_up && entries * 100 < last * CAUGHT_UP_PERCENT {
+                return Err(CommandError::LearnerNotReady { node, entries, last });
+            }
+        }
+        self.ask_leader(
+            cluster,
+            AdminRequest::ChangeMembers { add: learners.clone(), remove: NodeSet::new() },
+        )
     }
 
     /// The nodes that you can add to a cluster, as members or as learners: all nodes that no other cluster
@@ -156,5 +184,19 @@ impl World {
     pub(super) fn name_cluster(&mut self) -> ClusterId {
         self.clusters_named += 1;
         ClusterId(self.clusters_named)
+    }
+}
+
+/// How many of the leader's entries the node has, with those in its snapshot.
+///
+/// etcd counts acknowledgements. But a scenario cannot wait for one: it sees only the log of the node.
+fn common_entries(leader: &Node, node: &Node) -> Index {
+    let last = node.log().last();
+    if node.cluster() != leader.cluster() {
+        0
+    } else if leader.log().holds(last) {
+        last.index
+    } else {
+        node.commit()
     }
 }

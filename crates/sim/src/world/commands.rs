@@ -105,6 +105,9 @@ impl World {
                 let remove = remove.clone();
                 self.ask_leader(*cluster, AdminRequest::ChangeLearners { add, remove })
             }
+            Command::Promote { cluster, learners, if_caught_up } => {
+                self.promote(*cluster, learners, *if_caught_up)
+            }
             Command::SetSettings { settings } => self.set_settings(settings),
             Command::SetRules { text } => self.set_rules(text),
             Command::SetClock { node, speed_ppm } => self.set_clock(*node, *speed_ppm),

@@ -49,6 +49,7 @@ fn every_command() -> Vec<Command> {
         Command::CancelMerge { cluster, txid: TxId(1) },
         Command::TransferLeadership { cluster, to: node },
         Command::ChangeLearners { cluster, add: nodes.clone(), remove: NodeSet::from([1]) },
+        Command::Promote { cluster, learners: nodes.clone(), if_caught_up: true },
         Command::SetSettings { settings },
         Command::Catch { flight },
         Command::Arrive { flight },

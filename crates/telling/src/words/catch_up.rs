@@ -27,7 +27,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
         O::PullUnknown { to, cluster } => Sentence::minor(
             Kind::CatchUp,
             nodes([node, *to]),
-            t!("{node} cannot help {to}: it has not crossed the end of {cluster} itself; {to} will ask another node", node = names.of(node), to = names.of(to), cluster),
+            t!("{node} tells {to} that it has no news about {cluster}", node = names.of(node), to = names.of(to), cluster),
         )
         .of(*cluster),
         O::Notified { to, boundary } => Sentence::detail(

@@ -75,7 +75,9 @@ pub fn meaning(glyph: Glyph) -> &'static str {
         }
         Glyph::Pull => t!("A node that has fallen behind asks for the entries that it missed."),
         Glyph::PulledLog => t!("The missing entries, up to the end of the old epoch and never beyond."),
-        Glyph::PullUnknown => t!("The node that was asked has not crossed that epoch boundary itself."),
+        Glyph::PullUnknown => t!(
+            "The node that was asked knows of no end of that epoch, and of no removal. Or it no longer has the entries."
+        ),
         Glyph::Removed => {
             t!("The receiver is no longer a member: a committed configuration does not include it.")
         }
@@ -158,7 +160,7 @@ fn body_label(message: &Message, names: &NodeNames) -> String {
         Body::PulledSnapshot { snapshot } | Body::PartSnapshot { snapshot, .. } => {
             t!("snapshot of {cluster}", cluster = snapshot.cluster)
         }
-        Body::PullUnknown { .. } => t!("not crossed yet").to_owned(),
+        Body::PullUnknown { .. } => t!("no news").to_owned(),
         Body::Removed { .. } => t!("you are removed").to_owned(),
         Body::Prepare2PC { plan, .. } => t!("merge {txid}?", txid = plan.txid),
         Body::MergeVote { vote: MergeVote::No(_), .. } => t!("no").to_owned(),

@@ -193,6 +193,9 @@ pub fn command_words(command: &Command, names: &NodeNames) -> String {
         Command::ChangeLearners { cluster, add, remove } => {
             t!("change {cluster}: {change} as learners", cluster, change = change_words(add, remove, names))
         }
+        Command::Promote { cluster, learners, .. } => {
+            t!("promote {learners} in {cluster}", learners = names.list(learners), cluster)
+        }
         Command::SetSettings { settings } => settings_words(settings),
         Command::SetRules { text } => rules_words(text),
         Command::SetClock { node, speed_ppm } => clock_words(*node, *speed_ppm, names),
@@ -336,6 +339,13 @@ pub fn command_error(error: &CommandError, names: &NodeNames) -> String {
         ),
         CommandError::NodePaused(node) => t!("{node} is paused; resume it first", node = names.of(node)),
         CommandError::NodeUp(node) => t!("{node} is already running", node = names.of(node)),
+        CommandError::NotLearner(node) => t!("{node} is not a learner", node = names.of(node)),
+        CommandError::LearnerNotReady { node, entries, last } => t!(
+            "{node} has not caught up: it has {entries} of {last} entries",
+            node = names.of(node),
+            entries,
+            last
+        ),
         CommandError::InOtherCluster(node) => {
             t!(
                 "{node} belongs to another cluster, or is joining one; remove it from there first",

@@ -1,0 +1,91 @@
+//! `promote`, what `set like etcd` adds from edition 5 on, and the messages about refusals.
+
+use recraft_protocol::edition::Edition;
+use recraft_script::{parse, play, write};
+
+use crate::stories::{must_fail, must_pass};
+
+const START: &str = "nodes 3\nspares n4 n5\nn1 times out\nuntil everything is settled\n";
+
+fn like_etcd(steps: &str) -> String {
+    format!("set like etcd\n{START}{steps}")
+}
+
+#[test]
+fn like_etcd_has_learners_and_the_transfer_of_leadership() {
+    let steps = "add learner n4 to c1\nuntil everything is settled\npromote n4 in c1\nuntil everything is settled\n\
+                 expect c1 members n1 to n4\ntransfer leadership of c1 to n4\nuntil n4 leads";
+    must_pass(&like_etcd(steps));
+    must_pass(&format!("{START}set like etcd\nset heartbeat 50ms\n{steps}"));
+    must_pass(&like_etcd("set learners off\nadd learner n4 to c1\nexpect refused switched-off"));
+}
+
+#[test]
+fn like_etcd_adds_nothing_to_an_earlier_edition() {
+    let refused = "add learner n4 to c1\nexpect refused switched-off\ntransfer leadership of c1 to n2\nexpect refused switched-off";
+    for text in [like_etcd(refused), format!("{START}set like etcd\nset heartbeat 50ms\n{refused}")] {
+        let named = must_pass(&format!("edition 4\n{text}"));
+        let scenario = parse(&format!("recraft scenario 1\n{text}")).expect("it can be read");
+        let earlier = scenario.in_edition(Edition::PATIENCE);
+        assert_eq!(play(&earlier).run, named.run);
+        assert_eq!(earlier.in_edition(Edition::LATEST).setup, scenario.setup);
+    }
+    must_pass(&format!("set like etcd\nedition 4\n{START}{refused}"));
+    for settings in ["learners on, like etcd", "like etcd, learners on", "like etcd, extensions all"] {
+        must_pass(&format!("edition 4\nset {settings}\n{START}add learner n4 to c1\nexpect accepted"));
+    }
+}
+
+#[test]
+fn like_etcd_refuses_to_promote_a_learner_that_has_not_caught_up() {
+    let behind = "crash n4\nadd learner n4 to c1\nafter 1s\n";
+    let why = must_fail(&like_etcd(&format!("{behind}promote n4 in c1")));
+    assert!(why.contains("n4 has not caught up: it has 0 of 2 entries"), "{why}");
+    let advice = why.split('`').nth(1).expect("it names a line");
+    let steps = format!(
+        "{behind}promote n4 in c1\nexpect refused learner-not-ready\nrestart n4\n{advice}\npromote n4 in c1\nexpect accepted"
+    );
+    let report = must_pass(&like_etcd(&steps));
+    let saved = parse(&write(&report.run, report.world.now_us())).expect("it can be read");
+    assert_eq!(play(&saved).world.full_hash(), report.world.full_hash());
+
+    must_pass(&like_etcd(&format!("{behind}add n4 to c1\nexpect accepted")));
+    let plain = format!("set learners on\n{START}{behind}");
+    must_pass(&format!(
+        "{plain}promote n4 in c1 if caught up\nexpect refused\npromote n4 in c1\nexpect accepted"
+    ));
+}
+
+#[test]
+fn promote_refuses_other_nodes_than_learners_from_edition_5_on() {
+    for settings in ["", "set learners on\n", "set like etcd\n"] {
+        for node in ["n2", "n4"] {
+            must_pass(&format!("{settings}{START}promote {node} in c1\nexpect refused not-learner"));
+        }
+        must_pass(&format!("edition 4\n{settings}{START}promote n4 in c1\nexpect accepted"));
+    }
+    assert!(must_fail(&format!("{START}promote n9 in c1\nexpect refused")).contains("n9"));
+}
+
+#[test]
+fn a_refusal_names_the_line_that_is_missing() {
+    for (request, line) in [
+        ("add learner n4 to c1", "set learners on"),
+        ("transfer leadership of c1 to n2", "set transfer on"),
+        ("set learners on\npromote n4 in c1", "add learner n4 to c1"),
+    ] {
+        let why = must_fail(&format!("{START}{request}"));
+        assert!(why.contains(&format!("write `{line}` before it")), "{why}");
+    }
+}
+
+#[test]
+fn expect_refused_needs_no_reason() {
+    must_pass(&format!(
+        "{START}remove n2 n3 from c1\nexpect refused\nexpect refused and n1 leads\nexpect not accepted"
+    ));
+    assert_eq!(must_fail(&format!("{START}add n4 to c1\nexpect refused")), "it was accepted");
+    let errors =
+        parse("recraft scenario 1\nnodes 3\nexpect refused to-many-removed").expect_err("a wrong reason");
+    assert!(errors[0].to_string().contains("too-many-removed"), "{}", errors[0]);
+}
