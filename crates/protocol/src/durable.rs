@@ -47,8 +47,8 @@ pub struct Durable {
     /// joined can be older. A report that the node is not a member counts only if it names a later entry.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub added_after: Option<LogId>,
-    /// Clusters whose data this node has promised never to need, although it did not cross their epoch
-    /// boundary.
+    /// Clusters whose data this node will never need, although it did not cross their epoch boundary. It has promised
+    /// this, or it has seen the end of a cluster that comes from them.
     pub ended: SmallSet<ClusterId>,
     /// Whether the node is spare, which means that it does not belong to any cluster.
     pub spare: bool,

@@ -1,7 +1,8 @@
 //! Editions of the protocol. A correction changes what nodes do, so a saved run could end differently. Each correction
 //! therefore belongs to an edition, and a node can still follow an earlier one. [`Correction`] lists them.
 //!
-//! All editions are safe. They differ only in how long a cluster can wait.
+//! The editions differ in how long a cluster can wait. The one known exception is [`Correction::NeverJoinAncestor`]: without
+//! it, a node can enter a cluster that has ended for a second time, which the checks report.
 //!
 //! The code in `node` is the latest edition. What nodes did before is in the folder `node/earlier`, which you can skip. For
 //! the next correction, add an edition and a row to the table below, and move the present behaviour into this folder.
@@ -56,6 +57,7 @@ corrections! {
     5 RefusalNamesEntry              "Late refusals do not cost a snapshot. A node that has lost its log names the entry that it lacks."
     5 KeepLatestRequest              "Of several early requests, a node keeps the one with the latest epoch and term."
     5 PullAfterEachCrossing          "A node that is still behind pulls again, however it has crossed the last boundary."
+    5 NeverJoinAncestor              "A node that has seen the end of a cluster ignores late snapshots of the clusters before it."
 }
 
 /// An edition of the protocol. The default is the latest one.

@@ -225,7 +225,8 @@
 //! - **Returning.** A node that returns to a cluster uses its old log again. If it was in other clusters in
 //!   between, it first needs the entries that it had when it left. Until then, it does not acknowledge
 //!   entries or help to elect a leader without them ([`durable::Left`]). A node that forgot its removal could
-//!   help to bring back an old configuration. A node never returns to a cluster whose epoch has ended for it.
+//!   help to bring back an old configuration. A node never returns to a cluster whose epoch has ended for it,
+//!   or to one from which this cluster comes.
 //!   (The random runs in `tests/protocol/chance.rs` found this problem, with three reconfigurations and a
 //!   delayed snapshot from the first leader.)
 //! - **Leaving.** The leader sends a leaving node all entries up to the one that removes it. A node that

@@ -40,6 +40,7 @@ fn the_faults_that_edition_5_corrects_are_still_in_edition_4() {
         "a-short-silence-wastes-a-snapshot",
         "an-old-request-replaces-the-kept-one",
         "late-mismatches",
+        "late-snapshot-of-an-ancestor",
         "many-late-refusals",
         "members-between-dead-strangers",
         "one-lost-request-and-dead-strangers",

@@ -134,7 +134,21 @@ impl Node {
         log.truncate(snapshot.last.index + 1);
         let passed = Passed { snapshot: snapshot.clone(), log, released: false };
         self.durable.passed.insert(snapshot.cluster, Arc::new(passed));
+        self.note_end_of_ancestors(&snapshot);
         Some(snapshot)
+    }
+
+    /// A very late snapshot must not let the node join a cluster from which this one comes. From there, it would enter this
+    /// cluster again.
+    fn note_end_of_ancestors(&mut self, sealed: &Snapshot) {
+        if self.lacks(Correction::NeverJoinAncestor) {
+            return;
+        }
+        for &ancestor in sealed.machine.past.ancestors.iter() {
+            if !self.durable.passed.contains_key(&ancestor) {
+                self.durable.ended.insert(ancestor);
+            }
+        }
     }
 
     /// Deletes the data that lagging nodes of `cluster` would need. Only the epoch boundary and the outcomes

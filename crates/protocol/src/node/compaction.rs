@@ -87,6 +87,9 @@ impl Node {
         if !self.is_silent(follower) || follower.sending().is_some() {
             return true;
         }
+        if follower.next <= self.durable.log.base().index {
+            return false; // It needs a snapshot anyway.
+        }
         self.volatile.applied.saturating_sub(follower.needs_after()) <= self.cost_of_snapshot()
     }
 

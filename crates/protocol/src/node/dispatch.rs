@@ -11,6 +11,7 @@
 //! Pulls and messages about a merge name their cluster themselves, so these rules do not apply to them.
 
 use crate::durable::Left;
+use crate::edition::Correction;
 use crate::io::{Input, Output, Timer};
 use crate::message::{AppendRefusal, Body, Message, VoteRefusal};
 use crate::mistakes::Mistake;
@@ -38,7 +39,7 @@ impl Node {
         if message.to != self.id || message.from == self.id || !message.could_be() {
             return;
         }
-        if self.is_of_earlier_edition() {
+        if self.lacks(Correction::FollowerStates) {
             return self.earlier_receive(message, out);
         }
         let epoch = self.durable.at.epoch;
@@ -51,7 +52,7 @@ impl Node {
     }
 
     fn on_timer(&mut self, timer: Timer, out: &mut Output) {
-        if self.is_of_earlier_edition() {
+        if self.lacks(Correction::FollowerStates) {
             self.earlier_before_timer(timer);
         }
         if matches!(timer, Timer::Election | Timer::Pull | Timer::Merge) {

@@ -16,7 +16,7 @@ use crate::io::Output;
 use crate::message::{Body, NO_ROUND, NOTHING_MATCHED};
 use crate::mistakes::Mistake;
 use crate::node::append::Echo;
-use crate::node::{FollowerState, Leading, Node, Role, Sending};
+use crate::node::{FollowerState, Leading, Node, Progress, Role, Sending};
 use crate::snapshot::Snapshot;
 use crate::types::{Index, LogId, NodeId};
 
@@ -161,7 +161,7 @@ impl Node {
     /// `peer` has the entries up to `last`. It no longer waits for its snapshot if this has arrived, or if the log has all
     /// later entries.
     pub(super) fn end_installing_if_done(&mut self, peer: NodeId, last: Index) {
-        let Some(sending) = self.progress(peer).and_then(|progress| progress.sending()) else { return };
+        let Some(sending) = self.progress(peer).and_then(Progress::sending) else { return };
         if last >= sending.last {
             self.note_time_of_snapshot(last);
             self.end_installing(peer, last);

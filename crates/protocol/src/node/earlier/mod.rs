@@ -1,4 +1,4 @@
-//! What nodes did in earlier [editions](crate::edition). Only saved runs need this folder: skip it if you want to learn
+//! What nodes did in the [editions](crate::edition) 1 to 4. Only saved runs need this folder: skip it if you want to learn
 //! the protocol.
 //!
 //! Such a node gets its messages here. It handles some of them in its own way, and the others like a node of the latest
@@ -9,7 +9,7 @@ mod exchange;
 mod leader;
 mod snapshots;
 
-use crate::edition::{Correction, Edition};
+use crate::edition::Correction;
 use crate::io::{Output, Timer};
 use crate::message::{AppendRefusal, Body, Message};
 use crate::node::append::Echo;
@@ -17,10 +17,6 @@ use crate::node::{Node, Role};
 use crate::observation::Crossing;
 
 impl Node {
-    pub(super) fn is_of_earlier_edition(&self) -> bool {
-        self.edition < Edition::LATEST
-    }
-
     pub(super) const fn lacks(&self, correction: Correction) -> bool {
         !self.edition.has(correction)
     }
@@ -32,7 +28,7 @@ impl Node {
         if self.lacks(Correction::KeepEarlyRequest) {
             return;
         }
-        // The last arrival counts, whatever its term is.
+        // Without `KeepLatestRequest`, the last arrival counts, whatever its term is.
         let Some(request) = arrived.or(kept) else { return };
         if self.is_early(&request) {
             self.volatile.early_request = Some(request);
@@ -130,6 +126,7 @@ impl Node {
         } else if self.can_rejoin(message) {
             self.rejoin(message, out);
         } else {
+            // Without `RefusalNamesEntry`, this is also the answer to a heartbeat.
             self.refuse_append(message.from, AppendRefusal::NeedsSnapshot, out);
         }
     }
