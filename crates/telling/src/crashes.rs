@@ -5,6 +5,7 @@
 
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 
+use crate::chances::Reserve;
 use crate::facts::{Facts, Standing};
 use crate::reach::has_data;
 
@@ -14,10 +15,12 @@ pub const COMBINATIONS_MAX: usize = 4_096;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Survival {
-    /// The cluster cannot commit even now.
+    /// The number of running members decides.
+    Counted(Reserve),
+    /// All nodes are down.
+    AllDown,
+    /// Enough members are running, but the cluster cannot commit even now.
     Stopped,
-    /// It survives this number of crashes, because it has so many more members than it needs.
-    Spare(usize),
     /// Because of cut links, it cannot commit if these nodes crash. It survives each smaller number of crashes.
     StoppedBy(NodeSet),
     /// The cut links allow too many combinations.
@@ -29,30 +32,35 @@ impl Survival {
     #[must_use]
     pub fn crashes(&self) -> Option<usize> {
         match self {
-            Self::Spare(crashes) => Some(*crashes),
+            Self::Counted(reserve) => reserve.spare(),
             Self::StoppedBy(nodes) => Some(nodes.len() - 1),
-            Self::Stopped | Self::Unknown => None,
+            Self::AllDown | Self::Stopped | Self::Unknown => None,
         }
     }
 }
 
 impl Facts<'_> {
+    /// A paused node does not help the cluster, as in [`Self::cluster_can_commit`].
     #[must_use]
     pub fn survival(&self, cluster: ClusterId) -> Survival {
-        let Some(spare) = self.reserve(cluster).and_then(|reserve| reserve.spare()) else {
-            return Survival::Stopped;
-        };
+        if self.reserve(cluster).is_none() {
+            return Survival::AllDown;
+        }
+        let paused: NodeSet = self.nodes.iter().filter(|node| node.paused).map(|node| node.id).collect();
+        let active = self.after_crash_of(&paused);
+        let Some(reserve) = active.reserve(cluster) else { return Survival::Stopped };
+        let Some(spare) = reserve.spare() else { return Survival::Counted(reserve) };
         if !self.cluster_can_commit(cluster) {
             return Survival::Stopped;
         }
         let nodes = self.cluster(cluster).map_or_else(NodeSet::new, |cluster| cluster.nodes.clone());
-        let running: NodeSet = nodes.iter().filter(|&node| self.running(node).is_some()).collect();
+        let running: NodeSet = nodes.iter().filter(|&node| active.running(node).is_some()).collect();
         if !self.cut_links.iter().any(|&(from, to)| running.contains(from) && running.contains(to)) {
-            return Survival::Spare(spare);
+            return Survival::Counted(reserve);
         }
         let Some(combinations) = self.combinations(&running, spare) else { return Survival::Unknown };
         let stops = |crashed: &NodeSet| !self.after_crash_of(crashed).cluster_can_commit(cluster);
-        combinations.into_iter().find(stops).map_or(Survival::Spare(spare), Survival::StoppedBy)
+        combinations.into_iter().find(stops).map_or(Survival::Counted(reserve), Survival::StoppedBy)
     }
 
     /// The different ways in which at most `most` of these nodes can crash, the smallest first. `None` if there are too many.
@@ -87,11 +95,8 @@ impl Facts<'_> {
     /// Whether it does not matter which of these two nodes crashes.
     fn are_alike(&self, one: NodeId, other: NodeId, running: &NodeSet) -> bool {
         let (Some((a, node)), Some((b, _))) = (self.running(one), self.running(other)) else { return false };
-        let has_same_state = a.standing == b.standing
-            && a.at == b.at
-            && a.log.last() == b.log.last()
-            && a.paused == b.paused
-            && a.parts == b.parts;
+        let has_same_state =
+            a.standing == b.standing && a.at == b.at && a.log.last() == b.log.last() && a.parts == b.parts;
         let has_same_seat =
             node.election_quorum().0.iter().all(|count| count.of.contains(one) == count.of.contains(other));
         let has_same_links = |third: NodeId| {

@@ -11,7 +11,7 @@ use crate::interrupt;
 use crate::verdict::Verdict;
 
 /// With fewer runs, even a large harm can stay hidden.
-const RUNS_MIN: u64 = 300;
+const RUNS_MIN: u64 = 1_000;
 
 pub(super) fn run(
     comparison: &Comparison,

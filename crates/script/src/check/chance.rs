@@ -1,5 +1,6 @@
 //! What can still happen to a node or an entry, and why.
 
+use recraft_protocol::edition::Edition;
 use recraft_protocol::types::{ClusterId, LogId, NodeId};
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
@@ -32,13 +33,21 @@ fn conflict(entries: u64, node: NodeId, with: NodeId, node_names: &NodeNames) ->
     )
 }
 
+/// Before edition 5, cut links and pauses do not count, because saved tasks and questions depend on this.
+pub(super) fn survival(world: &World, cluster: ClusterId) -> Survival {
+    let facts = Facts::of(world);
+    if world.setup().edition < Edition::FOLLOWER_STATES {
+        return facts.reserve(cluster).map_or(Survival::AllDown, Survival::Counted);
+    }
+    facts.survival(cluster)
+}
+
 /// Why a cluster survives this number of crashes, and no more.
-pub(super) fn why_it_survives(facts: &Facts<'_>, cluster: ClusterId, survival: &Survival) -> String {
-    let Some(reserve) = facts.reserve(cluster) else { return t!("every node of {cluster} is down", cluster) };
+pub(super) fn why_it_survives(cluster: ClusterId, survival: &Survival, names: &NodeNames) -> String {
     match survival {
-        Survival::Stopped if reserve.spare().is_some() => t!("{cluster} cannot commit any entry", cluster),
-        Survival::Stopped | Survival::Spare(_) => {
-            let Reserve { running, of, need } = reserve;
+        Survival::AllDown => t!("every node of {cluster} is down", cluster),
+        Survival::Stopped => t!("{cluster} cannot commit any entry", cluster),
+        Survival::Counted(Reserve { running, of, need }) => {
             t!(
                 "{running} of {all} members are running and connected, and {need} are needed",
                 running,
@@ -49,7 +58,7 @@ pub(super) fn why_it_survives(facts: &Facts<'_>, cluster: ClusterId, survival: &
         Survival::StoppedBy(nodes) => t!(
             "some links are cut, so {cluster} cannot commit without {nodes}",
             cluster,
-            nodes = all_of(facts.names.each(nodes.iter()))
+            nodes = all_of(names.each(nodes.iter()))
         ),
         Survival::Unknown => t!(
             "the cut links of {cluster} allow more than {limit} different combinations of crashes; cut fewer links, or use a partition",
@@ -153,8 +162,7 @@ pub(super) fn account_for(world: &World, names: Scope<'_>, condition: &Condition
             }
         }
         Condition::Cluster { cluster, fact: ClusterFact::Survives(_) } => {
-            let facts = Facts::of(world);
-            Some(sentence(&why_it_survives(&facts, *cluster, &facts.survival(*cluster)), node_names))
+            Some(sentence(&why_it_survives(*cluster, &survival(world, *cluster), node_names), node_names))
         }
         Condition::Cluster { cluster, fact: ClusterFact::LogsCanOccur(_) } => {
             Some(Past::of(world, *cluster).account)

@@ -10,7 +10,7 @@ use recraft_words::{NodeNames, t};
 use crate::model::ClusterFact;
 use crate::write;
 
-use super::chance::why_it_survives;
+use super::chance::{survival, why_it_survives};
 use super::past::Past;
 use super::{Met, Scope, equal, includes, leader, the_node, view};
 
@@ -53,12 +53,11 @@ pub(super) fn check_cluster(world: &World, names: Scope<'_>, cluster: ClusterId,
             })
         }
         ClusterFact::Survives(crashes) => {
-            let facts = Facts::of(world);
-            let survival = facts.survival(cluster);
+            let survival = survival(world, cluster);
             if survival.crashes().is_some_and(|survived| crashes.includes(&survived)) {
                 return Ok(());
             }
-            Err(why_it_survives(&facts, cluster, &survival))
+            Err(why_it_survives(cluster, &survival, world.names()))
         }
         ClusterFact::Members(members) => equal(&config.members, members, |found| {
             t!("the members of {cluster} are {found}", cluster, found = world.names().list(found))

@@ -64,23 +64,27 @@ impl Refused {
             }
             _ => None,
         };
-        Self { name: kebab(refusal), reason: refusals::refusal(refusal, names), missing_line }
+        // The usual text has advice of its own.
+        let reason = match missing_line {
+            Some(_) => t!("this extension is switched off").to_owned(),
+            None => refusals::refusal(refusal, names),
+        };
+        Self { name: kebab(refusal), reason, missing_line }
     }
 
     /// As in etcd, `promote` checks its nodes before the request reaches the protocol. `None` for other errors.
-    fn before_promotion(cluster: ClusterId, error: &CommandError, names: &NodeNames) -> Option<Self> {
-        let missing_line = match error {
-            CommandError::NotLearner(node) => format!("add learner {node} to {cluster}"),
+    fn before_promotion(world: &World, cluster: ClusterId, error: &CommandError) -> Option<Self> {
+        let is_member =
+            |node| world.cluster(cluster).is_some_and(|view| view.configuration.members.contains(node));
+        let missing_line = match *error {
+            CommandError::NotLearner(node) if is_member(node) => None,
+            CommandError::NotLearner(node) => Some(format!("add learner {node} to {cluster}")),
             CommandError::LearnerNotReady { node, .. } => {
-                format!("until {node} has the last entry of the leader of {cluster}")
+                Some(format!("until {node} has the last entry of the leader of {cluster}"))
             }
             _ => return None,
         };
-        Some(Self {
-            name: kebab(error),
-            reason: command_error(error, names),
-            missing_line: Some(missing_line),
-        })
+        Some(Self { name: kebab(error), reason: command_error(error, world.names()), missing_line })
     }
 }
 
@@ -97,7 +101,7 @@ pub(super) fn last_response(world: &World) -> Result<Result<(), Refused>, String
                 return Ok(Err(Refused::by_leader(request, reason, world.names())));
             }
             What::CommandFailed { command: Command::Promote { cluster, .. }, error } => {
-                match Refused::before_promotion(*cluster, error, world.names()) {
+                match Refused::before_promotion(world, *cluster, error) {
                     Some(refused) => return Ok(Err(refused)),
                     None => break,
                 }

@@ -501,8 +501,8 @@ fn story(line: &mut Line<'_>, book: &Book) -> Read<Vec<Instruction>> {
         }
         Some(set) => set.into_orders(),
     };
-    if let [Order::Promote { if_caught_up, .. }] = &mut orders[..] {
-        *if_caught_up |= book.like_etcd.promotes_if_caught_up;
+    if let [Order::Promote { is_like_etcd, .. }] = &mut orders[..] {
+        *is_like_etcd = book.like_etcd.promotes_if_caught_up;
     }
     instructions.extend(orders.into_iter().map(|order| Instruction::Do { order, trying }));
     Ok(instructions)

@@ -346,7 +346,7 @@ fn promote(line: &mut Line<'_>) -> Read<Order> {
     let nodes = group(line)?;
     words(line, "in")?;
     let cluster = cluster(line)?;
-    Ok(Order::Promote { cluster, nodes, if_caught_up: has(line, "if caught up") })
+    Ok(Order::Promote { cluster, nodes, if_caught_up: has(line, "if caught up"), is_like_etcd: false })
 }
 
 /// `demote n3 in c1`: a member becomes a learner.

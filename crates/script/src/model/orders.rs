@@ -149,7 +149,10 @@ pub enum Order {
     Promote {
         cluster: ClusterId,
         nodes: Group,
+        /// Whether the line says `if caught up`.
         if_caught_up: bool,
+        /// Whether it comes after `set like etcd`.
+        is_like_etcd: bool,
     },
     /// Change the settings in or after a line `set like etcd`. The edition decides what this line has added.
     SetLikeEtcd {

@@ -76,7 +76,17 @@ impl Player<'_> {
                     Command::ChangeMembers { cluster, add, remove }
                 })
             }
-            Order::Promote { cluster, nodes, if_caught_up } => self.promote(*cluster, nodes, *if_caught_up),
+            Order::Promote { cluster, nodes, if_caught_up, is_like_etcd } => {
+                let nodes = self.set(nodes)?;
+                if self.world.setup().edition < like_etcd::FROM && !if_caught_up {
+                    return self.give(Command::ChangeMembers {
+                        cluster: *cluster,
+                        add: nodes,
+                        remove: NodeSet::new(),
+                    });
+                }
+                self.promote(*cluster, nodes, *if_caught_up || *is_like_etcd)
+            }
             Order::SetLikeEtcd { settings, like_etcd } => {
                 let settings = like_etcd.settings_in(self.world.setup().edition, *settings);
                 self.give(Command::SetSettings { settings })
@@ -100,11 +110,7 @@ impl Player<'_> {
         }
     }
 
-    fn promote(&mut self, cluster: ClusterId, nodes: &[Who], if_caught_up: bool) -> Result<(), String> {
-        let learners = self.set(nodes)?;
-        if self.world.setup().edition < like_etcd::FROM {
-            return self.give(Command::ChangeMembers { cluster, add: learners, remove: NodeSet::new() });
-        }
+    fn promote(&mut self, cluster: ClusterId, learners: NodeSet, if_caught_up: bool) -> Result<(), String> {
         match self.try_to(Command::Promote { cluster, learners, if_caught_up }) {
             // The scenario may expect a refusal.
             Err(error) if last_refusal(&self.world).is_none() => Err(line_error(&error)),

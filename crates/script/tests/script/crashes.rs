@@ -14,7 +14,7 @@ fn settled(nodes: u32) -> String {
 
 #[test]
 fn a_cluster_that_cannot_commit_survives_nothing() {
-    for faults in ["cut n1 <-> n2 n3\ncut n2 <-> n3", "pause n2 n3"] {
+    for faults in ["cut n1 <-> n2 n3\ncut n2 <-> n3", "pause n1 n2 n3"] {
         let start = format!("{}{faults}\nexpect c1 cannot commit\n", settled(3));
         assert_eq!(
             must_fail(&format!("{start}expect c1 survives at least 0 crashes")),
@@ -30,6 +30,16 @@ fn the_only_node_that_reaches_a_quorum_must_not_crash() {
     assert_eq!(why, "some links are cut, so c1 cannot commit without n1");
     must_pass(&format!("{}cut n2 <-> n3\nexpect c1 survives 2 crashes", settled(5)));
     must_pass(&format!("{}cut n2 <-> n3\nexpect c1 survives 12 crashes", settled(25)));
+}
+
+#[test]
+fn a_paused_node_does_not_help() {
+    must_pass(&format!("{}pause n2\nexpect c1 survives 1 crash", settled(5)));
+}
+
+#[test]
+fn earlier_editions_keep_their_numbers() {
+    must_pass(&format!("edition 4\n{}cut n2 <-> n3\npause n2\nexpect c1 survives 1 crash", settled(3)));
 }
 
 #[test]
@@ -62,6 +72,9 @@ fn the_number_is_that_of_real_crashes() {
                 let from = rng.between(1, nodes.into()) as u32;
                 let to = (from + rng.below((nodes - 1).into()) as u32) % nodes + 1;
                 let _ = world.command(Command::CutLink { from: NodeId(from), to: NodeId(to) });
+            }
+            if rng.percent(30) {
+                world.command(Command::Pause { node: NodeId(nodes) }).expect("it is up");
             }
             world.run_until(world.now_us() + rng.below(400_000));
             let survived = Facts::of(&world).survival(ClusterId(1)).crashes();

@@ -50,6 +50,9 @@ fn like_etcd_refuses_to_promote_a_learner_that_has_not_caught_up() {
     assert_eq!(play(&saved).world.full_hash(), report.world.full_hash());
 
     must_pass(&like_etcd(&format!("{behind}add n4 to c1\nexpect accepted")));
+    must_pass(&format!(
+        "edition 4\nset learners on\n{START}{behind}promote n4 in c1 if caught up\nexpect refused"
+    ));
     let plain = format!("set learners on\n{START}{behind}");
     must_pass(&format!(
         "{plain}promote n4 in c1 if caught up\nexpect refused\npromote n4 in c1\nexpect accepted"
@@ -77,6 +80,7 @@ fn a_refusal_names_the_line_that_is_missing() {
         let why = must_fail(&format!("{START}{request}"));
         assert!(why.contains(&format!("write `{line}` before it")), "{why}");
     }
+    assert!(!must_fail(&format!("{START}promote n2 in c1")).contains("add learner"), "n2 is a member");
 }
 
 #[test]

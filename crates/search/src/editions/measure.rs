@@ -1,5 +1,6 @@
 //! What the comparison measures in a run. Less is better in each measure.
 
+use recraft_protocol::node::Node;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 
@@ -88,7 +89,7 @@ impl Meter {
         for request in world.clients().filter_map(|client| client.outstanding.as_ref()) {
             measured.longest_gap_ms = measured.longest_gap_ms.max((now_us - request.since_us) / 1000);
         }
-        for log in world.servers().filter_map(Server::node).map(|node| node.log()) {
+        for log in world.servers().filter_map(Server::node).map(Node::log) {
             measured.longest_log = measured.longest_log.max(log.last().index - log.base().index);
         }
         measured.snapshots_sent = world.snapshots_sent();
