@@ -38,6 +38,7 @@ fn the_state_hash_stays_the_same_between_versions() {
     for (edition, known) in [
         (Edition::RECOVERY, [17_916_214_357_827_710_782, 10_716_575_892_395_897_547]),
         (Edition::PATIENCE, [4_465_603_369_193_102_572, 1_020_057_302_130_435_163]),
+        (Edition::FOLLOWER_STATES, [4_465_603_369_193_102_572, 1_020_057_302_130_435_163]),
     ] {
         let mut split = figure_3_script(7);
         split.setup.edition = edition;
