@@ -48,7 +48,7 @@ pub struct Durable {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub added_after: Option<LogId>,
     /// Clusters whose data this node will never need, although it did not cross their epoch boundary. It has promised
-    /// this, or it has seen the end of a cluster that comes from them.
+    /// this, or it has been in a cluster that comes from them.
     pub ended: SmallSet<ClusterId>,
     /// Whether the node is spare, which means that it does not belong to any cluster.
     pub spare: bool,

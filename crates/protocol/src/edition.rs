@@ -2,7 +2,7 @@
 //! therefore belongs to an edition, and a node can still follow an earlier one. [`Correction`] lists them.
 //!
 //! The editions differ in how long a cluster can wait. The one known exception is [`Correction::NeverJoinAncestor`]: without
-//! it, a node can enter a cluster that has ended for a second time, which the checks report.
+//! it, a node can cross the end of a cluster twice. This violates the property that epochs and terms never go back.
 //!
 //! The code in `node` is the latest edition. What nodes did before is in the folder `node/earlier`, which you can skip. For
 //! the next correction, add an edition and a row to the table below, and move the present behaviour into this folder.
@@ -57,7 +57,7 @@ corrections! {
     5 RefusalNamesEntry              "Late refusals do not cost a snapshot. A node that has lost its log names the entry that it lacks."
     5 KeepLatestRequest              "Of several early requests, a node keeps the one with the latest epoch and term."
     5 PullAfterEachCrossing          "A node that is still behind pulls again, however it has crossed the last boundary."
-    5 NeverJoinAncestor              "A node that has seen the end of a cluster ignores late snapshots of the clusters before it."
+    5 NeverJoinAncestor              "A node that has joined a cluster, or has seen its end, ignores late snapshots of its ancestors."
 }
 
 /// An edition of the protocol. The default is the latest one.

@@ -138,13 +138,13 @@ impl Node {
         Some(snapshot)
     }
 
-    /// A very late snapshot must not let the node join a cluster from which this one comes. From there, it would enter this
-    /// cluster again.
-    fn note_end_of_ancestors(&mut self, sealed: &Snapshot) {
+    /// The node has been in the cluster of this snapshot. A very late snapshot must not let it join a cluster from which this
+    /// one comes. From there, it would enter this cluster again.
+    pub(super) fn note_end_of_ancestors(&mut self, snapshot: &Snapshot) {
         if self.lacks(Correction::NeverJoinAncestor) {
             return;
         }
-        for &ancestor in sealed.machine.past.ancestors.iter() {
+        for &ancestor in snapshot.machine.past.ancestors.iter() {
             if !self.durable.passed.contains_key(&ancestor) {
                 self.durable.ended.insert(ancestor);
             }

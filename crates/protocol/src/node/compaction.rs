@@ -17,7 +17,7 @@ use crate::mistakes::Mistake;
 use crate::node::{Node, Progress, Role};
 use crate::observation::Observation;
 use crate::snapshot::Snapshot;
-use crate::types::Index;
+use crate::types::{Index, NodeId};
 
 /// The lowest limit for the entries that a leader keeps for its followers.
 const LOG_LIMIT_MIN: Index = 800;
@@ -68,8 +68,9 @@ impl Node {
             return self.earlier_not_needed_by_followers(leading);
         }
         let applied = self.volatile.applied;
-        let waiting = leading.progress.values().filter(|progress| self.keeps_entries_for(progress));
-        let needed_after = waiting.map(Progress::needs_after).min().unwrap_or(applied);
+        let waiting =
+            leading.progress.iter().filter(|(peer, progress)| self.keeps_entries_for(**peer, progress));
+        let needed_after = waiting.map(|(_, progress)| progress.needs_after()).min().unwrap_or(applied);
         if applied.saturating_sub(needed_after) <= LOG_LIMIT_MIN {
             return needed_after; // This spares a look at all keys.
         }
@@ -83,14 +84,20 @@ impl Node {
 
     /// A silent follower may have crashed. The leader does not keep its entries if a snapshot is cheaper, unless one is on
     /// its way already.
-    fn keeps_entries_for(&self, follower: &Progress) -> bool {
-        if !self.is_silent(follower) || follower.sending().is_some() {
+    fn keeps_entries_for(&self, peer: NodeId, progress: &Progress) -> bool {
+        if !self.is_silent(progress) {
             return true;
         }
-        if follower.next <= self.durable.log.base().index {
-            return false; // It needs a snapshot anyway.
+        if !self.configuration().includes(peer) {
+            return false; // It was removed, and does not know it yet.
         }
-        self.volatile.applied.saturating_sub(follower.needs_after()) <= self.cost_of_snapshot()
+        if progress.sending().is_some() {
+            return true;
+        }
+        if progress.needs_after() < self.durable.log.base().index {
+            return false; // As far as this leader knows, it needs a snapshot anyway.
+        }
+        self.volatile.applied.saturating_sub(progress.needs_after()) <= self.cost_of_snapshot()
     }
 
     /// What a snapshot costs, in entries: as many as are as large as the data. On a slow link, it is twice as many as the

@@ -65,7 +65,7 @@ impl Node {
     pub(super) fn join_by_chunk(&mut self, message: &Message, out: &mut Output) {
         let Body::InstallSnapshot { ref snapshot, offset, done, membership } = message.body else { return };
         if self.durable.ended.contains(&snapshot.cluster) {
-            return; // This snapshot is very late, and no node may be left to help it catch up.
+            return; // This snapshot is very late: its cluster has ended.
         }
         match self.assemble(message.from, Chunk { snapshot, offset, done }, out) {
             Ok(snapshot) => {

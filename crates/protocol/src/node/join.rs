@@ -34,6 +34,7 @@ impl Node {
         self.volatile.role = Role::Follower { leader: Some(from) };
         self.durable.spare = false;
         self.durable.added_after = None;
+        self.note_end_of_ancestors(snapshot);
         // If a merge has freed it, it stops offering its snapshot. It still has it, and sends it to whoever asks.
         self.durable.keeping = None;
         out.observations.push(Observation::Joined { cluster: snapshot.cluster, last, from });

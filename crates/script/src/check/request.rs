@@ -77,7 +77,9 @@ impl Refused {
         let is_member =
             |node| world.cluster(cluster).is_some_and(|view| view.configuration.members.contains(node));
         let missing_line = match *error {
-            CommandError::NotLearner(node) if is_member(node) => None,
+            CommandError::NotLearner(node) if is_member(node) || !world.can_join(cluster).contains(node) => {
+                None
+            }
             CommandError::NotLearner(node) => Some(format!("add learner {node} to {cluster}")),
             CommandError::LearnerNotReady { node, .. } => {
                 Some(format!("until {node} has the last entry of the leader of {cluster}"))
