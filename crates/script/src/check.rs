@@ -235,13 +235,7 @@ pub(crate) fn check_goal(world: &World, names: &Names, condition: &Condition) ->
 /// Whether such a message is in flight. So after `until n3 sends append`, there is a message that the next
 /// line can hold or drop.
 fn check_sends(world: &World, names: Scope<'_>, from: &End, kind: &str, to: Option<&End>) -> Met {
-    let end = |end: &End| {
-        Ok::<_, String>(match end {
-            End::Node(who) => Endpoint::Node(the_node(world, names, who)?),
-            End::Client(client) => Endpoint::Client(*client),
-            End::Manager => Endpoint::Manager,
-        })
-    };
+    let end = |end: &End| end.endpoint(|who| the_node(world, names, who));
     let (from, to) = (end(from)?, to.map(end).transpose()?);
     let is_meant = |flight: &Flight| {
         is_in_flight(world, flight)

@@ -146,7 +146,8 @@ impl LeaderSearch {
     }
 
     fn member_to_ask_again(&self, members: &NodeSet) -> Option<NodeId> {
-        if let (1, Some(only)) = (members.len(), members.first())
+        if members.len() == 1
+            && let Some(only) = members.first()
             && !self.responding.contains(only)
             && self.was_silent_by_chance(only)
         {

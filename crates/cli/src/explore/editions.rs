@@ -93,10 +93,8 @@ fn table(comparison: &Comparison, pairs: &[Pair]) -> String {
                 Measure::LongestLog => format!("{mean:.0}"),
             }
         };
-        let worse =
-            pairs.iter().filter(|pair| measure.is_worse(pair.later.of(measure), pair.earlier.of(measure)));
-        let better =
-            pairs.iter().filter(|pair| measure.is_worse(pair.earlier.of(measure), pair.later.of(measure)));
+        let worse = pairs.iter().filter(|pair| pair.is_worse(measure));
+        let better = pairs.iter().filter(|pair| pair.is_better(measure));
         text += &row([
             measure.name(),
             &mean(|pair| pair.earlier),

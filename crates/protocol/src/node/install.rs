@@ -30,7 +30,7 @@ impl Node {
         }
         let is_beside_snapshot = message.previous == LogId::NONE && message.entries.is_empty();
         let is_installed = (1..=self.durable.log.base().index).contains(&message.commit);
-        (is_beside_snapshot && is_installed).then_some(message.commit)
+        if is_beside_snapshot && is_installed { Some(message.commit) } else { None }
     }
 
     /// Adds a chunk to the snapshot. Returns the snapshot if it is complete. If not, returns the number of

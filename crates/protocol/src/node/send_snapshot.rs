@@ -197,7 +197,6 @@ impl Leading {
     }
 }
 
-/// A message without entries.
 fn heartbeat(previous: LogId, commit: Index, Echo { round, membership }: Echo) -> Body {
     Body::Append { previous, entries: Entries::default(), commit, round, membership }
 }

@@ -180,22 +180,26 @@ fn of_merge(line: &mut Line<'_>) -> Read<Condition> {
 
 /// `n3 sends install-snapshot to n1`, `k1 sends request`
 fn of_message(line: &mut Line<'_>) -> Read<Condition> {
-    let from = end_of_way(line)?;
+    let from = end_of_way(line, who)?;
     sends(line, from)
 }
 
 fn sends(line: &mut Line<'_>, from: End) -> Read<Condition> {
     words(line, "sends")?;
     let kind = message_kind(line)?;
-    let to = if has(line, "to") { Some(end_of_way(line)?) } else { None };
+    let to = if has(line, "to") { Some(end_of_way(line, who)?) } else { None };
     Ok(Condition::Sends { from, kind, to })
 }
 
-fn end_of_way(line: &mut Line<'_>) -> Read<End> {
+/// The sender or the receiver of a message. `node` reads a node, because orders can name it in more ways than conditions.
+pub(super) fn end_of_way(line: &mut Line<'_>, node: fn(&mut Line<'_>) -> Read<Who>) -> Read<End> {
     if has(line, "the manager") {
         return Ok(End::Manager);
     }
-    first_of(line, &[|line| client(line).map(End::Client), |line| who(line).map(End::Node)])
+    if let Some(client) = maybe(line, client) {
+        return Ok(End::Client(client));
+    }
+    node(line).map(End::Node)
 }
 
 /// `k1 is answered`, `k1 waits`, `k1 reads v`

@@ -14,9 +14,10 @@ use crate::lex::{
     Line, Read, first_of, has, has_or_had, has_sign, maybe, note_span, number, numbered, one_word, percent,
     quoted, sign, spanned, time, words, wrong,
 };
-use crate::model::{End, Group, Handling, Link, Order, Place, Which};
+use crate::model::{Group, Handling, Link, Order, Place, Which};
 use crate::source::SpanKind;
 
+use super::conditions::end_of_way;
 use super::environment;
 use super::names::message_kind;
 use super::nodes::{
@@ -233,17 +234,9 @@ fn which(line: &mut Line<'_>) -> Read<Which> {
     let any =
         if place.is_some() { has(line, "message") } else { has(line, "everything") || has(line, "messages") };
     let kind = if any { None } else { Some(message_kind(line)?) };
-    let from = if has(line, "from") { Some(end_of_way(line)?) } else { None };
-    let to = if has(line, "to") { Some(end_of_way(line)?) } else { None };
+    let from = if has(line, "from") { Some(end_of_way(line, chosen)?) } else { None };
+    let to = if has(line, "to") { Some(end_of_way(line, chosen)?) } else { None };
     Ok(Which::All { kind, from, to, place })
-}
-
-/// The sender or the receiver of a message.
-fn end_of_way(line: &mut Line<'_>) -> Read<End> {
-    if has(line, "the manager") {
-        return Ok(End::Manager);
-    }
-    first_of(line, &[|line| client(line).map(End::Client), |line| chosen(line).map(End::Node)])
 }
 
 fn place(line: &mut Line<'_>) -> Read<Place> {

@@ -2,7 +2,8 @@
 
 use recraft_checks::Property;
 use recraft_protocol::rules::Rule;
-use recraft_protocol::types::{ClientId, ClusterId, TxId};
+use recraft_protocol::types::{ClientId, ClusterId, NodeId, TxId};
+use recraft_sim::flight::Endpoint;
 
 use super::{ClientFact, ClusterFact, EntryOf, NodeFact, Pool, Who};
 
@@ -146,4 +147,18 @@ pub enum End {
     Node(Who),
     Client(ClientId),
     Manager,
+}
+
+impl End {
+    /// `node` finds the node that a name or a role means now.
+    pub(crate) fn endpoint(
+        &self,
+        node: impl FnOnce(&Who) -> Result<NodeId, String>,
+    ) -> Result<Endpoint, String> {
+        Ok(match self {
+            Self::Node(who) => Endpoint::Node(node(who)?),
+            Self::Client(client) => Endpoint::Client(*client),
+            Self::Manager => Endpoint::Manager,
+        })
+    }
 }

@@ -238,21 +238,14 @@ impl Player<'_> {
         })
     }
 
-    fn endpoint(&self, end: &End) -> Result<Endpoint, String> {
-        Ok(match end {
-            End::Node(who) => Endpoint::Node(self.node(who)?),
-            End::Client(client) => Endpoint::Client(*client),
-            End::Manager => Endpoint::Manager,
-        })
-    }
-
     fn meant(&self, handling: Handling, which: &Which) -> Result<Vec<FlightId>, String> {
         let (kind, from, to, place) = match which {
             Which::One(flight) => return Ok(vec![*flight]),
             Which::All { kind, from, to, place } => (kind, from, to, place),
         };
-        let from = from.as_ref().map(|end| self.endpoint(end)).transpose()?;
-        let to = to.as_ref().map(|end| self.endpoint(end)).transpose()?;
+        let endpoint = |end: &End| end.endpoint(|who| self.node(who));
+        let from = from.as_ref().map(endpoint).transpose()?;
+        let to = to.as_ref().map(endpoint).transpose()?;
         let names_other_end = [from, to].iter().flatten().any(|end| !matches!(end, Endpoint::Node(_)));
         let is_meant = |flight: &&Flight| {
             let held = match handling {

@@ -2,7 +2,8 @@
 //!
 //! If both editions were equally good, each would be the worse one in about half of the pairs that differ. A *sign test*
 //! says how unlikely it is that the later one is worse as often as it was. The kind with the clearest result is reported
-//! first. If one more circumstance makes the harm larger, the finding names it, too. Its runs are then left out, so that they do not make other kinds look bad, too.
+//! first. If one more circumstance makes the harm larger, the finding names it, too. The runs of a finding are then left
+//! out, so that they do not make other kinds look bad.
 
 use super::{Circumstance, Circumstances, Measure, Pair};
 
@@ -40,12 +41,15 @@ impl Tally {
     fn of(kind: Circumstances, measure: Measure, pairs: &[Pair]) -> Self {
         let mut tally = Self::default();
         for pair in pairs.iter().filter(|pair| pair.circumstances.includes(kind)) {
-            let earlier = pair.earlier.of(measure);
-            let later = pair.later.of(measure);
             tally.runs += 1;
-            tally.worse += usize::from(measure.is_worse(later, earlier));
-            tally.much_worse += usize::from(measure.is_worse(later, earlier) && later >= 2 * earlier);
-            tally.better += usize::from(measure.is_worse(earlier, later));
+            if pair.is_worse(measure) {
+                tally.worse += 1;
+                if pair.later.of(measure) >= 2 * pair.earlier.of(measure) {
+                    tally.much_worse += 1;
+                }
+            } else if pair.is_better(measure) {
+                tally.better += 1;
+            }
         }
         tally
     }
@@ -110,10 +114,7 @@ fn clearest(kinds: &[Circumstances], measure: Measure, pairs: &[Pair]) -> Option
     let (kind, _) = best?;
     let kind = with_larger_harm(kind, measure, pairs).unwrap_or(kind);
     let Tally { runs, worse, better, .. } = Tally::of(kind, measure, pairs);
-    let is_example = |pair: &&Pair| {
-        pair.circumstances.includes(kind)
-            && measure.is_worse(pair.later.of(measure), pair.earlier.of(measure))
-    };
+    let is_example = |pair: &&Pair| pair.circumstances.includes(kind) && pair.is_worse(measure);
     let mut examples: Vec<&Pair> = pairs.iter().filter(is_example).collect();
     examples.sort_by_key(|pair| (pair.later.of(measure) - pair.earlier.of(measure), pair.nth));
     let example = *examples[examples.len() / 2];

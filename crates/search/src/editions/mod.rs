@@ -40,6 +40,19 @@ pub struct Pair {
     pub later: Measured,
 }
 
+impl Pair {
+    /// Whether the later edition is [worse](Measure::is_worse) in this measure.
+    #[must_use]
+    pub const fn is_worse(&self, measure: Measure) -> bool {
+        measure.is_worse(self.later.of(measure), self.earlier.of(measure))
+    }
+
+    #[must_use]
+    pub const fn is_better(&self, measure: Measure) -> bool {
+        measure.is_worse(self.earlier.of(measure), self.later.of(measure))
+    }
+}
+
 impl Comparison {
     #[must_use]
     pub fn plan(&self, nth: u64) -> Plan {

@@ -1,4 +1,5 @@
-//! The settings and the faults of one run. They do not depend on the edition, or on what happens in the run.
+//! The settings and the faults of one run. They are the same in each edition, but a fault of the leader hits the node that
+//! leads in this edition.
 //!
 //! All faults of followers hit the same node, so that they meet: it may crash while its snapshot is on its way.
 
@@ -23,7 +24,7 @@ const MS: u64 = 1_000;
 const SECOND: u64 = 1_000_000;
 /// When the clients begin. The first election is over by then.
 const LOAD_FROM_US: u64 = 3 * SECOND;
-/// The faults begin between these two times.
+/// Single faults and the first request come between these two times. Repeated pauses go on for longer.
 const FAULTS_FROM_US: u64 = 4 * SECOND;
 const FAULTS_UNTIL_US: u64 = 10 * SECOND;
 const END_US: u64 = 28 * SECOND;
