@@ -12,7 +12,9 @@ window.recraftReports = [];
       say.apply(console, given);
     };
   }
-  addEventListener("error", ({ message, target }) => note("error", message ?? `${target.src ?? target.href} was not loaded`), true);
+  const onError = ({ message, error, target }) =>
+    note("error", message ? `${message}\n${error?.stack ?? ""}` : `${target.src ?? target.href} was not loaded`);
+  addEventListener("error", onError, true);
   addEventListener("unhandledrejection", ({ reason }) => note("error", reason));
   addEventListener("securitypolicyviolation", ({ violatedDirective, blockedURI }) => note("error", `${violatedDirective} forbids ${blockedURI}`));
 }

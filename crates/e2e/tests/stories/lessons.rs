@@ -137,7 +137,9 @@ fn a_lesson_corrects_wrong_answers_and_continues_after_a_break() {
         assert_eq!(role_of_n1(page)?.as_deref(), Some("down"));
         page.find("#lesson-next")?.click()?;
         page.wait_until("the way back", || Ok(!has_flag(page, "data-left")?))?;
-        assert_eq!((place(page)?, role_of_n1(page)?), (question + 1, before));
+        // On a slow machine, the outline is rendered later than the card.
+        page.wait_until("the node of the lesson", || Ok(role_of_n1(page)? == before))?;
+        assert_eq!(place(page)?, question + 1);
         page.find("#lesson-close")?.click()?;
         page.wait_until("no lesson", || Ok(page.all("#lesson")?.is_empty()))
     });
