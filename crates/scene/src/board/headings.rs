@@ -12,7 +12,7 @@ use crate::view::View;
 
 use super::columns::room_to_write;
 use super::grid::LINE;
-use super::{Group, PlacedBoard};
+use super::{Group, PlacedBoard, READABLE};
 
 /// The size of these texts, relative to those in the rows.
 const SMALLER: f32 = 0.8;
@@ -97,6 +97,10 @@ impl PlacedBoard<'_> {
     fn names_of_columns(&self, group: &Group<'_>, y: f32) -> Vec<Words> {
         let grid = self.grid;
         let mut texts = Vec::new();
+        // Then the columns are empty.
+        if grid.row_letters() < READABLE {
+            return texts;
+        }
         // From the right, because a heading that is wider than its column reaches over the nodes.
         let mut right = grid.logs_left;
         for (x, name) in self

@@ -46,6 +46,8 @@ pub use of_run::leader_among;
 pub use words::in_words;
 pub use worksheet::worksheet;
 
+/// Smaller texts in a row are left out.
+pub(crate) const READABLE: f32 = 7.0;
 /// With more rows than this, the board shows only one cluster.
 const ROWS_MAX: usize = 9;
 /// What a row has in the place of a vote that its node has not given yet.

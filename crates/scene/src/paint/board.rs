@@ -2,6 +2,7 @@
 
 use recraft_words::t;
 
+use crate::board::READABLE;
 use crate::board::grid::{NAMES, PIP_PITCH};
 use crate::face::CellFace;
 use crate::geometry::{Point, Rect, pt};
@@ -13,8 +14,6 @@ use super::faces::{corner, inscription};
 use super::words::words;
 use super::{Brush, Face, Faint, Stroke};
 
-/// Smaller texts are left out.
-const READABLE: f32 = 7.0;
 /// A filled cell that steps back is paler than other marks, so that its grey text can be read.
 const FAINT_FILL: f32 = 0.5;
 /// The edge of a lower cell would fill it, and an open entry would look committed. So such a row is a plain bar, and its open

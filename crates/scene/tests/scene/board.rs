@@ -382,6 +382,14 @@ fn a_crashed_row_says_down_and_the_row_of_the_reader_says_you() {
 }
 
 #[test]
+fn rows_that_are_too_thin_for_their_terms_have_no_heading_for_them() {
+    let has_heading = |nodes: u32| {
+        svg(&still(&played(&format!("nodes {nodes}\nafter 1s")), &view(HALL))).contains(">term<")
+    };
+    assert!(has_heading(5) && !has_heading(100));
+}
+
+#[test]
 fn a_leader_does_not_differ_from_itself() {
     let script = script("figure-8-mistake");
     let picture = svg(&still(&script.run.world_at(script.beats[4].at), &view((1100.0, 700.0))));
