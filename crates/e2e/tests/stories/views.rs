@@ -1,6 +1,6 @@
 //! The views below the stage. Each one shows the run, and all of them share the selection.
 
-use recraft_e2e::{Outcome, Page, in_each_browser, key};
+use recraft_e2e::{Outcome, Page, Size, in_each_browser, key};
 
 fn show(page: &Page, view: &str) -> Outcome {
     page.find(&format!("#tab-{view}"))?.click()?;
@@ -86,5 +86,17 @@ fn the_keyboard_can_choose_the_key_that_the_nodes_show() {
         page.find("button.kv:first-child")?.focus()?;
         page.press(key::ENTER)?;
         page.wait_until("another picture", || Ok(picture()? != before))
+    });
+}
+
+#[test]
+fn the_time_axis_of_the_charts_is_in_sight_on_a_laptop() {
+    in_each_browser(|page| {
+        page.resize(Size { name: "laptop", width: 1280, height: 720 })?;
+        page.open("preset=five&seed=3&play=1&speed=1&load=2")?;
+        show(page, "charts")?;
+        let [_, top, _, height] = page.find("#charts")?.place()?;
+        assert!(top + height <= 720.5, "the charts end at {}", top + height);
+        Ok(())
     });
 }
