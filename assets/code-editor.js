@@ -19,6 +19,14 @@ function pairAt(text, cursor) {
   return [];
 }
 
+/** How many columns of the field a text needs. A Chinese character is wider than one. */
+function columns(text, field) {
+  const ruler = document.createElement("canvas").getContext("2d");
+  const { fontSize, fontFamily } = getComputedStyle(field);
+  ruler.font = `${fontSize} ${fontFamily}`;
+  return Math.round((100 * ruler.measureText(text).width) / ruler.measureText("0").width) / 100;
+}
+
 customElements.define(
   "recraft-code",
   class extends HTMLElement {
@@ -45,7 +53,7 @@ customElements.define(
       pair.forEach((at, place) => {
         const lines = text.slice(0, at).split("\n");
         this.style.setProperty(`--line-${place}`, lines.length - 1);
-        this.style.setProperty(`--column-${place}`, lines.at(-1).length);
+        this.style.setProperty(`--column-${place}`, columns(lines.at(-1), field));
       });
       this.style.setProperty("--from", `${field.offsetLeft - field.scrollLeft}px`);
     }

@@ -42,6 +42,27 @@ fn an_event_shows_the_rule_that_decided_it() {
 }
 
 #[test]
+fn the_mark_of_a_bracket_is_at_its_place_after_wide_characters() {
+    in_each_browser(|page| {
+        page.open("preset=five&seed=3")?;
+        write(page, "vote", "/* 投票\u{2003}… */ ()")?;
+        let off_by: f64 = page.script(
+            "const code = document.querySelector('recraft-code[paired]');
+             const widths = ['/* 投票\u{2003}… */ ', '0'].map((text) => {
+               const ruler = Object.assign(document.createElement('span'), { textContent: text });
+               const { fontSize, fontFamily } = getComputedStyle(code.querySelector('textarea'));
+               Object.assign(ruler.style, { position: 'absolute', whiteSpace: 'pre', fontSize, fontFamily });
+               code.append(ruler);
+               return ruler.getBoundingClientRect().width;
+             });
+             return Math.abs(code.style.getPropertyValue('--column-1') - widths[0] / widths[1]);",
+        )?;
+        assert!(off_by < 0.1, "{off_by} columns");
+        Ok(())
+    });
+}
+
+#[test]
 fn a_rule_that_never_ends_hangs_nothing() {
     in_each_browser(|page| {
         page.open("preset=five&seed=3")?;
