@@ -499,6 +499,10 @@ impl App {
         let world = self.page.session.world();
         let on = self.page.on.clone();
         let rules = world.changed_rules().map(|rules| rules.rules().collect()).unwrap_or_default();
-        memo(settings::mistaken, settings::Broken { mistakes: world.settings().mistakes, rules, on })
+        let is_puzzle = self.page.session.is_puzzle();
+        memo(
+            settings::mistaken,
+            settings::Broken { mistakes: world.settings().mistakes, rules, is_puzzle, on },
+        )
     }
 }

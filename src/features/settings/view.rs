@@ -252,13 +252,22 @@ fn timing(now: Settings, on: &Callback<Msg>) -> Html {
 pub struct Broken {
     pub mistakes: Mistakes,
     pub rules: Vec<Rule>,
+    /// Whether the reader must find the mistake.
+    pub is_puzzle: bool,
     pub on: Callback<Msg>,
 }
 
 /// Lists the deliberate mistakes that are switched on, and the changed rules. So the user does not think that the real
 /// protocol behaves like this.
 pub fn mistaken(props: &Broken) -> Html {
-    let Broken { mistakes, rules, on } = props;
+    let Broken { mistakes, rules, is_puzzle, on } = props;
+    let mistakes_words = |mistakes: Mistakes| {
+        if *is_puzzle && !mistakes.is_empty() {
+            t!("find out which rule is broken").to_owned()
+        } else {
+            mistakes_words(mistakes)
+        }
+    };
     let Some(&first) = rules.first() else {
         let open = Msg::Open(Some(Dialog::Mistakes));
         let words = mistakes_words(*mistakes);

@@ -1,6 +1,6 @@
 //! A worksheet of this moment: the question, the logs, empty rows for afterwards, and a QR code of the solution.
 
-use recraft_history::lesson::{Kind, Part, Says, with_node_names};
+use recraft_history::lesson::{Kind, Says, with_node_names};
 use recraft_scene::board::worksheet as pictures;
 use recraft_scene::compose::still_at;
 use recraft_scene::palette::Theme;
@@ -48,7 +48,7 @@ impl Sheet {
         let view = View {
             theme: Theme::LightContrast,
             asks: stage.activity.hides_the_answer(session),
-            is_puzzle: session.lesson().is_some_and(|card| card.lesson.part == Some(Part::Puzzles)),
+            is_puzzle: session.is_puzzle(),
             ..View::sized(WIDTH, height)
         };
         // The sheet has no caption that could light anything, and its rows are filled in with terms.

@@ -1,6 +1,6 @@
 //! Decides what the picture on the stage shows, and draws it.
 
-use recraft_history::lesson::{Cue, Kind, Layout, Part};
+use recraft_history::lesson::{Cue, Kind, Layout};
 use recraft_scene::board::leader_among;
 use recraft_scene::compose::{frame, frame_with, logged};
 use recraft_scene::first_screen;
@@ -90,7 +90,7 @@ impl Stage {
             captions: false,
             asks: page.activity().hides_the_answer(&page.session) || self.is_unanswered_slide(page),
             terms: self.shows_terms(page),
-            is_puzzle: page.session.lesson().is_some_and(|card| card.lesson.part == Some(Part::Puzzles)),
+            is_puzzle: page.session.is_puzzle(),
             runs: playback.is_moving(),
             large: page.places.presenting,
             tidy: page.session.has_lesson() && !playback.is_moving(),

@@ -25,7 +25,7 @@ mod steps;
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Beat, Cue, Lesson, Says};
+use recraft_history::lesson::{Beat, Cue, Lesson, Part, Says};
 use recraft_history::{BranchId, Moment};
 
 use super::Session;
@@ -247,6 +247,11 @@ impl Session {
         player.reported = None;
         player.stretch = None;
         self.player = Some(player);
+    }
+
+    /// Whether the reader must find the rule that is switched off. Then nothing may name it.
+    pub fn is_puzzle(&self) -> bool {
+        self.player.as_ref().is_some_and(|player| player.lesson.part == Some(Part::Puzzles))
     }
 
     pub fn has_lesson(&self) -> bool {

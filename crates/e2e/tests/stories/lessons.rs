@@ -1,6 +1,8 @@
 //! Lessons: one with the keyboard only, one with the pointer and a wrong answer, and the presenter view.
 
 use recraft_e2e::{Look, Outcome, Page, Scheme, Size, in_each_browser, in_each_browser_as, key};
+use recraft_protocol::mistakes::Mistake;
+use recraft_telling::words::settings::mistake_title;
 
 /// The lesson for the tests.
 const LESSON: &str = "02-leader-election";
@@ -346,5 +348,18 @@ fn an_unknown_lesson_shows_an_error_message() {
     in_each_browser(|page| {
         page.open("lesson=99-nothing")?;
         page.wait_for_text("There is no lesson called “99-nothing”")
+    });
+}
+
+#[test]
+fn no_text_for_screen_readers_names_the_mistake_of_a_puzzle() {
+    in_each_browser(|page| {
+        page.open("lesson=20-puzzle-two-leaders&step=3")?;
+        wait_for_beat(page, 2)?;
+        page.find("#mistaken")?;
+        let all: String = page.script("return document.body.outerHTML.toLowerCase();")?;
+        assert!(!all.contains(&mistake_title(Mistake::ForgetVoteAtRestart).to_lowercase()));
+        assert!(all.contains("find out which rule is broken"));
+        Ok(())
     });
 }
