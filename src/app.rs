@@ -109,6 +109,7 @@ pub struct App {
     focus: Option<FocusKeeper>,
     _composition: Option<[Listener; 3]>,
     _keys: Option<[Listener; 2]>,
+    _other_tabs: Option<Listener>,
     _leaving: Option<[Listener; 2]>,
 }
 
@@ -260,6 +261,7 @@ impl App {
             Msg::Legend => self.legend.toggle(page),
             Msg::GoBack(number) => self.go_back(number),
             Msg::Entry(entry) => self.go_to_entry(&entry),
+            Msg::OtherTab => self.hear_other_tabs(),
             Msg::Leave => _ = page.store(),
             Msg::Open(dialog) => _ = self.open_dialog(dialog),
             Msg::OpenAt(dialog, control) => {

@@ -12,6 +12,7 @@
 //! | `activity` | what is on the stage: the user's own run, a lesson, a scenario, a question or a log |
 //! | `session` | a run that you watch: history, playback, selection, lesson and task |
 //! | `work` | gives jobs to the workers |
+//! | `keep` | everything that outlasts a reload: whether it belongs to the tab or to the person, and how two versions become one |
 //! | `browser` | the only code that uses the browser: frames, canvas, storage, address, files |
 //!
 //! Three more programs load on request, from `browser`: `log_reader` reads logs, `many_runs` plays searches and experiments
@@ -25,6 +26,7 @@ mod activity;
 mod app;
 mod browser;
 mod features;
+mod keep;
 mod msg;
 mod page;
 mod session;

@@ -90,6 +90,8 @@ pub enum Msg {
     GoBack(u32),
     /// The browser's Back or Forward button has led to the entry of its history with this name.
     Entry(String),
+    /// Another tab has stored progress or answers.
+    OtherTab,
     /// The page is hidden or closed.
     Leave,
     /// Open a dialog, or close the open one.

@@ -2,6 +2,7 @@
 
 use recraft_history::lesson::{Beat, Link, Says};
 use recraft_script::library::Entry;
+use recraft_words::punctuation::signs;
 
 use crate::session::{Action, LogSession, Session};
 
@@ -34,6 +35,30 @@ pub struct Visit {
     pub address: Option<String>,
     /// The visit to which a button leads back: from a log, or from what a caption has linked to.
     pub(super) from: Option<u32>,
+    /// If a blank run has taken the place of a log: the names of its files.
+    pub(super) lost_log: Option<String>,
+}
+
+impl Visit {
+    pub(super) const fn new(number: u32, activity: Activity) -> Self {
+        Self { number, activity, address: None, from: None, lost_log: None }
+    }
+
+    /// What stays of a log when its lines are gone. `None` for a run, and for a log that its address opens again.
+    pub(super) fn instead_of_log(&self) -> Option<Self> {
+        let log = &self.activity.log()?.log;
+        if self.address.as_ref().is_some_and(|address| address.contains('#')) {
+            return None;
+        }
+        let names: Vec<&str> = log.files().map(|file| file.name.as_str()).collect();
+        Some(Self {
+            number: self.number,
+            activity: Activity::Free,
+            address: self.address.clone(),
+            from: self.from,
+            lost_log: Some(names.join(signs().list)),
+        })
+    }
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -47,7 +72,7 @@ pub struct Opened {
 impl Activities {
     /// The page begins with a run of the user's own.
     pub fn new(setting: Setting) -> Self {
-        let now = Visit { number: 1, activity: Activity::Free, address: None, from: None };
+        let now = Visit::new(1, Activity::Free);
         Self {
             setting,
             now,
@@ -93,6 +118,11 @@ impl Activities {
         self.now.activity.has_work(session)
     }
 
+    /// The names of the files of a log, if the stage has a blank run in its place.
+    pub fn lost_log(&self, session: &Session) -> Option<&str> {
+        if self.has_work(session) { None } else { self.now.lost_log.as_deref() }
+    }
+
     /// Puts another activity on the stage, and keeps the present one.
     ///
     /// # Errors
@@ -102,7 +132,7 @@ impl Activities {
         let renews = self.now.activity.is_renewed_by(&activity) && !self.has_work(session);
         let from = if leads_to(session, &activity) { Some(self.now.number) } else { None };
         self.visits += 1;
-        self.exchange(Visit { number: self.visits, activity, address: None, from }, begun, session);
+        self.exchange(Visit { from, ..Visit::new(self.visits, activity) }, begun, session);
         let problem = problem.or(self.arrive(session));
         if renews {
             self.kept.pop();
@@ -116,7 +146,9 @@ impl Activities {
         self.keep_displaced(session);
         if !visit.activity.has_run() {
             // The way back from a log leads to the last run, past any other logs.
-            visit.from = if self.now.activity.has_run() { Some(self.now.number) } else { self.now.from };
+            let is_log = !self.now.activity.has_run() || self.lost_log(session).is_some();
+            let before = if is_log { self.came_from().map(|kept| kept.visit.number) } else { None };
+            visit.from = before.or(Some(self.now.number));
         }
         let left = std::mem::replace(&mut self.now, visit);
         self.kept.push(Kept::new(left, &std::mem::replace(session, next)));
@@ -174,7 +206,7 @@ impl Activities {
     fn keep_displaced(&mut self, session: &mut Session) {
         for run in session.take_displaced() {
             self.visits += 1;
-            let visit = Visit { number: self.visits, activity: Activity::Example, address: None, from: None };
+            let visit = Visit::new(self.visits, Activity::Example);
             self.kept.insert(0, Kept { visit, has_work: true, run });
         }
     }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use recraft_history::Moment;
-use recraft_history::lesson::{Beat, Lesson, Says, Script};
+use recraft_history::lesson::{Beat, Lesson, Part, Says, Script};
 use recraft_protocol::edition::Edition;
 use recraft_protocol::settings::Settings;
 use recraft_script::lesson::script;
@@ -99,13 +99,9 @@ pub(super) struct Begun {
 impl Opening {
     /// A lesson at this beat, a task, or the game that a level makes with this seed.
     pub fn of_course(entry: &Rc<Entry>, edition: Edition, seed: u64, place: usize) -> Self {
-        let entry =
-            if edition == Edition::LATEST { entry.clone() } else { Rc::new(entry.in_edition(edition)) };
-        match entry.game(seed) {
-            // Another seed is another game, so it begins at its start.
-            Some(game) => Self::Course { entry: Rc::new(game), place: 0 },
-            None => Self::Course { entry, place },
-        }
+        // Another seed is another game, so it begins at its start.
+        let place = if entry.part() == Some(Part::Levels) { 0 } else { place };
+        Self::Course { entry: entry.as_played(edition, seed), place }
     }
 
     /// `before` is the session on the stage, whose speed stays.

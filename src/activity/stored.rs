@@ -1,4 +1,5 @@
-//! All visits as one text, which outlasts a reload. Logs are left out: they can have many megabytes.
+//! All visits as one text, which outlasts a reload. Of a log, it has only the names of its files: they can have many
+//! megabytes.
 
 use std::hash::Hasher;
 
@@ -11,7 +12,7 @@ use crate::session::{LogSession, Saved, Session};
 use super::{Activities, Activity, Asker, Kept, Question, Visit, Written};
 
 /// It must go up with each change of the code below, and of that of [`Saved`].
-const VERSION: u64 = 4;
+const VERSION: u64 = 5;
 
 impl Activities {
     /// The texts to store, from the best to the shortest: everything, what the user would miss, and only the stage.
@@ -26,6 +27,8 @@ impl Activities {
             write_number(VERSION, &mut bytes);
             self.visits.write(&mut bytes);
             for (visit, has_work, run) in all.chain([(&self.now, has_work, &run)]) {
+                let instead = visit.instead_of_log();
+                let visit = instead.as_ref().unwrap_or(visit);
                 if visit.activity.has_run() {
                     visit.write(&mut bytes);
                     has_work.write(&mut bytes);
@@ -52,20 +55,34 @@ fn read(text: &str) -> Option<(u32, Vec<Kept>)> {
     let bytes: Vec<u8> = text.chars().map(u8::try_from).collect::<Result<_, _>>().ok()?;
     let (bytes, _) = bytes.split_last_chunk().filter(|(bytes, sum)| checksum(bytes) == **sum)?;
     let mut from = Reader::of_own(bytes);
-    let read_run = match from.number().ok()? {
+    let version = from.number().ok()?;
+    let read_run = match version {
         1 => Saved::read_without_role,
-        3 => Saved::read_with_names_apart,
         // Version 2 is the same, but its runs have no names.
-        2 | VERSION => Saved::read,
+        2 | 4 => Saved::read_without_choice,
+        3 => Saved::read_with_names_apart,
+        VERSION => Saved::read,
         _ => return None,
     };
+    let read_visit = if version < 5 { read_visit_without_log } else { Visit::read };
     let visits = u32::read(&mut from).ok()?;
     let mut kept = Vec::new();
     while from.end().is_err() {
-        let (visit, has_work) = <(Visit, bool)>::read(&mut from).ok()?;
+        let visit = read_visit(&mut from).ok()?;
+        let has_work = bool::read(&mut from).ok()?;
         kept.push(Kept { visit, has_work, run: read_run(&mut from).ok()? });
     }
     Some((visits, kept))
+}
+
+fn read_visit_without_log(from: &mut Reader<'_>) -> Result<Visit, Unreadable> {
+    Ok(Visit {
+        number: Code::read(from)?,
+        activity: Code::read(from)?,
+        address: Code::read(from)?,
+        from: Code::read(from)?,
+        lost_log: None,
+    })
 }
 
 fn checksum(bytes: &[u8]) -> [u8; 8] {
@@ -93,7 +110,7 @@ impl Code for Box<Written> {
     }
 }
 
-code_of_record!(Visit { number, activity, address, from });
+code_of_record!(Visit { number, activity, address, from, lost_log });
 code_of_record!(Question { link, template, seed, fingerprint, right, in_quiz });
 code_of_choice!(Asker { 0 => Reader, 1 => Author, 2 => Host });
 code_of_choice!(Activity {

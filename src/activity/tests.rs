@@ -426,6 +426,27 @@ fn a_link_of_a_caption_and_a_log_have_a_way_back() {
 }
 
 #[test]
+fn a_log_that_is_not_kept_leaves_its_name_and_its_way_back() {
+    let mut lab = Lab::new(Setting::Page);
+    let run = lab.number();
+    let logs = [(); 3].map(|()| {
+        lab.open(WAYS[11](&lab));
+        lab.number()
+    });
+    lab.go_back(logs[0]);
+    assert_eq!(lab.activities.lost_log(&lab.session), Some("run.log"), "only the last log stays in memory");
+    lab.go_back(logs[2]);
+    assert!(lab.activity().log().is_some());
+    (0..2).for_each(|_| lab.reload());
+    assert_eq!((lab.number(), lab.activities.lost_log(&lab.session)), (logs[2], Some("run.log")));
+    lab.open(WAYS[11](&lab));
+    assert_eq!(lab.activities.came_from().map(|kept| kept.visit.number), Some(run));
+    lab.go_back(logs[1]);
+    lab.act(crash(1));
+    assert_eq!(lab.activities.lost_log(&lab.session), None, "now it is the user's own run");
+}
+
+#[test]
 fn students_get_what_is_on_the_stage() {
     let mut lab = Lab::new(Setting::Page);
     let handouts = WAYS.map(|way| {

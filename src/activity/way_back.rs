@@ -173,6 +173,13 @@ impl Activities {
     /// Forgets what takes much memory, and what nothing leads back to. A log is in the user's own file.
     pub(super) fn tidy_up(&mut self) {
         let last_log = self.last_log().map(|kept| kept.visit.number);
+        for kept in &mut self.kept {
+            if Some(kept.visit.number) != last_log
+                && let Some(instead) = kept.visit.instead_of_log()
+            {
+                kept.visit = instead;
+            }
+        }
         self.kept.retain(|kept| kept.visit.activity.has_run() || Some(kept.visit.number) == last_log);
         // An embedding page can open any number of runs, and has no Back button for them.
         if self.setting != Setting::Page {

@@ -39,9 +39,7 @@ impl App {
         let body = match open {
             Dialog::Tools => self.tools(),
             Dialog::Sandbox => self.sandbox_menu(),
-            Dialog::Trace => {
-                asking(&self.reader, self.page.activities.last_log().map(|kept| kept.visit.number), on)
-            }
+            Dialog::Trace => asking(&self.reader, &self.page),
             Dialog::Search => {
                 component::<Search>(search::Props { index: self.search_index(), on: on.clone() })
             }

@@ -4,7 +4,7 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::activity::Opening;
-use crate::browser;
+use crate::keep;
 use crate::msg::{Dialog, Msg, RulesMsg, StageMsg, StartLogsMsg};
 use crate::session::{Action, Preset};
 use crate::ui::element::{Element, button, el, span};
@@ -13,16 +13,13 @@ use crate::ui::press::press;
 
 use super::App;
 
-/// The storage key that is set if the visitor has pressed Sandbox later than Learn. `assets/boot.js` reads it, too.
-const SANDBOX_KEY: &str = "recraft-sandbox";
-
 /// Whether a visit begins in the Sandbox, and not on the first screen.
 pub fn returns_to_sandbox() -> bool {
-    browser::recall(SANDBOX_KEY).is_some()
+    keep::BEGINS_IN_SANDBOX.get().is_some()
 }
 
 pub fn return_to_sandbox(returns: bool) {
-    browser::remember(SANDBOX_KEY, returns.then_some("on"));
+    keep::BEGINS_IN_SANDBOX.set(returns.then_some("on"));
 }
 
 /// It decides which door is marked, and whether Sandbox opens its menu.

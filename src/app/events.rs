@@ -82,7 +82,10 @@ impl App {
                 self.page.fetch_library();
                 self.english.fetch(&self.page);
             }
-            Dialog::HandIn => self.hand_in.open(&self.page, self.practice.work()),
+            Dialog::HandIn => {
+                self.hear_other_tabs();
+                self.hand_in.open(&mut self.page, self.practice.work());
+            }
             Dialog::Marks => {
                 self.page.fetch_library();
                 self.marks.open(&self.page, &self.practice);
@@ -97,6 +100,13 @@ impl App {
             }
             _ => {}
         }
+    }
+
+    /// Takes the progress and the answers that other tabs have stored.
+    pub fn hear_other_tabs(&mut self) {
+        self.course.read_progress();
+        self.hand_in.refresh();
+        self.practice.refresh(self.hand_in.works(), &self.page.library);
     }
 
     /// Tells the user or the embedding page what has become of a link.

@@ -3,6 +3,7 @@
 use crate::activity::Activity;
 use crate::browser;
 use crate::features::sharing::model::NewLink;
+use crate::keep;
 use crate::page::browser_tab::{options, without};
 
 use super::App;
@@ -13,6 +14,7 @@ const LINK_MAX: usize = 30_000;
 impl App {
     /// Loads the page again in this language, with everything that was on the stage.
     pub fn speak(&mut self, name: &str) {
+        keep::LANGUAGE.set(Some(name));
         self.page.session.pause();
         // The language in an old address would override the chosen one.
         for address in self.page.activities.visits_mut().filter_map(|visit| visit.address.as_mut()) {
@@ -21,8 +23,7 @@ impl App {
         self.page.enter_address(true);
         if self.page.knows_address() && self.page.store() {
             let place = without(&browser::place(), "lang=");
-            return browser::choose_language(
-                name,
+            return browser::reload_with(
                 &options(&place).collect::<Vec<_>>().join("&"),
                 &browser::fragment(),
             );
@@ -40,6 +41,6 @@ impl App {
             _ => NewLink::of(&self.page.session, false, self.page.places.tab).ok(),
         };
         let link = link.map(|link| link.text(None)).filter(|link| link.len() <= LINK_MAX).unwrap_or_default();
-        browser::choose_language(name, &kept.join("&"), &link);
+        browser::reload_with(&kept.join("&"), &link);
     }
 }

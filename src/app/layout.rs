@@ -214,7 +214,11 @@ impl App {
             .class_if("presenting", self.page.places.presenting)
             .attr("inert", self.page.places.dialog.is_some())
             .child(memo(header::header, self.header_props()))
-            .child(el("main").class("main").child(work).child(start_logs::panel(draft, &self.page.on)));
+            .child(el("main").class("main").child(work).child(start_logs::panel(
+                draft,
+                self.start_logs.has_earlier_text(),
+                &self.page.on,
+            )));
         fragment().child(page).child(self.dialog()).into()
     }
 

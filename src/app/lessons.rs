@@ -5,13 +5,18 @@ use recraft_words::t;
 use crate::features::lessons::{course, keys};
 use crate::features::tasks::handed_in;
 use crate::msg::LessonsMsg;
+use crate::page::Page;
 use crate::page::library::{Loading, scenarios, unknown};
 use crate::session::{Action, LessonStep};
 
 use super::App;
 
-fn not_loaded() -> &'static str {
-    t!("The lessons could not be loaded. Check your connection, then open “Learn” again.")
+fn not_loaded(page: &Page) -> &'static str {
+    if page.embedded.is_some() {
+        t!("This figure could not be loaded. Check your connection, then reload the page.")
+    } else {
+        t!("The lessons could not be loaded. Check your connection, then open “Learn” again.")
+    }
 }
 
 impl App {
@@ -28,7 +33,7 @@ impl App {
             LessonsMsg::Fetch => page.fetch_library(),
             LessonsMsg::Fetched(file) => self.receive_library(file.as_deref()),
             LessonsMsg::Begin(name) if course::STORIES.contains(&name.as_str()) => {
-                self.course.begin(&name, page);
+                self.course.begin(&name, page, works);
             }
             _ if page.library.loading() != Loading::Done => {
                 self.waits_for_library = Some(msg);
@@ -39,14 +44,14 @@ impl App {
                     page.recognise(&entry);
                 }
             }
-            LessonsMsg::Begin(name) => self.course.begin(&name, page),
+            LessonsMsg::Begin(name) => self.course.begin(&name, page, works),
             LessonsMsg::OpenNamed(name) => {
                 if let Err(why) = self.open_named(&name) {
                     self.page.refuse(why);
                 }
             }
-            LessonsMsg::Continue => match self.course.progress.next_stop() {
-                Some(stop) => self.course.begin(stop, page),
+            LessonsMsg::Continue => match self.course.next_stop() {
+                Some(stop) => self.course.begin(stop, page, works),
                 None => self.practice.begin(&[], page, works),
             },
             LessonsMsg::ShowChapter(chapter) => self.course.show_chapter(chapter, page),
@@ -64,7 +69,7 @@ impl App {
         if file.is_some() {
             self.carry_out_or_wait(waiting);
         } else if !matches!(waiting, LessonsMsg::Recognise) {
-            self.page.refuse(not_loaded());
+            self.page.refuse(not_loaded(&self.page));
         }
     }
 
@@ -76,7 +81,7 @@ impl App {
             return Ok(());
         }
         if page.library.lesson(name).is_some() {
-            self.course.begin(name, page);
+            self.course.begin(name, page, self.hand_in.works());
             return Ok(());
         }
         if let Some(experiment) = page.library.experiment(name) {
@@ -84,7 +89,7 @@ impl App {
             return Ok(());
         }
         if page.library.loading() == Loading::Failed {
-            Err(not_loaded().into())
+            Err(not_loaded(page).into())
         } else if page.embedded.is_some() {
             Err(unknown(name, &[&scenarios(), page.library.lessons(), page.library.experiments()].concat()))
         } else {
@@ -104,7 +109,7 @@ impl App {
             self.practice.ask(None, page, self.hand_in.works());
         } else if goes_on && is_over {
             if let Some(next) = self.course.next(page) {
-                self.course.begin(next.name(), page);
+                self.course.begin(next.name(), page, self.hand_in.works());
             }
         } else {
             page.act(Action::Lesson(step));

@@ -9,11 +9,13 @@ use crate::activity::{Arrival, Opening};
 use crate::app::embedding::Embedding;
 use crate::browser::{self, Listener, Stopwatch, on_key};
 use crate::features::lessons::Course;
+use crate::features::log_reader::LogReader;
 use crate::features::practice::Practice;
 use crate::features::rules::RuleBook;
 use crate::features::sharing::{self, Sharing};
 use crate::features::tasks::hand_in::HandIn;
 use crate::features::you::You;
+use crate::keep;
 use crate::msg::{LessonsMsg, Msg, Tab};
 use crate::page::browser_tab::options;
 use crate::page::device::Device;
@@ -95,13 +97,17 @@ pub fn app(on: &Callback<Msg>) -> App {
         hands: Default::default(),
         english: Default::default(),
         legend: Default::default(),
-        reader: Default::default(),
+        reader: LogReader::stored(),
         embedding,
         rendered: Default::default(),
         is_new: Default::default(),
         focus: browser::FocusKeeper::new(),
         _composition: browser::protect_composition(),
         _keys: listen_to_keys(on),
+        _other_tabs: keep::on_other_tab({
+            let on = on.clone();
+            move || on.emit(Msg::OtherTab)
+        }),
         _leaving: browser::on_leave({
             let on = on.clone();
             move || on.emit(Msg::Leave)

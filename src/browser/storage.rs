@@ -1,55 +1,48 @@
-//! Data that the browser stores between visits. If the browser does not allow this, nothing is stored.
+//! The two storages of the browser. Only `keep` uses them. If the browser does not allow this, nothing is stored.
+#![cfg_attr(test, expect(dead_code, reason = "native tests have a storage of their own"))]
 
-use web_sys::Storage;
+use web_sys::js_sys::Reflect;
 
-fn storage() -> Option<Storage> {
-    web_sys::window()?.local_storage().ok()?
+use super::listen::Listener;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Storage {
+    /// All tabs share it, and it outlasts them.
+    Local,
+    /// Only this tab sees it. It outlasts a reload, and goes with the tab.
+    Session,
 }
 
-/// The value that was stored under `key`.
-pub fn recall(key: &str) -> Option<String> {
-    storage()?.get_item(key).ok()?
-}
-
-/// Stores `value` under `key`. `None` deletes the old value.
-pub fn remember(key: &str, value: Option<&str>) {
-    let Some(storage) = storage() else { return };
-    let _ = match value {
-        Some(value) => storage.set_item(key, value),
-        None => storage.remove_item(key),
-    };
-}
-
-/// Deletes all values whose keys begin like one of these.
-pub fn forget(beginnings: &[&str]) {
-    if let Some(storage) = storage() {
-        forget_in(&storage, beginnings);
+fn open(storage: Storage) -> Option<web_sys::Storage> {
+    let window = web_sys::window()?;
+    match storage {
+        Storage::Local => window.local_storage().ok()?,
+        Storage::Session => window.session_storage().ok()?,
     }
 }
 
-fn forget_in(storage: &Storage, beginnings: &[&str]) {
-    let keys = (0..storage.length().unwrap_or(0)).filter_map(|place| storage.key(place).ok()?);
-    let keys: Vec<String> =
-        keys.filter(|key| beginnings.iter().any(|begin| key.starts_with(begin))).collect();
-    keys.iter().for_each(|key| _ = storage.remove_item(key));
+pub fn get(storage: Storage, key: &str) -> Option<String> {
+    open(storage)?.get_item(key).ok()?
 }
 
-/// Only this browser tab sees this storage. It outlasts a reload, and goes with the tab.
-fn storage_of_tab() -> Option<Storage> {
-    web_sys::window()?.session_storage().ok()?
-}
-
-pub fn recall_in_tab(key: &str) -> Option<String> {
-    storage_of_tab()?.get_item(key).ok()?
-}
-
-/// Returns `false` if the storage is full or forbidden.
-pub fn remember_in_tab(key: &str, value: &str) -> bool {
-    storage_of_tab().is_some_and(|storage| storage.set_item(key, value).is_ok())
-}
-
-pub fn forget_in_tab(beginning: &str) {
-    if let Some(storage) = storage_of_tab() {
-        forget_in(&storage, &[beginning]);
+/// `None` deletes the old value. Returns `false` if the storage is full or forbidden.
+pub fn set(storage: Storage, key: &str, value: Option<&str>) -> bool {
+    let Some(storage) = open(storage) else { return false };
+    match value {
+        Some(value) => storage.set_item(key, value).is_ok(),
+        None => storage.remove_item(key).is_ok(),
     }
+}
+
+pub fn keys(storage: Storage) -> Vec<String> {
+    let Some(storage) = open(storage) else { return Vec::new() };
+    (0..storage.length().unwrap_or(0)).filter_map(|place| storage.key(place).ok()?).collect()
+}
+
+/// Calls `on_change` with the key that another tab has changed, or with `None` if it has deleted all.
+pub fn on_change(on_change: impl Fn(Option<String>) + 'static) -> Option<Listener> {
+    let window = web_sys::window()?;
+    Some(Listener::new(&window, "storage", move |event| {
+        on_change(Reflect::get(&event, &"key".into()).ok().and_then(|key| key.as_string()));
+    }))
 }

@@ -4,10 +4,6 @@ use wasm_bindgen::JsValue;
 use web_sys::js_sys::{Array, Reflect};
 
 use super::address::is_blob;
-use super::storage::remember;
-
-/// The storage key of the chosen language, which `assets/words.js` also reads.
-const KEY: &str = "recraft-language";
 
 /// A value that the script has prepared for the program.
 fn left(field: &str) -> Option<JsValue> {
@@ -58,9 +54,8 @@ pub fn reload() {
     }
 }
 
-/// Stores the language, and loads the page again with this query and this fragment in its address.
-pub fn choose_language(name: &str, query: &str, fragment: &str) {
-    remember(KEY, Some(name));
+/// Loads the page again with this query and this fragment in its address.
+pub fn reload_with(query: &str, fragment: &str) {
     let Some(window) = web_sys::window() else { return };
     let location = window.location();
     // These calls fail only for invalid addresses. Then the new language is used at the next visit.

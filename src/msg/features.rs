@@ -100,6 +100,8 @@ pub enum WhatIfMsg {
     OfOutage(String),
     /// Open the experiment with this text.
     Open(String),
+    /// The user is typing in the text, and has not asked to play it yet.
+    Type(String),
     /// The user has changed the text of the open one.
     Change(String),
     Undo,
@@ -374,6 +376,8 @@ pub enum StartLogsMsg {
     Open,
     Close,
     Type(String),
+    /// Bring back logs that the user has typed earlier.
+    BringBack,
     /// Make this node the leader, or take its crown away.
     Crown(NodeId),
     Term(recraft_protocol::types::Term),

@@ -6,12 +6,11 @@
 
 use crate::activity::Activity;
 use crate::browser::{self, Listener};
+use crate::keep::{self, BesideVisits, OfTab};
 use crate::msg::Msg;
 
 use super::Page;
 
-/// How the storage keys begin. Each address that the user opens in a tab has its own.
-const KEYS: &str = "recraft-visits-";
 /// How the entry of the map ends. Before this, it names the visit behind the map.
 const MAP: &str = " map";
 /// The options of an address that stay when another activity opens.
@@ -35,9 +34,9 @@ impl Page {
     /// Connects the page with its tab. After a reload, returns the visit that was on the stage.
     pub fn join_tab(&mut self) -> Option<u32> {
         let entry = browser::entry().unwrap_or_default();
-        let key = entry.split(' ').next().filter(|key| key.starts_with(KEYS));
+        let key = entry.split(' ').next().filter(|key| key.starts_with(keep::VISITS));
         let stored = key.filter(|key| self.read_stored(key).is_some());
-        let fresh = || format!("{KEYS}{}", browser::opened_at_us());
+        let fresh = || format!("{}{}", keep::VISITS, browser::opened_at_us());
         let on = self.on.clone();
         let tab = BrowserTab {
             key: stored.map_or_else(fresh, str::to_owned),
@@ -54,7 +53,7 @@ impl Page {
 
     /// The first line has the view, and the rest the visits.
     fn read_stored(&mut self, key: &str) -> Option<()> {
-        let stored = browser::recall_in_tab(key)?;
+        let stored = keep::visits(key).text()?;
         let (view, visits) = stored.split_once('\n')?;
         if !self.activities.read(visits) {
             return None;
@@ -67,13 +66,13 @@ impl Page {
     pub fn store(&self) -> bool {
         let Some(tab) = &self.tab else { return false };
         let view = self.places.stored();
-        let mut texts = self.activities.texts(&self.session);
-        let is_stored = texts.any(|visits| browser::remember_in_tab(&tab.key, &format!("{view}\n{visits}")));
-        if !is_stored {
-            // An older state must not come back as if it were the latest.
-            browser::forget_in_tab(&tab.key);
-        }
-        is_stored
+        let stored = keep::visits(&tab.key);
+        self.activities.texts(&self.session).any(|visits| {
+            stored.set_text(&format!(
+                "{view}
+{visits}"
+            ))
+        })
     }
 
     /// The same after the user has done something. If the address could not be opened, a reload tries it again, until the user
@@ -85,27 +84,23 @@ impl Page {
         self.store();
     }
 
-    /// Stores a text of a feature beside the visits. [`Self::recall_beside`] has it after a reload.
-    pub fn remember_beside(&mut self, name: &str, text: &str) {
+    /// Where this thing is stored. `None` in an embedded lab.
+    pub fn beside_visits(&self, thing: BesideVisits) -> Option<OfTab> {
+        Some(thing.of(&keep::visits(&self.tab.as_ref()?.key)))
+    }
+
+    /// The same, to change the thing.
+    pub fn beside_visits_mut(&mut self, thing: BesideVisits) -> Option<OfTab> {
         // Without an entry, a reload would open the link in the address again.
         if browser::entry().is_none() && !self.awaits_run {
             self.enter_address(true);
         }
-        let Some(tab) = &self.tab else { return };
-        let key = format!("{} {name}", tab.key);
-        if !browser::remember_in_tab(&key, text) {
-            browser::forget_in_tab(&key);
-        }
+        self.beside_visits(thing)
     }
 
-    pub fn recall_beside(&self, name: &str) -> Option<String> {
-        browser::recall_in_tab(&format!("{} {name}", self.tab.as_ref()?.key))
-    }
-
-    /// Deletes all visits from the tab, and stores no more.
+    /// From now on, the page stores no visits.
     pub fn leave_tab(&mut self) {
         self.tab = None;
-        browser::forget_in_tab(KEYS);
     }
 
     /// Whether the address is one that this page has made or opened already.

@@ -4,13 +4,9 @@ use recraft_scene::palette;
 use yew::Callback;
 
 use crate::browser::{self, Listener, Media, on_print};
+use crate::keep;
 use crate::msg::Msg;
 use crate::session::link::Theme;
-
-/// The storage key of the chosen theme.
-const THEME_KEY: &str = "recraft-theme";
-/// The storage key that says that keys of one character are off.
-const CHARACTERS_KEY: &str = "recraft-keys-off";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Width {
@@ -58,22 +54,22 @@ impl Device {
 
     /// Whether keys of one character do something. Screen readers and speech control use the same keys.
     pub fn uses_characters() -> bool {
-        browser::recall(CHARACTERS_KEY).is_none()
+        keep::CHARACTER_KEYS_OFF.get().is_none()
     }
 
     pub fn use_characters(does: bool) {
-        browser::remember(CHARACTERS_KEY, (!does).then_some("true"));
+        keep::CHARACTER_KEYS_OFF.set((!does).then_some("true"));
     }
 
     /// The theme that the reader has chosen earlier.
     pub fn remembered_theme() -> Option<Theme> {
-        browser::recall(THEME_KEY).as_deref().and_then(Theme::named)
+        keep::THEME.get().as_deref().and_then(Theme::named)
     }
 
     /// Shows a theme, and stores it for the next visit.
     pub fn choose_theme(&mut self, theme: Option<Theme>) {
         self.show_theme(theme);
-        browser::remember(THEME_KEY, theme.map(Theme::name));
+        keep::THEME.set(theme.map(Theme::name));
     }
 
     /// Shows a theme without storing it.

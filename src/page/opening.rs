@@ -144,7 +144,7 @@ impl Page {
         }
         self.begin_again();
         self.enter_address(false);
-        let says = if !self.is_sandbox() {
+        let says = if !self.is_sandbox() || self.lost_log().is_some() {
             None
         } else if closes_log {
             Some(t!("The log is closed. The run is as you left it."))

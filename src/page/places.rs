@@ -3,11 +3,9 @@
 use yew::AttrValue;
 
 use crate::browser;
+use crate::keep;
 use crate::msg::{Dialog, HallView, Tab};
 use crate::ui::dialog::CLOSE;
-
-/// The storage key for whether all panels are shown.
-const PANELS_KEY: &str = "recraft-panels";
 
 /// The height of the panel below the stage, before the user changes it.
 pub const DOCK_PX: f64 = 260.0;
@@ -58,7 +56,7 @@ impl Places {
             // An embedded lab has no panels, and must not change the reader's choice for the whole page.
             false
         } else {
-            panels.unwrap_or_else(|| browser::recall(PANELS_KEY).is_some_and(|kept| kept == "on"))
+            panels.unwrap_or_else(|| keep::PANELS.get().is_some_and(|kept| kept == "on"))
         };
         Self { collapsed: !panels, panels, other_panels: is_asked_for, presenting, ..Self::default() }
     }
@@ -68,7 +66,7 @@ impl Places {
         (self.panels, self.collapsed) = (panels, !panels);
         (self.more, self.left) = (false, false);
         if !self.is_in_story {
-            remember(panels);
+            keep::PANELS.set(Some(if panels { "on" } else { "off" }));
         }
     }
 
@@ -159,8 +157,4 @@ impl Places {
 pub enum Rendering {
     Begun,
     Complete,
-}
-
-fn remember(panels: bool) {
-    browser::remember(PANELS_KEY, Some(if panels { "on" } else { "off" }));
 }

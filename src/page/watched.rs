@@ -64,6 +64,11 @@ impl Page {
         self.activity().log()
     }
 
+    /// See [`Activities::lost_log`](crate::activity::Activities::lost_log).
+    pub fn lost_log(&self) -> Option<&str> {
+        self.activities.lost_log(&self.session)
+    }
+
     /// Whether the stage has a simulated run, which the user can change, measure and share.
     pub const fn has_run(&self) -> bool {
         self.activity().has_run()

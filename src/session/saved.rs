@@ -18,6 +18,7 @@ use super::pace::pace;
 use super::preset::{Preset, named, title};
 use super::record::Record;
 use super::task::Trying;
+use super::you::SavedChoice;
 use super::{Playback, Session, Speed, TaskStep, Travel, selection_numbers, selection_of};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -40,6 +41,8 @@ pub struct Saved {
     script_hash: u64,
     /// The node that the user has chosen to be.
     you: Option<NodeId>,
+    /// The latest answer of the user as a node.
+    choice: Option<SavedChoice>,
 }
 
 code_of_record!(Saved {
@@ -58,10 +61,11 @@ code_of_record!(Saved {
     task,
     script_hash,
     you,
+    choice,
 });
 
 impl Saved {
-    /// Reads what the first version of the storage has: everything but the role.
+    /// Reads what the first version of the storage has: everything but the role and its answer.
     pub fn read_without_role(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         Ok(Self {
             history: Code::read(from)?,
@@ -79,12 +83,20 @@ impl Saved {
             task: Code::read(from)?,
             script_hash: Code::read(from)?,
             you: None,
+            choice: None,
         })
+    }
+
+    /// Reads what the second and the fourth version have: everything but the answer.
+    pub fn read_without_choice(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        let mut saved = Self::read_without_role(from)?;
+        saved.you = Code::read(from)?;
+        Ok(saved)
     }
 
     /// Reads what the third version of the storage has: the names of the nodes come last, and not in the run.
     pub fn read_with_names_apart(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
-        let mut saved = Self::read(from)?;
+        let mut saved = Self::read_without_choice(from)?;
         saved.history.set_names(Code::read(from)?);
         Ok(saved)
     }
@@ -109,7 +121,7 @@ impl Saved {
 
     /// The same run without its lesson or task, which the user can no longer reach.
     pub(super) fn alone(self) -> Self {
-        Self { text: None, lesson: None, side_road: None, task: None, ..self }
+        Self { text: None, lesson: None, side_road: None, task: None, choice: None, ..self }
     }
 }
 
@@ -134,6 +146,7 @@ impl Session {
             task: self.task.as_ref().map(|task| task.trying.clone()),
             script_hash: self.script_hash(),
             you: self.you.chosen,
+            choice: self.save_choice(),
         }
     }
 
@@ -188,6 +201,7 @@ impl Session {
             task.judged = None;
         }
         self.you.chosen = saved.you;
+        self.you.latest = saved.choice.and_then(|choice| self.choice_of(&choice));
         self.catch_up_with_cursor();
         self.select(selection_of(&saved.selection));
         self.selected.leap(self.history.world());

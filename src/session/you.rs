@@ -27,6 +27,7 @@ use recraft_history::lesson::Beat;
 use recraft_history::{BranchId, Kinds, Moment, Played};
 use recraft_protocol::types::{Index, NodeId};
 use recraft_script::harm::{Finding, Harm};
+use recraft_sim::code_of_record;
 use recraft_sim::command::Command;
 use recraft_sim::turn::{Answer, Turn};
 use recraft_telling::harm::Told;
@@ -43,7 +44,7 @@ const STEP_MS: f64 = 2_500.0;
 pub(super) struct You {
     /// The node that the user has chosen to be. In a level, the script says it.
     pub(super) chosen: Option<NodeId>,
-    latest: Option<Choice>,
+    pub(super) latest: Option<Choice>,
 }
 
 /// An answer of the user, and what follows from it. A level has beats for its right answers instead.
@@ -56,7 +57,21 @@ pub struct Choice {
     asked: BranchMoment,
     /// Where the message has arrived. A wrong answer has another branch than its question.
     answered: BranchMoment,
+    /// Whether the branch has the steps of the harm already, because a search has ended before.
+    has_steps: bool,
 }
+
+/// A [`Choice`] as plain data. The question follows from the run. The search runs again, because its texts have a language.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct SavedChoice {
+    answer: Answer,
+    asked: BranchMoment,
+    answered: BranchMoment,
+    has_steps: bool,
+}
+
+code_of_record!(SavedChoice { answer, asked, answered, has_steps });
+code_of_record!(BranchMoment { branch, moment });
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct BranchMoment {
@@ -146,6 +161,24 @@ impl Session {
             None => self.turn_beat(0).filter(|beat| beat.at == self.history.moment())?.you()?,
         };
         self.world().next_turn(node)
+    }
+
+    pub(super) fn save_choice(&self) -> Option<SavedChoice> {
+        let &Choice { answer, asked, answered, has_steps, .. } = self.you.latest.as_ref()?;
+        Some(SavedChoice { answer, asked, answered, has_steps })
+    }
+
+    /// Call this when the run and the lesson are back. `None` if the run no longer has that question.
+    pub(super) fn choice_of(&self, saved: &SavedChoice) -> Option<Choice> {
+        let &SavedChoice { answer, asked, answered, has_steps } = saved;
+        let mut history = self.history.clone();
+        if !history.switch(asked.branch) {
+            return None;
+        }
+        history.seek(asked.moment);
+        let turn = history.world().next_turn(self.you()?)?;
+        let search = if answer == turn.right { HarmSearch::Needless } else { HarmSearch::Running };
+        Some(Choice { turn: Rc::new(turn), answer, search, asked, answered, has_steps })
     }
 
     /// The latest choice, if the stage shows it. A right one is shown only at its moment. A wrong one stays while its harm
@@ -281,7 +314,8 @@ impl Session {
         let answered = self.branch_moment();
         // The user may have gone back in time while the search for an earlier answer was running.
         self.forget_choice();
-        self.you.latest = Some(Choice { turn: Rc::new(turn), answer, search, asked, answered });
+        self.you.latest =
+            Some(Choice { turn: Rc::new(turn), answer, search, asked, answered, has_steps: false });
         if !is_right {
             self.outbox.push(Event::AnsweredWrongly);
         }
@@ -356,6 +390,10 @@ impl Session {
 
     /// Adds the steps of the harm to the branch of the wrong answer, and plays them.
     pub fn show_harm(&mut self, finding: Finding) {
+        if self.shown_choice().is_some_and(|choice| choice.has_steps) {
+            // The user has come back to this run, and stays at their moment.
+            return self.end_search(HarmSearch::Done(Rc::new(finding)));
+        }
         // If the user has gone on meanwhile, the steps no longer fit.
         let head = self.history.branch().head();
         if self.shown_choice().is_none_or(|choice| choice.answered.moment != head) {
@@ -370,6 +408,9 @@ impl Session {
             if let Some(last) = harm.steps.last() {
                 self.history.play_to(last.until_us);
             }
+        }
+        if let Some(choice) = &mut self.you.latest {
+            choice.has_steps = true;
         }
         self.end_search(HarmSearch::Done(Rc::new(finding)));
         self.watch_harm();

@@ -284,6 +284,22 @@ impl Page {
         done
     }
 
+    /// Opens another tab of the same person, runs `what` there, and closes it. The tabs share only what a browser's tabs share.
+    pub fn in_other_tab<T>(&self, what: impl FnOnce(&Self) -> Outcome<T>) -> Outcome<T> {
+        let new_window = json!({ "type": "window", "userContext": self.user_context });
+        let tab = text(&self.connection().command("browsingContext.create", &new_window)?["context"]);
+        let Size { width, height, .. } = Look::default().size;
+        let viewport = json!({ "viewport": { "width": width, "height": height } });
+        self.command_in(&tab, "browsingContext.setViewport", viewport)?;
+        let first = self.context.replace(tab.clone());
+        // After a failure, the picture must show this tab.
+        let done = what(self)?;
+        self.context.replace(first);
+        self.command_in(&tab, "browsingContext.close", json!({}))?;
+        self.command_in_window("browsingContext.activate", json!({}))?;
+        Ok(done)
+    }
+
     /// Sends a command that applies to the window, or to the frame that the methods apply to.
     pub(crate) fn command_here(&self, method: &str, parameters: Value) -> Outcome<Value> {
         self.command_in(&self.context(), method, parameters)

@@ -4,7 +4,7 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use recraft_script::practice::again;
-use recraft_script::task::{Judge, Verdict};
+use recraft_script::task::{GRACE_US, Judge, Verdict};
 use recraft_share::hand_in::{Played, Practised};
 use recraft_sim::command::TimedCommand;
 use recraft_sim::run::Run;
@@ -14,9 +14,6 @@ use crate::{Course, Host, tally};
 
 /// Later parts of a run do not count: one hour of simulated time.
 const LASTS_US_MAX: u64 = 3_600_000_000;
-/// After the last moment of a hand-in, its run can go on for this long. A student may stop when the last action is done, just
-/// before the goal counts as reached.
-const GRACE_US: u64 = 2_000_000;
 /// A run can have so many events. An hour with ten nodes has fewer, and playing them takes seconds.
 pub const EVENTS_MAX: u32 = 5_000_000;
 /// The judge looks at a run in such steps of simulated time. So it can stop early.

@@ -206,9 +206,14 @@ impl Entry {
     /// The entry as it was played for a run with this setup: in its edition, and a level with its seed.
     #[must_use]
     pub fn for_setup(self: &Rc<Self>, setup: &Setup) -> Rc<Self> {
-        let is_latest = setup.edition == Edition::LATEST;
-        let entry = if is_latest { self.clone() } else { Rc::new(self.in_edition(setup.edition)) };
-        entry.game(setup.seed).map_or(entry, Rc::new)
+        self.as_played(setup.edition, setup.seed)
+    }
+
+    /// The entry in this edition, and a level with this seed.
+    #[must_use]
+    pub fn as_played(self: &Rc<Self>, edition: Edition, seed: u64) -> Rc<Self> {
+        let entry = if edition == Edition::LATEST { self.clone() } else { Rc::new(self.in_edition(edition)) };
+        entry.game(seed).map_or(entry, Rc::new)
     }
 
     /// The name of the file without its ending.

@@ -190,6 +190,16 @@ fn the_next_write_is_offered_with_the_first_value_after_start_again() {
 }
 
 #[test]
+fn an_attempt_counts_as_solved_if_marking_plays_it_to_its_goal() {
+    let mut session = begin();
+    assert_eq!(session.attempt_counts_as_solved(), Some(false));
+    (1..=3).for_each(|node| crash(&mut session, node));
+    play(&mut session, 1_000_000);
+    assert!(!card(&session).has_solution);
+    assert_eq!(session.attempt_counts_as_solved(), Some(true));
+}
+
+#[test]
 fn hints_come_one_by_one() {
     let mut session = begin();
     for shown in [1, 2, 2] {

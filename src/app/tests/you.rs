@@ -214,6 +214,34 @@ fn a_level_comes_back_with_its_seed_and_its_answers() {
     assert_eq!(session.lesson().map(|card| card.right), Some(1));
 }
 
+#[test]
+fn a_wrong_answer_comes_back_with_its_harm_at_its_moment_and_can_be_taken_back() {
+    let course = levels();
+    for level in &course {
+        let mut activities = Activities::new(Setting::Page);
+        let mut session = Session::new(Preset::Five, 1);
+        let entry = Rc::new(level.game(7).expect("a level"));
+        activities.open(Opening::Course { entry, place: 0 }, &mut session).expect("it begins");
+        let turn = next_turn(&mut session).expect("a turn");
+        answer(&mut session, &turn, false);
+        search(&mut session);
+        rest(&mut session);
+        let (card, saved) = (session.you_card(), session.save());
+
+        let number = activities.now().number;
+        let stored = activities.texts(&session).next().expect("a text");
+        let mut activities = Activities::new(Setting::Page);
+        assert!(activities.read(&stored));
+        activities.go_back(number, Shelves { course: &course, ..Shelves::default() }, &session);
+        while activities.go_on(&mut session) != Some(Returned::Whole) {}
+        search(&mut session);
+        rest(&mut session);
+        assert_eq!((session.you_card(), session.save()), (card, saved), "{}", level.name());
+        session.act(Action::You(YouStep::Again));
+        assert_eq!(session.you_card(), Some(YouCard::Turn(turn)));
+    }
+}
+
 fn being(node: u32) -> (Session, Rc<Turn>) {
     let mut session = Session::new(Preset::Five, 3);
     session.act(Action::You(YouStep::Be(NodeId(node))));

@@ -10,19 +10,16 @@ use recraft_worker::{Answer, Request};
 use crate::activity::Asker;
 use crate::browser::{self, Timeout};
 use crate::features::sharing::model::NewLink;
+use crate::keep::{self, TypedText};
 use crate::msg::{Dialog, EditorMsg, Msg, StartAt};
 use crate::page::Page;
 use crate::page::opening::FORWARD;
 use crate::work::{Job, News};
 
 use crate::ui::place::{before, place_of};
-use model::{BYTES_MAX, Diagnosis, Writing, for_readers, with_captions};
+use model::{BYTES_MAX, Diagnosis, Writing, blank, for_readers, with_captions};
 use view::WRITING;
 
-/// The storage key of the text, so that a reload does not lose it.
-const TEXT_KEY: &str = "recraft-writing";
-/// The storage key of what the user had written before the page put another text there.
-const REPLACED_KEY: &str = "recraft-writing-before";
 /// How long after the last key press the text is checked.
 const PAUSE_MS: u32 = 250;
 /// After this long, the editor says that it is playing the text.
@@ -61,7 +58,7 @@ impl Editor {
             }
             EditorMsg::Offers => _ = browser::focus("offer-0"),
             EditorMsg::GoTo(flaw) => {
-                let from = place_of(&self.writing.text, flaw.line, flaw.column);
+                let from = place_of(self.writing.text.as_str(), flaw.line, flaw.column);
                 browser::select_in(WRITING, from, from + flaw.width);
             }
             EditorMsg::Begin(text) => self.put_text(text, page),
@@ -74,13 +71,13 @@ impl Editor {
                 self.writing.diagnosis = Diagnosis::Unseen(why);
             }
             EditorMsg::BringBack => {
-                self.writing.bring_back();
+                self.writing.text.bring_back();
                 self.show_replaced(page);
             }
             EditorMsg::Record => self.record(page),
             EditorMsg::Save => {
                 let writing = &self.writing;
-                if !browser::save(&writing.file_name(), "text/plain", &writing.text) {
+                if !browser::save(&writing.file_name(), "text/plain", writing.text.as_str()) {
                     self.writing.diagnosis = Diagnosis::Unseen(
                         t!("This browser does not allow the page to save files. Copy the text instead.")
                             .into(),
@@ -90,10 +87,12 @@ impl Editor {
             EditorMsg::Link => {
                 let on = page.on.clone();
                 let page = browser::address();
-                NewLink::scenario(&for_readers(&self.writing.text), Edition::LATEST).pack(move |link| {
-                    let copied = move |done| on.emit(Msg::Editor(EditorMsg::Linked(done)));
-                    browser::copy(&format!("{page}#{link}"), copied);
-                });
+                NewLink::scenario(&for_readers(self.writing.text.as_str()), Edition::LATEST).pack(
+                    move |link| {
+                        let copied = move |done| on.emit(Msg::Editor(EditorMsg::Linked(done)));
+                        browser::copy(&format!("{page}#{link}"), copied);
+                    },
+                );
             }
             EditorMsg::Linked(true) => self.writing.is_copied = true,
             EditorMsg::Linked(false) => {
@@ -103,7 +102,7 @@ impl Editor {
                 );
             }
             EditorMsg::Play => {
-                let text = self.writing.text.clone();
+                let text = self.writing.text.as_str().to_owned();
                 self.ask(&Request::Play { text, edition: Edition::LATEST }, page);
                 self.look_after(PATIENCE_MS, page);
             }
@@ -112,9 +111,10 @@ impl Editor {
 
     /// Prepares the editor: loads the stored text, or a blank lesson.
     pub fn open(&mut self, page: &Page) {
-        if !std::mem::replace(&mut self.opened, true) {
-            self.writing =
-                Writing::stored(browser::recall(TEXT_KEY), browser::recall(REPLACED_KEY).as_deref());
+        if std::mem::replace(&mut self.opened, true) {
+            self.writing.text.refresh();
+        } else {
+            self.writing.text = TypedText::open(keep::LESSON_TEXT, blank());
             self.changed(page);
         }
     }
@@ -122,20 +122,19 @@ impl Editor {
     /// Replaces the text. The user can get the old one back.
     fn put_text(&mut self, text: String, page: &Page) {
         if self.fits(&text) {
-            self.writing.replace(text);
+            self.writing.text.replace(text);
             self.show_replaced(page);
         }
     }
 
     fn show_replaced(&mut self, page: &Page) {
-        browser::replace_text(WRITING, &self.writing.text);
-        browser::remember(REPLACED_KEY, self.writing.replaced.write().as_deref());
+        browser::replace_text(WRITING, self.writing.text.as_str());
         self.changed(page);
     }
 
     fn typed(&mut self, text: String, page: &Page) {
         if self.fits(&text) {
-            self.writing.text = text;
+            self.writing.text.set(text);
             self.changed(page);
         }
     }
@@ -150,9 +149,8 @@ impl Editor {
         fits
     }
 
-    /// Stores the new text, and checks it soon.
+    /// Checks the new text soon.
     fn changed(&mut self, page: &Page) {
-        browser::remember(TEXT_KEY, Some(&self.writing.text));
         self.writing.is_copied = false;
         self.stale = true;
         self.job.take_if(|_| self.plays);
@@ -168,7 +166,7 @@ impl Editor {
     fn look_over(&mut self, page: &Page) {
         if self.job.is_none() {
             self.stale = false;
-            let text = self.writing.text.clone();
+            let text = self.writing.text.as_str().to_owned();
             self.ask(&Request::Check { text }, page);
         } else if self.plays {
             self.writing.diagnosis =

@@ -5,11 +5,11 @@
 
 use std::fmt::Write as _;
 
-use crate::ui::earlier::EarlierTexts;
 use recraft_script::parse;
 use recraft_words::t;
 use recraft_worker::{Completion, Flaw};
 
+use crate::keep::TypedText;
 use crate::ui::words::file_part;
 
 /// The text in the editor when the user starts a new scenario.
@@ -100,11 +100,7 @@ pub enum Diagnosis {
 /// The text in the editor, and what is known about it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Writing {
-    pub text: String,
-    /// The text as the page last put it there. If it is still the same, the user has written nothing.
-    put: String,
-    /// What the user had written when the page put another text there.
-    pub replaced: EarlierTexts,
+    pub text: TypedText,
     pub diagnosis: Diagnosis,
     /// Whether a link to this text was just copied.
     pub is_copied: bool,
@@ -113,40 +109,19 @@ pub struct Writing {
 }
 
 impl Writing {
-    /// The stored texts, or else a new lesson.
-    pub fn stored(text: Option<String>, replaced: Option<&str>) -> Self {
-        let replaced = EarlierTexts::read(replaced);
-        Self { text: text.unwrap_or_else(blank), put: blank(), replaced, ..Self::default() }
-    }
-
-    /// Puts another text there, and keeps what the user had written.
-    pub fn replace(&mut self, text: String) {
-        let before = std::mem::replace(&mut self.text, text);
-        if before != std::mem::replace(&mut self.put, self.text.clone()) && before != self.text {
-            self.replaced.keep(before);
-        }
-    }
-
-    /// Puts back what the user had written. What the user has written since then is kept in turn.
-    pub fn bring_back(&mut self) {
-        if let Some(own) = self.replaced.bring_back(&self.text, self.text != self.put) {
-            self.text = own;
-            self.put.clear();
-        }
-    }
-
     /// Whether an error is in this line.
     pub fn is_flawed(&self, line: u32) -> bool {
         matches!(&self.diagnosis, Diagnosis::Flawed(flaws) if flaws.iter().any(|flaw| flaw.line == line))
     }
 
     pub fn lines(&self) -> u32 {
-        self.text.matches('\n').count() as u32 + 1
+        self.text.as_str().matches('\n').count() as u32 + 1
     }
 
     /// The file name: the title in small letters, with hyphens.
     pub fn file_name(&self) -> String {
-        let title = self.text.lines().find_map(|line| line.strip_prefix("title \"")?.split('"').next());
+        let title =
+            self.text.as_str().lines().find_map(|line| line.strip_prefix("title \"")?.split('"').next());
         let name = file_part(title.unwrap_or_default());
         format!("{}.scenario", if name.is_empty() { "lesson" } else { &name })
     }
@@ -251,64 +226,11 @@ mod tests {
     }
 
     #[test]
-    fn what_the_user_wrote_is_kept_when_the_page_replaces_it() {
-        let mut writing = Writing::stored(None, None);
-        writing.replace("a lesson".into());
-        assert_eq!(writing.replaced.write(), None, "the user has written nothing yet");
-        writing.text.push_str(" of my own");
-        writing.replace("the record".into());
-        writing.replace("another lesson".into());
-        assert_eq!(writing.replaced.write().as_deref(), Some("a lesson of my own"));
-        writing.bring_back();
-        assert_eq!(
-            (writing.text.as_str(), writing.replaced.write().as_deref()),
-            ("a lesson of my own", None)
-        );
-        writing.replace("once more".into());
-        assert_eq!(
-            writing.replaced.write().as_deref(),
-            Some("a lesson of my own"),
-            "it is still the user's text"
-        );
-        writing.text.push('!');
-        writing.bring_back();
-        assert_eq!(writing.replaced.write().as_deref(), Some("once more!"));
-
-        let mut stored = Writing::stored(Some("mine".into()), None);
-        stored.replace("a lesson".into());
-        assert_eq!(stored.replaced.write().as_deref(), Some("mine"), "written before the page was loaded");
-    }
-
-    #[test]
-    fn no_sequence_of_replacements_and_reloads_loses_a_text() {
-        for seed in 0..50 {
-            let (mut rng, mut writing) = (recraft_sim::rng::Rng::new(seed), Writing::stored(None, None));
-            let mut own = std::collections::BTreeSet::new();
-            for step in 0..30 {
-                match rng.next_u64() % 4 {
-                    0 => {
-                        own.remove(&writing.text);
-                        writing.text += &format!(" {step}");
-                        own.insert(writing.text.clone());
-                    }
-                    1 => writing.replace(format!("template {}", step % 3)),
-                    2 => writing.bring_back(),
-                    _ => writing = Writing::stored(Some(writing.text), writing.replaced.write().as_deref()),
-                }
-            }
-            for _ in 0..30 {
-                own.remove(&writing.text);
-                writing.bring_back();
-            }
-            assert!(own.is_empty(), "seed {seed}: {own:?}");
-        }
-    }
-
-    #[test]
     fn the_file_name_comes_from_the_lesson_title() {
         let named = |title: &str| {
-            Writing { text: format!("recraft scenario 1\ntitle \"{title}\""), ..Writing::default() }
-                .file_name()
+            let mut writing = Writing::default();
+            writing.text.show(format!("recraft scenario 1\ntitle \"{title}\""));
+            writing.file_name()
         };
         assert_eq!(named("Who leads? (1)"), "who-leads-1.scenario");
         assert_eq!(

@@ -11,6 +11,7 @@ use yew::prelude::*;
 use crate::browser::{take_choice, take_files, value_of};
 use crate::msg::{EditorMsg, Msg};
 use crate::page::library::{Library, scenarios};
+use crate::ui::earlier::earlier_text;
 use crate::ui::element::{button, div, el, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{press, send};
@@ -58,24 +59,15 @@ pub fn writing(writing: &Writing, library: &Library, on: &Callback<Msg>) -> Html
                         .child(t!("Play this")),
                 ),
         )
-        .child(writing.replaced.has_other_than(&writing.text).then(|| replaced(on)))
+        .child(
+            writing
+                .text
+                .has_earlier()
+                .then(|| earlier_text("writing-back", Msg::Editor(EditorMsg::BringBack), on)),
+        )
         .child(text(writing, on))
         .child(offers(writing, on))
         .child(div("flaws").id("writing-verdict").role("status").child(diagnosis(&writing.diagnosis, on)))
-        .into()
-}
-
-/// Says that another text has replaced what the user had written, and offers to put it back.
-fn replaced(on: &Callback<Msg>) -> Html {
-    div("row")
-        .role("status")
-        .child(span("dim").child(t!("Your earlier text is kept.")))
-        .child(
-            button("button")
-                .id("writing-back")
-                .on_click(press(on, Msg::Editor(EditorMsg::BringBack)))
-                .child(t!("Bring it back")),
-        )
         .into()
 }
 
@@ -167,7 +159,7 @@ fn text(writing: &Writing, on: &Callback<Msg>) -> Html {
                 .attr("autocomplete", "off")
                 .attr("wrap", "off")
                 .attr("rows", writing.lines().to_string())
-                .value(writing.text.clone())
+                .value(writing.text.as_str().to_owned())
                 .on_input(oninput)
                 .on_click(moved)
                 .on_key_down(onkeydown),

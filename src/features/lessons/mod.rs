@@ -2,6 +2,7 @@
 
 pub mod card;
 pub mod course;
+mod games;
 pub mod keys;
 pub mod map;
 pub mod onward;
@@ -10,29 +11,33 @@ mod report;
 pub mod stairs;
 mod standing;
 
+use std::rc::Rc;
+
 use recraft_protocol::edition::Edition;
+use recraft_script::library::Entry;
+use recraft_share::hand_in::{Answer, Work};
 use recraft_words::t;
 
 use crate::activity::Opening;
 use crate::browser;
 use crate::features::introductions::{FIRST_LEVEL, seed_of_first_game};
+use crate::keep::{self, Merged};
 use crate::msg::{Chapter, Tab};
 use crate::page::Page;
 use crate::page::library::unknown;
 use crate::session::{Action, LessonStep};
 
 use course::{STORIES, chapter_of};
+use games::Games;
 use progress::Progress;
 use standing::Standing;
 
-/// The storage key of the reader's progress.
-const PROGRESS_KEY: &str = "recraft-lessons";
-/// The storage key of the stop that the reader has read last.
-const LATEST_KEY: &str = "recraft-lessons-latest";
-
 #[derive(Default)]
 pub struct Course {
-    pub progress: Progress,
+    pub progress: Merged<Progress>,
+    /// The stop that the reader has read last.
+    latest: Option<&'static str>,
+    games: Merged<Games>,
     /// The chapter whose path the map shows.
     open_chapter: Chapter,
     /// Whether a page around the lab has chosen the lesson, as a learning platform does. Then each lesson leads to the one
@@ -59,20 +64,23 @@ impl Course {
     }
 
     /// Adds what the browser has stored. Another tab can have stored more.
-    fn read_progress(&mut self) {
-        let Some(stored) = browser::recall(PROGRESS_KEY) else { return };
-        self.progress.add(&stored);
-        for (title, story) in course::STORED_TITLES {
-            self.progress.adopt(title, story);
+    pub fn read_progress(&mut self) {
+        self.progress.refresh();
+        self.games.refresh();
+        if let Some(latest) = keep::LATEST_STOP.get() {
+            self.latest = course::path().find(|&stop| stop == latest);
         }
-        let latest = browser::recall(LATEST_KEY);
-        self.progress.latest = course::path().find(|&stop| Some(stop) == latest.as_deref());
+    }
+
+    /// Where **Continue** leads.
+    pub fn next_stop(&self) -> Option<&'static str> {
+        self.progress.next_stop(self.latest)
     }
 
     /// The map opens at the chapter of what comes next.
     pub fn open_map(&mut self) {
         self.read_progress();
-        self.open_chapter = self.progress.next_stop().and_then(chapter_of).unwrap_or_default();
+        self.open_chapter = self.next_stop().and_then(chapter_of).unwrap_or_default();
     }
 
     pub fn show_chapter(&mut self, chapter: Chapter, page: &mut Page) {
@@ -81,8 +89,8 @@ impl Course {
         page.places.focus(format!("lesson-{}", course::stops(chapter)[0]));
     }
 
-    /// Starts the stop or the task with this name, at the beat where the reader stopped.
-    pub fn begin(&mut self, name: &str, page: &mut Page) {
+    /// Starts the stop or the task with this name, at the beat where the reader stopped. `works` has their answers.
+    pub fn begin(&mut self, name: &str, page: &mut Page, works: &[Work]) {
         if STORIES.contains(&name) {
             let place = self.progress.place(name);
             if page.open_library(name) && place > 0 && page.embedded.is_none() {
@@ -91,7 +99,7 @@ impl Course {
             return;
         }
         let seed = self.seed.take();
-        let edition = self.edition.take().unwrap_or(Edition::LATEST);
+        let edition = self.edition.take();
         let Some(entry) = page.library.lesson(name) else {
             if page.embedded.is_some() {
                 return page.refuse(unknown(name, page.library.lessons()));
@@ -99,6 +107,11 @@ impl Course {
             return page
                 .refuse(t!("There is no lesson called “{name}”. Open “Learn” to see all lessons.", name));
         };
+        // An address with a seed or an edition asks for that game, from its start.
+        if seed.is_none() && edition.is_none() && self.continue_game(&entry, page) {
+            return;
+        }
+        let edition = edition.unwrap_or(Edition::LATEST);
         let seed = match seed {
             Some(seed) => seed,
             None if name == FIRST_LEVEL && !self.progress.has_begun() => {
@@ -106,6 +119,28 @@ impl Course {
             }
             None => browser::fresh_seed(),
         };
-        page.open(Opening::of_course(&entry, edition, seed, self.progress.place(name)));
+        let place = self.progress.place(name);
+        page.open(Opening::of_course(&entry, edition, seed, place));
+        if place > 0
+            && let Some(work) = works.iter().find(|work| work.of == name)
+        {
+            let choice = |answer: &Answer| match *answer {
+                Answer::Choice { choice, edition: own } if own == edition => Some(choice as usize),
+                _ => None,
+            };
+            page.session.recall_answers(&work.answers.iter().map(choice).collect::<Vec<_>>());
+        }
+    }
+
+    /// Opens the unfinished game of a level where the reader left it. Returns whether there is one.
+    fn continue_game(&self, level: &Rc<Entry>, page: &mut Page) -> bool {
+        let place = self.progress.place(level.name());
+        // A learning platform can have set the progress of another student, or of another computer.
+        let Some(game) = self.games.of(level.name()).filter(|game| place > 0 && game.place == place) else {
+            return false;
+        };
+        page.open(Opening::Course { entry: level.as_played(game.edition, game.seed), place });
+        page.session.recall_answers(&game.answers);
+        true
     }
 }

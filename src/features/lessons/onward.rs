@@ -44,7 +44,7 @@ impl Course {
             let has_offered = |latest: &&str| {
                 course::offered_task(latest).is_some_and(|task| activity.name_in_course() == Some(task))
             };
-            let stop = self.progress.latest.filter(has_offered).unwrap_or(stop);
+            let stop = self.latest.filter(has_offered).unwrap_or(stop);
             return course::entry(stop_after(stop)?, &page.library);
         }
         let next = page.library.lessons().iter().skip_while(|lesson| lesson.name() != stop).nth(1);

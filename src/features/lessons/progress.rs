@@ -2,9 +2,10 @@
 
 use recraft_protocol::table::Table;
 
+use crate::keep::{self, Merge, MergedKey};
 use crate::msg::Chapter;
 
-use super::course::{path, stops};
+use super::course::{STORED_TITLES, path, stops};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reached {
@@ -17,40 +18,45 @@ pub enum Reached {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
     reached: Table<String, Reached>,
-    /// The stop that the reader has read last.
-    pub latest: Option<&'static str>,
 }
 
-impl Progress {
-    /// Reads what [`write`](Self::write) has stored: `NAME=BEAT` or `NAME=end`, separated by semicolons.
-    /// Anything else is ignored.
-    pub fn read(kept: &str) -> Self {
+impl Merge for Progress {
+    const KEY: MergedKey = keep::PROGRESS;
+
+    /// Reads `NAME=BEAT` or `NAME=end`, separated by semicolons.
+    fn read(kept: &str) -> Self {
         let pairs = kept.split(';').filter_map(|pair| pair.split_once('='));
         let reached = |text: &str| match text {
             "end" => Some(Reached::End),
             beat => beat.parse().ok().map(Reached::Beat),
         };
         let reached = pairs.filter_map(|(name, text)| Some((name.to_owned(), reached(text)?))).collect();
-        Self { reached, latest: None }
+        let mut progress = Self { reached };
+        for (title, story) in STORED_TITLES {
+            progress.adopt(title, story);
+        }
+        progress
     }
 
-    /// Takes the progress in a stored text. A finished lesson stays finished.
-    pub fn add(&mut self, kept: &str) {
-        for (name, reached) in Self::read(kept).reached.iter() {
+    /// A finished lesson stays finished.
+    fn merge(&mut self, stored: Self) {
+        for (name, reached) in stored.reached.iter() {
             if self.of(name) != Some(Reached::End) {
                 self.reached.insert(name.clone(), *reached);
             }
         }
     }
 
-    pub fn write(&self) -> String {
+    fn write(&self) -> Option<String> {
         let pairs = self.reached.iter().map(|(name, reached)| match reached {
             Reached::Beat(beat) => format!("{name}={beat}"),
             Reached::End => format!("{name}=end"),
         });
-        pairs.collect::<Vec<_>>().join(";")
+        Some(pairs.collect::<Vec<_>>().join(";"))
     }
+}
 
+impl Progress {
     /// The progress in this lesson, if the reader has started it.
     pub fn of(&self, name: &str) -> Option<Reached> {
         self.reached.get(name).copied()
@@ -69,7 +75,7 @@ impl Progress {
     }
 
     /// Takes what is stored under the title of a story, as earlier versions of the lab did it.
-    pub fn adopt(&mut self, title: &str, name: &str) {
+    fn adopt(&mut self, title: &str, name: &str) {
         if let (Some(reached), None) = (self.of(title), self.of(name)) {
             self.reached.insert(name.to_owned(), reached);
         }
@@ -94,8 +100,8 @@ impl Progress {
     }
 
     /// The stop that the reader has read last, or else the next unfinished one. What they have skipped comes at the end.
-    pub fn next_stop(&self) -> Option<&'static str> {
-        let latest = self.latest.or_else(|| path().filter(|stop| self.has_read(stop)).last());
+    pub fn next_stop(&self, latest: Option<&'static str>) -> Option<&'static str> {
+        let latest = latest.or_else(|| path().filter(|stop| self.has_read(stop)).last());
         let onward = path().skip_while(|&stop| Some(stop) != latest);
         onward.chain(path()).find(|stop| !self.is_done(stop))
     }
@@ -116,7 +122,7 @@ mod tests {
 
     #[test]
     fn the_next_stop_is_the_started_one_or_the_next_unfinished_one() {
-        let next = |stored: &str, latest| Progress { latest, ..Progress::read(stored) }.next_stop();
+        let next = |stored: &str, latest| Progress::read(stored).next_stop(latest);
         assert_eq!(next("", None), Some(FIRST_LEVEL));
         assert_eq!(next("level-1-one-vote=end;stop-a-cluster=0", None), Some(RAFT));
         assert_eq!(next("05-repairing-logs=3", None), Some("05-repairing-logs"));
@@ -131,9 +137,7 @@ mod tests {
 
     #[test]
     fn a_story_that_was_stored_under_its_title_counts() {
-        let mut progress = Progress::read("All of Raft in five minutes=end");
-        assert!(!progress.has_begun());
-        progress.adopt("All of Raft in five minutes", RAFT);
+        let progress = Progress::read("All of Raft in five minutes=end");
         assert!(progress.has_begun() && progress.is_done(RAFT));
     }
 
@@ -141,7 +145,7 @@ mod tests {
     fn saved_progress_is_read_and_invalid_parts_are_ignored() {
         let mut progress = Progress::default();
         assert!(progress.note("01-a", 3, 9) && progress.note("02-b", 9, 9));
-        assert_eq!(Progress::read(&progress.write()), progress);
+        assert_eq!(Progress::read(&progress.write().unwrap()), progress);
         let odd = Progress::read(";=;x;01-a=3;y=-1;z=1e9;02-b=end;=");
         assert_eq!(odd, progress);
     }

@@ -1,18 +1,20 @@
 //! What follows from the reader's position in a lesson or task: the progress, the result for a learning platform, and the
 //! view that a caption opens.
 
-use recraft_history::lesson::Link;
+use recraft_history::lesson::{Link, Part};
 
 use crate::activity::{Activity, Asker};
 use crate::browser;
+use crate::keep;
 use crate::msg::Tab;
 use crate::page::Page;
 use crate::page::library::Loading;
 use crate::session::{Action, LessonCard, LessonStep, YouStep};
 
+use super::Course;
 use super::course::{STORIES, stop_of};
+use super::games::Game;
 use super::standing::Standing;
-use super::{Course, LATEST_KEY, PROGRESS_KEY};
 
 /// For this long after the card has changed, clicks on an answer are ignored. They were meant for the Next
 /// button, which was there before.
@@ -32,6 +34,9 @@ impl Course {
                 self.shown = (card.place, browser::now_ms());
             }
             self.note(card.place, card.lesson.script.beats.len(), page);
+        }
+        if let Some(card) = card.as_ref().filter(|card| card.lesson.part == Some(Part::Levels)) {
+            self.note_game(card, page);
         }
         if let Some(task) = &task
             && page.activity().asker() != Some(Asker::Author)
@@ -62,13 +67,24 @@ impl Course {
         self.read_progress();
         // A look at the first step does not change what comes next.
         let is_read = stop == Some(&name) && place > 0;
-        if is_read && stop != self.progress.latest && page.embedded.is_none() {
-            self.progress.latest = stop;
-            browser::remember(LATEST_KEY, stop);
+        if is_read && stop != self.latest && page.embedded.is_none() {
+            self.latest = stop;
+            keep::LATEST_STOP.set(stop);
         }
-        if self.progress.note(&name.replace(['=', ';'], " "), place, end) {
-            browser::remember(PROGRESS_KEY, Some(&self.progress.write()));
-        }
+        self.progress.change(|progress| progress.note(&name.replace(['=', ';'], " "), place, end));
+    }
+
+    /// A wrong answer has left the script of the level, and counts all the same.
+    fn note_game(&mut self, card: &LessonCard, page: &Page) {
+        let Some(level) = page.activity().name_in_course() else { return };
+        let session = &page.session;
+        let game = Game {
+            seed: session.seed(),
+            edition: session.edition(),
+            place: card.place,
+            answers: session.answers(),
+        };
+        self.games.change(|games| games.note(level, game));
     }
 
     fn tell_standing(&mut self, now: Option<Standing>) {

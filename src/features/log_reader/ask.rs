@@ -5,13 +5,15 @@ use yew::prelude::*;
 
 use crate::browser::{take_files, value_of};
 use crate::msg::{LogMsg, Msg};
+use crate::page::Page;
 use crate::ui::element::{button, div, el, fragment, p};
 use crate::ui::press::press;
 
-use super::{FILE_MAX, LogReader, phrases};
+use super::{FILE_MAX, LogReader, open_again, phrases};
 
-/// `last_log` is the visit with the log that has left the stage last.
-pub fn asking(reader: &LogReader, last_log: Option<u32>, on: &Callback<Msg>) -> Html {
+pub fn asking(reader: &LogReader, page: &Page) -> Html {
+    let on = &page.on;
+    let last_log = page.activities.last_log().map(|kept| kept.visit.number);
     let given = on.reform(|files| Msg::Log(LogMsg::Open(files)));
     let chosen = move |event: Event| {
         let given = given.clone();
@@ -22,6 +24,7 @@ pub fn asking(reader: &LogReader, last_log: Option<u32>, on: &Callback<Msg>) -> 
         .child(p("lead").child(t!(
             "Open the log of your own Raft cluster. ReCraft Lab shows what the nodes did, and names the rule that was broken first. The file does not leave your browser."
         )))
+        .child(fragment().child(page.lost_log().map(|names| p("note").id("trace-again").child(open_again(names)))))
         .child(fragment().child(
             reader.refused.as_ref().map(|why| p("note bad").role("alert").id("trace-refused").child(why)),
         ))

@@ -18,7 +18,8 @@ use yew::AttrValue;
 use crate::activity::Opening;
 use crate::browser::{Given, Way, address, pack, save, show_within};
 use crate::features::stage::Stage;
-use crate::msg::{LogMsg, Msg};
+use crate::keep;
+use crate::msg::{Dialog, LogMsg, Msg};
 use crate::page::Page;
 use crate::session::log::Log;
 use crate::session::{Action, LogSession, Travel};
@@ -59,11 +60,29 @@ pub struct LogReader {
     asking: outage::Asking,
 }
 
+/// What the page says if it has a blank run in the place of a log.
+fn open_again(names: &str) -> String {
+    t!("The browser does not keep logs. Open this log again: {names}", names)
+}
+
 impl LogReader {
+    /// Has what the user had typed before a reload.
+    pub fn stored() -> Self {
+        let typed = keep::PASTED_LOG.text().unwrap_or_default();
+        Self { typed, asking: outage::Asking::stored(), ..Self::default() }
+    }
+
     pub fn update(&mut self, msg: LogMsg, page: &mut Page, stage: &Stage) {
         match msg {
             LogMsg::Open(files) => self.open(files, page),
-            LogMsg::Type(text) => self.typed = text,
+            LogMsg::Type(text) => {
+                if text.len() <= keep::TEXTS_MAX {
+                    keep::PASTED_LOG.set_text(&text);
+                } else {
+                    keep::PASTED_LOG.forget();
+                }
+                self.typed = text;
+            }
             LogMsg::ReadTyped => {
                 self.open(vec![(t!("the text").into(), Some(self.typed.clone()))], page);
             }
@@ -139,11 +158,13 @@ impl LogReader {
                 Some(log) => {
                     page.open(Opening::Log(Box::new(LogSession::new(log))));
                     self.outcome = Some(Ok(()));
+                    self.restore_phrases(page);
                 }
                 None => self.refuse(WorkFailure::BrokeDown.words().into()),
             },
             Ok(Answer::Failed(why)) => {
                 self.refused_files = files;
+                self.restore_phrases(page);
                 self.refuse(why);
             }
             Ok(_) => self.refuse(WorkFailure::BrokeDown.words().into()),
@@ -152,9 +173,14 @@ impl LogReader {
     }
 
     /// Another activity is on the stage. If it is a log that is short enough, this makes a link with all of it.
-    pub fn begin_again(&mut self, page: &Page) {
+    pub fn begin_again(&mut self, page: &mut Page) {
         (self.link, self.scrolled_to) = (None, None);
         self.asking.close();
+        if let Some(advice) = page.lost_log().map(open_again) {
+            page.places.open(Some(Dialog::Trace));
+            // After the dialog, this explains the blank run.
+            page.complain(advice);
+        }
         let text = page.log().and_then(|shown| shown.log.text());
         let Some(text) = text.filter(|text| text.len() <= LINKED_MAX) else { return };
         let on = page.on.clone();

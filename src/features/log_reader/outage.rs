@@ -16,6 +16,7 @@ use recraft_words::{decimal_mark, t};
 use yew::prelude::*;
 
 use crate::browser::value_of;
+use crate::keep;
 use crate::msg::{LogMsg, Msg, OutageMsg, Pane, WhatIfMsg};
 use crate::page::Page;
 use crate::session::log::Log;
@@ -46,6 +47,11 @@ fn is_offered(log: &Log) -> bool {
 }
 
 impl Asking {
+    pub fn stored() -> Self {
+        let timers = keep::OUTAGE_TIMERS.value::<Vec<String>>().and_then(|timers| timers.try_into().ok());
+        Self { timers: timers.unwrap_or_default(), ..Self::default() }
+    }
+
     pub fn update(&mut self, msg: OutageMsg, page: &mut Page) {
         self.problem.clear();
         match msg {
@@ -57,6 +63,7 @@ impl Asking {
                     .map(time_text);
             }
         }
+        keep::OUTAGE_TIMERS.set_value(&self.timers.to_vec());
     }
 
     pub fn close(&mut self) {
@@ -187,9 +194,16 @@ fn timers(log: &Log, asking: &Asking, on: &Callback<Msg>) -> Element {
         let typed =
             on.reform(move |event: InputEvent| message(OutageMsg::Type { field, text: value_of(&event) }));
         let input = el("input").class("input").id(TIMER_IDS[field]).attr("autocapitalize", "off");
+        let enter =
+            send(
+                on,
+                |event: KeyboardEvent| {
+                    if event.key() == "Enter" { Some(message(OutageMsg::Play(None))) } else { None }
+                },
+            );
         el("label")
             .child(span("small").child(label))
-            .child(input.value(asking.timers[field].clone()).on_input(typed))
+            .child(input.value(asking.timers[field].clone()).on_input(typed).on_key_down(enter))
     });
     let defaults = Like::ALL.map(|program| {
         button("link")

@@ -1,12 +1,15 @@
 //! The words of a log. Users can say what they mean, and see which lines fit. The phrases are lines at the end of the
 //! log: so they also work in a link, and on the command line.
 
+use recraft_sim::code_of_record;
 use recraft_trace::read::phrases::{finder, meanings, write, written};
 use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
+use recraft_worker::LogFile;
 use yew::prelude::*;
 
-use crate::browser::{recall, remember, value_of};
+use crate::browser::value_of;
+use crate::keep;
 use crate::msg::{LogMsg, Msg};
 use crate::page::Page;
 use crate::ui::element::{Element, button, div, el, p, span};
@@ -14,16 +17,13 @@ use crate::ui::press::press;
 
 use super::LogReader;
 
-/// The phrases are stored under this key, for the next log.
-const KEY: &str = "log-phrases";
-
 /// The preview looks at so many lines of the log, and shows at most so many characters of a line.
 const LINES: usize = 20_000;
 const LINE_MAX: usize = 200;
 
 /// The phrases of the last log.
 pub fn remembered() -> String {
-    recall(KEY).unwrap_or_default()
+    keep::USED_PHRASES.get().unwrap_or_default()
 }
 
 /// The phrases that somebody writes, and what each of them finds in the log.
@@ -31,6 +31,14 @@ pub struct Writing {
     text: String,
     found: Vec<(String, Found)>,
 }
+
+/// The phrases that the user has typed last, and the name of the file that they are for.
+struct Typed {
+    file: String,
+    text: String,
+}
+
+code_of_record!(Typed { file, text });
 
 enum Found {
     /// Its meaning is not known.
@@ -49,10 +57,24 @@ impl Found {
 }
 
 impl LogReader {
+    /// The file for which the user can write phrases.
+    fn first_file<'a>(&'a self, page: &'a Page) -> Option<&'a LogFile> {
+        self.refused_files.first().or_else(|| page.log()?.log.files().next())
+    }
+
+    /// A log has been read. If the user has typed other phrases for it than it has, they are in the field again.
+    pub(super) fn restore_phrases(&mut self, page: &Page) {
+        let Some(typed) = keep::TYPED_PHRASES.value::<Typed>() else { return };
+        let Some(file) = self.first_file(page) else { return };
+        if typed.file == file.name && written(&write("", &typed.text)) != written(&file.text) {
+            self.try_phrases(typed.text, page);
+        }
+    }
+
     /// Shows which lines these phrases fit.
     pub fn try_phrases(&mut self, text: String, page: &Page) {
-        let shown = page.log().and_then(|shown| shown.log.files().next());
-        let log = self.refused_files.first().or(shown).map_or("", |file| &file.text);
+        let Some(LogFile { name, text: log }) = self.first_file(page) else { return };
+        keep::TYPED_PHRASES.set_value(&Typed { file: name.clone(), text: text.clone() });
         let phrases = text.lines().map(str::trim).filter(|phrase| !phrase.is_empty());
         let found = phrases.map(|phrase| (phrase.to_owned(), Found::of(phrase, log))).collect();
         self.writing = Some(Writing { text, found });
@@ -61,8 +83,8 @@ impl LogReader {
     /// Reads the log again with these phrases.
     pub fn use_phrases(&mut self, page: &mut Page) {
         let Some(Writing { text, .. }) = &self.writing else { return };
-        remember(KEY, Some(&**text).filter(|phrases| !phrases.trim().is_empty()));
-        let read = |file: &recraft_worker::LogFile| (file.name.clone(), Some(write(&file.text, text)));
+        keep::USED_PHRASES.set(Some(&**text).filter(|phrases| !phrases.trim().is_empty()));
+        let read = |file: &LogFile| (file.name.clone(), Some(write(&file.text, text)));
         let files = match page.log() {
             Some(shown) if self.refused_files.is_empty() => shown.log.files().map(read).collect(),
             _ => self.refused_files.iter().map(read).collect(),

@@ -2,6 +2,8 @@
 
 use recraft_protocol::table::Table;
 
+use crate::keep::{self, Merge, MergedKey};
+
 /// After how many days a kind comes back, for each box. A right answer moves it to the next box, and a wrong one to the
 /// first.
 const DAYS: [u32; 5] = [0, 1, 3, 7, 21];
@@ -27,9 +29,10 @@ pub struct Boxes {
     asked: u32,
 }
 
-impl Boxes {
-    /// Reads what [`write`](Self::write) has stored. Anything else is ignored.
-    pub fn read(kept: &str) -> Self {
+impl Merge for Boxes {
+    const KEY: MergedKey = keep::BOXES;
+
+    fn read(kept: &str) -> Self {
         let mut boxes = Self::default();
         for pair in kept.split(';').filter_map(|pair| pair.split_once('=')) {
             let numbers: Vec<u32> = pair.1.split(',').filter_map(|number| number.parse().ok()).collect();
@@ -42,14 +45,23 @@ impl Boxes {
         boxes
     }
 
-    pub fn write(&self) -> String {
+    fn write(&self) -> Option<String> {
         let kinds = self
             .kinds
             .iter()
             .map(|(name, known)| format!("{name}={},{},{}", known.stage, known.due, known.asked));
-        kinds.collect::<Vec<_>>().join(";")
+        Some(kinds.collect::<Vec<_>>().join(";"))
     }
 
+    fn merge(&mut self, stored: Self) {
+        for (kind, known) in stored.kinds.iter() {
+            self.kinds.insert(kind.clone(), *known);
+        }
+        self.asked = self.asked.max(stored.asked);
+    }
+}
+
+impl Boxes {
     /// Notes an answer to a question of this kind.
     pub fn note(&mut self, kind: &str, is_right: bool, today: u32) {
         self.asked += 1;
@@ -95,7 +107,7 @@ mod tests {
         }
         assert_eq!(asked, "abcadeabc");
         assert_eq!(boxes.known(&KINDS), 4);
-        assert_eq!(Boxes::read(&boxes.write()), boxes);
+        assert_eq!(Boxes::read(&boxes.write().unwrap()), boxes);
     }
 
     #[test]

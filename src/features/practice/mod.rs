@@ -4,7 +4,6 @@ pub mod boxes;
 mod quiz;
 pub mod view;
 
-use recraft_protocol::edition::Edition;
 use recraft_script::library::Entry;
 use recraft_script::practice::quiz::{NAME, Quiz};
 use recraft_script::practice::{Question, new_question};
@@ -13,20 +12,16 @@ use recraft_words::t;
 
 use crate::activity::{self, Activity, Event, Opening, QuestionLink, Seed};
 use crate::browser;
+use crate::keep::{self, Merged};
 use crate::page::Page;
 use crate::page::library::Library;
 
 use boxes::Boxes;
 use quiz::Taking;
 
-/// The storage key of the boxes.
-const KEY: &str = "recraft-practice";
-/// The name under which the tab stores [`Practice::lessons`].
-const LESSONS: &str = "practised-lessons";
-
 #[derive(Default)]
 pub struct Practice {
-    boxes: Boxes,
+    boxes: Merged<Boxes>,
     /// The lessons about which the next questions are. Empty means all.
     lessons: Vec<String>,
     /// What the questions of this visit looked like.
@@ -45,10 +40,27 @@ pub fn lesson_for(page: &Page) -> Option<&str> {
     page.library.template(&page.activity().question()?.template)?.scenario().after.as_deref()
 }
 
+/// What the student has answered in the quiz with this name.
+fn stored_answers(of: &str, works: &[Work]) -> Work {
+    let stored = works.iter().find(|work| work.of == of);
+    stored.cloned().unwrap_or_else(|| Work { of: of.to_owned(), ..Work::default() })
+}
+
 impl Practice {
     pub fn stored() -> Self {
-        let boxes = browser::recall(KEY).as_deref().map(Boxes::read).unwrap_or_default();
-        Self { boxes, ..Self::default() }
+        Self { boxes: Merged::stored(), ..Self::default() }
+    }
+
+    /// Takes the answers that the student has given in other tabs.
+    pub fn refresh(&mut self, works: &[Work], library: &Library) {
+        self.boxes.refresh();
+        let Some(taking) = &mut self.quiz else { return };
+        let stored = stored_answers(&taking.work.of, works);
+        if stored != taking.work
+            && let Ok(later) = Taking::new(taking.quiz.clone(), stored, library.templates())
+        {
+            *taking = later;
+        }
     }
 
     /// The kinds from which the next question comes.
@@ -70,35 +82,37 @@ impl Practice {
         // The answers to a quiz are stored, and its link goes on after them.
         self.quiz = None;
         self.lessons = lessons.iter().map(|&lesson| lesson.to_owned()).collect();
-        page.remember_beside(LESSONS, &self.lessons.join(" "));
+        self.store_lessons(page);
         self.ask(None, page, works);
     }
 
     /// Call this after a reload.
     pub fn restore(&mut self, page: &Page) {
-        self.lessons =
-            page.recall_beside(LESSONS).unwrap_or_default().split_whitespace().map(str::to_owned).collect();
+        let stored = page.beside_visits(keep::PRACTISED_LESSONS).and_then(|stored| stored.text());
+        self.lessons = stored.unwrap_or_default().split_whitespace().map(str::to_owned).collect();
+    }
+
+    fn store_lessons(&self, page: &mut Page) {
+        if let Some(stored) = page.beside_visits_mut(keep::PRACTISED_LESSONS) {
+            stored.set_text(&self.lessons.join(" "));
+        }
     }
 
     /// Takes the quiz that a link names like this, if it is one. It goes on after its answers in `works`.
     fn take_quiz(&mut self, link: &str, works: &[Work], library: &Library) -> Result<bool, String> {
         let (of, Some(quiz)) = (format!("{NAME}{link}"), Quiz::read(link)) else { return Ok(false) };
         if self.quiz.as_ref().is_none_or(|taking| taking.work.of != of) {
-            let earlier = works.iter().find(|work| work.of == of).cloned();
-            self.quiz = Some(Taking::new(
-                quiz,
-                earlier.unwrap_or(Work { of, ..Work::default() }),
-                library.templates(),
-            )?);
+            self.quiz = Some(Taking::new(quiz, stored_answers(&of, works), library.templates())?);
         }
         Ok(true)
     }
 
     /// Opens a question: the next one, the next one of a kind, or what a link names.
     pub fn ask(&mut self, wanted: Option<&str>, page: &mut Page, works: &[Work]) {
+        self.refresh(works, &page.library);
         if wanted.is_some() && !self.lessons.is_empty() {
             self.lessons.clear();
-            page.remember_beside(LESSONS, "");
+            self.store_lessons(page);
         }
         let begins = match wanted.map_or(Ok(false), |wanted| self.take_quiz(wanted, works, &page.library)) {
             Ok(begins) => begins,
@@ -151,8 +165,8 @@ impl Practice {
     }
 
     /// Notes an answer. Returns all answers of the quiz, if it has a new one.
-    pub fn hear(&mut self, event: Event, page: &Page, works: &[Work]) -> Option<&Work> {
-        let question = page.activity().question()?;
+    pub fn hear(&mut self, event: Event, page: &mut Page, works: &[Work]) -> Option<&Work> {
+        let question = page.activity().question()?.clone();
         match event {
             // The question can come from before a reload, or from another quiz than the latest.
             Event::Opened if self.take_quiz(&question.link, works, &page.library) == Ok(true) => {
@@ -161,7 +175,10 @@ impl Practice {
                 }
                 None
             }
-            Event::Answered { chosen } => self.note(question, chosen, page.session.edition()),
+            Event::Answered { chosen } => {
+                self.refresh(works, &page.library);
+                self.note(&question, chosen, page)
+            }
             _ => None,
         }
     }
@@ -170,19 +187,23 @@ impl Practice {
         &mut self,
         question: &activity::Question,
         chosen: Option<usize>,
-        edition: Edition,
+        page: &mut Page,
     ) -> Option<&Work> {
+        if self.quiz.as_ref().is_some_and(|quiz| quiz.has_answer_to(question)) {
+            page.complain(t!(
+                "You have answered this question of the quiz before. Only your first answer counts."
+            ));
+            return None;
+        }
         let is_right = chosen == Some(question.right);
         if chosen.is_some() {
-            // Another tab can have stored more.
-            if let Some(stored) = browser::recall(KEY) {
-                self.boxes = Boxes::read(&stored);
-            }
-            self.boxes.note(&question.template, is_right, browser::today());
-            browser::remember(KEY, Some(&self.boxes.write()));
+            self.boxes.change(|boxes| {
+                boxes.note(&question.template, is_right, browser::today());
+                true
+            });
         }
         let quiz = self.quiz.as_mut().filter(|quiz| quiz.waits_for(question))?;
-        quiz.note(question.answered(chosen, edition), is_right);
+        quiz.note(question.answered(chosen, page.session.edition()), is_right);
         quiz.tell();
         Some(&quiz.work)
     }

@@ -46,7 +46,16 @@ impl Taking {
     /// Whether the answer to this question would count. The browser's Back button can lead to one that has been replaced.
     pub fn waits_for(&self, question: &activity::Question) -> bool {
         let is_next = question.in_quiz == Some(self.work.practised.len()) && !self.is_over();
-        is_next && self.work.of.strip_prefix(NAME) == Some(&question.link)
+        is_next && self.has(question)
+    }
+
+    /// Whether another answer counts in the place of this question, such as one from another tab.
+    pub fn has_answer_to(&self, question: &activity::Question) -> bool {
+        self.has(question) && question.in_quiz.is_some_and(|place| place < self.work.practised.len())
+    }
+
+    fn has(&self, question: &activity::Question) -> bool {
+        self.work.of.strip_prefix(NAME) == Some(&question.link)
     }
 
     /// The open question, or else the last one, with its template and the name of the quiz in links. Only the first question

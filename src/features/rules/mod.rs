@@ -15,10 +15,10 @@ use recraft_worker::{Answer, Request};
 
 use crate::activity::Opening;
 use crate::browser;
+use crate::keep::TypedText;
 use crate::msg::{Msg, RulesMsg, Tab};
 use crate::page::Page;
 use crate::session::{Action, Selection};
-use crate::ui::earlier::EarlierTexts;
 use crate::ui::place::place_of;
 use crate::work::{Job, News};
 
@@ -36,7 +36,7 @@ pub struct RuleBook {
 impl RuleBook {
     /// The view can be opened without a message, and must not show another text than the stored one then.
     pub fn stored() -> Self {
-        Self { rules: Rc::new(stored(Rule::Vote)), job: None }
+        Self { rules: Rc::new(Rules::of(Rule::Vote)), job: None }
     }
 
     pub fn update(&mut self, msg: RulesMsg, page: &mut Page) {
@@ -46,9 +46,8 @@ impl RuleBook {
             RulesMsg::OfRun(rule) => {
                 self.open(rule, None, page);
                 if let Some(changed) = page.session.world().changed_rules() {
-                    let rules = Rc::make_mut(&mut self.rules);
-                    rules.replace(changed.text().to_owned());
-                    rules.edits = false;
+                    self.change_text(|text| text.show(changed.text().to_owned()));
+                    Rc::make_mut(&mut self.rules).edits = false;
                 }
             }
             RulesMsg::Write(rule) => {
@@ -60,10 +59,10 @@ impl RuleBook {
                 Rc::make_mut(&mut self.rules).edits = true;
                 page.places.focus(CODE);
             }
-            RulesMsg::Typed(text) => self.write(text),
+            RulesMsg::Typed(typed) => self.change_text(|text| text.set(typed)),
             RulesMsg::GoTo(flaw) => {
-                let (line, column) = flaw.at.place(&self.rules.text);
-                let from = place_of(&self.rules.text, line as u32, column as u32);
+                let (line, column) = flaw.at.place(self.rules.text.as_str());
+                let from = place_of(self.rules.text.as_str(), line as u32, column as u32);
                 browser::select_in(CODE, from, from + flaw.at.to.saturating_sub(flaw.at.from).max(1));
             }
             RulesMsg::Restore => {
@@ -75,8 +74,7 @@ impl RuleBook {
                 page.places.focus(CHANGE);
             }
             RulesMsg::TakeBack => {
-                Rc::make_mut(&mut self.rules).bring_back();
-                self.replace(self.rules.text.clone());
+                self.change_text(TypedText::bring_back);
                 Rc::make_mut(&mut self.rules).edits = true;
                 page.places.focus(CODE);
             }
@@ -126,13 +124,13 @@ impl RuleBook {
         let decided = decided.filter(|decided| !is_asked || *decided.asked.text != *text_of(rule));
         if rule != self.rules.rule || decided.is_some() || self.rules.decided.is_some() || is_asked {
             self.job = None;
-            let mut rules = stored(rule);
+            let mut rules = Rules::of(rule);
             if is_asked && !rules.is_changed() {
                 let changed = page.session.world().changed_rules().map(|changed| changed.text().to_owned());
-                rules.text = changed.unwrap_or_else(|| rules.without_body());
+                rules.text.show(changed.unwrap_or_else(|| rules.without_body()));
             }
             if let Some(decided) = &decided {
-                rules.replace(decided.asked.text.to_string());
+                rules.text.show(decided.asked.text.to_string());
                 rules.edits = false;
             }
             self.rules = Rc::new(Rules { decided, ..rules });
@@ -170,18 +168,13 @@ impl RuleBook {
     }
 
     /// Writes another text. The reader can take this back, also after a reload.
-    fn replace(&mut self, text: String) {
-        self.job = None;
-        Rc::make_mut(&mut self.rules).replace(text.clone());
-        self.write(text);
+    fn replace(&mut self, other: String) {
+        self.change_text(|text| text.replace(other));
     }
 
-    fn write(&mut self, text: String) {
+    fn change_text(&mut self, change: impl FnOnce(&mut TypedText)) {
         let rules = Rc::make_mut(&mut self.rules);
-        rules.write(text);
-        let kept = rules.is_changed().then_some(rules.text.as_str());
-        browser::remember(&key(rules.rule), kept);
-        browser::remember(&key_before(rules.rule), rules.before.write().as_deref());
+        rules.change_text(change);
         if !rules.is_checking() {
             self.job = None;
         }
@@ -190,7 +183,7 @@ impl RuleBook {
     /// Lets the run on the stage continue with this text.
     fn decide_here(&self, page: &mut Page) {
         let is_own = self.rules.is_changed() || is_task(&self.rules, page);
-        let text = if is_own { self.rules.text.clone() } else { String::new() };
+        let text = if is_own { self.rules.text.as_str().to_owned() } else { String::new() };
         let now = page.session.world().changed_rules();
         if now.map_or("", |rules| rules.text()) != text {
             page.act(Action::Do(Command::SetRules { text }));
@@ -238,20 +231,4 @@ pub const fn rule_behind(event: &Event) -> Option<Rule> {
         What::Observed { observation, .. } => Rule::behind(observation),
         _ => None,
     }
-}
-
-/// A rule with what the reader has written for it.
-fn stored(rule: Rule) -> Rules {
-    let before = EarlierTexts::read(browser::recall(&key_before(rule)).as_deref());
-    Rules { before, ..Rules::of(rule, browser::recall(&key(rule))) }
-}
-
-/// The storage key of the reader's text for a rule.
-fn key(rule: Rule) -> String {
-    format!("recraft-rule-{}", rule.name())
-}
-
-/// The storage key of the text that the reader has replaced.
-fn key_before(rule: Rule) -> String {
-    format!("{}-before", key(rule))
 }

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use crate::ui::earlier::EarlierTexts;
 use recraft_protocol::mistakes::Mistakes;
 use recraft_protocol::rules::Rule;
 use recraft_rules::{Asked, ChangedRules, Flaw, likeness, text_of};
@@ -17,6 +16,8 @@ use recraft_telling::words::lists::sentence;
 use recraft_telling::words::rules::{rule_subject, wrong_rule};
 use recraft_telling::words::{Kind, checks, violations};
 use recraft_words::{NUMBERS, t};
+
+use crate::keep::{self, TypedText};
 
 /// How many smaller runs are tried to make a found run shorter.
 const REPLAYS_MAX: u32 = 200;
@@ -61,9 +62,7 @@ pub struct Broken {
 pub struct Rules {
     pub rule: Rule,
     /// The text as the reader has changed it.
-    pub text: String,
-    /// The text of the reader that another one has replaced.
-    pub before: EarlierTexts,
+    pub text: TypedText,
     /// Whether the reader changes the text, or only reads it.
     pub edits: bool,
     pub decided: Option<Decided>,
@@ -76,53 +75,29 @@ pub struct Rules {
 
 impl Rules {
     /// A rule, with the text that the reader has written earlier.
-    pub fn of(rule: Rule, written: Option<String>) -> Self {
-        Self {
-            rule,
-            before: EarlierTexts::default(),
-            edits: written.is_some(),
-            text: written.unwrap_or_else(|| text_of(rule).to_owned()),
-            decided: None,
-            checked: Checked::No,
-            hints: 0,
-            tried: 0,
-        }
+    pub fn of(rule: Rule) -> Self {
+        let text = TypedText::open(keep::rule_text(rule), text_of(rule).to_owned());
+        let edits = text.as_str() != text_of(rule);
+        Self { rule, text, edits, decided: None, checked: Checked::No, hints: 0, tried: 0 }
     }
 
     /// Changes the text. What was known about the old one does not count any more.
-    pub fn write(&mut self, text: String) {
-        if text != self.text {
-            (self.text, self.checked, self.tried) = (text, Checked::No, 0);
+    pub fn change_text(&mut self, change: impl FnOnce(&mut TypedText)) {
+        let before = self.text.as_str().to_owned();
+        change(&mut self.text);
+        if self.text.as_str() != before {
+            self.checked = Checked::No;
+            self.tried = 0;
         }
-    }
-
-    /// Puts another text there, and keeps what the reader has written.
-    pub fn replace(&mut self, text: String) {
-        if text != self.text && self.is_own() {
-            self.before.keep(self.text.clone());
-        }
-        self.write(text);
-    }
-
-    /// Puts back what the reader had written.
-    pub fn bring_back(&mut self) {
-        let is_own = self.is_own();
-        if let Some(text) = self.before.bring_back(&self.text, is_own) {
-            self.write(text);
-        }
-    }
-
-    fn is_own(&self) -> bool {
-        self.is_changed() && self.text != self.without_body()
     }
 
     pub fn is_changed(&self) -> bool {
-        self.text != text_of(self.rule)
+        self.text.as_str() != text_of(self.rule)
     }
 
     /// What is wrong with the text, so that it cannot decide, at least in some small situations.
     pub fn flaw(&self) -> Option<Flaw> {
-        let rules = match ChangedRules::read(&self.text) {
+        let rules = match ChangedRules::read(self.text.as_str()) {
             Ok(rules) => rules,
             Err(flaw) => return Some(flaw),
         };
@@ -140,11 +115,11 @@ impl Rules {
             goal: Goal::AnythingWrong,
             // The same text always has the same result.
             seed: 1 + self.tried,
-            runs: runs_for_rules(&self.text),
+            runs: runs_for_rules(self.text.as_str()),
             shard: Shard::WHOLE,
             faults: Faults::ALL,
             mistakes: Mistakes::NONE,
-            rules: self.text.clone(),
+            rules: self.text.as_str().to_owned(),
             extensions: None,
             replays_max: REPLAYS_MAX,
         })
@@ -166,7 +141,7 @@ impl Rules {
             }
             Report::Found { find, .. } => self.checked = Checked::Shrinking(promise(find)),
             Report::Nothing { .. } => {
-                let runs = runs_for_rules(&self.text);
+                let runs = runs_for_rules(self.text.as_str());
                 self.tried += 1;
                 self.checked = Checked::Unbroken(runs * self.tried);
             }
@@ -177,7 +152,7 @@ impl Rules {
 
     /// What this text does wrong, if it is one of the usual mistakes. Or that it is like the rule of the papers.
     pub fn explanation(&self) -> String {
-        wrong_rule(self.rule, &likeness(self.rule, &self.text)).unwrap_or_else(|| {
+        wrong_rule(self.rule, &likeness(self.rule, self.text.as_str())).unwrap_or_else(|| {
             t!("In more than a thousand situations, it also answers like the rule of the papers.").into()
         })
     }
@@ -185,7 +160,10 @@ impl Rules {
     /// Five nodes that decide by this text from the beginning. Clients show what the rules of the log do.
     pub fn run_from_the_start(&self) -> Run {
         let mut run = Run::new(Setup::one_cluster(5, 3));
-        run.commands.push(TimedCommand { at_us: 0, command: Command::SetRules { text: self.text.clone() } });
+        run.commands.push(TimedCommand {
+            at_us: 0,
+            command: Command::SetRules { text: self.text.as_str().to_owned() },
+        });
         if rule_subject(self.rule) != Kind::Election {
             let command = Command::Load { clients: 2, pause_us: 400_000 };
             run.commands.push(TimedCommand { at_us: 500_000, command });
@@ -220,8 +198,8 @@ mod tests {
 
     /// Checks a text to the end.
     fn check(rule: Rule, text: &str) -> Rules {
-        let mut rules = Rules::of(rule, None);
-        rules.write(text.to_owned());
+        let mut rules = Rules::of(rule);
+        rules.text.set(text.to_owned());
         rules.checked = Checked::Runs(0);
         let job = rules.search_job();
         job.play(&mut |report| _ = rules.handle_report(&report));
@@ -239,8 +217,8 @@ mod tests {
 
     #[test]
     fn an_unusual_mistake_is_explained_with_an_example() {
-        let mut rules = Rules::of(Rule::Commits, None);
-        rules.write(
+        let mut rules = Rules::of(Rule::Commits);
+        rules.text.set(
             "function commits(me, entry) { return entry.term === me.term && entry.index % 2 === 0; }".into(),
         );
         let explanation = rules.explanation();
@@ -251,30 +229,30 @@ mod tests {
     #[test]
     fn a_missing_body_is_a_text_that_can_decide() {
         for rule in Rule::ALL {
-            let rules = Rules::of(rule, None);
-            let rules = Rules { text: rules.without_body(), ..rules };
-            assert_eq!(rules.flaw(), None, "{}", rules.text);
-            let is_right = matches!(likeness(rule, &rules.text), Likeness::Right);
-            assert!(!is_right && rules.is_changed(), "{}", rules.text);
+            let mut rules = Rules::of(rule);
+            rules.text.show(rules.without_body());
+            assert_eq!(rules.flaw(), None, "{}", rules.text.as_str());
+            let is_right = matches!(likeness(rule, rules.text.as_str()), Likeness::Right);
+            assert!(!is_right && rules.is_changed(), "{}", rules.text.as_str());
         }
     }
 
     #[test]
     fn without_the_rule_for_votes_there_is_no_leader() {
-        let mut rules = Rules::of(Rule::Vote, None);
+        let mut rules = Rules::of(Rule::Vote);
         let led = |rules: &Rules| rules.run_from_the_start().play(5_000_000).clusters()[0].leader.is_some();
         assert!(led(&rules));
-        rules.write(rules.without_body());
+        rules.text.set(rules.without_body());
         assert!(!led(&rules));
     }
 
     #[test]
     fn a_text_without_the_rule_says_so() {
-        let mut rules = Rules::of(Rule::Vote, None);
-        rules.write("function wins(votes, members) { return true; }".into());
+        let mut rules = Rules::of(Rule::Vote);
+        rules.text.set("function wins(votes, members) { return true; }".into());
         assert_eq!(rules.flaw().unwrap().what, "The function “vote” is missing.");
-        rules.write("function vote(me) {\n  return x;\n}".into());
+        rules.text.set("function vote(me) {\n  return x;\n}".into());
         let flaw = rules.flaw().unwrap();
-        assert_eq!(flaw.at.place(&rules.text), (2, 10));
+        assert_eq!(flaw.at.place(rules.text.as_str()), (2, 10));
     }
 }

@@ -76,7 +76,7 @@ fn reading(rules: &Rules, on: &Callback<Msg>) -> Html {
     let plain = |text: &str| Line { text: text.to_owned(), ..Line::default() };
     let lines = match &rules.decided {
         Some(decided) => decided.asked.lines(),
-        None => rules.text.lines().map(plain).collect(),
+        None => rules.text.as_str().lines().map(plain).collect(),
     };
     div("half")
         .child(el("ol").class("code").label(t!("Text of the rule")).children(lines.iter().map(line)))
@@ -91,7 +91,7 @@ fn reading(rules: &Rules, on: &Callback<Msg>) -> Html {
 
 fn take_back(rules: &Rules, on: &Callback<Msg>) -> Option<Element> {
     let button = || does("button", "rule-take-back", on, RulesMsg::TakeBack).child(t!("Back to your text"));
-    rules.before.has_other_than(&rules.text).then(button)
+    rules.text.has_earlier().then(button)
 }
 
 fn line(line: &Line) -> Element {
@@ -136,8 +136,8 @@ fn decision(rules: &Rules, on: &Callback<Msg>) -> Html {
 fn editor(rules: &Rules, on: &Callback<Msg>) -> Html {
     let oninput = on.reform(|event: InputEvent| Msg::Rules(RulesMsg::Typed(value_of(&event))));
     let flaw = rules.flaw();
-    let flawed = flaw.as_ref().map(|flaw| flaw.at.place(&rules.text).0);
-    let lines = rules.text.matches('\n').count() + 1;
+    let flawed = flaw.as_ref().map(|flaw| flaw.at.place(rules.text.as_str()).0);
+    let lines = rules.text.as_str().matches('\n').count() + 1;
     div("half")
         // The script keeps the indentation. Without it, the field works, too.
         .child(el("script").attr("type", "module").attr("src", "./code-editor.js"))
@@ -159,7 +159,7 @@ fn editor(rules: &Rules, on: &Callback<Msg>) -> Html {
                         .attr("autocomplete", "off")
                         .attr("wrap", "off")
                         .attr("rows", lines.to_string())
-                        .value(rules.text.clone())
+                        .value(rules.text.as_str().to_owned())
                         .on_input(oninput),
                 ),
         )
@@ -173,7 +173,7 @@ fn editor(rules: &Rules, on: &Callback<Msg>) -> Html {
 }
 
 fn flaw_line(flaw: &Flaw, rules: &Rules, on: &Callback<Msg>) -> Element {
-    let (line, column) = flaw.at.place(&rules.text);
+    let (line, column) = flaw.at.place(rules.text.as_str());
     el("button")
         .on_click(press(on, Msg::Rules(RulesMsg::GoTo(flaw.clone()))))
         .child(span("bad").child(t!("Line {line}, column {column}", line, column)))

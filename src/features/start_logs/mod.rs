@@ -7,6 +7,7 @@ pub mod view;
 use recraft_words::t;
 
 use crate::browser::select_in;
+use crate::keep::{self, TypedText};
 use crate::msg::{Msg, SharingMsg, StartLogsMsg};
 use crate::page::Page;
 use crate::page::opening::FORWARD;
@@ -20,6 +21,8 @@ const FIELD: &str = "logs-text";
 pub struct StartLogs {
     /// It stays after Cancel, so that nobody loses what they have typed.
     draft: Option<Draft>,
+    /// The text of the draft, with the texts that the user has typed before.
+    typed: TypedText,
     is_open: bool,
     /// Whether the text must be selected when the field is there, so that one paste replaces it.
     must_select_text: bool,
@@ -31,6 +34,10 @@ impl StartLogs {
         if self.is_open { self.draft.as_ref() } else { None }
     }
 
+    pub fn has_earlier_text(&self) -> bool {
+        self.typed.has_earlier()
+    }
+
     pub fn update(&mut self, msg: StartLogsMsg, page: &mut Page) {
         match (msg, &mut self.draft) {
             (StartLogsMsg::Open, _) => self.open(page),
@@ -38,9 +45,24 @@ impl StartLogs {
                 self.is_open = false;
                 page.places.focus(if page.places.presenting { "hall-start" } else { "layout" });
             }
-            (StartLogsMsg::Type(text), Some(draft)) => draft.set_text(text),
-            (StartLogsMsg::Crown(node), Some(draft)) => draft.crown(node),
-            (StartLogsMsg::Term(term), Some(draft)) => draft.set_term(term),
+            (StartLogsMsg::Type(text), Some(draft)) => {
+                draft.set_text(text);
+                self.store();
+            }
+            (StartLogsMsg::BringBack, Some(draft)) => {
+                self.typed.bring_back();
+                draft.set_text(self.typed.as_str().to_owned());
+                self.store();
+                page.places.focus(FIELD);
+            }
+            (StartLogsMsg::Crown(node), Some(draft)) => {
+                draft.crown(node);
+                self.store();
+            }
+            (StartLogsMsg::Term(term), Some(draft)) => {
+                draft.set_term(term);
+                self.store();
+            }
             (StartLogsMsg::Show, Some(draft)) => {
                 // The editor stays until the run is there, so that the old run does not appear between them.
                 if let Some(text) = draft.scenario() {
@@ -80,6 +102,9 @@ impl StartLogs {
         }
         page.session.pause();
         page.places.open(None);
+        if self.draft.is_none() {
+            self.restore(page);
+        }
         let fresh = Draft::of(&page.session);
         // What the user has typed stays, unless another run has changed the logs since then.
         let text = page.session.origin.text.as_deref();
@@ -88,12 +113,27 @@ impl StartLogs {
                 || kept.is_shown_in(&page.session)
                 || text.is_some_and(|text| kept.has_as_history(text))
         };
-        if !self.draft.as_ref().is_some_and(stays) {
-            self.draft = Some(fresh);
-        }
+        let draft = self.draft.take().filter(stays).unwrap_or(fresh);
+        self.typed.show(draft.text.clone());
+        self.draft = Some(draft);
         self.is_open = true;
         self.must_select_text = true;
         page.places.focus(FIELD);
+    }
+
+    fn store(&mut self) {
+        if let Some(draft) = &self.draft {
+            self.typed.set(draft.text.clone());
+            keep::LOGS_FORM.set_value(&draft.form());
+        }
+    }
+
+    /// Takes the draft of this tab from before a reload. That of another tab or visit is only an earlier text.
+    fn restore(&mut self, page: &Page) {
+        self.typed = TypedText::open(keep::LOGS_TEXT, String::new());
+        if let Some(form) = keep::LOGS_FORM.value() {
+            self.draft = Some(Draft::restored(self.typed.as_str().to_owned(), form, &page.session));
+        }
     }
 
     /// Another activity is on the stage.

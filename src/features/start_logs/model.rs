@@ -5,6 +5,7 @@ use std::rc::Rc;
 use recraft_protocol::types::{NodeId, Term};
 use recraft_scene::view::Crowning;
 use recraft_script::slide::{Objection, Slide, TERM_MAX, Unreadable, text_of};
+use recraft_sim::code_of_record;
 use recraft_sim::command::Command;
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
@@ -31,6 +32,14 @@ pub struct Draft {
     /// What the board shows.
     pub world: Rc<World>,
 }
+
+/// What a draft has besides its text.
+pub struct Form {
+    initial_text: String,
+    chosen_term: Term,
+}
+
+code_of_record!(Form { initial_text, chosen_term });
 
 #[derive(Debug, PartialEq, Eq)]
 pub enum Problem {
@@ -76,6 +85,20 @@ impl Draft {
         if staged_term > draft.term() && !is_example {
             draft.set_term(staged_term);
         }
+        draft
+    }
+
+    pub fn form(&self) -> Form {
+        Form { initial_text: self.initial_text.clone(), chosen_term: self.chosen_term }
+    }
+
+    /// The draft from before a reload.
+    pub fn restored(text: String, form: Form, session: &Session) -> Self {
+        let mut draft = Self::of(session);
+        draft.is_example = form.initial_text == EXAMPLE;
+        draft.initial_text = form.initial_text;
+        draft.chosen_term = form.chosen_term.min(TERM_MAX);
+        draft.set_text(text);
         draft
     }
 

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use crate::browser::value_of;
 use crate::msg::{Msg, StartLogsMsg};
+use crate::ui::earlier::earlier_text;
 use crate::ui::element::{Element, button, div, el, p, section};
 use crate::ui::icon::Icon;
 use crate::ui::press::{grey, press, send};
@@ -15,7 +16,7 @@ use crate::ui::press::{grey, press, send};
 use super::FIELD;
 use super::model::{Draft, Problem};
 
-pub fn panel(draft: &Draft, on: &Callback<Msg>) -> Element {
+pub fn panel(draft: &Draft, has_earlier_text: bool, on: &Callback<Msg>) -> Element {
     let tell = |msg| press(on, Msg::StartLogs(msg));
     let keys = send(on, |event: KeyboardEvent| {
         (event.key() == "Enter" && (event.ctrl_key() || event.meta_key()))
@@ -68,6 +69,7 @@ pub fn panel(draft: &Draft, on: &Callback<Msg>) -> Element {
                         .on_click(tell(StartLogsMsg::Show)),
                 ),
         )
+        .child(has_earlier_text.then(|| earlier_text("logs-back", Msg::StartLogs(StartLogsMsg::BringBack), on)))
 }
 
 fn verdict(draft: &Draft) -> Element {

@@ -4,7 +4,7 @@
 //! the course. `recraft grade` reads it.
 
 use recraft_script::practice::quiz::Quiz;
-use recraft_share::hand_in::{HandIn as Code, NAME_MAX, Work};
+use recraft_share::hand_in::{HandIn as Code, NAME_MAX, Played, Work};
 use recraft_telling::words::outside::command_words;
 use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
@@ -13,6 +13,7 @@ use yew::prelude::*;
 use crate::activity::Event;
 use crate::browser::{self, value_of};
 use crate::features::sharing::WORK_LINK;
+use crate::keep::{self, Merged};
 use crate::msg::{HandInMsg, Msg};
 use crate::page::Page;
 use crate::session::Solution;
@@ -25,12 +26,6 @@ use crate::ui::words::file_part;
 
 use super::work::{Works, on_stage};
 
-/// The storage key of the user's work, and of the name that the student typed.
-const WORK_KEY: &str = "recraft-work";
-/// Under this key, a learning platform says who the student is: the number, a new line, and the name.
-const STUDENT_KEY: &str = "recraft-student";
-/// What the browser stores for one student: the work, the progress, and texts of rules.
-const OWN_KEYS: [&str; 4] = [WORK_KEY, "recraft-lessons", "recraft-practice", "recraft-rule-"];
 /// With more actions than this, the dialog shows only their number.
 const ACTIONS_MAX: usize = 6;
 
@@ -38,18 +33,17 @@ const CODE: &str = "hand-in-code";
 
 #[derive(Default)]
 pub struct HandIn {
-    works: Works,
-    /// What the storage had when this page last read or wrote it.
-    stored: Option<String>,
+    works: Merged<Works>,
+    /// The stored attempt at the task on the stage, as this tab last saw it.
+    seen_attempt: Option<Played>,
     title: String,
-    is_solved: Option<bool>,
+    /// `None` if the work is no task.
+    counts_as_solved: Option<bool>,
     work: Option<Work>,
     /// What the student did in the run that the code contains.
     done: Vec<String>,
     /// What the teacher's link asks for, besides the name.
     asks: Option<Asks>,
-    /// Whether a learning platform has said who the student is.
-    is_known: bool,
     /// Whether the student must confirm that the work of another one is deleted.
     not_you: bool,
     /// Whether the code contains all work, and not only the one on the stage.
@@ -64,40 +58,43 @@ pub struct HandIn {
 
 impl HandIn {
     pub fn stored(asks: Option<Asks>) -> Self {
-        let stored = browser::recall(WORK_KEY);
-        let mut works = stored.as_deref().map(Works::stored).unwrap_or_default();
-        let student = browser::recall(STUDENT_KEY);
-        let student = student.as_deref().and_then(|student| student.split_once('\n'));
-        if let Some((id, name)) = student {
-            works.belong_to(id, name);
+        let mut works = Merged::<Works>::stored();
+        let student = keep::STUDENT.get();
+        if let Some((id, name)) = student.as_deref().and_then(|student| student.split_once('\n')) {
+            works.change(|works| {
+                works.belong_to(id, name);
+                // The work of the student before stays in the storage until this one has done something.
+                false
+            });
         }
-        Self { works, stored, asks, is_known: student.is_some(), ..Self::default() }
+        Self { works, asks, ..Self::default() }
+    }
+
+    /// Takes what the user has done in other tabs.
+    pub fn refresh(&mut self) {
+        self.works.refresh();
+        // The code contains the name.
+        self.write();
     }
 
     /// Keeps the answers, or the latest attempt, of the lesson or task on the stage.
     pub fn hear(&mut self, event: Event, page: &mut Page) {
+        self.take_stored_attempt(event, page);
         let Some(work) = on_stage(page.activity(), &page.session) else { return };
         let is_figure = page.embedded.is_some() && page.activity().is_scenario();
-        let session = &mut page.session;
-        let earlier = self.works.of(&work.of);
+        let has_earlier = self.works.of(&work.of).is_some();
         match event {
-            Event::Opened | Event::TaskBegun => {
-                let Some(played) = earlier.and_then(|work| work.played.clone()) else { return };
-                let attempt = Solution { run: played.run, end: played.at };
-                session.restore_solution(attempt.clone());
-                if event == Event::TaskBegun && session.task().is_some_and(|card| !card.has_solution) {
-                    session.continue_attempt(attempt);
-                }
-            }
             // Nobody hands in the answers to a figure.
             Event::Answered { .. } if is_figure => {}
             Event::Answered { .. } | Event::Solved => self.keep(work),
             Event::Changed
-                if session.task().is_some_and(|card| !card.actions.is_empty() || earlier.is_some()) =>
+                if page.session.task().is_some_and(|card| !card.actions.is_empty() || has_earlier) =>
             {
                 self.keep(work);
             }
-            Event::Changed
+            Event::Opened
+            | Event::TaskBegun
+            | Event::Changed
             | Event::BeatReached
             | Event::Chosen
             | Event::Closed
@@ -106,39 +103,38 @@ impl HandIn {
         }
     }
 
+    /// Gives the task on the stage the attempt of an earlier visit or of another tab. So a worse attempt never replaces a
+    /// solution.
+    fn take_stored_attempt(&mut self, event: Event, page: &mut Page) {
+        self.works.refresh();
+        let Some(name) = page.activity().counts_as(&page.session) else { return };
+        let Some(played) = self.works.of(&name).and_then(|work| work.played.as_ref()) else { return };
+        let begins = matches!(event, Event::Opened | Event::TaskBegun);
+        if !begins && self.seen_attempt.as_ref() == Some(played) {
+            return;
+        }
+        self.seen_attempt = Some(played.clone());
+        let attempt = Solution { run: played.run.clone(), end: played.at };
+        let session = &mut page.session;
+        session.restore_solution(attempt.clone());
+        if event == Event::TaskBegun && session.task().is_some_and(|card| !card.has_solution) {
+            session.continue_attempt(attempt);
+        }
+    }
+
     /// All work of the user, also that of earlier visits.
     pub fn works(&self) -> &[Work] {
-        &self.works.0.works
+        &self.works.all.works
     }
 
     pub fn keep(&mut self, work: Work) {
-        self.take_stored();
-        if self.works.note(work) {
-            self.store();
-        }
-    }
-
-    /// Takes what the user has done in another tab since, so that this one does not overwrite it.
-    fn take_stored(&mut self) {
-        let stored = browser::recall(WORK_KEY);
-        if stored != self.stored {
-            if let Some(text) = &stored {
-                self.works.add(Works::stored(text));
-            }
-            self.stored = stored;
-        }
-    }
-
-    fn store(&mut self) {
-        self.take_stored();
-        if let Some(text) = self.works.write() {
-            browser::remember(WORK_KEY, Some(&text));
-            self.stored = browser::recall(WORK_KEY);
-        }
+        self.seen_attempt.clone_from(&work.played);
+        self.works.change(|works| works.note(work));
     }
 
     /// Prepares the dialog for the lesson or task on the stage, or else for the quiz.
-    pub fn open(&mut self, page: &Page, quiz: Option<&Work>) {
+    pub fn open(&mut self, page: &mut Page, quiz: Option<&Work>) {
+        self.take_stored_attempt(Event::Changed, page);
         self.work = on_stage(page.activity(), &page.session)
             .map(|work| self.works.with_earlier(work))
             .or_else(|| quiz.cloned());
@@ -147,7 +143,7 @@ impl HandIn {
         let commands = played.map_or(&[][..], |played| &played.run.commands).iter().skip(begins);
         self.done = commands.map(|timed| command_words(&timed.command, page.session.names())).collect();
         self.not_you = false;
-        self.is_solved = page.session.task().map(|card| card.has_solution);
+        self.counts_as_solved = page.session.attempt_counts_as_solved();
         let quiz = self.work.as_ref().and_then(|work| Quiz::named(&work.of));
         self.title = quiz.map_or_else(|| page.session.title().to_string(), |quiz| quiz.title());
         self.everything = false;
@@ -157,19 +153,23 @@ impl HandIn {
     pub fn update(&mut self, msg: HandInMsg, page: &mut Page) {
         match msg {
             HandInMsg::Name(name) => {
-                self.works.0.name = name.chars().take(NAME_MAX).collect();
                 // The name stays if the page is closed by accident.
-                self.store();
+                self.works.change(|works| {
+                    works.all.name = name.chars().take(NAME_MAX).collect();
+                    true
+                });
                 self.write();
             }
             HandInMsg::Id(id) => {
-                self.works.0.id = id.chars().take(NAME_MAX).collect();
-                self.store();
+                self.works.change(|works| {
+                    works.all.id = id.chars().take(NAME_MAX).collect();
+                    true
+                });
                 self.write();
             }
             HandInMsg::NotYou(asks) => self.not_you = asks,
             HandInMsg::Afresh => {
-                browser::forget(&OWN_KEYS);
+                keep::forget_student();
                 page.leave_tab();
                 browser::reload();
             }
@@ -191,14 +191,14 @@ impl HandIn {
     /// The work of other lessons and tasks.
     fn others(&self) -> impl Iterator<Item = &Work> {
         let own = self.work.as_ref().map(|work| work.of.as_str());
-        self.works.0.works.iter().filter(move |work| Some(work.of.as_str()) != own)
+        self.works.all.works.iter().filter(move |work| Some(work.of.as_str()) != own)
     }
 
     fn write(&mut self) {
         (self.said, self.problem) = (None, None);
         self.code.clear();
-        let name = self.works.0.name.trim();
-        let id = self.works.0.id.trim();
+        let name = self.works.all.name.trim();
+        let id = self.works.all.id.trim();
         let is_complete = !name.is_empty() && (self.asks.is_none() || !id.is_empty());
         if !is_complete {
             return;
@@ -215,7 +215,7 @@ impl HandIn {
     }
 
     fn file_name(&self) -> String {
-        let parts = [file_part(&self.works.0.name), file_part(&self.title)];
+        let parts = [file_part(&self.works.all.name), file_part(&self.title)];
         let parts: Vec<&str> = parts.iter().map(String::as_str).filter(|part| !part.is_empty()).collect();
         format!("{}.txt", if parts.is_empty() { "work".into() } else { parts.join("-") })
     }
@@ -230,7 +230,7 @@ pub fn hand_in(state: &HandIn, on: &Callback<Msg>) -> Html {
     div("hand-in")
         .child(p("lead").child(&state.title))
         .child(contents(state, on))
-        .child((state.is_solved == Some(false)).then(|| {
+        .child((state.counts_as_solved == Some(false)).then(|| {
             p("note warn").child(t!(
                 "You have not reached the goal yet. You can hand in this attempt, or close this and continue."
             ))
@@ -242,8 +242,8 @@ pub fn hand_in(state: &HandIn, on: &Callback<Msg>) -> Html {
                     .id("hand-in-name")
                     .attr("autocomplete", "name")
                     .attr("maxlength", NAME_MAX.to_string())
-                    .attr("readonly", state.is_known)
-                    .value(state.works.0.name.clone())
+                    .attr("readonly", state.works.is_known)
+                    .value(state.works.all.name.clone())
                     .on_input(oninput),
             ),
         )
@@ -282,8 +282,8 @@ fn contents(state: &HandIn, on: &Callback<Msg>) -> Element {
         1..=ACTIONS_MAX => Some(t!("Your run: {actions}.", actions = state.done.join(signs().semicolon))),
         _ => Some(tn!(many, "Your run has {count} action.", "Your run has {count} actions.")),
     };
-    let name = state.works.0.name.trim();
-    let not_you = (!state.is_known && !state.not_you).then(|| {
+    let name = state.works.all.name.trim();
+    let not_you = (!state.works.is_known && !state.not_you).then(|| {
         button("link")
             .id("hand-in-not-you")
             .on_click(press(on, Msg::HandIn(HandInMsg::NotYou(true))))
@@ -324,8 +324,8 @@ fn id_field(state: &HandIn, asks: Asks, on: &Callback<Msg>) -> Element {
             .id("hand-in-id")
             .attr("type", kind)
             .attr("maxlength", NAME_MAX.to_string())
-            .attr("readonly", state.is_known)
-            .value(state.works.0.id.clone())
+            .attr("readonly", state.works.is_known)
+            .value(state.works.all.id.clone())
             .on_input(on.reform(|event: InputEvent| Msg::HandIn(HandInMsg::Id(value_of(&event))))),
     )
 }

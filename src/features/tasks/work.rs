@@ -5,6 +5,7 @@
 use recraft_share::hand_in::{Answer, HandIn, Played, Work, read};
 
 use crate::activity::Activity;
+use crate::keep::{self, Merge, MergedKey};
 use crate::session::{Session, Solution};
 
 /// The user's work on the stage. `None` if there is neither a lesson nor a task.
@@ -27,40 +28,71 @@ pub fn on_stage(activity: &Activity, session: &Session) -> Option<Work> {
 
 /// All work of the user, with the latest at the end. The name is the one that the student typed last.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Works(pub HandIn);
+pub struct Works {
+    pub all: HandIn,
+    /// Whether a learning platform has said who the student is.
+    pub is_known: bool,
+}
 
-impl Works {
-    /// Reads what [`write`](Self::write) has stored.
-    pub fn stored(text: &str) -> Self {
-        Self(read(text).into_iter().find_map(Result::ok).unwrap_or_default())
+impl Merge for Works {
+    const KEY: MergedKey = keep::WORK;
+
+    fn read(text: &str) -> Self {
+        Self { all: read(text).into_iter().find_map(Result::ok).unwrap_or_default(), is_known: false }
     }
 
-    /// Notes who the student is. The work of another student is not kept.
-    pub fn belong_to(&mut self, id: &str, name: &str) {
-        let was_unknown = self.0.id.is_empty() && (self.0.name.is_empty() || self.0.name == name);
-        if self.0.id != id && !was_unknown {
-            self.0.works.clear();
+    fn write(&self) -> Option<String> {
+        self.all.write().ok()
+    }
+
+    /// The stored answers were given first. The stored attempts and the stored name are the later ones.
+    fn merge(&mut self, Self { all: stored, .. }: Self) {
+        if !self.is_known {
+            self.all.name = stored.name;
+            self.all.id = stored.id;
+        } else if !stored.id.is_empty() && stored.id != self.all.id {
+            // The platform has named another student in that tab.
+            return;
         }
-        (self.0.id, self.0.name) = (id.to_owned(), name.to_owned());
-    }
-
-    /// Takes the later work of another tab, unless it belongs to another student.
-    pub fn add(&mut self, other: Self) {
-        if other.0.id == self.0.id || other.0.id.is_empty() || self.0.id.is_empty() {
-            other.0.works.into_iter().for_each(|work| _ = self.note(work));
-            if self.0.name.is_empty() {
-                self.0.name = other.0.name;
+        let own = std::mem::replace(&mut self.all.works, stored.works);
+        for work in own {
+            match self.all.works.iter_mut().find(|stored| stored.of == work.of) {
+                Some(stored) => fill_gaps(stored, work),
+                None => self.all.works.push(work),
             }
         }
     }
+}
 
-    /// `None` if it is too long to be stored.
-    pub fn write(&self) -> Option<String> {
-        self.0.write().ok()
+/// Adds what only `other` has.
+fn fill_gaps(work: &mut Work, other: Work) {
+    for (place, answer) in other.answers.into_iter().enumerate() {
+        match work.answers.get_mut(place) {
+            Some(gap @ Answer::Nothing) => *gap = answer,
+            Some(_) => {}
+            None => work.answers.push(answer),
+        }
+    }
+    let answered = work.practised.len();
+    work.practised.extend(other.practised.into_iter().skip(answered));
+    if work.played.is_none() {
+        work.played = other.played;
+    }
+}
+
+impl Works {
+    /// Notes who the student is. The work of another student is not kept.
+    pub fn belong_to(&mut self, id: &str, name: &str) {
+        let was_unknown = self.all.id.is_empty() && (self.all.name.is_empty() || self.all.name == name);
+        if self.all.id != id && !was_unknown {
+            self.all.works.clear();
+        }
+        (self.all.id, self.all.name) = (id.to_owned(), name.to_owned());
+        self.is_known = true;
     }
 
     pub fn of(&self, name: &str) -> Option<&Work> {
-        self.0.works.iter().find(|work| work.of == name)
+        self.all.works.iter().find(|work| work.of == name)
     }
 
     /// The work together with what was stored of the same lesson. The first answer to a question counts.
@@ -83,8 +115,8 @@ impl Works {
         if is_empty || self.of(&work.of) == Some(&work) {
             return false;
         }
-        self.0.works.retain(|other| other.of != work.of);
-        self.0.works.push(work);
+        self.all.works.retain(|other| other.of != work.of);
+        self.all.works.push(work);
         true
     }
 }
@@ -92,6 +124,8 @@ impl Works {
 #[cfg(test)]
 mod tests {
     use recraft_history::Moment;
+    use recraft_protocol::edition::Edition;
+    use recraft_share::hand_in::Practised;
     use recraft_sim::presets::Preset;
 
     use super::*;
@@ -103,12 +137,12 @@ mod tests {
     #[test]
     fn stored_work_is_read_again_and_anything_else_is_ignored() {
         let mut works = Works::default();
-        works.0.name = "Zoë".into();
+        works.all.name = "Zoë".into();
         let played = Played { run: Preset::Three.run(4), at: Moment { at_us: 5, given: 0 } };
         assert!(works.note(Work { of: "04-a".into(), played: Some(played), ..Work::default() }));
         assert!(works.note(answers("02-b", &[Answer::choice(1), Answer::Nothing])));
-        assert_eq!(Works::stored(&works.write().unwrap()), works);
-        assert_eq!(Works::stored("04-a=end"), Works::default());
+        assert_eq!(Works::read(&works.write().unwrap()), works);
+        assert_eq!(Works::read("04-a=end"), Works::default());
     }
 
     #[test]
@@ -117,9 +151,41 @@ mod tests {
         works.belong_to("1", "Ada");
         works.note(answers("02-b", &[Answer::choice(1)]));
         works.belong_to("1", "Ada L.");
-        assert_eq!(works.0.works.len(), 1);
+        assert_eq!(works.all.works.len(), 1);
         works.belong_to("2", "Ben");
-        assert!(works.0.works.is_empty() && works.0.name == "Ben");
+        assert!(works.all.works.is_empty() && works.all.name == "Ben");
+    }
+
+    fn quiz(choices: &[u32]) -> Work {
+        let answer = |&choice: &u32| Practised {
+            template: "03-winner".into(),
+            seed: 1,
+            edition: Edition::LATEST,
+            fingerprint: 0,
+            answer: Some(choice),
+        };
+        Work { of: "practice-5".into(), practised: choices.iter().map(answer).collect(), ..Work::default() }
+    }
+
+    #[test]
+    fn an_older_tab_keeps_the_stored_answers_and_the_stored_name() {
+        let of = |name: &str, id: &str, works: Vec<Work>| Works {
+            all: HandIn { name: name.into(), id: id.into(), works },
+            is_known: false,
+        };
+        let lesson = |first, second| answers("02-b", &[first, second]);
+        let stored = of("Zoë", "123", vec![quiz(&[0, 1]), lesson(Answer::choice(1), Answer::Nothing)]);
+        let mut older = of("Zo", "12", vec![lesson(Answer::choice(0), Answer::choice(2)), quiz(&[0, 2, 2])]);
+        older.merge(stored.clone());
+        assert_eq!(
+            older,
+            of("Zoë", "123", vec![quiz(&[0, 1, 2]), lesson(Answer::choice(1), Answer::choice(2))])
+        );
+
+        let mut of_platform = Works::default();
+        of_platform.belong_to("7", "Ben");
+        of_platform.merge(stored);
+        assert_eq!((of_platform.all.name.as_str(), of_platform.all.works.len()), ("Ben", 0));
     }
 
     #[test]

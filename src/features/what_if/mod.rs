@@ -19,8 +19,8 @@ use recraft_protocol::edition::Edition;
 use recraft_script::library::{Entry, experiments};
 use recraft_script::with_edition;
 use recraft_search::explore::Shard;
+use recraft_sim::code::write_run;
 use recraft_sim::hash::StableHasher;
-use recraft_sim::setup::UNRECORDED_EDITION_OF_TEXTS;
 use recraft_words::punctuation::with_brackets;
 use recraft_words::t;
 use recraft_worker::{Answer, Finding, Request, WhatIf as Ask};
@@ -28,6 +28,7 @@ use recraft_worker::{Answer, Finding, Request, WhatIf as Ask};
 use crate::activity::Opening;
 use crate::browser;
 use crate::features::sharing::model::NewLink;
+use crate::keep::TypedText;
 use crate::msg::{Dialog, LogMsg, Msg, OutageMsg, Pane, WhatIfMsg};
 use crate::page::Page;
 use crate::page::places::DialogEvent;
@@ -36,14 +37,16 @@ use crate::work::{Job, News};
 
 use model::{Played, Texts};
 
-/// The storage key of the last experiment, so that undo can bring it back in a later visit.
-const TEXT_KEY: &str = "recraft-experiment";
 /// How long before its fault an opened run starts, in microseconds.
 const BEFORE_US: u64 = 50_000;
 
 #[derive(Default)]
 pub struct WhatIf {
     texts: Texts,
+    /// What the user has typed into the text since it was played.
+    unplayed_typing: Option<String>,
+    /// Whether the user has changed this experiment. Only then does it outlast the tab.
+    is_changed: bool,
     /// The last experiment that could be read, with its results so far.
     played: Option<Played>,
     /// What is wrong with the text, or what has failed.
@@ -59,6 +62,10 @@ pub struct WhatIf {
     /// The hash of the run or the outage that the experiment was made from.
     /// If the user asks about the same one again, the changed experiment stays.
     source: Option<u64>,
+    /// Whether a worker still turns a run into an experiment. Until then, the text is that of the one before.
+    awaits_text: bool,
+    /// The visit with the log of this outage. After a reload, it has a blank run, and **What if?** still leads here.
+    of_log: Option<u32>,
     watched: Option<Watched>,
     /// Reads the text, and then plays it.
     job: Option<Job>,
@@ -67,6 +74,8 @@ pub struct WhatIf {
     /// The format of the file that the worker writes.
     saving: Option<Format>,
     restored: reload::Restored,
+    /// The experiments that the user has changed, also in other tabs and earlier visits. `None` until they are needed.
+    own: Option<TypedText>,
 }
 
 /// A run of the experiment that was opened on the stage.
@@ -80,11 +89,6 @@ struct Watched {
     words: String,
     /// Whether the user has not come back from it yet.
     is_away: bool,
-}
-
-/// The experiment of an earlier visit. Each stored text names its edition, unless an earlier version has stored it.
-fn stored() -> Option<String> {
-    browser::recall(TEXT_KEY).map(|text| with_edition(&text, UNRECORDED_EDITION_OF_TEXTS))
 }
 
 fn message(msg: WhatIfMsg) -> Msg {
@@ -110,17 +114,24 @@ impl WhatIf {
             WhatIfMsg::OfRun => self.ask_about_run(page),
             WhatIfMsg::OfOutage(text) => {
                 show(page);
+                self.restored.has_unknown_source = false;
                 if self.begin_unless_same(&text) {
                     self.change(text, page);
                 }
+                self.of_log = Some(page.activities.now().number);
             }
             WhatIfMsg::Open(text) => {
                 self.begin_another(None);
                 show(page);
                 self.change(text, page);
             }
-            WhatIfMsg::Change(text) => self.change(text, page),
+            WhatIfMsg::Type(text) => self.unplayed_typing = Some(text),
+            WhatIfMsg::Change(text) => {
+                self.make_own(page);
+                self.change(text, page);
+            }
             WhatIfMsg::Undo => {
+                self.unplayed_typing = None;
                 self.texts.undo();
                 self.read(page);
             }
@@ -198,11 +209,13 @@ impl WhatIf {
         }
         run.commands.truncate(history.moment().given);
         show(page);
-        let is_after_reload = self.restored.replaces_log == Some(page.activities.now().number);
-        if is_after_reload && !page.activities.has_work(&page.session) {
+        let replaces_log = self.of_log == Some(page.activities.now().number);
+        if replaces_log && !page.activities.has_work(&page.session) {
             return;
         }
-        if self.begin_unless_same(&run) {
+        // Unlike the run itself, its code has the same hash in each version of the lab.
+        if self.begin_unless_same(&write_run(&run)) {
+            self.awaits_text = true;
             self.start(Ask::FromRun { run }, page);
         }
     }
@@ -212,8 +225,10 @@ impl WhatIf {
         let mut hasher = StableHasher::default();
         source.hash(&mut hasher);
         let source = Some(hasher.finish());
-        let has_experiment = self.played.is_some() || self.restored.is_unplayed;
-        if self.source == source && has_experiment {
+        if std::mem::take(&mut self.restored.has_unknown_source) {
+            self.source = source;
+        }
+        if self.source == source && !self.awaits_text {
             return false;
         }
         self.begin_another(source);
@@ -225,21 +240,15 @@ impl WhatIf {
         self.pane = Pane::Sentences;
         self.played = None;
         self.restored.quantity = None;
-        self.restored.replaces_log = None;
+        self.restored.has_unknown_source = false;
+        self.of_log = None;
+        self.is_changed = false;
     }
 
     fn change(&mut self, text: String, page: &Page) {
-        self.keep(text, page);
+        self.unplayed_typing = None;
+        self.put(text, page);
         self.read(page);
-    }
-
-    /// Makes this the present text. The one before it stays for undo, also that of an earlier visit.
-    fn keep(&mut self, text: String, page: &Page) {
-        if page.embedded.is_none() {
-            self.texts.begin_with(stored);
-            browser::remember(TEXT_KEY, Some(&with_edition(&text, Edition::LATEST)));
-        }
-        self.texts.put(text);
     }
 
     fn read(&mut self, page: &Page) {
@@ -248,7 +257,6 @@ impl WhatIf {
 
     fn start(&mut self, ask: Ask, page: &Page) {
         self.problems.clear();
-        self.restored.is_unplayed = false;
         page.start_job(&mut self.job, &Request::WhatIf(ask), |sent| message(WhatIfMsg::Answered(sent)));
     }
 
@@ -282,7 +290,7 @@ impl WhatIf {
     /// The text has been read. Now all workers play its runs.
     fn play(&mut self, form: Form, page: &mut Page) {
         self.texts.respell(&form.text);
-        self.keep(form.text.clone(), page);
+        self.put(form.text.clone(), page);
         self.start(Ask::Play { text: form.text.clone(), shard: Shard::WHOLE }, page);
         let mut played = Played::new(Rc::new(form), self.played.as_ref(), self.refused_texts);
         if let Some(quantity) = self.restored.quantity.take() {
@@ -346,7 +354,8 @@ impl WhatIf {
 
     /// A dialog has opened or closed. After a reload, the runs are played only when the user looks at them.
     pub fn hear_dialog(&mut self, event: DialogEvent, page: &mut Page) {
-        if event == DialogEvent::Opened(Dialog::WhatIf) && self.restored.is_unplayed {
+        let is_unplayed = self.played.is_none() && self.job.is_none() && !self.texts.present().is_empty();
+        if event == DialogEvent::Opened(Dialog::WhatIf) && is_unplayed {
             self.read(page);
         }
         self.store(page);

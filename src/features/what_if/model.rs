@@ -21,10 +21,15 @@ impl Texts {
         self.0.last().map_or("", String::as_str)
     }
 
-    pub fn begin_with(&mut self, stored: impl FnOnce() -> Option<String>) {
-        if self.0.is_empty() {
-            self.0.extend(stored());
-        }
+    /// The first one is the present text, and undo leads to the next one.
+    pub fn of(latest_first: impl IntoIterator<Item = String>) -> Self {
+        let mut texts: Vec<String> = latest_first.into_iter().take(EARLIER_MAX).collect();
+        texts.reverse();
+        Self(texts)
+    }
+
+    pub fn latest_first(&self) -> impl Iterator<Item = &String> {
+        self.0.iter().rev()
     }
 
     pub fn put(&mut self, text: String) {
@@ -171,8 +176,7 @@ mod tests {
 
     #[test]
     fn undo_brings_back_the_experiment_of_an_earlier_visit() {
-        let mut texts = Texts::default();
-        texts.begin_with(|| Some("stored".into()));
+        let mut texts = Texts::of(["stored".into()]);
         texts.put("new".into());
         texts.respell("new\n");
         texts.put("new\n".into());

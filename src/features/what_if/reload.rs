@@ -1,20 +1,32 @@
-//! What a reload brings back: the experiment of this tab, and whether its sheet was open. The runs are played again.
+//! What is kept of an experiment. A reload brings back its texts, and whether its sheet was open. The runs are played again.
+//!
+//! An experiment that the user has changed also outlasts the tab. In a later visit, undo leads to it.
 
 use recraft_experiment::Quantity;
 use recraft_protocol::edition::Edition;
 use recraft_script::with_edition;
-use recraft_sim::{code, code_of_record};
+use recraft_sim::code_of_record;
+use recraft_sim::setup::UNRECORDED_EDITION_OF_TEXTS;
 
+use crate::keep::{self, TypedText};
 use crate::msg::{Dialog, Pane, WhatIfMsg};
 use crate::page::Page;
 
+use super::model::Texts;
 use super::{Watched, WhatIf, message};
 
-/// Its name in the tab's storage. The number must go up with each change of [`Stored`].
-const NAME: &str = "what-if-1";
-
-#[derive(Debug, PartialEq)]
+/// The form of [`keep::WHAT_IF`].
 struct Stored {
+    sheet: Sheet,
+    /// The steps for undo, the latest first.
+    earlier: Vec<String>,
+    unplayed_typing: Option<String>,
+    is_changed: bool,
+    of_log: Option<u32>,
+}
+
+/// The form of [`keep::WHAT_IF_1`].
+struct Sheet {
     text: String,
     is_open: bool,
     quantity: Option<Quantity>,
@@ -22,18 +34,13 @@ struct Stored {
     watched: Option<Watched>,
 }
 
-code_of_record!(Stored { text, is_open, quantity, source, watched });
+code_of_record!(Stored { sheet, earlier, unplayed_typing, is_changed, of_log });
+code_of_record!(Sheet { text, is_open, quantity, source, watched });
 code_of_record!(Watched { from, visit, words, is_away });
 
 impl Stored {
-    fn text(&self) -> String {
-        code::write(self).into_iter().map(char::from).collect()
-    }
-
-    /// `None` if the text is damaged.
-    fn read(text: &str) -> Option<Self> {
-        let bytes: Vec<u8> = text.chars().map(u8::try_from).collect::<Result<_, _>>().ok()?;
-        code::read_own(&bytes).ok()
+    fn of_first_form(sheet: Sheet) -> Self {
+        Self { sheet, earlier: Vec::new(), unplayed_typing: None, is_changed: true, of_log: None }
     }
 }
 
@@ -42,37 +49,91 @@ impl Stored {
 pub(super) struct Restored {
     /// The sheet opens when this visit is back on the stage.
     pub(super) reopens_in: Option<u32>,
-    /// Whether the text has not been played yet.
-    pub(super) is_unplayed: bool,
-    /// The visit that is on the stage instead of a log. There, **What if?** leads to the experiment of that log.
-    pub(super) replaces_log: Option<u32>,
+    /// Whether an earlier version of the lab has stored it, which gave runs other hashes. Then it counts as the experiment of
+    /// the next run that the user asks about.
+    pub(super) has_unknown_source: bool,
     /// The measure that was shown before the reload.
     pub(super) quantity: Option<Quantity>,
 }
 
+/// A stored text must end the same way in a later version of the lab.
+fn with_its_edition(text: &str) -> String {
+    with_edition(text, Edition::LATEST)
+}
+
 impl WhatIf {
-    /// Call this after a reload. `visit` is the one that comes back to the stage.
-    pub fn restore(&mut self, page: &Page, visit: u32) {
-        let Some(stored) = page.recall_beside(NAME).and_then(|text| Stored::read(&text)) else { return };
-        self.texts.put(stored.text);
-        self.source = stored.source;
-        self.watched = stored.watched;
-        self.restored = Restored {
-            reopens_in: if stored.is_open { Some(visit) } else { None },
-            is_unplayed: true,
-            replaces_log: None,
-            quantity: stored.quantity,
-        };
+    /// `None` in an embedded lab, which keeps nothing.
+    fn own(&mut self, page: &Page) -> Option<&mut TypedText> {
+        if page.embedded.is_some() {
+            return None;
+        }
+        Some(self.own.get_or_insert_with(|| TypedText::open(keep::EXPERIMENT_TEXT, String::new())))
     }
 
-    /// The same if no visit comes back. A reload forgets a log, but not the experiment that was made from it.
+    /// The user changes this experiment. It must not take the place of the one that they have changed before.
+    pub(super) fn make_own(&mut self, page: &Page) {
+        if !std::mem::replace(&mut self.is_changed, true)
+            && let Some(own) = self.own(page)
+        {
+            own.show(String::new());
+        }
+    }
+
+    /// Makes this the present text. The one before it stays for undo, and so do those of earlier visits.
+    pub(super) fn put(&mut self, text: String, page: &Page) {
+        if self.texts.present().is_empty()
+            && let Some(own) = self.own(page)
+        {
+            let stored = std::iter::once(own.as_str()).chain(own.earlier().map(String::as_str));
+            let stored = stored.filter(|text| !text.is_empty());
+            // Each stored text names its edition, unless an early version has stored it.
+            self.texts = Texts::of(stored.map(|text| with_edition(text, UNRECORDED_EDITION_OF_TEXTS)));
+        }
+        if self.is_changed
+            && let Some(own) = self.own(page)
+        {
+            own.set(with_its_edition(&text));
+        }
+        self.texts.put(text);
+        self.awaits_text = false;
+    }
+
+    /// Call this after a reload. `visit` is the one that comes back to the stage.
+    pub fn restore(&mut self, page: &Page, visit: u32) {
+        let stored = page.beside_visits(keep::WHAT_IF).and_then(|stored| stored.value::<Stored>());
+        let has_first_form = stored.is_none();
+        let stored =
+            stored.or_else(|| page.beside_visits(keep::WHAT_IF_1)?.value().map(Stored::of_first_form));
+        let Some(Stored { sheet, earlier, unplayed_typing, is_changed, of_log }) = stored else { return };
+        // At another address, the user can have changed another experiment in this tab.
+        if is_changed && let Some(own) = self.own(page) {
+            own.show(sheet.text.clone());
+        }
+        self.texts = Texts::of(std::iter::once(sheet.text).chain(earlier));
+        self.is_changed = is_changed;
+        self.of_log = of_log;
+        self.source = sheet.source;
+        self.watched = sheet.watched;
+        self.restored = Restored {
+            reopens_in: if sheet.is_open { Some(visit) } else { None },
+            has_unknown_source: has_first_form && sheet.source.is_some(),
+            quantity: sheet.quantity,
+        };
+        if let Some(typed) = unplayed_typing {
+            self.make_own(page);
+            self.put(typed, page);
+            self.pane = Pane::Text;
+        }
+    }
+
+    /// The same if no visit comes back: after a log from a link, or a log in an earlier version of the lab.
     pub fn restore_without_run(&mut self, page: &Page) {
         self.restore(page, page.activities.now().number);
-        if self.restored.is_unplayed {
-            self.restored.replaces_log = Some(page.activities.now().number);
+        if !self.texts.present().is_empty() {
+            self.of_log = Some(page.activities.now().number);
         }
         if self.restored.reopens_in.take().is_some() {
-            page.on.emit(message(WhatIfMsg::Pane(Pane::Sentences)));
+            page.on.emit(message(WhatIfMsg::Pane(self.pane)));
         }
     }
 
@@ -82,37 +143,23 @@ impl WhatIf {
         if page.awaits_run || self.texts.present().is_empty() {
             return;
         }
-        // While a worker turns a run into an experiment, the text is still that of the one before.
-        let has_its_text = self.played.is_some() || self.job.is_none();
-        let stored = Stored {
-            text: with_edition(self.texts.present(), Edition::LATEST),
+        let sheet = Sheet {
+            text: with_its_edition(self.texts.present()),
             is_open: page.places.dialog == Some(Dialog::WhatIf),
             quantity: self.played.as_ref().map(|played| played.chart.quantity).or(self.restored.quantity),
-            source: if has_its_text { self.source } else { None },
+            source: if self.awaits_text { None } else { self.source },
             watched: self.watched.clone(),
         };
-        page.remember_beside(NAME, &stored.text());
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_stored_state_comes_back_unless_it_is_damaged() {
-        let watched = Watched { from: 1, visit: 2, words: "“ñ”, seed 3".into(), is_away: true };
+        let earlier = keep::those_that_fit(self.texts.latest_first().skip(1));
         let stored = Stored {
-            text: "title \"¿Y si…?\"".into(),
-            is_open: true,
-            quantity: Some(Quantity::Elections),
-            source: Some(u64::MAX),
-            watched: Some(watched),
+            sheet,
+            earlier: earlier.into_iter().map(with_its_edition).collect(),
+            unplayed_typing: self.unplayed_typing.clone(),
+            is_changed: self.is_changed,
+            of_log: self.of_log,
         };
-        let text = stored.text();
-        assert_eq!(Stored::read(&text), Some(stored));
-        for damaged in ["", "€", &text[..5], &format!("{text}x")] {
-            assert_eq!(Stored::read(damaged), None);
+        if let Some(place) = page.beside_visits_mut(keep::WHAT_IF) {
+            place.set_value(&stored);
         }
     }
 }

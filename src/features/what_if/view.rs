@@ -7,7 +7,7 @@ use recraft_words::punctuation::{signs, split_sentences};
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::browser::{take_choice, text_and_caret};
+use crate::browser::{take_choice, text_and_caret, value_of};
 use crate::msg::{Msg, Pane, WhatIfMsg};
 use crate::page::Page;
 use crate::ui::element::{Element, button, div, el, fragment, p, span};
@@ -250,7 +250,8 @@ fn text(props: &TextProps) -> Html {
         .id(TEXT)
         .label(t!("The experiment"))
         .attr("spellcheck", "false")
-        .attr("wrap", "off");
+        .attr("wrap", "off")
+        .on_input(props.on.reform(|event: InputEvent| message(WhatIfMsg::Type(value_of(&event)))));
     fragment()
         .child(area.value(props.text.clone()).on_change(send(&props.on, move |_: Event| typed())))
         .child(

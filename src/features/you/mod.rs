@@ -34,6 +34,8 @@ impl You {
             Event::BeatReached => self.keep_score(page),
             Event::Opened => {
                 self.search = None;
+                // A run that comes back can show a wrong answer.
+                self.start_search(page);
                 self.keep_score(page);
             }
             _ => {}

@@ -125,6 +125,19 @@ impl Session {
         }
     }
 
+    /// Takes the [answers](Self::answers) of an earlier visit, up to the shown beat. So the score is that of the whole lesson.
+    pub fn recall_answers(&mut self, answers: &[Option<usize>]) {
+        let Some(LessonPlayer { lesson, reading, .. }) = &mut self.player else { return };
+        let so_far = lesson.script.beats.iter().enumerate().take(reading.place + 1);
+        for ((place, _), answer) in so_far.filter(|(_, beat)| is_question(beat)).zip(answers) {
+            if let Some(choice) = *answer {
+                reading.first.insert(place, choice);
+                reading.answers.insert(place, choice);
+                reading.answered = reading.answered.max(place + 1);
+            }
+        }
+    }
+
     /// The answer to each question of the lesson, in order. A choice counts when the reader has gone on.
     pub fn answers(&self) -> Vec<Option<usize>> {
         let Some(player) = &self.player else { return Vec::new() };

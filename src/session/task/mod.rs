@@ -13,7 +13,7 @@ mod film;
 use recraft_history::{BranchId, Moment};
 use recraft_protocol::edition::Edition;
 use recraft_script::model::{ClusterFact, Condition};
-use recraft_script::task::{ActionKind, Judge, Task, Verdict};
+use recraft_script::task::{ActionKind, GRACE_US, Judge, Task, Verdict};
 use recraft_sim::code_of_record;
 use recraft_sim::run::Run;
 use recraft_words::t;
@@ -112,6 +112,16 @@ impl Session {
             run.commands.truncate(end.given);
             Some(Solution { run, end })
         })
+    }
+
+    /// Whether a teacher's marks count this [attempt](Self::attempt) as a solution. `None` if there is no task.
+    pub fn attempt_counts_as_solved(&self) -> Option<bool> {
+        let task = self.task.as_ref()?;
+        if task.trying.solution.is_some() {
+            return Some(true);
+        }
+        let Solution { run, end } = self.attempt()?;
+        Some(task.judge.judge(&run, Moment { at_us: end.at_us + GRACE_US, ..end }).is_solved())
     }
 
     /// Shows an attempt at the task on the stage: a solution as a film, and any other run at its end.

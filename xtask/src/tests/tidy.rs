@@ -11,8 +11,8 @@ const BROWSER_CRATES: [&str; 5] = ["web_sys", "js_sys", "wasm_bindgen", "wasm_bi
 const BROWSER_FOLDER: &str = "src/browser/";
 
 /// The folders of the page, from the lowest to the highest. A folder uses only itself and those before it.
-const PAGE_LAYERS: [&str; 9] =
-    ["browser", "work", "session", "activity", "msg", "ui", "page", "features", "app"];
+const PAGE_LAYERS: [&str; 10] =
+    ["browser", "keep", "work", "session", "activity", "msg", "ui", "page", "features", "app"];
 
 /// The folders that must not use Yew.
 const WITHOUT_YEW: [&str; 3] = ["src/session/", "src/activity/", "crates/"];
@@ -122,6 +122,22 @@ fn names_after<'a>(line: &'a str, prefix: &str) -> impl Iterator<Item = &'a str>
         let rest = &line[at + found.len()..];
         &rest[..rest.find(is_end).unwrap_or(rest.len())]
     })
+}
+
+#[test]
+fn only_keep_uses_the_storage_of_the_browser() {
+    let mut places = Vec::new();
+    for source in sources().iter().filter(|source| source.is_in(&["src/"])) {
+        if source.is_in(&["src/keep/", "src/browser/storage.rs"]) {
+            continue;
+        }
+        for (number, line) in source.code() {
+            if line.contains("storage::") || line.contains("_storage()") {
+                places.push(format!("{}:{number}", source.path));
+            }
+        }
+    }
+    expect_none("Add the thing to src/keep/things.rs. Its kind says what two tabs do with it.", &places);
 }
 
 #[test]

@@ -1,12 +1,14 @@
 //! No work gets lost: reloads, the browser's Back and Forward, other tabs, other languages, and storage that fails.
 
 use recraft_e2e::{Outcome, Page, in_each_browser, key};
-use recraft_share::hand_in::{Answer, read};
-use recraft_sim::setup::UNRECORDED_EDITION_OF_TEXTS;
+use recraft_share::hand_in::read;
 
-const LESSON: &str = "02-leader-election";
+use crate::lessons::choose;
+use crate::practice::answer;
 
-fn wait_until(page: &Page, condition: &str) -> Outcome {
+pub(crate) const LESSON: &str = "02-leader-election";
+
+pub(crate) fn wait_until(page: &Page, condition: &str) -> Outcome {
     page.wait_until(condition, || page.script::<bool>(&format!("return {condition};")))
 }
 
@@ -23,11 +25,11 @@ pub(crate) fn reload(page: &Page) -> Outcome {
 }
 
 /// Presses Back or Forward. This can load another page, so it happens after the script has ended.
-fn go(page: &Page, steps: i32) -> Outcome {
+pub(crate) fn go(page: &Page, steps: i32) -> Outcome {
     page.script(&format!("setTimeout(() => history.go({steps}), 50);"))
 }
 
-fn crash(page: &Page, node: u32) -> Outcome {
+pub(crate) fn crash(page: &Page, node: u32) -> Outcome {
     page.press(&format!("{node}c"))?;
     page.find(&format!("#outline-n{node}[data-role=down]")).map(drop)
 }
@@ -57,7 +59,7 @@ fn expect_work(page: &Page, time: &str) -> Outcome {
     Ok(())
 }
 
-fn open_lesson(page: &Page, name: &str) -> Outcome {
+pub(crate) fn open_lesson(page: &Page, name: &str) -> Outcome {
     page.find_on_map(name)?.click()?;
     wait_until(page, &format!("location.search === '?lesson={name}'"))
 }
@@ -226,42 +228,109 @@ fn the_next_student_gets_no_run_of_the_one_before() {
     });
 }
 
-/// The file has what the page of commit 1012e1e8 stored for a student.
+/// The choices in the stored quiz.
+fn quiz_answers(page: &Page) -> Outcome<Vec<Option<u32>>> {
+    let stored: String = page.script("return localStorage['recraft-work'];")?;
+    let works = read(&stored).remove(0).expect("a hand-in").works;
+    Ok(works[0].practised.iter().map(|one| one.answer).collect())
+}
+
+/// A tab that sleeps in the background does not hear what others store.
+const SLEEPS: &str = "() => addEventListener('storage', (event) => event.stopImmediatePropagation(), true)";
+
 #[test]
-fn what_an_earlier_release_has_stored_opens_whole() {
+fn an_older_tab_changes_no_answer_of_a_finished_quiz() {
+    in_each_browser(|page| {
+        page.before_documents(SLEEPS)?;
+        page.open("practice=3")?;
+        answer(page)?;
+        page.press("n")?;
+        page.wait_for_text("Question 2 of 3")?;
+        page.in_other_tab(|other| {
+            other.open("practice=3")?;
+            other.wait_for_text("Question 2 of 3")?;
+            answer(other)?;
+            other.press("n")?;
+            other.wait_for_text("Question 3 of 3")?;
+            answer(other)
+        })?;
+        choose(page, 1)?;
+        page.find("#lesson-next")?.click()?;
+        page.wait_for_text("Only your first answer counts.")?;
+        page.wait_for_text("You have finished the quiz.")?;
+        assert_eq!(quiz_answers(page)?, [Some(0); 3]);
+        Ok(())
+    });
+}
+
+#[test]
+fn an_older_tab_does_not_replace_a_solution_or_a_name() {
+    in_each_browser(|page| {
+        page.before_documents(SLEEPS)?;
+        page.open("lesson=stop-a-cluster")?;
+        page.find("#task-hand-in")?.click()?;
+        page.find("#hand-in-name")?.fill("Zo")?;
+        page.press(key::ESCAPE)?;
+        page.in_other_tab(|other| {
+            other.open("lesson=stop-a-cluster")?;
+            other.find("#task")?;
+            (1..=3).try_for_each(|node| crash(other, node))?;
+            other.find("#play")?.click()?;
+            other.find("#task-watch")?;
+            other.find("#task-hand-in")?.click()?;
+            other.find("#hand-in-name")?.fill("Zoë")?;
+            wait_until(other, "document.querySelector('#hand-in-name').value === 'Zoë'")
+        })?;
+        crash(page, 5)?;
+        page.find("#task[data-used='1']")?;
+        let stored: String = page.script("return localStorage['recraft-work'];")?;
+        let hand_in = read(&stored).remove(0).expect("a hand-in");
+        let commands = hand_in.works[0].played.as_ref().map(|played| played.run.commands.len());
+        assert_eq!((hand_in.name.as_str(), commands), ("Zoë", Some(3)));
+        Ok(())
+    });
+}
+
+#[test]
+fn the_lesson_of_a_closed_tab_can_be_brought_back_in_an_older_one() {
     in_each_browser(|page| {
         page.open("preset=three&seed=1")?;
-        page.script::<()>(&format!(
-            "Object.assign(localStorage, {});",
-            include_str!("storage-1012e1e8.json")
-        ))?;
-        page.open(&format!("lesson={LESSON}"))?;
-        page.find("#lesson[data-place='4']")?;
-        open_lesson(page, "two-leaders")?;
-        page.find("#task[data-used='1']")?;
-        open_lesson(page, "stop-a-cluster")?;
-        page.find("#task-watch")?;
-        page.find("#task-hand-in")?.click()?;
-        page.find("#hand-in-everything")?.click()?;
-        let hand_in = page.wait_for("all work", || {
-            let code = page.find("#hand-in-code")?.value()?;
-            Ok(read(&code).remove(0).ok().filter(|hand_in| hand_in.works.len() == 4))
+        page.open_tool("#write-lesson")?;
+        page.in_other_tab(|other| {
+            other.open("preset=three&seed=1")?;
+            other.open_tool("#write-lesson")?;
+            other.find("#writing")?.fill("A whole lesson")
         })?;
-        let of = |name: &str| hand_in.works.iter().find(|work| work.of == name).expect(name);
-        let answer = Answer::Choice { choice: 1, edition: UNRECORDED_EDITION_OF_TEXTS };
-        assert_eq!((hand_in.name.as_str(), &of(LESSON).answers[0]), ("Zoë", &answer));
-        assert_eq!(of("stop-a-cluster").played.as_ref().map(|played| played.run.commands.len()), Some(3));
-        assert_eq!(of("practice-2:1,3").practised[0].answer, Some(0));
-
-        page.open("practice=2:1,3")?;
-        page.wait_for_text("Question 2 of 2 in your quiz.")?;
-        page.find("#tab-rules")?.click()?;
-        page.wait_until("the own rule", || Ok(page.find("#rule-code")?.value()?.contains("My own words")))?;
-        assert!(page.find_on_map("stop-a-cluster")?.label()?.ends_with("Solved"));
-        page.find("#map-menu-button")?.click()?;
-        page.find("#write-lesson")?.click()?;
-        assert!(page.find("#writing")?.value()?.ends_with("crash n2\n"));
+        page.find("#writing")?.type_text("xyz")?;
         page.find("#writing-back")?.click()?;
-        wait_until(page, "document.querySelector('#writing').value.endsWith('crash n1\\n')")
+        wait_until(page, "document.querySelector('#writing').value === 'A whole lesson'")
+    });
+}
+
+#[test]
+fn continue_leads_to_the_same_game_of_a_level_with_its_score() {
+    let answer_turn = |page: &Page, choice: usize| {
+        page.press("n")?;
+        page.find("#you[data-shows=turn]")?;
+        page.press(&(choice + 1).to_string())?;
+        page.wait_for_text("Correct: ")
+    };
+    let continue_level = |page: &Page| {
+        page.find("#lessons-button")?.click()?;
+        page.find("#continue")?.click()?;
+        page.wait_for_text("Correct: Wait")
+    };
+    in_each_browser(|page| {
+        page.open_as_is("lesson=level-5-in-a-split&seed=1")?;
+        page.find("#lesson[data-place='0']")?;
+        answer_turn(page, 1)?;
+        continue_level(page)?;
+        page.in_other_tab(|later| {
+            later.open_as_is("preset=three")?;
+            continue_level(later)?;
+            answer_turn(later, 0)?;
+            later.press("n")?;
+            later.wait_for_text("2 of 2 right at the first try.")
+        })
     });
 }

@@ -6,11 +6,16 @@ use xtask::project;
 use crate::keeping::reload;
 use crate::what_if::verdict;
 
-fn open_logs(page: &Page, folder: &str, servers: [&str; 3]) -> Outcome {
-    let folder = project::root().join("crates/trace/tests/real/logs").join(folder);
-    let files = servers.map(|server| folder.join(format!("{server}.log.gz")));
+pub(crate) fn open_logs(page: &Page, folder: &str, servers: [&str; 3]) -> Outcome {
     page.open_as_is("preset=three&panels=0")?;
     page.open_tool("#menu-trace")?;
+    choose_logs(page, folder, servers)
+}
+
+/// The dialog for logs must be open.
+pub(crate) fn choose_logs(page: &Page, folder: &str, servers: [&str; 3]) -> Outcome {
+    let folder = project::root().join("crates/trace/tests/real/logs").join(folder);
+    let files = servers.map(|server| folder.join(format!("{server}.log.gz")));
     page.find("#trace-file")?.choose_files(&files)?;
     page.find("#outage").map(|_| ())
 }
@@ -52,6 +57,8 @@ fn the_lab_asks_for_what_the_log_does_not_show() {
         page.find("#outage-heartbeat")?.fill("1 s")?;
         page.find("#outage-shortest")?.fill("4s")?;
         page.find("#outage-longest")?.fill("9000ms")?;
+        page.press(key::ENTER)?;
+        page.find("#outage-questions:focus")?;
         page.find("#outage-crash")?.click()?;
         assert!(verdict(page, 1)?.starts_with("Your outage of 2,001 to 9,001 ms can be usual."));
         assert_eq!(
@@ -63,6 +70,9 @@ fn the_lab_asks_for_what_the_log_does_not_show() {
         page.press(key::ESCAPE)?;
         page.wait_until("the log", || Ok(page.all(".what-if")?.is_empty()))?;
         reload(page)?;
+        page.wait_for_text("Open this log again: n1.log")?;
+        page.expect_accessible("the question for a log after a reload")?;
+        page.press(key::ESCAPE)?;
         page.open_tool("#menu-what-if")?;
         assert!(verdict(page, 1)?.contains("9,001 ms"), "the experiment outlasts its log");
         Ok(())

@@ -18,6 +18,10 @@ use crate::player::{Report, Told};
 use crate::warning::Warning;
 use crate::{play, play_in_its_edition, write};
 
+/// After the last moment of a hand-in, its run can go on for this long. A student may stop when the last action is done, just
+/// before the goal counts as reached.
+pub const GRACE_US: u64 = 2_000_000;
+
 /// Says whether a run solves a task. The same run always gets the same verdict.
 #[derive(Clone, Debug)]
 pub struct Judge {

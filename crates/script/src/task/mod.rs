@@ -58,7 +58,7 @@ mod judge;
 mod verdict;
 
 pub use action::ActionKind;
-pub use judge::{Judge, needs_no_action, solve};
+pub use judge::{GRACE_US, Judge, needs_no_action, solve};
 pub use verdict::{Fault, Missing, Verdict};
 
 use crate::model::{Condition, Step};

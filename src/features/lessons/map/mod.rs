@@ -58,7 +58,7 @@ fn head(course: &Course, page: &Page) -> Element {
 
 /// The button that leads to what comes next.
 pub fn continue_button(course: &Course, page: &Page) -> Element {
-    let text = match course.progress.next_stop().and_then(|stop| course::entry(stop, &page.library)) {
+    let text = match course.next_stop().and_then(|stop| course::entry(stop, &page.library)) {
         Some(next) if course.progress.has_begun() => t!("Continue: {title}", title = next.title()),
         Some(next) => t!("Start: {title}", title = next.title()),
         None => t!("Practise everything").to_owned(),

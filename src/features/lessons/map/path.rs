@@ -46,7 +46,7 @@ fn stop(name: &str, course: &Course, page: &Page) -> Element {
 fn item(name: &str, course: &Course, page: &Page) -> Option<Element> {
     let entry = course::entry(name, &page.library)?;
     let is_done = course.progress.is_done(name);
-    let is_next = course.progress.next_stop() == Some(name);
+    let is_next = course.next_stop() == Some(name);
     let sign = match entry.part() {
         _ if is_done => Icon::Check.draw(),
         _ if is_next => Icon::Play.draw(),

@@ -1,0 +1,70 @@
+//! What belongs to the person, and grows in all tabs.
+
+use std::ops::Deref;
+
+use super::{Storage, get, set};
+
+#[derive(Clone, Copy)]
+pub struct MergedKey(pub(super) &'static str);
+
+pub trait Merge: Default {
+    const KEY: MergedKey;
+
+    /// Reads what [`write`](Self::write) has stored, also in an earlier version. Anything else is ignored.
+    fn read(text: &str) -> Self;
+
+    /// `None` if it is too long to be stored.
+    fn write(&self) -> Option<String>;
+
+    /// Takes what another tab has stored. Each change is stored at once, so that tab has seen those of this one.
+    fn merge(&mut self, stored: Self);
+}
+
+/// The page's copy of a value. It can be changed only after it has taken the changes of other tabs.
+#[derive(Default)]
+pub struct Merged<T> {
+    value: T,
+    /// What the storage had when this page last read or wrote it.
+    seen: Option<String>,
+}
+
+impl<T> Deref for Merged<T> {
+    type Target = T;
+
+    fn deref(&self) -> &T {
+        &self.value
+    }
+}
+
+impl<T: Merge> Merged<T> {
+    pub fn stored() -> Self {
+        let mut merged = Self::default();
+        merged.refresh();
+        merged
+    }
+
+    /// Takes what other tabs have stored.
+    pub fn refresh(&mut self) {
+        let stored = get(Storage::Local, T::KEY.0);
+        if stored == self.seen {
+            return;
+        }
+        match &stored {
+            Some(text) => self.value.merge(T::read(text)),
+            // It was deleted for the next student, who must not get it from this tab.
+            None => self.value = T::default(),
+        }
+        self.seen = stored;
+    }
+
+    /// `change` returns whether it has changed something that must be stored.
+    pub fn change(&mut self, change: impl FnOnce(&mut T) -> bool) {
+        self.refresh();
+        if change(&mut self.value)
+            && let Some(text) = self.value.write()
+            && set(Storage::Local, T::KEY.0, Some(&text))
+        {
+            self.seen = Some(text);
+        }
+    }
+}

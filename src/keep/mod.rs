@@ -1,0 +1,85 @@
+//! The one way to keep things in the browser. `things.rs` lists them all.
+//!
+//! The kind of a thing says to whom it belongs, and what happens when two tabs have two versions of it:
+//!
+//! | Kind | Belongs to | Two versions |
+//! | --- | --- | --- |
+//! | [`OfTab`] | the tab: it outlasts a reload, and goes with the tab | never meet |
+//! | [`LastWins`] | the person: all tabs share it, and it outlasts them | the later one counts |
+//! | [`Merged`] | the person | become one, by the rule of its [`Merge`] |
+//! | [`TypedText`] | the tab, and the person gets a copy | both stay: each tab shows its own, and can bring the other one back |
+//!
+//! The storage can be full or forbidden. Then everything works until the next reload.
+
+mod merged;
+mod of_tab;
+#[cfg(test)]
+pub mod test_storage;
+#[cfg(test)]
+mod tests;
+mod things;
+mod typed_text;
+
+#[cfg(not(test))]
+use crate::browser::storage::{get, keys, set};
+#[cfg(test)]
+use test_storage::{get, keys, set};
+
+use crate::browser::Listener;
+use crate::browser::storage::{Storage, on_change};
+
+pub use merged::{Merge, Merged, MergedKey};
+pub use of_tab::{BesideVisits, OfTab};
+pub use things::*;
+pub use typed_text::{TextKey, TypedText};
+
+/// Of a list of texts, the storage gets the latest ones up to this size, in bytes. Answers and runs need room there, too.
+pub const TEXTS_MAX: usize = 400_000;
+
+/// One small value of the person, such as a choice in a menu.
+#[derive(Clone, Copy)]
+pub struct LastWins(&'static str);
+
+impl LastWins {
+    pub fn get(self) -> Option<String> {
+        get(Storage::Local, self.0)
+    }
+
+    /// `None` deletes it.
+    pub fn set(self, value: Option<&str>) {
+        set(Storage::Local, self.0, value);
+    }
+}
+
+/// The first of these texts, and as many of the others as fit into [`TEXTS_MAX`].
+pub fn those_that_fit<'a>(texts: impl IntoIterator<Item = &'a String>) -> Vec<&'a str> {
+    let mut fitting = Vec::new();
+    let mut bytes = 0;
+    for text in texts {
+        if fitting.is_empty() || bytes + text.len() < TEXTS_MAX {
+            bytes += text.len();
+            fitting.push(text.as_str());
+        }
+    }
+    fitting
+}
+
+/// Calls `on_news` when another tab has changed something that is [`Merged`].
+pub fn on_other_tab(on_news: impl Fn() + 'static) -> Option<Listener> {
+    on_change(move |key| {
+        if key.is_none_or(|key| ALL_MERGED.iter().any(|merged| merged.0 == key)) {
+            on_news();
+        }
+    })
+}
+
+/// Deletes the work, the progress and the rules of a student, and the runs of this tab, for the next one at this computer.
+pub fn forget_student() {
+    for storage in [Storage::Local, Storage::Session] {
+        for key in keys(storage) {
+            if is_of_student(&key) {
+                set(storage, &key, None);
+            }
+        }
+    }
+}

@@ -1,0 +1,73 @@
+//! Everything that the page keeps. Browsers have these keys from earlier versions, so a key never changes, and its reader must
+//! understand each earlier form.
+
+use recraft_protocol::rules::Rule;
+
+use super::{BesideVisits, LastWins, MergedKey, OfTab, TextKey};
+
+/// `assets/words.js` reads it.
+pub const LANGUAGE: LastWins = LastWins("recraft-language");
+pub const THEME: LastWins = LastWins("recraft-theme");
+/// Whether all panels are shown.
+pub const PANELS: LastWins = LastWins("recraft-panels");
+/// It is set if keys of one character do nothing.
+pub const CHARACTER_KEYS_OFF: LastWins = LastWins("recraft-keys-off");
+/// It is set if the visitor has pressed Sandbox later than Learn. `assets/boot.js` reads it, too.
+pub const BEGINS_IN_SANDBOX: LastWins = LastWins("recraft-sandbox");
+/// The stop of the course that the reader has read last.
+pub const LATEST_STOP: LastWins = LastWins("recraft-lessons-latest");
+/// The page of a SCORM module writes it: the student's number, a new line, and the name.
+pub const STUDENT: LastWins = LastWins("recraft-student");
+/// The phrases that were used last. The next log is read with them.
+pub const USED_PHRASES: LastWins = LastWins("log-phrases");
+
+/// The answers and attempts. The first answer to a question stays.
+pub const WORK: MergedKey = MergedKey("recraft-work");
+/// The place in each lesson. A finished lesson stays finished. The page of a SCORM module reads and writes it, too.
+pub const PROGRESS: MergedKey = MergedKey("recraft-lessons");
+/// The unfinished game of each level. The one that was played last stays.
+pub const GAMES: MergedKey = MergedKey("recraft-games");
+/// How well the reader knows each kind of question. The latest answer counts.
+pub const BOXES: MergedKey = MergedKey("recraft-practice");
+pub(super) const ALL_MERGED: [MergedKey; 4] = [WORK, PROGRESS, GAMES, BOXES];
+
+/// The text in **Write a lesson**.
+pub const LESSON_TEXT: TextKey = TextKey::named("recraft-writing");
+/// The text in **Start from logs**.
+pub const LOGS_TEXT: TextKey = TextKey::named("recraft-logs");
+/// The experiment that the user has changed.
+pub const EXPERIMENT_TEXT: TextKey = TextKey::named("recraft-experiment");
+const RULE_TEXTS: &str = "recraft-rule-";
+
+pub fn rule_text(rule: Rule) -> TextKey {
+    TextKey(format!("{RULE_TEXTS}{}", rule.name()).into())
+}
+
+/// What **Start from logs** has besides its text.
+pub const LOGS_FORM: OfTab = OfTab::named("recraft-logs-form");
+/// The lines in the field of **Open a log**. A log can be private, so it never outlasts its tab.
+pub const PASTED_LOG: OfTab = OfTab::named("recraft-pasted-log");
+pub const TYPED_PHRASES: OfTab = OfTab::named("recraft-typed-phrases");
+/// The timers that the user has typed for an outage.
+pub const OUTAGE_TIMERS: OfTab = OfTab::named("recraft-outage-timers");
+
+/// How the keys of the visits begin. Each address that the user opens in a tab has its own.
+pub const VISITS: &str = "recraft-visits-";
+
+/// The open view and all runs. `key` begins with [`VISITS`].
+pub fn visits(key: &str) -> OfTab {
+    OfTab(key.to_owned().into())
+}
+
+/// The lessons that the questions of practice are about.
+pub const PRACTISED_LESSONS: BesideVisits = BesideVisits("practised-lessons");
+/// The sheet of **What if?**. The number must go up with each change of its form.
+pub const WHAT_IF: BesideVisits = BesideVisits("what-if-2");
+pub const WHAT_IF_1: BesideVisits = BesideVisits("what-if-1");
+
+pub(super) fn is_of_student(key: &str) -> bool {
+    key == LATEST_STOP.0
+        || ALL_MERGED.iter().any(|merged| merged.0 == key)
+        || key.starts_with(RULE_TEXTS)
+        || key.starts_with(VISITS)
+}
