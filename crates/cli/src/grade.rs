@@ -140,13 +140,14 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
 
 /// The text of the gradebook, or why there is none, with the option that helps.
 fn text_of_gradebook(gradebook: Gradebook, options: &Options) -> Result<String, String> {
-    let Gradebook { text, column, steps, remark, .. } = gradebook;
+    let Gradebook { text, column, steps, can_be_unsplit, remark, .. } = gradebook;
     match text {
         Some(_) if steps.is_empty() && !options.scale.is_empty() => Err(format!(
             "the column “{column}” has no scale. Remove `--scale`, or name another column with `--column`"
         )),
         Some(text) => Ok(text),
         None if steps.is_empty() => Err(format!("{remark} Name a column with `--column`.")),
+        None if can_be_unsplit => Err(format!("{remark} Then give the percentages with `--scale`.")),
         None => {
             let percentages: Vec<String> =
                 (0..steps.len()).map(|step| (50 + 50 * step / steps.len()).to_string()).collect();

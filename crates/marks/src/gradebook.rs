@@ -37,11 +37,13 @@ pub struct Gradebook {
     pub columns: Vec<String>,
     /// If the column has a scale: the words that need a threshold.
     pub steps: Vec<String>,
+    /// Whether the only step can be a whole list of words. Then no threshold should be suggested.
+    pub can_be_unsplit: bool,
     /// Where the points are, and what they are out of.
     pub remark: String,
 }
 
-recraft_sim::code_of_record!(Gradebook { text, column, columns, steps, remark });
+recraft_sim::code_of_record!(Gradebook { text, column, columns, steps, can_be_unsplit, remark });
 
 /// What the teacher has said about the gradebook.
 #[derive(Clone, Copy, Debug)]
@@ -72,8 +74,9 @@ pub fn gradebook(course: &Course, marks: &Marks, class: &ClassList, filling: Fil
     let scale = place.and_then(|place| Scale::of(class, place));
     if let Some(scale) = &scale {
         book.steps = scale.steps().to_vec();
+        book.can_be_unsplit = scale.can_be_unsplit(filling.thresholds);
         if !scale.fits(filling.thresholds) {
-            return Gradebook { remark: scale.question(), ..book };
+            return Gradebook { remark: scale.question(filling.thresholds), ..book };
         }
     } else if column.has_no_points() {
         let remark = t!(

@@ -1,9 +1,10 @@
 //! A scale of Moodle: words such as `Fail` and `Pass` instead of points.
 //!
 //! The worksheet of such an assignment lists the words in the column after the grade, one on each line, the lowest first.
+//! Some versions of Moodle write three spaces instead of each line break.
 //! Moodle ignores every grade that is not one of these words. The worksheet does not say how much a student needs for each.
 
-use recraft_words::punctuation::signs;
+use recraft_words::punctuation::{signs, two_sentences};
 use recraft_words::t;
 
 use crate::ClassList;
@@ -22,8 +23,7 @@ impl Scale {
     pub(crate) fn of(class: &ClassList, column: usize) -> Option<Self> {
         let head = class.head.get(column + 1)?.to_lowercase();
         let cell = class.rows[0].get(column + 1)?;
-        let words: Vec<String> =
-            cell.lines().map(str::trim).filter(|word| !word.is_empty()).map(str::to_owned).collect();
+        let words = words_in(cell);
         // In any other language, not even the worksheet is known. There, all students have the same lines in this column.
         let is_scale = (class.is_worksheet() && HEADS.contains(&&*head))
             || (words.len() > 1 && class.rows.iter().all(|row| row.get(column + 1) == Some(cell)));
@@ -54,12 +54,27 @@ impl Scale {
         }
     }
 
+    /// Whether its only word can be a whole list, with a separator that is not known here. Moodle would ignore such a grade.
+    pub(crate) fn can_be_unsplit(&self, thresholds: &[u32]) -> bool {
+        let [only] = &self.words[..] else { return false };
+        let is_plain_word = only.chars().all(char::is_alphanumeric);
+        // With several thresholds, the teacher has said that there are several words.
+        !is_plain_word || thresholds.len() > 1
+    }
+
     /// Why there is no gradebook yet.
-    pub(crate) fn question(&self) -> String {
-        t!(
+    pub(crate) fn question(&self, thresholds: &[u32]) -> String {
+        let question = t!(
             "This assignment has a scale: {words}. Moodle takes only these words. Say from which share of the points a student gets each one: whole numbers from 0 to 100 %, in rising order.",
             words = one_line(&self.words.join(signs().list), 300)
-        )
+        );
+        if !self.can_be_unsplit(thresholds) {
+            return question;
+        }
+        let warning = t!(
+            "The worksheet lists only one grade. If the scale has several, first put each on its own line in the column of the scale."
+        );
+        two_sentences(question, warning)
     }
 
     /// How many students have got each word.
@@ -71,4 +86,13 @@ impl Scale {
             .collect::<Vec<_>>()
             .join(signs().list)
     }
+}
+
+/// The words in a cell. If it has several lines, spaces belong to the words.
+fn words_in(cell: &str) -> Vec<String> {
+    const BREAKS: [char; 3] = ['\n', '\r', '\t'];
+    let cell = cell.trim();
+    let parts: Vec<&str> =
+        if cell.contains(BREAKS) { cell.split(BREAKS).collect() } else { cell.split("   ").collect() };
+    parts.into_iter().map(str::trim).filter(|word| !word.is_empty()).map(str::to_owned).collect()
 }

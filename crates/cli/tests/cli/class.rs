@@ -412,6 +412,33 @@ fn a_head_in_another_language_comes_back() {
 }
 
 #[test]
+fn a_list_of_words_on_one_line_is_not_taken_for_one_grade() {
+    let files = [("a.txt", &*solved("Ada Quill", ""))];
+    let worksheet = |grade: &str, words: &str| {
+        format!("Identifier,Full name,Grade,Scale\r\nParticipant 1,Ada Quill,{grade},{words}\r\n")
+    };
+    let filled = |words: &str, options: &[&str]| {
+        let options = [&["--gradebook"], options].concat();
+        grade("class-one-line", &files, worksheet("", words).as_bytes(), &options)
+    };
+    for (words, option, best) in [
+        ("Fail    Pass    Merit", "50,80", "Merit"),
+        ("Not yet   Well done", "50", "Well done"),
+        ("\"Not yet\nWell   done\"", "50", "Well   done"),
+        ("Well done", "50", "Well done"),
+    ] {
+        let output = filled(words, &["--scale", option]);
+        assert_eq!(out(&output), worksheet(best, words), "{}", err(&output));
+    }
+    for (words, options) in
+        [("Fail Pass Merit", &[][..]), ("Fail/Pass", &[]), ("FailPassMerit", &["--scale", "50,80"])]
+    {
+        let said = err(&filled(words, options));
+        assert!(said.contains("put each on its own line") && !said.contains("--scale 50"), "{said}");
+    }
+}
+
+#[test]
 fn a_scale_can_have_signs_as_words_and_a_worksheet_in_any_language() {
     let files = [("a.txt", &*solved("Ada Quill", ""))];
     let worksheet = |grade: &str| {
