@@ -6,6 +6,7 @@
 
 mod invocation;
 mod process_group;
+mod race;
 mod report;
 mod runner;
 mod scratch;
@@ -35,7 +36,8 @@ Examples:
   recraft test -- go test -run 3B            earlier labs, and other courses that use labrpc
   recraft test -- python3 raft.py            a program that speaks Maelstrom's protocol
 
-Exit status: that of the course's tests if they fail. If not: 1 if a rule is broken, 2 if anything was not tested, and otherwise 0.
+Exit status: that of the course's tests if they fail. If not: 1 if a rule is broken, 2 after a crash or a data race
+or if anything was not tested, and otherwise 0.
 Ask your course whether it allows such help.")]
 pub(crate) struct Options {
     /// The tests of your course, or the command that starts one node

@@ -120,8 +120,35 @@ fn correct_nodes_get_neither_a_verdict_nor_a_question() {
 #[test]
 #[ignore = "needs Python"]
 fn a_node_with_pre_vote_can_be_tested_to_the_end() {
-    let passes = |_| node(&["--only", "figure-8"], &["pre-vote"])[0]["result"] == "no-mistake";
-    assert!((0..ATTEMPTS).any(passes));
+    let tests: Vec<Value> =
+        (0..ATTEMPTS).flat_map(|_| node(&["--only", "figure-8"], &["pre-vote"])).collect();
+    assert!(tests.iter().any(|test| test["result"] == "no-mistake"), "{tests:#?}");
+    // The situation need not come about each time, but the node is correct each time.
+    assert!(tests.iter().all(raises_nothing), "{tests:#?}");
+}
+
+#[test]
+#[ignore = "needs Python"]
+fn a_node_that_prints_a_data_race_is_no_success() {
+    // Much other output follows, and the node goes on.
+    let script =
+        r"printf 'WARNING: DATA RACE\nWrite at 0x1\n=====\n' >&2; seq 9999 >&2; exec python3 ../../node.py";
+    let output = test("race-of-node", &["--only", "late-append,late-vote"], &["sh", "-c", script]);
+    let text = err(&output);
+    assert!(text.contains("n1 has reported a data race in the situation late-append."), "{text}");
+    assert_eq!((output.status.code(), text.matches("Write at 0x1").count()), (Some(2), 1), "{text}");
+}
+
+#[test]
+#[ignore = "needs Go"]
+fn a_data_race_of_a_server_in_a_test_that_passes_is_no_success() {
+    for stream in [1, 2] {
+        let script = format!("echo 'WARNING: DATA RACE' >&{stream}; go test -run Restart");
+        let output = test("race-of-server", &[], &["sh", "-c", &script]);
+        let text = out(&output);
+        assert!(text.contains("✓ TestRestart") && text.contains("Trouble: Go found a data race"), "{text}");
+        assert_eq!(output.status.code(), Some(2));
+    }
 }
 
 #[test]

@@ -87,6 +87,19 @@ pub(super) struct Cluster {
     load: Load,
 }
 
+/// A cluster whose processes have ended.
+pub(super) struct Ended {
+    pub(super) recorder: Recorder,
+    pub(super) race: Option<Race>,
+}
+
+/// A data race that a node has printed.
+pub(super) struct Race {
+    pub(super) node: Node,
+    /// The first lines of its report.
+    pub(super) report: Vec<String>,
+}
+
 pub(super) const fn name(node: Node) -> &'static str {
     NAMES[node.place()]
 }
@@ -133,8 +146,13 @@ impl Cluster {
     }
 
     /// Ends the processes.
-    pub(super) fn end(self) -> Recorder {
-        self.recorder
+    pub(super) fn end(self) -> Ended {
+        // Only then is their error output complete.
+        drop(self.process_group);
+        let mut races =
+            NODES.into_iter().map(|node| Race { node, report: self.processes[node.place()].race() });
+        let race = races.find(|race| !race.report.is_empty());
+        Ended { recorder: self.recorder, race }
     }
 
     pub(super) fn clock(&self) -> Duration {

@@ -18,7 +18,7 @@ use recraft_trace::wire::Recorder;
 use super::Options;
 use super::invocation::Invocation;
 use super::report::{Ending, Report, Run};
-use cluster::{Cluster, NODES, Played, Stop};
+use cluster::{Cluster, Ended, NODES, Played, Race, Stop};
 use situations::Situation;
 use trouble::Trouble;
 
@@ -40,6 +40,7 @@ struct Runner<'a, 'b> {
     /// Whether the program has carried out a request. `None` before the first attempt.
     serves: Option<bool>,
     has_had_trouble: bool,
+    has_had_race: bool,
 }
 
 /// What follows from the way in which a situation has ended.
@@ -74,8 +75,15 @@ pub(super) fn run(options: &Options, program: &Invocation, report: &mut Report<'
         needs_clients: false,
         play: &|cluster| random::play(cluster, time),
     };
-    let mut runner =
-        Runner { options, program, report, has_elected: false, serves: None, has_had_trouble: false };
+    let mut runner = Runner {
+        options,
+        program,
+        report,
+        has_elected: false,
+        serves: None,
+        has_had_trouble: false,
+        has_had_race: false,
+    };
     let mut chosen = names().filter(is_chosen);
     for name in chosen.by_ref() {
         let situation =
@@ -109,16 +117,32 @@ impl Runner<'_, '_> {
         }
 
         let Conclusion { ending, complaint, goes_on } = self.conclude(&cluster, played);
-        let mut recorder = cluster.end();
+        let Ended { mut recorder, race } = cluster.end();
         self.report.add(&run(ending), &mut recorder);
+        self.complain_of_race(race, situation.name);
         if let Some(complaint) = complaint {
             self.report.complain(complaint);
         }
         Ok(goes_on)
     }
 
+    /// Only the first race is shown, because the same one usually occurs in each situation.
+    fn complain_of_race(&mut self, race: Option<Race>, situation: &str) {
+        let Some(Race { node, report }) = race else { return };
+        if self.has_had_race {
+            return;
+        }
+        self.has_had_race = true;
+        self.report.complain(format!(
+            "{} has reported a data race in the situation {situation}. Use the variable only under a lock.\n\
+             The report begins with:\n    {}",
+            cluster::name(node),
+            report.join("\n    ")
+        ));
+    }
+
     /// Starts fresh clusters until the timers of one fit the situation. Returns the last one.
-    fn attempt(&self, situation: Situation<'_>) -> Result<(Cluster, Played), String> {
+    fn attempt(&mut self, situation: Situation<'_>) -> Result<(Cluster, Played), String> {
         let patience = self.options.patience.map(Duration::from_micros);
         let mut attempts = 0;
         loop {
@@ -128,6 +152,7 @@ impl Runner<'_, '_> {
             if !matches!(played, Err(Stop::Missed)) || attempts == ATTEMPTS {
                 return Ok((cluster, played));
             }
+            self.complain_of_race(cluster.end().race, situation.name);
         }
     }
 

@@ -12,6 +12,7 @@ use std::time::Duration;
 
 use recraft_trace::event::Node;
 
+use crate::student_raft::race::FirstRace;
 use crate::student_raft::report::printable;
 
 /// The longest message, and the most error output that is saved, in bytes.
@@ -28,10 +29,17 @@ pub(super) enum Output {
     Closed(Node),
 }
 
+/// What is kept of the error output of a node.
+#[derive(Default)]
+struct Kept {
+    tail: VecDeque<u8>,
+    race: FirstRace,
+}
+
 pub(super) struct Process {
     input: Sender<Vec<u8>>,
-    /// The end of its error output, and the thread that reads it.
-    tail: Arc<Mutex<VecDeque<u8>>>,
+    kept: Arc<Mutex<Kept>>,
+    /// The thread that reads its error output.
     errors: JoinHandle<()>,
 }
 
@@ -46,11 +54,11 @@ impl Process {
         thread::spawn(move || write(stdin, &lines));
         thread::spawn(move || read(stdout, node, &output));
 
-        let tail = Arc::<Mutex<VecDeque<u8>>>::default();
-        let shared_tail = Arc::clone(&tail);
+        let kept = Arc::<Mutex<Kept>>::default();
+        let shared = Arc::clone(&kept);
         let log = log.to_owned();
-        let errors = thread::spawn(move || keep_errors(stderr, &log, &shared_tail));
-        Some(Self { input, tail, errors })
+        let errors = thread::spawn(move || keep_errors(stderr, &log, &shared));
+        Some(Self { input, kept, errors })
     }
 
     pub(super) fn send(&self, mut line: Vec<u8>) {
@@ -60,15 +68,27 @@ impl Process {
         let _ = self.input.send(line);
     }
 
-    /// The last lines of its error output. If it is ending, they can still be on their way.
-    pub(super) fn last_errors(&self) -> Vec<String> {
+    /// If it is ending, its last errors can still be on their way.
+    fn wait_for_errors(&self) {
         for _ in 0..50 {
             if self.errors.is_finished() {
                 break;
             }
             thread::sleep(Duration::from_millis(10));
         }
-        let bytes: Vec<u8> = self.tail.lock().map(|tail| tail.iter().copied().collect()).unwrap_or_default();
+    }
+
+    /// The beginning of the first report of a data race in its error output. Empty if there is none.
+    pub(super) fn race(&self) -> Vec<String> {
+        self.wait_for_errors();
+        self.kept.lock().map(|kept| kept.race.report().to_vec()).unwrap_or_default()
+    }
+
+    /// The last lines of its error output.
+    pub(super) fn last_errors(&self) -> Vec<String> {
+        self.wait_for_errors();
+        let bytes: Vec<u8> =
+            self.kept.lock().map(|kept| kept.tail.iter().copied().collect()).unwrap_or_default();
         let lines: Vec<String> = String::from_utf8_lossy(&bytes).trim_end().lines().map(printable).collect();
         lines[lines.len().saturating_sub(TAIL_LINES)..].to_vec()
     }
@@ -118,7 +138,7 @@ fn read(stdout: impl Read, node: Node, output: &SyncSender<Output>) {
 }
 
 /// Saves the beginning of the error output in a file, and keeps its end. A node that prints nothing gets no file.
-fn keep_errors(mut stderr: impl Read, log: &Path, tail: &Mutex<VecDeque<u8>>) {
+fn keep_errors(mut stderr: impl Read, log: &Path, kept: &Mutex<Kept>) {
     // The file of an earlier run must not look like the output of this one.
     let _ = std::fs::remove_file(log);
     let mut file = None;
@@ -131,7 +151,9 @@ fn keep_errors(mut stderr: impl Read, log: &Path, tail: &Mutex<VecDeque<u8>>) {
             saved += length;
             let _ = file.write_all(&buffer[..length]);
         }
-        let Ok(mut tail) = tail.lock() else { return };
+        let Ok(mut kept) = kept.lock() else { return };
+        let Kept { tail, race } = &mut *kept;
+        race.read(&buffer[..length]);
         tail.extend(&buffer[..length]);
         let too_much = tail.len().saturating_sub(TAIL_BYTES);
         tail.drain(..too_much);

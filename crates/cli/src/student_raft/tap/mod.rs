@@ -57,6 +57,12 @@ pub(super) fn run(
     if let Some(panic) = &finished.output.unnoticed_panic {
         report.complain(format!("a server crashed in a test that passed: {}", panic.describe()));
     }
+    if let Some(race) = &finished.output.unnoticed_race {
+        report.complain(format!(
+            "Go found a data race: {}. The output above has both stacks. Use the variable only under a lock",
+            race.describe()
+        ));
+    }
     // A script can build the servers itself, so this is known only now.
     if go_test.is_none()
         && !invocation.runs_make()
@@ -136,8 +142,12 @@ fn with_tap(invocation: &Invocation, labrpc: &Path, scratch: &Path) -> Result<Co
 
 fn run_tests(tests: &mut Command, root: &Path, is_json: bool) -> Result<Finished, String> {
     let mut group = ProcessGroup::new()?;
-    let child = group.start(tests.stdin(Stdio::null()).stdout(Stdio::piped()))?;
+    let child = group.start(tests.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()))?;
     let stdout = child.stdout.take().ok_or("the output of the tests cannot be read")?;
+    let stderr = child.stderr.take().ok_or("the output of the tests cannot be read")?;
+    // `go test` prints everything to the standard output. But a script can start the tests or the servers itself.
+    let root_of_errors = root.to_owned();
+    let passing_errors = thread::spawn(move || pass_on(stderr, io::stderr(), &root_of_errors));
     let root = root.to_owned();
     let passing = thread::spawn(move || {
         if is_json { pass_on(stdout, io::stderr(), &root) } else { pass_on(stdout, io::stdout(), &root) }
@@ -151,5 +161,8 @@ fn run_tests(tests: &mut Command, root: &Path, is_json: bool) -> Result<Finished
     };
     // A server that is still running would keep the output open, and the thread would never end.
     drop(group);
-    Ok(Finished { status, output: passing.join().unwrap_or_default() })
+    let mut output = passing.join().unwrap_or_default();
+    let errors = passing_errors.join().unwrap_or_default();
+    output.unnoticed_race = output.unnoticed_race.or(errors.unnoticed_race);
+    Ok(Finished { status, output })
 }

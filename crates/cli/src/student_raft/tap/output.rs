@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::io::{Read, Write};
 use std::path::{Path, PathBuf};
 
+use crate::student_raft::race;
 use crate::student_raft::report::printable;
 
 /// Only the beginning of a longer line is read, in bytes.
@@ -45,6 +46,8 @@ pub(super) struct Output {
     pub(super) aborted: Option<Clues>,
     /// A server that has its own process can panic in a test that passes.
     pub(super) unnoticed_panic: Option<Incident>,
+    /// The same for a data race. Go lets a test fail only for a race in its own process.
+    pub(super) unnoticed_race: Option<Incident>,
     /// The course prints this only once, but it concerns all tests.
     pub(super) lower_case_field: Option<String>,
     /// The packages whose tests have run.
@@ -106,6 +109,7 @@ pub(super) fn pass_on(mut from: impl Read, mut to: impl Write, root: &Path) -> O
     if reader.pending.panic.as_ref().is_some_and(|panic| panic.has_stack) {
         reader.end_package();
     }
+    reader.keep_race();
     reader.output
 }
 
@@ -135,10 +139,10 @@ impl Reader<'_> {
             self.end_package();
         } else if line.starts_with("panic: ") || line.starts_with("fatal error: ") {
             self.panic(line);
-        } else if line == "WARNING: DATA RACE" {
+        } else if let Some(warning) = race::warning(line) {
             self.failing = None;
             self.stack = Some(Stack::Race);
-            self.pending.race.get_or_insert_with(|| Incident::new(line));
+            self.pending.race.get_or_insert_with(|| Incident::new(warning));
         } else if line.starts_with("labgob error: lower-case field") {
             self.output.lower_case_field.get_or_insert_with(|| printable(line));
         } else if let Some((_, rest)) = line.split_once("Fatal: ") {
@@ -193,7 +197,15 @@ impl Reader<'_> {
         }
     }
 
+    /// Keeps a race that belongs to no failed test.
+    fn keep_race(&mut self) {
+        if let Some(race) = self.pending.race.take() {
+            self.output.unnoticed_race.get_or_insert(race);
+        }
+    }
+
     fn pass(&mut self) {
+        self.keep_race();
         if let Some(panic) = std::mem::take(&mut self.pending).panic
             && panic.has_stack
         {
@@ -204,6 +216,9 @@ impl Reader<'_> {
     }
 
     fn end_package(&mut self) {
+        if self.has_ended {
+            self.keep_race();
+        }
         let clues = std::mem::take(&mut self.pending);
         if !std::mem::take(&mut self.has_ended) {
             self.output.aborted = Some(clues);
@@ -414,5 +429,26 @@ lab/raft.(*Raft).Start(0xc0)
         let clues = &output.failed["TestA"];
         assert_eq!(clues.race.as_ref().unwrap().place.as_deref(), Some("raft/raft.go:7"));
         assert_eq!(clues.sentence.as_deref(), Some("first"));
+        assert_eq!(output.unnoticed_race, None);
+    }
+
+    #[test]
+    fn a_race_outside_of_a_failed_test_is_kept() {
+        let race =
+            "WARNING: DATA RACE\nWrite at 0x1:\n  raft.f()\n      /lab/src/raft/raft.go:7 +0x1\n==========\n";
+        for (before, after) in [
+            ("", "  ... Passed --\nPASS\n"),
+            ("half a line", "--- PASS: TestA (1s)\n"),
+            ("PASS\n", "ok  \traft\t1s\n"),
+            ("FAIL\n", "FAIL\traft\t1s\n"),
+            ("ok  \traft\t1s\n", ""),
+        ] {
+            let found = read(&format!("{before}{race}{after}")).unnoticed_race;
+            assert_eq!(
+                found.and_then(|race| race.place).as_deref(),
+                Some("raft/raft.go:7"),
+                "{before}{after}"
+            );
+        }
     }
 }
