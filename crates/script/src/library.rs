@@ -22,6 +22,17 @@ use crate::{parse, play, with_edition};
 /// programs. The page loads the scenarios in the reader's language.
 pub const SCENARIOS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/scenarios.rs"));
 
+/// Only the paths of [`SCENARIOS`]. The compiler copies them, so a program that uses them does not contain the texts.
+const PATHS: [&str; SCENARIOS.len()] = {
+    let mut paths = [""; SCENARIOS.len()];
+    let mut place = 0;
+    while place < paths.len() {
+        paths[place] = SCENARIOS[place].0;
+        place += 1;
+    }
+    paths
+};
+
 /// The texts that lessons and scenarios had in earlier editions of the protocol, in the same form. See [`Entry::in_edition`].
 const EARLIER_TEXTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/earlier_texts.rs"));
 
@@ -147,6 +158,11 @@ impl Entry {
     #[must_use]
     pub fn all() -> Vec<Self> {
         Self::of_files(SCENARIOS.iter().chain(EARLIER_TEXTS).copied())
+    }
+
+    /// All scenarios of the project without their texts. They have only a name, and a shelf or a part.
+    pub(crate) fn all_without_texts() -> Vec<Self> {
+        PATHS.iter().map(|path| Self::new(path, "")).collect()
     }
 
     /// The scenarios in a file that the page loads. Each one begins with its path on a line.

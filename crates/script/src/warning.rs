@@ -1,9 +1,13 @@
 //! What is probably wrong in a scenario that can still be played: a start state that no cluster can reach, a name
-//! in braces that no line gives, and a link that leads nowhere.
+//! in braces that no line gives, and a link or a button that leads nowhere.
 
-use recraft_history::lesson::{link_targets, named_by_link};
+use recraft_history::lesson::{Link, link_targets, named_by_link};
+use recraft_protocol::table::SmallSet;
+use recraft_words::punctuation::two_sentences;
 use recraft_words::t;
 
+use crate::error::most_similar;
+use crate::library::{Entry, Shelf};
 use crate::model::{Instruction, RIGHT, Step, WRONG};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,6 +62,46 @@ pub(crate) fn of_links(steps: &[Step]) -> Vec<Warning> {
         }
     }
     warnings
+}
+
+/// The buttons that would open a scenario or a lesson that the lab does not have.
+pub(crate) fn of_buttons(steps: &[Step]) -> Vec<Warning> {
+    let mut seen_lines = SmallSet::default();
+    let mut warnings = Vec::new();
+    for Step { line, instruction } in steps {
+        let Instruction::Say(caption) = instruction else { continue };
+        // `repeat` makes several steps of one line.
+        if seen_lines.insert(*line) {
+            let reasons = caption.see.iter().filter_map(why_it_opens_nothing);
+            warnings.extend(reasons.map(|what| Warning { line: *line, what }));
+        }
+    }
+    warnings
+}
+
+fn why_it_opens_nothing(link: &Link) -> Option<String> {
+    let (name, can_open): (&str, fn(&Entry) -> bool) = match link {
+        Link::Scenario(name) | Link::SideRoad { name, .. } => (name, |entry| entry.shelf().is_some()),
+        // The stories for a first visit are on the map of the course, too.
+        Link::Lesson(name) => (name, |entry| entry.part().is_some() || entry.shelf() == Some(Shelf::Start)),
+        // The grammar knows all views.
+        Link::View(_) => return None,
+    };
+    let entries = Entry::all_without_texts();
+    let known = || entries.iter().filter(|entry| can_open(entry)).map(Entry::name);
+    if known().any(|known| known == name) {
+        return None;
+    }
+    let what = if matches!(link, Link::Lesson(_)) {
+        t!("the course has no lesson `{name}`, so this button opens nothing.", name)
+    } else {
+        t!("the library has no scenario `{name}`, so this button opens nothing.", name)
+    };
+    let advice = match most_similar(name, known()) {
+        Some(meant) => t!("Did you mean `{meant}`?", meant),
+        None => t!("Remove it, or choose a name that `recraft list` shows.").to_owned(),
+    };
+    Some(two_sentences(what, advice))
 }
 
 /// The texts that readers see.

@@ -302,6 +302,7 @@ impl Book {
             .map(at_its_line)
             .collect();
         warnings.extend(warning::of_names(&self.scenario.steps));
+        warnings.extend(warning::of_buttons(&self.scenario.steps));
         if self.scenario.shows_only_named {
             warnings.extend(warning::of_links(&self.scenario.steps));
         }

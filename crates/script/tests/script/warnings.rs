@@ -107,3 +107,22 @@ fn a_link_that_leads_nowhere_gets_a_warning_if_the_scenario_shows_only_what_it_n
     );
     assert_eq!(warnings(steps), [""; 0]);
 }
+
+#[test]
+fn a_button_that_opens_nothing_gets_a_warning() {
+    let of = |end: &str| warnings(&format!("nodes 3\nrepeat 2 times\nsay \"Look.\" {end}\nend"));
+    assert_eq!(
+        of("then scenario an-old-valeu \"Try it\""),
+        [
+            "4: the library has no scenario `an-old-valeu`, so this button opens nothing. Did you mean `an-old-value`?"
+        ]
+    );
+    for end in
+        ["see scenario mine", "see lesson mine", "see lesson figure-8", "see scenario 02-leader-election"]
+    {
+        assert!(matches!(&of(end)[..], [only] if only.contains("`recraft list`")), "{end}: {:?}", of(end));
+    }
+    let known =
+        "see lesson 02-leader-election, lesson stop-a-cluster, lesson watch-a-split, scenario figure-8";
+    assert_eq!(of(&format!("{known}, view data then scenario an-old-value \"Try it\"")), [""; 0]);
+}
