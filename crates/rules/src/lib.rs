@@ -31,8 +31,8 @@
 //!
 //! **Each program that is accepted here means the same in a browser.** This is more important than accepting
 //! much. So whatever JavaScript does silently and surprisingly is an error here: to compare a number with
-//! `undefined`, to use a variable before its declaration, to leave a gap in a list, to look for a field that does not
-//! exist, `==`, or `===` between two objects. A function that sorts must not contradict itself, because then each
+//! `undefined`, to use a variable before its declaration, to leave a gap in a list, to name a field that does not
+//! exist after a dot, `==`, or `===` between two objects. A function that sorts must not contradict itself, because then each
 //! browser sorts in another way. A test compares this interpreter with a real engine on random programs.
 //!
 //! There are `function`, `let`, `const`, `if`, `for`, `while`, `return`, `break`, `continue`, numbers, texts, lists,

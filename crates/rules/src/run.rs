@@ -4,9 +4,11 @@ use recraft_words::punctuation::signs;
 use recraft_words::t;
 
 use crate::flaw::{Flaw, Span};
-use crate::heap::{Entries, Heap, List, ListId, Value};
+use crate::heap::{Entries, Heap, List, ListId, ObjectId, Value};
 use crate::methods::{as_number, as_place, flaw};
-use crate::syntax::{Choice, Expression, Item, Kind, Loop, Math, Missing, Operator, Slot, Statement};
+use crate::syntax::{
+    Choice, Expression, INHERITED, Item, Kind, Loop, Math, Missing, Operator, Slot, Statement,
+};
 use crate::{Program, Symbol};
 
 /// How deeply values, statements and calls can be nested while a function runs.
@@ -392,6 +394,7 @@ impl<'p> Call<'p> {
                 let value = self.deeper(at, |call| call.computed(kind, at))?;
                 if let Kind::Field(..)
                 | Kind::Item(..)
+                | Kind::Unpacked(_)
                 | Kind::Chain(_)
                 | Kind::Call(..)
                 | Kind::Helper(..)
@@ -452,6 +455,10 @@ impl<'p> Call<'p> {
             },
             Kind::Field(of, name, missing) => self.field(of, *name, *missing, at),
             Kind::Item(item, missing) => self.item(&item[0], &item[1], *missing),
+            Kind::Unpacked(item) => {
+                let list = self.value(&item[0])?;
+                self.item_of_list(list, item[0].at, &item[1])
+            }
             Kind::Call(function, arguments) => {
                 let values = self.values(arguments)?;
                 self.call(*function, &values, at)
@@ -543,13 +550,37 @@ impl<'p> Call<'p> {
     }
 
     fn item(&mut self, of: &'p Expression, place: &'p Expression, missing: Missing) -> Ran<Value> {
-        let list = match self.value(of)? {
-            Value::List(list) => list,
-            other if other.is_missing() && missing == Missing::EndsChain => return Err(Stop::EndOfChain),
+        match self.value(of)? {
+            Value::Object(object) => self.field_by_key(object, place),
+            other if other.is_missing() && missing == Missing::EndsChain => Err(Stop::EndOfChain),
+            other => self.item_of_list(other, of.at, place),
+        }
+    }
+
+    /// `object[key]`. An object is a table here, so a missing key is no mistake, unlike a missing field after a dot.
+    fn field_by_key(&mut self, object: ObjectId, key: &'p Expression) -> Ran<Value> {
+        let name = match self.value(key)? {
+            Value::Text(text) => self.program.text(text).to_owned(),
+            // This also covers -0.
+            Value::Number(0.0) => "0".to_owned(),
+            // JavaScript writes the numbers outside of this range in another way than Rust.
+            Value::Number(number) if (1e-6..1e21).contains(&number.abs()) => number.to_string(),
+            word @ (Value::Undefined | Value::Null | Value::Bool(_)) => self.shown(word),
             other => {
                 let value = self.shown(other);
-                return Err(flaw(of.at, t!("{value} is not a list, so it has no items.", value)));
+                return Err(flaw(key.at, t!("{value} cannot be the name of a field. Use a string.", value)));
             }
+        };
+        if INHERITED.contains(&&*name) {
+            return Err(flaw(key.at, t!("“{word}” is not possible in a rule.", word = name)));
+        }
+        let field = self.program.symbol(&name).and_then(|name| self.heap.field(object, name));
+        Ok(field.unwrap_or(Value::Undefined))
+    }
+
+    fn item_of_list(&mut self, list: Value, at: Span, place: &'p Expression) -> Ran<Value> {
+        let Value::List(list) = list else {
+            return Err(flaw(at, t!("{value} is not a list, so it has no items.", value = self.shown(list))));
         };
         let place = self.number(place)?;
         let is_place = place >= 0.0 && place.fract() == 0.0 && place.is_finite();

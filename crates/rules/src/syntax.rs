@@ -5,6 +5,22 @@ use std::sync::Arc;
 use crate::Symbol;
 use crate::flaw::Span;
 
+/// Fields that every object has in JavaScript, but that are no data.
+pub(crate) const INHERITED: [&str; 12] = [
+    "constructor",
+    "hasOwnProperty",
+    "isPrototypeOf",
+    "propertyIsEnumerable",
+    "toLocaleString",
+    "toString",
+    "valueOf",
+    "__proto__",
+    "__defineGetter__",
+    "__defineSetter__",
+    "__lookupGetter__",
+    "__lookupSetter__",
+];
+
 /// The place of a variable in the frame of its function.
 pub(crate) type Slot = u16;
 
@@ -83,7 +99,10 @@ pub(crate) enum Kind {
     /// `condition ? yes : no`
     Conditional(Box<[Expression; 3]>),
     Field(Box<Expression>, Symbol, Missing),
+    /// `list[place]` or `object[key]`
     Item(Box<[Expression; 2]>, Missing),
+    /// An item for `const [a, b] = list`. Unlike [`Self::Item`], it is an error for an object.
+    Unpacked(Box<[Expression; 2]>),
     /// The whole chain after a `?.`, which ends early if the value before it is missing.
     Chain(Box<Expression>),
     Call(usize, Vec<Expression>),

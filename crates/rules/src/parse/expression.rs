@@ -8,23 +8,9 @@ use crate::Symbol;
 use crate::flaw::Flaw;
 use crate::lex::{Token, intern};
 use crate::methods;
-use crate::syntax::{Argument, Choice, Expression, Item, Kind, Math, Missing, Operator, Slot, Statement};
-
-/// Fields that every object has in JavaScript, but that are no data.
-const INHERITED: [&str; 12] = [
-    "constructor",
-    "hasOwnProperty",
-    "isPrototypeOf",
-    "propertyIsEnumerable",
-    "toLocaleString",
-    "toString",
-    "valueOf",
-    "__proto__",
-    "__defineGetter__",
-    "__defineSetter__",
-    "__lookupGetter__",
-    "__lookupSetter__",
-];
+use crate::syntax::{
+    Argument, Choice, Expression, INHERITED, Item, Kind, Math, Missing, Operator, Slot, Statement,
+};
 
 /// What JavaScript has without a declaration.
 const GLOBALS: [&str; 17] = [

@@ -106,7 +106,7 @@ impl Parser {
                 Key::Field(name) => Kind::Field(Box::new(of), name, Missing::Fails),
                 Key::Item(place) => {
                     let place = Expression { at, kind: Kind::Number(place.into()) };
-                    Kind::Item(Box::new([of, place]), Missing::Fails)
+                    Kind::Unpacked(Box::new([of, place]))
                 }
             };
             let slot = self.place_of(inner, is_constant)?;

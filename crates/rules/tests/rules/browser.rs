@@ -28,7 +28,7 @@ impl Writer {
     }
 
     fn number(&mut self, depth: usize) -> String {
-        let choice = if depth == 0 { self.below(3) } else { self.below(13) };
+        let choice = if depth == 0 { self.below(3) } else { self.below(14) };
         let below = depth.saturating_sub(1);
         match choice {
             0 => self.pick(&["0", "1", "2", "3", "7", "0.5", "10.25", "1000000"]),
@@ -47,6 +47,12 @@ impl Writer {
             9 => format!("({}[{}] ?? {})", self.list(below), self.number(0), self.number(below)),
             10 => format!("({} ? {} : {})", self.condition(below), self.number(below), self.number(below)),
             11 => format!("{}.reduce((a, b) => a + b, {})", self.list(below), self.number(below)),
+            12 => {
+                let named = self.pick(&["'a'", "'b'", "'length'", "null", "undefined", "n0 < n1"]);
+                let key = if self.below(2) == 0 { named } else { self.number(below) };
+                let fields = "true: 4, null: 5, '0': 6, '2': 7, '-2': 8, '0.5': 9";
+                format!("({{ a: {}, {fields} }}[{key}] ?? 11)", self.number(below))
+            }
             _ => format!("{}.indexOf({})", self.list(below), self.number(below)),
         }
     }

@@ -146,3 +146,26 @@ fn helpers_with_an_arrow_and_names_for_parts_work_as_in_javascript() {
     let counts = "function f() { let n = 0; const key = a => { n++; return a; }; return [1, 2].sort((a, b) => key(a) - key(b)); }";
     assert!(run(counts, &[]).is_err(), "each browser would count differently");
 }
+
+#[test]
+fn brackets_find_the_field_of_an_object() {
+    let one = Value::Number(1.0);
+    for (expression, expected) in [
+        ("{ a: 1 }[key]", one),
+        ("({ a: 1 })[key]", one),
+        ("({ a: 1 }).a", one),
+        ("{ a: 2, a: 1 }?.[key]", one),
+        ("{ a: { a: [2, 1] } }[key][key][1]", one),
+        ("{ b: 1 }[key]", Value::Undefined),
+        ("{ b: 2 }[key] ?? 1", one),
+        ("{ a: 1 }[7]", Value::Undefined),
+        ("{ a: 1 }[\"length\"]", Value::Undefined),
+        ("{ \"2\": 1 }[1 + 1]", one),
+        ("{ \"0\": 1 }[-0]", one),
+        ("{ true: 1 }[1 < 2]", one),
+        ("{ null: 1 }[null]", one),
+    ] {
+        let text = format!("function f() {{ const key = \"a\"; return {expression}; }}");
+        assert_eq!(run(&text, &[]), Ok(expected), "{expression}");
+    }
+}
