@@ -10,7 +10,7 @@ use recraft_script::model::Scenario;
 use recraft_script::player::Telling;
 use recraft_script::{Report, lesson, most_similar, parse, play_in_its_edition};
 use recraft_share::scenario::ScenarioLink;
-use recraft_share::{Shared, text};
+use recraft_share::{BODY_MAX, Shared, TEXT_MAX, text};
 
 use crate::fences::{Block, Piece, pieces};
 use crate::{Options, Style, moment_at, scene, scene_of_beat};
@@ -132,38 +132,62 @@ fn place_of_step(step: &str, beats: usize) -> Result<usize, String> {
 
 /// The part of a link after the `#`, which opens the run of a scenario at a moment. If the scenario has captions or a
 /// task, or is an experiment, the link contains its text, so that the lab shows them. The solution of a task is left out.
+/// It also contains the text if the run is too long: a few lines can make much data or many commands.
 ///
 /// # Errors
-/// If the run is too long for a link.
+/// If both the run and the text are too long for a link.
 pub fn fragment(scenario: &str, report: &Report, at: Moment) -> Result<String, String> {
     let Moment { at_us, given } = at;
     let given = report.run.commands.iter().take(given).filter(|timed| timed.at_us <= at_us).count();
-    let task = parse(scenario).ok().filter(|scenario| scenario.task.is_some());
-    let is_experiment = report.measured.is_some();
-    let tells = report.told.iter().any(|told| matches!(told.what, Telling::Said { .. } | Telling::Asked(_)));
-    if let Some(written) =
-        task.map(|task| task.without_solution()).or_else(|| (tells || is_experiment).then(|| scenario.into()))
-    {
-        let (packing, packed) = text::pack(written.into());
-        // The time is enough, unless commands follow a caption at this time.
-        let is_plain =
-            report.run.commands.get(moment_at(report, at_us).given).is_none_or(|next| next.at_us > at_us);
-        let given = if is_plain { None } else { Some(given) };
-        // The report is only the first run of an experiment, which is never tried in an earlier edition as a whole.
-        let edition = if is_experiment { Edition::LATEST } else { report.run.setup.edition };
-        let code = &text::write(packing, &packed);
-        return Ok(ScenarioLink { code, edition, at_us: Some(at_us), given }.write());
+    let shown = Moment { at_us, given };
+    if let Some(task) = parse(scenario).ok().filter(|scenario| scenario.task.is_some()) {
+        return Ok(fragment_with_text(&packed(task.without_solution().into()), report, shown));
     }
-    let shared = Shared::new(report.run.clone(), Moment { at_us, given }, &report.run.world_at(at));
-    let code = shared.write().map_err(|bad| format!("the run is too long for a link: {bad}"))?;
-    let (packing, packed) = text::pack(code);
-    Ok(format!("r={}", text::write(packing, &packed)))
+    let tells = report.told.iter().any(|told| matches!(told.what, Telling::Said { .. } | Telling::Asked(_)));
+    if tells || report.measured.is_some() {
+        return Ok(fragment_with_text(&packed(scenario.into()), report, shown));
+    }
+    let shared = Shared::new(report.run.clone(), shown, &report.run.world_at(at));
+    if let Some(code) = shared.write().ok().and_then(packed_if_it_fits) {
+        return Ok(format!("r={code}"));
+    }
+    match packed_if_it_fits(scenario.into()) {
+        Some(code) => Ok(fragment_with_text(&code, report, shown)),
+        None => {
+            Err("both the run and the text of this scenario are too long for a link. Share its file instead"
+                .into())
+        }
+    }
+}
+
+fn packed(content: Vec<u8>) -> String {
+    let (packing, packed) = text::pack(content);
+    text::write(packing, &packed)
+}
+
+/// `None` if the lab would refuse so long a link.
+fn packed_if_it_fits(content: Vec<u8>) -> Option<String> {
+    if content.len() > BODY_MAX {
+        return None;
+    }
+    Some(packed(content)).filter(|code| code.len() <= TEXT_MAX)
+}
+
+/// `code` is the packed text of the scenario.
+fn fragment_with_text(code: &str, report: &Report, Moment { at_us, given }: Moment) -> String {
+    // The time is enough, unless commands follow a caption at this time.
+    let is_plain =
+        report.run.commands.get(moment_at(report, at_us).given).is_none_or(|next| next.at_us > at_us);
+    let given = if is_plain { None } else { Some(given) };
+    // The report is only the first run of an experiment, which is never tried in an earlier edition as a whole.
+    let edition = if report.measured.is_some() { Edition::LATEST } else { report.run.setup.edition };
+    ScenarioLink { code, edition, at_us: Some(at_us), given }.write()
 }
 
 /// The link that opens the run of a scenario at a moment in the lab at this address.
 ///
 /// # Errors
-/// If the run is too long for a link.
+/// As [`fragment`].
 pub fn link(lab: &str, scenario: &str, report: &Report, at: Moment) -> Result<String, String> {
     let page = lab.split(['#', '?']).next().unwrap_or_default();
     let slash = if page.ends_with('/') || page.ends_with(".html") { "" } else { "/" };

@@ -125,6 +125,31 @@ fn link_and_embed_print_a_link_and_an_html_figure() {
 }
 
 #[test]
+fn a_run_that_is_too_long_for_a_link_is_linked_by_its_text() {
+    let link_to = |lines: &str| {
+        let text = format!(
+            "recraft scenario 1\nnodes 3\n{lines}\nuntil c1 has a leader\nload 2 clients, pausing 20ms\nwait 100ms\n"
+        );
+        let path = file("long-run", &text);
+        let output = recraft(&["link", &path, "--lab", "https://lab.example/"]);
+        assert!(output.status.success(), "{}", err(&output));
+        let link = out(&output).trim().to_owned();
+        let hash = |source: &str| {
+            let run: serde_json::Value =
+                serde_json::from_str(&out(&recraft(&["run", "--json", source]))).unwrap();
+            run["state_hash"].as_str().expect("it has a hash").to_owned()
+        };
+        if link.contains("#scenario=") {
+            assert_eq!(hash(&link), hash(&path));
+        }
+        link
+    };
+    assert!(link_to("").contains("#r="));
+    assert!(link_to("data 200000 bytes").contains("#scenario="));
+    assert!(link_to("edition 3\ndata 200000 bytes").contains("&edition=3&"));
+}
+
+#[test]
 fn scenarios_in_a_markdown_file_become_checked_figures() {
     let folder = format!("{}/markdown", env!("CARGO_TARGET_TMPDIR"));
     let _ = std::fs::remove_dir_all(&folder);
