@@ -19,6 +19,7 @@ use recraft_history::lesson::nodes_by_name;
 use recraft_protocol::settings::Delay;
 use recraft_script::model::Instruction;
 use recraft_script::source::{self, Block, CASES_MAX, Line, Origin, RUNS_MAX, Source, SpanKind, Statement};
+use recraft_script::unquoted;
 use recraft_script::write::{quoted, time};
 use recraft_sim::code_of_record;
 use recraft_telling::words::environment::span;
@@ -138,6 +139,20 @@ impl Form {
     #[must_use]
     pub fn value(&self, field: Field) -> &str {
         self.text.get(field.from..field.to).unwrap_or_default()
+    }
+
+    /// Like [`Self::with`], for a field between quotation marks. The value can have any characters.
+    #[must_use]
+    pub fn with_quoted(&self, field: Field, value: &str) -> String {
+        let written = quoted(value.trim());
+        self.with(field, &written[1..written.len() - 1])
+    }
+
+    /// The value of a field between quotation marks, as readers see it: without its escapes.
+    #[must_use]
+    pub fn quoted_value(&self, field: Field) -> String {
+        let written = self.value(field);
+        unquoted(&format!("\"{written}\"")).unwrap_or_else(|| written.to_owned())
     }
 }
 

@@ -358,6 +358,13 @@ pub(crate) fn quoted(line: &mut Line<'_>) -> Read<String> {
     piece(line, Expected::Kind(Kind::Quoted), ('"', letters, '"').map(|(_, text, _)| text))
 }
 
+/// The text that stands in these quotation marks, without its escapes. It is the opposite of [`crate::write::quoted`].
+#[must_use]
+pub fn unquoted(written: &str) -> Option<String> {
+    let notes = Notes::default();
+    quoted(&mut Line { input: LocatingSlice::new(written), state: &notes }).ok()
+}
+
 fn escape(line: &mut Line<'_>) -> Read<char> {
     match one_of(('"', '\\', 'n', 't', 'r', 'u')).parse_next(line)? {
         'n' => Ok('\n'),

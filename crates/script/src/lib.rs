@@ -76,7 +76,7 @@ pub use error::{Problem, ScenarioError, most_similar};
 pub use expected::{Expected, Kind};
 pub use grammar::names::{kebab, kinds_of_messages};
 pub use grammar::{TEXT_MAX, VERSION, parse, whole_line};
-pub use lex::time_of;
+pub use lex::{time_of, unquoted};
 pub use like_etcd::LikeEtcd;
 pub use player::{Report, harm, play};
 pub use typed::decode;

@@ -137,15 +137,15 @@ fn origin(origin: Origin) -> Element {
 /// A part of the text that the user can change.
 fn field(props: &Props, field: Field, label: &str, is_quoted: bool) -> Element {
     let form = props.form.clone();
-    let value = props.form.value(field).to_owned();
+    let value = if is_quoted { form.quoted_value(field) } else { form.value(field).to_owned() };
     let changed = send(&props.on, move |event: Event| {
         let typed = value_of(&event);
-        let written = if is_quoted {
-            typed.replace(['"', '\\'], "")
+        let text = if is_quoted {
+            form.with_quoted(field, &typed)
         } else {
-            narrowed_outside_quotes(&typed).into_owned()
+            form.with(field, &narrowed_outside_quotes(&typed))
         };
-        Some(change(&form.with(field, &written)))
+        Some(change(&text))
     });
     el("input")
         .class("part")

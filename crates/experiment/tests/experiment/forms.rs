@@ -201,3 +201,19 @@ fn a_chart_has_the_names_of_the_nodes_and_its_data_has_the_numbers() {
     let data = file(Format::Csv);
     assert!(data.contains("After n1") && data.contains("n2 stops") && !data.contains("bob"), "{data}");
 }
+
+#[test]
+fn a_name_and_a_label_keep_all_their_characters() {
+    let first = form(
+        "nodes 3\nnames n1 \"a\"\nvary \"V\"\ncase \"b\" crash n1\ncase \"c\"\nend\nmeasure elections within 1s",
+    );
+    let name = |form: &Form| form.story.iter().find(|sentence| sentence.is_quoted).unwrap().fields[0];
+    let label = |form: &Form| form.variations[0].cases[0].label;
+    for typed in [r#"a"b\"#, r"\n", "\" # x", "“a”"] {
+        let renamed = Form::of(&read(&first.with_quoted(name(&first), typed)));
+        assert_eq!(renamed.quoted_value(name(&renamed)), typed);
+        let relabelled = Form::of(&read(&renamed.with_quoted(label(&renamed), typed)));
+        assert_eq!(relabelled.quoted_value(label(&relabelled)), typed);
+        assert_eq!(relabelled.design.cases[0].label(), typed);
+    }
+}

@@ -235,14 +235,21 @@ pub(super) fn sentence(line: &str) -> Option<Sentence> {
 }
 
 /// The value at the beginning of a text. It ends at a space, comma, bracket or quotation mark. A value in quotation
-/// marks ends at the second mark.
+/// marks ends at its closing mark.
 pub(super) fn value(text: &str) -> &str {
     match text.strip_prefix('"') {
-        Some(quoted) => quoted.split('"').next().unwrap_or_default(),
+        Some(quoted) => &quoted[..closing_quote(quoted)],
         // An address can begin with a bracket: `[::1]:8300`
         None if text.starts_with('[') => text.split([' ', ',', '"', ')']).next().unwrap_or_default(),
         None => text.split([' ', ',', ']', ')', '}', '"', ';', '\'', '\t']).next().unwrap_or_default(),
     }
+}
+
+/// Where a value ends whose opening mark comes before this text. A string from JSON has lost its escapes here, so a mark inside
+/// of a word belongs to the value: `db"2`.
+fn closing_quote(text: &str) -> usize {
+    let mut marks = text.match_indices('"').map(|(at, _)| at);
+    marks.find(|&at| !text[at + 1..].starts_with(char::is_alphanumeric)).unwrap_or(text.len())
 }
 
 /// The place of these words. They do not begin inside of another word, except after a hole.

@@ -182,3 +182,32 @@ fn a_received_vote_counts_although_the_log_of_the_voter_ends_earlier() {
     assert_eq!(broken(&election(&(old_vote + unknown), "")), []);
     assert_eq!(broken(&election("", later)), [Rule::ElectedByMajority]);
 }
+
+#[test]
+fn the_name_of_an_etcd_server_is_read_with_the_escapes_of_json() {
+    let leads = r#"{"ts":"2026-12-27T07:54:04.826Z","msg":"503f44ef65b22bef became leader at term 2"}"#;
+    let starts =
+        |name: &str| format!(r#"{{"msg":"starting an etcd server","name":"{name}","data-dir":"m2"}}"#);
+    for (line, name) in [
+        (starts(r#"db\"2"#), "db\"2"),
+        (starts(r"a\nb\u001b"), "a\u{fffd}b\u{fffd}"),
+        (starts(r"a\\b\/\u003c\ud83d\ude00\\"), "a\\b/<😀\\"),
+        (
+            r#"{"log":"2026-12-27 07:54:02.259000 I | embed: name = a\u0026b\n","stream":"stderr"}"#
+                .to_owned(),
+            "a&b",
+        ),
+    ] {
+        let trace = open(&[Source { name: "log", text: &format!("{line}\n{leads}\n") }]).unwrap();
+        assert_eq!(&*trace.nodes()[0], name);
+    }
+}
+
+#[test]
+fn a_quotation_mark_in_a_field_of_json_does_not_end_a_name() {
+    let text = r#"{"msg":"won","node":"db\"1","term":2}
+{"msg":"won","node":"db\"2","term":3}
+phrase: won … node={me} … term={term} = leader"#;
+    let trace = open(&[Source { name: "log", text }]).unwrap();
+    assert_eq!(trace.nodes(), ["db\"1".into(), "db\"2".into()]);
+}
