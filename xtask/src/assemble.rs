@@ -126,7 +126,7 @@ fn optimise(wasm: &Path, level: &str, options: &str) -> Outcome {
 }
 
 /// Does what Trunk does for a tag that names a file.
-fn apply_link(link: &mut Element, folder: &Path) -> Outcome {
+pub(crate) fn apply_link(link: &mut Element, folder: &Path) -> Outcome {
     let rel = link.get_attribute("rel").unwrap_or_default();
     let source = project::root().join(link.get_attribute("href").unwrap_or_default());
     let place = folder.join(source.file_name().unwrap_or_default());

@@ -60,9 +60,15 @@ pub fn make(dist: &Path) -> Outcome<PathBuf> {
 fn zipped() -> Outcome<PathBuf> {
     let place = folder().join("recraft-lab.zip");
     let html = fs::read(folder().join("recraft-lab.html")).or_fail("the bundle cannot be read")?;
-    let zip = package::zipped(&[Entry::new("index.html", html), Entry::new("README.txt", README)])?;
+    let zip = package::zipped(&files_of_zip(html)?)?;
     fs::write(&place, zip).or_fail("the zip cannot be written")?;
     Ok(place)
+}
+
+pub(crate) fn files_of_zip(html: Vec<u8>) -> Outcome<Vec<Entry>> {
+    let mut files = vec![Entry::new("index.html", html), Entry::new("README.txt", README)];
+    files.extend(package::licences("")?);
+    Ok(files)
 }
 
 /// Scripts that only other pages load, or that do not work in a single file.

@@ -8,6 +8,7 @@ use serde_json::json;
 
 use crate::digest;
 use crate::failure::{OrFail, Outcome};
+use crate::package::LICENCES;
 use crate::{essay, preview, project};
 
 const SCRIPT: &str = include_str!("../../assets/offline.js");
@@ -29,8 +30,8 @@ fn write(folder: &Path, files: &[(String, String)]) -> Outcome {
     fs::write(folder.join(FILE), script(files)).or_fail("the service worker cannot be written")
 }
 
-/// The files to store, with their hashes. The service worker itself and files for other pages are left out.
-fn kept(folder: &Path) -> Outcome<Vec<(String, String)>> {
+/// The files to store, with their hashes. The service worker itself, the licences and files for other pages are left out.
+pub(crate) fn kept(folder: &Path) -> Outcome<Vec<(String, String)>> {
     let is_for_others = |path: &str| {
         ["posters/", "recraft-lab.", essay::NAME, preview::PICTURE]
             .iter()
@@ -39,7 +40,7 @@ fn kept(folder: &Path) -> Outcome<Vec<(String, String)>> {
     let mut kept = Vec::new();
     for file in project::files(folder)? {
         let path = file.strip_prefix(folder).unwrap_or(&file).to_string_lossy().replace('\\', "/");
-        if path != FILE && !is_for_others(&path) && !path.starts_with('.') {
+        if path != FILE && !LICENCES.contains(&&*path) && !is_for_others(&path) && !path.starts_with('.') {
             let bytes = fs::read(&file).or_fail("a file of the page cannot be read")?;
             kept.push((path, digest::sha256(&bytes)));
         }

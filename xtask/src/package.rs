@@ -20,7 +20,8 @@ use crate::page::Form;
 use crate::process::{cargo, command, output, run_aside};
 use crate::{bundle, page, project, setup};
 
-const LICENCES: [&str; 3] = ["LICENSE-APACHE", "LICENSE-MIT", "LICENSE-WHATWG"];
+/// `index.html` names them, too. So the folder of the page has them, and so does everything that copies this folder.
+pub(crate) const LICENCES: [&str; 3] = ["LICENSE-APACHE", "LICENSE-MIT", "LICENSE-WHATWG"];
 /// The hook for MkDocs, which is beside the page in every package.
 const HOOK: &str = "recraft_mkdocs.py";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -109,7 +110,7 @@ fn entries(folder: &Path, under: &str) -> Outcome<Vec<Entry>> {
     files.iter().map(entry).collect()
 }
 
-fn licences(under: &str) -> Outcome<Vec<Entry>> {
+pub(crate) fn licences(under: &str) -> Outcome<Vec<Entry>> {
     LICENCES.iter().map(|name| Entry::read(format!("{under}{name}"), &project::root().join(name))).collect()
 }
 
@@ -190,11 +191,14 @@ fn manifest(text: &[u8], version: &str) -> Outcome<Vec<u8>> {
 }
 
 fn page_archive(page: &Path) -> Outcome<PathBuf> {
+    write("recraft-lab-page.zip", &zipped(&files_of_page_archive(page)?)?)
+}
+
+fn files_of_page_archive(page: &Path) -> Outcome<Vec<Entry>> {
     let mut files = entries(page, "")?;
     files.push(Entry::new("README.txt", ABOUT_THE_PAGE));
     files.push(Entry::read(HOOK, &project::root().join("npm").join(HOOK))?);
-    files.extend(licences("")?);
-    write("recraft-lab-page.zip", &zipped(&files)?)
+    Ok(files)
 }
 
 /// Compiles `recraft`, and packs it as usual on this system. The lab is beside it, for `recraft open`.
@@ -272,8 +276,32 @@ fn tar(files: &[Entry]) -> Outcome<Vec<u8>> {
 mod tests {
     #[cfg(target_os = "linux")]
     use super::needs_nothing;
-    use super::{Entry, VERSION, manifest, tar, version};
+    use super::{Entry, LICENCES, VERSION, files_of_page_archive, manifest, tar, version};
+    use crate::{assemble, bundle, offline, project, size};
     use flate2::read::GzDecoder;
+    use lol_html::{RewriteStrSettings, element, rewrite_str};
+
+    #[test]
+    fn the_page_and_its_archives_have_the_licences_but_no_visit_loads_them() {
+        let page = project::build_folder().join("tmp/page-with-licences");
+        let _ = std::fs::remove_dir_all(&page);
+        std::fs::create_dir_all(&page).unwrap();
+        let copy = element!("link[data-trunk][rel=copy-file]", |link| Ok(assemble::apply_link(link, &page)?));
+        let settings = RewriteStrSettings::new().append_element_content_handler(copy);
+        rewrite_str(include_str!("../../index.html"), settings).unwrap();
+
+        let stored = offline::kept(&page).unwrap();
+        assert!(stored.iter().any(|(path, _)| path == "boot.js"));
+        let archives = [files_of_page_archive(&page).unwrap(), bundle::files_of_zip(Vec::new()).unwrap()];
+        for name in LICENCES {
+            assert!(page.join(name).is_file(), "{name}");
+            for files in &archives {
+                assert_eq!(files.iter().filter(|file| file.path == name).count(), 1, "{name}");
+            }
+            assert!(stored.iter().all(|(path, _)| path != name), "{name}");
+            assert_eq!(size::place_in_first_visit(name), None);
+        }
+    }
 
     #[test]
     fn the_npm_package_has_the_version_of_the_tag_or_else_of_the_project() {

@@ -13,9 +13,12 @@ use crate::process::{cargo, output};
 use crate::project;
 
 /// The sources that Cargo does not name as crates.
-const OTHERS: [&str; 17] = [
+const OTHERS: [&str; 20] = [
     "Cargo.lock",
     "Cargo.toml",
+    "LICENSE-APACHE",
+    "LICENSE-MIT",
+    "LICENSE-WHATWG",
     "Trunk.toml",
     "assets",
     "docs/how-a-cluster-splits",
