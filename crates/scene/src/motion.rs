@@ -10,7 +10,7 @@
 
 use recraft_history::lesson::{Cue, Shown};
 use recraft_protocol::table::Table;
-use recraft_protocol::types::{ClientId, ClusterId, Epoch, NodeId};
+use recraft_protocol::types::{ClientId, ClusterId, Epoch, Index, NodeId};
 use recraft_sim::flight::FlightId;
 use recraft_sim::world::World;
 
@@ -339,7 +339,7 @@ impl Motion {
         self.log_ends.retain(|&id, _| subject.cluster(id).is_some_and(|cluster| cluster.log_end.is_some()));
         for cluster in &subject.clusters {
             let Some(log_end) = cluster.log_end else { continue };
-            let log_end = log_end as f32;
+            let log_end = (log_end - skipped_indexes(log_end)) as f32;
             let spring = self.log_ends.or_insert_with(cluster.id, || Spring::at(log_end));
             if (spring.value() - log_end).abs() > 3.0 * STRIP_CELLS as f32 {
                 spring.jump(log_end);
@@ -465,10 +465,17 @@ impl Motion {
         self.hulls.iter().all(|(own, hull)| *own != cluster || hull.has_arrived())
     }
 
-    /// The index to which the logs of a cluster are scrolled.
+    /// The index to which the logs of a cluster are scrolled, counted after the [skipped ones](skipped_indexes).
     pub(crate) fn log_end(&self, cluster: ClusterId) -> f32 {
         self.log_ends.get(&cluster).map_or(0.0, Spring::value)
     }
+}
+
+/// How many indexes are left out when logs with this end scroll. An `f32` cannot tell the indexes of a real cluster apart,
+/// which go into the millions. Enough of them remain for the logs to look long.
+pub(crate) const fn skipped_indexes(log_end: Index) -> Index {
+    const STEP: Index = 10_000;
+    (log_end / STEP).saturating_sub(1) * STEP
 }
 
 /// The radius on the screen for this radius in the layout. If you zoom in, nodes grow, but only up to a

@@ -8,7 +8,7 @@ use recraft_protocol::types::Index;
 use crate::face::{CellFace, least_width};
 use crate::geometry::{Point, Rect, limited};
 use crate::layout::{Clearance, LEAST_LETTERS};
-use crate::motion::{Motion, STRIP_CELLS};
+use crate::motion::{Motion, STRIP_CELLS, skipped_indexes};
 use crate::palette::{Ink, Tone};
 use crate::scene::{Cell, CellTerms, Look, Mark, Scene, Strip};
 use crate::subject::{Entry, Log, Node, Role, Subject};
@@ -163,8 +163,10 @@ fn strip(subject: &Subject, node: &Node, site: Site, view: &View, motion: &Motio
         terms,
         band: committed.map(|last| (last, Ink::cluster(cluster.hue, 0, Tone::Solid))),
     };
-    for index in row.first()..=newest.min(row.last()) {
-        let Some(place) = row.place(index) else { continue };
+    let skipped = skipped_indexes(newest);
+    for in_row in row.first()..=(newest - skipped).min(row.last()) {
+        let Some(place) = row.place(in_row) else { continue };
+        let index = skipped + in_row;
         let entry = (log.entry)(index);
         let mut cell = blank(index, place);
         // What is left of a former membership does not count.
@@ -181,7 +183,7 @@ fn strip(subject: &Subject, node: &Node, site: Site, view: &View, motion: &Motio
     Some(strip)
 }
 
-/// The places of the cells below a node.
+/// The places of the cells below a node. Its indexes are counted after the [skipped ones](skipped_indexes).
 struct Row {
     /// The index at the right end. While the row moves, it is between two indexes.
     end: f32,

@@ -72,6 +72,29 @@ fn the_last_entries_are_drawn_below_each_node() {
     assert_eq!(looks[1], [Look::Missing, Look::Missing]);
 }
 
+#[test]
+fn a_log_has_the_same_cells_at_huge_indexes() {
+    let cells = |last: u64| {
+        let text = format!(
+            "{{\"raft-trace\":1,\"nodes\":[\"a\"]}}\n\
+             {{\"node\":\"a\",\"event\":\"state\",\"term\":2,\"log\":[{{\"index\":{last},\"term\":2}}]}}"
+        );
+        let trace = open(&[Source { name: "log", text: &text }]).unwrap();
+        let moment = Logged { trace: &trace, event: 0, share: 0.0, selected: None, broken: None };
+        let mut cells = Vec::new();
+        for mark in logged(&moment, &View::sized(900.0, 500.0)).marks {
+            if let Mark::Strip(strip) = mark {
+                cells.extend(strip.cells.iter().map(|cell| (last - cell.index, cell.x, cell.term)));
+            }
+        }
+        cells
+    };
+    assert!(cells(100).len() > 3);
+    for last in [20_000, 123_456_789, 1 << 50] {
+        assert_eq!(cells(last), cells(100), "{last}");
+    }
+}
+
 /// The picture of the last event of a log with these lines after its head.
 fn scene_of(nodes: &str, lines: &str) -> Scene {
     let text = format!("{{\"raft-trace\":1,\"nodes\":[{nodes}],\"unit\":\"us\"}}\n{lines}");
