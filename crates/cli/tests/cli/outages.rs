@@ -57,6 +57,7 @@ fn killed_leaders_are_usual_and_all_facts_name_their_origin() {
     assert_lines(
         &text,
         &[
+            "title \"Real outage: the leader stopped\"",
             "nodes 5  # from the log",
             "set election timeout 1s to 2s  # from the log",
             "set pre-vote on  # from the log",

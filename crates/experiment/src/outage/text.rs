@@ -77,11 +77,12 @@ pub(super) fn write(plan: &Plan<'_>) -> String {
 }
 
 fn introduction(text: &mut Text, plan: &Plan<'_>) {
+    // The title is about the log, so that it stays true if the user changes the fault.
     let title = match plan.fault.map(|fault| fault.value) {
-        Some(Fault::Crash) => t!("The leader stops"),
-        Some(Fault::Freeze) => t!("The leader freezes"),
-        Some(Fault::CutOff) => t!("The leader is cut off"),
-        None => t!("The leader transfers the leadership"),
+        Some(Fault::Crash) => t!("Real outage: the leader stopped"),
+        Some(Fault::Freeze) => t!("Real outage: the leader froze"),
+        Some(Fault::CutOff) => t!("Real outage: the leader was cut off"),
+        None => t!("Real outage: the leader transferred the leadership"),
     };
     text.line(&format!("title {}", quoted(title)));
     if plan.failover.has_more_events || !keeps_majority(plan.failover) {
