@@ -1,5 +1,7 @@
 //! Splits free text into words, numbers and symbols, for lines that people have worded themselves.
 
+use recraft_words::wide::is_wide;
+
 /// A part of a line.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Token<'a> {
@@ -77,8 +79,17 @@ pub(crate) fn has_phrase(words: &[&str], phrase: &str) -> bool {
     let parts = || phrase.split(' ');
     (0..words.len()).any(|from| {
         let mut words = words[from..].iter();
-        parts().all(|part| words.next().is_some_and(|word| part.split('|').any(|part| begins(word, part))))
+        parts().all(|part| words.next().is_some_and(|word| part.split('|').any(|part| fits(word, part))))
     })
+}
+
+/// Chinese has no spaces, so a whole run of its characters is one word here. A part of a phrase can begin anywhere in it.
+fn fits(word: &str, part: &str) -> bool {
+    if part.starts_with(is_wide) {
+        word.char_indices().any(|(at, _)| begins(&word[at..], part))
+    } else {
+        begins(word, part)
+    }
 }
 
 /// Whether a word begins with `part`, in small or capital letters.
@@ -105,5 +116,12 @@ mod tests {
         assert!(has_phrase(&line, "converting leader"));
         assert!(has_phrase(&line, "achieve major"));
         assert!(!has_phrase(&line, "leader converting"));
+    }
+
+    #[test]
+    fn a_chinese_phrase_can_begin_inside_of_a_run_of_characters() {
+        let line = words(&tokens("节点1在任期3中成为Leader了"));
+        assert!(has_phrase(&line, "成为leader") && has_phrase(&line, "当选|成为"));
+        assert!(!has_phrase(&line, "成为候选人") && !has_phrase(&line, "eader"));
     }
 }
