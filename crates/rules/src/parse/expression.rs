@@ -403,6 +403,10 @@ impl Parser {
                 Token::Name(name) => (name, true),
                 Token::Text(name) => (name, false),
                 Token::Word(word) => (intern(word, &mut self.symbols), false),
+                // JavaScript writes larger numbers in another way than Rust.
+                Token::Number(number) if number.fract() == 0.0 && number < 1e21 => {
+                    (intern(&number.to_string(), &mut self.symbols), false)
+                }
                 Token::Sign("...") => return self.fail(unsupported(t!("“...” in this place"))),
                 Token::Sign("[") => return self.fail(unsupported(t!("a computed name of a field"))),
                 _ => return self.fail(t!("A name is missing here.")),

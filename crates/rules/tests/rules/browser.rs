@@ -50,7 +50,7 @@ impl Writer {
             12 => {
                 let named = self.pick(&["'a'", "'b'", "'length'", "null", "undefined", "n0 < n1"]);
                 let key = if self.below(2) == 0 { named } else { self.number(below) };
-                let fields = "true: 4, null: 5, '0': 6, '2': 7, '-2': 8, '0.5': 9";
+                let fields = "true: 4, null: 5, 0: 6, 2: 7, '-2': 8, '0.5': 9";
                 format!("({{ a: {}, {fields} }}[{key}] ?? 11)", self.number(below))
             }
             _ => format!("{}.indexOf({})", self.list(below), self.number(below)),

@@ -161,6 +161,7 @@ fn brackets_find_the_field_of_an_object() {
         ("{ a: 1 }[7]", Value::Undefined),
         ("{ a: 1 }[\"length\"]", Value::Undefined),
         ("{ \"2\": 1 }[1 + 1]", one),
+        ("{ 2: 1 }[\"2\"]", one),
         ("{ \"0\": 1 }[-0]", one),
         ("{ true: 1 }[1 < 2]", one),
         ("{ null: 1 }[null]", one),
