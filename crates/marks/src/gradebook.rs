@@ -110,6 +110,10 @@ pub fn gradebook(course: &Course, marks: &Marks, class: &ClassList, filling: Fil
         ),
         None => column.remark(out_of),
     };
+    if book.can_be_unsplit {
+        book.remark.push_str(signs().space);
+        book.remark += Scale::warning_of_list();
+    }
     let Csv { text, formulas } = column.write(&grades, out_of);
     if formulas > 0 {
         book.remark.push_str(signs().space);

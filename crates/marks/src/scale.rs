@@ -71,10 +71,14 @@ impl Scale {
         if !self.can_be_unsplit(thresholds) {
             return question;
         }
-        let warning = t!(
+        two_sentences(question, Self::warning_of_list())
+    }
+
+    /// See [`Self::can_be_unsplit`].
+    pub(crate) fn warning_of_list() -> &'static str {
+        t!(
             "The worksheet lists only one grade. If the scale has several, first put each on its own line in the column of the scale."
-        );
-        two_sentences(question, warning)
+        )
     }
 
     /// How many students have got each word.

@@ -430,6 +430,7 @@ fn a_list_of_words_on_one_line_is_not_taken_for_one_grade() {
         let output = filled(words, &["--scale", option]);
         assert_eq!(out(&output), worksheet(best, words), "{}", err(&output));
     }
+    assert!(err(&filled("Fail Pass", &["--scale", "50"])).contains("put each on its own line"));
     for (words, options) in
         [("Fail Pass Merit", &[][..]), ("Fail/Pass", &[]), ("FailPassMerit", &["--scale", "50,80"])]
     {
