@@ -97,9 +97,14 @@ fn why_it_opens_nothing(link: &Link) -> Option<String> {
     } else {
         t!("the library has no scenario `{name}`, so this button opens nothing.", name)
     };
-    let advice = match most_similar(name, known()) {
+    let of_other_kind = entries.iter().find(|entry| entry.name() == name).and_then(|entry| match link {
+        Link::Scenario(_) if entry.part().is_some() => Some(format!("lesson {name}")),
+        Link::Lesson(_) if entry.shelf().is_some() => Some(format!("scenario {name}")),
+        _ => None,
+    });
+    let advice = match of_other_kind.as_deref().or_else(|| most_similar(name, known())) {
         Some(meant) => t!("Did you mean `{meant}`?", meant),
-        None => t!("Remove it, or choose a name that `recraft list` shows.").to_owned(),
+        None => t!("Remove it, or choose one that the page offers.").to_owned(),
     };
     Some(two_sentences(what, advice))
 }

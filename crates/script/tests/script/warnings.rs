@@ -117,10 +117,13 @@ fn a_button_that_opens_nothing_gets_a_warning() {
             "4: the library has no scenario `an-old-valeu`, so this button opens nothing. Did you mean `an-old-value`?"
         ]
     );
-    for end in
-        ["see scenario mine", "see lesson mine", "see lesson figure-8", "see scenario 02-leader-election"]
-    {
-        assert!(matches!(&of(end)[..], [only] if only.contains("`recraft list`")), "{end}: {:?}", of(end));
+    for (end, advice) in [
+        ("see scenario mine", "Remove it"),
+        ("see lesson mine", "Remove it"),
+        ("see lesson figure-8", "`scenario figure-8`?"),
+        ("see scenario 02-leader-election", "`lesson 02-leader-election`?"),
+    ] {
+        assert!(matches!(&of(end)[..], [only] if only.contains(advice)), "{end}: {:?}", of(end));
     }
     let known =
         "see lesson 02-leader-election, lesson stop-a-cluster, lesson watch-a-split, scenario figure-8";
