@@ -56,6 +56,7 @@ use crate::features::teachers::Teachers;
 use crate::features::timeline::Scrubbing;
 use crate::features::what_if::WhatIf;
 use crate::features::you::You;
+use crate::keep::Student;
 use crate::msg::{Dialog, LessonsMsg, Msg, SharingMsg, StageMsg, Tab};
 use crate::page::Page;
 use crate::page::device::Width;
@@ -76,6 +77,8 @@ const PANELS_EVERY_MS: f64 = 125.0;
 
 pub struct App {
     page: Page,
+    /// `None` while the page loads again for the next student.
+    student: Option<Student>,
     /// The content of the panels, as it was last shown.
     panels: Panels,
     clock: Clock,
@@ -122,6 +125,12 @@ impl Component for App {
     }
 
     fn update(&mut self, _ctx: &Context<Self>, msg: Msg) -> bool {
+        if self.student.take_if(|student| student.has_left()).is_some() {
+            browser::reload();
+        }
+        if self.student.is_none() {
+            return false;
+        }
         let render = self.handle(msg);
         if render {
             self.is_new.set(false);
@@ -261,7 +270,7 @@ impl App {
             Msg::Legend => self.legend.toggle(page),
             Msg::GoBack(number) => self.go_back(number),
             Msg::Entry(entry) => self.go_to_entry(&entry),
-            Msg::OtherTab => self.hear_other_tabs(),
+            Msg::OtherTab => self.take_stored_work(),
             Msg::Leave => _ = page.store(),
             Msg::Open(dialog) => _ = self.open_dialog(dialog),
             Msg::OpenAt(dialog, control) => {

@@ -66,6 +66,7 @@ impl App {
     fn hear_dialog(&mut self, event: DialogEvent) {
         self.sharing.stop_recording(&mut self.page);
         self.what_if.hear_dialog(event, &mut self.page);
+        self.reader.hear_dialog(event, &mut self.page);
         self.first_screen.hear_dialog(event, &mut self.page);
         let DialogEvent::Opened(dialog) = event else { return };
         match dialog {
@@ -83,8 +84,8 @@ impl App {
                 self.english.fetch(&self.page);
             }
             Dialog::HandIn => {
-                self.hear_other_tabs();
-                self.hand_in.open(&mut self.page, self.practice.work());
+                self.hand_in.open();
+                self.take_stored_work();
             }
             Dialog::Marks => {
                 self.page.fetch_library();
@@ -102,11 +103,14 @@ impl App {
         }
     }
 
-    /// Takes the progress and the answers that other tabs have stored.
-    pub fn hear_other_tabs(&mut self) {
+    /// Takes the progress and the answers that other tabs have stored. An open hand-in gets all of them.
+    pub fn take_stored_work(&mut self) {
         self.course.read_progress();
         self.hand_in.refresh();
         self.practice.refresh(self.hand_in.works(), &self.page.library);
+        if self.page.places.dialog == Some(Dialog::HandIn) {
+            self.hand_in.prepare(&mut self.page, self.practice.work());
+        }
     }
 
     /// Tells the user or the embedding page what has become of a link.

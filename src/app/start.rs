@@ -32,6 +32,7 @@ use super::{App, doors, keys};
 const LOAD_PAUSE_US: u64 = 30_000;
 
 pub fn app(on: &Callback<Msg>) -> App {
+    let student = Some(keep::Student::present());
     let query = browser::query();
     let (mut start, mut problems) = parse(&query);
     // If the address contains a shared run, that run plays instead of the first one.
@@ -74,6 +75,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         page.address_problem = Some(problems.join(signs().space));
     }
     let mut app = App {
+        student,
         panels,
         caption_height: None,
         clock: Clock::new(Stopwatch::new(start.measure)),
@@ -116,15 +118,7 @@ pub fn app(on: &Callback<Msg>) -> App {
     };
     app.course.is_assigned = app.page.embedded.is_some() || (browser::is_framed() && !is_plain);
     match stored {
-        Some(visit) => {
-            // The address has had its effect before the reload. Its clients must not make a second run.
-            app.page.session = app.page.session.blank();
-            app.page.activities.await_arrival(Arrival::default());
-            app.what_if.restore(&app.page, visit);
-            app.practice.restore(&app.page);
-            app.go_back(visit);
-            app.refresh();
-        }
+        Some(visit) => app.restore(visit),
         None if is_plain && !doors::returns_to_sandbox() => {
             app.page.open(Opening::FirstScreen);
             app.refresh();
@@ -174,6 +168,17 @@ fn asks_for_nothing(start: &Start, query: &str) -> bool {
 }
 
 impl App {
+    /// Brings back the visit that was on the stage before a reload.
+    fn restore(&mut self, visit: u32) {
+        // The address has had its effect before the reload. Its clients must not make a second run.
+        self.page.session = self.page.session.blank();
+        self.page.activities.await_arrival(Arrival::default());
+        self.what_if.restore(&self.page, visit);
+        self.practice.restore(&self.page);
+        self.go_back(visit);
+        self.refresh();
+    }
+
     /// Opens what the options of the address ask for.
     fn open_address(&mut self, start: &Start) {
         self.open_scenario_of(start);

@@ -13,6 +13,7 @@
 
 mod merged;
 mod of_tab;
+mod student;
 #[cfg(test)]
 pub mod test_storage;
 #[cfg(test)]
@@ -30,6 +31,7 @@ use crate::browser::storage::{Storage, on_change};
 
 pub use merged::{Merge, Merged, MergedKey};
 pub use of_tab::{BesideVisits, OfTab};
+pub use student::{Student, forget_student};
 pub use things::*;
 pub use typed_text::{TextKey, TypedText};
 
@@ -64,22 +66,11 @@ pub fn those_that_fit<'a>(texts: impl IntoIterator<Item = &'a String>) -> Vec<&'
     fitting
 }
 
-/// Calls `on_news` when another tab has changed something that is [`Merged`].
+/// Calls `on_news` when another tab has changed something that is [`Merged`], or has begun for the next [`Student`].
 pub fn on_other_tab(on_news: impl Fn() + 'static) -> Option<Listener> {
     on_change(move |key| {
-        if key.is_none_or(|key| ALL_MERGED.iter().any(|merged| merged.0 == key)) {
+        if key.is_none_or(|key| key == STUDENT_MARK.0 || ALL_MERGED.iter().any(|merged| merged.0 == key)) {
             on_news();
         }
     })
-}
-
-/// Deletes the work, the progress and the rules of a student, and the runs of this tab, for the next one at this computer.
-pub fn forget_student() {
-    for storage in [Storage::Local, Storage::Session] {
-        for key in keys(storage) {
-            if is_of_student(&key) {
-                set(storage, &key, None);
-            }
-        }
-    }
 }

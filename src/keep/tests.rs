@@ -22,6 +22,7 @@ fn only_a_text_of_the_user_is_kept_when_another_one_replaces_it() {
     assert!(!editor.has_earlier(), "the user has written nothing yet");
     editor.set("a lesson of my own".into());
     editor.replace("the record".into());
+    editor.set("the record".into());
     let mut editor = editor_in(0);
     editor.replace("another lesson".into());
     assert_eq!(earlier(&editor), ["a lesson of my own"]);
@@ -164,4 +165,30 @@ fn an_older_tab_adds_to_what_is_stored_and_brings_nothing_back_that_was_deleted(
     assert_eq!(*Merged::<Letters>::stored(), Letters::read("d"));
     assert_eq!(TypedText::open(rule_text(Rule::Vote), String::new()).as_str(), "");
     assert_eq!(THEME.get().as_deref(), Some("dark"));
+}
+
+#[test]
+fn another_tab_forgets_the_student_before_but_only_once() {
+    let rule = || TypedText::open(rule_text(Rule::Vote), String::new());
+    for _ in 0..2 {
+        let student = Student::present();
+        rule().set("mine".into());
+        assert!(!Student::present().has_left() && rule().as_str() == "mine");
+        use_tab(1);
+        forget_student();
+        use_tab(0);
+        assert!(student.has_left() && !Student::present().has_left());
+        assert_eq!(rule().as_str(), "");
+    }
+}
+
+#[test]
+fn a_text_is_kept_when_the_user_types_over_it() {
+    editor_in(0).set("the lesson of the first tab".into());
+    let mut editor = editor_in(1);
+    editor.set("the lesson of the second tab".into());
+    assert!(!editor.has_earlier());
+    editor.set("x".into());
+    editor.set(String::new());
+    assert_eq!(earlier(&editor), ["the lesson of the second tab"]);
 }

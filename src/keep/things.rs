@@ -17,7 +17,10 @@ pub const BEGINS_IN_SANDBOX: LastWins = LastWins("recraft-sandbox");
 /// The stop of the course that the reader has read last.
 pub const LATEST_STOP: LastWins = LastWins("recraft-lessons-latest");
 /// The page of a SCORM module writes it: the student's number, a new line, and the name.
-pub const STUDENT: LastWins = LastWins("recraft-student");
+pub const STUDENT_OF_PLATFORM: LastWins = LastWins("recraft-student");
+/// It changes when the next student begins. The tab notes for whom it has its things.
+pub(super) const STUDENT_MARK: LastWins = LastWins("recraft-next-student");
+pub(super) const STUDENT_MARK_OF_TAB: OfTab = OfTab::named("recraft-next-student");
 /// The phrases that were used last. The next log is read with them.
 pub const USED_PHRASES: LastWins = LastWins("log-phrases");
 
@@ -25,7 +28,7 @@ pub const USED_PHRASES: LastWins = LastWins("log-phrases");
 pub const WORK: MergedKey = MergedKey("recraft-work");
 /// The place in each lesson. A finished lesson stays finished. The page of a SCORM module reads and writes it, too.
 pub const PROGRESS: MergedKey = MergedKey("recraft-lessons");
-/// The unfinished game of each level. The one that was played last stays.
+/// The latest game of each level.
 pub const GAMES: MergedKey = MergedKey("recraft-games");
 /// How well the reader knows each kind of question. The latest answer counts.
 pub const BOXES: MergedKey = MergedKey("recraft-practice");

@@ -11,6 +11,7 @@ use super::{OfTab, Storage, get, set, those_that_fit};
 
 /// Separates the earlier texts in the storage. A keyboard does not type it.
 const BETWEEN: &str = "\u{1e}";
+const WORD_BYTES: usize = 10;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TextKey(pub(super) Cow<'static, str>);
@@ -114,12 +115,19 @@ impl TypedText {
         self.seen = stored;
     }
 
-    /// The user has changed the text.
+    /// The user has changed the text. If this removes most of it at once, the old one can be brought back.
     pub fn set(&mut self, text: String) {
         self.refresh();
+        // A field also reports the text that the page has put there. That does not make it the user's.
+        if text == self.shown.text {
+            return self.store();
+        }
         if self.shown.is_own {
             // Another tab can have put it there. The new text takes its place.
             self.earlier.retain(|earlier| *earlier != self.shown.text);
+            if types_over(&self.shown.text, &text) {
+                self.earlier.insert(0, self.shown.text.clone());
+            }
         }
         self.shown = Shown { is_own: text != self.blank, text };
         self.store();
@@ -167,4 +175,12 @@ impl TypedText {
         }
         self.seen = Shared::read(&self.key);
     }
+}
+
+/// Whether one change has removed most of a text, and more than a word.
+fn types_over(old: &str, new: &str) -> bool {
+    let same_start = old.bytes().zip(new.bytes()).take_while(|(old, new)| old == new).count();
+    let same_end = old.bytes().rev().zip(new.bytes().rev()).take_while(|(old, new)| old == new).count();
+    let removed = old.len().saturating_sub(same_start + same_end);
+    removed > WORD_BYTES && removed > old.len() / 2
 }

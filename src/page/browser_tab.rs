@@ -67,12 +67,7 @@ impl Page {
         let Some(tab) = &self.tab else { return false };
         let view = self.places.stored();
         let stored = keep::visits(&tab.key);
-        self.activities.texts(&self.session).any(|visits| {
-            stored.set_text(&format!(
-                "{view}
-{visits}"
-            ))
-        })
+        self.activities.texts(&self.session).any(|visits| stored.set_text(&format!("{view}\n{visits}")))
     }
 
     /// The same after the user has done something. If the address could not be opened, a reload tries it again, until the user

@@ -1,5 +1,4 @@
-//! The games of the levels that the reader has not finished. Each game has other questions, so the progress alone cannot
-//! lead back to it.
+//! The reader's latest game of each level. Each game has other questions, so the progress alone cannot lead back to it.
 
 use recraft_protocol::edition::Edition;
 use recraft_protocol::table::Table;

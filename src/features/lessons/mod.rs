@@ -107,8 +107,9 @@ impl Course {
             return page
                 .refuse(t!("There is no lesson called “{name}”. Open “Learn” to see all lessons.", name));
         };
-        // An address with a seed or an edition asks for that game, from its start.
-        if seed.is_none() && edition.is_none() && self.continue_game(&entry, page) {
+        // A figure, and an address with a seed or an edition, ask for a game from its start.
+        let can_continue = page.embedded.is_none() && seed.is_none() && edition.is_none();
+        if can_continue && self.continue_game(&entry, page) {
             return;
         }
         let edition = edition.unwrap_or(Edition::LATEST);

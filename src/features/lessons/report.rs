@@ -33,9 +33,14 @@ impl Course {
             if self.shown.0 != card.place {
                 self.shown = (card.place, browser::now_ms());
             }
-            self.note(card.place, card.lesson.script.beats.len(), page);
+            if !self.only_looks_at_level(card) {
+                self.note(card.place, card.lesson.script.beats.len(), page);
+            }
         }
-        if let Some(card) = card.as_ref().filter(|card| card.lesson.part == Some(Part::Levels)) {
+        if let Some(card) = card.as_ref().filter(|card| card.lesson.part == Some(Part::Levels))
+            && !self.only_looks_at_level(card)
+            && page.embedded.is_none()
+        {
             self.note_game(card, page);
         }
         if let Some(task) = &task
@@ -72,6 +77,11 @@ impl Course {
             keep::LATEST_STOP.set(stop);
         }
         self.progress.change(|progress| progress.note(&name.replace(['=', ';'], " "), place, end));
+    }
+
+    /// A look at the first step of another game does not replace the game that the reader has begun.
+    fn only_looks_at_level(&self, card: &LessonCard) -> bool {
+        card.place == 0 && self.games.of(&card.lesson.name).is_some()
     }
 
     /// A wrong answer has left the script of the level, and counts all the same.

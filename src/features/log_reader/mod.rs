@@ -21,6 +21,7 @@ use crate::features::stage::Stage;
 use crate::keep;
 use crate::msg::{Dialog, LogMsg, Msg};
 use crate::page::Page;
+use crate::page::places::DialogEvent;
 use crate::session::log::Log;
 use crate::session::{Action, LogSession, Travel};
 use crate::work::{Job, News, WorkFailure};
@@ -58,11 +59,21 @@ pub struct LogReader {
     /// The event to whose line the list was last scrolled.
     scrolled_to: Option<usize>,
     asking: outage::Asking,
+    /// Whether a blank run has taken the place of a log, and only a dialog has said so.
+    must_explain_run: bool,
+}
+
+fn name_of_pasted() -> &'static str {
+    t!("the text")
 }
 
 /// What the page says if it has a blank run in the place of a log.
 fn open_again(names: &str) -> String {
-    t!("The browser does not keep logs. Open this log again: {names}", names)
+    if names == name_of_pasted() {
+        t!("The browser does not keep logs. Read the pasted lines again.").into()
+    } else {
+        t!("The browser does not keep logs. Open this log again: {names}", names)
+    }
 }
 
 impl LogReader {
@@ -84,7 +95,7 @@ impl LogReader {
                 self.typed = text;
             }
             LogMsg::ReadTyped => {
-                self.open(vec![(t!("the text").into(), Some(self.typed.clone()))], page);
+                self.open(vec![(name_of_pasted().into(), Some(self.typed.clone()))], page);
             }
             LogMsg::Read(sent) => {
                 if let Some(news) = sent.to(&mut self.job) {
@@ -176,10 +187,9 @@ impl LogReader {
     pub fn begin_again(&mut self, page: &mut Page) {
         (self.link, self.scrolled_to) = (None, None);
         self.asking.close();
-        if let Some(advice) = page.lost_log().map(open_again) {
+        self.must_explain_run = page.lost_log().is_some();
+        if self.must_explain_run {
             page.places.open(Some(Dialog::Trace));
-            // After the dialog, this explains the blank run.
-            page.complain(advice);
         }
         let text = page.log().and_then(|shown| shown.log.text());
         let Some(text) = text.filter(|text| text.len() <= LINKED_MAX) else { return };
@@ -189,6 +199,15 @@ impl LogReader {
             let link = text.map(|text| format!("{}#{LINK}{text}", address()).into());
             on.emit(Msg::Log(LogMsg::Linked(link)));
         });
+    }
+
+    pub fn hear_dialog(&mut self, event: DialogEvent, page: &mut Page) {
+        if event == DialogEvent::Closed
+            && std::mem::take(&mut self.must_explain_run)
+            && let Some(advice) = page.lost_log().map(open_again)
+        {
+            page.complain(advice);
+        }
     }
 
     /// Scrolls to the line of the event. Only when the event has changed, so that the user can read other lines.

@@ -16,7 +16,7 @@ use yew::prelude::*;
 use crate::browser::value_of;
 use crate::msg::{Dialog, ExplorerMsg, Msg, RulesMsg};
 use crate::session::Action;
-use crate::ui::element::{button, div, el, p};
+use crate::ui::element::{Element, button, div, el, p};
 use crate::ui::press::{act, press, send};
 use crate::ui::slider::slider;
 
@@ -261,35 +261,35 @@ pub struct Broken {
 /// protocol behaves like this.
 pub fn mistaken(props: &Broken) -> Html {
     let Broken { mistakes, rules, is_puzzle, on } = props;
-    let mistakes_words = |mistakes: Mistakes| {
-        if *is_puzzle && !mistakes.is_empty() {
-            t!("find out which rule is broken").to_owned()
-        } else {
-            mistakes_words(mistakes)
-        }
-    };
+    let secret = t!("find out which rule is broken");
+    let of_mistakes = if *is_puzzle { secret.to_owned() } else { mistakes_words(*mistakes) };
+    let way = |name: &'static str, msg| button("link").on_click(press(on, msg)).child(name);
     let Some(&first) = rules.first() else {
-        let open = Msg::Open(Some(Dialog::Mistakes));
-        let words = mistakes_words(*mistakes);
-        return broken(t!("Deliberate mistakes: "), &words, (open, t!("Break a rule…")), on);
+        if mistakes.is_empty() {
+            return Html::default();
+        }
+        // The dialog shows which mistake is switched on.
+        let to_dialog = if *is_puzzle {
+            None
+        } else {
+            Some(way(t!("Break a rule…"), Msg::Open(Some(Dialog::Mistakes))))
+        };
+        return broken(t!("Deliberate mistakes: "), &of_mistakes, to_dialog);
     };
     let names: Vec<&str> = rules.iter().copied().map(Rule::name).collect();
     let mut words = names.join(signs().list);
     if !mistakes.is_empty() {
-        words = format!("{words}{}{}", signs().semicolon, mistakes_words(*mistakes));
+        words = format!("{words}{}{of_mistakes}", signs().semicolon);
     }
-    broken(t!("Changed rules: "), &words, (Msg::Rules(RulesMsg::OfRun(first)), t!("See the rule")), on)
+    broken(t!("Changed rules: "), &words, Some(way(t!("See the rule"), Msg::Rules(RulesMsg::OfRun(first)))))
 }
 
-fn broken(title: &'static str, words: &str, (msg, name): (Msg, &'static str), on: &Callback<Msg>) -> Html {
-    if words.is_empty() {
-        return Html::default();
-    }
+fn broken(title: &'static str, words: &str, way: Option<Element>) -> Html {
     div("mistaken")
         .id("mistaken")
         .role("region")
         .label(title)
         .child(el("p").child(el("strong").child(title)).child(words.to_owned()).child(signs().full_stop))
-        .child(button("link").on_click(press(on, msg)).child(name))
+        .child(way)
         .into()
 }

@@ -59,7 +59,7 @@ pub struct HandIn {
 impl HandIn {
     pub fn stored(asks: Option<Asks>) -> Self {
         let mut works = Merged::<Works>::stored();
-        let student = keep::STUDENT.get();
+        let student = keep::STUDENT_OF_PLATFORM.get();
         if let Some((id, name)) = student.as_deref().and_then(|student| student.split_once('\n')) {
             works.change(|works| {
                 works.belong_to(id, name);
@@ -73,8 +73,6 @@ impl HandIn {
     /// Takes what the user has done in other tabs.
     pub fn refresh(&mut self) {
         self.works.refresh();
-        // The code contains the name.
-        self.write();
     }
 
     /// Keeps the answers, or the latest attempt, of the lesson or task on the stage.
@@ -132,8 +130,14 @@ impl HandIn {
         self.works.change(|works| works.note(work));
     }
 
-    /// Prepares the dialog for the lesson or task on the stage, or else for the quiz.
-    pub fn open(&mut self, page: &mut Page, quiz: Option<&Work>) {
+    /// The dialog has opened.
+    pub fn open(&mut self) {
+        self.not_you = false;
+        self.everything = false;
+    }
+
+    /// Gives the dialog the work of the lesson or task on the stage, or else that of the quiz.
+    pub fn prepare(&mut self, page: &mut Page, quiz: Option<&Work>) {
         self.take_stored_attempt(Event::Changed, page);
         self.work = on_stage(page.activity(), &page.session)
             .map(|work| self.works.with_earlier(work))
@@ -142,11 +146,9 @@ impl HandIn {
         let played = self.work.as_ref().and_then(|work| work.played.as_ref());
         let commands = played.map_or(&[][..], |played| &played.run.commands).iter().skip(begins);
         self.done = commands.map(|timed| command_words(&timed.command, page.session.names())).collect();
-        self.not_you = false;
         self.counts_as_solved = page.session.attempt_counts_as_solved();
         let quiz = self.work.as_ref().and_then(|work| Quiz::named(&work.of));
         self.title = quiz.map_or_else(|| page.session.title().to_string(), |quiz| quiz.title());
-        self.everything = false;
         self.write();
     }
 
@@ -294,10 +296,10 @@ fn contents(state: &HandIn, on: &Callback<Msg>) -> Element {
         div("note warn")
             .role("alert")
             .child(p("").child(if name.is_empty() {
-                t!("This deletes all work from this browser, and you begin again.").into()
+                t!("This deletes all answers, runs and rules from this browser, and you begin again.").into()
             } else {
                 t!(
-                    "This deletes all work of {name} from this browser, and you begin again. Has {name} handed it in?",
+                    "This deletes all answers, runs and rules of {name} from this browser, and you begin again. Has {name} handed in the work?",
                     name
                 )
             }))

@@ -114,7 +114,6 @@ impl WhatIf {
             WhatIfMsg::OfRun => self.ask_about_run(page),
             WhatIfMsg::OfOutage(text) => {
                 show(page);
-                self.restored.has_unknown_source = false;
                 if self.begin_unless_same(&text) {
                     self.change(text, page);
                 }
@@ -125,13 +124,18 @@ impl WhatIf {
                 show(page);
                 self.change(text, page);
             }
-            WhatIfMsg::Type(text) => self.unplayed_typing = Some(text),
+            WhatIfMsg::Type(text) => {
+                self.keep_change(&text, page);
+                self.unplayed_typing = Some(text);
+            }
             WhatIfMsg::Change(text) => {
-                self.make_own(page);
+                self.keep_change(&text, page);
                 self.change(text, page);
             }
             WhatIfMsg::Undo => {
                 self.unplayed_typing = None;
+                // There is no redo, so the next change must not take the place of the last one.
+                self.is_changed = false;
                 self.texts.undo();
                 self.read(page);
             }
@@ -225,9 +229,6 @@ impl WhatIf {
         let mut hasher = StableHasher::default();
         source.hash(&mut hasher);
         let source = Some(hasher.finish());
-        if std::mem::take(&mut self.restored.has_unknown_source) {
-            self.source = source;
-        }
         if self.source == source && !self.awaits_text {
             return false;
         }
@@ -240,7 +241,6 @@ impl WhatIf {
         self.pane = Pane::Sentences;
         self.played = None;
         self.restored.quantity = None;
-        self.restored.has_unknown_source = false;
         self.of_log = None;
         self.is_changed = false;
     }
@@ -354,9 +354,11 @@ impl WhatIf {
 
     /// A dialog has opened or closed. After a reload, the runs are played only when the user looks at them.
     pub fn hear_dialog(&mut self, event: DialogEvent, page: &mut Page) {
-        let is_unplayed = self.played.is_none() && self.job.is_none() && !self.texts.present().is_empty();
-        if event == DialogEvent::Opened(Dialog::WhatIf) && is_unplayed {
-            self.read(page);
+        if event == DialogEvent::Opened(Dialog::WhatIf) && !self.texts.present().is_empty() {
+            self.add_own_experiments(page);
+            if self.played.is_none() && self.job.is_none() {
+                self.read(page);
+            }
         }
         self.store(page);
     }

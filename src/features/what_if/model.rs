@@ -28,6 +28,13 @@ impl Texts {
         Self(texts)
     }
 
+    /// Undo leads to it after all other texts.
+    pub fn add_oldest(&mut self, text: String) {
+        if self.0.len() < EARLIER_MAX {
+            self.0.insert(0, text);
+        }
+    }
+
     pub fn latest_first(&self) -> impl Iterator<Item = &String> {
         self.0.iter().rev()
     }

@@ -49,9 +49,6 @@ impl Stored {
 pub(super) struct Restored {
     /// The sheet opens when this visit is back on the stage.
     pub(super) reopens_in: Option<u32>,
-    /// Whether an earlier version of the lab has stored it, which gave runs other hashes. Then it counts as the experiment of
-    /// the next run that the user asks about.
-    pub(super) has_unknown_source: bool,
     /// The measure that was shown before the reload.
     pub(super) quantity: Option<Quantity>,
 }
@@ -70,29 +67,38 @@ impl WhatIf {
         Some(self.own.get_or_insert_with(|| TypedText::open(keep::EXPERIMENT_TEXT, String::new())))
     }
 
-    /// The user changes this experiment. It must not take the place of the one that they have changed before.
-    pub(super) fn make_own(&mut self, page: &Page) {
-        if !std::mem::replace(&mut self.is_changed, true)
-            && let Some(own) = self.own(page)
-        {
+    /// Stores a change of the user. Their first one must not take the place of the experiment that they have changed before.
+    pub(super) fn keep_change(&mut self, text: &str, page: &Page) {
+        let is_first = !std::mem::replace(&mut self.is_changed, true);
+        let Some(own) = self.own(page) else { return };
+        if is_first {
             own.show(String::new());
+        }
+        own.set(with_its_edition(text));
+    }
+
+    /// Lets undo lead to the experiments that the user has changed in other tabs and in earlier visits.
+    pub(super) fn add_own_experiments(&mut self, page: &Page) {
+        let Some(own) = self.own(page) else { return };
+        own.refresh();
+        let stored = std::iter::once(own.as_str()).chain(own.earlier().map(String::as_str));
+        // Each stored text names its edition, unless an early version has stored it.
+        let stored: Vec<String> = stored
+            .filter(|text| !text.is_empty())
+            .map(|text| with_edition(text, UNRECORDED_EDITION_OF_TEXTS))
+            .collect();
+        let known: Vec<String> = self.texts.latest_first().map(|text| with_its_edition(text)).collect();
+        for text in stored {
+            if !known.iter().any(|known| known.split_whitespace().eq(text.split_whitespace())) {
+                self.texts.add_oldest(text);
+            }
         }
     }
 
-    /// Makes this the present text. The one before it stays for undo, and so do those of earlier visits.
+    /// Makes this the present text. The one before it stays for undo.
     pub(super) fn put(&mut self, text: String, page: &Page) {
-        if self.texts.present().is_empty()
-            && let Some(own) = self.own(page)
-        {
-            let stored = std::iter::once(own.as_str()).chain(own.earlier().map(String::as_str));
-            let stored = stored.filter(|text| !text.is_empty());
-            // Each stored text names its edition, unless an early version has stored it.
-            self.texts = Texts::of(stored.map(|text| with_edition(text, UNRECORDED_EDITION_OF_TEXTS)));
-        }
-        if self.is_changed
-            && let Some(own) = self.own(page)
-        {
-            own.set(with_its_edition(&text));
+        if self.texts.present().is_empty() {
+            self.add_own_experiments(page);
         }
         self.texts.put(text);
         self.awaits_text = false;
@@ -101,26 +107,22 @@ impl WhatIf {
     /// Call this after a reload. `visit` is the one that comes back to the stage.
     pub fn restore(&mut self, page: &Page, visit: u32) {
         let stored = page.beside_visits(keep::WHAT_IF).and_then(|stored| stored.value::<Stored>());
-        let has_first_form = stored.is_none();
         let stored =
             stored.or_else(|| page.beside_visits(keep::WHAT_IF_1)?.value().map(Stored::of_first_form));
         let Some(Stored { sheet, earlier, unplayed_typing, is_changed, of_log }) = stored else { return };
         // At another address, the user can have changed another experiment in this tab.
         if is_changed && let Some(own) = self.own(page) {
-            own.show(sheet.text.clone());
+            own.show(unplayed_typing.as_deref().map_or_else(|| sheet.text.clone(), with_its_edition));
         }
         self.texts = Texts::of(std::iter::once(sheet.text).chain(earlier));
         self.is_changed = is_changed;
         self.of_log = of_log;
         self.source = sheet.source;
         self.watched = sheet.watched;
-        self.restored = Restored {
-            reopens_in: if sheet.is_open { Some(visit) } else { None },
-            has_unknown_source: has_first_form && sheet.source.is_some(),
-            quantity: sheet.quantity,
-        };
+        self.restored =
+            Restored { reopens_in: if sheet.is_open { Some(visit) } else { None }, quantity: sheet.quantity };
         if let Some(typed) = unplayed_typing {
-            self.make_own(page);
+            self.keep_change(&typed, page);
             self.put(typed, page);
             self.pane = Pane::Text;
         }

@@ -130,6 +130,8 @@ fn a_tab_of_e0a9fdd6_comes_back_whole() {
     in_each_browser(|page| {
         expect_all_work(page, file, Edition::PATIENCE)?;
         page.open_tool("#menu-what-if")?;
+        verdict(page, 1)?;
+        page.find("#what-if-undo")?.click()?;
         assert!(
             verdict(page, 3)?
                 .starts_with("The median is lower for “7 nodes” (48 ms) than for “3 nodes” (52 ms).")

@@ -235,6 +235,16 @@ fn quiz_answers(page: &Page) -> Outcome<Vec<Option<u32>>> {
     Ok(works[0].practised.iter().map(|one| one.answer).collect())
 }
 
+fn solve_task(page: &Page) -> Outcome {
+    page.open("lesson=stop-a-cluster")?;
+    page.find("#task")?;
+    for node in 1..=3 {
+        crash(page, node)?;
+    }
+    page.find("#play")?.click()?;
+    page.find("#task-watch").map(drop)
+}
+
 /// A tab that sleeps in the background does not hear what others store.
 const SLEEPS: &str = "() => addEventListener('storage', (event) => event.stopImmediatePropagation(), true)";
 
@@ -272,11 +282,7 @@ fn an_older_tab_does_not_replace_a_solution_or_a_name() {
         page.find("#hand-in-name")?.fill("Zo")?;
         page.press(key::ESCAPE)?;
         page.in_other_tab(|other| {
-            other.open("lesson=stop-a-cluster")?;
-            other.find("#task")?;
-            (1..=3).try_for_each(|node| crash(other, node))?;
-            other.find("#play")?.click()?;
-            other.find("#task-watch")?;
+            solve_task(other)?;
             other.find("#task-hand-in")?.click()?;
             other.find("#hand-in-name")?.fill("Zoë")?;
             wait_until(other, "document.querySelector('#hand-in-name').value === 'Zoë'")
@@ -288,6 +294,68 @@ fn an_older_tab_does_not_replace_a_solution_or_a_name() {
         let commands = hand_in.works[0].played.as_ref().map(|played| played.run.commands.len());
         assert_eq!((hand_in.name.as_str(), commands), ("Zoë", Some(3)));
         Ok(())
+    });
+}
+
+#[test]
+fn an_open_hand_in_gets_the_solution_of_another_tab() {
+    in_each_browser(|page| {
+        page.open("lesson=stop-a-cluster")?;
+        page.find("#task-hand-in")?.click()?;
+        page.wait_for_text("You have not reached the goal yet.")?;
+        page.in_other_tab(solve_task)?;
+        assert!(page.find("#hand-in-actions")?.text()?.contains("n3"));
+        assert!(page.all(".hand-in .warn")?.is_empty());
+        Ok(())
+    });
+}
+
+#[test]
+fn no_other_tab_gives_its_solution_to_the_next_student() {
+    in_each_browser(|page| {
+        page.before_documents(SLEEPS)?;
+        solve_task(page)?;
+        page.in_other_tab(|other| {
+            other.open("lesson=two-leaders")?;
+            other.find("#task-hand-in")?.click()?;
+            other.find("#hand-in-not-you")?.click()?;
+            load_again(other, || other.find("#hand-in-afresh")?.click())
+        })?;
+        // The first thing that the tab hears makes it load again.
+        _ = page.press("4");
+        wait_until(page, "document.querySelector('#task')?.dataset.used === '0'")?;
+        assert!(page.all("#task-watch")?.is_empty());
+        assert_eq!(page.script::<Option<String>>("return localStorage.getItem('recraft-work');")?, None);
+        Ok(())
+    });
+}
+
+#[test]
+fn undo_leads_to_the_experiment_of_another_tab_and_loses_none() {
+    let type_into_experiment = |page: &Page, comment: &str| {
+        page.open("preset=three&seed=3")?;
+        page.open_tool("#menu-what-if")?;
+        page.find("#what-if-seeds")?;
+        page.find("#what-if-edit")?.click()?;
+        let field = page.find("#what-if-text")?;
+        field.fill(&format!("{}# {comment}", field.value()?))
+    };
+    let undo_until = |page: &Page, comment: &str| {
+        page.wait_until(comment, || {
+            page.find("#what-if-undo")?.click()?;
+            Ok(page.find("#what-if-text")?.value()?.contains(comment))
+        })
+    };
+    in_each_browser(|page| {
+        type_into_experiment(page, "First tab.")?;
+        page.in_other_tab(|other| type_into_experiment(other, "Second tab."))?;
+        reload(page)?;
+        page.find("#what-if-edit")?.click()?;
+        undo_until(page, "Second tab.")?;
+        page.in_other_tab(|later| {
+            type_into_experiment(later, "Later.")?;
+            undo_until(later, "First tab.")
+        })
     });
 }
 
@@ -326,6 +394,8 @@ fn continue_leads_to_the_same_game_of_a_level_with_its_score() {
         answer_turn(page, 1)?;
         continue_level(page)?;
         page.in_other_tab(|later| {
+            later.open_as_is("lesson=level-5-in-a-split&seed=2")?;
+            later.find("#lesson[data-place='0']")?;
             later.open_as_is("preset=three")?;
             continue_level(later)?;
             answer_turn(later, 0)?;

@@ -359,6 +359,7 @@ fn no_text_for_screen_readers_names_the_mistake_of_a_puzzle() {
         page.find("#mistaken")?;
         let all: String = page.script("return document.body.outerHTML.toLowerCase();")?;
         assert!(!all.contains(&mistake_title(Mistake::ForgetVoteAtRestart).to_lowercase()));
+        assert!(page.all("#mistaken button")?.is_empty(), "the switches of the mistakes show the answer");
         assert!(all.contains("find out which rule is broken"));
         Ok(())
     });

@@ -73,6 +73,7 @@ fn the_lab_asks_for_what_the_log_does_not_show() {
         page.wait_for_text("Open this log again: n1.log")?;
         page.expect_accessible("the question for a log after a reload")?;
         page.press(key::ESCAPE)?;
+        assert!(page.find("#notice")?.text()?.contains("does not keep logs"));
         page.open_tool("#menu-what-if")?;
         assert!(verdict(page, 1)?.contains("9,001 ms"), "the experiment outlasts its log");
         Ok(())
