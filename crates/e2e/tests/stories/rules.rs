@@ -45,10 +45,11 @@ fn an_event_shows_the_rule_that_decided_it() {
 fn the_mark_of_a_bracket_is_at_its_place_after_wide_characters() {
     in_each_browser(|page| {
         page.open("preset=five&seed=3")?;
-        write(page, "vote", "/* 投票\u{2003}… */ ()")?;
+        // The accent has no width, so the test also works without a Chinese font.
+        write(page, "vote", "/* 投票 e\u{301} */ ()")?;
         let off_by: f64 = page.script(
             "const code = document.querySelector('recraft-code[paired]');
-             const widths = ['/* 投票\u{2003}… */ ', '0'].map((text) => {
+             const widths = ['/* 投票 e\u{301} */ ', '0'].map((text) => {
                const ruler = Object.assign(document.createElement('span'), { textContent: text });
                const { fontSize, fontFamily } = getComputedStyle(code.querySelector('textarea'));
                Object.assign(ruler.style, { position: 'absolute', whiteSpace: 'pre', fontSize, fontFamily });
