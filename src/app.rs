@@ -125,7 +125,9 @@ impl Component for App {
     }
 
     fn update(&mut self, _ctx: &Context<Self>, msg: Msg) -> bool {
-        if self.student.take_if(|student| student.has_left()).is_some() {
+        // A figure could not load again: it gets its scenario only once.
+        if self.page.embedded.is_none() && self.student.as_ref().is_some_and(Student::has_left) {
+            self.student = None;
             browser::reload();
         }
         if self.student.is_none() {

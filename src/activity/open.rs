@@ -4,6 +4,7 @@ use recraft_history::lesson::{Beat, Link, Says};
 use recraft_script::library::Entry;
 use recraft_words::punctuation::signs;
 
+use crate::session::log::name_of_pasted;
 use crate::session::{Action, LogSession, Session};
 
 use super::opening::Begun;
@@ -35,7 +36,7 @@ pub struct Visit {
     pub address: Option<String>,
     /// The visit to which a button leads back: from a log, or from what a caption has linked to.
     pub(super) from: Option<u32>,
-    /// If a blank run has taken the place of a log: the names of its files.
+    /// If a blank run has taken the place of a log: the names of its files. Pasted lines have none.
     pub(super) lost_log: Option<String>,
 }
 
@@ -50,7 +51,8 @@ impl Visit {
         if self.address.as_ref().is_some_and(|address| address.contains('#')) {
             return None;
         }
-        let names: Vec<&str> = log.files().map(|file| file.name.as_str()).collect();
+        let names: Vec<&str> =
+            log.files().map(|file| file.name.as_str()).filter(|name| *name != name_of_pasted()).collect();
         Some(Self {
             number: self.number,
             activity: Activity::Free,

@@ -32,7 +32,7 @@ use super::{App, doors, keys};
 const LOAD_PAUSE_US: u64 = 30_000;
 
 pub fn app(on: &Callback<Msg>) -> App {
-    let student = Some(keep::Student::present());
+    let student = Some(keep::Student::take_tab());
     let query = browser::query();
     let (mut start, mut problems) = parse(&query);
     // If the address contains a shared run, that run plays instead of the first one.

@@ -2,7 +2,7 @@
 
 use std::ops::Deref;
 
-use super::{Storage, get, set};
+use super::{Storage, Student, get, set};
 
 #[derive(Clone, Copy)]
 pub struct MergedKey(pub(super) &'static str);
@@ -26,6 +26,8 @@ pub struct Merged<T> {
     value: T,
     /// What the storage had when this page last read or wrote it.
     seen: Option<String>,
+    /// Whose value it is. After they have left, it is no longer stored.
+    student: Student,
 }
 
 impl<T> Deref for Merged<T> {
@@ -38,7 +40,7 @@ impl<T> Deref for Merged<T> {
 
 impl<T: Merge> Merged<T> {
     pub fn stored() -> Self {
-        let mut merged = Self::default();
+        let mut merged = Self { student: Student::present(), ..Self::default() };
         merged.refresh();
         merged
     }
@@ -51,7 +53,7 @@ impl<T: Merge> Merged<T> {
         }
         match &stored {
             Some(text) => self.value.merge(T::read(text)),
-            // It was deleted for the next student, who must not get it from this tab.
+            // Somebody has deleted it on purpose.
             None => self.value = T::default(),
         }
         self.seen = stored;
@@ -61,6 +63,7 @@ impl<T: Merge> Merged<T> {
     pub fn change(&mut self, change: impl FnOnce(&mut T) -> bool) {
         self.refresh();
         if change(&mut self.value)
+            && !self.student.has_left()
             && let Some(text) = self.value.write()
             && set(Storage::Local, T::KEY.0, Some(&text))
         {

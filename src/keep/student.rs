@@ -3,21 +3,26 @@
 use super::{STUDENT_MARK, STUDENT_MARK_OF_TAB, Storage, is_of_student, keys, set};
 
 /// The student for whom a page has opened.
+#[derive(Default)]
 pub struct Student {
     mark: Option<String>,
 }
 
 impl Student {
-    /// Call this before anything is read. If the tab has the things of an earlier student, this deletes them.
-    pub fn present() -> Self {
-        let mark = STUDENT_MARK.get();
-        if let Some(mark) = &mark
+    pub(super) fn present() -> Self {
+        Self { mark: STUDENT_MARK.get() }
+    }
+
+    /// The present student. Call this before anything is read: it deletes what the tab has of an earlier one.
+    pub fn take_tab() -> Self {
+        let student = Self::present();
+        if let Some(mark) = &student.mark
             && STUDENT_MARK_OF_TAB.text().as_ref() != Some(mark)
         {
             forget_in(Storage::Session);
             STUDENT_MARK_OF_TAB.set_text(mark);
         }
-        Self { mark }
+        student
     }
 
     /// Whether the next student has begun since then. The page must not store anything more.

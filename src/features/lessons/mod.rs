@@ -58,7 +58,12 @@ pub struct Course {
 impl Course {
     /// Restores the reader's progress.
     pub fn stored() -> Self {
-        let mut course = Self { shown: (0, f64::NEG_INFINITY), ..Self::default() };
+        let mut course = Self {
+            progress: Merged::stored(),
+            games: Merged::stored(),
+            shown: (0, f64::NEG_INFINITY),
+            ..Self::default()
+        };
         course.read_progress();
         course
     }

@@ -33,12 +33,12 @@ impl Course {
             if self.shown.0 != card.place {
                 self.shown = (card.place, browser::now_ms());
             }
-            if !self.only_looks_at_level(card) {
+            if !self.only_looks_at_level(card, page) {
                 self.note(card.place, card.lesson.script.beats.len(), page);
             }
         }
         if let Some(card) = card.as_ref().filter(|card| card.lesson.part == Some(Part::Levels))
-            && !self.only_looks_at_level(card)
+            && !self.only_looks_at_level(card, page)
             && page.embedded.is_none()
         {
             self.note_game(card, page);
@@ -79,9 +79,10 @@ impl Course {
         self.progress.change(|progress| progress.note(&name.replace(['=', ';'], " "), place, end));
     }
 
-    /// A look at the first step of another game does not replace the game that the reader has begun.
-    fn only_looks_at_level(&self, card: &LessonCard) -> bool {
-        card.place == 0 && self.games.of(&card.lesson.name).is_some()
+    /// The first step of another game, or a few steps in a figure, do not replace the game that the reader has begun.
+    fn only_looks_at_level(&self, card: &LessonCard, page: &Page) -> bool {
+        let is_a_look = card.place == 0 || (page.embedded.is_some() && !card.is_over());
+        is_a_look && self.games.of(&card.lesson.name).is_some()
     }
 
     /// A wrong answer has left the script of the level, and counts all the same.

@@ -22,7 +22,7 @@ use crate::keep;
 use crate::msg::{Dialog, LogMsg, Msg};
 use crate::page::Page;
 use crate::page::places::DialogEvent;
-use crate::session::log::Log;
+use crate::session::log::{Log, name_of_pasted};
 use crate::session::{Action, LogSession, Travel};
 use crate::work::{Job, News, WorkFailure};
 
@@ -63,13 +63,9 @@ pub struct LogReader {
     must_explain_run: bool,
 }
 
-fn name_of_pasted() -> &'static str {
-    t!("the text")
-}
-
 /// What the page says if it has a blank run in the place of a log.
 fn open_again(names: &str) -> String {
-    if names == name_of_pasted() {
+    if names.is_empty() {
         t!("The browser does not keep logs. Read the pasted lines again.").into()
     } else {
         t!("The browser does not keep logs. Open this log again: {names}", names)

@@ -134,9 +134,8 @@ impl WhatIf {
             }
             WhatIfMsg::Undo => {
                 self.unplayed_typing = None;
-                // There is no redo, so the next change must not take the place of the last one.
-                self.is_changed = false;
                 self.texts.undo();
+                self.keep_undo(page);
                 self.read(page);
             }
             WhatIfMsg::Play => self.read(page),

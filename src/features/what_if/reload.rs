@@ -58,6 +58,11 @@ fn with_its_edition(text: &str) -> String {
     with_edition(text, Edition::LATEST)
 }
 
+/// A worker writes a text again, with other empty space.
+fn is_same(one: &str, other: &str) -> bool {
+    one.split_whitespace().eq(other.split_whitespace())
+}
+
 impl WhatIf {
     /// `None` in an embedded lab, which keeps nothing.
     fn own(&mut self, page: &Page) -> Option<&mut TypedText> {
@@ -77,6 +82,14 @@ impl WhatIf {
         own.set(with_its_edition(text));
     }
 
+    /// Stores the text to which undo has led. The undone one stays, too: the user may only have looked for another experiment.
+    pub(super) fn keep_undo(&mut self, page: &Page) {
+        if std::mem::take(&mut self.is_changed) {
+            let present = self.texts.present().to_owned();
+            self.keep_change(&present, page);
+        }
+    }
+
     /// Lets undo lead to the experiments that the user has changed in other tabs and in earlier visits.
     pub(super) fn add_own_experiments(&mut self, page: &Page) {
         let Some(own) = self.own(page) else { return };
@@ -89,7 +102,7 @@ impl WhatIf {
             .collect();
         let known: Vec<String> = self.texts.latest_first().map(|text| with_its_edition(text)).collect();
         for text in stored {
-            if !known.iter().any(|known| known.split_whitespace().eq(text.split_whitespace())) {
+            if !known.iter().any(|known| is_same(known, &text)) {
                 self.texts.add_oldest(text);
             }
         }
@@ -111,8 +124,12 @@ impl WhatIf {
             stored.or_else(|| page.beside_visits(keep::WHAT_IF_1)?.value().map(Stored::of_first_form));
         let Some(Stored { sheet, earlier, unplayed_typing, is_changed, of_log }) = stored else { return };
         // At another address, the user can have changed another experiment in this tab.
-        if is_changed && let Some(own) = self.own(page) {
-            own.show(unplayed_typing.as_deref().map_or_else(|| sheet.text.clone(), with_its_edition));
+        let latest = with_its_edition(unplayed_typing.as_ref().unwrap_or(&sheet.text));
+        if is_changed
+            && let Some(own) = self.own(page)
+            && !is_same(own.as_str(), &latest)
+        {
+            own.show(latest);
         }
         self.texts = Texts::of(std::iter::once(sheet.text).chain(earlier));
         self.is_changed = is_changed;

@@ -32,6 +32,11 @@ pub const EVENT_US: u64 = 10_000;
 /// How many events the space-time diagram shows, and how many it can show.
 const EVENTS: (f64, f64) = (45.0, 2_000.0);
 
+/// What takes the place of a file's name if the user has pasted the lines.
+pub fn name_of_pasted() -> &'static str {
+    t!("the text")
+}
+
 /// A log, the moment that is shown, and how it plays.
 pub struct LogSession {
     pub log: Rc<Log>,

@@ -245,6 +245,13 @@ fn solve_task(page: &Page) -> Outcome {
     page.find("#task-watch").map(drop)
 }
 
+fn begin_as_next_student(page: &Page) -> Outcome {
+    page.open("lesson=two-leaders")?;
+    page.find("#task-hand-in")?.click()?;
+    page.find("#hand-in-not-you")?.click()?;
+    load_again(page, || page.find("#hand-in-afresh")?.click())
+}
+
 /// A tab that sleeps in the background does not hear what others store.
 const SLEEPS: &str = "() => addEventListener('storage', (event) => event.stopImmediatePropagation(), true)";
 
@@ -315,17 +322,26 @@ fn no_other_tab_gives_its_solution_to_the_next_student() {
     in_each_browser(|page| {
         page.before_documents(SLEEPS)?;
         solve_task(page)?;
-        page.in_other_tab(|other| {
-            other.open("lesson=two-leaders")?;
-            other.find("#task-hand-in")?.click()?;
-            other.find("#hand-in-not-you")?.click()?;
-            load_again(other, || other.find("#hand-in-afresh")?.click())
-        })?;
+        page.in_other_tab(begin_as_next_student)?;
         // The first thing that the tab hears makes it load again.
         _ = page.press("4");
         wait_until(page, "document.querySelector('#task')?.dataset.used === '0'")?;
         assert!(page.all("#task-watch")?.is_empty());
         assert_eq!(page.script::<Option<String>>("return localStorage.getItem('recraft-work');")?, None);
+        Ok(())
+    });
+}
+
+#[test]
+fn a_figure_stays_when_the_next_student_begins_and_stores_nothing_more() {
+    in_each_browser(|page| {
+        page.open_as_is(&format!("embed=1&lesson={LESSON}"))?;
+        page.find("#lesson-next")?.click()?;
+        page.find("#lesson[data-place='1']")?;
+        page.in_other_tab(begin_as_next_student)?;
+        page.find("#lesson-next")?.click()?;
+        page.find("#lesson[data-place='2']")?;
+        assert!(!page.script::<String>("return localStorage['recraft-lessons'] ?? '';")?.contains(LESSON));
         Ok(())
     });
 }
@@ -354,7 +370,8 @@ fn undo_leads_to_the_experiment_of_another_tab_and_loses_none() {
         undo_until(page, "Second tab.")?;
         page.in_other_tab(|later| {
             type_into_experiment(later, "Later.")?;
-            undo_until(later, "First tab.")
+            undo_until(later, "First tab.")?;
+            wait_until(later, "localStorage['recraft-experiment'].includes('First tab.')")
         })
     });
 }
@@ -394,6 +411,9 @@ fn continue_leads_to_the_same_game_of_a_level_with_its_score() {
         answer_turn(page, 1)?;
         continue_level(page)?;
         page.in_other_tab(|later| {
+            later.open_as_is("embed=1&lesson=level-5-in-a-split")?;
+            later.find("#lesson[data-place='0'] #lesson-next")?.click()?;
+            later.find("#you[data-shows=turn]")?;
             later.open_as_is("lesson=level-5-in-a-split&seed=2")?;
             later.find("#lesson[data-place='0']")?;
             later.open_as_is("preset=three")?;
