@@ -125,8 +125,9 @@ impl Component for App {
     }
 
     fn update(&mut self, _ctx: &Context<Self>, msg: Msg) -> bool {
-        // A figure could not load again: it gets its scenario only once.
-        if self.page.embedded.is_none() && self.student.as_ref().is_some_and(Student::has_left) {
+        // A frame must not read the storage. A figure could not load again: it gets its scenario only once.
+        let must_ask = !matches!(msg, Msg::Frame(_)) && self.page.embedded.is_none();
+        if must_ask && self.student.as_ref().is_some_and(Student::has_left) {
             self.student = None;
             browser::reload();
         }

@@ -1,5 +1,5 @@
-//! All visits as one text, which outlasts a reload. Of a log, it has only the names of its files: they can have many
-//! megabytes.
+//! All visits as one text, which outlasts a reload. A log can have many megabytes, so only the names of its files
+//! are stored.
 
 use std::hash::Hasher;
 
@@ -7,6 +7,7 @@ use recraft_sim::code::{Code, Reader, Unreadable, write_number};
 use recraft_sim::hash::StableHasher;
 use recraft_sim::{code_of_choice, code_of_record};
 
+use crate::keep::{bytes_of, text_of};
 use crate::session::{LogSession, Saved, Session};
 
 use super::{Activities, Activity, Asker, Kept, Question, Visit, Written};
@@ -36,8 +37,7 @@ impl Activities {
                 }
             }
             bytes.extend(checksum(&bytes));
-            // A browser stores two bytes for each character anyway.
-            bytes.into_iter().map(char::from).collect()
+            text_of(bytes)
         })
     }
 
@@ -52,7 +52,7 @@ impl Activities {
 }
 
 fn read(text: &str) -> Option<(u32, Vec<Kept>)> {
-    let bytes: Vec<u8> = text.chars().map(u8::try_from).collect::<Result<_, _>>().ok()?;
+    let bytes = bytes_of(text)?;
     let (bytes, _) = bytes.split_last_chunk().filter(|(bytes, sum)| checksum(bytes) == **sum)?;
     let mut from = Reader::of_own(bytes);
     let version = from.number().ok()?;

@@ -19,7 +19,7 @@ pub fn returns_to_sandbox() -> bool {
 }
 
 pub fn return_to_sandbox(returns: bool) {
-    keep::BEGINS_IN_SANDBOX.set(returns.then_some("on"));
+    keep::BEGINS_IN_SANDBOX.set(if returns { Some("on") } else { None });
 }
 
 /// It decides which door is marked, and whether Sandbox opens its menu.

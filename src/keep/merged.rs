@@ -53,7 +53,7 @@ impl<T: Merge> Merged<T> {
         }
         match &stored {
             Some(text) => self.value.merge(T::read(text)),
-            // Somebody has deleted it on purpose.
+            // The user has deleted it, so this tab must not bring it back.
             None => self.value = T::default(),
         }
         self.seen = stored;

@@ -30,7 +30,7 @@ use crate::browser::Listener;
 use crate::browser::storage::{Storage, on_change};
 
 pub use merged::{Merge, Merged, MergedKey};
-pub use of_tab::{BesideVisits, OfTab};
+pub use of_tab::{BesideVisits, OfTab, bytes_of, text_of};
 pub use student::{Student, forget_student};
 pub use things::*;
 pub use typed_text::{TextKey, TypedText};
@@ -47,7 +47,6 @@ impl LastWins {
         get(Storage::Local, self.0)
     }
 
-    /// `None` deletes it.
     pub fn set(self, value: Option<&str>) {
         set(Storage::Local, self.0, value);
     }

@@ -40,16 +40,24 @@ impl OfTab {
 
     /// `None` also if it is damaged.
     pub fn value<T: Code>(&self) -> Option<T> {
-        let bytes: Vec<u8> = self.text()?.chars().map(u8::try_from).collect::<Result<_, _>>().ok()?;
-        code::read_own(&bytes).ok()
+        code::read_own(&bytes_of(&self.text()?)?).ok()
     }
 
     pub fn set_value(&self, value: &impl Code) {
-        // A browser stores two bytes for each character anyway.
-        self.set_text(&code::write(value).into_iter().map(char::from).collect::<String>());
+        self.set_text(&text_of(code::write(value)));
     }
 
     pub fn forget(&self) {
         set(Storage::Session, &self.0, None);
     }
+}
+
+/// One character for each byte. A browser stores two bytes for each character anyway.
+pub fn text_of(bytes: Vec<u8>) -> String {
+    bytes.into_iter().map(char::from).collect()
+}
+
+/// `None` if [`text_of`] has not made this text.
+pub fn bytes_of(text: &str) -> Option<Vec<u8>> {
+    text.chars().map(u8::try_from).collect::<Result<_, _>>().ok()
 }

@@ -5,7 +5,7 @@ use recraft_protocol::rules::Rule;
 
 use super::{BesideVisits, LastWins, MergedKey, OfTab, TextKey};
 
-/// `assets/words.js` reads it.
+/// The program only writes it: `assets/words.js` reads it before the program starts.
 pub const LANGUAGE: LastWins = LastWins("recraft-language");
 pub const THEME: LastWins = LastWins("recraft-theme");
 /// Whether all panels are shown.

@@ -39,6 +39,12 @@ struct Shown {
 
 code_of_record!(Shown { text, is_own });
 
+impl Shown {
+    fn is_work(&self) -> bool {
+        self.is_own && !self.text.trim().is_empty()
+    }
+}
+
 /// What the person's storage has.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Shared {
@@ -140,7 +146,7 @@ impl TypedText {
             return;
         }
         let before = std::mem::replace(&mut self.shown, Shown { text, is_own: false });
-        if before.is_own && !before.text.trim().is_empty() {
+        if before.is_work() {
             self.earlier.retain(|earlier| *earlier != before.text);
             self.earlier.insert(0, before.text);
         }
@@ -158,7 +164,7 @@ impl TypedText {
         let Some(next) = self.earlier().next().cloned() else { return };
         let before = std::mem::replace(&mut self.shown, Shown { text: next, is_own: true });
         self.earlier.retain(|earlier| *earlier != self.shown.text);
-        if before.is_own && !before.text.trim().is_empty() && !self.earlier.contains(&before.text) {
+        if before.is_work() && !self.earlier.contains(&before.text) {
             self.earlier.push(before.text);
         }
         self.store();

@@ -58,7 +58,7 @@ impl Device {
     }
 
     pub fn use_characters(does: bool) {
-        keep::CHARACTER_KEYS_OFF.set((!does).then_some("true"));
+        keep::CHARACTER_KEYS_OFF.set(if does { None } else { Some("true") });
     }
 
     /// The theme that the reader has chosen earlier.

@@ -170,7 +170,8 @@ fn packed_if_it_fits(content: Vec<u8>) -> Option<String> {
     if content.len() > BODY_MAX {
         return None;
     }
-    Some(packed(content)).filter(|code| code.len() <= TEXT_MAX)
+    let code = packed(content);
+    if code.len() <= TEXT_MAX { Some(code) } else { None }
 }
 
 /// `code` is the packed text of the scenario.
@@ -187,7 +188,7 @@ fn fragment_with_text(code: &str, report: &Report, Moment { at_us, given }: Mome
 /// The link that opens the run of a scenario at a moment in the lab at this address.
 ///
 /// # Errors
-/// As [`fragment`].
+/// If both the run and the text are too long for a link.
 pub fn link(lab: &str, scenario: &str, report: &Report, at: Moment) -> Result<String, String> {
     let page = lab.split(['#', '?']).next().unwrap_or_default();
     let slash = if page.ends_with('/') || page.ends_with(".html") { "" } else { "/" };

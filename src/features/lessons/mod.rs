@@ -77,7 +77,6 @@ impl Course {
         }
     }
 
-    /// Where **Continue** leads.
     pub fn next_stop(&self) -> Option<&'static str> {
         self.progress.next_stop(self.latest)
     }
@@ -141,10 +140,11 @@ impl Course {
     /// Opens the unfinished game of a level where the reader left it. Returns whether there is one.
     fn continue_game(&self, level: &Rc<Entry>, page: &mut Page) -> bool {
         let place = self.progress.place(level.name());
+        let Some(game) = self.games.of(level.name()) else { return false };
         // A learning platform can have set the progress of another student, or of another computer.
-        let Some(game) = self.games.of(level.name()).filter(|game| place > 0 && game.place == place) else {
+        if place == 0 || game.place != place {
             return false;
-        };
+        }
         page.open(Opening::Course { entry: level.as_played(game.edition, game.seed), place });
         page.session.recall_answers(&game.answers);
         true

@@ -37,7 +37,8 @@ impl Course {
                 self.note(card.place, card.lesson.script.beats.len(), page);
             }
         }
-        if let Some(card) = card.as_ref().filter(|card| card.lesson.part == Some(Part::Levels))
+        if let Some(card) = &card
+            && card.lesson.part == Some(Part::Levels)
             && !self.only_looks_at_level(card, page)
             && page.embedded.is_none()
         {

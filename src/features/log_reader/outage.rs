@@ -194,16 +194,12 @@ fn timers(log: &Log, asking: &Asking, on: &Callback<Msg>) -> Element {
         let typed =
             on.reform(move |event: InputEvent| message(OutageMsg::Type { field, text: value_of(&event) }));
         let input = el("input").class("input").id(TIMER_IDS[field]).attr("autocapitalize", "off");
-        let enter =
-            send(
-                on,
-                |event: KeyboardEvent| {
-                    if event.key() == "Enter" { Some(message(OutageMsg::Play(None))) } else { None }
-                },
-            );
-        el("label")
-            .child(span("small").child(label))
-            .child(input.value(asking.timers[field].clone()).on_input(typed).on_key_down(enter))
+        el("label").child(span("small").child(label)).child(
+            input
+                .value(asking.timers[field].clone())
+                .on_input(typed)
+                .on_key_down(send(on, |event: KeyboardEvent| play_on_enter(&event))),
+        )
     });
     let defaults = Like::ALL.map(|program| {
         button("link")
@@ -217,6 +213,10 @@ fn timers(log: &Log, asking: &Asking, on: &Callback<Msg>) -> Element {
         .child(p("dim small").child(t!("For example: 100ms, 1s and 2s.")))
         .child(div("row").children(defaults))
         .child(p("bad").id("outage-problem").role("alert").child(&asking.problem))
+}
+
+fn play_on_enter(event: &KeyboardEvent) -> Option<Msg> {
+    if event.key() == "Enter" { Some(message(OutageMsg::Play(None))) } else { None }
 }
 
 fn faults(leader: &str, faults: &[Fault], on: &Callback<Msg>) -> Element {

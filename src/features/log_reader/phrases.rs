@@ -83,7 +83,7 @@ impl LogReader {
     /// Reads the log again with these phrases.
     pub fn use_phrases(&mut self, page: &mut Page) {
         let Some(Writing { text, .. }) = &self.writing else { return };
-        keep::USED_PHRASES.set(Some(&**text).filter(|phrases| !phrases.trim().is_empty()));
+        keep::USED_PHRASES.set(if text.trim().is_empty() { None } else { Some(text) });
         let read = |file: &LogFile| (file.name.clone(), Some(write(&file.text, text)));
         let files = match page.log() {
             Some(shown) if self.refused_files.is_empty() => shown.log.files().map(read).collect(),

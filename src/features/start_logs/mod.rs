@@ -113,7 +113,10 @@ impl StartLogs {
                 || kept.is_shown_in(&page.session)
                 || text.is_some_and(|text| kept.has_as_history(text))
         };
-        let draft = self.draft.take().filter(stays).unwrap_or(fresh);
+        let draft = match self.draft.take() {
+            Some(kept) if stays(&kept) => kept,
+            _ => fresh,
+        };
         self.typed.show(draft.text.clone());
         self.draft = Some(draft);
         self.is_open = true;

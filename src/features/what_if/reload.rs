@@ -15,7 +15,7 @@ use crate::page::Page;
 use super::model::Texts;
 use super::{Watched, WhatIf, message};
 
-/// The form of [`keep::WHAT_IF`].
+/// Tabs have it under [`keep::WHAT_IF`], so a change needs a new key.
 struct Stored {
     sheet: Sheet,
     /// The steps for undo, the latest first.
@@ -25,7 +25,7 @@ struct Stored {
     of_log: Option<u32>,
 }
 
-/// The form of [`keep::WHAT_IF_1`].
+/// Earlier versions stored only this part, under [`keep::WHAT_IF_1`]. So it must not change.
 struct Sheet {
     text: String,
     is_open: bool,

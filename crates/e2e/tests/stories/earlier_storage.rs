@@ -2,12 +2,25 @@
 
 use recraft_e2e::{Outcome, Page, in_each_browser, key};
 use recraft_protocol::edition::Edition;
-use recraft_share::hand_in::{Answer, read};
+use recraft_share::hand_in::{Answer, HandIn, read};
 use recraft_sim::setup::UNRECORDED_EDITION_OF_TEXTS;
 use serde::Deserialize;
 
 use crate::keeping::{LESSON, go, open_lesson, reload, wait_until};
 use crate::what_if::verdict;
+
+/// A task must be on the stage.
+fn hand_in_four_works(page: &Page) -> Outcome<HandIn> {
+    page.find("#task-hand-in")?.click()?;
+    page.find("#hand-in-everything")?.click()?;
+    page.wait_for("all work", || {
+        let code = page.find("#hand-in-code")?.value()?;
+        match read(&code).remove(0) {
+            Ok(hand_in) if hand_in.works.len() == 4 => Ok(Some(hand_in)),
+            _ => Ok(None),
+        }
+    })
+}
 
 /// The file has what the page of commit 1012e1e8 stored for a student.
 #[test]
@@ -24,12 +37,7 @@ fn what_an_earlier_release_has_stored_opens_whole() {
         page.find("#task[data-used='1']")?;
         open_lesson(page, "stop-a-cluster")?;
         page.find("#task-watch")?;
-        page.find("#task-hand-in")?.click()?;
-        page.find("#hand-in-everything")?.click()?;
-        let hand_in = page.wait_for("all work", || {
-            let code = page.find("#hand-in-code")?.value()?;
-            Ok(read(&code).remove(0).ok().filter(|hand_in| hand_in.works.len() == 4))
-        })?;
+        let hand_in = hand_in_four_works(page)?;
         let of = |name: &str| hand_in.works.iter().find(|work| work.of == name).expect(name);
         let answer = Answer::Choice { choice: 1, edition: UNRECORDED_EDITION_OF_TEXTS };
         assert_eq!((hand_in.name.as_str(), &of(LESSON).answers[0]), ("Zoë", &answer));
@@ -86,12 +94,7 @@ fn expect_all_work(page: &Page, file: &str, edition: Edition) -> Outcome {
     go(page, -1)?;
     page.find("#task[data-used='1']")?;
     expect_clock(1)?;
-    page.find("#task-hand-in")?.click()?;
-    page.find("#hand-in-everything")?.click()?;
-    let hand_in = page.wait_for("all work", || {
-        let code = page.find("#hand-in-code")?.value()?;
-        Ok(read(&code).remove(0).ok().filter(|hand_in| hand_in.works.len() == 4))
-    })?;
+    let hand_in = hand_in_four_works(page)?;
     let of = |name: &str| hand_in.works.iter().find(|work| work.of == name).expect(name);
     assert_eq!(hand_in.name, "Zoë");
     assert_eq!(of(LESSON).answers[0], Answer::Choice { choice: 1, edition });
