@@ -204,7 +204,7 @@ impl Sampler {
 
     fn cut(&self) -> Mark {
         let lines = vec![(pt(self.size * 0.62, 0.0), pt(self.size * 0.38, self.size))];
-        Mark::Cut(Cut { lines, rings: Vec::new(), width: self.size * 0.06 })
+        Mark::Cut(Cut { lines, enclosures: Vec::new(), width: self.size * 0.06 })
     }
 
     fn seam(&self) -> Mark {

@@ -127,13 +127,35 @@ pub struct Seam {
 pub struct Cut {
     /// The pieces of the line between the sides.
     pub lines: Vec<(Point, Point)>,
-    /// The rings round nodes that are cut off alone.
-    pub rings: Vec<CutRing>,
+    /// The sides that no line parts from the others: single nodes, and scattered ones.
+    pub enclosures: Vec<Enclosure>,
     /// The width of the line.
     pub width: f32,
 }
 
-/// A ring around a node that is cut off alone.
+impl Cut {
+    /// How far the zigzag swings to each side, in widths of the line.
+    pub const SWING: f32 = 2.2;
+}
+
+/// A closed border around the nodes of one side of a partition.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Enclosure {
+    pub rings: Vec<CutRing>,
+    pub necks: Vec<Neck>,
+}
+
+/// The passage between two rings whose nodes reach each other.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Neck {
+    pub path: Bow,
+    /// The distance between its two edges.
+    pub width: f32,
+    /// Whether the nodes at its ends have no quorum.
+    pub idle: bool,
+}
+
+/// A ring around a node that is cut off.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct CutRing {
     pub at: Point,

@@ -24,7 +24,7 @@ struct Sizes {
     /// Its long side with few buttons, and with all.
     few_buttons: f32,
     all_buttons: f32,
-    /// What **Heal** adds to its long side.
+    /// What **Heal** adds to its long side. This room is always kept, so that a cut moves no node.
     heal_button: f32,
     /// The width and height of the toolbar without the panels, where its buttons have words. They include **Heal**, so that
     /// the stage does not move when the user cuts the network.
@@ -92,9 +92,7 @@ fn toolbar(width: f32, height: f32, sizes: &Sizes, page: &Page) -> (f32, f32) {
     if !page.places.panels && !page.session.has_lesson() {
         return if is_column { sizes.column_with_words } else { sizes.row_with_words };
     }
-    let mut along = if width < NARROW_PX || height < LOW_PX { sizes.few_buttons } else { sizes.all_buttons };
-    if page.session.is_cut() {
-        along += sizes.heal_button;
-    }
+    let buttons = if width < NARROW_PX || height < LOW_PX { sizes.few_buttons } else { sizes.all_buttons };
+    let along = buttons + sizes.heal_button;
     if is_column { (sizes.toolbar_across, along) } else { (along, sizes.toolbar_across) }
 }

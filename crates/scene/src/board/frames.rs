@@ -161,7 +161,7 @@ impl PlacedBoard<'_> {
             let line = |y: f32| (pt(grid.left, y), pt(grid.right, y));
             let lines: Vec<_> = borders().map(|pair| line(pair[0].1 + grid.pitch / 2.0)).collect();
             if !lines.is_empty() {
-                scene.marks.push(Mark::Cut(Cut { lines, rings: Vec::new(), width }));
+                scene.marks.push(Mark::Cut(Cut { lines, enclosures: Vec::new(), width }));
             }
             return;
         }

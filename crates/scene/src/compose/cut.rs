@@ -1,27 +1,30 @@
-//! Draws a partition: a zigzag line between its sides, and a ring around a single node that is cut off. Sides
-//! without a quorum are grey.
+//! Draws a partition: a zigzag line between its sides. Sides without a quorum are grey.
+//!
+//! No node moves for a cut, so a line cannot always part the sides. A single node gets an [enclosure](super::enclosures)
+//! instead. So do the smaller sides, if a line would cross a node or leave a side in pieces.
 
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 
-use crate::geometry::{Point, Rect, pt};
+use crate::geometry::{Point, Rect};
+use crate::layout::Spot;
 use crate::motion::Motion;
-use crate::scene::{CellTerms, Cut, CutRing, Mark, Scene, Title};
+use crate::scene::{CellTerms, Cut, Mark, Scene, Title};
 use crate::subject::Subject;
 
-use super::parting::{Line, Parting, Site, Tile, outside};
+use super::enclosures::enclosures;
+use super::parting::{Line, Parting, Site, Tile, distance, outside};
 
 /// The smallest distance between a cut and the middle of a node, in radii.
 const CLEAR: f32 = 1.2;
-/// The radius of the ring around a node that is cut off alone. Its log is inside. In radii of the node.
-const RING: f32 = 1.86;
-/// In a block, titles and other outlines are near, so the ring is only around the node itself.
-const RING_IN_BLOCK: f32 = 1.2;
-/// The smallest distance between the ring and the upper edge of the stage, in pixels.
-const RING_MARGIN: f32 = 3.0;
+/// Through a narrower passage between two lines, the nodes of a side do not look joined. Half of its width, in radii.
+const PASSAGE: f32 = 0.4;
+/// Among more nodes, hardly any line is clear of all, and rings would fill the stage.
+const NODES_MAX: usize = 12;
 
 /// The geometry of a partition.
 pub(super) struct Division {
-    alone: NodeSet,
+    /// The sides that have a border of their own.
+    enclosed: Vec<NodeSet>,
     /// The lines between the other sides.
     parting: Option<Parting>,
     sites: Vec<(NodeId, Site)>,
@@ -33,19 +36,25 @@ impl Division {
         subject.partition?;
         let all: NodeSet = subject.nodes.iter().map(|node| node.id).collect();
         let sides = subject.sides(&all);
-        // If every node is alone, rings would not help.
-        let rings = sides.iter().any(|side| side.len() > 1);
-        let is_alone = |side: &&NodeSet| rings && side.len() == 1;
-        let alone: NodeSet = sides.iter().filter(is_alone).flat_map(NodeSet::iter).collect();
-        let place = |(side, nodes): (usize, &NodeSet)| {
-            let site = |node| Some((node, Site { at: motion.body_of(node)?, side }));
-            nodes.iter().filter_map(site).collect::<Vec<_>>()
-        };
-        let others = sides.iter().filter(|side| !is_alone(side)).enumerate();
-        let sites: Vec<(NodeId, Site)> = others.flat_map(place).collect();
-        let count = sites.iter().map(|(_, site)| site.side).max().unwrap_or(0) + 1;
-        let parting = if count > 1 { Some(parting(subject, motion, &sites, CLEAR * unit)) } else { None };
-        Some(Self { alone, parting, sites })
+        if sides.len() > 1 && sides.iter().all(|side| side.len() == 1) {
+            // If every node is alone, rings would not help.
+            let sites = sites(&sides, motion);
+            let parting = partings(subject, motion, &sites, CLEAR * unit).into_iter().next();
+            return Some(Self { enclosed: Vec::new(), parting, sites });
+        }
+        let (mut enclosed, mut open): (Vec<NodeSet>, Vec<NodeSet>) =
+            sides.into_iter().partition(|side| side.len() == 1 && all.len() > 1);
+        if open.len() > 1 {
+            let sites = sites(&open, motion);
+            let mut partings = partings(subject, motion, &sites, CLEAR * unit).into_iter();
+            if let Some(parting) = partings.find(|parting| is_clear(parting, &sites, motion, unit)) {
+                return Some(Self { enclosed, parting: Some(parting), sites });
+            }
+            // The largest side stays outside. Of equal ones, it is the last: the nodes that a command does not name.
+            open.sort_by_key(NodeSet::len);
+            enclosed.extend(open.drain(..open.len() - 1));
+        }
+        Some(Self { enclosed, parting: None, sites: sites(&open, motion) })
     }
 
     /// The whole lines between the sides. The scene must have its hulls.
@@ -67,10 +76,43 @@ impl Division {
     }
 }
 
-/// The lines between the sides. Among blocks, they run between the rooms of the nodes where they can, like the outlines.
-fn parting(subject: &Subject, motion: &Motion, sites: &[(NodeId, Site)], clear: f32) -> Parting {
+fn sites(sides: &[NodeSet], motion: &Motion) -> Vec<(NodeId, Site)> {
+    let mut sites = Vec::new();
+    for (side, nodes) in sides.iter().enumerate() {
+        sites.extend(nodes.iter().filter_map(|node| Some((node, Site { at: motion.body_of(node)?, side }))));
+    }
+    sites
+}
+
+fn bare(sites: &[(NodeId, Site)]) -> Vec<Site> {
+    sites.iter().map(|(_, site)| *site).collect()
+}
+
+/// The width of the line of a cut.
+fn width(unit: f32) -> f32 {
+    (0.05 * unit).max(2.5)
+}
+
+/// Whether the lines cross no node, and leave each side in one piece.
+fn is_clear(parting: &Parting, sites: &[(NodeId, Site)], motion: &Motion, unit: f32) -> bool {
+    let spots = &motion.seen().spots;
+    let middles: Vec<Point> = spots.iter().map(|spot| spot.at).collect();
+    let frame = Rect::around(&middles).grown(2.0 * unit);
+    let lines = parting.lines(frame);
+    let swing = Cut::SWING * width(unit);
+    let is_crossed = |spot: &Spot| lines.iter().any(|line| distance(*line, spot.at) < spot.radius + swing);
+    if spots.len() <= NODES_MAX && spots.iter().any(is_crossed) {
+        return false;
+    }
+    parting.keeps_groups_whole(&bare(sites), frame, PASSAGE * unit)
+}
+
+/// The ways to draw lines between the sides, the best first. Among blocks, lines run between the rooms of the nodes where
+/// they can, like the outlines.
+fn partings(subject: &Subject, motion: &Motion, sites: &[(NodeId, Site)], clear: f32) -> Vec<Parting> {
     let drawn = motion.drawn();
-    let free = Parting::of(sites.iter().map(|(_, site)| *site).collect(), &drawn, clear);
+    let free = Parting::of(bare(sites), &drawn, clear);
+    let bent = Parting::Between(bare(sites));
     let tile = |frame: &Rect| {
         // A node that is cut off alone has no site, and its tile goes to a neighbour.
         let distance =
@@ -83,7 +125,7 @@ fn parting(subject: &Subject, motion: &Motion, sites: &[(NodeId, Site)], clear: 
     // Spare nodes have no tile.
     let has_tile = |side: usize| tiles.iter().any(|tile| tile.side == side);
     if !sites.iter().all(|(_, site)| has_tile(site.side)) {
-        return free;
+        return vec![free, bent];
     }
     let cluster = |node: NodeId| subject.node(node).and_then(|node| node.member_of);
     let divides_a_cluster = sites.iter().any(|(node, site)| {
@@ -92,9 +134,9 @@ fn parting(subject: &Subject, motion: &Motion, sites: &[(NodeId, Site)], clear: 
     let tiled = Parting::Tiled(tiles);
     let is_straight = tiled.lines(Rect::default()).len() == 1;
     if !divides_a_cluster || matches!(free, Parting::Between(_)) || (is_straight && drawn.is_empty()) {
-        tiled
+        vec![tiled, free, bent]
     } else {
-        free
+        vec![free, tiled, bent]
     }
 }
 
@@ -119,25 +161,13 @@ pub(super) fn idle(
 }
 
 pub(super) fn cut(subject: &Subject, motion: &Motion, division: &Division, scene: &Scene) -> Option<Mark> {
-    let ring = |node: NodeId| {
-        let (at, radius) = motion.at(node)?;
-        let cluster = subject.node(node)?.member_of?;
-        let idle = subject.without_quorum(cluster).iter().any(|side| side.contains(node));
-        if !motion.seen().blocks.is_empty() {
-            return Some(CutRing { at, radius: RING_IN_BLOCK * radius, idle });
-        }
-        // At the upper edge of the stage, the ring moves down a little, so that it is not cut off.
-        let hidden = (RING - 0.1) * radius + RING_MARGIN - at.y;
-        let down = 0.1 * radius + hidden.clamp(0.0, 0.4 * radius);
-        Some(CutRing { at: at.plus(pt(0.0, down)), radius: RING * radius, idle })
-    };
-    let rings: Vec<CutRing> = division.alone.iter().filter_map(ring).collect();
+    let width = width(scene.unit);
+    let enclosures = enclosures(&division.enclosed, width, frame(scene, 0.0), subject, motion, scene);
     let lines = division.lines(motion, scene);
-    if lines.is_empty() && rings.is_empty() {
+    if lines.is_empty() && enclosures.is_empty() {
         return None;
     }
-    let width = (0.05 * scene.unit).max(2.5);
-    Some(Mark::Cut(Cut { lines: between_words(lines, width, scene), rings, width }))
+    Some(Mark::Cut(Cut { lines: between_words(lines, width, scene), enclosures, width }))
 }
 
 /// The area for the lines of cuts: all hulls together, with some pixels `beyond` them.

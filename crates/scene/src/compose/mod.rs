@@ -13,6 +13,7 @@ mod changed;
 mod clients;
 mod crowd;
 mod cut;
+mod enclosures;
 mod flights;
 mod halos;
 mod headers;

@@ -56,6 +56,28 @@ impl Parting {
         }
     }
 
+    /// Whether each group is in one piece: the eye can go from node to node through all of it, and stays `clear` of the lines.
+    pub(super) fn keeps_groups_whole(&self, sites: &[Site], frame: Rect, clear: f32) -> bool {
+        if let Self::Straight(_) = self {
+            return true;
+        }
+        let lines = self.lines(frame);
+        let is_open = |way: Line| lines.iter().all(|line| gap(*line, way) > clear);
+        let mut left = sites.to_vec();
+        while let Some(first) = left.pop() {
+            let mut reached = vec![first];
+            while let Some(site) = reached.pop() {
+                reached.extend(
+                    left.extract_if(.., |next| next.side == site.side && is_open((site.at, next.at))),
+                );
+            }
+            if left.iter().any(|site| site.side == first.side) {
+                return false;
+            }
+        }
+        true
+    }
+
     /// The parts of a convex outline on the side of these nodes, which are in one group.
     pub(super) fn region(&self, outline: &[Point], group: &[Site]) -> Vec<Vec<Point>> {
         match self {
@@ -226,6 +248,22 @@ fn straight(sites: &[Site], clear: f32) -> Option<Line> {
 /// The distance of a point from a line. It is positive on the left side.
 fn offset((from, to): &Line, at: Point) -> f32 {
     at.minus(*from).dot(to.minus(*from).direction().left())
+}
+
+/// The distance of a point from the nearest point between the ends of a line.
+pub(super) fn distance((from, to): Line, at: Point) -> f32 {
+    let way = to.minus(from);
+    let share = at.minus(from).dot(way) / way.dot(way).max(1e-6);
+    from.towards(to, share.clamp(0.0, 1.0)).distance(at)
+}
+
+/// The least distance between two lines, from end to end. It is 0 if they cross.
+fn gap(one: Line, other: Line) -> f32 {
+    let parts = |line: &Line, ends: Line| (offset(line, ends.0) > 0.0) != (offset(line, ends.1) > 0.0);
+    if parts(&one, other) && parts(&other, one) {
+        return 0.0;
+    }
+    distance(one, other.0).min(distance(one, other.1)).min(distance(other, one.0)).min(distance(other, one.1))
 }
 
 /// Moves a line to its left.

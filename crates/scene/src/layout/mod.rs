@@ -7,8 +7,7 @@
 //! owns which keys, and the clients that ask for them ([`doors`]). Below them are the ballots. The room for these is there
 //! from the start, so that nothing moves when they appear, unless a story never shows them.
 //!
-//! The same structure always has the same places. Nodes change their seats only for a partition ([`sides`]), or if no
-//! simple outline can hold their cluster. Nothing moves because of a new leader or a message.
+//! The same structure always has the same places. Nothing moves because of a partition, a crash, a new leader or a message.
 
 mod clearance;
 mod columns;
@@ -22,7 +21,6 @@ pub(crate) mod regions;
 mod ring;
 mod rooms;
 mod row;
-mod sides;
 
 use recraft_history::lesson::{Kind, Shown};
 use recraft_protocol::table::Table;
@@ -278,8 +276,6 @@ pub struct Plan {
     waiting: Vec<ClientId>,
     /// Those of them for which the user has chosen a node.
     named: Vec<(ClientId, NodeId)>,
-    /// The sides of a partition, if there are two with several nodes. A single node gets a ring instead of a line.
-    sides: Option<[NodeSet; 2]>,
     /// The number of lines at the bottom that name rules which are off or changed.
     notes: usize,
     /// Whether there are clients that send requests all the time.
@@ -347,8 +343,6 @@ pub(crate) fn plan(subject: &Subject, captions: bool) -> Plan {
     let shown = &subject.groups;
     let groups: Vec<NodeGroup> = shown.iter().map(|group| group.nodes.clone()).collect();
     let members: NodeSet = groups.iter().flat_map(NodeGroup::nodes).collect();
-    let mut sides = subject.sides(&members);
-    sides.retain(|side| side.len() > 1);
     let clients = || subject.clients.iter();
     let is_named = |client: &&Client| subject.cue.names(Shown::Client(client.id));
     let by_importance = clients().filter(is_named).chain(clients().filter(|client| !is_named(client)));
@@ -360,7 +354,6 @@ pub(crate) fn plan(subject: &Subject, captions: bool) -> Plan {
         clients: by_importance.map(|client| (client.id, door(client, shown))).collect(),
         waiting: clients().filter(|client| client.is_waiting).map(|client| client.id).collect(),
         named: clients().filter_map(|client| Some((client.id, client.chosen_node?))).collect(),
-        sides: sides.try_into().ok(),
         notes: subject.rule_notes(),
         loaded: subject.is_under_load,
         has_manager: subject.manager.is_some(),
@@ -451,12 +444,6 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
         let mut roomy = roomy.into_iter().map(|spacing| in_columns(head, spacing, between_rows));
         roomy.find(|places| places.radius >= FOR_SPACING * largest.radius).unwrap_or(largest)
     };
-    // A node stays in the column of its region.
-    if let Some(sides) = &plan.sides
-        && plan.regions.is_empty()
-    {
-        sides::sort(&mut places.spots, &plan.groups, sides);
-    }
     if !plan.is_ring() {
         add_outlines(plan, reach, &mut places);
     }
@@ -518,9 +505,7 @@ fn add_outlines(plan: &Plan, reach: Reach, places: &mut Places) {
     };
     let rooms: Vec<Rect> = places.blocks.iter().flat_map(rooms_of).collect();
     places.tiles = rooms::tiles(&rooms, places.head.total());
-    // A node stays in the column of its region.
-    let may_move = plan.regions.is_empty();
-    outlines::Shaper { clusters: &plan.clusters, rooms: &rooms, reach, may_move }.shape(places);
+    outlines::Shaper { clusters: &plan.clusters, rooms: &rooms, reach }.shape(places);
 }
 
 /// The lower part of the area, if the stage has room for the ballots of so many nodes.

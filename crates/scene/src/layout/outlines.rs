@@ -1,7 +1,7 @@
 //! Shapes one outline for each cluster, around exactly the nodes that are in it now.
 //!
 //! An outline is the rounded union of the [`rooms`](super::rooms) of its nodes. If nodes of another cluster stand between
-//! them, a straight lane passes these nodes. Only if this does not help, nodes change their seats.
+//! them, a straight lane passes these nodes. If this does not help, the cluster has several outlines. No node moves for them.
 
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeId};
@@ -48,8 +48,6 @@ pub(super) struct Shaper<'a> {
     pub(super) clusters: &'a Table<NodeId, ClusterId>,
     pub(super) rooms: &'a [Rect],
     pub(super) reach: Reach,
-    /// Whether nodes may change their seats.
-    pub(super) may_move: bool,
 }
 
 /// A node in its room.
@@ -60,15 +58,15 @@ struct Tenant {
     body: Rect,
 }
 
-/// The borders of all clusters, for one way to seat the nodes.
+/// The borders of all clusters.
 struct Shapes {
     borders: Vec<(ClusterId, Vec<Point>)>,
 }
 
 impl Shapes {
-    /// The clusters that have several pieces, or a hole. They come once for each border too many.
-    fn broken(&self) -> Vec<ClusterId> {
-        self.borders.windows(2).filter(|pair| pair[0].0 == pair[1].0).map(|pair| pair[0].0).collect()
+    /// The number of borders too many. A cluster has one for each further piece, and for each hole.
+    fn surplus(&self) -> usize {
+        self.borders.windows(2).filter(|pair| pair[0].0 == pair[1].0).count()
     }
 
     fn are_in_one_piece(&self, one: &Patch, other: &Patch) -> bool {
@@ -81,16 +79,7 @@ impl Shapes {
 impl Shaper<'_> {
     /// Adds the outlines to `places`.
     pub(super) fn shape(&self, places: &mut Places) {
-        let mut shapes = self.shapes(&places.spots, places);
-        let broken = shapes.broken();
-        if self.may_move && !broken.is_empty() {
-            for spots in [false, true].map(|by_columns| self.reseated(places, &broken, by_columns)) {
-                let other = self.shapes(&spots, places);
-                if other.broken().len() < shapes.broken().len() {
-                    (places.spots, shapes) = (spots, other);
-                }
-            }
-        }
+        let shapes = self.shapes(places);
         if self.reach == Reach::FULL {
             for (_, border) in &shapes.borders {
                 places.clearance.add(border, &places.spots);
@@ -116,7 +105,8 @@ impl Shaper<'_> {
         places.outlines = outlines;
     }
 
-    fn shapes(&self, spots: &[Spot], places: &Places) -> Shapes {
+    fn shapes(&self, places: &Places) -> Shapes {
+        let spots = &places.spots;
         let slack = |spot: &Spot| {
             let room = self.rooms.iter().find(|room| room.holds(spot.at))?;
             let node = self.reach.footprint(spot.at, spot.radius);
@@ -141,48 +131,16 @@ impl Shaper<'_> {
 
         let mut lanes: Vec<Patch> = Vec::new();
         let mut shapes = with(&lanes);
-        while !shapes.broken().is_empty() {
+        while shapes.surplus() > 0 {
             let candidates = possible_lanes(&tenants, &shapes, places, LANE + inset);
             let mut tried = candidates.into_iter().map(|lane| (lane, with(&[&lanes[..], &[lane]].concat())));
-            let Some((lane, better)) = tried.find(|(_, it)| it.broken().len() < shapes.broken().len()) else {
+            let Some((lane, better)) = tried.find(|(_, it)| it.surplus() < shapes.surplus()) else {
                 break;
             };
             lanes.push(lane);
             shapes = better;
         }
         shapes
-    }
-
-    /// Deals the seats again, in the blocks over which the broken clusters are spread. The nodes of each cluster get seats
-    /// that follow each other.
-    fn reseated(&self, places: &Places, broken: &[ClusterId], by_columns: bool) -> Vec<Spot> {
-        let spots = &places.spots;
-        let cluster = |spot: &Spot| self.clusters.get(&spot.node).copied();
-        let block = |spot: &Spot| places.blocks.iter().position(|block| block.holds(spot.at));
-        let spread =
-            || spots.iter().filter(|it| cluster(it).is_some_and(|own| broken.contains(&own))).map(block);
-        let range = spread().min().flatten()..=spread().max().flatten();
-        let (mut seats, mut all): (Vec<Spot>, Vec<Spot>) =
-            spots.iter().partition(|it| range.contains(&block(it)));
-
-        let lines = |at: Point| {
-            let room = self.rooms.iter().find(|room| room.holds(at)).copied().unwrap_or_default();
-            if by_columns { (room.x as i32, room.y as i32) } else { (room.y as i32, room.x as i32) }
-        };
-        seats.sort_by_key(|seat| (block(seat), lines(seat.at)));
-        // Each second line runs backwards, so that it begins where the one before has ended.
-        let is_same_line = |a: &Spot, b: &Spot| block(a) == block(b) && lines(a.at).0 == lines(b.at).0;
-        for line in seats.chunk_by_mut(is_same_line).skip(1).step_by(2) {
-            line.reverse();
-        }
-        let middle = |spot: &Spot| {
-            let own = || (0..seats.len()).filter(|&place| cluster(&seats[place]) == cluster(spot));
-            1_000 * own().sum::<usize>() / own().count().max(1)
-        };
-        let mut nodes = seats.clone();
-        nodes.sort_by_cached_key(|spot| (middle(spot), cluster(spot)));
-        all.extend(nodes.iter().zip(&seats).map(|(node, seat)| Spot { at: seat.at, ..*node }));
-        all
     }
 }
 

@@ -1,22 +1,52 @@
 //! Draws cuts, and lines between nodes.
 
 use crate::palette::{Ink, Tone};
-use crate::scene::{Cut, Link, LinkKind, Trace};
+use crate::scene::{Cut, Enclosure, Link, LinkKind, Trace};
 
 use super::{Brush, Stroke};
 
-/// A red zigzag between the sides, and a dashed red ring around a node that is cut off alone.
+/// The edge of a neck consists of so many straight pieces.
+const NECK_PIECES: u8 = 16;
+
+/// A red zigzag between the sides, and a dashed red border around single or scattered nodes.
 pub(super) fn cut(cut: &Cut, brush: &mut dyn Brush) {
     let stroke = Stroke::new(Ink::Alarm, cut.width);
-    for ring in &cut.rings {
-        brush.disc(ring.at, ring.radius, if ring.idle { Ink::Idle } else { Ink::Stage }, 1.0);
-        brush.stroke(stroke.dashed(2.5 * cut.width, 2.5 * cut.width));
+    for own in &cut.enclosures {
+        enclosure(own, stroke.dashed(2.5 * cut.width, 2.5 * cut.width), brush);
     }
     brush.begin();
     for &(from, to) in &cut.lines {
-        brush.zigzag(from, to, 2.2 * cut.width);
+        brush.zigzag(from, to, Cut::SWING * cut.width);
     }
     brush.stroke(stroke);
+}
+
+/// All edges come first. Then the insides cover them wherever a neck opens into a ring.
+fn enclosure(enclosure: &Enclosure, edge: Stroke, brush: &mut dyn Brush) {
+    let ground = |idle: bool| if idle { Ink::Idle } else { Ink::Stage };
+    for ring in &enclosure.rings {
+        brush.ring(ring.at, ring.radius, edge);
+    }
+    for neck in &enclosure.necks {
+        brush.begin();
+        for aside in [neck.width / 2.0, -neck.width / 2.0] {
+            let at = |share: f32| neck.path.at(share).plus(neck.path.heading(share).left().times(aside));
+            brush.move_to(at(0.0));
+            for piece in 1..=NECK_PIECES {
+                brush.line_to(at(f32::from(piece) / f32::from(NECK_PIECES)));
+            }
+        }
+        brush.stroke(edge);
+    }
+    for neck in &enclosure.necks {
+        brush.begin();
+        brush.move_to(neck.path.from);
+        brush.quad_to(neck.path.control, neck.path.to);
+        brush.stroke(Stroke::new(ground(neck.idle), neck.width - edge.width));
+    }
+    for ring in &enclosure.rings {
+        brush.disc(ring.at, ring.radius - edge.width / 2.0, ground(ring.idle), 1.0);
+    }
 }
 
 pub(super) fn link(link: &Link, unit: f32, brush: &mut dyn Brush) {

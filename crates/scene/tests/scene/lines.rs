@@ -8,7 +8,7 @@ use recraft_scene::view::View;
 
 use crate::access::painted;
 use crate::check::Check;
-use crate::stage::{played, step};
+use crate::stage::played;
 use crate::steps::STAGES;
 
 /// A figure in a document, a laptop and a phone.
@@ -52,13 +52,6 @@ pub(crate) fn no_cut_crosses_the_terms_of_a_log() -> Check {
             }
         }
     })
-}
-
-#[test]
-fn one_line_parts_two_sides_that_a_slanted_line_would_hardly_separate() {
-    let step = step("merge-participant-says-no.01");
-    let lines = |mark: &Mark| if let Mark::Cut(cut) = mark { Some(cut.lines.len()) } else { None };
-    assert_eq!(step.picture(STAGES[0]).marks.iter().find_map(lines), Some(1));
 }
 
 pub(crate) fn no_seam_crosses_a_title_or_a_status() -> Check {

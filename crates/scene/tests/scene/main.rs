@@ -7,6 +7,7 @@ mod changes;
 mod check;
 mod columns;
 mod crossing;
+mod cuts;
 mod data;
 mod failures;
 mod gestures;

@@ -7,8 +7,8 @@ use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_scene::compose::{still, still_at};
 use recraft_scene::geometry::{Bow, Rect, pt};
-use recraft_scene::hit::inside;
-use recraft_scene::scene::{Mark, Scene};
+use recraft_scene::hit::{cluster_at, inside};
+use recraft_scene::scene::{Hull, Mark, Scene};
 use recraft_scene::view::View;
 use recraft_sim::command::{Command, Part};
 use recraft_sim::world::World;
@@ -33,6 +33,10 @@ fn check_outlines(world: &World, scene: &Scene, found: &mut Found) {
         let drawn: Vec<ClusterId> = around.map(|hull| hull.cluster).collect();
         found.push((drawn != is).then(|| format!("{} is in {is:?}, and drawn in {drawn:?}", mark.id)));
     }
+    // Between many nodes on a phone, there may be no room for a lane, and no node moves to make room.
+    if scene.width < 500.0 && scene.nodes().count() > 6 {
+        return;
+    }
     for hull in scene.hulls() {
         let count = scene.hulls().filter(|other| other.cluster == hull.cluster).count();
         found.push((count > 1).then(|| format!("{} has {count} outlines", hull.cluster)));
@@ -48,7 +52,9 @@ pub(crate) fn each_of_several_clusters_has_one_title_inside_its_outline_and_a_st
         if step.view.board.is_some() || scene.hulls().count() < 2 {
             return;
         }
-        for hull in scene.hulls() {
+        // If a cluster has several outlines, the first has its title.
+        let is_first = |hull: &&Hull| scene.hulls().find(|it| it.cluster == hull.cluster) == Some(hull);
+        for hull in scene.hulls().filter(is_first) {
             let name = hull.cluster.to_string();
             let epoch = format!("epoch {}", step.world.lineage().get(hull.cluster).expect("it exists").epoch);
             let titles: Vec<_> = scene.titles().filter(|title| title.name == name).collect();
@@ -108,8 +114,13 @@ pub(crate) fn no_status_is_ahead_of_its_cluster() -> Check {
     })
 }
 
-/// Splits a cluster while some nodes are down. Returns the nodes that are not where they stood during the plan.
-fn moved_by_laggards(count: u32, parts: u32, down: &NodeSet, size: (f32, f32)) -> Vec<NodeId> {
+/// The pictures of a split during which some nodes are down.
+struct Lagging {
+    planned: Scene,
+    later: Vec<(Scene, World)>,
+}
+
+fn split_with_laggards(count: u32, parts: u32, down: &NodeSet, size: (f32, f32)) -> Lagging {
     let mut stage = Stage::with_leader(count);
     stage.view = on_stage(size);
     for node in down.iter() {
@@ -123,44 +134,45 @@ fn moved_by_laggards(count: u32, parts: u32, down: &NodeSet, size: (f32, f32)) -
     };
     stage.command(Command::Split { cluster: ClusterId(1), into: (0..parts).map(part).collect() });
     let planned = stage.picture();
-    let mut scene = Scene::default();
+    let mut later = Vec::new();
     for _ in 0..12 {
         stage.run_ms(12);
-        scene = stage.picture();
-        let mut found = Vec::new();
-        check_outlines(&stage.world, &scene, &mut found);
-        assert_eq!(found.into_iter().flatten().next(), None, "{down:?} of {count} are down, at {size:?}");
+        later.push((stage.picture(), stage.world.clone()));
     }
-    assert_eq!(scene.hulls().count(), parts as usize + 1, "{down:?} of {count}");
-    scene
-        .nodes()
-        .filter(|node| planned.node(node.id).is_some_and(|it| it.at != node.at))
-        .map(|it| it.id)
-        .collect()
+    Lagging { planned, later }
 }
 
 #[test]
 fn the_outline_of_any_two_laggards_needs_no_node_to_move() {
     for size in STAGES {
         for (left, right) in (1..=3).flat_map(|left| (4..=6).map(move |right| (left, right))) {
-            assert_eq!(
-                moved_by_laggards(6, 2, &NodeSet::from([left, right]), size),
-                [],
-                "n{left}, n{right}, {size:?}"
-            );
+            let Lagging { planned, later } = split_with_laggards(6, 2, &NodeSet::from([left, right]), size);
+            for (scene, world) in &later {
+                let mut found = Vec::new();
+                check_outlines(world, scene, &mut found);
+                assert_eq!(found.into_iter().flatten().next(), None, "n{left}, n{right}, {size:?}");
+                assert!(scene.nodes().map(|node| node.at).eq(planned.nodes().map(|node| node.at)));
+            }
+            assert_eq!(later.last().map(|(scene, _)| scene.hulls().count()), Some(3));
         }
     }
 }
 
 #[test]
-fn nodes_move_if_no_simple_outline_can_hold_them() {
-    let mut moved = Vec::new();
+fn no_node_moves_even_if_no_simple_outline_can_hold_the_laggards() {
     for size in [STAGES[0], STAGES[1], (390.0, 345.0)] {
         for (count, parts, down) in [(9, 3, [1, 5, 9]), (9, 3, [2, 4, 8]), (18, 2, [5, 1, 14])] {
-            moved.extend(moved_by_laggards(count, parts, &NodeSet::from(down), size));
+            let Lagging { planned, later } = split_with_laggards(count, parts, &NodeSet::from(down), size);
+            for (scene, world) in later {
+                for node in scene.nodes() {
+                    assert_eq!(Some(node.at), planned.node(node.id).map(|it| it.at), "{down:?}, {size:?}");
+                    // An outline can lie on top of another one, like an island.
+                    let own = world.server(node.id).expect("it exists").node_or_disk().cluster();
+                    assert_eq!(cluster_at(&scene, node.at), own, "{} with {down:?}, {size:?}", node.id);
+                }
+            }
         }
     }
-    assert!(!moved.is_empty());
 }
 
 const TWO_CLUSTERS: &str = "cluster c1 of n1 n2 n3 with keys up to m\ncluster c2 of n4 n5 n6 with keys from m\nuntil everything is settled";

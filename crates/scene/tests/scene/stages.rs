@@ -2,10 +2,10 @@
 
 use recraft_protocol::node::Node;
 use recraft_protocol::types::NodeId;
-use recraft_scene::geometry::{Point, Rect};
+use recraft_scene::geometry::Rect;
 use recraft_scene::hit::hit;
 use recraft_scene::palette::Theme;
-use recraft_scene::scene::{Face, Fare, FlightMark, Look, Mark, Scene, Strip};
+use recraft_scene::scene::{Face, Fare, FlightMark, Look, Scene, Strip};
 use recraft_scene::svg::svg;
 use recraft_scene::view::{Labels, Target};
 use recraft_sim::command::Command;
@@ -143,27 +143,6 @@ fn opposite_messages_between_two_nodes_do_not_overlap() {
         }
     }
     assert!(met > 5, "some do meet: {met}");
-}
-
-#[test]
-fn a_cut_separates_nodes_that_cannot_reach_each_other() {
-    let mut stage = Stage::with_leader(5);
-    stage.command(Command::Partition { groups: vec![[NodeId(1), NodeId(4)].into_iter().collect()] });
-    let picture = stage.picture();
-    let lines =
-        picture.marks.iter().find_map(|mark| if let Mark::Cut(cut) = mark { Some(&cut.lines) } else { None });
-    let lines = lines.expect("a cut");
-    for a in [1, 4] {
-        for b in [2, 3, 5] {
-            let ends = [a, b].map(|n| picture.node(NodeId(n)).expect("a node").at);
-            assert!(lines.iter().any(|&line| cross(line, (ends[0], ends[1]))), "n{a} and n{b}");
-        }
-    }
-}
-
-fn cross((a, b): (Point, Point), (c, d): (Point, Point)) -> bool {
-    let side = |p: Point, q: Point, r: Point| q.minus(p).left().dot(r.minus(p)) > 0.0;
-    side(a, b, c) != side(a, b, d) && side(c, d, a) != side(c, d, b)
 }
 
 #[test]

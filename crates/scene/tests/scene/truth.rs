@@ -194,20 +194,6 @@ fn a_copy_and_the_advice_to_ask_the_leader_have_labels() {
 }
 
 #[test]
-fn a_partition_into_two_sides_is_one_line() {
-    for (nodes, side) in [(4, "n1 n3"), (5, "n1 n3"), (6, "n1 n3 n5")] {
-        let scene = picture(&format!("nodes {nodes}\npartition {side}"));
-        let lines = scene
-            .marks
-            .iter()
-            .find_map(|mark| if let Mark::Cut(cut) = mark { Some(&cut.lines) } else { None });
-        let ends: Vec<Point> = lines.expect("a cut").iter().flat_map(|line| [line.0, line.1]).collect();
-        let is_loose = |end: &&Point| ends.iter().filter(|other| other.distance(**end) < 1.0).count() == 1;
-        assert_eq!(ends.iter().filter(is_loose).count(), 2, "{side} of {nodes}");
-    }
-}
-
-#[test]
 fn labels_claim_only_what_has_happened() {
     let cases = [
         ("12-one-at-a-time-and-joint.15", ">returning<", ">no data<"),

@@ -289,7 +289,7 @@ fn clusters_and_faults() -> [Item; 16] {
         item(
             Mark::Cut,
             t!("Partition"),
-            t!("A red zigzag line, or a dashed red ring around a single node. No message can cross it."),
+            t!("A red zigzag line, or a dashed red border around nodes. No message can cross it."),
         ),
         item(Mark::Severed, t!("Cut link"), t!("Messages in the direction of the arrow are lost.")),
         item(Mark::Lost, t!("Lost message"), t!("It breaks apart and fades at the point where it was lost.")),
