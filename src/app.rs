@@ -226,7 +226,6 @@ impl App {
                 Change::View => return true,
                 Change::Run => {}
             },
-            Msg::CutHere => self.stage.cut_here(page),
             Msg::Stage(StageMsg::Cell(right, down)) => self.stage.select_cell(right, down, page),
             Msg::Stage(msg @ (StageMsg::Winners | StageMsg::Safe)) => self.stage.toggle_answer(&msg, page),
             Msg::Stage(look) => return self.stage.look_at(look, page),

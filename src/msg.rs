@@ -32,8 +32,6 @@ pub enum Msg {
     Point(Phase, Pointer),
     /// Show another part of the stage.
     Stage(StageMsg),
-    /// Cut the network along the line that the user has drawn through a cluster.
-    CutHere,
     /// The size of the stage has changed, or the preferences of the device.
     Resized,
     /// The browser starts to print the page, or has finished.

@@ -130,8 +130,6 @@ impl App {
             // `give_up` has already put the dragged item back.
         } else if self.stage.hand.cutting {
             self.stage.hand.cutting = false;
-        } else if self.stage.forget_line() {
-            // The line is gone, and nothing else closes.
         } else if self.page.session.draft_by_hand().is_some() {
             self.page.act(Action::Edit(None));
         } else if self.page.places.presenting {

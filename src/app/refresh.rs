@@ -26,7 +26,6 @@ impl App {
         if !self.page.has_run() {
             return self.refresh_log();
         }
-        self.stage.reconsider_line(&mut self.page);
         let has_moved = self.uncover_selected();
         self.timeline.place_thumb(&self.page);
         let has_changed = self.compute_panels();

@@ -46,9 +46,7 @@ fn keys() -> [(&'static [&'static str], &'static str); 31] {
         (&["1 – 9"], t!("Select node n1 … n9")),
         (
             &["X"],
-            t!(
-                "Cut: draw a line through a cluster to split it or to cut the network, or from node to node to cut a link"
-            ),
+            t!("Cut: draw a line through a cluster to cut the network, or from node to node to cut a link"),
         ),
         (&["F"], t!("Zoom to the selected cluster, or fit everything to the screen")),
         (

@@ -405,8 +405,6 @@ pub enum StageMsg {
     Fit,
     /// Pick up the scissors, or put them away.
     Scissors,
-    /// Neither split nor cut along the line that the user has drawn.
-    ForgetLine,
     /// Show the terms of all nodes and entries, or only those that are needed.
     Terms,
     /// On the board: select the entry that is so many columns to the right, and so many rows down.

@@ -40,25 +40,6 @@ impl Motion {
         beyond(&self.stands(), line)
     }
 
-    /// Divides the members of a cluster along a line. The group that is further left or up comes first, because
-    /// it will get the first keys. `None` if all of them are on one side.
-    #[must_use]
-    pub fn halves(&self, members: &NodeSet, line: (Point, Point)) -> Option<[NodeSet; 2]> {
-        let stands = self.stands();
-        let beyond = beyond(&stands, line);
-        let sides = [members.without(&beyond), members.intersection(&beyond)];
-        let middle = |side: &NodeSet| {
-            Point::mean(stands.iter().filter(|(node, _)| side.contains(*node)).map(|&(_, at)| at))
-        };
-        let way = middle(&sides[1]).minus(middle(&sides[0]));
-        let swaps = if way.x.abs() > 0.5 * way.y.abs() { way.x < 0.0 } else { way.y < 0.0 };
-        let [one, other] = sides;
-        if one.is_empty() || other.is_empty() {
-            return None;
-        }
-        Some(if swaps { [other, one] } else { [one, other] })
-    }
-
     /// The result of dropping `node` at a point, and the sides of the partition after that. `None` if the sides
     /// do not change.
     #[must_use]
@@ -97,8 +78,7 @@ fn beyond(stands: &[Stand], (from, to): (Point, Point)) -> NodeSet {
 }
 
 /// The sides after these nodes have been separated from all others. `None` if nothing changes.
-#[must_use]
-pub fn parted(sides: &[NodeSet], apart: &NodeSet) -> Option<Vec<NodeSet>> {
+fn parted(sides: &[NodeSet], apart: &NodeSet) -> Option<Vec<NodeSet>> {
     let mut parts: Vec<NodeSet> =
         sides.iter().flat_map(|side| [side.without(apart), side.intersection(apart)]).collect();
     parts.retain(|part| !part.is_empty());

@@ -7,15 +7,10 @@ use recraft_scene::view::Covered;
 
 use crate::page::Page;
 
-use super::Stage;
-
-/// The style sheets hide some buttons, and wrap the warning, on a stage that is narrower than this.
+/// The style sheets hide some buttons on a stage that is narrower than this.
 const NARROW_PX: f32 = 640.0;
 /// They also hide these buttons on a stage that is lower than this.
 const LOW_PX: f32 = 300.0;
-/// The height of the warning about a planned change.
-const WARNING_PX: f32 = 30.0;
-const WRAPPED_WARNING_PX: f32 = 50.0;
 
 /// The sizes of the controls, which are larger for a finger than for a mouse.
 struct Sizes {
@@ -54,25 +49,11 @@ const FOR_FINGER: Sizes = Sizes {
     note: 58.0,
 };
 
-impl Stage {
-    /// What is covered of a stage of this size.
-    pub(super) fn covered(&self, width: f32, height: f32, page: &Page) -> Covered {
-        let sizes = if page.device.has_touch() { &FOR_FINGER } else { &FOR_MOUSE };
-        Covered { corner: toolbar(width, height, sizes, page), top: self.notes_height(sizes, page) }
-    }
-
-    /// How much of the upper edge is covered.
-    fn notes_height(&self, sizes: &Sizes, page: &Page) -> f32 {
-        let draft = page.session.draft_by_hand();
-        let mut height = 0.0;
-        if draft.is_some() || self.only_cuts().is_some() || page.session.hold_to_explain().is_some() {
-            height += sizes.note;
-        }
-        if draft.is_some_and(|draft| draft.warning(page.session.world()).is_some()) {
-            height += if self.scene.width < NARROW_PX { WRAPPED_WARNING_PX } else { WARNING_PX };
-        }
-        height
-    }
+/// What is covered of a stage of this size.
+pub(super) fn covered(width: f32, height: f32, page: &Page) -> Covered {
+    let sizes = if page.device.has_touch() { &FOR_FINGER } else { &FOR_MOUSE };
+    let has_note = page.session.draft_by_hand().is_some() || page.session.hold_to_explain().is_some();
+    Covered { corner: toolbar(width, height, sizes, page), top: if has_note { sizes.note } else { 0.0 } }
 }
 
 /// The width and height of the toolbar in the lower right corner. On a wide stage, it is a column, otherwise a row. The

@@ -6,7 +6,7 @@
 //! | `cue` | decides what is lit in a lesson, and which kinds of marks wait |
 //! | `covered` | tells the picture where buttons and notes lie on top of it |
 //! | `pointer` | turns clicks and drags into actions of the session |
-//! | `line` | a line that the user draws to split a cluster or to cut the network |
+//! | `line` | a line that the user draws to cut the network |
 //! | `tools` | the toolbar and the wheel: zoom, scissors, terms |
 //! | `tips` | texts that explain a badge or a tool |
 //! | `questions` | the questions about a slide, below the board |
@@ -41,7 +41,6 @@ use crate::msg::Msg;
 use crate::page::Page;
 
 use bars::Bars;
-use line::DrawnLine;
 
 pub use pointer::Change;
 
@@ -54,8 +53,6 @@ pub struct Stage {
     holds_for_drag: bool,
     /// The node of the first screen on which the pointer went down.
     pressed: Option<NodeId>,
-    /// The line that the user has drawn through a cluster, until they choose what it means.
-    line: Option<DrawnLine>,
     /// While the user moves a border of a planned split: the key at which the border was before.
     border_began_at: Option<String>,
     /// The buttons beside a message.
@@ -104,7 +101,6 @@ impl Stage {
     pub fn begin_again(&mut self) {
         self.motion = Motion::new();
         self.hand = Hand::default();
-        self.line = None;
         self.terms = None;
         self.answers = Answers::default();
         self.waits = None;

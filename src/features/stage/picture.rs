@@ -20,6 +20,7 @@ use crate::session::{LessonCard, Session};
 
 use super::Stage;
 use super::bars::Bars;
+use super::covered::covered;
 use super::cue::cue;
 
 /// Below this share of real time, the reader can follow single messages.
@@ -85,8 +86,8 @@ impl Stage {
             labels: Labels::Auto,
             reduced_motion: page.device.is_still(),
             camera: self.hand.camera,
-            grip: self.grip(),
-            covered: self.covered(width as f32, height as f32, page),
+            grip: self.hand.grip,
+            covered: covered(width as f32, height as f32, page),
             captions: false,
             asks: page.activity().hides_the_answer(&page.session) || self.is_unanswered_slide(page),
             terms: self.shows_terms(page),

@@ -71,9 +71,7 @@ impl Stage {
         }
         match gesture {
             Gesture::Hover(_) => return Change::View,
-            Gesture::Look(camera) => {
-                return Change::of_view(self.forget_line() || was_whole != camera.is_whole());
-            }
+            Gesture::Look(camera) => return Change::of_view(was_whole != camera.is_whole()),
             Gesture::Seen => return Change::of_view(phase != Phase::Move),
             Gesture::Select(_) if is_manager_at(&self.scene, pointer.at) => switch_manager(page),
             Gesture::Select(target) => match key_at(&self.scene, pointer.at) {

@@ -41,7 +41,6 @@ impl Stage {
                 Some(t!("Click a node to move it to the other cluster. Drag the letter to move the border."))
             }
             Some(Draft::Merge(_)) => Some(t!("The clusters become one, with all their keys.")),
-            None if self.only_cuts().is_some() => self.only_cuts(),
             None if self.hand.cutting => Some(t!(
                 "Draw a line through a cluster, or from node to node. With the keyboard, use More → Partition…."
             )),

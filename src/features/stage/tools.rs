@@ -39,7 +39,6 @@ impl Stage {
             StageMsg::Fit => self.hand.fit(page.watched().marked, &self.scene),
             StageMsg::Scissors => {
                 self.hand.cutting = !self.hand.cutting;
-                self.forget_line();
                 return true;
             }
             StageMsg::Point(shown) => {
@@ -49,7 +48,7 @@ impl Stage {
                 }
                 return false;
             }
-            StageMsg::ForgetLine | StageMsg::Cell(..) | StageMsg::Winners | StageMsg::Safe => {}
+            StageMsg::Cell(..) | StageMsg::Winners | StageMsg::Safe => {}
             StageMsg::Terms => self.terms = Some(!self.shows_terms(page)),
             StageMsg::Key(key) => self.motion.choose_key(&key),
             StageMsg::SaveBars => {
@@ -58,9 +57,7 @@ impl Stage {
                 }
             }
         }
-        // The line belongs to the part of the stage that was visible.
-        let had_line = self.forget_line();
         page.frames.request();
-        had_line || was_whole != self.hand.camera.is_whole()
+        was_whole != self.hand.camera.is_whole()
     }
 }

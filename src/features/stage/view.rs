@@ -60,8 +60,6 @@ pub fn stage(stage: &Stage, page: &Page, above: Html) -> Html {
             .child(board_in_words(stage, page))
             .into();
     }
-    let only_cuts = stage.only_cuts();
-    let asks = session.draft_by_hand().is_some() || only_cuts.is_some();
     let is_new = session.world().now_us() == 0 && !session.playback().is_moving() && !session.has_lesson();
     let words = board_in_words(stage, page);
     div("stage")
@@ -69,8 +67,8 @@ pub fn stage(stage: &Stage, page: &Page, above: Html) -> Html {
         .class_if("rows", words.is_some())
         .child(picture(stage, page, scrolls))
         .child(words)
-        .child(if asks {
-            Some(planned(session.draft_by_hand(), only_cuts, session, on))
+        .child(if let Some(draft) = session.draft_by_hand() {
+            Some(planned(draft, session, on))
         } else {
             session.hold_to_explain().map(|hold| on_hold(hold, on))
         })
@@ -219,56 +217,32 @@ fn result(draft: &Draft, session: &Session) -> String {
     draft.outcome(session.world()).into_iter().map(one).collect::<Vec<_>>().join(signs().space)
 }
 
-/// Asks what to do with a line, or with two clusters that were put together. A line always gets the same buttons.
-/// `only_cuts` says why it cannot split a cluster.
-fn planned(draft: Option<&Draft>, only_cuts: Option<&str>, session: &Session, on: &Callback<Msg>) -> Html {
+/// Asks whether to merge two clusters that the user has put together.
+fn planned(draft: &Draft, session: &Session, on: &Callback<Msg>) -> Html {
     let world = session.world();
-    let name = match draft.map(|draft| draft.proposal(world)) {
-        Some(Proposal::Merge(one, others)) if others.len() == 1 => {
+    let name = match draft.proposal(world) {
+        Proposal::Merge(one, others) if others.len() == 1 => {
             t!("Merge {coordinator} and {other}", coordinator = one, other = others[0])
         }
-        _ => t!("Split the cluster here").to_owned(),
+        _ => t!("Merge").to_owned(),
     };
-    let is_line = !matches!(draft, Some(Draft::Merge(_)));
-    let result =
-        draft.map_or_else(|| only_cuts.unwrap_or_default().to_owned(), |draft| result(draft, session));
-    // In a task, the main button is one that the task allows.
-    let forbidden = session.task_refuses(if is_line { ActionKind::Split } else { ActionKind::Merge });
-    let cut = || {
-        button("button")
-            .class_if("primary", forbidden.is_some())
-            .id("cut-here")
-            .on_click(press(on, Msg::CutHere))
-            .child(t!("Cut the network here"))
-    };
-    let cancel = match draft {
-        Some(_) => Msg::Act(Action::Edit(None)),
-        None => Msg::Stage(StageMsg::ForgetLine),
-    };
-    let why_not = match only_cuts {
-        Some(why) if draft.is_none() => Some(why),
-        _ => forbidden.as_deref(),
-    };
-    let warning = if forbidden.is_none() { draft.and_then(|draft| draft.warning(world)) } else { None };
-    let split = match why_not {
+    let merge = match session.task_refuses(ActionKind::Merge) {
         Some(why) => {
-            unless(button("button").id("plan").child(name.clone()), Some(why), Action::Edit(None), on)
+            unless(button("button").id("plan").child(name.clone()), Some(&why), Action::Edit(None), on)
         }
-        None => carry_out("plan", name.clone(), draft.and_then(|draft| draft.command(world)), on),
+        None => carry_out("plan", name.clone(), draft.command(world), on),
     };
     div("planned")
         .id("planned")
         .role("group")
         .label(name)
-        .child(span("hidden-visually").role("status").child(result))
-        .child(split)
-        .child(is_line.then(cut))
+        .child(span("hidden-visually").role("status").child(result(draft, session)))
+        .child(merge)
         .child(
             icon_button(Icon::Close, t!("Cancel"), t!("Cancel (Esc)"))
                 .id("plan-cancel")
-                .on_click(press(on, cancel)),
+                .on_click(act(on, Action::Edit(None))),
         )
-        .child(warning.map(|text| span("warns").role("status").child(text)))
         .into()
 }
 
@@ -290,7 +264,9 @@ pub fn tools(stage: &Stage, page: &Page) -> Html {
                 "button quiet icon",
                 Icon::Scissors,
                 t!("Cut"),
-                t!("Draw a line through a cluster to split it or to cut the network, or from node to node to cut a link (X)"),
+                t!(
+                    "Draw a line through a cluster to cut the network, or from node to node to cut a link (X)"
+                ),
             )
             .id("scissors")
             .class_if("taken", hand.cutting)

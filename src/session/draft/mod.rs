@@ -13,7 +13,6 @@ use recraft_scene::proposal::Proposal;
 use recraft_sim::command::{Command, Part};
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
-use recraft_words::t;
 
 use super::{Editor, Session};
 
@@ -64,21 +63,6 @@ impl Draft {
         let down: NodeSet = members.iter().filter(is_down).collect();
         let draft = SplitDraft::even(cluster, members, &down, view.ranges(), 2);
         Some(Self::Split(draft.named(world.next_cluster())))
-    }
-
-    /// The split of a cluster that the user has drawn. The halves are in the order of the keys.
-    ///
-    /// # Errors
-    /// Says why the cluster cannot split now.
-    pub fn split_along(cluster: ClusterId, halves: &[NodeSet; 2], world: &World) -> Result<Self, String> {
-        let is_led = world.cluster(cluster).is_some_and(|view| view.leader.is_some());
-        match Self::split(cluster, world) {
-            _ if !is_led => Err(t!("{cluster} cannot split now, because it has no leader.", cluster)),
-            Some(Self::Split(draft)) if Self::Split(draft.clone()).fits(world) => {
-                Ok(Self::Split(draft.along(halves)))
-            }
-            _ => Err(t!("{cluster} cannot split now, because another change is in progress.", cluster)),
-        }
     }
 
     /// The merge of a cluster with another, or with the only other one.
@@ -230,26 +214,5 @@ impl Session {
         let cluster = self.draft.take().map(|draft| draft.cluster());
         self.draft =
             cluster.zip(self.selected.editor).and_then(|(cluster, editor)| self.draft_for(cluster, editor));
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::session::{Action, Preset};
-
-    #[test]
-    fn a_drawn_split_says_why_it_is_not_possible_now() {
-        let halves = [NodeSet::from([1, 2]), NodeSet::from([3, 4, 5])];
-        let drawn = |session: &Session| Draft::split_along(ClusterId(1), &halves, session.world());
-        let mut session = Session::new(Preset::Five, 7);
-        assert_eq!(drawn(&session), Err("c1 cannot split now, because it has no leader.".into()));
-        session.history_mut().play_to(1_000_000);
-        let draft = drawn(&session).expect("there is a leader");
-        session.act(Action::Do(draft.command(session.world()).expect("it is possible")));
-        assert_eq!(
-            drawn(&session),
-            Err("c1 cannot split now, because another change is in progress.".into())
-        );
     }
 }

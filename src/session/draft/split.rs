@@ -47,17 +47,6 @@ impl SplitDraft {
         Self { first, ..self }
     }
 
-    /// Puts each member into the subcluster of its side. The sides are in the order of the keys.
-    #[must_use]
-    pub fn along(mut self, sides: &[NodeSet]) -> Self {
-        for node in self.members.clone().iter() {
-            if let Some(side) = sides.iter().position(|side| side.contains(node)) {
-                self.send(node, side);
-            }
-        }
-        self
-    }
-
     /// Whether this draft is about a cluster with these members and keys.
     pub fn fits(&self, cluster: ClusterId, members: &NodeSet, ranges: &KeyRanges) -> bool {
         self.cluster == cluster && self.members == *members && self.ranges == *ranges
@@ -470,13 +459,13 @@ mod tests {
     }
 
     #[test]
-    fn a_line_decides_the_groups_and_a_click_moves_a_node() {
-        let mut draft = draft(5, 2).along(&[NodeSet::from([2, 4]), NodeSet::from([1, 3, 5])]);
-        assert_eq!(draft.proposed()[0].members, NodeSet::from([2, 4]));
+    fn a_click_moves_a_node_to_the_next_subcluster() {
+        let mut draft = draft(5, 2);
+        assert_eq!(draft.proposed()[0].members, NodeSet::from([1, 2, 3]));
         draft.send_on(NodeId(5));
         draft.send_on(NodeId(2));
         let plan = draft.plan();
         let parts: Vec<_> = plan.subs.iter().map(|sub| (sub.cluster.0, sub.members.clone())).collect();
-        assert_eq!(parts, [(2, NodeSet::from([4, 5])), (3, NodeSet::from([1, 2, 3]))]);
+        assert_eq!(parts, [(2, NodeSet::from([1, 3, 5])), (3, NodeSet::from([2, 4]))]);
     }
 }

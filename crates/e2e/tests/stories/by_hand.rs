@@ -1,5 +1,5 @@
-//! Splits and merges by hand: a line through a cluster, a title that is dropped on another cluster, and the same with
-//! only the keyboard. The stage shows the plan before anything happens.
+//! Cuts, splits and merges by hand: a line between nodes, the handle of a planned split, a title that is dropped on another
+//! cluster, and a split with only the keyboard. The stage shows a plan before anything happens.
 
 use recraft_e2e::{Outcome, Page, Size, in_each_browser, key};
 
@@ -23,32 +23,16 @@ fn at([left, top, width, height]: [f64; 4], x: f64, y: f64) -> At {
     (left + width * x, top + height * y)
 }
 
-/// What the plan would create, in words.
-fn plan(page: &Page) -> Outcome<String> {
-    page.script("return document.querySelector('#planned [role=status]').textContent;")
-}
-
-fn wait_for_plan(page: &Page, what: &str, is_so: impl Fn(&str) -> bool) -> Outcome<String> {
-    page.wait_for(what, || Ok(Some(plan(page)?).filter(|plan| is_so(plan))))
-}
-
 /// How the user drags: with the mouse, or with a finger.
 type Drag = fn(&Page, At, At) -> Outcome;
 
 #[test]
-fn a_line_through_a_cluster_splits_it_and_a_dragged_title_merges_the_parts() {
+fn a_dragged_title_merges_two_clusters() {
     in_each_browser(|page| {
         let ways: [(Size, Drag); 2] = [(Size::DESKTOP, Page::drag), (Size::PHONE, Page::drag_by_touch)];
         for (size, drag) in ways {
-            let place = open(page, size)?;
-            page.find("#scissors")?.click()?;
-            drag(page, at(place, 0.5, 0.9), at(place, 0.52, 0.2))?;
-            page.by_role("button", "Cut the network here")?;
-            let drawn =
-                wait_for_plan(page, "two clusters", |plan| plan.contains("c2: ") && plan.contains("c3: "))?;
-            assert!(drawn.contains("before n") && drawn.contains("from n"), "{drawn}");
-            page.expect_accessible(&format!("a drawn split on a {}", size.name))?;
-            page.by_role("button", "Split the cluster here")?.click()?;
+            open(page, size)?;
+            page.find("#offer-split")?.click()?;
             page.leader("c2")?;
             page.leader("c3")?;
             page.find("#offer-merge:not([aria-disabled])")?;
@@ -58,6 +42,7 @@ fn a_line_through_a_cluster_splits_it_and_a_dragged_title_merges_the_parts() {
             drag(page, (title.0, title.1 + 12.0), at(place, 0.75, 0.7))?;
             let merge = page.find("#plan")?;
             assert_eq!(merge.text()?, "Merge c2 and c3");
+            page.expect_accessible(&format!("a planned merge on a {}", size.name))?;
             merge.click()?;
             page.leader("c4")?;
         }
@@ -66,55 +51,44 @@ fn a_line_through_a_cluster_splits_it_and_a_dragged_title_merges_the_parts() {
 }
 
 #[test]
-fn every_line_has_the_same_buttons_and_can_begin_in_the_text_above_the_stage() {
+fn a_line_cuts_the_network_at_once_and_can_begin_in_the_text_above_the_stage() {
     in_each_browser(|page| {
         let ways: [(Size, Drag); 2] = [(Size::DESKTOP, Page::drag), (Size::PHONE, Page::drag_by_touch)];
         for (size, drag) in ways {
-            page.resize(size)?;
-            // There is no leader yet.
-            page.open_as_is("preset=five&seed=3&panels=0")?;
-            let place = stage(page)?;
+            let place = open(page, size)?;
             let [left, top, width, height] = page.find("#now-what")?.place()?;
             page.find("#scissors")?.click()?;
             drag(page, (left + width / 2.0, top + height / 2.0), at(place, 0.52, 0.9))?;
-            let split = page.by_role("button", "Split the cluster here")?;
-            assert!(split.attribute("aria-disabled")?.is_some());
-            let why = plan(page)?;
-            assert!(why.contains("it has no leader"), "{why}");
-            assert!(page.all("#stage-heal")?.is_empty(), "the user has not chosen yet");
-            page.by_role("button", "Cut the network here")?.click()?;
             page.find("#stage-heal")?;
             assert!(page.all("#planned")?.is_empty());
+            assert_eq!(stage(page)?, place);
         }
         Ok(())
     });
 }
 
 #[test]
-fn a_click_moves_a_node_and_the_handle_moves_the_keys() {
+fn the_handle_of_a_planned_split_moves_the_keys() {
     in_each_browser(|page| {
-        let place = open(page, Size::DESKTOP)?;
+        open(page, Size::DESKTOP)?;
         page.find("#play")?.click()?;
-        page.find("#scissors")?.click()?;
-        page.drag(at(place, 0.5, 0.9), at(place, 0.52, 0.2))?;
-        let drawn = wait_for_plan(page, "two clusters", |plan| plan.contains("c3: "))?;
+        page.select("c1")?;
+        page.find("#open-split")?.click()?;
+        let key =
+            || page.script::<String>("return document.querySelector('#split-editor input.input').value;");
+        page.find("#split-editor")?;
+        let planned = key()?;
         // The handle is on the key line, between the two groups. One of these places has it.
-        let moved = page.wait_for("the border to move", || {
+        page.wait_until("the border to move", || {
             for x in [0.4, 0.45, 0.5, 0.55, 0.6] {
                 let [left, top, width, _] = stage(page)?;
-                page.drag((left + width * x, top + 60.0), (left + width * (x + 0.12), top + 60.0))?;
-                let now = plan(page)?;
-                if now != drawn {
-                    return Ok(Some(now));
+                page.drag((left + width * x, top + 24.0), (left + width * (x + 0.12), top + 24.0))?;
+                if key()? != planned {
+                    return Ok(true);
                 }
             }
-            Ok(None)
-        })?;
-        assert!(!moved.contains("before n"), "{moved}");
-        page.find("#cut-here")?.click()?;
-        page.find("#stage-heal")?;
-        assert!(page.all("#planned")?.is_empty());
-        Ok(())
+            Ok(false)
+        })
     });
 }
 

@@ -67,7 +67,6 @@ fn cut_the_network(page: &Page) -> Outcome {
     page.find("#scissors[aria-pressed='true']")?;
     let x = left + width * 0.42;
     page.drag((x, top + height - 12.0), (x, top + height - 70.0))?;
-    page.find("#cut-here")?.click()?;
     page.wait_for_text("Command: partition the network into")?;
     // The scissors cut only once.
     page.find("#scissors[aria-pressed='false']")?;
