@@ -8,6 +8,8 @@
 //! draw another frame. With reduced motion, everything arrives immediately, and the old picture fades out
 //! ([`Motion::fade`]).
 
+mod merging;
+
 use recraft_history::lesson::{Cue, Shown};
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, ClusterId, Epoch, Index, NodeId};
@@ -28,6 +30,8 @@ use crate::subject::of_run::RunSource;
 use crate::subject::{Node, Role, Subject, Transit};
 use crate::travel::Travel;
 use crate::view::{Covered, Grip, View};
+
+use merging::{Merging, has_recoloured};
 
 /// The number of cells that the stage shows of each log.
 pub const STRIP_CELLS: u64 = 6;
@@ -119,6 +123,8 @@ pub struct Motion {
     nodes: Table<NodeId, Glide>,
     /// The moving outlines, in the order of those in `places`.
     hulls: Vec<(ClusterId, Morph)>,
+    /// The merge whose outlines have not joined yet.
+    merging: Option<Merging>,
     /// The index to which the logs of each cluster are scrolled.
     log_ends: Table<ClusterId, Spring>,
     clients: Table<Guest, Travel<2>>,
@@ -183,15 +189,23 @@ impl Motion {
         let resized = self.size != (view.width, view.height);
         let fades = view.reduced_motion && self.begun && !resized;
         let real = dt_s.clamp(0.0, LONGEST_STEP);
-        let plan = plan(subject, view.captions);
+        let mut plan = plan(subject, view.captions);
+        self.follow_merge(subject, view, &mut plan, real);
         let seating =
             subject.board.as_ref().map(|board| Seating::of(board, &subject.clients, view, subject.names));
         let replaced = resized || self.covered != view.covered || plan != self.plan || !self.begun;
         let replaced = replaced || seating != self.seating;
         if replaced {
-            self.places = seating.as_ref().map_or_else(|| place(&plan, view), |rows| rows.place(&plan, view));
+            let places = seating.as_ref().map_or_else(|| place(&plan, view), |rows| rows.place(&plan, view));
+            let has_joined = self.plan.apart.is_some() && plan.apart.is_none();
+            let is_in_place = places.spots == self.places.spots;
+            self.places = places;
             self.seating = seating;
-            self.reshape();
+            if is_in_place && (has_joined || has_recoloured(subject, &self.plan, &plan)) {
+                self.replace_hulls();
+            } else {
+                self.reshape();
+            }
             self.plan = plan;
             self.size = (view.width, view.height);
             self.covered = view.covered;
@@ -210,6 +224,7 @@ impl Motion {
             |spot: &Spot| self.nodes.get(&spot.node).is_some_and(|it| (it.at().0.x - spot.at.x).abs() < 1.0);
         self.has_rows = self.seating.is_some() && (self.has_rows || self.places.spots.iter().all(is_home));
         self.move_hulls(dt_place);
+        self.unsettled |= self.merging.as_ref().is_some_and(|merging| merging.waits(&self.plan));
         self.scroll_logs(subject, dt);
         self.move_clients(dt_place);
         self.let_losses_fade(subject, if self.begun { real } else { 0.0 });
@@ -276,6 +291,28 @@ impl Motion {
             glide.way = Travel::at([at.x, at.y, glide.at().1]);
             glide.carried = true;
         }
+    }
+
+    /// Adds to the plan what keeps the outlines of a merge apart.
+    fn follow_merge(&mut self, subject: &Subject, view: &View, plan: &mut Plan, dt: f32) {
+        if view.reduced_motion || subject.board.is_some() || !plan.has_columns() {
+            self.merging = None;
+            return;
+        }
+        if let Some(merging) = Merging::beginning(subject, &self.plan, plan) {
+            self.merging = Some(merging);
+        }
+        let Some(merging) = &mut self.merging else { return };
+        plan.apart = merging.advance(subject, &self.plan, plan, dt);
+        if plan.apart.is_none() {
+            self.merging = None;
+        }
+    }
+
+    /// Gives each outline its new shape at once. On the way there, outlines would cross, and leave nodes outside.
+    fn replace_hulls(&mut self) {
+        let arrived = |outline: &Outline| (outline.cluster, Morph::at(outline.points.clone()));
+        self.hulls = self.places.outlines.iter().map(arrived).collect();
     }
 
     /// Lets each outline change into its new shape. That of a new cluster grows from around its nodes.

@@ -9,6 +9,7 @@
 //!
 //! The same structure always has the same places. Nothing moves because of a partition, a crash, a new leader or a message.
 
+mod apart;
 mod clearance;
 mod columns;
 mod doors;
@@ -31,6 +32,7 @@ use crate::geometry::{Point, Rect, pt};
 use crate::subject::{Client, Group, Subject};
 use crate::view::{Covered, View};
 
+pub(crate) use apart::Apart;
 pub(crate) use clearance::Clearance;
 use columns::{Columns, Spacing};
 pub use doors::{Guest, Seat};
@@ -105,7 +107,7 @@ pub struct Places {
     pub spots: Vec<Spot>,
     /// The groups, in the order of the stage.
     pub homes: Vec<Home>,
-    /// One for each cluster that has nodes.
+    /// One for each cluster that has nodes, or several if its nodes cannot be joined.
     pub outlines: Vec<Outline>,
     /// The box of each block of nodes, in the order of the stage. A ring has none.
     pub(crate) blocks: Vec<Rect>,
@@ -267,6 +269,8 @@ pub struct Plan {
     pub(crate) groups: Vec<NodeGroup>,
     /// The cluster in which each node of a group is now.
     clusters: Table<NodeId, ClusterId>,
+    /// What keeps the outlines of a merged cluster apart for a moment. Only a moving picture has this.
+    pub(crate) apart: Option<Apart>,
     spares: Vec<NodeId>,
     /// The nodes of each column, if there are regions.
     regions: Vec<NodeSet>,
@@ -336,6 +340,26 @@ impl Plan {
     fn is_ring(&self) -> bool {
         self.regions.is_empty() && !self.titled && self.groups.len() == 1
     }
+
+    /// Whether the clusters are in columns. There, nodes keep their places in a merge.
+    pub(crate) fn has_columns(&self) -> bool {
+        self.regions.is_empty() && !self.is_ring()
+    }
+
+    /// The nodes that are in a cluster now.
+    pub(crate) fn nodes_in(&self, cluster: ClusterId) -> NodeSet {
+        self.clusters.iter().filter(|(_, own)| **own == cluster).map(|(node, _)| *node).collect()
+    }
+
+    /// The nodes of each group. The future subclusters of a cluster count as one.
+    pub(crate) fn shells(&self) -> Vec<NodeSet> {
+        let mut shells: Table<ClusterId, NodeSet> = Table::new();
+        for group in &self.groups {
+            let shell = shells.or_default(group.shell);
+            *shell = shell.union(&group.nodes().collect());
+        }
+        shells.values().cloned().collect()
+    }
 }
 
 /// Everything that needs a place.
@@ -348,6 +372,7 @@ pub(crate) fn plan(subject: &Subject, captions: bool) -> Plan {
     let by_importance = clients().filter(is_named).chain(clients().filter(|client| !is_named(client)));
     Plan {
         clusters: subject.nodes.iter().filter_map(|node| Some((node.id, node.member_of?))).collect(),
+        apart: None,
         // Spare nodes, and nodes that a merge has left out.
         spares: subject.nodes.iter().map(|node| node.id).filter(|node| !members.contains(*node)).collect(),
         regions: subject.environment.map(|around| regions::of(around, &groups)).unwrap_or_default(),
@@ -505,7 +530,14 @@ fn add_outlines(plan: &Plan, reach: Reach, places: &mut Places) {
     };
     let rooms: Vec<Rect> = places.blocks.iter().flat_map(rooms_of).collect();
     places.tiles = rooms::tiles(&rooms, places.head.total());
-    outlines::Shaper { clusters: &plan.clusters, rooms: &rooms, reach }.shape(places);
+    let districts = match &plan.apart {
+        Some(apart) => apart.districts(&rooms, places),
+        None => vec![rooms.clone()],
+    };
+    outlines::Shaper { clusters: &plan.clusters, rooms: &rooms, districts: &districts, reach }.shape(places);
+    if let Some(cluster) = plan.apart.as_ref().and_then(|apart| apart.closing) {
+        apart::close_gaps(cluster, places);
+    }
 }
 
 /// The lower part of the area, if the stage has room for the ballots of so many nodes.

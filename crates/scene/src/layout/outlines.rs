@@ -47,6 +47,8 @@ pub(super) struct Shaper<'a> {
     /// The cluster in which each node is now.
     pub(super) clusters: &'a Table<NodeId, ClusterId>,
     pub(super) rooms: &'a [Rect],
+    /// The same rooms in sets. No outline reaches from one set into another.
+    pub(super) districts: &'a [Vec<Rect>],
     pub(super) reach: Reach,
 }
 
@@ -79,7 +81,8 @@ impl Shapes {
 impl Shaper<'_> {
     /// Adds the outlines to `places`.
     pub(super) fn shape(&self, places: &mut Places) {
-        let shapes = self.shapes(places);
+        let of_district = |rooms: &Vec<Rect>| self.shapes(rooms, places).borders;
+        let shapes = Shapes { borders: self.districts.iter().flat_map(of_district).collect() };
         if self.reach == Reach::FULL {
             for (_, border) in &shapes.borders {
                 places.clearance.add(border, &places.spots);
@@ -105,7 +108,7 @@ impl Shaper<'_> {
         places.outlines = outlines;
     }
 
-    fn shapes(&self, places: &Places) -> Shapes {
+    fn shapes(&self, district: &[Rect], places: &Places) -> Shapes {
         let spots = &places.spots;
         let slack = |spot: &Spot| {
             let room = self.rooms.iter().find(|room| room.holds(spot.at))?;
@@ -114,7 +117,7 @@ impl Shaper<'_> {
         };
         let inset = limited(spots.iter().filter_map(slack).fold(f32::MAX, f32::min) - CLEAR, 2.0, INSET_MAX);
         let tenant = |spot: &Spot| {
-            let frame = *self.rooms.iter().find(|room| room.holds(spot.at))?;
+            let frame = *district.iter().find(|room| room.holds(spot.at))?;
             let body = self.reach.footprint(spot.at, spot.radius).grown(inset + CLEAR);
             Some(Tenant { room: Patch { frame, cluster: *self.clusters.get(&spot.node)? }, body })
         };

@@ -220,6 +220,8 @@ pub(crate) struct Cluster {
     pub name: String,
     pub hue: u16,
     pub epoch: Option<Epoch>,
+    /// The clusters that have merged into it. Empty if it did not come from a merge.
+    pub merged_from: Vec<ClusterId>,
     /// The highest index in the logs of its nodes. `None` if it has no nodes.
     pub log_end: Option<Index>,
     /// The highest index that one of its nodes has ever committed.
@@ -244,6 +246,7 @@ impl Cluster {
             name,
             hue,
             epoch: None,
+            merged_from: Vec::new(),
             log_end: None,
             committed: None,
             lacks_leader: false,

@@ -17,6 +17,7 @@ mod library;
 mod light;
 mod lines;
 mod manager;
+mod merging;
 mod names;
 mod outlines;
 mod overlaps;

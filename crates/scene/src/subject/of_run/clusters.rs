@@ -18,8 +18,11 @@ pub(super) fn all(facts: &Facts, view: &View) -> Vec<Cluster> {
 
 /// What is known of any cluster, even before it exists and after it has ended.
 fn named(facts: &Facts, id: ClusterId) -> Cluster {
+    let record = facts.lineage.get(id);
+    let merged = record.filter(|record| record.parents.len() > 1);
     Cluster {
-        epoch: facts.lineage.get(id).map(|record| record.epoch),
+        epoch: record.map(|record| record.epoch),
+        merged_from: merged.map(|record| record.parents.clone()).unwrap_or_default(),
         ..Cluster::named(id, id.to_string(), facts.hue(id))
     }
 }
