@@ -11,7 +11,7 @@ use recraft_sim::event::What;
 
 use super::checkpoints::Checkpoints;
 use super::cursor::Cursor;
-use super::marks::Marks;
+use super::marks::{Marks, can_change_stalls};
 use super::{HAPPENINGS_SHOWN, Moment, WINDOW};
 
 /// The longest name of a branch, in characters.
@@ -132,6 +132,7 @@ impl Branch {
     /// Adds the events of the cursor's last step, if the branch does not have them yet.
     pub(super) fn note(&mut self, cursor: &Cursor) {
         let mut crossed = false;
+        let mut may_stall = false;
         for event in cursor.fresh() {
             if event.seq > self.noted_seq {
                 self.noted_seq = event.seq;
@@ -139,11 +140,15 @@ impl Branch {
                     cursor.world.server(node).and_then(|server| server.node_or_disk().cluster())
                 };
                 self.marks.note(event, cluster);
+                may_stall |= can_change_stalls(&event.what);
                 crossed |= matches!(
                     &event.what,
                     What::Observed { observation: Observation::EpochEntered { .. }, .. }
                 );
             }
+        }
+        if may_stall {
+            self.marks.note_stalls(&cursor.world);
         }
         if crossed {
             self.lineage = cursor.world.lineage().clone();

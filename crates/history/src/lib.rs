@@ -84,7 +84,7 @@ pub use compare::Comparison;
 pub use cursor::STORY_KEPT;
 pub use fork::BRANCHES_MAX;
 pub use later::{Kept, Misfit};
-pub use marks::{Kinds, MARKS_MAX, Mark, MarkKind, Marks, Reign, is_step, kind_of};
+pub use marks::{Kinds, MARKS_MAX, Mark, MarkKind, Marks, Reign, Stall, is_step, kind_of};
 pub use measurement::Measurement;
 pub use saved::{Restoring, SavedHistory};
 pub use search::Stop;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use recraft_checks::lineage::ClusterRecord;
-use recraft_history::{Branch, Mark, MarkKind, Marks, Reign};
+use recraft_history::{Branch, Mark, MarkKind, Marks, Reign, Stall};
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_scene::kin::{Kin, hue_of_first};
 use recraft_telling::words::outside::command_words;
@@ -63,7 +63,7 @@ pub struct Band {
     /// `None` in the log of another program.
     pub cluster: Option<ClusterId>,
     pub hue: u16,
-    /// The shade of the term. `None` before the first leader.
+    /// The shade of the term. `None` while the cluster has no leader that can commit.
     pub step: Option<u8>,
 }
 
@@ -180,6 +180,21 @@ impl Timeline {
         }
     }
 
+    /// The bands of a run in which a cluster has no leader that can commit. Neighbours are joined.
+    pub fn pale_bands(&self) -> Vec<Band> {
+        let mut pale: Vec<Band> = Vec::new();
+        for band in self.bands.iter().filter(|band| band.step.is_none() && band.cluster.is_some()) {
+            let is_before = |last: &&mut Band| last.cluster == band.cluster && last.until_us == band.from_us;
+            if let Some(last) = pale.last_mut().filter(is_before) {
+                last.until_us = band.until_us;
+            } else if !pale.iter().any(|it| it.cluster == band.cluster && it.from_us == band.from_us) {
+                // A cluster whose keys are not next to each other has the same band in several places.
+                pale.push(*band);
+            }
+        }
+        pale
+    }
+
     /// The position of a time, in percent.
     pub fn percent(&self, us: u64) -> f64 {
         us as f64 * 100.0 / self.span_us as f64
@@ -269,7 +284,7 @@ fn bands(branch: &Branch, head_us: u64, span_us: u64) -> Vec<Band> {
     bands
 }
 
-/// Divides a band by the leaders of its cluster. Parts without a leader have no `step`.
+/// Divides a band by the leaders of its cluster. Parts without a leader that can commit have no `step`.
 fn leaders(bands: &mut Vec<Band>, whole: Band, cluster: ClusterId, marks: &Marks, least_us: u64) {
     let mut band = whole;
     let mut change = |at_us: u64, step| {
@@ -285,8 +300,17 @@ fn leaders(bands: &mut Vec<Band>, whole: Band, cluster: ClusterId, marks: &Marks
         // A cluster has the colour of its leader, in every term.
         change(reign.from_us, Some(0));
         let next_us = reigns.peek().map_or(whole.until_us, |next| next.from_us);
-        if let Some(until_us) = reign.until_us.filter(|&until_us| until_us < next_us) {
-            change(until_us, None);
+        let end_us = reign.until_us.map_or(next_us, |until_us| until_us.min(next_us));
+        let is_own =
+            |stall: &&Stall| stall.node == reign.node && (reign.from_us..=end_us).contains(&stall.from_us);
+        for stall in marks.stalls().iter().filter(is_own) {
+            change(stall.from_us, None);
+            if let Some(until_us) = stall.until_us.filter(|&until_us| until_us < end_us) {
+                change(until_us, Some(0));
+            }
+        }
+        if end_us < next_us {
+            change(end_us, None);
         }
     }
     bands.push(band);
@@ -296,7 +320,7 @@ fn leaders(bands: &mut Vec<Band>, whole: Band, cluster: ClusterId, marks: &Marks
 mod tests {
     use recraft_sim::command::Command;
 
-    use crate::session::{Action, Preset};
+    use crate::session::{Action, Preset, Travel};
 
     use super::*;
 
@@ -314,6 +338,32 @@ mod tests {
         session.act(Action::Do(Command::Crash { node: leader(&session).unwrap() }));
         (0..20).for_each(|_| _ = session.advance(16.0));
         assert!(!has_leader(&session));
+    }
+
+    #[test]
+    fn the_timeline_is_pale_while_a_leader_has_no_majority() {
+        let mut session = Session::new(Preset::Five, 7);
+        session.history_mut().play_to(1_000_000);
+        let leader = session.world().clusters()[0].leader.unwrap();
+        let followers: Vec<NodeId> = session.world().everyone().iter().filter(|it| *it != leader).collect();
+        let last_pale = |session: &Session| {
+            let band = *Timeline::of(session).pale_bands().last().unwrap();
+            band.from_us / 1_000..band.until_us / 1_000
+        };
+        for (node, until_us) in followers.iter().zip([1_100_000, 1_200_000, 2_000_000]) {
+            session.act(Action::Do(Command::Crash { node: *node }));
+            session.history_mut().play_to(until_us);
+        }
+        assert_eq!(session.world().clusters()[0].leader, Some(leader));
+        assert_eq!(last_pale(&session), 1_200..2_000);
+        session.act(Action::Do(Command::Restart { node: followers[0] }));
+        session.history_mut().play_to(3_000_000);
+        assert_eq!(last_pale(&session), 1_200..2_000);
+        // A branch that begins in the stretch has no restart.
+        session.act(Action::Travel(Travel::To(1_500_000)));
+        session.act(Action::Do(Command::Crash { node: followers[3] }));
+        session.history_mut().play_to(2_500_000);
+        assert_eq!(last_pale(&session), 1_200..2_500);
     }
 
     #[test]

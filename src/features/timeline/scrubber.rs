@@ -33,6 +33,8 @@ pub struct Props {
 
 /// How near the pointer must be to a mark to select it, as a fraction of the timeline.
 const REACH: f64 = 0.005;
+/// More pale stretches would take too long to read out.
+const PALE_MAX: usize = 8;
 
 #[component]
 pub fn Scrubber(props: &Props) -> Html {
@@ -82,6 +84,7 @@ pub fn Scrubber(props: &Props) -> Html {
                 .child(span("thumb").id("thumb").child(el("i")))
                 .child(hover.map(|part| tip(line, part))),
         )
+        .child(pale_in_words(line))
         .child(memo(
             river,
             RiverProps {
@@ -121,6 +124,30 @@ fn value_text(line: &Timeline) -> String {
     } else {
         t!("{now} ms, the latest moment", now)
     }
+}
+
+/// The latest pale stretches, for screen readers.
+fn pale_in_words(line: &Timeline) -> Option<Html> {
+    let mut pale = line.pale_bands();
+    pale.sort_by_key(|band| band.from_us);
+    let latest = &pale[pale.len().saturating_sub(PALE_MAX)..];
+    let said = |band: &Band| {
+        let from = milliseconds(band.from_us);
+        // The end of a stretch that lasts would change in each frame.
+        let words = if band.until_us >= line.head_us {
+            t!("{cluster}: since {from} ms", cluster = band.cluster?, from)
+        } else {
+            let until = milliseconds(band.until_us);
+            t!("{cluster}: from {from} to {until} ms", cluster = band.cluster?, from, until)
+        };
+        Some(el("li").child(words))
+    };
+    if latest.is_empty() {
+        return None;
+    }
+    let list =
+        el("ul").class("hidden-visually").id("pale").label(t!("Times without a leader that has a majority"));
+    Some(list.children(latest.iter().filter_map(said)).into())
 }
 
 /// The parts of the timeline that do not move with the pointer or the thumb.

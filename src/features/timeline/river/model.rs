@@ -6,11 +6,10 @@
 use recraft_checks::lineage::{ClusterRecord, Lineage};
 use recraft_history::lesson::Says;
 use recraft_protocol::types::{ClusterId, Epoch};
-use recraft_telling::words::lists::ranges;
 use recraft_words::t;
 
 use crate::session::Session;
-use crate::ui::words::milliseconds;
+use crate::ui::words::{keys, milliseconds};
 
 use super::super::model::{Band, Place};
 
@@ -90,7 +89,7 @@ fn life(record: &ClusterRecord, lineage: &Lineage, bands: &[Band], head_us: u64)
     let ended_us = record.ended_us.unwrap_or(head_us);
     let cluster = record.cluster;
     let epoch = record.epoch;
-    let keys = ranges(&record.ranges);
+    let keys = keys(&record.ranges);
     // Neighbouring bands with a leader are one stretch, although their terms have different shades.
     let mut longest: Option<(u64, u64)> = None;
     let mut led: Option<(u64, u64)> = None;
