@@ -13,7 +13,7 @@ use super::dock::tab_on;
 use super::panels::Panels;
 
 /// The width of the panel beside the stage, with its distance to the edge.
-const PANEL_PX: f32 = 376.0;
+const PANEL_PX: f32 = 326.0;
 
 impl App {
     /// Returns whether the panels have changed.

@@ -1,12 +1,15 @@
-//! Three things to try, in a row under the stage: a fault, a write and a cut. Each button keeps its place,
+//! Three things to try, in a row under the stage: a write, a fault and a cut. Each button keeps its place,
 //! and is grey while it cannot work. A write is always possible: without a majority, you can see it wait.
-//! In front of them is a split, or a merge if there are several clusters.
+//! After them is a split, or a merge if there are several clusters.
 
+use recraft_checks::lineage::ClusterRecord;
+use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::Command;
 use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
+use recraft_sim::world::World;
 use recraft_telling::facts::{ClusterFacts, Facts};
 use recraft_telling::situation::Situation;
 use recraft_words::t;
@@ -28,10 +31,32 @@ pub struct Offers {
     pub write: Act,
     /// Isolate the leader, or heal the network.
     pub cut: Act,
+    /// The words on the buttons for the fault and the cut. They name no leader, because each election would change them.
+    pub fault_words: Words,
+    pub cut_words: Words,
+    /// Whether a node has a value. Before that, a split would have no data to divide.
+    pub has_data: bool,
     /// Whether a leader can commit entries.
     pub works: bool,
     /// The button that heals the network or restarts a node, if one of them is possible.
     pub repair: Option<&'static str>,
+}
+
+/// The words on a button, for a wide page and for a narrow one.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Words {
+    pub long: String,
+    pub short: String,
+}
+
+impl Words {
+    pub fn of(act: &Act) -> Self {
+        Self::new(&act.title, &act.name)
+    }
+
+    fn new(long: &str, short: &str) -> Self {
+        Self { long: long.to_owned(), short: short.to_owned() }
+    }
 }
 
 impl Offers {
@@ -61,13 +86,24 @@ impl Offers {
         };
         let heal = session.act_on(None, "heal");
         let repair = if heal.is_some() { Some("offer-cut") } else { down.map(|_| "offer-fault") };
-        let view = working.map(|(view, _)| view).or(clusters.first());
+        let latest = latest(&facts);
+        let (crash, cut_off) = if latest.len() > 1 {
+            (t!("Crash a leader"), t!("Cut a leader off"))
+        } else {
+            (t!("Crash the leader"), t!("Cut the leader off"))
+        };
+        let fault_words = if down.is_some() { Words::of(&fault) } else { Words::new(crash, t!("Crash")) };
+        let cut_words = heal.as_ref().map_or_else(|| Words::new(cut_off, t!("Cut off")), Words::of);
+        let keys = keys_to_write(&facts, &latest, working.map(|(view, _)| view), session.world());
         Some(Self {
             split: split(session, &facts).map(|act| session.checked(act)),
             merge: merge(&facts).map(|act| session.checked(act)),
             fault: session.checked(fault),
-            write: session.checked(client::write(session, view, false)),
+            write: session.checked(client::write_among(session, &keys)),
             cut: session.checked(heal.unwrap_or_else(|| fault_of(node::cut_off, t!("Cut the leader off")))),
+            fault_words,
+            cut_words,
+            has_data: session.world().servers().any(|it| !it.node_or_disk().machine().data.is_empty()),
             works: working.is_some(),
             repair,
         })
@@ -81,17 +117,36 @@ fn is_ready(facts: &Facts, cluster: &ClusterFacts) -> bool {
         && matches!(Situation::of(facts, cluster), Situation::Working { .. })
 }
 
-/// The clusters without heirs. A merged cluster exists as soon as the first of its parents has ended. Both buttons look at
-/// these clusters, so that one takes the place and the focus of the other at the same moment.
-fn latest<'a>(facts: &'a Facts<'a>) -> Vec<&'a ClusterFacts<'a>> {
-    let is_latest =
-        |cluster: &&ClusterFacts| !facts.has_heirs(cluster.id) && !facts.lineage.has_ended(cluster.id);
-    facts.clusters.iter().filter(is_latest).collect()
+/// The clusters without heirs, in the order of their keys. New clusters count before a node has entered them. Both buttons look
+/// at these clusters, so that one takes the place and the focus of the other at the same moment.
+fn latest<'a>(facts: &'a Facts<'a>) -> Vec<&'a ClusterRecord> {
+    let is_latest = |record: &&ClusterRecord| !facts.has_heirs(record.cluster);
+    let mut latest: Vec<&ClusterRecord> = facts.lineage.live().filter(is_latest).collect();
+    latest.sort_by_key(|record| record.ranges.ranges().first().map(|range| &range.start));
+    latest
+}
+
+/// The keys of the first cluster, so that the button says the same during an election, a split and a merge. Only if this cluster
+/// may never answer, they are those of one that works.
+fn keys_to_write(
+    facts: &Facts,
+    latest: &[&ClusterRecord],
+    working: Option<&ClusterView>,
+    world: &World,
+) -> KeyRanges {
+    let Some(first) = latest.first() else { return KeyRanges::everything() };
+    let situation = facts.cluster(first.cluster).map(|cluster| Situation::of(facts, cluster));
+    let is_stuck = matches!(situation, Some(Situation::AllDown | Situation::NoQuorum(_)));
+    match working {
+        Some(view) if is_stuck || world.checks().violations().next().is_some() => view.ranges().clone(),
+        _ => first.ranges.clone(),
+    }
 }
 
 /// An even split of the only cluster. It cannot begin while it would have to wait for nodes that are down or cut off.
 fn split(session: &Session, facts: &Facts) -> Option<Act> {
     let [only] = latest(facts)[..] else { return None };
+    let only = facts.cluster(only.cluster)?;
     if only.configuration.members.len() < SPLIT_MIN {
         return None;
     }
@@ -110,10 +165,12 @@ fn split(session: &Session, facts: &Facts) -> Option<Act> {
 fn merge(facts: &Facts) -> Option<Act> {
     let running = latest(facts);
     let mut pairs = running.windows(2);
-    let ready = pairs.find(|pair| pair.iter().all(|cluster| is_ready(facts, cluster)));
+    let can_merge =
+        |record: &&ClusterRecord| facts.cluster(record.cluster).is_some_and(|it| is_ready(facts, it));
+    let ready = pairs.find(|pair| pair.iter().all(can_merge));
     let [first, second] = ready.or(running.get(..2))? else { return None };
     let busy = t!("Two clusters can merge as soon as both have a leader and no other change is in progress.");
-    Some(cluster::merge(first.id, second.id).unless(ready.is_none().then_some(busy)))
+    Some(cluster::merge(first.cluster, second.cluster).unless(ready.is_none().then_some(busy)))
 }
 
 /// The first node that the user can restart.
@@ -178,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_button_splits_a_cluster_and_then_merges_the_parts() {
+    fn one_button_splits_a_cluster_and_then_merges_the_parts() {
         let mut session = Session::new(Preset::Figure3, 1);
         session.history_mut().play_to(2_000_000);
         let offers = Offers::of(&session).unwrap();
@@ -187,7 +244,16 @@ mod tests {
         assert_eq!(split.title, "Split c1");
         session.act(split.does.unwrap());
         assert!(!Offers::of(&session).unwrap().split.unwrap().is_possible(), "it splits already");
-        session.history_mut().play_to(4_000_000);
+        let write = offers.write.title;
+        let is_steady = |session: &mut Session, ms: u64| {
+            session.history_mut().play_to(ms * 1_000);
+            let offers = Offers::of(session).unwrap();
+            assert_ne!(offers.split.is_some(), offers.merge.is_some(), "one of the two buttons at {ms} ms");
+            assert_eq!(offers.write.title, write, "at {ms} ms");
+        };
+        for ms in (2_001..2_500).chain([4_000]) {
+            is_steady(&mut session, ms);
+        }
         let offers = Offers::of(&session).unwrap();
         assert_eq!(offers.split, None);
         let merge = offers.merge.unwrap();
@@ -195,11 +261,23 @@ mod tests {
         session.act(merge.does.unwrap());
         assert_eq!(session.complaint(), None);
         for ms in 4_001..5_000 {
-            session.history_mut().play_to(ms * 1_000);
-            let offers = Offers::of(&session).unwrap();
-            assert_ne!(offers.split.is_some(), offers.merge.is_some(), "one of the two buttons at {ms} ms");
+            is_steady(&mut session, ms);
         }
         assert_eq!(Offers::of(&session).unwrap().split.unwrap().title, "Split c4");
+    }
+
+    #[test]
+    fn an_election_does_not_change_the_words_on_the_buttons() {
+        let mut session = Session::new(Preset::Five, 7);
+        let before = play_until_leader(&mut session);
+        let leader = session.world().clusters()[0].leader.unwrap();
+        session.act(Action::Do(Command::Pause { node: leader }));
+        let meanwhile = Offers::of(&session).unwrap();
+        let after = play_until_leader(&mut session);
+        assert!(!meanwhile.works && after.fault.does != before.fault.does);
+        for offers in [meanwhile, after] {
+            assert_eq!((&offers.fault_words, &offers.cut_words), (&before.fault_words, &before.cut_words));
+        }
     }
 
     #[test]

@@ -8,7 +8,7 @@ use crate::session::acts::Act;
 use crate::ui::element::{button, div, span};
 use crate::ui::press::{acting_once, press};
 
-use super::model::Offers;
+use super::model::{Offers, Words};
 
 /// `more` says whether the panel with more things to try is open. It is `None` if this panel is always open.
 pub fn offers(offers: Option<&Offers>, more: Option<bool>, on: &Callback<Msg>) -> Html {
@@ -16,15 +16,16 @@ pub fn offers(offers: Option<&Offers>, more: Option<bool>, on: &Callback<Msg>) -
     let Some(offers) = offers else {
         return row.into();
     };
-    let one = |id: &'static str, act: &Act| {
-        let (long, short) = (span("long").child(&act.title), span("short").child(&act.name));
-        acting_once(button("button").id(id).child(long).child(short), act, on)
+    let one = |id: &'static str, act: &Act, words: &Words| {
+        let (long, short) = (span("long").child(&words.long), span("short").child(&words.short));
+        acting_once(button("button offer").id(id).child(long).child(short), act, on)
     };
-    row.child(offers.split.as_ref().map(|split| one("offer-split", split).class("adventure")))
-        .child(offers.merge.as_ref().map(|merge| one("offer-merge", merge)))
-        .child(one("offer-fault", &offers.fault))
-        .child(one("offer-write", &offers.write))
-        .child(one("offer-cut", &offers.cut))
+    let split = |act: &Act| one("offer-split", act, &Words::of(act)).class_if("adventure", offers.has_data);
+    row.child(one("offer-write", &offers.write, &Words::of(&offers.write)))
+        .child(one("offer-fault", &offers.fault, &offers.fault_words))
+        .child(one("offer-cut", &offers.cut, &offers.cut_words))
+        .child(offers.split.as_ref().map(split))
+        .child(offers.merge.as_ref().map(|merge| one("offer-merge", merge, &Words::of(merge))))
         .child(more.map(|more| {
             button("button quiet")
                 .id("more")

@@ -9,18 +9,26 @@ use crate::session::{Action, Session};
 
 /// Writes an example key to a cluster. `is_one_of_many` says whether the run has other clusters.
 pub fn write(session: &Session, view: Option<&ClusterView>, is_one_of_many: bool) -> Act {
-    let key = view.map_or_else(|| "apple".into(), |view| key_in(view.ranges()));
+    match view {
+        Some(view) if is_one_of_many => {
+            let key = key_in(view.ranges());
+            let value = session.next_value(&key);
+            let title = t!("Write {key} = {value} in {cluster}", key, value, cluster = view.cluster);
+            let about = t!("Each cluster owns a share of the keys and commits its own entries.");
+            Act::new(title, about, Action::Write { key, value, at: None }).named(t!("Write"))
+        }
+        Some(view) => write_among(session, view.ranges()),
+        None => write_among(session, &KeyRanges::everything()),
+    }
+}
+
+/// Writes an example key that is among these keys.
+pub fn write_among(session: &Session, keys: &KeyRanges) -> Act {
+    let key = key_in(keys);
     let value = session.next_value(&key);
-    let (title, about) = match view {
-        Some(view) if is_one_of_many => (
-            t!("Write {key} = {value} in {cluster}", key, value, cluster = view.cluster),
-            t!("Each cluster owns a share of the keys and commits its own entries."),
-        ),
-        _ => (
-            t!("Write {key} = {value}", key, value),
-            t!("Watch the entry travel. Its cell is outlined until the entry is committed, and then filled."),
-        ),
-    };
+    let title = t!("Write {key} = {value}", key, value);
+    let about =
+        t!("Watch the entry travel. Its cell is outlined until the entry is committed, and then filled.");
     Act::new(title, about, Action::Write { key, value, at: None }).named(t!("Write"))
 }
 

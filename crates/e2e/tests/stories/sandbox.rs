@@ -44,6 +44,29 @@ fn the_offers_and_a_branch_never_move_the_stage() {
 }
 
 #[test]
+fn the_offers_keep_their_places_whatever_they_say() {
+    const PLACES: &str = "return [...document.querySelectorAll('#offers button')].map((it) => it.getBoundingClientRect()).flatMap((it) => [Math.round(it.x), Math.round(it.width)]);";
+    in_each_browser(|page| {
+        for size in [Size::DESKTOP, Size::PHONE] {
+            page.resize(size)?;
+            page.open_as_is("preset=figure-3&seed=3&speed=1&play=1&panels=0")?;
+            page.find("#offer-split:not([aria-disabled]):not(.adventure)")?;
+            let before: Vec<i32> = page.script(PLACES)?;
+            for (offer, result) in [
+                ("#offer-write", "#offer-split.adventure"),
+                ("#offer-split", "#offer-merge:not([aria-disabled])"),
+                ("#offer-fault", "[data-role='down']"),
+            ] {
+                page.find(&format!("{offer}:not([aria-disabled])"))?.click()?;
+                page.find(result)?;
+                assert_eq!(page.script::<Vec<i32>>(PLACES)?, before, "after {offer} on a {}", size.name);
+            }
+        }
+        Ok(())
+    });
+}
+
+#[test]
 fn a_link_opens_its_run_without_the_first_screen() {
     in_each_browser(|page| {
         for query in ["preset=five", "seed=3", "panels=0", "play=0"] {
