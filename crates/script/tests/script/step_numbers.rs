@@ -5,9 +5,11 @@
 //! commit had. Four scenarios needed another text for edition 4. Their rows for this edition come from the texts of commit
 //! 43841d98. Add rows for a new scenario, but never make the present ones again.
 
-use recraft_history::lesson::{Says, Script};
+use recraft_history::lesson::{Part, Says, Script};
 use recraft_protocol::edition::Edition;
 use recraft_script::library::{Entry, SCENARIOS};
+use recraft_sim::code;
+use recraft_sim::hash::stable_hash;
 
 /// A run of a scenario, as it was recorded.
 struct Row {
@@ -94,4 +96,35 @@ fn every_scenario_with_steps_is_recorded() {
             assert!(rows().any(|row| row.path == *path), "{path} has no row in step_numbers.txt");
         }
     }
+}
+
+/// Hand-ins store only the seed of a game, its edition, and the numbers of the choices. The hashes come from the levels of
+/// commit 9019529f. Never make them again.
+#[test]
+fn each_game_of_a_level_keeps_its_questions_their_answers_and_their_moments() {
+    let hash_of_games = |level: &Entry| {
+        let mut games = Vec::new();
+        for edition in std::iter::once(Edition::FOLLOWER_STATES).chain(Edition::FOLLOWER_STATES.earlier()) {
+            for seed in (1..=30).chain(999_990..1_000_000) {
+                let game = level.in_edition(edition).game(seed).expect("a level");
+                let script = &game.lesson().script;
+                // The commands have each question as its message, and its right answer.
+                games.push(format!("{:?} {:?}", steps(script), code::write(&script.run.commands)));
+            }
+        }
+        format!("{:016x}", stable_hash(&games))
+    };
+    let levels = Entry::all().into_iter().filter(|entry| entry.part() == Some(Part::Levels));
+    let hashes: Vec<String> = levels.map(|level| hash_of_games(&level)).collect();
+    assert_eq!(
+        hashes,
+        [
+            "d40b4b596d21a8f1",
+            "8ee08074b34c5216",
+            "339147a4c0c5d739",
+            "dac9280e46884756",
+            "ef6268cf79bd241b",
+            "91644a4b9a1df092"
+        ]
+    );
 }
