@@ -18,7 +18,7 @@ const FOLDERS: [&str; 7] = [
 
 fn main() -> Result<(), Box<dyn Error>> {
     write("scenarios.rs", &FOLDERS)?;
-    write("earlier_texts.rs", &["scenarios/edition-3", "lessons/edition-3"])?;
+    write("earlier_texts.rs", &["scenarios/edition-3", "lessons/edition-3", "levels/earlier"])?;
     write("experiments.rs", &["experiments"])?;
     write("practice.rs", &["practice"])
 }

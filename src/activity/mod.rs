@@ -182,7 +182,7 @@ impl Activity {
         match (session.lesson(), self) {
             // Only the ring shows the data of the nodes.
             _ if session.shows_harm_to_clients() => Layout::Ring,
-            _ if session.you().is_some() => Layout::Logs,
+            _ if session.decides_on_board() => Layout::Logs,
             (Some(card), _) => card.lesson.script.layout_at(card.place),
             (None, Self::Written(written)) => written.played.script.layout,
             (None, Self::Log(shown)) if shown.log.trace.only_messages => Layout::Logs,

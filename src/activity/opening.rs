@@ -303,7 +303,7 @@ fn with_opening(mut lesson: Rc<Lesson>) -> Rc<Lesson> {
         let lesson = Rc::make_mut(&mut lesson);
         let text = if lesson.about.is_empty() { lesson.title.clone() } else { lesson.about.clone() };
         let says = Says::plain(text);
-        lesson.script.beats.insert(0, Beat { at: Moment { at_us: 0, given: 0 }, says });
+        lesson.script.begin_with(Beat { at: Moment { at_us: 0, given: 0 }, says });
         lesson.has_opening = true;
     }
     lesson

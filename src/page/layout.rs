@@ -12,7 +12,7 @@ use super::Page;
 impl Page {
     pub fn layout(&self) -> Layout {
         match (self.places.logs, self.activity().layout(&self.session)) {
-            // The ring cannot hide what a node does not know.
+            // A turn on the board needs its logs.
             (Some(false), _) if !self.session.sees_only_own_node() => Layout::Ring,
             (Some(true), Layout::Ring) => Layout::Logs,
             (_, own) => own,

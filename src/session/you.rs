@@ -20,12 +20,18 @@
 //!    `crates/script/src/player/harm.rs`.
 //! 6. The [`Finding`] comes back as `Msg::Harm`, to `hear_worker` in `features::you`. [`Session::show_harm`] adds its steps to the
 //!    branch, and plays them.
+//!
+//! # The picture
+//!
+//! The script says whether a level asks in the ring (`Script::asks_in_ring`). [`Session::you_in_picture`] says how much the user
+//! sees. In `recraft_scene`, `subject/of_run/reader.rs` then chooses what a turn is about, and `compose/decision` draws it.
 
 use std::rc::Rc;
 
-use recraft_history::lesson::Beat;
+use recraft_history::lesson::{Beat, Says};
 use recraft_history::{BranchId, Kinds, Moment, Played};
 use recraft_protocol::types::{Index, NodeId};
+use recraft_scene::view::{self, Sees};
 use recraft_script::harm::{Finding, Harm};
 use recraft_sim::code_of_record;
 use recraft_sim::command::Command;
@@ -202,10 +208,41 @@ impl Session {
         if self.turn().is_some() {
             return true;
         }
-        let comes_to_turn = self.turn_beat(1).is_some();
+        let comes_to_turn = self.turn_beat(1).is_some() && self.you().is_some();
         // The reason for the last answer needs all nodes, even if the next turn follows at once.
         let explains_answer = || self.lesson().is_some_and(|card| !card.moving && !card.choices().is_empty());
         comes_to_turn && !explains_answer()
+    }
+
+    /// Whether the user is a node, and needs the logs. Outside a level, any turn can come next.
+    pub fn decides_on_board(&self) -> bool {
+        if self.you().is_none() {
+            return false;
+        }
+        // Unless clients notice it, only the logs show harm.
+        let shows_harm = self.shown_choice().is_some_and(|choice| choice.harm().is_some());
+        let asks_in_ring = self
+            .player
+            .as_ref()
+            .is_some_and(|player| player.lesson.script.asks_in_ring(player.reading.place));
+        self.has_chosen_node() || shows_harm || !asks_in_ring
+    }
+
+    /// The node that the user is, and what the picture shows them.
+    pub fn you_in_picture(&self) -> Option<view::You> {
+        let node = self.you()?;
+        let shows_answer = match self.shown_choice() {
+            Some(choice) => choice.harm().is_none(),
+            None => self.lesson().is_some_and(|card| matches!(card.says(), Some(Says::Answer { .. }))),
+        };
+        let sees = if self.sees_only_own_node() {
+            Sees::OwnNode
+        } else if shows_answer && !self.has_chosen_node() {
+            Sees::Answer
+        } else {
+            Sees::Everything
+        };
+        Some(view::You { node, sees })
     }
 
     pub fn you_card(&self) -> Option<YouCard> {

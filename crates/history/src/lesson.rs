@@ -10,6 +10,7 @@ mod code;
 mod cue;
 mod emphasis;
 mod names;
+mod role;
 
 use std::fmt;
 
@@ -23,6 +24,7 @@ pub use emphasis::Emphasis;
 pub use names::{
     Phrase, Piece, Sign, link_targets, named_by_link, nodes_by_name, pieces, read_links, with_node_names,
 };
+pub use role::{RingTurn, Role};
 
 /// The parts of the course, each for different readers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -72,6 +74,8 @@ pub struct Script {
     /// The layout of the stage, unless a caption names another one.
     pub layout: Layout,
     pub marks: Marks,
+    /// One for each beat. Empty if all are [usual](Role::Usual).
+    pub roles: Vec<Role>,
 }
 
 /// How the stage shows the nodes.
@@ -108,15 +112,6 @@ impl Lesson {
 }
 
 impl Script {
-    /// The node that the reader is at this beat, if this is a level. That is the node of the next turn, or else of the last one.
-    #[must_use]
-    pub fn you_at(&self, place: usize) -> Option<NodeId> {
-        let is_answer = matches!(self.beats.get(place), Some(Beat { says: Says::Answer { .. }, .. }));
-        let (before, after) =
-            self.beats.split_at(place.saturating_sub(is_answer.into()).min(self.beats.len()));
-        after.iter().chain(before.iter().rev()).find_map(Beat::you)
-    }
-
     /// The layout at this beat. That of a caption stays until the next caption.
     #[must_use]
     pub fn layout_at(&self, place: usize) -> Layout {

@@ -145,6 +145,11 @@ impl Rect {
         (self.x..self.right()).contains(&at.x) && (self.y..self.bottom()).contains(&at.y)
     }
 
+    /// The point in it that is nearest to this one.
+    pub(crate) const fn nearest(&self, to: Point) -> Point {
+        pt(limited(to.x, self.x, self.x + self.w), limited(to.y, self.y, self.y + self.h))
+    }
+
     /// Whether two boxes overlap.
     #[must_use]
     pub fn overlaps(&self, other: &Self) -> bool {

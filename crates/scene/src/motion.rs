@@ -42,6 +42,8 @@ const LONGEST_STEP: f32 = 0.5;
 const CROWNING_S: f32 = 0.25;
 /// How long a lost message stays visible, in seconds.
 const LOSS_S: f32 = 0.4;
+/// The time that the ballot of the reader needs for its whole way, in seconds.
+const BALLOT_S: f32 = 1.2;
 
 #[derive(Clone, Debug)]
 struct Glide {
@@ -150,6 +152,8 @@ pub struct Motion {
     pointed: Option<Shown>,
     /// How long the reader has pointed at it, in seconds.
     pointed_s: f32,
+    /// How much of its way the ballot of the reader has flown. `None` before it is drawn for the first time.
+    ballot: Option<f32>,
 }
 
 impl Motion {
@@ -248,6 +252,19 @@ impl Motion {
             self.pointed_s = (self.pointed_s + dt).min(PULSES * PULSE_S);
             self.unsettled = true;
         }
+    }
+
+    /// Moves the ballot of the reader towards this share of its way, and returns where it is. It never flies backwards.
+    pub(crate) fn let_ballot_fly(&mut self, aim: f32, view: &View, dt_s: f32) -> f32 {
+        let flown = match self.ballot {
+            Some(before) if !view.reduced_motion => {
+                aim.min(before + dt_s.clamp(0.0, LONGEST_STEP) / BALLOT_S)
+            }
+            _ => aim,
+        };
+        self.ballot = Some(flown);
+        self.unsettled |= flown < aim;
+        flown
     }
 
     /// Lets the nodes show this key, too. If they do so already, they stop.

@@ -13,12 +13,14 @@ mod layers;
 mod light;
 mod room;
 mod signs;
+mod you;
 
 pub use ballots::{Ballot, BallotForm, Ballots, Tray, VoteArrow};
 pub use board::{Band, BoardCell, BoardMark, CellKind, CheckMark, Crown, RowMark, Symbol, VotesMark};
 pub use harm::{HarmMark, Loss};
 pub use light::Light;
 pub(crate) use room::BOLD;
+pub use you::{Arrow, Bubble, Tag, TagLook, YouMark};
 
 use recraft_history::lesson::Cue;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, Term};
@@ -72,6 +74,7 @@ pub enum Mark {
     Bridge(Bridge),
     Ballots(Ballots),
     VoteArrow(VoteArrow),
+    You(YouMark),
     Pointer(Pointer),
     Pips(Pips),
     Words(Words),

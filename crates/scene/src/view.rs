@@ -77,6 +77,7 @@ pub struct View {
     pub tidy: bool,
     /// The violation that a text beside the picture tells. Then only its nodes have red rings.
     pub told: Option<Told>,
+    pub you: Option<You>,
     /// `None` shows the nodes in rings.
     pub board: Option<BoardView>,
 }
@@ -97,15 +98,23 @@ pub struct BoardView {
     pub crowning: Option<Crowning>,
     /// Whether empty cells follow each log, as on a worksheet.
     pub has_room_to_write: bool,
-    pub you: Option<You>,
 }
 
 /// The node that the reader is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct You {
     pub node: NodeId,
-    /// Whether the board shows only what this node knows.
-    pub sees_only_own_node: bool,
+    pub sees: Sees,
+}
+
+/// What the picture shows to a reader who is a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Sees {
+    /// Only what this node knows.
+    OwnNode,
+    /// What the answer to the [turn of the cue](recraft_history::lesson::Cue::turn) has led to. All else steps back.
+    Answer,
+    Everything,
 }
 
 /// The user chooses the leader of a start state.

@@ -1,7 +1,7 @@
 //! Lessons: turns scenarios into [`Script`]s of beats.
 
 use recraft_history::Moment;
-use recraft_history::lesson::{Beat, Layout, Says, Script, Shown};
+use recraft_history::lesson::{Beat, Layout, Role, Says, Script, Shown};
 use recraft_words::wide::word_count;
 
 use crate::model::{Instruction, Step};
@@ -20,8 +20,25 @@ const PLAYS_S: usize = 5;
 #[must_use]
 pub fn script(report: Report) -> Script {
     let end = Moment { at_us: report.world.now_us(), given: report.run.commands.len() };
-    let beats = report.told.into_iter().flat_map(|told| beats_of(told, report.layout));
-    Script { beats: beats.collect(), run: report.run, end, layout: report.layout, marks: report.marks }
+    let mut beats = Vec::new();
+    let mut roles = Vec::new();
+    for told in report.told {
+        let role = role_at(&told);
+        beats.extend(beats_of(told, report.layout));
+        roles.resize(beats.len(), role);
+    }
+    if roles.iter().all(|role| *role == Role::Usual) {
+        roles.clear();
+    }
+    Script { beats, run: report.run, end, layout: report.layout, marks: report.marks, roles }
+}
+
+fn role_at(told: &Told) -> Role {
+    match &told.what {
+        _ if told.to_nobody => Role::Nobody,
+        Telling::Asked(question) => question.without_logs.clone().map_or(Role::Usual, Role::WithoutLogs),
+        _ => Role::Usual,
+    }
 }
 
 /// The beats of a caption, question or answer. A question that contains its answer becomes two beats, so that

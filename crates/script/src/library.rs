@@ -33,7 +33,8 @@ const PATHS: [&str; SCENARIOS.len()] = {
     paths
 };
 
-/// The texts that lessons and scenarios had in earlier editions of the protocol, in the same form. See [`Entry::in_edition`].
+/// The texts that lessons and scenarios had in earlier editions of the protocol, and levels with another start, in the same form.
+/// See [`Entry::in_edition`] and [`Entry::with_earlier_start`].
 const EARLIER_TEXTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/earlier_texts.rs"));
 
 /// The templates of the practice questions, in the same form.
@@ -106,6 +107,8 @@ pub struct Entry {
     text: String,
     /// The texts that it had before, each with its last edition.
     earlier: Vec<(Edition, String)>,
+    /// The text of a level from before its nodes began with other data.
+    earlier_start: Option<String>,
     /// Only the title and the description.
     head: OnceCell<Scenario>,
     scenario: OnceCell<Scenario>,
@@ -175,6 +178,12 @@ impl Entry {
     fn of_files<'a>(files: impl Iterator<Item = (&'a str, &'a str)>) -> Vec<Self> {
         let mut entries: Vec<Self> = Vec::new();
         for (path, text) in files {
+            if let Some(file) = path.strip_prefix("levels/earlier/") {
+                if let Some(level) = entries.iter_mut().find(|entry| entry.path == format!("levels/{file}")) {
+                    level.earlier_start = Some(text.into());
+                }
+                continue;
+            }
             let Some((present, edition)) = of_earlier_text(path) else {
                 entries.push(Self::new(path, text));
                 continue;
@@ -190,7 +199,15 @@ impl Entry {
         let head = OnceCell::new();
         let scenario = OnceCell::new();
         let lesson = OnceCell::new();
-        Self { path: path.into(), text: text.into(), earlier: Vec::new(), head, scenario, lesson }
+        Self {
+            path: path.into(),
+            text: text.into(),
+            earlier: Vec::new(),
+            earlier_start: None,
+            head,
+            scenario,
+            lesson,
+        }
     }
 
     /// The game that a level makes with this seed. `None` if it is no level.
@@ -219,9 +236,22 @@ impl Entry {
         &self.earlier
     }
 
-    /// The entry as it was played for a run with this setup: in its edition, and a level with its seed.
+    /// The level as it was before its nodes began with other data. It has the same questions at the same moments. Only shared and
+    /// kept runs need it, because their setup has that data. Its text is in `levels/earlier`.
+    #[must_use]
+    pub fn with_earlier_start(&self) -> Option<Self> {
+        Some(Self::new(&self.path, self.earlier_start.as_ref()?))
+    }
+
+    /// The entry as it was played for a run with this setup: in its edition, and a level with its seed and its start.
     #[must_use]
     pub fn for_setup(self: &Rc<Self>, setup: &Setup) -> Rc<Self> {
+        if let Some(earlier) = self.with_earlier_start() {
+            let game = Rc::new(earlier).as_played(setup.edition, setup.seed);
+            if game.scenario().setup.is_like(setup) {
+                return game;
+            }
+        }
         self.as_played(setup.edition, setup.seed)
     }
 

@@ -37,6 +37,8 @@ pub struct Told {
     pub line: usize,
     pub at: Moment,
     pub what: Telling,
+    /// Whether this is outside the part in which the reader is a node, in a scenario that says `you are nobody`.
+    pub to_nobody: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -104,6 +106,8 @@ pub struct Player<'a> {
     you: Option<NodeId>,
     /// Whether the reader also decides in merges. Without this, levels that teachers have saved keep their questions.
     asks_in_merges: bool,
+    /// Whether the scenario says `you are nobody`. Otherwise, the reader of a level is its node from the first caption on.
+    has_ordinary_parts: bool,
     /// After this many rounds of messages, a step by hand fails.
     rounds_max: usize,
 }
@@ -198,6 +202,10 @@ impl<'a> Player<'a> {
             silence: silence::Silence::default(),
             you: None,
             asks_in_merges: false,
+            has_ordinary_parts: scenario
+                .steps
+                .iter()
+                .any(|step| matches!(step.instruction, Instruction::You { node: None, .. })),
             rounds_max: by_hand::ROUNDS_MAX,
         }
     }
@@ -281,7 +289,8 @@ impl<'a> Player<'a> {
 
     fn tell(&mut self, line: usize, what: Telling) {
         let at = Moment { at_us: self.world.now_us(), given: self.run.commands.len() };
-        self.told.push(Told { line, at, what });
+        let to_nobody = self.has_ordinary_parts && self.you.is_none();
+        self.told.push(Told { line, at, what, to_nobody });
     }
 
     fn take(&mut self, line: usize, instruction: &'a Instruction) -> Result<(), String> {

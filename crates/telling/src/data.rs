@@ -71,6 +71,19 @@ impl<'a> Facts<'a> {
         keys.into_iter().map(|(key, _)| key).collect()
     }
 
+    /// The same for a reader who is this node. If no client has asked for a key, these are the keys that the node has.
+    #[must_use]
+    pub fn keys_for(&self, you: NodeId) -> Vec<&'a Key> {
+        let asked = self.asked_keys();
+        let is_under_load = self.clients.iter().any(|client| client.under_load);
+        match self.node(you).and_then(|node| node.node) {
+            Some(node) if asked.is_empty() && !is_under_load => {
+                node.machine().data.keys().take(KEYS_MAX).collect()
+            }
+            _ => asked,
+        }
+    }
+
     /// What a running node has of the first of these keys, in the order of the keys: see [`Facts::asked_keys`]. In a merge,
     /// other keys fill the free places.
     #[must_use]

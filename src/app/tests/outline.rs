@@ -3,7 +3,7 @@
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::still;
 use recraft_scene::scene::{Face, LinkKind, Look, Mark, Scene};
-use recraft_scene::view::{BoardView, View, You};
+use recraft_scene::view::{BoardView, View};
 use recraft_sim::command::Command;
 use recraft_sim::flight::Endpoint;
 
@@ -80,13 +80,30 @@ fn compare(scene: &Scene, session: &Session, place: &str) -> usize {
 
 /// A reader who is a node hears its log, and not those of the others.
 fn compare_own_row(node: NodeId, session: &Session) {
-    let board = Some(BoardView { you: Some(You { node, sees_only_own_node: true }), ..BoardView::default() });
-    let scene = still(session.world(), &View { board, ..View::sized(1200.0, 700.0) });
+    let board = Some(BoardView::default());
+    let you = session.you_in_picture();
+    let scene = still(session.world(), &View { board, you, ..View::sized(1200.0, 700.0) });
     let outline = Outline::of(session);
     let (_, known) = outline.alone.as_ref().expect("the outline has the node");
     let row = scene.rows().find(|row| row.node == node).expect("the board has the node");
     let terms: Vec<String> = row.cells.iter().filter_map(|cell| Some(cell.term?.to_string())).collect();
     assert!(outline.clusters.is_empty() && known.contains(&terms.join(" ")), "{terms:?}: {known}");
+}
+
+/// In the ring, they hear its data and its voters, and nothing about logs.
+fn compare_own_node(node: NodeId, session: &Session) {
+    let scene = still(session.world(), &View { you: session.you_in_picture(), ..View::sized(1200.0, 700.0) });
+    let outline = Outline::of(session);
+    let (_, known) = outline.alone.as_ref().expect("the outline has the node");
+    assert!(outline.clusters.is_empty() && !known.contains(" log") && !known.contains("entry"), "{known}");
+    for thing in &scene.node(node).expect("the ring has the node").things {
+        let words = if thing.value.is_empty() { "has not arrived yet" } else { &thing.value };
+        assert!(known.contains(words), "“{words}” is not in “{known}”");
+    }
+    let voters = known.split_once("the votes of").map_or("", |(_, voters)| voters);
+    for ballot in scene.ballots().flat_map(|ballots| &ballots.trays).flat_map(|tray| &tray.ballots) {
+        assert_eq!(voters.contains(&ballot.name), ballot.is_given, "{known}");
+    }
 }
 
 #[test]
@@ -97,7 +114,11 @@ fn at_each_step_of_the_course_the_outline_says_what_the_stage_shows() {
         for beat in 0..lesson.script.beats.len() {
             session.play_lesson(lesson.clone(), beat);
             if let Some(node) = session.you().filter(|_| session.sees_only_own_node()) {
-                compare_own_row(node, &session);
+                if session.decides_on_board() {
+                    compare_own_row(node, &session);
+                } else {
+                    compare_own_node(node, &session);
+                }
                 continue;
             }
             let scene = still(session.world(), &View::sized(1200.0, 700.0));

@@ -213,7 +213,7 @@ impl Lab {
             hash: session.world().state_hash(),
             moment: session.history().moment(),
             edition: session.edition(),
-            has_logs: session.sees_only_own_node()
+            has_logs: (session.sees_only_own_node() && session.decides_on_board())
                 || logs.unwrap_or_else(|| activity.layout(session) != Layout::Ring),
             alone: if session.sees_only_own_node() { session.you() } else { None },
             hides_the_answer: activity.hides_the_answer(session),
@@ -402,9 +402,13 @@ fn the_sheet_of_a_level_shows_only_what_the_node_knows() {
             let sender = turn.sender();
             let sheet = Sheet::of(lab.stage());
             assert!(sheet.role.unwrap().starts_with(&format!("You are {me}, ")), "{name}");
+            // The ring has an arrow in the place of the message, and no logs.
+            let is_on_board = lab.session.decides_on_board();
+            assert_eq!(sheet.now.rows().count() > 0, is_on_board, "{name}");
+            assert_eq!(sheet.now.strips().count(), 0, "{name}");
             assert!(
                 sheet.afterwards.is_none()
-                    && sheet.now.flights().count() == usize::from(turn.flight().is_some()),
+                    && sheet.now.flights().count() == usize::from(is_on_board && turn.flight().is_some()),
                 "{name}"
             );
             assert!(

@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Layout, Part, Shown};
+use recraft_history::lesson::{Layout, Lesson, Part, Shown};
 use recraft_protocol::types::NodeId;
+use recraft_scene::view::Sees;
 use recraft_script::harm::{self, Finding};
 use recraft_script::library::Entry;
 use recraft_share::hand_in;
@@ -302,9 +303,10 @@ fn a_reload_keeps_the_role_and_its_question() {
 
 #[test]
 fn the_first_level_neither_draws_nor_names_a_log() {
-    for (place, level) in levels().iter().enumerate() {
-        assert!(level.lesson().script.cues().iter().all(|cue| cue.hides_logs() == (place == 0)));
-    }
+    let layout = |level: &Rc<Entry>| Activity::Course(level.name().into()).layout(&game(level, 1));
+    let in_ring: Vec<bool> = levels().iter().map(|level| layout(level) == Layout::Ring).collect();
+    assert_eq!(in_ring, [true, false, false, false, true, true]);
+    assert_eq!(Activity::Free.layout(&being(2).0), Layout::Logs, "in a free run, any turn can come");
     for seed in 1..=8 {
         let game = levels()[0].game(seed).expect("a level");
         let texts = format!("{:?}", game.lesson().script.beats);
@@ -312,5 +314,20 @@ fn the_first_level_neither_draws_nor_names_a_log() {
             [" log", " entry", " index", "candidate"].iter().all(|word| !texts.contains(word)),
             "{texts}"
         );
+    }
+}
+
+#[test]
+fn a_lesson_has_its_ordinary_picture_before_and_after_the_reader_is_a_node() {
+    let text = "recraft scenario 1\nnodes 3\nhold everything\nsay \"Before.\"\nn1 times out\nyou are n3\n\
+                deliver request-vote to n3\nafter 30ms\nyou are nobody\nsay \"After.\"";
+    let report = recraft_script::play(&recraft_script::parse(text).expect("a scenario"));
+    let lesson = Rc::new(Lesson::of(recraft_script::lesson::script(report)));
+    let mut session = Session::new(Preset::Five, 1);
+    for (place, sees) in [None, Some(Sees::OwnNode), Some(Sees::Answer), None, None].into_iter().enumerate() {
+        session.play_lesson(lesson.clone(), place);
+        assert_eq!(session.you_in_picture().map(|you| you.sees), sees, "beat {place}");
+        assert_eq!(session.sees_only_own_node(), sees == Some(Sees::OwnNode), "beat {place}");
+        assert_eq!(Activity::Example.layout(&session), Layout::Ring);
     }
 }

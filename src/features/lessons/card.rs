@@ -329,7 +329,7 @@ fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
         _ if lesson.script.beats.is_empty() => {
             p("caption-text").child(t!("This scenario has no captions. Press Play to run it."))
         }
-        _ if lesson.script.you_at(0).is_some() => p("asks").child(t!("You have finished this level.")),
+        _ if lesson.script.is_level() => p("asks").child(t!("You have finished this level.")),
         _ if introductions::has(activity) => p("asks").child(t!("This is the end of the story.")),
         _ if activity.is_scenario() => p("asks").child(t!("This is the end of the scenario.")),
         _ => p("asks").child(t!("You have finished this lesson.")),
@@ -344,11 +344,12 @@ fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
             )
         }))
         .child(
-            (!has_task && lesson.script.you_at(0).is_none() && !matches!(after, After::Again | After::TryIt))
-                .then(|| {
+            (!has_task && !lesson.script.is_level() && !matches!(after, After::Again | After::TryIt)).then(
+                || {
                     p("aside")
                         .child(t!("Now try it yourself: crash a node, cut the network, and go back in time."))
-                }),
+                },
+            ),
         )
         .into()
 }

@@ -17,7 +17,7 @@ use recraft_telling::promise::Forbidden;
 use recraft_telling::words::environment::span;
 use recraft_telling::words::lists::{all_of, duration, missing};
 use recraft_telling::words::reconfiguration::{config_letter, config_short};
-use recraft_telling::words::turn::knowledge;
+use recraft_telling::words::turn::{knowledge, knowledge_without_logs};
 use recraft_telling::words::{messages, roles};
 use recraft_words::punctuation::{signs, with_brackets, with_colon};
 use recraft_words::{NodeNames, t, tn};
@@ -32,20 +32,26 @@ const ENTRIES_MAX: Index = 12;
 impl Outline {
     pub fn of(session: &Session) -> Self {
         let world = session.world();
+        let mut facts = Facts::of(world);
+        let in_ring = session.you().filter(|_| !session.decides_on_board());
+        let asked = in_ring.map_or_else(|| facts.asked_keys(), |you| facts.keys_for(you));
         if session.sees_only_own_node()
             && let Some(server) = session.you().and_then(|you| world.server(you))
         {
             let turn = world.next_turn(server.id());
             let me = turn.as_ref().map_or(server.node_or_disk(), |turn| &turn.me);
-            let alone =
-                Some((server.id(), knowledge(me, turn.as_ref(), session.names()).join(signs().space)));
+            let lines = match in_ring.and_then(|you| facts.node(you)) {
+                Some(you) => {
+                    knowledge_without_logs(me, turn.as_ref(), &data(&facts, &asked, you), session.names())
+                }
+                None => knowledge(me, turn.as_ref(), session.names()),
+            };
+            let alone = Some((server.id(), lines.join(signs().space)));
             return Self { alone, flights: Some(0), has_inspector: true, ..Self::default() };
         }
-        let mut facts = Facts::of(world);
         if let Some(told) = session.told_violation() {
             facts.tell(told);
         }
-        let asked = facts.asked_keys();
         let harm = facts.harmed_entries();
         let is_moving = session.playback().is_moving();
         let item = |id: NodeId| node(world, &facts, &asked, &harm, facts.node(id)?, is_moving);

@@ -1,12 +1,12 @@
 //! A worksheet of this moment: the question, the logs, empty rows for afterwards, and a QR code of the solution.
 
-use recraft_history::lesson::{Kind, Says, with_node_names};
+use recraft_history::lesson::{Kind, Layout, Says, with_node_names};
 use recraft_scene::board::worksheet as pictures;
 use recraft_scene::compose::still_at;
 use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
 use recraft_scene::svg::svg;
-use recraft_scene::view::{BoardView, View, You};
+use recraft_scene::view::{BoardView, View};
 use recraft_telling::words::turn as words;
 use recraft_words::punctuation::two_sentences;
 use recraft_words::t;
@@ -64,8 +64,8 @@ impl Sheet {
             _ => t!("You are {node}", node = names.of(node)),
         };
         let role = t!("{role}. You see only what {node} knows.", role, node = names.of(node));
-        let board = BoardView { you: Some(You { node, sees_only_own_node: true }), ..BoardView::default() };
-        let now = still_at(world, &View { board: Some(board), terms: true, ..view }, &cue);
+        let board = (stage.activity.layout(session) != Layout::Ring).then(BoardView::default);
+        let now = still_at(world, &View { board, you: session.you_in_picture(), terms: true, ..view }, &cue);
         Self { role: Some(role), question, choices, now, afterwards: None }
     }
 }
@@ -75,7 +75,7 @@ fn question(session: &Session) -> (String, Vec<String>) {
     let names = session.names();
     if let Some(YouCard::Turn(turn)) = session.you_card() {
         let text = two_sentences(words::situation(&turn, names), words::question(&turn, names));
-        return (text, turn.answers().into_iter().map(words::choice).collect());
+        return (text, turn.answers().into_iter().map(|answer| words::label(&turn, answer, names)).collect());
     }
     let card = session.lesson();
     match card.as_ref().and_then(|card| card.says()) {

@@ -80,10 +80,11 @@ fn of_answer(card: &LessonCard, choice: &Choice) -> Cue {
         let shown = Kinds::NONE.with(Kind::Clients);
         return Cue { shown, used: shown, ..cue };
     }
-    let mut shown = Kinds::NONE.with(Kind::Terms);
-    if !cue.logs_wait || choice.harm().is_some() {
-        shown = shown.with(Kind::Entries);
+    if cue.turn.is_some() && choice.harm().is_none() {
+        // The ring has its own marks for an answer. Others would need room, and would move the nodes.
+        return card.cue_at(card.place);
     }
+    let mut shown = Kinds::NONE.with(Kind::Terms).with(Kind::Entries);
     if matches!(choice.answer, Answer::Vote(_) | Answer::Lead(_)) {
         shown = shown.with(Kind::Votes);
     }

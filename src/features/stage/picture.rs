@@ -6,7 +6,7 @@ use recraft_scene::compose::{frame, frame_with, logged};
 use recraft_scene::first_screen;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;
-use recraft_scene::view::{BoardView, Covered, Labels, Target, View, You};
+use recraft_scene::view::{BoardView, Covered, Labels, Target, View};
 use recraft_sim::world::World;
 use recraft_words::t;
 
@@ -95,6 +95,7 @@ impl Stage {
             runs: playback.is_moving(),
             large: page.places.presenting,
             tidy: page.session.has_lesson() && !playback.is_moving(),
+            you: page.session.you_in_picture(),
             board: self.board(page),
             told: page.session.told_violation(),
         };
@@ -107,6 +108,7 @@ impl Stage {
             view.selection = None;
             view.covered = Covered::default();
             view.asks = false;
+            view.you = None;
         } else if view.board.is_some() && matches!(selection, Some(Target::Entry(..))) {
             // The rings show only the cluster of a selected entry. The board shows the entry itself.
             view.selection = selection;
@@ -171,11 +173,7 @@ impl Stage {
         }
         let captioned =
             page.session.lesson().and_then(|card| leader_among(page.session.world(), &card.shows()));
-        let you = page
-            .session
-            .you()
-            .map(|node| You { node, sees_only_own_node: page.session.sees_only_own_node() });
-        Some(BoardView { chances: winners || layout == Layout::Chances, captioned, you, ..board })
+        Some(BoardView { chances: winners || layout == Layout::Chances, captioned, ..board })
     }
 
     /// The world on the stage.

@@ -69,7 +69,7 @@ pub fn card(
             YouCard::Turn(turn) => {
                 // Only the presenter of a level counts raised hands.
                 let counted = if presenting { level } else { None };
-                choices(turn, counted, hands, on)
+                choices(turn, counted, hands, names)
             }
             _ => buttons(card, level.is_some(), presenting, on),
         })
@@ -127,7 +127,8 @@ fn key_of(answers: &[Answer], place: usize) -> Option<char> {
 }
 
 /// `counted` is the level for which the raised hands are shown.
-fn choices(turn: &Turn, counted: Option<&LessonCard>, hands: &Hands, on: &Callback<Msg>) -> Element {
+fn choices(turn: &Turn, counted: Option<&LessonCard>, hands: &Hands, names: Names<'_>) -> Element {
+    let on = names.on;
     let answers = turn.answers();
     let mut list = el("ol").class("choices short").label(t!("Answers"));
     for (place, answer) in answers.iter().enumerate() {
@@ -136,7 +137,7 @@ fn choices(turn: &Turn, counted: Option<&LessonCard>, hands: &Hands, on: &Callba
             .attr("data-choice", place.to_string())
             .attr("aria-keyshortcuts", key.clone())
             .on_click(act(on, Action::You(YouStep::Answer(place))))
-            .child(el("span").child(words::choice(*answer)))
+            .child(el("span").child(words::label(turn, *answer, names.session.names())))
             .child(key.map(|key| el("kbd").attr("aria-hidden", "true").child(key)));
         list = list.child(el("li").child(choice).child(counted.map(|level| hands.beside(level, place, on))));
     }

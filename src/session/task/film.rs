@@ -44,8 +44,14 @@ impl Session {
         }
         let says = || Says::plain(String::new());
         let beats = steps.into_iter().map(|at| Beat { at, says: says() }).collect();
-        let lesson =
-            Lesson::of(Script { run, beats, end, layout: Default::default(), marks: Default::default() });
+        let lesson = Lesson::of(Script {
+            run,
+            beats,
+            end,
+            layout: Default::default(),
+            marks: Default::default(),
+            roles: Vec::new(),
+        });
         self.player = Some(LessonPlayer::film(Rc::new(lesson), self.history.branch().id()));
         self.playback.speed = Speed::default();
         self.history.seek(begins);

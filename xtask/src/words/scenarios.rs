@@ -12,7 +12,8 @@ use crate::project;
 /// The folders of each text.
 pub const LIBRARY: [&str; 4] =
     ["scenarios", "scenarios/earlier", "scenarios/edition-3", "scenarios/mistakes"];
-pub const COURSE: [&str; 6] = ["lessons", "lessons/edition-3", "tasks", "levels", "practice", "experiments"];
+pub const COURSE: [&str; 7] =
+    ["lessons", "lessons/edition-3", "tasks", "levels", "levels/earlier", "practice", "experiments"];
 
 /// Ends each scenario. `crates/script/src/library.rs` looks for the same character.
 const ENDS: char = '\u{c}';

@@ -204,7 +204,8 @@ fn the_library_still_plays_its_runs_of_edition_3() {
     let mut changed = Vec::new();
     for row in rows(include_str!("../saved/library.txt")) {
         let place = SCENARIOS.iter().position(|(path, _)| *path == row[0]).expect(row[0]);
-        let entry = entries[place].in_edition(Edition::RECOVERY);
+        let earlier = entries[place].with_earlier_start();
+        let entry = earlier.as_ref().unwrap_or(&entries[place]).in_edition(Edition::RECOVERY);
         let moments: Vec<Moment> = entry.lesson().script.beats.iter().map(|beat| beat.at).collect();
         let hashes =
             [code::write_run(entry.run()), code::write(&moments)].map(|code| format!("{:016x}", hash(&code)));

@@ -167,7 +167,7 @@ fn the_worksheet_and_the_code_of_a_level_lead_to_the_same_game() {
         page.open(&code)?;
         assert_eq!(page.find("#you[data-shows=turn] .caption-text.question")?.text()?, question);
         page.open(&solution)?;
-        page.wait_for_text("Answer: Vote for it")
+        page.wait_for_text("Answer: Vote for n")
     });
 }
 

@@ -8,13 +8,19 @@ use super::{Beat, Kind, Layout, Link, Marks, Says, Script, Shown};
 
 /// In the place of a layout: the script shows only what it names. Its layout and the kinds that it keeps follow.
 const ONLY_NAMED: u64 = 3;
+/// Before the layout: the roles of the reader follow.
+const WITH_ROLES: u64 = 4;
 
 impl Code for Script {
     fn write(&self, out: &mut Vec<u8>) {
-        let Self { run, beats, end, layout, marks } = self;
+        let Self { run, beats, end, layout, marks, roles } = self;
         run.write(out);
         beats.write(out);
         end.write(out);
+        if !roles.is_empty() {
+            write_number(WITH_ROLES, out);
+            roles.write(out);
+        }
         match marks {
             Marks::All => layout.write(out),
             Marks::Named(kept) => {
@@ -27,11 +33,17 @@ impl Code for Script {
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         let (run, beats, end) = (Code::read(from)?, Code::read(from)?, Code::read(from)?);
-        let (layout, marks) = match from.number()? {
+        let mut number = from.number()?;
+        let mut roles = Vec::new();
+        if number == WITH_ROLES {
+            roles = Code::read(from)?;
+            number = from.number()?;
+        }
+        let (layout, marks) = match number {
             ONLY_NAMED => (Code::read(from)?, Marks::Named(Code::read(from)?)),
             number => (Layout::numbered(number)?, Marks::All),
         };
-        Ok(Self { run, beats, end, layout, marks })
+        Ok(Self { run, beats, end, layout, marks, roles })
     }
 }
 

@@ -2,7 +2,7 @@
 
 use recraft_sim::code_of_choice;
 
-use super::{Beat, Layout, Piece, Says, Script, Shown};
+use super::{Beat, Piece, RingTurn, Says, Script, Shown};
 
 /// A kind of mark that can wait until a caption names it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -103,8 +103,8 @@ pub struct Cue {
     pub writes_cluster_name: bool,
     /// Whether the lesson shows only what it names. It is the same at all its steps.
     pub is_sparing: bool,
-    /// Whether even the board has its logs only while they are named. A level about votes alone needs none.
-    pub logs_wait: bool,
+    /// The turn that this step asks or answers, if the reader decides it in the ring.
+    pub turn: Option<RingTurn>,
 }
 
 impl Default for Cue {
@@ -117,7 +117,7 @@ impl Default for Cue {
             used: Kinds::ALL,
             writes_cluster_name: false,
             is_sparing: false,
-            logs_wait: false,
+            turn: None,
         }
     }
 }
@@ -131,12 +131,6 @@ impl Cue {
     #[must_use]
     pub const fn uses(&self, kind: Kind) -> bool {
         self.used.has(kind) || self.shown.has(kind)
-    }
-
-    /// Whether the rows of the board have only terms and votes.
-    #[must_use]
-    pub const fn hides_logs(&self) -> bool {
-        self.logs_wait && !self.shows(Kind::Entries)
     }
 
     /// Whether the author has chosen this kind for this step. A question without `showing` has all kinds, but has chosen none.
@@ -175,16 +169,16 @@ impl Script {
     #[must_use]
     pub fn cues(&self) -> Vec<Cue> {
         let used = (0..self.beats.len()).map(|place| self.kinds_at(place)).fold(Kinds::NONE, Kinds::union);
-        let logs_wait = self.you_at(0).is_some() && self.layout == Layout::Ring && !used.has(Kind::Entries);
         let mut has_written_name = false;
         let mut cues = Vec::new();
         for place in 0..=self.beats.len() {
             let beat = self.beats.get(place);
             let caption = beat.filter(|beat| matches!(beat.says, Says::Caption { .. }));
+            let turn = self.ring_turn_at(place).cloned();
             if self.marks == Marks::All {
                 // Its author has chosen what is lit with `showing` alone.
                 let named = caption.map(|beat| beat.shows().to_vec()).unwrap_or_default();
-                cues.push(Cue { named, ..Cue::default() });
+                cues.push(Cue { named, turn, ..Cue::default() });
                 continue;
             }
             has_written_name |= beat.is_some_and(writes_cluster_name);
@@ -196,7 +190,7 @@ impl Script {
                 used,
                 writes_cluster_name: has_written_name,
                 is_sparing: true,
-                logs_wait,
+                turn,
             });
         }
         cues
@@ -227,7 +221,9 @@ impl Script {
         let Some(beat) = before.find(|beat| !matches!(beat.says, Says::Answer { .. })) else {
             return kept.iter().copied().collect();
         };
-        if matches!(beat.says, Says::Question { .. }) && beat.shows().is_empty() {
+        // A turn in the ring has its own marks.
+        let is_ring_turn = beat.you().is_some() && self.asks_in_ring(place);
+        if matches!(beat.says, Says::Question { .. }) && beat.shows().is_empty() && !is_ring_turn {
             // Any mark could be its evidence.
             return Kinds::ALL;
         }

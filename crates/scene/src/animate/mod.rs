@@ -218,6 +218,7 @@ fn identity(mark: &Mark) -> (String, Point) {
             (format!("ballots {} {}", it.cluster, it.candidate.map_or(0, |node| node.0)), Point::default())
         }
         Mark::VoteArrow(arrow) => (format!("vote {}", arrow.voter), Point::default()),
+        Mark::You(mark) => mark.identity(),
         Mark::Pointer(pointer) => (format!("pointer {}", pointer.words.text), pointer.from),
         Mark::Link(link) => {
             (format!("link {} {} {:?}", link.ends.0, link.ends.1, link.kind), Point::default())

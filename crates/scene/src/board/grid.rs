@@ -15,7 +15,6 @@ use crate::text::width;
 use crate::view::View;
 
 use super::Board;
-use super::headings::heading_of_votes;
 
 /// The largest text, in pixels: on a screen, and for the last row of a room.
 const LETTERS: f32 = 21.0;
@@ -40,8 +39,6 @@ const GUTTER_NARROW: f32 = 46.0;
 const TOOLBAR: f32 = 58.0;
 /// A narrower stage shows votes only to a reader who is a node, and in a lesson that chooses its marks.
 const WITH_VOTES: f32 = 600.0;
-/// A board without logs is at most this wide, in pixels.
-const WITHOUT_LOGS: f32 = 720.0;
 /// With more voters, their number stands in the place of their row.
 const PIPS_MAX: usize = 9;
 /// The distance between two votes, relative to the text size.
@@ -75,7 +72,6 @@ pub(crate) struct Seating {
     has_you: bool,
     /// Whether a lesson has only the kinds of marks that it names.
     chooses_marks: bool,
-    hides_logs: bool,
     is_large: bool,
 }
 
@@ -136,9 +132,8 @@ impl Seating {
             has_keys: board.veils.is_empty() && named_below.into_iter().any(|kind| board.cue.uses(kind)),
             has_crowns: view.board.is_some_and(|board| board.crowning.is_some()),
             shows_clients: board.cue.uses(Kind::Clients) || clients.iter().any(Client::is_wronged),
-            has_you: view.board.is_some_and(|board| board.you.is_some()),
+            has_you: view.you.is_some(),
             chooses_marks: board.cue.is_sparing,
-            hides_logs: board.cue.hides_logs(),
             is_large: view.large,
         }
     }
@@ -153,8 +148,7 @@ impl Seating {
         let top = view.covered.top.max(margin);
         let bottom = row.max(margin).max(self.footnotes as f32 * NOTE + margin / 2.0);
         let room = view.width - MARGIN - column.max(MARGIN);
-        let wide = if self.hides_logs { room.min(WITHOUT_LOGS) } else { room };
-        Rect::new(MARGIN + (room - wide) / 2.0, top, wide, view.height - top - bottom)
+        Rect::new(MARGIN, top, room, view.height - top - bottom)
     }
 
     /// The places of everything. `plan` has the clients.
@@ -231,19 +225,13 @@ impl Seating {
         let longest_vote = if has_votes { self.longest_vote } else { None };
         let mut column = |title: &str, characters: usize| {
             // On a narrow stage, the headings reach over the nodes, to leave room for the logs.
-            let title = if !is_narrow {
-                width(title, letters) + 0.9 * letters
-            } else if self.hides_logs {
-                width(title, LEAST_LETTERS) + 1.3 * letters
-            } else {
-                0.0
-            };
+            let title = if is_narrow { 0.0 } else { width(title, letters) + 0.9 * letters };
             let wide = (0.55 * letters * characters as f32 + 0.2 * letters).max(title);
             x += wide;
             x - wide / 2.0
         };
         let term = self.longest_term.map(|characters| column(t!("term"), characters));
-        let vote = longest_vote.map(|characters| column(heading_of_votes(self.hides_logs), characters));
+        let vote = longest_vote.map(|characters| column(t!("vote"), characters));
         let pips = |voters: usize| match self.names_of_voters {
             Some(names) => (names + 1.2) * letters,
             None => (voters as f32 + 1.0) * PIP_PITCH * letters + 1.15 * width(t!("can win"), letters),

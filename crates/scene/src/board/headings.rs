@@ -28,16 +28,11 @@ pub(super) fn heading_size(letters: f32, view: &View) -> f32 {
     }
 }
 
-/// Without logs, there is room for more words.
-pub(super) fn heading_of_votes(hides_logs: bool) -> &'static str {
-    if hides_logs { t!("voted for") } else { t!("vote") }
-}
-
 impl PlacedBoard<'_> {
     pub(super) fn headings(&self, rows: &[RowMark], scene: &mut Scene, names: &NodeNames) {
         for (nth, group) in self.board.groups.iter().enumerate() {
             let y = self.top_of_columns(nth) + 0.6 * LINE * self.grid.letters;
-            let mut texts = if self.board.cue.hides_logs() { Vec::new() } else { self.indexes(group, y) };
+            let mut texts = self.indexes(group, y);
             if nth == 0 {
                 texts.extend(self.names_of_columns(group, y));
             }
@@ -103,12 +98,7 @@ impl PlacedBoard<'_> {
         }
         // From the right, because a heading that is wider than its column reaches over the nodes.
         let mut right = grid.logs_left;
-        for (x, name) in self
-            .term_and_vote()
-            .into_iter()
-            .zip([t!("term"), heading_of_votes(self.board.cue.hides_logs())])
-            .rev()
-        {
+        for (x, name) in self.term_and_vote().into_iter().zip([t!("term"), t!("vote")]).rev() {
             let Some(x) = x else { continue };
             let mut words = self.small(name, x, y, Align::Middle);
             words.at.x = x.min(right - words.bounds().w / 2.0);

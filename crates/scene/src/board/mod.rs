@@ -239,26 +239,6 @@ impl Board<'_> {
         self.groups.iter().flat_map(|group| &group.rows)
     }
 
-    /// Leaves only the terms and the votes. Those that the reader does not know get a question mark.
-    pub(crate) fn hide_logs(&mut self) {
-        self.veils.clear();
-        for group in &mut self.groups {
-            group.bands.clear();
-            for row in &mut group.rows {
-                row.snapshot = 0;
-                row.last = 0;
-                row.commit = 0;
-                row.compared = 0;
-                row.entry = Box::new(|_| None);
-                for text in [&mut row.term, &mut row.vote] {
-                    if text.is_empty() {
-                        text.push('?');
-                    }
-                }
-            }
-        }
-    }
-
     /// If there are too many rows, keeps only those of the selected cluster, or of the first one.
     fn narrow_to(&mut self, selected: Option<ClusterId>) {
         let is_there = |cluster: &ClusterId| self.groups.iter().any(|group| group.name.cluster == *cluster);

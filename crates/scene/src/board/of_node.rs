@@ -18,13 +18,13 @@ use crate::geometry::Rect;
 use crate::palette::{Ink, Tone};
 use crate::scene::{BoardMark, Mark, Scene};
 use crate::short_names::ShortNames;
-use crate::view::View;
+use crate::view::{Sees, View};
 
 use super::frames::ALARM_RING;
 use super::of_run::name;
 use super::{Board, Content, Entry, Group, NO_VOTE, PlacedBoard, ROWS_MAX, Row, Veil};
 
-/// The node that the reader is, while the board shows only what it knows.
+/// The node that the reader is, while the picture shows only what it knows.
 pub(crate) struct Knowledge<'a> {
     node: &'a Node,
     cluster: ClusterId,
@@ -33,7 +33,7 @@ pub(crate) struct Knowledge<'a> {
 
 impl<'a> Knowledge<'a> {
     pub(crate) fn of(world: &'a World, view: &View) -> Option<Self> {
-        let you = view.board?.you.filter(|you| you.sees_only_own_node)?;
+        let you = view.you.filter(|you| you.sees == Sees::OwnNode)?;
         let node = world.server(you.node)?.node_or_disk();
         Some(Self { node, cluster: node.cluster()?, turn: world.next_turn(you.node) })
     }
@@ -170,7 +170,7 @@ impl<'a> Knowledge<'a> {
 
 impl PlacedBoard<'_> {
     pub(super) fn is_you(&self, node: NodeId) -> bool {
-        self.view.board.and_then(|board| board.you).is_some_and(|you| you.node == node)
+        self.view.you.is_some_and(|you| you.node == node)
     }
 
     /// Marks the node of the reader, and what they do not know of the other rows.

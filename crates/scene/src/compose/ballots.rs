@@ -51,9 +51,13 @@ struct Count<'a> {
 }
 
 pub(super) fn ballots(subject: &Subject, motion: &Motion, scene: &mut Scene, placer: &mut Placer) {
-    if subject.elections.is_empty() || !subject.cue.shows(Kind::Votes) {
-        return;
+    if !subject.elections.is_empty() && subject.cue.shows(Kind::Votes) {
+        count(subject, motion, scene, placer);
     }
+}
+
+/// The same, even if no caption has named the votes.
+pub(super) fn count(subject: &Subject, motion: &Motion, scene: &mut Scene, placer: &mut Placer) {
     let count = Count::new(subject, motion.seen());
     let strip = count.places.ballots.filter(|strip| scene.frame().contains(strip, 1.0));
     let first = |number: usize| count.in_strip(&count.elections[..number], strip?, subject.names);
@@ -115,6 +119,9 @@ impl<'a> Count<'a> {
                     tray.frame = row;
                     tray.form = form;
                     tray.ballots = self.ballots(tally, form, size, names);
+                    if self.is_asked() {
+                        tray.sentence.clear();
+                    }
                 }
                 mark
             };
@@ -161,7 +168,7 @@ impl<'a> Count<'a> {
         let size = limited(self.places.word_size, LEAST_LETTERS, TEXT_MAX);
         let anchor = anchor(self.places, election);
         let mut choices = Vec::new();
-        if election.tallies.len() > 1 && !self.places.crowded {
+        if election.tallies.len() > 1 && !self.places.crowded && !self.is_asked() {
             // Without ballots, only the names tell which group a sentence is about.
             let mut whole = self.mark(election, Length::Full, true, size);
             for (tray, tally) in whole.trays.iter_mut().zip(self.tallies(election)) {
@@ -204,8 +211,12 @@ impl<'a> Count<'a> {
             frame: Rect::default(),
             ballots: Vec::new(),
             form: BallotForm::NameBeside,
-            lacks_votes: election.candidate().is_some() && tally.have.len() < tally.need,
-            sentence: sentence(election.seeker, tally, length),
+            lacks_votes: election.candidate().is_some() && tally.have.len() < tally.need && !self.is_asked(),
+            sentence: if self.is_asked() {
+                self.voters(tally)
+            } else {
+                sentence(election.seeker, tally, length)
+            },
         };
         let mut trays: Vec<Tray> = self.tallies(election).into_iter().map(tray).collect();
         if is_named
@@ -216,6 +227,16 @@ impl<'a> Count<'a> {
         }
         let cluster = election.cluster;
         Ballots { cluster, candidate: election.candidate(), hue: self.subject.hue(cluster), trays, size }
+    }
+
+    /// Whether the reader must say if the votes are enough. Then they see who has voted, but no count.
+    const fn is_asked(&self) -> bool {
+        self.subject.viewpoint.is_some()
+    }
+
+    fn voters(&self, tally: &Tally) -> String {
+        let names: Vec<String> = tally.have.iter().map(|voter| self.name(voter)).collect();
+        if names.is_empty() { t!("no vote").to_owned() } else { names.join(signs().list) }
     }
 
     /// The name of a candidate. If its rivals are in other terms, a node can have voted for both, so it has its term.
@@ -237,6 +258,11 @@ impl<'a> Count<'a> {
 
 fn term(subject: &Subject, election: &Election) -> Option<u64> {
     subject.node(election.candidate()?)?.term
+}
+
+/// Such as “2 votes, needs 3”.
+pub(super) fn in_words(election: &Election, tally: &Tally) -> String {
+    sentence(election.seeker, tally, Length::Full)
 }
 
 fn sentence(seeker: Seeker, tally: &Tally, length: Length) -> String {

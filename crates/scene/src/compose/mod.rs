@@ -13,6 +13,7 @@ mod changed;
 mod clients;
 mod crowd;
 mod cut;
+mod decision;
 mod enclosures;
 mod flights;
 mod halos;
@@ -34,6 +35,7 @@ mod titles;
 mod traces;
 mod trays;
 mod ways;
+mod you;
 
 use recraft_history::lesson::Cue;
 use recraft_sim::world::World;
@@ -42,10 +44,10 @@ use crate::board::Board;
 use crate::motion::Motion;
 use crate::proposal::Proposal;
 use crate::scene::{Mark, Scene, VoteArrow};
-use crate::subject::Subject;
 use crate::subject::of_log::LogSource;
 pub use crate::subject::of_log::Logged;
 use crate::subject::of_run::RunSource;
+use crate::subject::{Reader, Subject};
 use crate::view::{Grip, View};
 
 use cut::Division;
@@ -102,7 +104,12 @@ fn compose(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> Sc
             alone::as_one_node_knows_it(subject, board, viewpoint, view, motion)
         }
         (Some(board), None) => on_board(subject, board, view, motion),
-        (None, _) => in_rings(subject, view, motion, dt_s),
+        (None, _) => match &subject.reader {
+            Some(Reader { node, decision: Some(decision) }) => {
+                decision::picture(subject, *node, decision, view, motion, dt_s)
+            }
+            _ => in_rings(subject, view, motion, dt_s),
+        },
     };
     halos::halos(motion.pulse(), &mut scene);
     scene
@@ -136,6 +143,7 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     captions::captions(subject, view, motion, &mut placer);
     changed::changed_rules(subject, view, &mut placer);
     let arrows = ballots::arrows(subject, view, motion);
+    you::mark(subject, &[], &mut scene, &mut placer);
     let mut space = Space::around(&scene, &arrows, view, motion);
     placer.place(&mut space, &mut scene);
     message_labels::place(space, view, motion.label_sides(), &mut scene);

@@ -1,6 +1,6 @@
 //! Keeps track of the parts of the stage that are taken, while labels get their places.
 
-use crate::geometry::{Bow, Point, Rect, limited, pt};
+use crate::geometry::{Bow, Point, Rect};
 use crate::motion::Motion;
 use crate::scene::{Mark, Scene, VoteArrow};
 use crate::view::View;
@@ -20,8 +20,7 @@ struct Disc {
 
 impl Disc {
     fn overlaps(&self, area: &Rect) -> bool {
-        let nearest = pt(limited(self.at.x, area.x, area.right()), limited(self.at.y, area.y, area.bottom()));
-        let way = nearest.minus(self.at);
+        let way = area.nearest(self.at).minus(self.at);
         way.dot(way) < self.radius * self.radius
     }
 }

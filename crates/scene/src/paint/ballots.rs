@@ -36,7 +36,7 @@ pub(super) fn ballots(ballots: &Ballots, brush: &mut dyn Brush) {
 }
 
 /// A box whose ends are half circles.
-fn stadium(frame: Rect, brush: &mut dyn Brush) {
+pub(super) fn stadium(frame: Rect, brush: &mut dyn Brush) {
     let radius = frame.h.min(frame.w) / 2.0;
     let y = frame.centre().y;
     brush.move_to(pt(frame.x + radius, y - radius));

@@ -21,6 +21,7 @@ mod nodes;
 mod regions;
 mod things;
 mod words;
+mod you;
 
 use faint::Faint;
 pub(crate) use logs::diamond;
@@ -283,6 +284,7 @@ fn draw_single(scene: &Scene, mark: &Mark, brush: &mut dyn Brush) {
         Mark::Board(mark) => board::mark(mark, brush),
         Mark::Ballots(ballots) => ballots::ballots(ballots, brush),
         Mark::VoteArrow(arrow) => ballots::vote_arrow(arrow, scene.unit, brush),
+        Mark::You(mark) => you::mark(mark, scene.unit, brush),
         Mark::Pointer(pointer) => words::pointer(pointer, brush),
         Mark::Seam(seam) => hulls::seam(seam, scene.unit, brush),
         Mark::Region(frame, is_down) => regions::region(*frame, *is_down, brush),

@@ -5,7 +5,8 @@ use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_sim::flight::{Endpoint, FlightId};
 
 use crate::face::CellFace;
-use crate::subject::{Log, Subject};
+use crate::palette::Theme;
+use crate::subject::{Decision, Log, Subject};
 use crate::view::{Target, View};
 
 use super::{Cell, LinkKind, Mark, Scene, Voice};
@@ -29,6 +30,9 @@ pub struct Light {
 impl Light {
     pub(crate) fn of(subject: &Subject, view: &View) -> Self {
         let cue = &subject.cue;
+        if let Some(decision) = subject.decision() {
+            return Self::of_decision(decision, subject, view);
+        }
         if !cue.dims {
             return Self::default();
         }
@@ -59,6 +63,18 @@ impl Light {
         for (leader, _) in subject.conflict.iter().flatten() {
             light.nodes.insert(*leader);
         }
+        light
+    }
+
+    fn of_decision(decision: &Decision, subject: &Subject, view: &View) -> Self {
+        let mut light = Self {
+            dims: !matches!(view.theme, Theme::LightContrast | Theme::DarkContrast),
+            chooses_nodes: true,
+            nodes: decision.nodes.clone(),
+            ..Self::default()
+        };
+        light.add_clusters(subject);
+        light.add_messages(subject);
         light
     }
 

@@ -24,6 +24,7 @@ impl Mark {
             Self::Title(title) => title.areas().collect(),
             Self::Bridge(bridge) => bridge.areas().collect(),
             Self::Ballots(ballots) => vec![ballots.bounds()],
+            Self::You(mark) => mark.area().into_iter().collect(),
             Self::Pointer(pointer) => vec![pointer.words.bounds()],
             Self::Pips(pips) => vec![pips.bounds()],
             Self::Words(words) => vec![words.bounds()],

@@ -58,6 +58,7 @@ fn add(signs: &mut SmallSet<Sign>, mark: &Mark) {
         // These marks point at other items, or explain themselves with a text.
         Mark::Trace(_)
         | Mark::VoteArrow(_)
+        | Mark::You(_)
         | Mark::Pointer(_)
         | Mark::Manager(_)
         | Mark::Tether(_)

@@ -11,6 +11,7 @@
 mod election;
 pub(crate) mod of_log;
 pub(crate) mod of_run;
+mod reader;
 
 use recraft_history::lesson::{Cue, Kind};
 use recraft_protocol::keys::{Key, KeyRanges};
@@ -33,6 +34,7 @@ use crate::scene::Part;
 use crate::thing::Thing;
 
 pub(crate) use election::{Election, Seeker};
+pub(crate) use reader::{Decision, Exchange, Reader, Vote};
 
 #[derive(Default)]
 pub(crate) struct Subject<'a> {
@@ -85,6 +87,8 @@ pub(crate) struct Subject<'a> {
     pub board: Option<Board<'a>>,
     /// The node that the reader is, if the picture shows only what it knows.
     pub viewpoint: Option<Viewpoint>,
+    /// The node that the reader is, if the nodes stand in rings.
+    pub reader: Option<Reader>,
     /// What the caption of a lesson asks of the picture.
     pub cue: Cue,
 }
@@ -437,6 +441,11 @@ impl<'a> Subject<'a> {
     pub(crate) fn node(&self, id: NodeId) -> Option<&Node<'a>> {
         let place = self.nodes.binary_search_by_key(&id, |node| node.id).ok()?;
         self.nodes.get(place)
+    }
+
+    /// What the reader decides or has decided, if the rings show only this.
+    pub(crate) fn decision(&self) -> Option<&Decision> {
+        self.reader.as_ref()?.decision.as_ref()
     }
 
     pub(crate) fn is_down(&self, node: NodeId) -> bool {

@@ -10,7 +10,7 @@ use recraft_scene::hit::hit;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::{Band, BoardCell, BoardMark, CellKind, Mark, RowMark, Scene, Words};
 use recraft_scene::svg::svg;
-use recraft_scene::view::{BoardView, Target, View, You};
+use recraft_scene::view::{BoardView, Sees, Target, View, You};
 use recraft_script::library::Entry;
 use recraft_sim::world::World;
 use recraft_telling::node_log::NodeLog;
@@ -366,12 +366,10 @@ fn what_a_caption_does_not_name_steps_back() {
 
 #[test]
 fn a_crashed_row_says_down_and_the_row_of_the_reader_says_you() {
-    let board = Some(BoardView {
-        you: Some(You { node: NodeId(3), sees_only_own_node: false }),
-        ..BoardView::default()
-    });
+    let board = Some(BoardView::default());
+    let you = Some(You { node: NodeId(3), sees: Sees::Everything });
     for size in [HALL, PHONE, (390.0, 600.0)] {
-        let scene = still(&played(&format!("{WITH_VALUES}crash n2")), &View { board, ..view(size) });
+        let scene = still(&played(&format!("{WITH_VALUES}crash n2")), &View { board, you, ..view(size) });
         for (text, node) in [("down", 2), ("you", 3)] {
             let node = scene.node(NodeId(node)).expect("it is there");
             let words = texts(&scene).into_iter().find(|words| words.text == text).expect("it is written");

@@ -6,7 +6,7 @@ use recraft_scene::board::in_words;
 use recraft_scene::compose::{still, still_at};
 use recraft_scene::scene::{BoardMark, HarmMark, Scene};
 use recraft_scene::svg::svg;
-use recraft_scene::view::{BoardView, Told, View, You};
+use recraft_scene::view::{BoardView, Sees, Told, View, You};
 use recraft_script::harm::{Finding, Harm, search};
 use recraft_script::library::Entry;
 use recraft_sim::command::TimedCommand;
@@ -86,9 +86,9 @@ fn shows_the_overwritten_rows(mistake: &Mistake, value: &str, what: &str) {
     let overwritten: Vec<u32> = holders(before).into_iter().filter(|node| !kept.contains(node)).collect();
     assert!(!overwritten.is_empty(), "{what}");
     for size in STAGES {
-        let you = Some(You { node: NodeId(3), sees_only_own_node: false });
-        let settings = Some(BoardView { you, ..BoardView::default() });
-        let view = View { board: settings, told: Some(mistake.told), ..ring(size) };
+        let you = Some(You { node: NodeId(3), sees: Sees::Everything });
+        let settings = Some(BoardView::default());
+        let view = View { board: settings, you, told: Some(mistake.told), ..ring(size) };
         assert_eq!(lost(&still(before, &view), 2), [0; 0], "{what}: nothing is overwritten yet");
         // Harm stays, although the caption is about another node and another entry.
         let named = vec![Shown::Node(NodeId(3)), Shown::Index(1)];

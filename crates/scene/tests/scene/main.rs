@@ -28,3 +28,4 @@ mod stages;
 mod steps;
 mod truth;
 mod you;
+mod you_in_the_ring;

@@ -5,9 +5,9 @@ use recraft_history::lesson::Part;
 use recraft_scene::compose::still_at;
 use recraft_scene::geometry::{Point, Rect, pt};
 use recraft_scene::paint::{Face as Lettering, paint};
-use recraft_scene::scene::{Align, BoardMark, Face, Mark, Scene};
+use recraft_scene::scene::{Align, BoardMark, Face, Mark, Scene, YouMark};
 use recraft_scene::text::width;
-use recraft_scene::view::{BoardView, View, You};
+use recraft_scene::view::{BoardView, Sees, View, You};
 use recraft_script::library::Entry;
 use recraft_words::wide::is_wide;
 
@@ -99,6 +99,9 @@ pub(crate) fn faults(scene: &Scene) -> Vec<String> {
             faults.push(format!("{text:?} covers {:?}", other.text));
         }
         let others = scene.marks.iter().enumerate().filter(|(other, _)| other != mark);
+        // A tag lies on the rim of its own node.
+        let own = if let Mark::You(YouMark::Tag(tag)) = &scene.marks[*mark] { Some(tag.node) } else { None };
+        let others = others.filter(|(_, other)| !matches!(other, Mark::Node(node) if Some(node.id) == own));
         for body in others.filter_map(|(_, other)| body_in(other, *area)) {
             faults.push(format!("{text:?} covers {body}"));
         }
@@ -122,11 +125,11 @@ fn faults_at_turns() -> Vec<String> {
         for (place, beat) in script.beats.iter().enumerate() {
             let Some(node) = beat.you() else { continue };
             let world = script.run.world_at(beat.at);
-            for sees_only_own_node in [true, false] {
-                let board =
-                    Some(BoardView { you: Some(You { node, sees_only_own_node }), ..BoardView::default() });
+            for sees in [Sees::OwnNode, Sees::Everything] {
+                let board = Some(BoardView::default());
+                let you = Some(You { node, sees });
                 for (width, height) in STAGES {
-                    let view = View { width, height, board, tidy: true, ..View::default() };
+                    let view = View { width, height, board, you, tidy: true, ..View::default() };
                     let faults = faults(&still_at(&world, &view, &script.cue_at(place)));
                     wrong.extend(
                         faults

@@ -3,7 +3,7 @@
 use recraft_history::lesson::Part;
 use recraft_scene::compose::still;
 use recraft_scene::scene::{Face, Mark};
-use recraft_scene::view::{BoardView, View, You};
+use recraft_scene::view::{BoardView, Sees, View, You};
 use recraft_script::library::Entry;
 use recraft_sim::turn::Answer;
 
@@ -16,9 +16,9 @@ fn other_rows_have_only_what_the_message_says() {
         for (beat, node) in script.beats.iter().filter_map(|beat| Some((beat, beat.you()?))) {
             let world = script.run.world_at(beat.at);
             let turn = world.next_turn(node).expect("a turn");
-            let board =
-                Some(BoardView { you: Some(You { node, sees_only_own_node: true }), ..BoardView::default() });
-            let scene = still(&world, &View { board, ..View::sized(390.0, 400.0) });
+            let board = Some(BoardView::default());
+            let you = Some(You { node, sees: Sees::OwnNode });
+            let scene = still(&world, &View { board, you, ..View::sized(390.0, 400.0) });
             turns += 1;
             assert_eq!(
                 scene.flights().map(|flight| flight.id).collect::<Vec<_>>(),

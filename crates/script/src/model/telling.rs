@@ -53,6 +53,8 @@ pub struct Question {
     pub is_mixed: bool,
     /// The node that the reader is, if the question is its turn.
     pub you: Option<NodeId>,
+    /// That turn, if its answer does not depend on logs.
+    pub without_logs: Option<lesson::RingTurn>,
     /// The kinds of marks that are its evidence. Empty if it needs them all.
     pub showing: Vec<lesson::Kind>,
 }

@@ -1,6 +1,7 @@
 //! After `you are n3`, each decision of this node is a question. The run itself goes on with the right answer.
 
-use recraft_telling::words::turn::{choice, question, reason, situation};
+use recraft_history::lesson::RingTurn;
+use recraft_telling::words::turn::{is_about_logs, label, question, reason, situation};
 use recraft_words::NUMBERS;
 
 use crate::model::{Choice, Question};
@@ -20,11 +21,12 @@ impl Player<'_> {
             if let Some(answer) = answer.take() {
                 self.tell(line, answer);
             }
-            let offer = |answer| Choice { text: choice(answer), when: None, among: None };
+            let offer = |answer| Choice { text: label(&turn, answer, NUMBERS), when: None, among: None };
             let asked = Question {
                 text: format!("{} {}", situation(&turn, NUMBERS), question(&turn, NUMBERS)),
                 choices: turn.answers().into_iter().map(offer).collect(),
                 you: self.you,
+                without_logs: (!is_about_logs(&turn)).then(|| RingTurn::of(&turn)),
                 showing: self.scenario.kept.clone(),
                 ..Question::default()
             };
@@ -33,7 +35,8 @@ impl Player<'_> {
                 break;
             }
             let because = Some(reason(&turn, NUMBERS));
-            answer = Some(Telling::Revealed { answer: choice(turn.right), because, whys: Vec::new() });
+            let right = label(&turn, turn.right, NUMBERS);
+            answer = Some(Telling::Revealed { answer: right, because, whys: Vec::new() });
         }
         self.world.step();
         if let Some(answer) = answer {

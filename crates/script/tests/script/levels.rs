@@ -1,17 +1,21 @@
 //! The levels in which the reader is a node, with many seeds: right answers change nothing, and wrong ones do real harm.
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
-use recraft_history::lesson::{Part, Says};
+use recraft_history::lesson::{Part, Says, Script};
 use recraft_protocol::types::NodeId;
 use recraft_script::harm::{self, Finding, HARMS, HARMS_OF_MERGE};
+use recraft_script::lesson::script;
 use recraft_script::library::Entry;
 use recraft_script::{parse, play, write};
+use recraft_sim::code;
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::run::Run;
 use recraft_sim::turn::{Answer, Turn};
 use recraft_telling::facts::Facts;
-use recraft_telling::words::turn::choice;
+use recraft_telling::words::turn::label;
+use recraft_words::NUMBERS;
 
 const YOU: NodeId = NodeId(3);
 const SEEDS: u64 = 200;
@@ -33,7 +37,10 @@ fn turns(game: &Entry) -> Vec<(Turn, Run, u64)> {
     let turn = |beat: &recraft_history::lesson::Beat| {
         let turn = script.run.world_at(beat.at).next_turn(beat.you()?).expect("the beat is a turn");
         let Says::Question { choices, .. } = &beat.says else { return None };
-        assert_eq!(*choices, turn.answers().into_iter().map(choice).collect::<Vec<_>>());
+        assert_eq!(
+            *choices,
+            turn.answers().into_iter().map(|answer| label(&turn, answer, NUMBERS)).collect::<Vec<_>>()
+        );
         let commands = script.run.commands[..beat.at.given].to_vec();
         Some((turn, Run { setup: script.run.setup.clone(), commands }, beat.at.at_us))
     };
@@ -325,4 +332,54 @@ fn blocks_that_do_not_fit_say_what_is_wrong() {
     let nested =
         "recraft scenario 1\nnodes 3\none of\nrepeat 2 times\nn1 times out\nend\nend\nn2 times out\n";
     assert_eq!(play(&parse(nested).unwrap()).run.commands.len(), 3);
+}
+
+fn script_of(text: &str) -> Script {
+    let report = play(&parse(text).unwrap());
+    assert!(report.passed(), "{:?}", report.told);
+    script(report)
+}
+
+/// A caption, and then a caption, a turn and its answer for n3.
+const ONE_TURN: &str = "recraft scenario 1\nnodes 3\nhold everything\nn1 times out\nsay \"Before.\"\nyou are n3\nsay \"Now.\"\n\
+                        deliver request-vote to n3\nafter 30ms\n";
+
+#[test]
+fn the_reader_is_a_node_only_until_they_are_nobody() {
+    let you = |script: &Script| {
+        (0..=script.beats.len()).map(|place| script.you_at(place).is_some()).collect::<Vec<_>>()
+    };
+    let lesson = script_of(&format!("{ONE_TURN}you are nobody\nsay \"After.\""));
+    assert_eq!((you(&lesson), lesson.is_level()), (vec![false, true, true, true, false, false], false));
+    assert_eq!(code::read_own::<Script>(&code::write(&lesson)).ok(), Some(lesson));
+    let level = script_of(&format!("{ONE_TURN}say \"After.\""));
+    assert_eq!((you(&level), level.is_level()), (vec![true; 6], true));
+    assert!(levels().iter().all(|level| level.lesson().script.is_level()));
+}
+
+#[test]
+fn only_turns_that_need_no_logs_are_asked_in_the_ring() {
+    let in_ring =
+        |script: &Script| (0..=script.beats.len()).filter(|place| script.asks_in_ring(*place)).count();
+    let rings: Vec<bool> = levels().iter().map(|level| in_ring(&level.lesson().script) > 0).collect();
+    assert_eq!(rings, [true, false, false, false, true, true]);
+    assert_eq!(in_ring(&script_of(ONE_TURN)), 5);
+    assert_eq!(in_ring(&script_of(&ONE_TURN.replace("nodes 3", "show logs\nnodes 3"))), 0);
+    assert_eq!(in_ring(&script_of(&stale_candidate("", ASKED))), 0, "the logs differ");
+    // A script that an earlier version has stored does not say what its turns are about.
+    assert_eq!(in_ring(&Script { roles: Vec::new(), ..script_of(ONE_TURN) }), 0);
+}
+
+#[test]
+fn a_run_of_the_first_level_from_before_the_apple_keeps_its_captions() {
+    let level = Rc::new(levels().remove(0));
+    let earlier = level.with_earlier_start().expect("its logs had other entries");
+    for seed in 1..=8 {
+        let games = [earlier.game(seed).unwrap(), level.game(seed).unwrap()];
+        assert_ne!(games[0].run(), games[1].run());
+        assert_eq!(games[0].lesson().script.beats, games[1].lesson().script.beats);
+        for game in games {
+            assert!(level.for_setup(&game.run().setup).plays(game.run()), "seed {seed}");
+        }
+    }
 }

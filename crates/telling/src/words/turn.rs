@@ -2,10 +2,10 @@
 
 use recraft_protocol::config::Stage;
 use recraft_protocol::message::Body;
-use recraft_protocol::node::Node;
-use recraft_protocol::types::{Index, LogId, NodeId};
+use recraft_protocol::node::{Node, Role};
+use recraft_protocol::types::{Index, LogId, NodeId, NodeSet};
 use recraft_sim::turn::{Answer, OldCluster, Turn};
-use recraft_words::punctuation::signs;
+use recraft_words::punctuation::{signs, two_sentences};
 use recraft_words::{NodeNames, t, tn};
 
 use super::lists::{all_of, entries, missing, quorum, time};
@@ -31,25 +31,26 @@ pub fn situation(turn: &Turn, names: &NodeNames) -> String {
     let then = time(turn.entry.at);
     let sent = entries(index + 1, turn.sent());
     match turn.right {
-        Answer::Alone(_) => t!(
-            "Your cluster has promised to merge. You have waited for the decision, but the coordinator is silent."
-        )
-        .into(),
-        Answer::Start(_) => {
-            let data = merged_data(&turn.old_clusters());
-            match turn.body() {
-                Some(Body::PartSnapshot { snapshot, .. }) => {
-                    let cluster = snapshot.cluster;
-                    t!("{from} sends you the data of {cluster}.", from = names.of(from), cluster) + signs().space + &data
-                }
-                _ => data + signs().space + t!("Clients must wait until the merged cluster starts."),
+        Answer::Alone(_) => t!("Your cluster has promised to merge, but the coordinator is silent.").into(),
+        Answer::Start(_) => situation_in_merge(turn, names),
+        Answer::Vote(_) if has_same_data(turn) => match turn.me.voted_for() {
+            None => {
+                t!("{from} has the same data as you, and wants to lead {now}.", from = names.of(from), now)
             }
-        }
-        Answer::Vote(_) if has_same_data(turn) => {
-            let asks = t!("{from} has the same data as you, and wants to be the leader of {now}.", from = names.of(from), now);
-            let Some(other) = turn.me.voted_for() else { return asks };
-            asks + signs().space + &t!("In {then}, you voted for {other}.", then = time(turn.me.at()), other = names.of(other))
-        }
+            Some(other) if turn.me.at() == turn.at() => t!(
+                "{from} wants to lead {now}, too. In this term, you voted for {other}.",
+                from = names.of(from),
+                now,
+                other = names.of(other)
+            ),
+            Some(other) => t!(
+                "In {then}, you voted for {other}. Now {from} wants to lead {now}.",
+                then = time(turn.me.at()),
+                other = names.of(other),
+                from = names.of(from),
+                now
+            ),
+        },
         Answer::Vote(_) if index == 0 => {
             t!("{from} asks for your vote in {now}. Its log is empty.", from = names.of(from), now)
         }
@@ -61,7 +62,12 @@ pub fn situation(turn: &Turn, names: &NodeNames) -> String {
             then
         ),
         Answer::Accept(_) if index == 0 => {
-            t!("{from} is the leader of {now}, and sends you {sent}. Its log begins there.", from = names.of(from), now, sent)
+            t!(
+                "{from} is the leader of {now}, and sends you {sent}. Its log begins there.",
+                from = names.of(from),
+                now,
+                sent
+            )
         }
         Answer::Accept(_) => t!(
             "{from} is the leader of {now}, and sends you {sent}. In its log, entry {index} has {then}.",
@@ -81,22 +87,44 @@ pub fn situation(turn: &Turn, names: &NodeNames) -> String {
             "You lead in {now}, and {from} answers. Now {nodes} have entry {index}, which is from {then}.",
             now,
             from = names.of(from),
-            nodes =
-                all_of(names.each(turn.me.configuration().members.iter().filter(|&node| turn.matched(node) >= index))),
+            nodes = all_of(
+                names
+                    .each(turn.me.configuration().members.iter().filter(|&node| turn.matched(node) >= index))
+            ),
             index,
             then
         ),
-        Answer::Lead(_) => {
-            let votes = t!(
-                "With the answer of {from}, you now have the votes of {nodes}.",
-                from = names.of(from),
-                nodes = all_of(names.each(turn.votes().iter()))
-            );
-            match subclusters(&turn.me, names) {
-                Some(groups) => t!("Your cluster is splitting into {groups}.", groups) + signs().space + &votes,
-                None => votes,
-            }
+        Answer::Lead(_) if subclusters(&turn.me, names).is_some() => {
+            two_sentences(t!("Your cluster is splitting."), own_votes(&turn.votes(), names))
         }
+        Answer::Lead(_) => own_votes(&turn.votes(), names),
+    }
+}
+
+fn own_votes(votes: &NodeSet, names: &NodeNames) -> String {
+    t!("You now have the votes of {nodes}.", nodes = all_of(names.each(votes.iter())))
+}
+
+fn situation_in_merge(turn: &Turn, names: &NodeNames) -> String {
+    let clusters = turn.old_clusters();
+    let Some(Body::PartSnapshot { snapshot, .. }) = turn.body() else { return merged_data(&clusters) };
+    let from = names.of(turn.sender());
+    let sends = t!("{from} sends you the data of {cluster}.", from, cluster = snapshot.cluster);
+    if clusters.iter().all(|old| old.is_here) {
+        let here = all_of(clusters.iter().map(|old| old.cluster));
+        two_sentences(sends, t!("With it, you have the data of {here}.", here))
+    } else {
+        two_sentences(sends, merged_data(&clusters))
+    }
+}
+
+/// Whether the sentences of a turn speak of logs. Then the picture must show them.
+#[must_use]
+pub fn is_about_logs(turn: &Turn) -> bool {
+    match turn.right {
+        Answer::Vote(_) => !has_same_data(turn),
+        Answer::Accept(_) | Answer::Keep(_) | Answer::Commit(_) => true,
+        Answer::Lead(_) | Answer::Alone(_) | Answer::Start(_) => false,
     }
 }
 
@@ -135,12 +163,21 @@ pub fn question(turn: &Turn, names: &NodeNames) -> String {
         Answer::Keep(_) => t!("Which is the last entry of your own log that you keep?").into(),
         Answer::Commit(_) => t!("Do you commit entry {index}?", index = turn.entry.index),
         Answer::Lead(_) => t!("Are you elected?").into(),
-        Answer::Alone(_) => t!("Do you decide alone, and cancel the merge?").into(),
-        Answer::Start(_) => t!("Do you start with the data that you have?").into(),
+        Answer::Alone(_) => t!("Do you cancel the merge alone?").into(),
+        Answer::Start(_) => t!("Do you start with this data?").into(),
     }
 }
 
 /// The text of its button.
+#[must_use]
+pub fn label(turn: &Turn, answer: Answer, names: &NodeNames) -> String {
+    match answer {
+        Answer::Vote(true) => t!("Vote for {from}", from = names.of(turn.sender())),
+        _ => choice(answer),
+    }
+}
+
+/// The same where its turn is not known.
 #[must_use]
 pub fn choice(answer: Answer) -> String {
     match answer {
@@ -206,7 +243,7 @@ pub fn reason(turn: &Turn, names: &NodeNames) -> String {
     match turn.right {
         Answer::Vote(_) => reason_of_vote(turn, names),
         Answer::Alone(_) => t!(
-            "The coordinator relies on your promise, and may already have decided to merge. So you ask again, and serve your clients meanwhile."
+            "The coordinator relies on your promise, and may already have decided to merge. So you ask it again."
         )
         .into(),
         Answer::Start(false) => {
@@ -246,12 +283,12 @@ pub fn reason(turn: &Turn, names: &NodeNames) -> String {
         Answer::Lead(_) => {
             let needed = turn.me.election_quorum();
             let rule = if subclusters(&turn.me, names).is_some() && needed.0.len() > 1 {
-                t!("During a split, you need a majority of every subcluster. That means {votes}.", votes = quorum(&needed, names))
+                t!("During a split, you need a majority of every subcluster.").to_owned()
             } else {
                 t!("You need these votes: {votes}.", votes = quorum(&needed, names))
             };
             match missing(&needed, &turn.votes()) {
-                0 => rule + signs().space + t!("You have them."),
+                0 => rule + signs().space + t!("You have enough votes."),
                 count => rule + signs().space + &tn!(count, "{count} vote is missing.", "{count} votes are missing."),
             }
         }
@@ -351,7 +388,6 @@ pub fn knowledge(me: &Node, turn: Option<&Turn>, names: &NodeNames) -> Vec<Strin
         ))
     };
     let node = me.id();
-    let now = time(me.at());
     let last = me.log().last().index;
     let first =
         turn.map_or(last, |turn| turn.entry.index.min(last)).min((last + 1).saturating_sub(ENTRIES_MAX));
@@ -362,29 +398,64 @@ pub fn knowledge(me: &Node, turn: Option<&Turn>, names: &NodeNames) -> Vec<Strin
         }
         _ => None,
     });
-    let situation = match turn {
-        Some(turn) => Some(situation(turn, names)),
-        None => me.exchange().map(|_| merged_data(&OldCluster::all(me))),
-    };
-    let lines = [
-        Some(match me.voted_for() {
-            Some(other) => {
-                t!(
-                    "You are {node}, in {now}. In this term, you have voted for {other}.",
-                    node = names.of(node),
-                    now,
-                    other = names.of(other)
-                )
-            }
-            None => {
-                t!("You are {node}, in {now}. In this term, you have not voted.", node = names.of(node), now)
-            }
-        }),
-        own.or_else(|| Some(t!("Your own log is empty.").into())),
-        (me.commit() > 0)
-            .then(|| t!("You know that the log is committed up to entry {index}.", index = me.commit())),
-        situation,
-        sent,
-    ];
-    lines.into_iter().flatten().collect()
+    let mut lines =
+        vec![term_and_vote(me, names), own.unwrap_or_else(|| t!("Your own log is empty.").into())];
+    if me.commit() > 0 {
+        lines.push(t!("You know that the log is committed up to entry {index}.", index = me.commit()));
+    }
+    lines.extend(around(me, turn, names));
+    lines.extend(sent);
+    lines
+}
+
+/// The same for the ring, which has the data of the node in the place of its log. `data` has a text for each key.
+#[must_use]
+pub fn knowledge_without_logs(
+    me: &Node,
+    turn: Option<&Turn>,
+    data: &[String],
+    names: &NodeNames,
+) -> Vec<String> {
+    let mut lines = vec![term_and_vote(me, names)];
+    if !data.is_empty() {
+        lines.push(t!("Your data: {data}.", data = data.join(signs().semicolon)));
+    }
+    lines.extend(around(me, turn, names));
+    lines
+}
+
+fn term_and_vote(me: &Node, names: &NodeNames) -> String {
+    let node = names.of(me.id());
+    let now = time(me.at());
+    match me.voted_for() {
+        Some(other) => {
+            t!(
+                "You are {node}, in {now}. In this term, you have voted for {other}.",
+                node,
+                now,
+                other = names.of(other)
+            )
+        }
+        None => t!("You are {node}, in {now}. In this term, you have not voted.", node, now),
+    }
+}
+
+/// What a node knows of the others.
+fn around(me: &Node, turn: Option<&Turn>, names: &NodeNames) -> Vec<String> {
+    let mut lines = Vec::new();
+    if let Some(groups) = subclusters(me, names) {
+        lines.push(t!("The subclusters are {groups}.", groups));
+    }
+    if let Some(turn) = turn {
+        lines.push(situation(turn, names));
+        // The situation leaves this to the picture, to have room for the earlier vote.
+        if matches!(turn.right, Answer::Vote(_)) && has_same_data(turn) && me.voted_for().is_some() {
+            lines.push(t!("{from} has the same data as you.", from = names.of(turn.sender())));
+        }
+    } else if let Role::Candidate { votes, .. } = me.role() {
+        lines.push(own_votes(votes, names));
+    } else if me.exchange().is_some() {
+        lines.push(merged_data(&OldCluster::all(me)));
+    }
+    lines
 }

@@ -24,7 +24,7 @@ pub(super) fn all(facts: &Facts, view: &View) -> Vec<Election> {
     elections
 }
 
-fn of_candidate(node: &NodeFacts) -> Option<Election> {
+pub(super) fn of_candidate(node: &NodeFacts) -> Option<Election> {
     let Standing::Candidate { votes, quorum } = &node.standing else { return None };
     let is_pre_vote = matches!(node.node?.role(), Role::PreCandidate { .. });
     Some(Election {

@@ -6,7 +6,9 @@ mod elections;
 mod groups;
 mod messages;
 mod nodes;
+mod reader;
 mod service;
+mod veil;
 
 use recraft_history::lesson::{Cue, Kind};
 use recraft_protocol::rules::Rule;
@@ -53,6 +55,9 @@ impl<'a> RunSource<'a> {
         chosen_key: Option<&str>,
     ) -> Self {
         let mut facts = Facts::with(world, proposal);
+        if let Some(you) = view.you.filter(|_| view.board.is_none()) {
+            facts.asked = facts.keys_for(you.node);
+        }
         if let Some(key) = chosen_key {
             facts.show_key(key);
         }
@@ -91,6 +96,7 @@ impl<'a> RunSource<'a> {
             missing_rules: world.settings().mistakes.iter().take(RULES_MAX).map(missing_rule).collect(),
             board: self.board(),
             viewpoint: knowledge.as_ref().map(|knowledge| viewpoint(knowledge, facts)),
+            reader: None,
             cue: Cue::clone(cue),
         };
         // To find out what a cluster does takes long, and only the rings show it.
@@ -102,19 +108,18 @@ impl<'a> RunSource<'a> {
         if subject.board.is_none() && subject.has_key_line() {
             service::add_to(&mut subject.groups, facts, view);
         }
+        if subject.board.is_none() {
+            reader::add_to(&mut subject, facts, knowledge.as_ref(), view);
+        }
         subject
     }
 
     fn board(&self) -> Option<Board<'_>> {
         self.view.board?;
-        let mut board = match &self.knowledge {
+        Some(match &self.knowledge {
             Some(knowledge) => knowledge.board(&self.facts, self.cue),
             None => Board::of_run(self.world, &self.facts, self.view, self.cue),
-        };
-        if self.cue.hides_logs() {
-            board.hide_logs();
-        }
-        Some(board)
+        })
     }
 }
 

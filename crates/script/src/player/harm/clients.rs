@@ -101,7 +101,10 @@ impl Trial<'_> {
         self.take(way);
         let ranges = &self.node(one)?.configuration().ranges;
         let key: Key = FRUITS.into_iter().find(|key| ranges.contains(key))?.into();
-        for (leader, rival, value) in [(one, other, "red"), (other, one, "green")] {
+        // A write of the value that the nodes already have would not change the picture.
+        let is_red = self.node(one)?.machine().data.get(&key).is_some_and(|value| *value == *"red");
+        let first = if is_red { "yellow" } else { "red" };
+        for (leader, rival, value) in [(one, other, first), (other, one, "green")] {
             // Each leader reaches the nodes that have voted for it.
             let is_voter = |id: &NodeId| {
                 *id == self.search.you || self.node(*id).is_some_and(|node| node.voted_for() != Some(rival))
