@@ -2,6 +2,7 @@
 
 pub mod card;
 pub mod course;
+mod drawing;
 mod games;
 pub mod keys;
 pub mod map;
@@ -20,7 +21,7 @@ use recraft_words::t;
 
 use crate::activity::Opening;
 use crate::browser;
-use crate::features::introductions::{FIRST_LEVEL, seed_of_first_game};
+use crate::features::introductions::FIRST_LEVEL;
 use crate::keep::{self, Merged};
 use crate::msg::{Chapter, Tab};
 use crate::page::Page;
@@ -28,6 +29,7 @@ use crate::page::library::unknown;
 use crate::session::{Action, LessonStep};
 
 use course::{STORIES, chapter_of};
+use drawing::seed_of_game;
 use games::Games;
 use progress::Progress;
 use standing::Standing;
@@ -117,13 +119,10 @@ impl Course {
             return;
         }
         let edition = edition.unwrap_or(Edition::LATEST);
-        let seed = match seed {
-            Some(seed) => seed,
-            None if name == FIRST_LEVEL && !self.progress.has_begun() => {
-                seed_of_first_game(&entry, browser::fresh_seed())
-            }
-            None => browser::fresh_seed(),
-        };
+        let is_first_game = name == FIRST_LEVEL && !self.progress.has_begun();
+        let seed = seed.unwrap_or_else(|| {
+            seed_of_game(&entry, is_first_game, std::iter::repeat_with(browser::fresh_seed))
+        });
         let place = self.progress.place(name);
         page.open(Opening::of_course(&entry, edition, seed, place));
         if place > 0
