@@ -65,7 +65,6 @@ use crate::page::places::Rendering;
 use crate::session::{Action, LessonStep};
 use crate::ui::whole_lab;
 
-use caption::CaptionHeight;
 use embedding::Embedding;
 use english::English;
 use frame::Clock;
@@ -106,7 +105,6 @@ pub struct App {
     reader: LogReader,
     embedding: Embedding,
     rendered: Rendered,
-    caption_height: Option<CaptionHeight>,
     /// Whether the page shows the latest changes, but [`App::after_rendering`] has not run for them.
     is_new: Cell<bool>,
     focus: Option<FocusKeeper>,
@@ -185,7 +183,6 @@ impl App {
         };
         self.diagram.connect(has_diagram, &self.page);
         self.stage.pin(&self.page);
-        self.measure_caption();
         self.scroll_to_news();
         self.reader.scroll(&self.page);
         self.page.places.move_focus(rendering);
@@ -264,8 +261,8 @@ impl App {
             Msg::Lessons(msg) => self.update_lessons(msg),
             Msg::Log(msg) => self.reader.update(msg, page, &self.stage),
             Msg::Present(presenting) => self.present(presenting),
-            Msg::FirstScreen(msg) => self.first_screen.update(msg, page),
             Msg::Sandbox => self.enter_sandbox(),
+            Msg::PlayInSandbox => self.play_in_sandbox(),
             Msg::OtherLayout => page.choose_layout(page.layout() == Layout::Ring),
             Msg::StartLogs(msg) => self.start_logs.update(msg, page),
             Msg::Hands(answer, hands) => self.hands.raise(page.session.lesson().as_ref(), answer, hands),
@@ -312,7 +309,6 @@ impl App {
     }
 
     fn measure(&mut self) {
-        self.caption_height = None;
         self.stage.measure();
         self.diagram.measure();
     }

@@ -14,9 +14,8 @@ use crate::work::Sent;
 
 pub use crate::activity::StartAt;
 pub use features::{
-    DiagramMsg, EditorMsg, ExplorerMsg, FirstScreenMsg, HandInMsg, LessonsMsg, Linked, LogMsg, MarksMsg,
-    OutageMsg, Pane, RulesMsg, RunOfCase, SharingMsg, Sheet, StageMsg, StartLogsMsg, TeachersMsg, Waits,
-    WhatIfMsg,
+    DiagramMsg, EditorMsg, ExplorerMsg, HandInMsg, LessonsMsg, Linked, LogMsg, MarksMsg, OutageMsg, Pane,
+    RulesMsg, RunOfCase, SharingMsg, Sheet, StageMsg, StartLogsMsg, TeachersMsg, Waits, WhatIfMsg,
 };
 pub use places::{Chapter, Dialog, HallView, Tab};
 
@@ -71,9 +70,10 @@ pub enum Msg {
     /// News of the search for the harm of an answer.
     Harm(Box<Sent>),
     Teachers(TeachersMsg),
-    FirstScreen(FirstScreenMsg),
     /// Go to the Sandbox.
     Sandbox,
+    /// Go on with the run of a story in the Sandbox, and let time run there.
+    PlayInSandbox,
     /// Open or close the legend.
     Legend,
     /// Turn the rings into the board, or back.

@@ -21,7 +21,7 @@ use yew::prelude::*;
 use crate::activity::{Activities, Activity, Setting};
 use crate::browser::FrameLoop;
 use crate::msg::{Msg, Tab};
-use crate::session::{Action, Session};
+use crate::session::{Action, LessonStep, Session};
 use crate::work::{Job, Jobs, Sent};
 
 use browser_tab::BrowserTab;
@@ -99,17 +99,22 @@ impl Page {
         self.act_exactly(self.session.as_move(action));
     }
 
-    /// The same for a program, whose commands are no moves in a dare.
+    /// The same for a program, whose commands are no moves.
     pub fn act_exactly(&mut self, action: Action) {
         let is_run = self.has_run();
         let layout = self.layout();
         let selects = is_run && matches!(action, Action::Select(Some(_)) | Action::Edit(Some(_)));
         self.has_travelled |= is_run && matches!(action, Action::NextEvent | Action::Travel(_));
+        if action == Action::Lesson(LessonStep::Next) {
+            // A side road begins at the caption.
+            self.session.leave_attempt();
+        }
         let side = self.session.side_road_of(&action).and_then(|name| library::scenario(&name));
         let is_done = side.is_some_and(|side| self.session.take_side_road(&side.lesson().script));
         let closes = !is_done && self.activities.act(action, &mut self.session);
         if self.device.is_still() {
             self.session.skip_rewinding();
+            self.session.avoid_motion_in_move();
         }
         self.pass_on_complaint();
         if closes {

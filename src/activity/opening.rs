@@ -8,6 +8,7 @@ use recraft_protocol::edition::Edition;
 use recraft_protocol::settings::Settings;
 use recraft_script::lesson::script;
 use recraft_script::library::Entry;
+use recraft_script::moves::Challenge;
 use recraft_script::task::Judge;
 use recraft_script::{parse, practice};
 use recraft_share::hand_in::Played;
@@ -25,6 +26,9 @@ const AHEAD_US: u64 = 60_000_000;
 
 /// With this seed, the first election has a winner at once, and so has the next one if the visitor crashes it.
 pub const FIRST_SEED: u64 = 3;
+
+/// The first screen, with the run of [`Preset::Five`] and [`FIRST_SEED`]. The page writes its sentences.
+const FIRST_TOY: &str = include_str!("first-screen.scenario");
 
 /// A request to open an activity, with everything that this needs.
 pub enum Opening {
@@ -115,6 +119,9 @@ impl Opening {
             Self::FirstScreen => {
                 session.start(Preset::Five, FIRST_SEED);
                 session.act(Action::SetAutoSpeed);
+                if let Some(toy) = Challenge::all_of_text(FIRST_TOY, Edition::LATEST).pop() {
+                    session.play_toy(Rc::new(toy));
+                }
                 (Activity::FirstScreen, None)
             }
             Self::Sandbox if before.has_lesson() || before.has_task() => {
@@ -123,7 +130,7 @@ impl Opening {
             }
             Self::Sandbox => {
                 session = before.alone();
-                if before.playback().is_playing() {
+                if before.playback().is_moving() {
                     session.act(Action::TogglePlay);
                 }
                 (Activity::Free, None)
@@ -232,6 +239,7 @@ impl Written {
             title: self.title().into(),
             about: paragraph(&self.played.about),
             learned: self.played.learned.clone(),
+            text: self.played.text.clone(),
             ..Lesson::of(self.played.script.clone())
         }
     }

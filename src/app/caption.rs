@@ -1,41 +1,67 @@
-//! The card below the picture: the caption of a lesson, or the turn of a reader who is a node.
+//! The card below the picture: the caption of a lesson, a task, or the turn of a reader who is a node.
 
 use recraft_script::library::Entry;
 use yew::prelude::*;
 
 use crate::activity::Activity;
-use crate::browser;
 use crate::features::lessons::card::{self, After, Around};
 use crate::features::lessons::stairs::Stairs;
-use crate::features::lessons::{map, onward};
+use crate::features::lessons::{map, onward, room};
 use crate::features::stage::view::tools;
-use crate::features::{dare, practice, you};
-use crate::session::LessonCard;
+use crate::features::{practice, tasks, you};
+use crate::msg::{Dialog, LessonsMsg, Msg};
+use crate::session::{LessonCard, TaskCard};
 use crate::ui::caption::Addition;
 use crate::ui::element::{Element, fragment};
 use crate::ui::names::Names;
+use crate::ui::rows::Room;
 
 use super::App;
-
-/// The height of the card while the run stood at a beat. It stays until the next beat, so that the picture keeps its size.
-#[derive(Clone, Copy)]
-pub struct CaptionHeight {
-    place: usize,
-    px: f64,
-}
 
 impl App {
     /// The card, if there is one.
     pub fn caption(&self) -> Option<Element> {
         let heading = if self.has_heading_in_header() { Html::default() } else { self.heading()? };
-        let card = match (&self.panels.you, &self.panels.lesson) {
-            (Some(card), level) => you::card::card(card, level.as_ref(), heading, &self.hands, &self.page),
-            (None, Some(card)) => self.lesson(card, heading),
-            (None, None) => return None,
+        let card = match (&self.panels.task, &self.panels.you, &self.panels.lesson) {
+            (Some(card), ..) => self.task(card, heading),
+            (None, Some(card), level) => {
+                let steps = level.as_ref().map(|level| self.steps(level)).unwrap_or_default();
+                you::card::card(card, level.as_ref(), heading, steps, &self.hands, &self.page)
+            }
+            (None, None, Some(card)) => self.lesson(card, heading),
+            (None, None, None) => return None,
         };
-        let height = self.kept_caption_px().map(|px| format!("height:{px}px"));
-        let tools = self.page.has_caption_below().then(|| tools(&self.stage, &self.page));
-        Some(card.style(height).child(tools))
+        Some(card.child(self.page.has_caption_below().then(|| tools(&self.stage, &self.page))))
+    }
+
+    fn names(&self) -> Names<'_> {
+        Names { session: &self.page.session, theme: self.page.device.palette(), on: &self.page.on }
+    }
+
+    fn steps(&self, card: &LessonCard) -> Vec<Room> {
+        let has_links = !self.page.embedded.as_ref().is_some_and(|options| options.bare);
+        room::steps(card, has_links, self.page.session.names())
+    }
+
+    fn task(&self, card: &TaskCard, heading: Html) -> Element {
+        let around = tasks::card::Around {
+            activity: self.page.activity(),
+            presses: self.panels.your_move.as_ref(),
+            onward: self.way_on_from_task(),
+            names: self.names(),
+        };
+        tasks::card::task(card, heading, &around)
+    }
+
+    /// `None` for a teacher's own task, which belongs to another course than ours.
+    pub fn way_on_from_task(&self) -> Option<Msg> {
+        if self.page.embedded.is_some() || self.page.activity().name_in_course().is_none() {
+            return None;
+        }
+        Some(match self.course.next(&self.page) {
+            Some(next) => Msg::Lessons(LessonsMsg::Begin(next.name().to_owned())),
+            None => Msg::Open(Some(Dialog::Course)),
+        })
     }
 
     /// With all panels, the header has no room for it.
@@ -46,6 +72,9 @@ impl App {
     pub fn heading(&self) -> Option<Html> {
         let on = &self.page.on;
         let heading = match &self.panels.lesson {
+            _ if self.panels.task.is_some() => {
+                tasks::card::heading(&self.page.session.title(), self.page.activity(), on)
+            }
             Some(card) if !self.page.session.has_chosen_node() => {
                 card::heading(card, self.page.activity(), on)
             }
@@ -56,8 +85,7 @@ impl App {
 
     /// Whether the reader has left the script, and the card has no buttons that let the run play.
     pub fn explores(&self) -> bool {
-        let is_free = |card: &LessonCard| card.left && !dare::is_open(card, self.page.activity());
-        self.panels.you.is_none() && self.panels.lesson.as_ref().is_some_and(is_free)
+        self.panels.you.is_none() && self.panels.lesson.as_ref().is_some_and(|card| card.left)
     }
 
     /// Whether the buttons of the card are enough, so that the timeline steps out of the way.
@@ -65,38 +93,22 @@ impl App {
         let session = &self.page.session;
         let has_beats = self.panels.lesson.as_ref().is_some_and(|card| !card.lesson.script.beats.is_empty());
         let runs_freely = self.explores() || session.has_chosen_node() || session.captions_pass();
-        self.has_heading_in_header() && has_beats && !runs_freely
-    }
-
-    /// Call this after a rendering.
-    pub fn measure_caption(&mut self) {
-        if self.kept_caption_px().is_some() {
-            return;
-        }
-        // An embedded lab has a fixed height for its captions.
-        let card = self.panels.lesson.as_ref().filter(|_| self.page.embedded.is_none());
-        self.caption_height = card
-            .and_then(|card| Some(CaptionHeight { place: card.place, px: browser::height_of(".lesson")? }));
-    }
-
-    fn kept_caption_px(&self) -> Option<f64> {
-        let CaptionHeight { place, px } = self.caption_height?;
-        let card = self.panels.lesson.as_ref()?;
-        // On the way onto a side road and back, the place has another number.
-        let is_same_step = card.place == place || card.is_between;
-        (is_same_step && self.panels.playback.is_moving()).then_some(px)
+        self.has_heading_in_header() && (has_beats || session.is_task_by_hand()) && !runs_freely
     }
 
     fn lesson(&self, card: &LessonCard, heading: Html) -> Element {
         let page = &self.page;
         let activity = page.activity();
-        let names = Names { session: &page.session, theme: page.device.palette(), on: &page.on };
+        let names = self.names();
+        let steps = self.steps(card);
         let around = Around {
             activity,
             kept: page.activities.own_run().is_some(),
             way_back: page.activities.came_from(),
             hands: page.places.presenting.then_some(&self.hands),
             now: &self.panels.now.what,
+            your_move: self.panels.your_move.as_ref(),
+            steps: &steps,
             names,
         };
         let links = self.course.links(card, &self.page);
@@ -115,9 +127,6 @@ impl App {
 
     fn addition(&self, card: &LessonCard, names: Names<'_>) -> Addition {
         let activity = self.page.activity();
-        if dare::is_open(card, activity) {
-            return dare::dare(card, names);
-        }
         if let Some(bars) = &self.stage.waits {
             return bars.addition(names.on);
         }

@@ -69,7 +69,7 @@ pub fn doors(room: Room, on: &Callback<Msg>) -> Element {
 /// Whether a message needs a part of the page that the first screen does not have.
 pub fn needs_sandbox(msg: &Msg) -> bool {
     match msg {
-        Msg::Act(action) => !matches!(action, Action::OpenOwnRun),
+        Msg::Act(action) => !matches!(action, Action::OpenOwnRun | Action::Move(_)),
         Msg::Open(Some(dialog)) | Msg::OpenAt(dialog, _) => dialog.is_about_run(),
         Msg::Show(_)
         | Msg::Panels(_)
@@ -101,6 +101,13 @@ impl App {
         } else {
             self.page.start(Preset::default(), None);
         }
+    }
+
+    /// The reader wants to change a node of a story, and to see what follows.
+    pub fn play_in_sandbox(&mut self) {
+        self.enter_sandbox();
+        self.page.session.act(Action::SetAutoSpeed);
+        self.page.session.act(Action::TogglePlay);
     }
 
     /// Goes on with the run of the first screen in the Sandbox.

@@ -27,7 +27,7 @@ impl App {
         }
         // Until the run of an address is there, the stage has another one.
         if !self.page.awaits_run {
-            let tells_story = self.page.tells_story();
+            let tells_story = self.page.is_calm_story();
             self.page.places.follow_story(tells_story);
         }
         if has_heard {
@@ -45,7 +45,6 @@ impl App {
         let page = &mut self.page;
         if event == Event::Opened {
             self.stage.begin_again();
-            self.caption_height = None;
             self.start_logs.close(page);
             self.hands = Default::default();
             self.reader.begin_again(page);

@@ -51,7 +51,12 @@ impl App {
         let unmeasured =
             self.page.has_run() && self.open_tab() == Tab::Charts && !self.page.session.is_measured();
         let measuring = unmeasured && self.page.session.measure_on();
-        if moving || measuring || self.sharing.is_busy() || !self.stage.is_settled() {
+        if moving
+            || self.page.session.starts_soon()
+            || measuring
+            || self.sharing.is_busy()
+            || !self.stage.is_settled()
+        {
             self.clock.frame_at_ms = Some(time_ms);
             self.page.frames.request();
         } else {
@@ -100,9 +105,6 @@ impl App {
         }
         if session.playback().is_full() && !was_full {
             self.page.pass_on_complaint();
-        }
-        if moved {
-            self.first_screen.follow(&mut self.page);
         }
         moved
     }

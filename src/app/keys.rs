@@ -10,9 +10,9 @@ use crate::browser::{KeyPress, focus};
 use crate::features::hall::bar::{WRITE, handle_remote_key};
 use crate::features::outline::view::first_stop;
 use crate::features::you;
-use crate::msg::{Dialog, FirstScreenMsg, StageMsg, StartLogsMsg};
+use crate::msg::{Dialog, StageMsg, StartLogsMsg};
 use crate::page::device::Device;
-use crate::session::{Action, Selection, Travel, acts};
+use crate::session::{Action, MoveStep, Selection, Travel, acts};
 
 /// Whether the page uses a key, so that the browser must not handle it.
 pub fn is_ours(press: &KeyPress) -> bool {
@@ -45,7 +45,7 @@ impl App {
         let key = press.key.to_ascii_lowercase();
         if self.page.is_first_screen() && self.page.places.dialog.is_none() {
             match key.as_str() {
-                " " => return self.first_screen.update(FirstScreenMsg::TogglePlay, &mut self.page),
+                " " => return self.page.act(Action::TogglePlay),
                 "escape" | "?" | "search" | "o" => {}
                 // Who knows a shortcut wants the simulator. Keys such as the arrows can be an attempt to scroll.
                 shortcut if shortcut.chars().count() == 1 => self.leave_first_screen(),
@@ -164,6 +164,21 @@ impl App {
         }
     }
 
+    /// Space lets time run until it rests, and a clicker presses the main button.
+    fn press_in_task(&mut self, key: &str) -> bool {
+        if !self.page.session.has_task() {
+            return false;
+        }
+        match (key, self.way_on_from_task()) {
+            (" ", _) if self.page.is_calm_story() && self.page.session.takes_presses() => {
+                self.page.act(Action::Move(MoveStep::Run));
+            }
+            ("pagedown", Some(onward)) => self.page.on.emit(onward),
+            _ => return false,
+        }
+        true
+    }
+
     /// Handles a key during a lesson. Returns whether the key does anything.
     fn press_in_lesson(&mut self, key: &str) -> bool {
         if self.page.session.you_card().is_some_and(|card| you::card::press(key, &card, &mut self.page)) {
@@ -174,6 +189,6 @@ impl App {
         {
             return true;
         }
-        self.press_on_card(key)
+        self.press_in_task(key) || self.press_on_card(key)
     }
 }

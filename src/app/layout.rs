@@ -4,7 +4,7 @@ mod embedded;
 
 use std::rc::Rc;
 
-use recraft_history::lesson::Layout;
+use recraft_history::lesson::{Layout, Spot};
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -15,8 +15,10 @@ use crate::features::hall::bar as hall;
 use crate::features::hall::terms::terms;
 use crate::features::inspector::cards::Inspected;
 use crate::features::inspector::view as inspector;
+use crate::features::inspector::view::node::node_of_story;
 use crate::features::introductions;
 use crate::features::legend;
+use crate::features::moves::targets::targets;
 use crate::features::now::now;
 use crate::features::offers::view::offers;
 use crate::features::outline::model::Outline;
@@ -27,19 +29,18 @@ use crate::features::stage::questions::{is_fresh_slide, questions};
 use crate::features::stage::view::{draws_from, plain_stage, stage};
 use crate::features::start_logs::model::Draft;
 use crate::features::start_logs::view as start_logs;
-use crate::features::tasks::card::task;
 use crate::features::tasks::tools::{all_tools, tools};
 use crate::features::timeline::branches::later_note;
 use crate::features::timeline::transport;
 use crate::features::what_if::view::watched;
-use crate::msg::{Dialog, FirstScreenMsg, HallView, LessonsMsg, Msg, Tab};
+use crate::msg::{HallView, Msg, Tab};
 use crate::page::device::Width;
 use crate::page::lesson_closed;
-use crate::session::{Action, Selection, TaskCard, YouCard};
-use crate::ui::element::{Element, button, component, div, el, fragment, p, text};
+use crate::session::{Action, MoveStep, Selection, TaskCard, YouCard};
+use crate::ui::element::{Element, component, div, el, fragment, p};
 use crate::ui::memo::memo;
 use crate::ui::notice::notice;
-use crate::ui::press::{leave_presenter_view, press};
+use crate::ui::press::leave_presenter_view;
 
 use super::dock::{self, tab_on};
 use super::doors::Room;
@@ -61,10 +62,8 @@ impl App {
         }
         let width = self.page.device.width();
         let presenting = self.page.places.presenting;
-        let task = self.panels.task.as_ref();
-        let task_is_below = width == Width::Narrow || presenting;
         let floats = self.inspector_floats();
-        let side = || self.side(width, task.filter(|_| !task_is_below));
+        let side = || self.side(width);
         let heading = if self.has_heading_in_header() { self.heading() } else { None };
         let work = self
             .work("div")
@@ -72,9 +71,9 @@ impl App {
             .child(div("stage-area").child(self.stage()).child(floats.then(side)))
             .child(questions(&self.stage, &self.page))
             .child(self.hall_view())
-            .child((task.is_none() || task_is_below).then(|| self.card()))
-            .child((presenting && task.is_none()).then(|| hall::bar(&self.page)))
-            .child(self.offers(width))
+            .child(self.card())
+            .child((presenting && self.panels.task.is_none()).then(|| hall::bar(&self.page)))
+            .child(self.offers())
             .child(self.transport())
             .child((self.shows_views(width) && !presenting).then(|| self.dock(width)));
         fragment()
@@ -109,7 +108,7 @@ impl App {
         // In the outline, Enter does what a click does on the stage.
         let crashes = on.filter_reform(|msg| match msg {
             Msg::Act(Action::Select(Some(Selection::Node(node)))) => {
-                Some(Msg::FirstScreen(FirstScreenMsg::CrashOrRestart(node)))
+                Some(Msg::Act(Action::Move(MoveStep::Press(Spot::Node(node)))))
             }
             _ => None,
         });
@@ -125,8 +124,10 @@ impl App {
             advice: Some(t!("Use the arrow keys to choose a node. Enter crashes it, or restarts it.")),
             ..self.outline_props()
         });
-        let above =
-            fragment().child(outline).child(self.page.notice.as_ref().map(|text| notice(text, false, on)));
+        let above = fragment()
+            .child(self.targets())
+            .child(outline)
+            .child(self.page.notice.as_ref().map(|text| notice(text, false, on)));
         let stage = plain_stage(&self.stage, &self.page, above.into());
         let page = div("app calm")
             .attr("inert", self.page.places.dialog.is_some())
@@ -137,36 +138,43 @@ impl App {
 
     /// Whether a card says what happens, instead of the headline.
     fn is_telling(&self) -> bool {
-        self.panels.lesson.is_some() || self.panels.you.is_some()
+        self.panels.lesson.is_some() || self.panels.you.is_some() || self.panels.task.is_some()
     }
 
-    /// The task, or else the caption.
+    /// The task, if presses on the stage are not enough for it.
+    fn task_with_forms(&self) -> Option<&TaskCard> {
+        if self.page.session.is_task_by_hand() { None } else { self.panels.task.as_deref() }
+    }
+
+    /// The card below the picture. A figure has no inspector, so the forms of a task follow its card.
     fn card(&self) -> Html {
-        match &self.panels.task {
-            Some(card) => self.task(card),
-            None => text(self.caption()),
-        }
+        let task = if self.page.embedded.is_some() { self.task_with_forms() } else { None };
+        let forms = task
+            .map(|task| all_tools(task, &self.panels.inspected, &self.page.on, self.page.session.names()));
+        fragment().child(self.caption()).child(forms).into()
+    }
+
+    fn targets(&self) -> Option<Element> {
+        self.panels.your_move.as_ref().map(|card| targets(card, &self.page))
     }
 
     /// The row with things to try.
-    fn offers(&self, width: Width) -> Option<Html> {
+    fn offers(&self) -> Option<Html> {
         let panels = self.page.places.panels;
-        let has_task = self.panels.task.is_some();
+        let has_task = self.task_with_forms().is_some();
         // A node decides nothing until something happens.
         let waits = matches!(self.panels.you, Some(YouCard::Waiting { .. }));
         let is_free = !self.is_telling() || self.explores();
         if !(has_task || waits || (is_free && !panels)) {
             return None;
         }
-        // Beside a task, there is always a panel.
-        let has_more = if has_task { width == Width::Narrow } else { !panels };
-        let more = has_more.then_some(self.page.places.more);
+        let more = if panels { None } else { Some(self.page.places.more) };
         Some(offers(self.panels.offers.as_ref(), more, &self.page.on))
     }
 
     /// Whether the inspector lies on the stage while it is needed, instead of having a column.
     fn inspector_floats(&self) -> bool {
-        self.panels.task.is_none() && (!self.page.places.panels || self.follows_lesson())
+        !self.page.places.panels || self.follows_lesson()
     }
 
     /// Whether the reader follows a lesson. Then a column for the inspector would be empty.
@@ -222,10 +230,10 @@ impl App {
         fragment().child(page).child(self.dialog()).into()
     }
 
-    /// The column beside the stage, or the panel on it: the task, the legend and the inspector.
-    fn side(&self, width: Width, task: Option<&Rc<TaskCard>>) -> Option<Html> {
+    /// The column beside the stage, or the panel on it: the legend and the inspector.
+    fn side(&self, width: Width) -> Option<Html> {
         let floats = self.inspector_floats();
-        let is_shown = task.is_some() || self.is_inspecting() || (self.page.places.panels && !floats);
+        let is_shown = self.is_inspecting() || !floats;
         if width == Width::Narrow || !is_shown {
             return None;
         }
@@ -234,7 +242,6 @@ impl App {
             div("side")
                 .id("side")
                 .class_if("left", self.page.places.left && floats)
-                .child(task.map(|card| self.task(card)))
                 .child(self.explained())
                 .child(el("section").label(t!("Inspector")).child(inspector))
                 .into(),
@@ -253,7 +260,7 @@ impl App {
             panels: self.page.places.panels && !self.page.is_first_screen(),
             room: if self.page.is_sandbox() { Room::Sandbox } else { Room::Other },
             log: !self.page.has_run(),
-            story: self.page.tells_story(),
+            story: self.page.is_calm_story(),
             heading: None,
             on: self.page.on.clone(),
         }
@@ -288,13 +295,16 @@ impl App {
     pub fn app(&self) -> Element {
         let lesson = self.panels.lesson.as_ref();
         // The card of a lesson or task has its own button for the presenter view.
-        let has_card = self.page.has_run() && (self.is_telling() || self.panels.task.is_some());
+        let has_card = self.page.has_run() && self.is_telling();
         div("app")
             .class_if("presenting", self.page.places.presenting)
             .class_if("telling", self.is_telling())
             .class_if("planning", self.page.session.editor().is_some() && self.page.session.draft().is_some())
-            .class_if("on-script", lesson.is_some_and(|card| !card.left))
-            .class_if("tasked", self.panels.task.is_some())
+            .class_if(
+                "on-script",
+                lesson.is_some_and(|card| !card.left) || self.page.session.is_task_by_hand(),
+            )
+            .class_if("tasked", self.task_with_forms().is_some())
             .child((self.page.places.presenting && !has_card).then(|| leave_presenter_view(&self.page.on)))
     }
 
@@ -307,7 +317,8 @@ impl App {
             outline: self.panels.outline.clone(),
             selection: self.page.watched().selection,
             now_us: self.panels.timeline.now_us,
-            playing: self.panels.playback.is_playing(),
+            playing: self.panels.playback.is_playing()
+                || self.panels.your_move.as_ref().is_some_and(|card| card.runs),
             advice: None,
             names: self.page.session.names().clone(),
             on: self.page.on.clone(),
@@ -316,7 +327,7 @@ impl App {
 
     pub fn stage(&self) -> Html {
         let panels = &self.panels;
-        let above = fragment().child(self.outline()).child(
+        let above = fragment().child(self.targets()).child(self.outline()).child(
             self.page.notice.as_ref().map(|text| notice(text, text == lesson_closed(), &self.page.on)),
         );
         // Both are in the same place.
@@ -326,37 +337,6 @@ impl App {
             &self.page,
             above.child(later.map(|later| later_note(later, &self.page.on))).into(),
         )
-    }
-
-    fn task(&self, card: &TaskCard) -> Html {
-        let next = self.course.next(&self.page);
-        let (name, leads) = match next {
-            Some(next) => (
-                t!("Next: {lesson}", lesson = next.title()),
-                Msg::Lessons(LessonsMsg::Begin(next.name().to_owned())),
-            ),
-            None => (t!("More tasks").to_owned(), Msg::Open(Some(Dialog::Course))),
-        };
-        // A teacher's own task belongs to another course than ours.
-        let after = (self.page.embedded.is_none() && self.page.activity().needs_course())
-            .then(|| button("button").id("task-next").on_click(press(&self.page.on, leads)).child(name));
-        let tools = self
-            .page
-            .embedded
-            .is_some()
-            .then(|| all_tools(card, &self.panels.inspected, &self.page.on, self.page.session.names()));
-        let title = self.page.session.title();
-        fragment()
-            .child(task(
-                card,
-                self.page.activity(),
-                &title,
-                self.page.places.presenting,
-                text(after),
-                &self.page.on,
-            ))
-            .child(tools)
-            .into()
     }
 
     /// Replaces the inspector during a lesson while nothing is selected.
@@ -394,15 +374,13 @@ impl App {
         if let (Some(task), Inspected::Nothing(card)) = (&panels.task, &panels.inspected) {
             return tools(task, card, &self.page.on, self.page.session.names());
         }
-        let is_node_of_story =
-            self.page.tells_story() && matches!(self.page.session.selection(), Some(Selection::Node(_)));
-        let to_sandbox = is_node_of_story.then(|| {
-            button("button to-sandbox")
-                .id("to-sandbox")
-                .on_click(press(&self.page.on, Msg::Sandbox))
-                .child(t!("Open in Sandbox"))
-        });
-        let card = memo(
+        // The clock of a story stands still, so a form would seem to do nothing.
+        if let Inspected::Node(card) = &panels.inspected
+            && self.only_reads()
+        {
+            return node_of_story(card, self.page.device.palette(), &self.page.on, self.page.session.names());
+        }
+        memo(
             inspector::inspector,
             inspector::Props {
                 inspected: panels.inspected.clone(),
@@ -415,8 +393,7 @@ impl App {
                 theme: self.page.device.palette(),
                 on: self.page.on.clone(),
             },
-        );
-        fragment().child(card).child(to_sandbox).into()
+        )
     }
 
     fn dock(&self, width: Width) -> Html {

@@ -17,7 +17,7 @@ use crate::msg::Tab;
 use crate::session::acts::Act;
 use crate::session::draft::Planned;
 use crate::session::feed::Feed;
-use crate::session::{LessonCard, Playback, Session, TaskCard, YouCard};
+use crate::session::{LessonCard, MoveCard, Playback, Session, TaskCard, YouCard};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Panels {
@@ -35,6 +35,7 @@ pub struct Panels {
     pub planned: Option<Planned>,
     pub lesson: Option<LessonCard>,
     pub task: Option<Rc<TaskCard>>,
+    pub your_move: Option<MoveCard>,
     pub you: Option<YouCard>,
     pub timeline: Rc<Timeline>,
 }
@@ -59,6 +60,7 @@ impl Panels {
             planned: session.planned(),
             lesson: session.lesson(),
             task: session.task().map(Rc::new),
+            your_move: session.move_card(),
             you: session.you_card(),
             timeline: Rc::new(Timeline::of(session)),
         }

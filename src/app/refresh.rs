@@ -7,6 +7,7 @@ use crate::features::stage::Preview;
 use crate::features::you;
 use crate::msg::{HallView, Tab};
 use crate::page::device::Width;
+use crate::page::opening::FORWARD;
 
 use super::App;
 use super::dock::tab_on;
@@ -14,6 +15,10 @@ use super::panels::Panels;
 
 /// The width of the panel beside the stage, with its distance to the edge.
 const PANEL_PX: f32 = 326.0;
+
+fn is_target_focused() -> bool {
+    crate::browser::focused_id().is_some_and(|id| id.starts_with("move-"))
+}
 
 impl App {
     /// Returns whether the panels have changed.
@@ -47,6 +52,13 @@ impl App {
             && now.place != before.place
         {
             crate::browser::ignore_late_presses();
+        }
+        let presses = |panels: &Panels| panels.your_move.as_ref().map_or(0, |card| card.presses.len());
+        let has_lost_target = presses(&next) < presses(&self.panels) && is_target_focused();
+        if has_lost_target && presses(&next) == 0 {
+            // The pressed target is gone, and the next thing to do is in the last row.
+            let is_waiting = next.task.as_ref().is_some_and(|task| !task.is_solved);
+            self.page.places.focus(if is_waiting { "move-run" } else { FORWARD });
         }
         let has_changed = self.panels != next;
         self.panels = next;

@@ -77,7 +77,6 @@ pub fn app(on: &Callback<Msg>) -> App {
     let mut app = App {
         student,
         panels,
-        caption_height: None,
         clock: Clock::new(Stopwatch::new(start.measure)),
         stage: Default::default(),
         diagram: Default::default(),

@@ -2,9 +2,9 @@
 
 mod actions;
 mod cue;
-mod dare;
 mod endings;
 mod lessons;
+mod moves;
 mod node_names;
 mod outline;
 mod sharing;

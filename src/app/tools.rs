@@ -187,6 +187,14 @@ fn for_everyone() -> Vec<Tool> {
         .keys("K")
         .of_run(),
         Tool::new(
+            "menu-hand-in",
+            Icon::Check,
+            t!("Hand in…"),
+            t!("Get a code with your answers for your teacher"),
+            open(Dialog::HandIn),
+        )
+        .of_run(),
+        Tool::new(
             "menu-help",
             Icon::Help,
             t!("Help and shortcuts"),

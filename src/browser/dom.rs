@@ -128,11 +128,6 @@ pub fn focus_sibling(event: &Event, onward: bool) {
     }
 }
 
-/// The height of the first element for this selector, in CSS pixels.
-pub fn height_of(selector: &str) -> Option<f64> {
-    Some(document()?.query_selector(selector).ok()??.get_bounding_client_rect().height())
-}
-
 /// Returns whether a button inside this element has the keyboard focus.
 pub fn press_focused_button(id: &str) -> bool {
     let Some((mut buttons, Some(place))) = buttons_in(id) else { return false };

@@ -3,7 +3,6 @@
 
 pub mod charts;
 pub mod checks;
-pub mod dare;
 pub mod data;
 pub mod editor;
 pub mod environment;
@@ -19,6 +18,7 @@ pub mod lessons;
 pub mod lineage;
 pub mod log_reader;
 pub mod marks;
+pub mod moves;
 pub mod now;
 pub mod offers;
 pub mod outline;

@@ -255,12 +255,6 @@ pub enum Sheet {
     Gradebook,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FirstScreenMsg {
-    TogglePlay,
-    CrashOrRestart(NodeId),
-}
-
 /// The messages about the log of another cluster.
 #[derive(Clone, Debug)]
 pub enum LogMsg {

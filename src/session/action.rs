@@ -5,8 +5,8 @@ use recraft_history::{BranchId, Stop};
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::command::Command;
 
-use super::dare::DareStep;
 use super::draft::{Draft, Redraft};
+use super::moves::MoveStep;
 use super::past::LookAt;
 use super::speed::Speed;
 
@@ -96,7 +96,7 @@ pub enum YouStep {
 pub enum TaskStep {
     /// Begin the task that follows the captions.
     Begin,
-    /// Show the next hint.
+    /// Show the next hint. After the last one, the first one comes again.
     Hint,
     /// Start a new attempt.
     Again,
@@ -155,7 +155,8 @@ pub enum Action {
     },
     /// Control the lesson.
     Lesson(LessonStep),
-    Dare(DareStep),
+    /// Make a move in a lesson, in a task or on the first screen.
+    Move(MoveStep),
     /// Control the task.
     Task(TaskStep),
     You(YouStep),

@@ -30,6 +30,7 @@ impl Session {
             return;
         }
         self.end_film();
+        self.give_up_attempt();
         // A scenario that holds everything delivers its messages one by one. After a release, its later
         // commands no longer fit, so the run continues without them.
         let ends_story = command == Command::Release && self.world().is_held() && self.has_commands_to_come();

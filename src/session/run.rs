@@ -16,6 +16,7 @@ use super::draft::Draft;
 use super::event::Outbox;
 use super::feed::Feed;
 use super::lesson::LessonPlayer;
+use super::moves::Moves;
 use super::pace::pace;
 use super::past::{self, Past};
 use super::playback::Playback;
@@ -38,6 +39,7 @@ pub struct Session {
     /// The current task.
     pub(super) task: Option<TaskPlayer>,
     pub(super) you: You,
+    pub(super) moves: Moves,
     pub(super) record: Record,
     pub(super) past: Past,
     pub origin: Origin,
@@ -139,6 +141,7 @@ impl Session {
             player: None,
             task: None,
             you: You::default(),
+            moves: Moves::default(),
             record,
             past: Past::default(),
             origin: Origin { preset, title: None, text: None, task: None, commands, awaits_client: false },
@@ -155,6 +158,9 @@ impl Session {
         self.complaint = None;
         let was_moving = self.playback.is_moving();
         let before_us = self.world().now_us();
+        if !matches!(action, Action::Move(_) | Action::Select(_)) {
+            self.stop_countdown();
+        }
         match action {
             Action::TogglePlay => self.toggle_play(),
             Action::NextEvent => self.next_event(),
@@ -182,7 +188,7 @@ impl Session {
             }
             Action::Read { key, at } => self.ask(Operation::Get { key: key.into() }, at),
             Action::Lesson(step) => self.step_lesson(step),
-            Action::Dare(step) => self.step_dare(step),
+            Action::Move(step) => self.step_move(step),
             Action::Task(step) => self.step_task(step),
             Action::You(step) => self.step_you(step),
             // The page does this, because the run is not in this session.
@@ -193,6 +199,7 @@ impl Session {
             self.return_to_present();
         }
         self.show_beat_at_cursor();
+        self.follow_moves();
         self.report_position();
     }
 
@@ -200,6 +207,7 @@ impl Session {
     /// comes last, because a solved task can still move the cursor.
     pub(super) fn catch_up_with_cursor(&mut self) {
         self.show_beat_at_cursor();
+        self.follow_moves();
         self.judge_task();
         let has_jumped = self.record.catch_up(&self.history);
         if has_jumped {

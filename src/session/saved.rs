@@ -14,6 +14,7 @@ use recraft_sim::code_of_record;
 use recraft_sim::hash::StableHasher;
 
 use super::lesson::Reading;
+use super::moves::Attempt;
 use super::pace::pace;
 use super::preset::{Preset, named, title};
 use super::record::Record;
@@ -43,6 +44,8 @@ pub struct Saved {
     you: Option<NodeId>,
     /// The latest answer of the user as a node.
     choice: Option<SavedChoice>,
+    /// What the user has done in the move of the shown caption.
+    attempt: Attempt,
 }
 
 code_of_record!(Saved {
@@ -62,6 +65,7 @@ code_of_record!(Saved {
     script_hash,
     you,
     choice,
+    attempt,
 });
 
 impl Saved {
@@ -84,6 +88,7 @@ impl Saved {
             script_hash: Code::read(from)?,
             you: None,
             choice: None,
+            attempt: Attempt::default(),
         })
     }
 
@@ -91,6 +96,13 @@ impl Saved {
     pub fn read_without_choice(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         let mut saved = Self::read_without_role(from)?;
         saved.you = Code::read(from)?;
+        Ok(saved)
+    }
+
+    /// Reads what the fifth version has: everything but the attempt.
+    pub fn read_without_attempt(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        let mut saved = Self::read_without_choice(from)?;
+        saved.choice = Code::read(from)?;
         Ok(saved)
     }
 
@@ -121,7 +133,15 @@ impl Saved {
 
     /// The same run without its lesson or task, which the user can no longer reach.
     pub(super) fn alone(self) -> Self {
-        Self { text: None, lesson: None, side_road: None, task: None, choice: None, ..self }
+        Self {
+            text: None,
+            lesson: None,
+            side_road: None,
+            task: None,
+            choice: None,
+            attempt: Attempt::default(),
+            ..self
+        }
     }
 }
 
@@ -147,6 +167,7 @@ impl Session {
             script_hash: self.script_hash(),
             you: self.you.chosen,
             choice: self.save_choice(),
+            attempt: self.attempt_to_save(),
         }
     }
 
@@ -202,6 +223,7 @@ impl Session {
         }
         self.you.chosen = saved.you;
         self.you.latest = saved.choice.and_then(|choice| self.choice_of(&choice));
+        self.restore_attempt(saved.attempt);
         self.catch_up_with_cursor();
         self.select(selection_of(&saved.selection));
         self.selected.leap(self.history.world());

@@ -23,7 +23,10 @@ impl Session {
         if self.rewind(real_ms) {
             return true;
         }
-        if let Some(pace) = self.harm_pace().or_else(|| self.lesson_pace(real_ms)) {
+        self.count_down(real_ms);
+        if let Some(pace) =
+            self.harm_pace().or_else(|| self.move_pace()).or_else(|| self.lesson_pace(real_ms))
+        {
             self.playback.pace(pace);
         }
         if self.playback.auto.is_some() && self.playback.is_playing() {
@@ -41,9 +44,10 @@ impl Session {
             self.continue_film();
             return true;
         }
-        // A glide has no limit, because it must arrive at its event.
-        let happenings = if self.playback.is_playing() { HAPPENINGS_A_FRAME } else { u64::MAX };
-        let stop = if self.playback.auto.is_some() { Kinds::ELECTIONS } else { Kinds::NONE };
+        // A glide has no limit and no stop, because it must arrive at its end.
+        let is_playing = self.playback.is_playing();
+        let happenings = if is_playing { HAPPENINGS_A_FRAME } else { u64::MAX };
+        let stop = if is_playing && self.playback.auto.is_some() { Kinds::ELECTIONS } else { Kinds::NONE };
         match self.pass(then_us, happenings, stop) {
             Played::ToAMark => self.playback.rest(),
             Played::Full => self.stop_full(),

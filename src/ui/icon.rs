@@ -38,6 +38,10 @@ pub enum Icon {
     Twice,
     Whole,
     Scissors,
+    Power,
+    Arrow,
+    Timer,
+    Link,
     Save,
     Share,
     NodeLog,
@@ -109,6 +113,12 @@ impl Icon {
             Self::Shrink => "M6 2.6V6H2.6M10 2.6V6h3.4M10 13.4V10h3.4M6 13.4V10H2.6",
             Self::Contrast => {
                 "M8 2.2a5.8 5.8 0 1 0 0 11.6A5.8 5.8 0 0 0 8 2.2zM8 2.2v11.6M8 5.2 4 11M8 8.6 5.4 12.6M8 2.2 2.6 9"
+            }
+            Self::Arrow => "M2.8 8h10.4M9 3.8 13.2 8 9 12.2",
+            Self::Power => "M8 2v5.6M4.8 4.2a5.1 5.1 0 1 0 6.4 0",
+            Self::Timer => "M8 4a5 5 0 1 0 0 10A5 5 0 0 0 8 4zM8 9l2-2.1M6.2 1.6h3.6",
+            Self::Link => {
+                "M6.6 4.8H5.2a3.2 3.2 0 0 0 0 6.4h1.4M9.4 4.8h1.4a3.2 3.2 0 0 1 0 6.4H9.4M5.6 8h4.8"
             }
             Self::Search => "M7 2.6a4.4 4.4 0 1 0 0 8.8 4.4 4.4 0 0 0 0-8.8zM10.2 10.2l3.4 3.4",
             Self::Legend => "M3.4 4.2v.01M6.4 4.2h6.4M3.4 8v.01M6.4 8h6.4M3.4 11.8v.01M6.4 11.8h6.4",

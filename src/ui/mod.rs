@@ -18,6 +18,7 @@ pub mod names;
 pub mod notice;
 pub mod place;
 pub mod press;
+pub mod rows;
 pub mod slider;
 pub mod whole_lab;
 pub mod words;

@@ -25,7 +25,7 @@ use crate::ui::element::{Element, el, fragment, p, span};
 use crate::ui::press::send;
 
 /// A caption with more letters than this does not fit into two large lines.
-const LARGE_LETTERS_MAX: usize = 170;
+pub const LARGE_LETTERS_MAX: usize = 170;
 
 /// A text whose words can name things on the stage.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,10 +1,12 @@
-//! `recraft check`: checks scenarios without running them. Only tasks are played: with their solutions, and without any action.
+//! `recraft check`: checks scenarios without running them. Only moves and tasks are played: with their solutions, and without any
+//! action.
 
 use std::path::{Path, PathBuf};
 
 use clap::Args;
 use recraft_protocol::types::NodeId;
 use recraft_script::model::{Scenario, Who};
+use recraft_script::moves::{Review, review};
 use recraft_script::task::{Task, needs_no_action, solve};
 
 use crate::files::{complain, load_whole, print};
@@ -29,10 +31,19 @@ pub(crate) fn run(options: &Options) -> Verdict {
                 let steps = if scenario.steps.len() == 1 { "step" } else { "steps" };
                 print(&format!("{}: {title}, {count} {steps}\n", path.display()));
             }
-            for warning in scenario.warnings.iter().chain(&needs_no_action(&scenario)) {
+            let Review { warnings, failures } = review(&scenario);
+            for warning in scenario.warnings.iter().chain(&warnings).chain(&needs_no_action(&scenario)) {
                 eprintln!("{}: line {}: warning: {}", path.display(), warning.line, warning.what);
             }
-            if scenario.task.is_some() { check_task(path, &scenario, options.quiet) } else { Verdict::Held }
+            for failure in &failures {
+                eprintln!("{}: line {}: {}", path.display(), failure.line, failure.what);
+            }
+            let of_moves = if failures.is_empty() { Verdict::Held } else { Verdict::Failed };
+            if scenario.task.is_some() {
+                check_task(path, &scenario, options.quiet).max(of_moves)
+            } else {
+                of_moves
+            }
         }
         Err(bad) => complain(path, &bad),
     };

@@ -24,6 +24,21 @@ impl History {
         Ok(true)
     }
 
+    /// Starts a branch at the cursor, and opens it. These commands are still to come in it, and no others.
+    ///
+    /// # Errors
+    /// If there are too many branches.
+    pub fn branch_off(&mut self, commands: &[TimedCommand]) -> Result<(), NotDone> {
+        self.fork(commands.first().map(|first| first.command.clone()))?;
+        self.forget_left_out();
+        let branch = &mut self.branches[self.current];
+        branch.forget_commands_after(self.cursor.given);
+        for timed in commands {
+            branch.commands.push(timed.clone());
+        }
+        Ok(())
+    }
+
     /// Takes the last command back. The run continues from before it on a new branch, without the commands that came
     /// after it. The other future stays as it was. Returns whether there was a command.
     ///

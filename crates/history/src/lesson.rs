@@ -9,6 +9,7 @@
 mod code;
 mod cue;
 mod emphasis;
+mod moves;
 mod names;
 mod role;
 
@@ -19,8 +20,9 @@ use recraft_sim::run::Run;
 
 use crate::Moment;
 
-pub use cue::{Cue, Kind, Kinds, Marks};
+pub use cue::{Cue, Kind, Kinds, Marks, MoveCue};
 pub use emphasis::Emphasis;
+pub use moves::{Press, Spot, Verb, YourMove};
 pub use names::{
     Phrase, Piece, Sign, link_targets, named_by_link, nodes_by_name, pieces, read_links, with_node_names,
 };
@@ -61,6 +63,8 @@ pub struct Lesson {
     pub script: Script,
     /// Whether a figure has put a beat with the title before those of the author.
     pub has_opening: bool,
+    /// The text of its scenario, from which the page reads the challenges. Without it, they are only captions.
+    pub text: String,
 }
 
 /// A run and its beats.
@@ -101,6 +105,7 @@ impl Lesson {
             learned: Vec::new(),
             script,
             has_opening: false,
+            text: String::new(),
         }
     }
 
@@ -142,6 +147,11 @@ impl Beat {
         if let Says::Question { you, .. } = self.says { you } else { None }
     }
 
+    #[must_use]
+    pub const fn your_move(&self) -> Option<&YourMove> {
+        if let Says::Caption { your_move, .. } = &self.says { your_move.as_ref() } else { None }
+    }
+
     /// The name of the scenario that follows this beat as a side road, and the text of its button.
     #[must_use]
     pub fn side_road(&self) -> Option<(&str, &str)> {
@@ -172,6 +182,7 @@ pub enum Says {
         see: Vec<Link>,
         /// The author's words for the button that goes on.
         button: Option<String>,
+        your_move: Option<YourMove>,
     },
     /// A question. The next beat that is an [`Answer`](Self::Answer) answers it.
     Question {
@@ -197,7 +208,14 @@ impl Says {
     /// A caption that points at nothing, and links to nothing.
     #[must_use]
     pub const fn plain(text: String) -> Self {
-        Self::Caption { text, phrases: Vec::new(), shows: Vec::new(), see: Vec::new(), button: None }
+        Self::Caption {
+            text,
+            phrases: Vec::new(),
+            shows: Vec::new(),
+            see: Vec::new(),
+            button: None,
+            your_move: None,
+        }
     }
 }
 

@@ -11,6 +11,8 @@ use crate::player::{Report, Telling, Told};
 const WORDS_A_MINUTE: usize = 130;
 /// The time to think about a question, in seconds.
 const THINKS_S: usize = 15;
+/// The time for the attempts at a challenge, in seconds.
+const TRIES_S: usize = 30;
 /// The time for all decisions of a level, in seconds. Only its run shows how many there are.
 const DECIDES_S: usize = 130;
 /// How long the page plays the run between two beats, in seconds.
@@ -45,11 +47,11 @@ fn role_at(told: &Told) -> Role {
 /// students have time to think.
 fn beats_of(told: Told, usual: Layout) -> Vec<Beat> {
     let says = match told.what {
-        Telling::Said { text, phrases, showing: mut shows, layout, see, button } => {
+        Telling::Said { text, phrases, showing: mut shows, layout, see, button, your_move } => {
             if layout != usual {
                 shows.push(Shown::Layout(layout));
             }
-            vec![Says::Caption { text, phrases, shows, see, button }]
+            vec![Says::Caption { text, phrases, shows, see, button, your_move }]
         }
         Telling::Asked(question) => {
             let choices = question.choices.into_iter().map(|choice| choice.text).collect();
@@ -87,7 +89,12 @@ pub(crate) fn minutes(steps: &[Step]) -> u32 {
     let mut plays = false;
     for step in steps {
         let reads = match &step.instruction {
-            Instruction::Say(caption) => word_count(&caption.text),
+            Instruction::Say(caption) => {
+                if step.challenge().is_some() {
+                    seconds += TRIES_S;
+                }
+                word_count(&caption.text)
+            }
             Instruction::Ask(question) => {
                 seconds += THINKS_S;
                 let choices = question.choices.iter().map(|choice| choice.text.as_str());

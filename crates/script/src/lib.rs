@@ -24,6 +24,7 @@
 //! - [`play_in_its_edition`] also plays scenarios that were written for an earlier edition of the protocol.
 //! - [`write()`] turns any run into a scenario that gives the same run.
 //! - A scenario can end with a [`task`]: a goal and limits. Its [`Judge`](task::Judge) says whether a run solves it.
+//! - At a caption that begins with `your move`, the reader acts: see [`moves`].
 //! - A scenario that measures something is an experiment. The language has its lines, and the crate `recraft-experiment`
 //!   plays its cases with many seeds.
 //! - [`source`] keeps a text as it is written, for programs that show or change it.
@@ -56,6 +57,7 @@ mod lex;
 pub mod library;
 mod like_etcd;
 pub mod model;
+pub mod moves;
 mod plausible;
 pub mod player;
 pub mod practice;

@@ -67,7 +67,7 @@ impl Shelf {
 }
 
 /// The shelf for each scenario. The first entry that matches the beginning of its name decides.
-const SHELVES: [(&str, Shelf); 21] = [
+const SHELVES: [(&str, Shelf); 22] = [
     ("raft-in-five-minutes", Shelf::Start),
     ("watch-a-split", Shelf::Start),
     ("watch-a-merge", Shelf::Start),
@@ -79,6 +79,7 @@ const SHELVES: [(&str, Shelf); 21] = [
     ("an-old-value", Shelf::Mistakes),
     ("figure-8-mistake", Shelf::Mistakes),
     ("single-server-change-bug", Shelf::Mistakes),
+    ("chapter-1", Shelf::Raft),
     ("election", Shelf::Raft),
     ("split-vote", Shelf::Raft),
     ("log-repair", Shelf::Raft),
@@ -379,6 +380,7 @@ impl Entry {
         self.lesson.get_or_init(|| {
             Rc::new(Lesson {
                 has_opening: false,
+                text: self.text.clone(),
                 name: self.name().into(),
                 part: self.part(),
                 title: self.title().into(),

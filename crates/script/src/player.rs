@@ -5,6 +5,7 @@ mod by_hand;
 mod choosing;
 pub mod harm;
 mod measuring;
+mod moves;
 mod orders;
 mod silence;
 mod turns;
@@ -13,7 +14,7 @@ use std::cell::RefCell;
 
 use recraft_checks::{Property, Violation};
 use recraft_history::Moment;
-use recraft_history::lesson::{self, Kind, Layout, Link, Marks, Phrase, read_links};
+use recraft_history::lesson::{self, Kind, Layout, Link, Marks, Phrase, YourMove, read_links};
 use recraft_history::measure::Meter;
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::NodeId;
@@ -26,10 +27,14 @@ use recraft_words::NodeNames;
 use recraft_words::t;
 
 use crate::check::{Refused, check, is_request, last_refusal};
-use crate::model::{Condition, Instruction, Names, Question, Scenario, Shown, Step, Which, Who};
+use crate::model::{
+    Caption, Condition, Instruction, Move, Names, Question, Scenario, Shown, Step, Which, Who,
+};
 use crate::words::line_error;
 use choosing::{Asked, RightAnswer};
 pub use measuring::{Measured, Until};
+use moves::OpenMove;
+pub(crate) use moves::Start;
 
 /// A caption, a question or an answer, or the result of a step.
 #[derive(Clone, Debug, PartialEq)]
@@ -52,6 +57,7 @@ pub enum Telling {
         /// The lessons and scenarios that the reader can open from here.
         see: Vec<Link>,
         button: Option<String>,
+        your_move: Option<YourMove>,
     },
     Asked(Question),
     /// The answer to the last question, as the run shows it.
@@ -110,6 +116,7 @@ pub struct Player<'a> {
     has_ordinary_parts: bool,
     /// After this many rounds of messages, a step by hand fails.
     rounds_max: usize,
+    open_move: Option<OpenMove>,
 }
 
 /// A condition that must never be met for so long.
@@ -207,6 +214,7 @@ impl<'a> Player<'a> {
                 .iter()
                 .any(|step| matches!(step.instruction, Instruction::You { node: None, .. })),
             rounds_max: by_hand::ROUNDS_MAX,
+            open_move: None,
         }
     }
 
@@ -248,6 +256,7 @@ impl<'a> Player<'a> {
     pub fn step(&mut self) -> bool {
         let Some(Step { line, instruction }) = self.next_step() else { return false };
         self.next += 1;
+        self.end_move_before(instruction);
         let failure = self.take(*line, instruction).err();
         if let Some(why) = failure {
             self.tell(*line, Telling::Failed(why));
@@ -328,20 +337,7 @@ impl<'a> Player<'a> {
                 self.you = node.as_ref().map(|who| self.node(who)).transpose()?;
                 self.asks_in_merges = *in_merges;
             }
-            Instruction::Say(caption) => {
-                let showing = caption.showing.iter().filter_map(|shown| self.target(shown));
-                let mut showing = showing.collect::<Result<Vec<_>, _>>()?;
-                if self.scenario.kept.contains(&Kind::Terms) {
-                    showing.push(lesson::Shown::Kind(Kind::Terms));
-                }
-                let (text, phrases) = read_links(&self.with_names(&caption.text));
-                let see = caption.see.clone();
-                let named =
-                    |shown: &Shown| if let Shown::Layout(layout) = shown { Some(*layout) } else { None };
-                let layout = caption.showing.iter().find_map(named).unwrap_or(self.scenario.layout);
-                let button = caption.button.as_ref().map(|button| self.with_names(button));
-                self.tell(line, Telling::Said { text, phrases, showing, layout, see, button });
-            }
+            Instruction::Say(caption) => self.say(line, caption)?,
             Instruction::Ask(question) => {
                 let asked = self.offer(question)?;
                 self.tell(line, Telling::Asked(asked.question.clone()));
@@ -373,6 +369,29 @@ impl<'a> Player<'a> {
                 self.never.push(Never { line, condition, for_us: *for_us, since_us: None });
             }
         }
+        Ok(())
+    }
+
+    fn say(&mut self, line: usize, caption: &Caption) -> Result<(), String> {
+        let showing = caption.showing.iter().filter_map(|shown| self.target(shown));
+        let mut showing = showing.collect::<Result<Vec<_>, _>>()?;
+        if self.scenario.kept.contains(&Kind::Terms) {
+            showing.push(lesson::Shown::Kind(Kind::Terms));
+        }
+        let (text, phrases) = read_links(&self.with_names(&caption.text));
+        let see = caption.see.clone();
+        let named = |shown: &Shown| if let Shown::Layout(layout) = shown { Some(*layout) } else { None };
+        let layout = caption.showing.iter().find_map(named).unwrap_or(self.scenario.layout);
+        let button = caption.button.as_ref().map(|button| self.with_names(button));
+        let your_move = match caption.your_move {
+            None => None,
+            Some(Move::Challenge(_)) => Some(YourMove::Challenge),
+            Some(Move::Guided) => {
+                self.open_move = Some(OpenMove { caption: self.told.len(), kind: None });
+                Some(YourMove::Guided(Vec::new()))
+            }
+        };
+        self.tell(line, Telling::Said { text, phrases, showing, layout, see, button, your_move });
         Ok(())
     }
 
@@ -532,6 +551,7 @@ impl<'a> Player<'a> {
 
     fn try_to(&mut self, command: Command) -> Result<(), CommandError> {
         let at_us = self.world.now_us();
+        self.add_to_move(&command);
         self.run.commands.push(TimedCommand { at_us, command: command.clone() });
         let result = self.world.command(command);
         self.measure();

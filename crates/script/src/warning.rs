@@ -8,7 +8,8 @@ use recraft_words::t;
 
 use crate::error::most_similar;
 use crate::library::{Entry, Shelf};
-use crate::model::{Instruction, RIGHT, Step, WRONG};
+use crate::model::{Instruction, Move, RIGHT, Step, WRONG};
+use crate::task::Task;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Warning {
@@ -47,8 +48,8 @@ pub(crate) fn of_links(steps: &[Step]) -> Vec<Warning> {
     let mut warnings = Vec::new();
     for Step { line, instruction } in steps {
         let mut warn = |what| warnings.push(Warning { line: *line, what });
-        if let Instruction::Say(caption) = instruction {
-            for target in link_targets(&caption.text) {
+        if let Instruction::Say(_) = instruction {
+            for target in texts_of(instruction).into_iter().flat_map(|text| link_targets(text)) {
                 // A name in braces becomes a node only during the run.
                 if named_by_link(target).is_none() && in_braces(target).next().is_none() {
                     warn(t!(
@@ -112,7 +113,18 @@ fn why_it_opens_nothing(link: &Link) -> Option<String> {
 /// The texts that readers see.
 fn texts_of(instruction: &Instruction) -> Vec<&String> {
     match instruction {
-        Instruction::Say(caption) => vec![&caption.text],
+        Instruction::Say(caption) => {
+            let mut texts = vec![&caption.text];
+            if let Some(Move::Challenge(lines)) = &caption.your_move {
+                let Task { goals, never, hints, .. } = &lines.task;
+                for goal in goals.iter().chain(never) {
+                    texts.push(&goal.text);
+                    texts.extend(&goal.otherwise);
+                }
+                texts.extend(hints.iter().chain(&lines.learned));
+            }
+            texts
+        }
         Instruction::Ask(question) => {
             let choices = question.choices.iter().map(|choice| &choice.text);
             choices.chain([&question.text]).chain(&question.because).collect()

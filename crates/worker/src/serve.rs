@@ -5,6 +5,7 @@ use std::cell::Cell;
 use recraft_protocol::edition::Edition;
 use recraft_script::lesson::script;
 use recraft_script::model::Scenario;
+use recraft_script::moves::{Review, review};
 use recraft_script::player::{Player, Told};
 use recraft_script::task::{needs_no_action, solve};
 use recraft_script::{
@@ -105,8 +106,11 @@ fn check(text: &str) -> Answer {
         what: t!("warning: {what}", what),
     };
     let warnings = |mut scenario: Scenario| {
-        let idle = (scenario.task.is_some() && is_short(&scenario)).then(|| needs_no_action(&scenario));
-        scenario.warnings.extend(idle.flatten());
+        if (scenario.task.is_some() || scenario.has_moves()) && is_short(&scenario) {
+            let idle = needs_no_action(&scenario);
+            let Review { warnings, failures } = review(&scenario);
+            scenario.warnings.extend(warnings.into_iter().chain(failures).chain(idle));
+        }
         scenario.warnings
     };
     match parse(text).map(warnings) {

@@ -5,7 +5,6 @@ use yew::prelude::*;
 
 use crate::app::App;
 use crate::app::embedding::bar::embed_bar;
-use crate::features::dare;
 use crate::page::embed::Embed;
 use crate::ui::element::{div, el, fragment, p, section};
 
@@ -46,10 +45,7 @@ impl App {
 
     /// Whether the reader follows the captions, and so needs no timeline.
     fn captions_lead(&self) -> bool {
-        let Some(card) = &self.panels.lesson else { return false };
-        // The answers of a level need the whole width of the card.
-        let is_level = card.lesson.script.beats.iter().any(|beat| beat.you().is_some());
-        !is_level && (!card.left || dare::is_open(card, self.page.activity()))
+        self.panels.lesson.as_ref().is_some_and(|card| !card.left)
     }
 
     /// At the beginning of a run without captions, the title that its author has given. Then what is happening.

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Cue, Kind, Lesson, Marks, Says, Shown};
+use recraft_history::lesson::{Cue, Kind, Lesson, Marks, Says, Shown, Spot};
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_scene::palette::Theme;
 use recraft_scene::view::View;
@@ -13,8 +13,7 @@ use crate::features::introductions::SPLIT;
 use crate::features::stage::cue::{cue, cue_of_film};
 use crate::features::stage::picture::still;
 use crate::page::library::scenario;
-use crate::session::dare::{Dare, DareStep};
-use crate::session::{Action, LessonStep, Preset, Selection, Session};
+use crate::session::{Action, LessonStep, MoveStep, Preset, Selection, Session};
 use crate::ui::names::{Look, look};
 
 const N1: Shown = Shown::Node(NodeId(1));
@@ -37,12 +36,16 @@ fn cue_of(session: &Session) -> Cue {
     cue(&story(), session, Theme::Light)
 }
 
-fn try_the_dare() -> Session {
-    let mut session = naming_n1(Dare::Split.place());
+/// The place of the challenge in the story.
+const CHALLENGE: usize = 3;
+
+fn lost_attempt() -> Session {
+    let mut session = Session::new(Preset::Five, 1);
+    session.play_lesson(scenario(SPLIT).expect("the story").lesson().clone(), CHALLENGE);
     for node in [1, 2] {
-        session.act(Action::Dare(DareStep::Pick(NodeId(node))));
+        session.act(Action::Move(MoveStep::Press(Spot::Node(NodeId(node)))));
     }
-    assert!(!cue_of(&session).dims, "nothing steps back while the attempt plays");
+    session.act(Action::Move(MoveStep::Run));
     while session.playback().is_moving() {
         session.advance(100.0);
     }
@@ -74,20 +77,17 @@ fn a_selected_item_shows_what_it_has() {
 }
 
 #[test]
-fn the_failed_dare_lights_the_candidate_its_one_voter_and_the_votes() {
-    let session = try_the_dare();
+fn a_lost_attempt_shows_the_votes_and_no_node_that_can_be_pressed_steps_back() {
+    let session = lost_attempt();
     let scene = still(&story(), &session, &View::sized(1280.0, 500.0));
-    let lit = scene.nodes().map(|node| node.id).filter(|node| !scene.light.node_steps_back(*node));
-    let mut lit: Vec<NodeId> = lit.collect();
-    lit.sort_unstable();
-    assert_eq!(lit, [NodeId(3), NodeId(6)]);
+    assert!(scene.nodes().all(|node| !scene.light.node_steps_back(node.id)));
     assert!(scene.cue.shows(Kind::Votes) && !scene.cue.shows(Kind::Entries));
     assert_eq!(look("from n1, n2 and n3", Shown::Kind(Kind::Votes), &session), Look::Lacking);
 }
 
 #[test]
 fn a_name_has_the_colour_of_its_node_on_the_stage() {
-    let mut session = try_the_dare();
+    let mut session = lost_attempt();
     let scene = still(&story(), &session, &View::sized(1280.0, 500.0));
     for node in scene.nodes() {
         assert_eq!(look("", Shown::Node(node.id), &session), Look::Hue(node.hue), "{}", node.id);
@@ -99,7 +99,7 @@ fn a_name_has_the_colour_of_its_node_on_the_stage() {
 
 #[test]
 fn a_film_has_the_marks_of_its_story_and_lights_nothing() {
-    let session = naming_n1(Dare::Split.place());
+    let session = naming_n1(CHALLENGE);
     let film = cue_of_film(&story(), &session, session.world().now_us());
     assert!(!film.dims && film.named.is_empty());
     assert!(film.shows(Kind::Messages) && !film.shows(Kind::Entries));

@@ -202,9 +202,9 @@ fn an_attempt_counts_as_solved_if_marking_plays_it_to_its_goal() {
 #[test]
 fn hints_come_one_by_one() {
     let mut session = begin();
-    for shown in [1, 2, 2] {
+    for shown in [0, 1, 0] {
         session.act(Action::Task(TaskStep::Hint));
-        assert_eq!((card(&session).hints.len(), card(&session).more_hints), (shown, 2 - shown));
+        assert_eq!(card(&session).hint, Some(shown));
     }
 }
 

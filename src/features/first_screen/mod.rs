@@ -1,39 +1,24 @@
-//! The first screen: a cluster that runs by itself, and one button that leads into the course.
+//! The first screen: a cluster that runs by itself, and one button that leads into the course. The cluster is a toy, like a
+//! challenge without a goal in a lesson.
 
 pub mod model;
 pub mod view;
 
-use crate::msg::FirstScreenMsg;
 use crate::page::Page;
 use crate::page::places::DialogEvent;
-
-use model::Player;
+use crate::session::{Action, MoveStep};
 
 #[derive(Default)]
 pub struct FirstScreen {
-    player: Player,
     /// Whether the run is paused only because a dialog covers it.
     waits_for_dialog: bool,
 }
 
 impl FirstScreen {
-    pub fn update(&mut self, msg: FirstScreenMsg, page: &mut Page) {
-        let session = &mut page.session;
-        match msg {
-            FirstScreenMsg::TogglePlay if session.playback().is_playing() => session.pause(),
-            FirstScreenMsg::TogglePlay => self.player.play(session),
-            FirstScreenMsg::CrashOrRestart(node) => {
-                self.player.crash_or_restart(node, session);
-                self.skip_unwanted_motion(page);
-            }
-        }
-    }
-
     pub fn hear_opened(&mut self, page: &mut Page) {
         *self = Self::default();
         if page.is_first_screen() {
-            self.player.play(&mut page.session);
-            self.skip_unwanted_motion(page);
+            run(page);
         }
     }
 
@@ -42,23 +27,18 @@ impl FirstScreen {
             return;
         }
         if event != DialogEvent::Closed {
-            self.waits_for_dialog |= page.session.playback().is_playing();
+            self.waits_for_dialog |= page.session.playback().is_moving();
             page.session.pause();
         } else if std::mem::take(&mut self.waits_for_dialog) {
-            self.player.play(&mut page.session);
+            run(page);
         }
     }
+}
 
-    /// Call this when time has passed.
-    pub fn follow(&mut self, page: &mut Page) {
-        if page.is_first_screen() {
-            self.player.follow(&mut page.session);
-        }
-    }
-
-    fn skip_unwanted_motion(&mut self, page: &mut Page) {
-        if page.device.is_still() {
-            self.player.finish(&mut page.session);
-        }
+/// A notice of the page stays, so this does not use [`Page::act`].
+fn run(page: &mut Page) {
+    page.session.act(Action::Move(MoveStep::Run));
+    if page.device.is_still() {
+        page.session.avoid_motion_in_move();
     }
 }

@@ -1,20 +1,12 @@
-//! The run of the first screen: five nodes elect a leader and save an apple. It stops when there is nothing more to see.
+//! The sentences of the first screen, on which five nodes elect a leader and save an apple.
 
 use recraft_protocol::node::Node;
 use recraft_protocol::types::NodeId;
-use recraft_sim::command::Command;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_words::{NUMBERS, t};
 
-use crate::session::{Action, Session};
-
 const APPLE: &str = "apple";
-/// The run stops after so much simulated time without news. In it, the visitor sees a few heartbeats.
-const REST_AFTER_US: u64 = 300_000;
-/// Without motion, the run is played in steps of this real time, and at most so many.
-const UNSEEN_STEP_MS: f64 = 30.0;
-const UNSEEN_STEPS_MAX: usize = 2_000;
 
 /// What the sentence below the cluster says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,11 +50,6 @@ impl Phase {
             Self::NoMajority { down } => t!("{down} of 5 are down. Nothing new can be saved.", down),
         }
     }
-
-    /// Whether it stays like this until the visitor does something.
-    const fn lasts(self) -> bool {
-        matches!(self, Self::Keeping { .. } | Self::NoMajority { .. })
-    }
 }
 
 fn running(world: &World) -> impl Iterator<Item = &Node> {
@@ -79,100 +66,52 @@ fn has_apple(node: &Node) -> bool {
     node.machine().data.get(APPLE).is_some()
 }
 
-/// Gives the run its apple, and stops it.
-#[derive(Default)]
-pub struct Player {
-    /// The simulated time at which there was news for the last time.
-    news_us: u64,
-}
-
-impl Player {
-    pub fn play(&mut self, session: &mut Session) {
-        self.news_us = session.world().now_us();
-        if !session.playback().is_playing() {
-            session.act(Action::TogglePlay);
-        }
-    }
-
-    pub fn crash_or_restart(&mut self, node: NodeId, session: &mut Session) {
-        let is_up = session.world().server(node).is_some_and(Server::is_up);
-        session.act(Action::Do(if is_up { Command::Crash { node } } else { Command::Restart { node } }));
-        self.play(session);
-    }
-
-    /// Call this when time has passed.
-    pub fn follow(&mut self, session: &mut Session) {
-        let world = session.world();
-        if Phase::of(world).lasts() {
-            // A message that stands still would look broken.
-            if world.now_us() >= self.news_us + REST_AFTER_US && world.flights().next().is_none() {
-                session.pause();
-            }
-            return;
-        }
-        self.news_us = world.now_us();
-        // A crash can lose the first request, so the state decides whether another one is needed.
-        let needs_apple = |node: &&Node| node.has_committed_in_term() && !has_apple(node);
-        let is_asked = world.clients().any(|client| client.outstanding.is_some());
-        if let Some(leader) = leader(world).filter(needs_apple).map(Node::id)
-            && !is_asked
-        {
-            session.act(Action::Write { key: APPLE.into(), value: "red".into(), at: Some(leader) });
-        }
-    }
-
-    /// Goes to the end at once, for visitors who want no motion.
-    pub fn finish(&mut self, session: &mut Session) {
-        for _ in 0..UNSEEN_STEPS_MAX {
-            if !session.playback().is_playing() {
-                break;
-            }
-            session.advance(UNSEEN_STEP_MS);
-            self.follow(session);
-        }
-        session.pause();
-    }
-}
-
 #[cfg(test)]
 mod tests {
-    use super::*;
-    use crate::activity::FIRST_SEED;
-    use crate::features::introductions::YOU;
-    use crate::session::Preset;
+    use recraft_history::lesson::Spot;
+    use recraft_sim::command::Command;
 
-    fn begun() -> (Player, Session) {
-        let mut session = Session::new(Preset::Five, FIRST_SEED);
-        session.act(Action::SetAutoSpeed);
-        let mut player = Player::default();
-        player.play(&mut session);
-        (player, session)
+    use super::*;
+    use crate::activity::{Activities, FIRST_SEED, Opening, Setting};
+    use crate::features::introductions::YOU;
+    use crate::session::{Action, MoveStep, Preset, Session};
+
+    fn begun() -> Session {
+        let mut session = Session::new(Preset::Five, 1);
+        Activities::new(Setting::Page).open(Opening::FirstScreen, &mut session).unwrap();
+        session.act(Action::Move(MoveStep::Run));
+        session
     }
 
-    fn watch(player: &mut Player, session: &mut Session, real_ms: usize) {
+    fn watch(session: &mut Session, real_ms: usize) {
         for _ in 0..real_ms / 20 {
-            if session.advance(20.0) {
-                player.follow(session);
-            }
+            session.advance(20.0);
         }
+    }
+
+    fn press(session: &mut Session, node: NodeId) {
+        session.act(Action::Move(MoveStep::Press(Spot::Node(node))));
     }
 
     #[test]
     fn the_cluster_saves_one_apple_and_then_rests() {
-        let (mut player, mut session) = begun();
+        let mut session = begun();
+        assert_eq!(session.run().setup, Preset::Five.run(FIRST_SEED).setup);
         assert_eq!(Phase::of(session.world()), Phase::Electing);
-        watch(&mut player, &mut session, 15_000);
+        watch(&mut session, 15_000);
         assert!(!session.playback().is_moving());
         assert!(matches!(Phase::of(session.world()), Phase::Keeping { leader, down: 0 } if leader != YOU));
         assert_eq!(session.run().commands.len(), 1);
+        assert_eq!(session.history().branches().count(), 1);
     }
 
     #[test]
     fn a_crash_of_the_leader_needs_only_one_election() {
-        let (mut player, mut session) = begun();
-        player.finish(&mut session);
-        player.crash_or_restart(leader(session.world()).unwrap().id(), &mut session);
-        player.finish(&mut session);
+        let mut session = begun();
+        session.avoid_motion_in_move();
+        let first = leader(session.world()).unwrap().id();
+        press(&mut session, first);
+        session.avoid_motion_in_move();
         assert_eq!(leader(session.world()).unwrap().at().term, 2);
     }
 
@@ -180,10 +119,10 @@ mod tests {
     fn the_apple_arrives_whenever_the_visitor_crashes_a_node() {
         for real_ms in (0..9_000).step_by(300) {
             for node in (1..=5).map(NodeId) {
-                let (mut player, mut session) = begun();
-                watch(&mut player, &mut session, real_ms);
-                player.crash_or_restart(node, &mut session);
-                watch(&mut player, &mut session, 60_000);
+                let mut session = begun();
+                watch(&mut session, real_ms);
+                press(&mut session, node);
+                watch(&mut session, 60_000);
                 let phase = Phase::of(session.world());
                 assert!(matches!(phase, Phase::Keeping { down: 1, .. }), "{node} at {real_ms}: {phase:?}");
                 assert!(!session.playback().is_moving());
@@ -193,15 +132,20 @@ mod tests {
 
     #[test]
     fn the_cluster_stops_without_a_majority_and_keeps_the_apple_on_its_disks() {
-        let (mut player, mut session) = begun();
-        player.finish(&mut session);
+        let mut session = begun();
+        session.avoid_motion_in_move();
         let mut works = Vec::new();
         for node in [1, 2, 3, 4, 5, 1, 2, 3] {
-            player.crash_or_restart(NodeId(node), &mut session);
-            player.finish(&mut session);
+            press(&mut session, NodeId(node));
+            session.avoid_motion_in_move();
             works.push(matches!(Phase::of(session.world()), Phase::Keeping { .. }));
         }
         assert_eq!(works, [true, true, false, false, false, false, false, true]);
-        assert_eq!(session.run().commands.len(), 1 + 8, "nobody has written the apple again");
+        let writes = session
+            .run()
+            .commands
+            .into_iter()
+            .filter(|timed| matches!(timed.command, Command::RequestAt { .. }));
+        assert_eq!(writes.count(), 1, "nobody has written the apple again");
     }
 }

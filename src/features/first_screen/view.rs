@@ -5,12 +5,13 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::features::introductions::SPLIT;
-use crate::msg::{FirstScreenMsg, LessonsMsg, Msg};
+use crate::msg::{LessonsMsg, Msg};
 use crate::page::Page;
+use crate::session::{Action, MoveStep};
 use crate::ui::element::{Element, button, div, el, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::names::Names;
-use crate::ui::press::{icon_button, press};
+use crate::ui::press::{act, icon_button, press};
 
 use super::model::Phase;
 
@@ -49,7 +50,7 @@ fn status(page: &Page) -> Element {
         Phase::NoMajority { .. } => t!("Press “down” to restart that computer."),
         _ => t!("Press a computer to crash it."),
     };
-    let clock = if page.playback().is_playing() {
+    let clock = if page.playback().is_moving() {
         icon_button(Icon::Pause, t!("Pause"), t!("Pause"))
     } else {
         icon_button(Icon::Play, t!("Play"), t!("Play"))
@@ -57,5 +58,5 @@ fn status(page: &Page) -> Element {
     div("first-status")
         .child(div("").id("first-says").role("status").child(names.paragraph_with(&phase.sentence(), &[])))
         .child(p("dim").child(hint))
-        .child(clock.id("play").on_click(press(&page.on, Msg::FirstScreen(FirstScreenMsg::TogglePlay))))
+        .child(clock.id("play").on_click(act(&page.on, Action::Move(MoveStep::Run))))
 }

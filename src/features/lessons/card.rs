@@ -18,27 +18,25 @@ use recraft_script::library::Entry;
 use recraft_sim::command::Command;
 use recraft_telling::words::lists::without_repeats;
 use recraft_words::punctuation::signs;
-use recraft_words::wide::columns;
 use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use crate::activity::{Activity, Asker, Kept};
 use crate::features::hall::hands::Hands;
+use crate::features::introductions;
+use crate::features::moves::card as moves;
 use crate::features::you::level;
-use crate::features::{dare, introductions};
 use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
 use crate::page::library::scenario;
 use crate::page::opening::FORWARD;
-use crate::session::{Action, LessonCard, LessonStep};
+use crate::session::{Action, LessonCard, LessonStep, MoveCard, MoveKind, MoveStep};
 use crate::ui::caption::{Addition, Close, Heading, Progress};
 use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::names::{Names, styled};
 use crate::ui::notice::way_home;
 use crate::ui::press::{act, icon_button, press};
-
-/// Answers with at most this many letters are in two columns on a phone.
-const SHORT_MAX: usize = 48;
+use crate::ui::rows::{Room, Rows, Ways, are_short};
 
 /// What the button at the end of a lesson does.
 #[derive(Clone, Copy)]
@@ -82,6 +80,9 @@ pub struct Around<'a> {
     pub hands: Option<&'a Hands>,
     /// What is happening on the stage. It replaces a caption while the run plays on.
     pub now: &'a str,
+    pub your_move: Option<&'a MoveCard>,
+    /// The steps for which the card keeps room.
+    pub steps: &'a [Room],
     pub names: Names<'a>,
 }
 
@@ -121,7 +122,7 @@ pub fn lesson(
     task: Option<NowYou>,
     around: Around<'_>,
 ) -> Element {
-    let Around { activity, hands, now, names, .. } = around;
+    let Around { activity, hands, now, names, your_move, steps, .. } = around;
     let on = names.on;
     let has_task = task.is_some();
     let name = if activity.question().is_some() {
@@ -131,7 +132,28 @@ pub fn lesson(
     } else {
         t!("Lesson")
     };
-    let is_dared = card.left && dare::is_open(card, activity);
+    let said = says(card, activity, after, has_task, names);
+    let words = div("says")
+        .id("lesson-says")
+        .attr("aria-live", "polite")
+        .attr("aria-atomic", "true")
+        .child(
+            card.is_between
+                .then(|| p("meanwhile").attr("aria-hidden", "true").child(t!("Playing: {what}", what = now))),
+        )
+        .child(match your_move {
+            Some(your_move) => moves::words(your_move, said, names),
+            None => fragment().child(said),
+        })
+        .child(addition.text);
+    let task = if card.is_over() { task } else { None };
+    let act = fragment()
+        .child(moves::act_of_lesson(your_move, names))
+        .child(task.map(|task| now_you(task, after, on, names.session.names())))
+        .child(choices(card, hands, on, names.session.names()))
+        .child(div("besides").child(addition.buttons).child(other_ways(card, after, around)))
+        .child((!links.is_empty()).then(|| see(links, on)));
+    let rows = Rows { steps: steps.to_vec(), words, act, ways: ways(card, after, has_task, around) };
     section("lesson")
         .id("lesson")
         .label(name)
@@ -140,29 +162,9 @@ pub fn lesson(
         .truth("data-left", card.left)
         .truth("data-moving", card.moving)
         .class_if("between", card.is_between)
-        .class_if("dared", is_dared)
         .class_if("answered", matches!(card.says(), Some(Says::Answer { .. })))
         .child(heading)
-        .child(
-            div("says")
-                .id("lesson-says")
-                .attr("aria-live", "polite")
-                .attr("aria-atomic", "true")
-                .child(card.is_between.then(|| {
-                    p("meanwhile").attr("aria-hidden", "true").child(t!("Playing: {what}", what = now))
-                }))
-                .child((!is_dared).then(|| says(card, activity, after, has_task, names)))
-                .child(addition.text),
-        )
-        .child(if card.is_over() {
-            task.map(|task| now_you(task, after, on, around.names.session.names()))
-        } else {
-            None
-        })
-        .child(choices(card, hands, on, around.names.session.names()))
-        .child(div("besides").child(addition.buttons).child(other_ways(card, after, around)))
-        .child((!links.is_empty()).then(|| see(links, on)))
-        .child(ways(card, after, has_task, around))
+        .child(rows.draw())
 }
 
 /// The buttons that lead out of the lesson.
@@ -265,7 +267,8 @@ fn says(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
             }))
             .into(),
         Says::Answer { text, because, whys } => fragment()
-            .child(verdict(card, text, names.session.names()))
+            // In a level, the second row says it.
+            .child((!level::is_right_answer(card)).then(|| verdict(card, text, names.session.names())))
             .child(because.as_ref().map(|because| names.paragraph_with(because, &[])))
             .child(
                 Some(reasons(card, text, whys))
@@ -366,42 +369,48 @@ fn choices(card: &LessonCard, hands: Option<&Hands>, on: &Callback<Msg>, names: 
     };
     let one = |(place, text): (usize, &String)| {
         let is_right = right.map(|right| right == text);
+        // Beside the answer “2”, the key 2 would read as a second number.
+        let key = if is_right.is_none() && !card.has_numbers() { card.key_of(place) } else { None };
         el("li")
             .child(
                 button("choice")
                     .class_if("chosen", card.chosen == Some(place))
                     .class_if("right", is_right == Some(true))
                     .attr("data-choice", place.to_string())
+                    .attr("aria-keyshortcuts", card.key_of(place).map(String::from))
                     .truth("aria-pressed", card.chosen == Some(place))
                     .attr("disabled", is_right.is_some() || card.moving)
                     .on_click(act(on, Action::Lesson(LessonStep::Choose(place))))
                     .child(el("span").child(styled(text, names)))
                     .child((is_right == Some(true)).then(|| Icon::Check.draw()))
-                    .child(if is_right.is_none() {
-                        card.key_of(place).map(|key| el("kbd").attr("aria-hidden", "true").child(key))
-                    } else {
-                        None
-                    }),
+                    .child(key.map(|key| el("kbd").attr("aria-hidden", "true").child(key))),
             )
             .child(hands.map(|hands| hands.beside(card, place, on)))
     };
+    let shown: Vec<String> = choices.iter().map(|choice| with_node_names(choice, names)).collect();
     el("ol")
         .class("choices")
-        .class_if("short", choices.iter().all(|choice| columns(&with_node_names(choice, names)) <= SHORT_MAX))
+        .class_if("short", are_short(&shown))
         .label(t!("Answers"))
         .children(choices.iter().enumerate().map(one))
         .into()
 }
 
+/// The author's name for the button that goes on.
+fn own_word(card: &LessonCard) -> Option<&str> {
+    if let Some((_, button)) = card.side_road() {
+        return Some(button);
+    }
+    match card.says()? {
+        Says::Caption { button: Some(button), .. } if !button.trim().is_empty() => Some(button),
+        _ => None,
+    }
+}
+
 /// The name of the button that goes on. If the clusters change next, it says so.
 fn next_word(card: &LessonCard, has_gone_wrong: bool) -> &str {
-    if let Some((_, button)) = card.side_road() {
-        return button;
-    }
-    if let Some(Says::Caption { button: Some(button), .. }) = card.says()
-        && !button.trim().is_empty()
-    {
-        return button;
+    if let Some(word) = own_word(card) {
+        return word;
     }
     match card.next_command() {
         _ if card.ends_side_road() && has_gone_wrong => t!("Go back, and do it right"),
@@ -424,55 +433,62 @@ fn try_it(class: &'static str, on: &Callback<Msg>) -> Element {
         .child(t!("Try it yourself"))
 }
 
-fn ways(card: &LessonCard, after: After<'_>, has_task: bool, around: Around<'_>) -> Html {
-    let Around { activity, names: Names { session, on, .. }, .. } = around;
-    // In a figure, the last caption stays at the end. So “Next” would change nothing there.
-    let over = card.is_over() || (matches!(after, After::Again) && card.has_nothing_more());
-    let undecided = card.asks() && !card.choices().is_empty() && card.chosen.is_none();
-    let (word, title) = if card.left {
-        let back = if activity.is_scenario() { t!("Back to the scenario") } else { t!("Back to the lesson") };
-        (back, t!("Go back to where you stopped (Enter)"))
-    } else if card.moving && !over {
-        (t!("Skip"), t!("Skip to the end of this step (N)"))
-    } else if card.answers_at_once() {
-        (t!("See the answer"), t!("See which answer is right (R)"))
-    } else if card.asks() {
-        (t!("See what happens"), t!("Let the run show the answer (R)"))
-    } else {
-        (next_word(card, session.world().checks().first_violation().is_some()), t!("Continue (N)"))
-    };
-    // Until the dare is done, its own buttons come first.
-    let is_dared = dare::is_open(card, activity) && !dare::is_done(session);
-    let is_primary = !(undecided || is_dared || over && has_task && !after.is_on_path());
-    let way = || button("button way").class_if("primary", is_primary).id(FORWARD);
-    // “Next question” comes by itself, and a late click on “Skip” in the same place would lose the explanation.
-    let skips_aside = matches!(after, After::Question) && card.moving;
-    let forward = match after {
-        _ if skips_aside => {
-            way().attr("aria-disabled", "true").child(t!("Next question")).child(Icon::Forward.draw())
+/// The word on the main button, and its tip.
+fn main_words<'a>(card: &'a LessonCard, is_over: bool, around: Around<'_>) -> (&'a str, &'static str) {
+    let has_gone_wrong = around.names.session.world().checks().first_violation().is_some();
+    if card.left {
+        let is_scenario = around.activity.is_scenario();
+        let back = if is_scenario { t!("Back to the scenario") } else { t!("Back to the lesson") };
+        return (back, t!("Go back to where you stopped (Enter)"));
+    }
+    match around.your_move {
+        Some(shown) if shown.shows_solution && shown.runs => {
+            (t!("Skip"), t!("Skip to the end of this step (N)"))
         }
-        After::Question if !card.left && !card.moving && !card.asks() => way()
+        Some(open) if open.kind == MoveKind::Guided => {
+            (own_word(card).unwrap_or(t!("Show me")), t!("Let the lab make this move (N)"))
+        }
+        Some(open) if open.can_show => (t!("Show me"), t!("Let the lab show a solution (N)")),
+        // The next command of the script has nothing to do with the attempt.
+        Some(_) => (own_word(card).unwrap_or(t!("Continue")), t!("Continue (N)")),
+        None if card.moving && !is_over => (t!("Skip"), t!("Skip to the end of this step (N)")),
+        None if card.answers_at_once() => (t!("See the answer"), t!("See which answer is right (R)")),
+        None if card.asks() => (t!("See what happens"), t!("Let the run show the answer (R)")),
+        None => (next_word(card, has_gone_wrong), t!("Continue (N)")),
+    }
+}
+
+fn ways(card: &LessonCard, after: After<'_>, has_task: bool, around: Around<'_>) -> Ways {
+    let Around { names: Names { session, on, .. }, your_move, .. } = around;
+    // Until the reader has made their move, the main button is not the best thing to press.
+    let waits_for_move = your_move.is_some_and(|open| open.can_show);
+    // In a figure, the last caption stays at the end. So “Next” would change nothing there.
+    let is_last_of_figure = matches!(after, After::Again) && card.has_nothing_more() && !waits_for_move;
+    let over = card.is_over() || is_last_of_figure;
+    let undecided = card.asks() && !card.choices().is_empty() && card.chosen.is_none();
+    let (word, title) = main_words(card, over, around);
+    let is_primary = !(undecided || waits_for_move || over && has_task && !after.is_on_path());
+    let way = || button("button way").class_if("primary", is_primary).id(FORWARD);
+    let next = act(on, Action::Lesson(LessonStep::Next));
+    // “Next question” comes by itself, and a late click on “Skip” in the same place would lose the explanation.
+    if matches!(after, After::Question) && card.moving {
+        let skip =
+            button("button quiet").id("lesson-skip").title(title).on_click(next).child(word.to_owned());
+        return Ways {
+            small: vec![skip],
+            main: Some(way().attr("aria-disabled", "true").child(t!("Next question"))),
+        };
+    }
+    let main = match after {
+        After::Question if !card.left && !card.asks() => way()
             .title(t!("Next question (N)"))
             .on_click(press(on, Msg::Lessons(LessonsMsg::Practise(None))))
-            .child(t!("Next question"))
-            .child(Icon::Forward.draw()),
-        _ if card.left && dare::is_open(card, activity) && !is_dared => {
-            // The first step leads back to the script, and the second one past the dare.
-            let steps = vec![Action::Lesson(LessonStep::Next); 2];
-            let side_road = card.lesson.script.beats.get(card.place).and_then(Beat::side_road);
-            let word = side_road.map_or(t!("Next"), |(_, button)| button);
-            way().on_click(press(on, Msg::Acts(steps))).child(word.to_owned())
-        }
-        _ if !over => way()
-            .title(title)
-            .on_click(act(on, Action::Lesson(LessonStep::Next)))
-            .child(with_node_names(word, around.names.session.names()))
-            .child((!card.left).then(|| Icon::Forward.draw())),
+            .child(t!("Next question")),
+        _ if !over => way().title(title).on_click(next).child(with_node_names(word, session.names())),
         After::Next(next) => way()
             .title(t!("Continue (Enter)"))
             .on_click(press(on, Msg::Lessons(LessonsMsg::Begin(next.name().into()))))
-            .child(t!("Next: {lesson}", lesson = next.title()))
-            .child(Icon::Forward.draw()),
+            .child(t!("Next: {lesson}", lesson = next.title())),
         After::Scenarios => {
             way().on_click(press(on, Msg::Open(Some(Dialog::Library)))).child(t!("More scenarios…"))
         }
@@ -482,24 +498,20 @@ fn ways(card: &LessonCard, after: After<'_>, has_task: bool, around: Around<'_>)
         }
         After::Again => way().on_click(act(on, Action::Lesson(LessonStep::Again))).child(t!("Start again")),
     };
-    if skips_aside {
-        let skip = button("button")
-            .id("lesson-skip")
-            .title(title)
-            .on_click(act(on, Action::Lesson(LessonStep::Next)));
-        return div("ways").child(skip.child(word.to_owned())).child(forward).into();
-    }
-    div("ways")
+    let mut small = Vec::new();
+    if your_move.is_some_and(|open| open.can_undo) {
+        small.push(moves::small("move-undo", t!("Undo")).on_click(act(on, Action::Move(MoveStep::Undo))));
+    } else if !card.left {
         // Outside the script, both buttons would lead back to it.
-        .child((!card.left).then(|| {
-            button("button")
-                .id("lesson-back")
-                .title(t!("Go back (B)"))
-                .attr("disabled", card.place == 0 && card.fork.is_none())
-                .on_click(act(on, Action::Lesson(LessonStep::Back)))
-                .child(Icon::Backward.draw())
-                .child(span("word").child(t!("Back")))
-        }))
-        .child(forward)
-        .into()
+        small.push(back(card, on));
+    }
+    small.extend(your_move.map(|open| moves::ways_of_lesson(open, on)).unwrap_or_default());
+    Ways { small, main: Some(main) }
+}
+
+fn back(card: &LessonCard, on: &Callback<Msg>) -> Element {
+    moves::small("lesson-back", t!("Back"))
+        .title(t!("Go back (B)"))
+        .attr("disabled", card.place == 0 && card.fork.is_none())
+        .on_click(act(on, Action::Lesson(LessonStep::Back)))
 }

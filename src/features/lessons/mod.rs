@@ -9,6 +9,7 @@ pub mod map;
 pub mod onward;
 mod progress;
 mod report;
+pub mod room;
 pub mod stairs;
 mod standing;
 

@@ -1,14 +1,12 @@
 //! Decides what is lit on the stage, and which kinds of marks wait. The script of a lesson asks for both. But the page
 //! also writes captions itself, and the reader can ask for more.
 
-use recraft_history::lesson::{Cue, Kind, Kinds, Marks};
+use recraft_history::lesson::{Cue, Kind, Kinds, Marks, Verb};
 use recraft_scene::palette::Theme;
 use recraft_sim::turn::Answer;
 
 use crate::activity::Activity;
-use crate::features::dare;
 use crate::features::you::verdict;
-use crate::session::dare::Dare;
 use crate::session::{Choice, LessonCard, Selection, Session, YouCard};
 
 /// The cue of the stage at this moment.
@@ -17,11 +15,15 @@ pub fn cue(activity: &Activity, session: &Session, theme: Theme) -> Cue {
         return recraft_scene::first_screen::cue();
     }
     // The card of the session, not the one in the panels: the panels change only after the picture.
-    let Some(card) = session.lesson() else { return Cue::default() };
-    let mut cue = if card.left { outside_the_script(&card, activity, session) } else { card.cue() };
-    if card.lesson.script.marks == Marks::All || matches!(theme, Theme::LightContrast | Theme::DarkContrast) {
+    let mut cue = match session.lesson() {
+        Some(card) => of_lesson(&card, session),
+        None if session.is_task_by_hand() => of_task(session),
+        None => return Cue::default(),
+    };
+    if matches!(theme, Theme::LightContrast | Theme::DarkContrast) {
         cue.dims = false;
     }
+    cue.your_move = session.move_cue();
     for kind in session.selection().map_or(&[][..], kinds_of) {
         cue = cue.showing(*kind);
     }
@@ -40,7 +42,34 @@ pub fn cue_of_film(activity: &Activity, session: &Session, now_us: u64) -> Cue {
     }
 }
 
-fn outside_the_script(card: &LessonCard, activity: &Activity, session: &Session) -> Cue {
+fn of_lesson(card: &LessonCard, session: &Session) -> Cue {
+    let mut cue = if card.left { outside_the_script(card, session) } else { card.cue() };
+    if card.lesson.script.marks == Marks::All {
+        cue.dims = false;
+    }
+    if session.is_trying() {
+        // Any node can be pressed, so none steps back.
+        cue = Cue { dims: false, named: Vec::new(), ..cue };
+        if session.playback().is_moving() || session.presses().iter().any(|press| press.verb == Verb::Drop) {
+            cue = cue.showing(Kind::Messages);
+        }
+    }
+    cue
+}
+
+/// A task without forms has no script that says what matters, so it has the marks that each of its tools needs.
+fn of_task(session: &Session) -> Cue {
+    let mut shown: Kinds =
+        [Kind::Entries, Kind::Votes, Kind::Clients, Kind::Timers, Kind::Messages, Kind::Differences]
+            .into_iter()
+            .collect();
+    if session.needs_terms() {
+        shown = shown.with(Kind::Terms);
+    }
+    Cue { shown, used: shown, is_sparing: true, ..Cue::default() }
+}
+
+fn outside_the_script(card: &LessonCard, session: &Session) -> Cue {
     let plays = session.playback().is_moving();
     if let Some(YouCard::Decided { choice, steps }) = session.you_card() {
         let cue = of_answer(card, &choice);
@@ -50,24 +79,8 @@ fn outside_the_script(card: &LessonCard, activity: &Activity, session: &Session)
         let named = verdict::words(&choice, steps).named();
         return Cue { named, dims: choice.harm().is_some() && !choice.harms_clients(), ..cue };
     }
-    if !dare::is_open(card, activity) {
-        // The reader can write a value, or wait for a timer.
-        return card.cue().showing(Kind::Timers).showing(Kind::Clients);
-    }
-    if card.dare() == Some(Dare::Merge) {
-        // The reader aims at the entries. Ballots would need room, and would move the nodes from under the pointer.
-        let cue = card.cue_at(card.place).unlit().showing(Kind::Entries);
-        return if plays { cue.playing() } else { cue };
-    }
-    let cue = card.cue();
-    if plays {
-        return cue;
-    }
-    let outcome = dare::split::Outcome::of(session.world());
-    if outcome.is_open() {
-        return cue;
-    }
-    Cue { named: outcome.words().named(), dims: true, shown: Kinds::NONE.with(Kind::Votes), ..cue }
+    // The reader can write a value, or wait for a timer.
+    card.cue().showing(Kind::Timers).showing(Kind::Clients)
 }
 
 /// The marks after a wrong answer in a level: only those that show its harm.

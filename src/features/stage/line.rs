@@ -12,15 +12,6 @@ use super::Stage;
 impl Stage {
     pub(super) fn divide(&mut self, ends: (Point, Point), page: &mut Page) {
         let world = page.session.world();
-        let apart = self.motion.beyond(ends);
-        let rest = world.everyone().without(&apart);
-        if page.session.dare().is_some() && !apart.is_empty() && !rest.is_empty() {
-            // Here a line can only mean a cut. It replaces the last one.
-            let smaller = if apart.len() <= rest.len() { apart } else { rest };
-            self.hand.cutting = false;
-            self.motion.keep_line(ends, true);
-            return page.act(Action::Do(Command::Partition { groups: vec![smaller] }));
-        }
         let Some(groups) = self.motion.divided(world.partition(), ends) else {
             return page.complain(t!(
                 "That line does not separate any nodes. Draw it between nodes that can reach each other."

@@ -51,8 +51,6 @@ pub struct Stage {
     pub hand: Hand,
     /// Whether the dragged message was put on hold for the drag.
     holds_for_drag: bool,
-    /// The node of the first screen on which the pointer went down.
-    pressed: Option<NodeId>,
     /// While the user moves a border of a planned split: the key at which the border was before.
     border_began_at: Option<String>,
     /// The buttons beside a message.

@@ -1,6 +1,6 @@
 //! Decides what the picture on the stage shows, and draws it.
 
-use recraft_history::lesson::{Cue, Kind, Layout};
+use recraft_history::lesson::{Cue, Kind, Layout, Spot};
 use recraft_scene::board::leader_among;
 use recraft_scene::compose::{frame, frame_with, logged};
 use recraft_scene::first_screen;
@@ -13,6 +13,7 @@ use recraft_words::t;
 use crate::activity::Activity;
 use crate::browser;
 use crate::features::introductions::{YOU, shows_waits};
+use crate::features::moves::targets;
 use crate::features::stage::questions::{Answers, is_fresh_slide};
 use crate::msg::StageMsg;
 use crate::page::Page;
@@ -83,7 +84,7 @@ impl Stage {
             selection: page.watched().marked,
             hover: self.hand.hover,
             slow: !playback.is_playing() || playback.speed.factor() < SLOW,
-            labels: Labels::Auto,
+            labels: if has_quiet_messages(&page.session) { Labels::Few } else { Labels::Auto },
             reduced_motion: page.device.is_still(),
             camera: self.hand.camera,
             grip: self.hand.grip,
@@ -94,7 +95,7 @@ impl Stage {
             is_puzzle: page.session.is_puzzle(),
             runs: playback.is_moving(),
             large: page.places.presenting,
-            tidy: page.session.has_lesson() && !playback.is_moving(),
+            tidy: page.is_calm_story() && !playback.is_moving() && !aims_at_messages(&page.session),
             you: page.session.you_in_picture(),
             board: self.board(page),
             told: page.session.told_violation(),
@@ -191,8 +192,10 @@ impl Stage {
         }
     }
 
-    /// Moves the buttons of the selected message beside the message, and the ring of the first screen around its node.
+    /// Moves what lies on top of the picture to its place: the targets of a move, the ring of the first screen, and the buttons of
+    /// the selected message.
     pub fn pin(&self, page: &Page) {
+        targets::pin(&page.session.presses(), &self.scene);
         if page.is_first_screen()
             && let Some(node) = self.scene.node(YOU)
         {
@@ -205,6 +208,15 @@ impl Stage {
         let at = mark.map(|mark| (f64::from(mark.at.x), f64::from(mark.at.y)));
         browser::pin(&self.tools, at, size);
     }
+}
+
+/// In an attempt, messages need words only if the reader has to choose one.
+fn has_quiet_messages(session: &Session) -> bool {
+    (session.is_trying() || session.is_task_by_hand()) && !aims_at_messages(session)
+}
+
+fn aims_at_messages(session: &Session) -> bool {
+    session.presses().iter().any(|press| matches!(press.spot, Spot::Message(_)))
 }
 
 fn asks_reader(page: &Page) -> bool {

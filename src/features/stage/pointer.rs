@@ -1,20 +1,21 @@
 //! Turns the gestures of a mouse or a finger on the stage into actions of the session.
 
-use recraft_protocol::types::NodeId;
+use recraft_history::lesson::Spot;
+use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_scene::cutting::Landing;
 use recraft_scene::geometry::Point;
 use recraft_scene::hand::{Gesture, Phase, Pointer, Pull};
 use recraft_scene::hit::{is_manager_at, key_at};
-use recraft_scene::scene::{CellKind, NodeMark};
+use recraft_scene::scene::CellKind;
 use recraft_scene::view::Target;
 use recraft_sim::command::Command;
 use recraft_sim::flight::{Flight, FlightId};
+use recraft_sim::world::World;
 
-use crate::msg::{FirstScreenMsg, Msg, StartLogsMsg};
+use crate::msg::{Msg, StartLogsMsg};
 use crate::page::Page;
-use crate::session::dare::DareStep;
 use crate::session::draft::{Draft, Redraft};
-use crate::session::{Action, LessonStep};
+use crate::session::{Action, MoveStep};
 
 use super::Stage;
 
@@ -37,15 +38,19 @@ impl Change {
 
 impl Stage {
     pub fn point(&mut self, phase: Phase, pointer: Pointer, page: &mut Page) -> Change {
-        if page.is_first_screen() {
-            return self.point_on_first_screen(phase, pointer, page);
-        }
+        let takes_presses = page.takes_presses() && self.preview.is_none();
+        // In a move, a line needs no scissors.
+        let pointer =
+            Pointer { shift: pointer.shift || (takes_presses && page.session.takes_lines()), ..pointer };
         let was_whole = self.hand.camera.is_whole();
         if phase == Phase::Down {
             self.border_began_at = None;
         }
         let Some(gesture) = self.hand.point(phase, pointer, &self.scene) else { return Change::Nothing };
         page.frames.request();
+        if takes_presses && let Some(change) = self.point_in_move(gesture, page) {
+            return change;
+        }
         let cell = self.scene.cell_at(pointer.at).map(|cell| cell.kind);
         if let Gesture::Select(_) = gesture
             && let Some(CellKind::Fold { unfolds }) = cell
@@ -82,11 +87,6 @@ impl Stage {
             Gesture::Merge(one, other) => {
                 page.act(Action::Plan(Draft::merge(one, Some(other), page.session.world())));
             }
-            // In a dare, the reader has aimed at a node, and a message has come between.
-            Gesture::Catch(_) if page.session.dare().is_some() => {
-                let aimed = self.scene.nodes().find(|node| node.at.distance(pointer.at) <= node.radius);
-                select(aimed.map(|node| Target::Node(node.id)), page);
-            }
             Gesture::Catch(flight) => {
                 catch(flight, page);
                 page.act(Action::Select(Some(Target::Flight(flight))));
@@ -107,26 +107,39 @@ impl Stage {
         Change::Run
     }
 
-    /// Here, only the nodes react, and nothing can be dragged.
-    fn point_on_first_screen(&mut self, phase: Phase, pointer: Pointer, page: &Page) -> Change {
-        let is_under_pointer = |node: &&NodeMark| node.at.distance(pointer.at) <= node.radius;
-        let node = self.scene.nodes().find(is_under_pointer).map(|node| node.id);
-        match phase {
-            Phase::Down => self.pressed = node,
-            Phase::Up => {
-                if let Some(pressed) = self.pressed.take().filter(|&pressed| Some(pressed) == node) {
-                    page.on.emit(Msg::FirstScreen(FirstScreenMsg::CrashOrRestart(pressed)));
-                }
+    /// The targets of a move are buttons on top of the stage, so most presses that arrive here are misses. `None` if the gesture
+    /// means the same as outside a move.
+    fn point_in_move(&mut self, gesture: Gesture, page: &mut Page) -> Option<Change> {
+        let step = match gesture {
+            // The first screen has no zoom, and shows no details.
+            Gesture::Look(_) | Gesture::Hover(_) if page.is_first_screen() => {
+                self.show_whole();
+                self.hand.hover = None;
+                return Some(Change::Nothing);
             }
-            Phase::Move | Phase::Gone => {}
-        }
-        let hover = if phase == Phase::Gone { None } else { node.map(Target::Node) };
-        if hover == self.hand.hover {
-            return Change::Nothing;
-        }
-        // Only the shape of the pointer changes, so no frame is needed.
-        self.hand.hover = hover;
-        Change::View
+            Gesture::Look(_) | Gesture::Hover(_) | Gesture::Seen => return None,
+            // The scissors of a wide page lead out of the story.
+            Gesture::Divide(..) | Gesture::Link(..) if !page.session.takes_lines() => return None,
+            Gesture::Divide(from, to) => {
+                self.hand.cutting = false;
+                self.side_beyond((from, to), page.session.world()).map_or(MoveStep::Miss, MoveStep::Cut)
+            }
+            Gesture::Select(Some(Target::Node(node))) => MoveStep::Press(Spot::Node(node)),
+            // A message can fly faster than its button follows.
+            Gesture::Catch(flight) => MoveStep::Press(Spot::Message(flight)),
+            Gesture::Take(_) => return Some(Change::Nothing),
+            _ => MoveStep::Miss,
+        };
+        page.act(Action::Move(step));
+        Some(Change::Run)
+    }
+
+    /// The nodes on the smaller side of a line. `None` if it does not go between any nodes.
+    fn side_beyond(&self, line: (Point, Point), world: &World) -> Option<NodeSet> {
+        let one = self.motion.beyond(line);
+        let other = world.everyone().without(&one);
+        let smaller = if one.len() <= other.len() { one } else { other };
+        if smaller.is_empty() { None } else { Some(smaller) }
     }
 
     /// Cancels the current drag. Returns whether there was one.
@@ -196,25 +209,15 @@ fn select(target: Option<Target>, page: &mut Page) {
         Some(Target::Node(node)) if plans_split(page, node) => {
             page.act(Action::Redraft(Redraft::SendOn(node)));
         }
-        Some(Target::Node(node)) if page.session.dare().is_some() => {
-            page.act(Action::Dare(DareStep::Pick(node)));
-        }
         // A click beside the nodes must not lose what the user has planned.
         None | Some(Target::Cluster(_)) if page.session.draft().is_some() => {}
         target => page.act(Action::Select(target)),
     }
 }
 
-/// Crashes the manager, or restarts it. If a story does the same next, the reader stays in the story.
 fn switch_manager(page: &mut Page) {
     let is_up = page.session.world().manager().is_up();
-    let command = if is_up { Command::CrashManager } else { Command::RestartManager };
-    match page.session.lesson() {
-        Some(card) if !card.left && !card.moving && card.next_command() == Some(&command) => {
-            page.act(Action::Lesson(LessonStep::Next));
-        }
-        _ => give(page, command),
-    }
+    give(page, if is_up { Command::CrashManager } else { Command::RestartManager });
 }
 
 /// The selected message, if the user can drag it now: it is on hold, or time is paused.

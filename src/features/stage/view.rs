@@ -60,7 +60,7 @@ pub fn stage(stage: &Stage, page: &Page, above: Html) -> Html {
             .child(board_in_words(stage, page))
             .into();
     }
-    let is_new = session.world().now_us() == 0 && !session.playback().is_moving() && !session.has_lesson();
+    let is_new = session.world().now_us() == 0 && !session.playback().is_moving() && page.is_sandbox();
     let words = board_in_words(stage, page);
     div("stage")
         .id("stage")

@@ -1,62 +1,76 @@
-//! The panel of a task: what to do, what is left of its limits, the hints, and whether the goal is reached.
+//! The card of a task, in the three [rows](crate::ui::rows): what to do, how to do it or how it went, and the ways on.
 //!
 //! # What tests can rely on
 //!
-//! The panel is `#task`. It has these attributes:
+//! The card is `#task`. It has these attributes:
 //!
 //! - `data-state`: `open`, `solved`, `failed` or `film`;
 //! - `data-used`: how many actions the user has needed;
 //! - `data-left`: how many are left, if there is a limit.
 //!
-//! Its buttons are `#task-hint`, `#task-undo`, `#task-again`, `#task-watch`, `#task-hand-in` and `#task-close`.
+//! Its buttons are `#task-hint`, `#task-undo`, `#task-again`, `#task-watch`, `#task-hand-in`, `#task-next` and `#task-close`.
 
 use recraft_telling::words::lists::{all_of, duration};
 use recraft_words::punctuation::signs;
-use recraft_words::{t, tn};
+use recraft_words::t;
 use yew::prelude::*;
 
 use crate::activity::{Activity, Asker};
+use crate::features::moves::card as moves;
 use crate::msg::{Dialog, Msg, RulesMsg};
-use crate::session::{Action, TaskCard, TaskGoal, TaskStep, Travel};
-use crate::ui::element::{button, div, el, fragment, p, section, span};
+use crate::session::{Action, MoveCard, TaskCard, TaskStep, Travel};
+use crate::ui::caption::{Close, Heading};
+use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;
-use crate::ui::press::{act, icon_button, presenter_button, press, unless};
+use crate::ui::names::{Names, styled};
+use crate::ui::press::{act, icon_button, press, unless};
+use crate::ui::rows::{Room, Rows, Ways};
 
-/// With more actions than this, the panel shows only their number.
-const PIPS_MAX: u32 = 12;
+/// What is around the card.
+pub struct Around<'a> {
+    pub activity: &'a Activity,
+    /// `None` if the task needs forms.
+    pub presses: Option<&'a MoveCard>,
+    /// Leads on in the course. `None` for a teacher's own task, and in a figure.
+    pub onward: Option<Msg>,
+    pub names: Names<'a>,
+}
 
-/// `after` leads on when the task is solved.
-pub fn task(
-    card: &TaskCard,
-    activity: &Activity,
-    title: &str,
-    presenting: bool,
-    after: Html,
-    on: &Callback<Msg>,
-) -> Html {
+pub fn heading(title: &str, activity: &Activity, on: &Callback<Msg>) -> Heading {
+    let title = match activity {
+        Activity::Work { .. } => title.to_owned(),
+        _ => t!("Task: {title}", title),
+    };
+    let edit = (activity.asker() == Some(Asker::Author)).then(|| {
+        icon_button(Icon::Pen, t!("Edit this task"), t!("Edit this task"))
+            .id("lesson-edit")
+            .on_click(press(on, Msg::Open(Some(Dialog::Writing))))
+    });
+    let close = Close {
+        id: "task-close",
+        label: t!("Close the task"),
+        title: t!("Close the task; its run stays open"),
+        sends: Msg::Act(Action::Task(TaskStep::Close)),
+    };
+    Heading { title, progress: None, button: edit, close }
+}
+
+/// `heading` is empty if the header of the page has it.
+pub fn task(card: &TaskCard, heading: Html, around: &Around<'_>) -> Element {
+    let rows = Rows {
+        steps: vec![room(card, around)],
+        words: words(card, around.names),
+        act: what_to_do(card, around),
+        ways: ways(card, around),
+    };
     section("lesson task")
         .id("task")
         .label(t!("Task"))
         .attr("data-state", state(card))
         .attr("data-used", card.actions.len().to_string())
         .attr("data-left", card.left().map(|left| left.to_string()))
-        .child(header(activity, title, presenting, on))
-        .child(p("caption-text").id("task-text").child(&card.text))
-        .child(
-            (card.goals.len() > 1 || card.goals.iter().any(|goal| goal.text != card.text))
-                .then(|| goals(card)),
-        )
-        .child((!card.hints.is_empty()).then(|| hints(card)))
-        .child(limits(card))
-        .child(
-            div("task-news")
-                .id("task-news")
-                .attr("aria-live", "polite")
-                .attr("aria-atomic", "true")
-                .child(news(card, activity)),
-        )
-        .child(ways(card, activity, after, on))
-        .into()
+        .child(heading)
+        .child(rows.draw())
 }
 
 const fn state(card: &TaskCard) -> &'static str {
@@ -71,185 +85,148 @@ const fn state(card: &TaskCard) -> &'static str {
     }
 }
 
-fn header(activity: &Activity, title: &str, presenting: bool, on: &Callback<Msg>) -> Html {
-    el("header")
-        .class("lesson-head")
-        .child(el("h2").child(match activity {
-            Activity::Work { .. } => title.to_owned(),
-            _ => t!("Task: {title}", title),
-        }))
-        .child((activity.asker() == Some(Asker::Author)).then(|| {
-            icon_button(Icon::Pen, t!("Edit this task"), t!("Edit this task"))
-                .id("lesson-edit")
-                .on_click(press(on, Msg::Open(Some(Dialog::Writing))))
-        }))
-        .child(presenter_button(presenting, on))
-        .child(
-            icon_button(Icon::Close, t!("Close the task"), t!("Close the task; its run stays open"))
-                .class("close")
-                .id("task-close")
-                .on_click(act(on, Action::Task(TaskStep::Close))),
-        )
-        .into()
+/// The most that the card holds.
+fn room(card: &TaskCard, around: &Around<'_>) -> Room {
+    let hints = card.hints.iter().map(|hint| format!("{}{hint}", t!("Hint: ")));
+    let asides = hints.chain(card.goals.iter().map(|goal| goal.text.clone()));
+    let mut lines = vec![String::new()];
+    if around.presses.is_some_and(|presses| presses.tools.len() > 1) {
+        lines.push(String::new());
+    }
+    let aside = asides.max_by_key(String::len).unwrap_or_default();
+    Room { words: card.text.clone(), aside, lines, ..Room::default() }
 }
 
-fn goals(card: &TaskCard) -> Html {
-    let one = |goal: &TaskGoal| {
-        el("li")
-            .class_if("reached", goal.reached)
-            .child(if goal.reached { Icon::Check.draw() } else { span("box").into() })
-            .child(el("span").child(&goal.text))
-            .child(goal.reached.then(|| span("hidden-visually").child(t!(" (reached)"))))
+/// The text, and the next goal or the hint that the user has asked for.
+fn words(card: &TaskCard, names: Names<'_>) -> Element {
+    let styled = |text: &str| p("caption-text").child(styled(text, names.session.names()));
+    let hint = if card.is_solved { None } else { card.hint.and_then(|place| card.hints.get(place)) };
+    let goal = card.goals.iter().find(|goal| !goal.reached).or(card.goals.last());
+    let below = match hint {
+        Some(hint) => Some(moves::hint(styled(hint))),
+        None => goal.filter(|goal| goal.text != card.text).map(|goal| moves::goal(goal, names)),
     };
-    el("ol").class("goals").label(t!("Goals")).children(card.goals.iter().map(one)).into()
+    div("says")
+        .child(styled(&card.text).id("task-text"))
+        .child(div("").attr("aria-live", "polite").child(below))
 }
 
-/// What the task allows, and what is left.
-fn limits(card: &TaskCard) -> Html {
-    let row =
-        |name: &'static str, value: Html| el("div").child(el("dt").child(name)).child(el("dd").child(value));
-    el("dl")
-        .class("limits")
-        .child(
-            card.left().zip(card.actions_max).map(|(left, limit)| row(t!("Actions"), actions(left, limit))),
-        )
-        .child(card.time.map(|(passed_us, limit_us)| {
-            row(
-                t!("Time"),
-                text(t!("{passed} of {limit}", passed = seconds(passed_us), limit = duration(limit_us))),
-            )
-        }))
-        .child(card.instead.clone().map(|instead| row(t!("Now"), text(instead))))
-        .child(
-            (!card.allowed.is_empty())
-                .then(|| row(t!("You can"), text(all_of(card.allowed.iter().map(|kind| kind.label()))))),
-        )
-        .into()
+fn what_to_do(card: &TaskCard, around: &Around<'_>) -> Element {
+    let Around { activity, presses, names, .. } = *around;
+    let link = |id: &'static str, word: &'static str, msg| {
+        button("link aside-link").id(id).on_click(press(names.on, msg)).child(word)
+    };
+    let again = || link("task-again", t!("Start again"), Msg::Act(Action::Task(TaskStep::Again)));
+    let watch = || link("task-watch", t!("Watch it again"), Msg::Act(Action::Task(TaskStep::Watch)));
+    let news = news(card, around);
+    let has_news = news.is_some();
+    let row = fragment().child(div("result").id("task-news").role("status").child(news));
+    if card.is_solved || card.shows_film {
+        let hands_in = activity.student().is_none() && around.onward.is_some();
+        return row.child(watch()).child(hands_in.then(|| link("task-hand-in", t!("Hand in…"), hand_in())));
+    }
+    let pips = card.actions_max.map(|limit| moves::pips(card.actions.len(), limit));
+    let Some(presses) = presses else {
+        return row
+            .child((!has_news).then(|| allowed(card)))
+            .child(pips)
+            .child(card.time.map(|(passed_us, limit_us)| time(passed_us, limit_us)))
+            .child(card.rule.map(|rule| {
+                let write = press(names.on, Msg::Rules(RulesMsg::Write(rule)));
+                button("button yours").id("task-rule").on_click(write).child(t!("Write the rule"))
+            }))
+            .child((!card.actions.is_empty() || card.has_failed()).then(again))
+            .child(card.has_solution.then(watch));
+    };
+    let is_stuck = card.has_failed() || (card.left() == Some(0) && has_news);
+    let how = if has_news { None } else { moves::how(presses, names) };
+    let has_room = !has_news && how.is_none();
+    row.child(how)
+        .child(has_room.then(|| p("how quiet").child(why_no_press(card, presses))))
+        .child(if is_stuck { Some(again()) } else { pips })
+        .child((card.has_solution && card.actions.is_empty()).then(watch))
+        .child(moves::tools_and_buttons(presses, names))
 }
 
-fn text(words: String) -> Html {
-    el("span").child(words).into()
+fn why_no_press(card: &TaskCard, presses: &MoveCard) -> &'static str {
+    if card.left() != Some(0) {
+        t!("Nothing can be pressed now.")
+    } else if presses.runs {
+        t!("You have used all actions.")
+    } else {
+        t!("Press Run to see what happens.")
+    }
 }
 
-/// Whole seconds, so that the panel does not change with every frame.
-fn seconds(us: u64) -> String {
-    duration(us / 1_000_000 * 1_000_000)
+const fn hand_in() -> Msg {
+    Msg::Open(Some(Dialog::HandIn))
 }
 
-fn actions(left: usize, limit: u32) -> Html {
-    let used = limit as usize - left.min(limit as usize);
-    fragment()
-        .child((limit <= PIPS_MAX).then(|| {
-            span("pips")
-                .attr("aria-hidden", "true")
-                .children((0..limit as usize).map(|place| el("i").class_if("used", place < used)))
-        }))
-        .child(el("span").id("task-left").child(tn!(
-            left,
-            "{count} of {limit} left",
-            "{count} of {limit} left",
-            limit
-        )))
-        .into()
+fn allowed(card: &TaskCard) -> Element {
+    let kinds = all_of(card.allowed.iter().map(|kind| kind.label()));
+    let now = card.instead.as_ref().map(|instead| t!("Now: {what}", what = instead));
+    let can = if card.allowed.is_empty() { None } else { Some(t!("You can {do_it}.", do_it = kinds)) };
+    p("how quiet")
+        .id("task-allowed")
+        .child(can.into_iter().chain(now).collect::<Vec<_>>().join(signs().space))
+}
+
+/// Whole seconds, so that the card does not change with every frame.
+fn time(passed_us: u64, limit_us: u64) -> Element {
+    let passed = duration(passed_us / 1_000_000 * 1_000_000);
+    span("what-is-left").title(t!("Time")).child(t!(
+        "{passed} of {limit}",
+        passed,
+        limit = duration(limit_us)
+    ))
 }
 
 /// What the user must know now. Screen readers read it when it changes.
-fn news(card: &TaskCard, activity: &Activity) -> Html {
-    if card.shows_film {
-        return p("asks")
-            .child(match activity.student() {
-                Some(name) => t!("This is the solution of {name}.", name),
-                None => t!("This is your solution.").to_owned(),
-            })
-            .into();
-    }
-    if let Some(name) = activity.student() {
-        let text = if card.is_solved {
-            t!("{name} has reached the goal.", name)
-        } else {
-            t!("{name} has not reached the goal.", name)
-        };
-        return p("asks").child(text).into();
+fn news(card: &TaskCard, around: &Around<'_>) -> Option<Element> {
+    let plain = |text: String| Some(moves::not_yet(el("p").child(text)));
+    match around.activity.student() {
+        Some(name) if card.shows_film => return plain(t!("This is the solution of {name}.", name)),
+        Some(name) if card.is_solved => return plain(t!("{name} has reached the goal.", name)),
+        Some(name) => return plain(t!("{name} has not reached the goal.", name)),
+        None if card.shows_film => return plain(t!("This is your solution.").into()),
+        None => {}
     }
     if card.is_solved {
-        let used = card.actions.len();
-        return div("task-sign good")
-            .child(Icon::Check.draw())
-            .child(el("strong").child(t!("You have reached the goal.")))
-            .child(el("span").child(tn!(used, "You needed {count} action.", "You needed {count} actions.")))
-            .into();
+        return Some(moves::good(t!("Solved")));
     }
     if card.is_early {
-        return p("dim").child(t!("The task begins later. Press Play to go there.")).into();
+        return plain(t!("The task begins later. Press Play to go there.").into());
     }
     if card.has_failed() {
-        return div("task-sign bad")
-            .child(Icon::Alarm.draw())
-            .child(el("strong").child(card.faults.join(signs().space)))
-            .child(el("span").child(t!("Undo your last action, or start again.")))
-            .into();
+        return Some(moves::not_yet(p("bad").child(card.faults.join(signs().space))));
     }
-    if card.left() == Some(0) {
-        return div("task-sign")
-            .child(Icon::Clock.draw())
-            .child(el("strong").child(t!("You have used all actions.")))
-            .child(
-                el("span").child(t!(
-                    "Press Play to see what happens. You can also undo an action, or start again."
-                )),
-            )
-            .into();
-    }
-    Html::default()
+    let presses = around.presses?;
+    // With actions left, the instruction is more useful than the state, which the picture shows.
+    let is_over = presses.rests && card.left() == Some(0);
+    if is_over { plain(t!("Not solved. {instead}", instead = card.instead.as_ref()?)) } else { None }
 }
 
-fn hints(card: &TaskCard) -> Html {
-    el("ol")
-        .class("hints")
-        .label(t!("Hints"))
-        .children(card.hints.iter().map(|hint| el("li").child(hint)))
-        .into()
-}
-
-fn ways(card: &TaskCard, activity: &Activity, after: Html, on: &Callback<Msg>) -> Html {
-    let way =
-        |id: &'static str, step: TaskStep| button("button").id(id).on_click(act(on, Action::Task(step)));
-    let again = || way("task-again", TaskStep::Again).child(t!("Start again"));
-    let watch = || way("task-watch", TaskStep::Watch).child(Icon::Play.draw()).child(t!("Watch it again"));
-    let hand_in = || {
-        button("button")
-            .id("task-hand-in")
-            .on_click(press(on, Msg::Open(Some(Dialog::HandIn))))
-            .child(t!("Hand in…"))
-    };
-    let is_own = activity.student().is_none();
-    if card.is_solved || card.shows_film {
-        return div("task-ways")
-            .child(div("ways").child(watch()).child(is_own.then(|| hand_in().class("primary"))))
-            .child(div("ways").child(again()).child(after))
-            .into();
-    }
-    let has_hints = card.more_hints > 0 || !card.hints.is_empty();
+fn ways(card: &TaskCard, around: &Around<'_>) -> Ways {
+    let on = around.names.on;
+    let is_done = card.is_solved || card.shows_film;
     let why_not = card.actions.is_empty().then(|| t!("There is nothing to undo."));
-    let undo = unless(button("button").id("task-undo"), why_not, Action::Travel(Travel::Undo), on)
-        .child(Icon::Undo.draw())
-        .child(t!("Undo"));
-    div("task-ways")
-        .child(card.rule.map(|rule| {
-            button("button primary")
-                .id("task-rule")
-                .on_click(press(on, Msg::Rules(RulesMsg::Write(rule))))
-                .child(t!("Write the rule"))
-        }))
-        .child(
-            div("ways")
-                .child(has_hints.then(|| {
-                    let name = if card.hints.is_empty() { t!("Show a hint") } else { t!("Next hint") };
-                    way("task-hint", TaskStep::Hint).attr("disabled", card.more_hints == 0).child(name)
-                }))
-                .child(undo)
-                .child(again()),
-        )
-        .child(div("ways").child(card.has_solution.then(watch)).child(is_own.then(hand_in)))
-        .into()
+    let mut small =
+        vec![unless(moves::small("task-undo", t!("Undo")), why_not, Action::Travel(Travel::Undo), on)];
+    if !is_done && !card.hints.is_empty() {
+        small.push(moves::small("task-hint", t!("Hint")).on_click(act(on, Action::Task(TaskStep::Hint))));
+    }
+    if !is_done && let Some(presses) = around.presses {
+        small.push(moves::run(presses, card.faults.first().map(String::as_str), on));
+    }
+    let main = button("button way").class_if("primary", is_done);
+    let main = match (&around.onward, around.activity.student()) {
+        (_, Some(_)) => None,
+        // It reveals nothing, because the task can be graded.
+        (Some(onward), None) => {
+            let word = if is_done || card.has_solution { t!("Continue") } else { t!("Skip") };
+            Some(main.id("task-next").on_click(press(on, onward.clone())).child(word))
+        }
+        (None, None) => Some(main.id("task-hand-in").on_click(press(on, hand_in())).child(t!("Hand in…"))),
+    };
+    Ways { small, main }
 }

@@ -15,14 +15,16 @@ use yew::prelude::*;
 
 use crate::browser::focused_id;
 use crate::features::hall::hands::Hands;
+use crate::features::moves::card::small;
 use crate::msg::Msg;
 use crate::page::Page;
 use crate::page::opening::FORWARD;
-use crate::session::{Action, HarmSearch, LessonCard, YouCard, YouStep};
+use crate::session::{Action, HarmSearch, LessonCard, LessonStep, YouCard, YouStep};
 use crate::ui::caption::{Close, Heading};
 use crate::ui::element::{Element, button, div, el, fragment, p, section};
 use crate::ui::names::{Names, Words};
 use crate::ui::press::act;
+use crate::ui::rows::{Room, Rows, Ways};
 
 use super::verdict::verdict;
 
@@ -41,6 +43,7 @@ pub fn card(
     card: &YouCard,
     level: Option<&LessonCard>,
     heading: Html,
+    steps: Vec<Room>,
     hands: &Hands,
     page: &Page,
 ) -> Element {
@@ -59,20 +62,24 @@ pub fn card(
             (shows, verdict(choice, *steps, page.has_caption_below(), names))
         }
     };
+    let act = match card {
+        YouCard::Turn(turn) => {
+            // Only the presenter of a level counts raised hands.
+            let counted = if presenting { level } else { None };
+            choices(turn, counted, hands, names)
+        }
+        YouCard::Decided { choice, .. } if choice.is_right() => other_answer(choice.turn.answers().len(), on),
+        YouCard::Decided { .. } | YouCard::Waiting { .. } => fragment(),
+    };
+    let words = div("says").id(SAYS).attr("tabindex", "-1").attr("aria-live", "polite").child(says);
+    let level = if page.session.has_chosen_node() { None } else { level };
+    let rows = Rows { steps, words, act, ways: ways(card, level, presenting, on) };
     section("lesson you")
         .id("you")
         .label(t!("You are a node"))
         .attr("data-shows", shows)
         .child(heading)
-        .child(div("says").id(SAYS).attr("tabindex", "-1").attr("aria-live", "polite").child(says))
-        .child(match card {
-            YouCard::Turn(turn) => {
-                // Only the presenter of a level counts raised hands.
-                let counted = if presenting { level } else { None };
-                choices(turn, counted, hands, names)
-            }
-            _ => buttons(card, level.is_some(), presenting, on),
-        })
+        .child(rows.draw())
 }
 
 /// If another kind of card appears, the button that the user has pressed is gone. So the keyboard focus needs a new place.
@@ -110,7 +117,7 @@ fn question(turn: &Turn, names: Names<'_>) -> Element {
         node = names.session.names().of(turn.me.id())
     );
     fragment()
-        .child(p("aside").child(role))
+        .child(p("aside role").child(role))
         .child(names.paragraph(&Words::plain(words::situation(turn, NUMBERS))))
         .child(names.paragraph(&Words::plain(words::question(turn, NUMBERS))).class("question"))
 }
@@ -147,7 +154,7 @@ fn choices(turn: &Turn, counted: Option<&LessonCard>, hands: &Hands, names: Name
 /// The button that takes an answer back. Of two answers, it gives the other one at once.
 pub fn other_answer(answers: usize, on: &Callback<Msg>) -> Element {
     let text = if answers == 2 { t!("Try the other answer") } else { t!("Try another answer") };
-    button("button").id("you-other").on_click(act(on, Action::You(YouStep::Other))).child(text)
+    button("link aside-link").id("you-other").on_click(act(on, Action::You(YouStep::Other))).child(text)
 }
 
 /// The button that leads on.
@@ -175,24 +182,37 @@ fn main_button(card: &YouCard, presenting: bool) -> Option<MainButton> {
     Some(MainButton { text, action: Action::You(step) })
 }
 
-fn buttons(card: &YouCard, is_level: bool, presenting: bool, on: &Callback<Msg>) -> Element {
-    let way = |id: &'static str, text: &'static str, step| {
-        button("button").id(id).on_click(act(on, Action::You(step))).child(text)
-    };
-    let others = match card {
-        YouCard::Decided { choice, .. } if choice.is_right() => other_answer(choice.turn.answers().len(), on),
-        YouCard::Decided { choice, .. } => {
-            let has_steps = choice.harm().is_some_and(|harm| !harm.steps.is_empty());
-            fragment()
-                .child(has_steps.then(|| way("you-watch", t!("Watch again"), YouStep::Watch)))
-                .child((!is_level).then(|| way("you-go-on", t!("Go on"), YouStep::GoOn)))
+fn ways(card: &YouCard, level: Option<&LessonCard>, presenting: bool, on: &Callback<Msg>) -> Ways {
+    let way =
+        |id: &'static str, text: &'static str, step| small(id, text).on_click(act(on, Action::You(step)));
+    let mut ways = Ways::default();
+    match (card, level) {
+        (YouCard::Decided { choice, .. }, _) if choice.is_right() => {}
+        (YouCard::Decided { choice, .. }, _) => {
+            if choice.harm().is_some_and(|harm| !harm.steps.is_empty()) {
+                ways.small.push(way("you-watch", t!("Watch again"), YouStep::Watch));
+            }
+            if level.is_none() {
+                ways.small.push(way("you-go-on", t!("Go on"), YouStep::GoOn));
+            }
         }
-        _ => way("you-stop", t!("Stop being this node"), YouStep::Stop),
-    };
-    let main = main_button(card, presenting).map(|MainButton { text, action }| {
-        button("button way primary").id(FORWARD).on_click(act(on, action)).child(text)
-    });
-    div("ways").child(others).child(main)
+        (YouCard::Turn(_), Some(level)) => {
+            ways.small.push(
+                small("lesson-back", t!("Back"))
+                    .attr("disabled", level.place == 0)
+                    .on_click(act(on, Action::Lesson(LessonStep::Back))),
+            );
+            // It keeps its place while the question waits for its answer.
+            ways.main = Some(button("button way").attr("disabled", true).child(t!("Next")));
+        }
+        (YouCard::Turn(_) | YouCard::Waiting { .. }, _) => {
+            ways.small.push(way("you-stop", t!("Stop being this node"), YouStep::Stop));
+        }
+    }
+    if let Some(MainButton { text, action }) = main_button(card, presenting) {
+        ways.main = Some(button("button way primary").id(FORWARD).on_click(act(on, action)).child(text));
+    }
+    ways
 }
 
 /// Handles a key. Returns whether the card has used it.

@@ -1,13 +1,14 @@
 //! What a level adds to the card of a lesson.
 
-use recraft_history::lesson::Part;
+use recraft_history::lesson::{Part, Says};
 use recraft_words::t;
 use yew::prelude::*;
 
+use crate::features::moves::card::good;
 use crate::msg::{LessonsMsg, Msg};
 use crate::session::LessonCard;
 use crate::ui::caption::Addition;
-use crate::ui::element::{button, div, el, p};
+use crate::ui::element::{button, div, el, fragment, p};
 use crate::ui::press::press;
 
 use super::You;
@@ -44,10 +45,23 @@ pub fn below(you: &You, card: &LessonCard, on: &Callback<Msg>) -> Option<Additio
     if card.is_over() {
         return Some(end(you, card, on));
     }
-    let beat_before = script.beats.get(card.place.checked_sub(1)?)?;
-    let is_answer = beat_before.you().is_some();
-    is_answer
-        .then(|| Addition { text: Html::default(), buttons: other_answer(card.choices().len(), on).into() })
+    if !follows_turn(card) || card.moving {
+        return None;
+    }
+    let correct = is_right_answer(card).then(|| div("result").role("status").child(good(t!("Correct"))));
+    let buttons = fragment().child(correct).child(other_answer(card.choices().len(), on));
+    Some(Addition { text: Html::default(), buttons: buttons.into() })
+}
+
+fn follows_turn(card: &LessonCard) -> bool {
+    let before = card.place.checked_sub(1).and_then(|place| card.lesson.script.beats.get(place));
+    before.is_some_and(|beat| beat.you().is_some())
+}
+
+/// Whether the card shows the answer to a turn, and the reader has given it.
+pub fn is_right_answer(card: &LessonCard) -> bool {
+    let chosen = card.chosen.and_then(|place| card.choices().get(place));
+    follows_turn(card) && matches!(card.says(), Some(Says::Answer { text, .. }) if chosen == Some(text))
 }
 
 fn end(you: &You, card: &LessonCard, on: &Callback<Msg>) -> Addition {

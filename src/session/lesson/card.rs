@@ -8,8 +8,8 @@ use recraft_sim::command::Command;
 
 use crate::session::{Selection, Session};
 
-use super::is_question;
 use super::side_road::Fork;
+use super::{Challenges, is_question};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct LessonCard {
@@ -17,7 +17,7 @@ pub struct LessonCard {
     cues: Rc<[Cue]>,
     /// The number of the shown beat. The number of beats means the end.
     pub place: usize,
-    /// Whether the user has left the script by changing the run.
+    /// Whether the user has left the script by changing the run. An attempt at a move belongs to the script.
     pub left: bool,
     /// Whether the run is playing to the next beat.
     pub moving: bool,
@@ -31,8 +31,7 @@ pub struct LessonCard {
     pub task: Option<Rc<str>>,
     /// Where the reader has left the lesson, if this is a side road. `lesson` then has the script of the side road.
     pub fork: Option<Fork>,
-    /// How often the reader has asked for a hint in the dare.
-    pub hints: usize,
+    pub challenges: Challenges,
 }
 
 impl LessonCard {
@@ -172,8 +171,8 @@ impl Session {
     /// What the page shows of the current lesson.
     pub fn lesson(&self) -> Option<LessonCard> {
         let player = self.player.as_ref().filter(|player| !player.is_film())?;
-        let left = !self.on_script();
-        let moving = !left && self.playback.is_moving();
+        let left = !self.on_script() && !self.is_in_attempt();
+        let moving = self.on_script() && self.playback.is_moving();
         Some(LessonCard {
             lesson: player.lesson.clone(),
             cues: player.cues.clone(),
@@ -187,7 +186,7 @@ impl Session {
             right: player.right(),
             task: self.origin.task.as_ref().map(|task| task.text().into()),
             fork: player.home.as_ref().map(|home| home.fork()),
-            hints: player.hints,
+            challenges: player.challenges.clone(),
         })
     }
 }

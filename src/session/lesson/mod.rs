@@ -13,10 +13,12 @@
 //! | `reading` | the reader's place and answers, and which answers count |
 //! | `pace` | how fast the run plays between two beats |
 //! | `side_road` | a caption that leads through another scenario |
+//! | `challenges` | the challenge of each beat. [`moves`](super::moves) plays them |
 //! | `card` | what the page shows of the lesson |
 //! | `keys` | the keys that choose an answer |
 
 mod card;
+mod challenges;
 mod keys;
 mod pace;
 mod reading;
@@ -27,6 +29,7 @@ use std::rc::Rc;
 
 use recraft_history::lesson::{Beat, Cue, Lesson, Part, Says};
 use recraft_history::{BranchId, Moment};
+use recraft_script::moves::Challenge;
 
 use super::Session;
 use super::speed::Speed;
@@ -36,10 +39,11 @@ use reading::Position;
 use side_road::Home;
 
 pub use card::LessonCard;
+pub use challenges::Challenges;
 pub(super) use reading::Reading;
 
 /// A lesson, and the reader's position in it.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug)]
 pub struct LessonPlayer {
     pub(super) lesson: Rc<Lesson>,
     /// The cue of each place. Each frame needs one, and to make one reads all captions.
@@ -55,14 +59,14 @@ pub struct LessonPlayer {
     captions_pass: bool,
     /// The way back, if this is a side road.
     pub(super) home: Option<Box<Home>>,
-    /// How often the reader has asked for a hint in the dare.
-    pub(super) hints: usize,
+    challenges: Challenges,
 }
 
 impl LessonPlayer {
     fn new(lesson: Rc<Lesson>, branch: BranchId, place: usize) -> Self {
         Self {
             cues: lesson.script.cues().into(),
+            challenges: Challenges::of(&lesson),
             lesson,
             reading: Reading::new(branch, place),
             reported: None,
@@ -70,7 +74,6 @@ impl LessonPlayer {
             film_rests_ms: None,
             captions_pass: false,
             home: None,
-            hints: 0,
         }
     }
 
@@ -92,8 +95,13 @@ impl LessonPlayer {
     }
 
     /// The shown beat. `None` at the end.
-    fn beat(&self) -> Option<&Beat> {
+    pub(super) fn beat(&self) -> Option<&Beat> {
         self.lesson.script.beats.get(self.reading.place)
+    }
+
+    /// The challenge of the shown beat.
+    pub(super) fn challenge(&self) -> Option<Rc<Challenge>> {
+        self.challenges.at(self.reading.place).cloned()
     }
 
     pub(super) fn moment_of(&self, place: usize) -> Moment {

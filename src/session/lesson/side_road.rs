@@ -8,13 +8,13 @@ use recraft_history::lesson::{Cue, Lesson, Script};
 
 use crate::session::{Action, LessonStep, Session};
 
-use super::{LessonCard, LessonPlayer};
+use super::{Challenges, LessonCard, LessonPlayer};
 
 /// How long time runs back, in real milliseconds.
 const REWIND_MS: f64 = 600.0;
 
 /// The lesson from which a side road has led away.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug)]
 pub(in crate::session) struct Home {
     pub(in crate::session) player: LessonPlayer,
     /// How many beats of the side road the reader has not needed.
@@ -35,6 +35,7 @@ struct Rewinding {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Fork {
     pub lesson: Rc<Lesson>,
+    pub challenges: Challenges,
     pub place: usize,
     /// How many beats of the side road the reader has not needed.
     pub shared: usize,
@@ -42,7 +43,13 @@ pub struct Fork {
 
 impl Home {
     pub(super) fn fork(&self) -> Fork {
-        Fork { lesson: self.player.lesson.clone(), place: self.player.reading.place, shared: self.shared }
+        let LessonPlayer { lesson, challenges, reading, .. } = &self.player;
+        Fork {
+            lesson: lesson.clone(),
+            challenges: challenges.clone(),
+            place: reading.place,
+            shared: self.shared,
+        }
     }
 }
 
@@ -52,7 +59,8 @@ impl LessonPlayer {
         let shared = self.lesson.script.shared_beats(side, self.moment_of(self.reading.place));
         let last = side.beats.get(shared..)?.last()?;
         // For the reader, it is a part of the lesson.
-        let lesson = Lesson { script: Script { end: last.at, ..side.clone() }, ..(*self.lesson).clone() };
+        let script = Script { end: last.at, ..side.clone() };
+        let lesson = Lesson { script, text: String::new(), ..(*self.lesson).clone() };
         let mut aside = Self::new(Rc::new(lesson), self.reading.branch, shared.saturating_sub(1));
         // The marks of the lesson keep their room, so that the nodes stay where they are.
         let used = self.cues.first()?.used;

@@ -4,17 +4,23 @@ use recraft_history::Moment;
 
 use crate::session::Session;
 use crate::session::action::LessonStep;
+use crate::session::moves::Moves;
 
 use super::pace::{HURRY_MS, STRETCH_MS, Stretch};
 
 impl Session {
     pub(in crate::session) fn step_lesson(&mut self, step: LessonStep) {
+        // Who closes the captions keeps the run that they see.
+        if step != LessonStep::Close {
+            self.leave_attempt();
+        }
         let on_script = self.on_script();
         let is_moving = self.playback.is_moving();
         let Some(player) = &mut self.player else { return };
         match step {
             LessonStep::Close => {
                 self.player = None;
+                self.moves = Moves::default();
                 self.stop_being_a_node();
             }
             LessonStep::Choose(choice) => player.choose(choice, &mut self.outbox),
@@ -52,6 +58,10 @@ impl Session {
         if to.at_us > now.at_us && !is_turn {
             player.stretch = Some(Stretch { from_us: now.at_us, to_us: to.at_us });
             self.playback.glide_within(now.at_us, to.at_us, STRETCH_MS);
+            if self.plays_guided_move() {
+                // What the reader has pressed must not disappear for a frame.
+                self.play_to(now.at_us);
+            }
             return;
         }
         player.reading.place = next;

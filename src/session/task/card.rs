@@ -25,11 +25,11 @@ pub struct TaskCard {
     pub instead: Option<String>,
     /// What went against the rules of the task.
     pub faults: Vec<String>,
-    /// The hints that the user has seen.
     pub hints: Vec<String>,
+    /// The place of the hint that the user has asked for.
+    pub hint: Option<usize>,
     /// The rule that the user has to write.
     pub rule: Option<Rule>,
-    pub more_hints: usize,
     /// Whether the goals have been reached at this moment.
     pub is_solved: bool,
     /// Whether the user has solved the task, here or in another attempt.
@@ -79,7 +79,6 @@ impl Session {
         let now = self.history.moment();
         let done = self.history.branch().commands().enumerate().take(now.given).skip(begins.given);
         let done = done.take(if verdict.is_solved() { verdict.actions as usize } else { usize::MAX });
-        let shown = player.trying.hints.min(task.hints.len());
         Some(TaskCard {
             text: with_node_names(&task.text, names),
             allowed: task.allowed.clone(),
@@ -104,9 +103,9 @@ impl Session {
                 .collect(),
             instead: verdict.missing.as_ref().map(|missing| sentence(&missing.why, names)),
             faults: verdict.faults.iter().map(ToString::to_string).collect(),
-            hints: task.hints[..shown].iter().map(|hint| with_node_names(hint, names)).collect(),
+            hints: task.hints.iter().map(|hint| with_node_names(hint, names)).collect(),
             rule: task.goals.iter().find_map(|goal| goal.condition.rule()),
-            more_hints: task.hints.len() - shown,
+            hint: player.trying.hints.checked_sub(1),
             is_solved: verdict.is_solved(),
             has_solution: player.trying.solution.is_some(),
             shows_film: self.shows_film(),

@@ -27,7 +27,7 @@ pub use card::{Goal, TaskCard};
 /// A task, and how far the user has come.
 pub struct TaskPlayer {
     pub(super) judge: Judge,
-    verdict: Verdict,
+    pub(super) verdict: Verdict,
     /// The moment of the verdict, and its branch.
     pub(super) judged: Option<(BranchId, Moment)>,
     pub(super) trying: Trying,
@@ -36,7 +36,7 @@ pub struct TaskPlayer {
 /// What the user has done in a task, besides the run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Trying {
-    /// How many hints the user has seen.
+    /// The number of the shown hint, from 1.
     hints: usize,
     solution: Option<Solution>,
 }
@@ -222,7 +222,7 @@ impl Session {
             }
             TaskStep::Hint => {
                 if let Some(task) = &mut self.task {
-                    task.trying.hints = (task.trying.hints + 1).min(task.task().hints.len());
+                    task.trying.hints = task.trying.hints % task.task().hints.len().max(1) + 1;
                 }
             }
             TaskStep::Again => self.start_task_again(),

@@ -19,8 +19,10 @@ pub const COURSE: [&str; 7] =
 const ENDS: char = '\u{c}';
 
 /// The first words of the lines whose quoted texts are for readers.
-const FOR_READERS: [&str; 12] =
-    ["title", "about", "learned", "say", "ask", "reveal", "task", "goal", "never", "hint", "vary", "case"];
+const FOR_READERS: [&str; 13] = [
+    "title", "about", "learned", "say", "your", "ask", "reveal", "task", "goal", "never", "hint", "vary",
+    "case",
+];
 
 /// The English texts and their translations.
 pub type Translations = BTreeMap<String, String>;
@@ -45,7 +47,7 @@ pub fn file(folders: &[&str], translations: &Translations) -> Outcome<String> {
     Ok(sources(folders)?.into_iter().map(translated).collect())
 }
 
-/// The paths and texts of the scenarios in these folders, without solutions.
+/// The paths and texts of the scenarios in these folders, without the solutions of tasks. “Show me” needs those of challenges.
 fn sources(folders: &[&str]) -> Outcome<Vec<(String, String)>> {
     let mut found = Vec::new();
     for folder in folders {
@@ -55,7 +57,11 @@ fn sources(folders: &[&str]) -> Outcome<Vec<(String, String)>> {
         files.sort();
         for file in files {
             let text = fs::read_to_string(&file).or_fail("a scenario cannot be read")?;
-            let lines = text.lines().take_while(|line| line.trim() != "solution");
+            let mut is_in_task = false;
+            let lines = text.lines().take_while(|line| {
+                is_in_task |= line.trim_start().starts_with("task ");
+                !(is_in_task && line.trim() == "solution")
+            });
             found.push((project::shown(&file), lines.map(|line| format!("{line}\n")).collect()));
         }
     }

@@ -82,13 +82,14 @@ impl Code for Says {
                 because.write(out);
                 whys.write(out);
             }
-            Self::Caption { text, phrases, shows, see, button } => {
-                write_number(5, out);
+            Self::Caption { text, phrases, shows, see, button, your_move } => {
+                write_number(6, out);
                 text.write(out);
                 shows.write(out);
                 see.write(out);
                 phrases.write(out);
                 button.write(out);
+                your_move.write(out);
             }
             Self::Question { text, choices, you, shows } => {
                 write_number(4, out);
@@ -101,14 +102,15 @@ impl Code for Says {
     }
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
-        // 0, 1 and 3 are the forms without their last fields.
+        // 0, 1, 3 and 5 are the forms without their last fields.
         Ok(match from.number()? {
-            number @ (0 | 3 | 5) => Self::Caption {
+            number @ (0 | 3 | 5 | 6) => Self::Caption {
                 text: Code::read(from)?,
                 shows: Code::read(from)?,
                 see: Code::read(from)?,
                 phrases: if number == 0 { Vec::new() } else { Code::read(from)? },
-                button: if number == 5 { Code::read(from)? } else { None },
+                button: if number >= 5 { Code::read(from)? } else { None },
+                your_move: if number == 6 { Code::read(from)? } else { None },
             },
             number @ (1 | 4) => Self::Question {
                 text: Code::read(from)?,

@@ -2,7 +2,7 @@
 
 use recraft_sim::code_of_choice;
 
-use super::{Beat, Piece, RingTurn, Says, Script, Shown};
+use super::{Beat, Piece, Press, RingTurn, Says, Script, Shown, Spot};
 
 /// A kind of mark that can wait until a caption names it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -105,6 +105,21 @@ pub struct Cue {
     pub is_sparing: bool,
     /// The turn that this step asks or answers, if the reader decides it in the ring.
     pub turn: Option<RingTurn>,
+    /// `None` unless it is the reader's move.
+    pub your_move: Option<MoveCue>,
+}
+
+/// What a move asks of the picture.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct MoveCue {
+    /// The presses that the script waits for. Their spots glow.
+    pub guided: Vec<Press>,
+    /// The requests that a press can send. Their clients show them already.
+    pub requests: Vec<Press>,
+    /// Whether the picture says that time stands still until the reader acts.
+    pub time_waits: bool,
+    /// Whether the reader can switch a rule off, whose note then needs room.
+    pub switches_rule: bool,
 }
 
 impl Default for Cue {
@@ -118,6 +133,7 @@ impl Default for Cue {
             writes_cluster_name: false,
             is_sparing: false,
             turn: None,
+            your_move: None,
         }
     }
 }
@@ -142,6 +158,17 @@ impl Cue {
     #[must_use]
     pub fn names(&self, shown: Shown) -> bool {
         self.named.contains(&shown)
+    }
+
+    /// Whether the script waits for a press on it.
+    #[must_use]
+    pub fn glows(&self, shown: Shown) -> bool {
+        let mut guided = self.your_move.iter().flat_map(|your_move| &your_move.guided);
+        guided.any(|press| match press.spot {
+            Spot::Node(node) | Spot::Cut(node) => shown == Shown::Node(node),
+            Spot::Client(client) => shown == Shown::Client(client),
+            _ => false,
+        })
     }
 
     /// The same marks, and one more kind.
@@ -191,6 +218,7 @@ impl Script {
                 writes_cluster_name: has_written_name,
                 is_sparing: true,
                 turn,
+                your_move: None,
             });
         }
         cues

@@ -38,6 +38,8 @@ pub(super) fn halos(pulse: f32, scene: &mut Scene) {
 fn needs_halo(shown: Shown, scene: &Scene) -> bool {
     let cue = &scene.cue;
     match shown {
+        // The glow of the move takes its place.
+        _ if cue.glows(shown) => false,
         Shown::Node(_) => !scene.nodes().all(|node| cue.names(Shown::Node(node.id))),
         Shown::Cluster(_) => {
             !scene.light.dims() && !scene.hulls().all(|hull| cue.names(Shown::Cluster(hull.cluster)))

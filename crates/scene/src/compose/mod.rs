@@ -25,6 +25,7 @@ mod logs;
 mod lost;
 mod manager;
 mod message_labels;
+mod moves;
 mod nodes;
 mod parting;
 mod pointers;
@@ -112,6 +113,7 @@ fn compose(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> Sc
         },
     };
     halos::halos(motion.pulse(), &mut scene);
+    moves::glow(&mut scene);
     scene
 }
 
@@ -142,6 +144,7 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     lost::lost(subject, &mut scene, &mut placer);
     captions::captions(subject, view, motion, &mut placer);
     changed::changed_rules(subject, view, &mut placer);
+    moves::time_waits(subject, &scene, &mut placer);
     let arrows = ballots::arrows(subject, view, motion);
     you::mark(subject, &[], &mut scene, &mut placer);
     let mut space = Space::around(&scene, &arrows, view, motion);

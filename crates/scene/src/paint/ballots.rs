@@ -85,8 +85,7 @@ fn and(left: Rect, right: Rect, size: f32, brush: &mut dyn Brush) {
     brush.begin();
     brush.line(from, to);
     brush.stroke(Stroke::new(Ink::Text, 2.0));
-    let high = (0.76 * left.h).max(1.4 * size);
-    let plate = Rect::centred(from.towards(to, 0.5), Ballots::and_width(size), high);
+    let plate = Ballots::and_between(left, right, size);
     brush.plate(plate, 0.6 * size, Ink::Text, 1.0);
     brush.text(Ballots::and(), plate.centre(), Face::middle(Ink::Stage, size).bold());
 }

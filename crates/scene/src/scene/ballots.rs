@@ -108,6 +108,18 @@ impl Ballots {
         BOLD * width(Self::and(), size) + (2.0 * size - 18.0).max(0.5 * size)
     }
 
+    /// The plate between two trays.
+    pub(crate) fn and_between(left: Rect, right: Rect, size: f32) -> Rect {
+        let middle = Point { x: f32::midpoint(left.right(), right.x), y: left.centre().y };
+        Rect::centred(middle, Self::and_width(size), (0.76 * left.h).max(1.4 * size))
+    }
+
+    /// The first such plate. `None` if one majority is enough.
+    pub(crate) fn and_area(&self) -> Option<Rect> {
+        let [left, right, ..] = &self.trays[..] else { return None };
+        Some(Self::and_between(left.frame, right.frame, self.size))
+    }
+
     /// The area of the trays with their sentences.
     #[must_use]
     pub fn bounds(&self) -> Rect {

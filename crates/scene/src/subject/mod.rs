@@ -494,7 +494,9 @@ impl<'a> Subject<'a> {
 
     /// The number of lines that name rules which are off or changed.
     pub(crate) fn rule_notes(&self) -> usize {
-        self.missing_rules.len() + usize::from(self.changed_rules.is_some())
+        // The note that a press can bring has its room before, so that no node moves.
+        let switches_rule = self.cue.your_move.as_ref().is_some_and(|your_move| your_move.switches_rule);
+        self.missing_rules.len().max(switches_rule.into()) + usize::from(self.changed_rules.is_some())
     }
 
     /// Whether clusters have titles. Plain Raft gets one as soon as it plans a split.

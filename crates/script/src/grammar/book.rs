@@ -7,12 +7,16 @@ use recraft_sim::stage::STAGED_ENTRIES_MAX;
 use recraft_words::{NUMBERS, t};
 
 use super::blame::Origins;
+use super::challenge::{self, OpenChallenge};
 use super::drawing::{Chance, Drawing};
 use super::{Statement, first_cluster, telling, whole_line};
 use crate::data::StartData;
 use crate::error::ScenarioError;
 use crate::like_etcd::LikeEtcd;
-use crate::model::{Instruction, NodeName, OBSERVED_MAX, Observed, Order, Present, Scenario, Step};
+use crate::model::{
+    Caption, Instruction, Move, NodeName, OBSERVED_MAX, Observed, Order, Present, Scenario, Step,
+};
+use crate::moves::CHALLENGES_MAX;
 use crate::warning::{self, Warning};
 use crate::words::bad_name;
 use crate::{doubtful, plausible, start};
@@ -40,6 +44,9 @@ pub(super) struct Book {
     data: Option<(usize, u64)>,
     /// The changes of the environment in the setup. They become the first steps, but the setup can continue after them.
     arranged: Vec<Step>,
+    pub(super) challenge: Option<OpenChallenge>,
+    /// How many challenges have been read to their end.
+    challenges: usize,
 }
 
 impl Book {
@@ -61,6 +68,8 @@ impl Book {
             has_doubtful_logs: false,
             data: None,
             arranged: Vec::new(),
+            challenge: None,
+            challenges: 0,
         }
     }
 
@@ -150,7 +159,8 @@ impl Book {
                 self.like_etcd = like_etcd;
                 self.scenario.like_etcd = like_etcd;
             }
-            Statement::Story(instructions) => self.take_story(number, instructions),
+            Statement::Story(instructions) => self.take_story(number, text, instructions),
+            Statement::Challenge(line) => self.take_challenge_line(number, text, line),
             Statement::Draw(Drawing::StretchTerms) => self.stretches_terms = true,
             // They only say which line comes next, or how it is read.
             Statement::Header | Statement::Draw(_) | Statement::Repeat(_) | Statement::End => {}
@@ -162,7 +172,45 @@ impl Book {
         }
     }
 
-    fn take_story(&mut self, number: usize, instructions: Vec<Instruction>) {
+    /// The caption of the last step, if that is a `your move` without a challenge.
+    pub(super) fn move_before(&self) -> Option<&Caption> {
+        match &self.scenario.steps.last()?.instruction {
+            Instruction::Say(caption @ Caption { your_move: Some(Move::Guided), .. })
+                if self.scenario.task.is_none() =>
+            {
+                Some(caption)
+            }
+            _ => None,
+        }
+    }
+
+    fn take_challenge_line(&mut self, number: usize, text: &str, line: challenge::Line) {
+        let Some(Step { line: caption_line, instruction: Instruction::Say(caption) }) =
+            self.scenario.steps.last_mut()
+        else {
+            return;
+        };
+        let mut open = self.challenge.take().unwrap_or_else(|| {
+            OpenChallenge::new(*caption_line, caption.text.clone(), self.present, self.like_etcd)
+        });
+        if !matches!(line, challenge::Line::End) {
+            if let Err(what) = open.add_line(line, number) {
+                self.errors.push(whole_line(number, text, what));
+            }
+            self.challenge = Some(open);
+            return;
+        }
+        self.present = open.present;
+        self.like_etcd = open.like_etcd;
+        caption.your_move = Some(Move::Challenge(Box::new(open.lines)));
+        self.challenges += 1;
+        if self.challenges == CHALLENGES_MAX + 1 {
+            let what = t!("a scenario can have at most {limit} challenges", limit = CHALLENGES_MAX);
+            self.errors.push(whole_line(number, text, what));
+        }
+    }
+
+    fn take_story(&mut self, number: usize, text: &str, instructions: Vec<Instruction>) {
         let Scenario { steps, task, .. } = &mut self.scenario;
         let steps = task.as_mut().map_or(steps, |task| &mut task.solution);
         for instruction in instructions {
@@ -174,7 +222,14 @@ impl Book {
                 }
                 _ => {}
             }
-            steps.push(Step { line: number, instruction });
+            let step = Step { line: number, instruction };
+            let Some(open) = &mut self.challenge else {
+                steps.push(step);
+                continue;
+            };
+            if let Err(what) = open.add_step(step) {
+                self.errors.push(whole_line(number, text, what));
+            }
         }
     }
 
@@ -210,6 +265,12 @@ impl Book {
     }
 
     pub(super) fn finish(mut self, lines: &[&str]) -> Result<Scenario, Vec<ScenarioError>> {
+        if let Some(open) = &self.challenge {
+            let line = open.lines.task.line;
+            let what = t!("this challenge has no `end`").into();
+            self.errors.push(whole_line(line, lines.get(line - 1).unwrap_or(&""), what));
+            self.errors.sort_by_key(|error| error.line);
+        }
         // This comes before the seed chooses the size, so that all seeds have the same errors.
         if self.errors.is_empty()
             && let Err(bad) = self.scenario.setup.names.check(&self.scenario.setup.nodes().collect())

@@ -4,6 +4,7 @@
 
 mod blame;
 mod book;
+mod challenge;
 mod conditions;
 mod drawing;
 mod environment;
@@ -271,6 +272,18 @@ fn header(line: &mut Line<'_>) -> Read<()> {
 }
 
 fn statement(line: &mut Line<'_>, book: &Book) -> Read<Statement> {
+    if let Some(open) = &book.challenge {
+        return match maybe(line, challenge::line) {
+            Some(statement) => Ok(statement),
+            None if open.takes_steps() => story(line, book).map(Statement::Story),
+            None => nodes::nothing(),
+        };
+    }
+    if book.move_before().is_some()
+        && let Some(statement) = maybe(line, challenge::first_line)
+    {
+        return Ok(statement);
+    }
     let is_in_task = book.scenario.task.as_ref().is_some_and(|task| task.solution_line.is_none());
     if !is_in_task && let Some(repeat) = maybe(line, repeat) {
         return Ok(repeat);

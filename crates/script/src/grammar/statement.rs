@@ -11,7 +11,7 @@ use crate::like_etcd::LikeEtcd;
 use crate::model::{Instruction, NodeName, Observed, Order, Present};
 
 use super::drawing::Drawing;
-use super::task;
+use super::{challenge, task};
 
 /// What one line says.
 #[derive(Clone, Debug)]
@@ -60,6 +60,7 @@ pub enum Statement {
     /// Steps. A line such as `after 1s: crash n1` has several.
     Story(Vec<Instruction>),
     Task(task::Line),
+    Challenge(challenge::Line),
     /// Read the lines up to `end` this many times.
     Repeat(u32),
     /// A line that leaves something to the seed, such as `one of`.
@@ -70,7 +71,10 @@ pub enum Statement {
 impl Statement {
     /// All other statements belong to the setup.
     pub(super) const fn can_follow_commands(&self) -> bool {
-        use Statement::{AlsoObserved, Observed, Published, Seeds, Story, Task};
-        matches!(self, Story(_) | Task(_) | Seeds(_) | Published(..) | Observed(_) | AlsoObserved(_))
+        use Statement::{AlsoObserved, Challenge, Observed, Published, Seeds, Story, Task};
+        matches!(
+            self,
+            Story(_) | Task(_) | Challenge(_) | Seeds(_) | Published(..) | Observed(_) | AlsoObserved(_)
+        )
     }
 }

@@ -34,12 +34,18 @@ pub(super) fn line(line: &mut lex::Line<'_>) -> Read<Line> {
         &[
             |line| words(line, "goal").and_then(|()| goal(line)).map(Line::Goal),
             |line| words(line, "never").and_then(|()| goal(line)).map(Line::Never),
-            |line| words(line, "allow").and_then(|()| nodes::list(line, action)).map(Line::Allow),
+            allow,
             at_most,
             |line| words(line, "hint").and_then(|()| quoted(line)).map(Line::Hint),
             |line| words(line, "solution").map(|()| Line::Solution),
         ],
     )
+}
+
+/// `allow crash, restart`
+pub(super) fn allow(line: &mut lex::Line<'_>) -> Read<Line> {
+    words(line, "allow")?;
+    nodes::list(line, action).map(Line::Allow)
 }
 
 /// `at most 6 actions`, `at most 20s`
@@ -87,6 +93,10 @@ impl Line {
             }
             return Ok(());
         };
+        self.change(task, number)
+    }
+
+    pub(super) fn change(self, task: &mut Task, number: usize) -> Result<(), String> {
         let again = || Err(t!("this limit was already set").to_owned());
         match self {
             // The grammar reads `task` only once.

@@ -8,14 +8,21 @@ use crate::expected::Kind;
 use crate::lex::{
     Line, Read, first_of, has, has_or_had, has_sign, maybe, number, one_word, quoted, word_as, words, wrong,
 };
-use crate::model::{Caption, Choice, Condition, IT, Instruction, Question, RIGHT, Shown, Step, WRONG};
+use crate::model::{Caption, Choice, Condition, IT, Instruction, Move, Question, RIGHT, Shown, Step, WRONG};
 
 use super::statement::Statement;
 use super::{conditions, nodes};
 
-/// `say "…" showing n1, c1 and k1 see lesson 02-leader-election, scenario figure-8 then scenario figure-7 "Try it"`
+/// `say "…" showing n1, c1 and k1 see lesson 02-leader-election, scenario figure-8 then scenario figure-7 "Try it"`. `your move` has
+/// the same options.
 pub(super) fn say(line: &mut Line<'_>) -> Read<Instruction> {
-    words(line, "say")?;
+    let mut your_move = None;
+    if has(line, "your move") {
+        // The next line can still make it a challenge.
+        your_move = Some(Move::Guided);
+    } else {
+        words(line, "say")?;
+    }
     let text = quoted(line)?;
     let mut showing = if has(line, "showing") { nodes::list(line, shown)? } else { Vec::new() };
     let mut see = if has(line, "see") { nodes::list(line, link)? } else { Vec::new() };
@@ -30,7 +37,7 @@ pub(super) fn say(line: &mut Line<'_>) -> Read<Instruction> {
     } else if has(line, "then") {
         button = Some(quoted(line)?);
     }
-    Ok(Instruction::Say(Caption { text, showing, see, button }))
+    Ok(Instruction::Say(Caption { text, showing, see, button, your_move }))
 }
 
 fn link(line: &mut Line<'_>) -> Read<Link> {

@@ -189,3 +189,18 @@ pub enum Order {
     /// been committed.
     Talk(Group),
 }
+
+impl Order {
+    /// Whether it gives commands at several moments. Then no single press can give it.
+    #[must_use]
+    pub const fn takes_time(&self) -> bool {
+        matches!(
+            self,
+            Self::Elect { .. }
+                | Self::Replicate { .. }
+                | Self::Talk(_)
+                | Self::Demote { .. }
+                | Self::DropFor { .. }
+        )
+    }
+}

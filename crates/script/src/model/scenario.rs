@@ -88,6 +88,12 @@ impl Scenario {
         self.steps.iter().any(|step| matches!(step.instruction, Instruction::You { node: Some(_), .. }))
     }
 
+    /// Whether the reader acts at one of its captions.
+    #[must_use]
+    pub fn has_moves(&self) -> bool {
+        self.steps.iter().any(|step| step.your_move().is_some())
+    }
+
     /// The same scenario with another seed.
     #[must_use]
     pub fn with_seed(&self, seed: u64) -> Option<Self> {

@@ -2,13 +2,25 @@
 
 use recraft_sim::code_of_choice;
 
-use super::{Caption, Condition, Group, Order, Question, Who};
+use super::{Caption, ChallengeLines, Condition, Group, Move, Order, Question, Who};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Step {
     /// Counted from 1.
     pub line: usize,
     pub instruction: Instruction,
+}
+
+impl Step {
+    #[must_use]
+    pub const fn your_move(&self) -> Option<&Move> {
+        if let Instruction::Say(caption) = &self.instruction { caption.your_move.as_ref() } else { None }
+    }
+
+    #[must_use]
+    pub fn challenge(&self) -> Option<&ChallengeLines> {
+        if let Move::Challenge(lines) = self.your_move()? { Some(lines) } else { None }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]

@@ -3,10 +3,11 @@
 use recraft_history::lesson;
 use recraft_protocol::types::{ClientId, ClusterId, Index, NodeId};
 
-use super::{Condition, Pick, Who};
+use super::{Condition, Pick, Step, Who};
+use crate::task::Task;
 
 /// A caption, and the items that it points at.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Caption {
     pub text: String,
     pub showing: Vec<Shown>,
@@ -14,6 +15,27 @@ pub struct Caption {
     pub see: Vec<lesson::Link>,
     /// The words on the button that goes on.
     pub button: Option<String>,
+    /// `None` after `say`.
+    pub your_move: Option<Move>,
+}
+
+/// What the reader does at a caption.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Move {
+    /// They give the commands that follow it.
+    Guided,
+    Challenge(Box<ChallengeLines>),
+}
+
+/// The lines from `allow` to `end`.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ChallengeLines {
+    /// Its text is that of the caption. Without goals, it is a toy.
+    pub task: Task,
+    /// The lab's own steps in each attempt.
+    pub meanwhile: Vec<Step>,
+    /// What a win shows.
+    pub learned: Option<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

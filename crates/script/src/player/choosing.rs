@@ -65,7 +65,7 @@ impl Player<'_> {
     }
 
     /// Replaces the names in braces by the nodes that have them: `{old} has crashed`.
-    pub(super) fn with_names(&self, text: &str) -> String {
+    pub(crate) fn with_names(&self, text: &str) -> String {
         self.names.iter().fold(text.to_owned(), |text, (name, nodes)| {
             let name = format!("{{{name}}}");
             if text.contains(&name) { text.replace(&name, &all_of(NUMBERS.each(nodes.iter()))) } else { text }

@@ -134,6 +134,25 @@ impl ActionKind {
         }
     }
 
+    /// Whether a press on the stage is enough for it. The others need a form, or a command that the author has written.
+    #[must_use]
+    pub const fn has_gesture(self) -> bool {
+        matches!(
+            self,
+            Self::Crash
+                | Self::Restart
+                | Self::Pause
+                | Self::Resume
+                | Self::TimeOut
+                | Self::Partition
+                | Self::Heal
+                | Self::Drop
+                | Self::Write
+                | Self::Read
+                | Self::Members
+        )
+    }
+
     /// Its name for readers, in the middle of a sentence: “crash nodes”.
     #[must_use]
     pub fn label(self) -> &'static str {

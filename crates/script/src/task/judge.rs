@@ -14,7 +14,7 @@ use recraft_words::t;
 use super::{ActionKind, Fault, Goal, Missing, Task, Verdict};
 use crate::check::check_goal;
 use crate::model::{Names, Scenario};
-use crate::player::{Report, Told};
+use crate::player::{Report, Start, Told};
 use crate::warning::Warning;
 use crate::{play, play_in_its_edition, write};
 
@@ -27,8 +27,8 @@ pub const GRACE_US: u64 = 2_000_000;
 pub struct Judge {
     rules: Arc<Rules>,
     start: Run,
-    /// For work that was done in another edition of the protocol.
-    scenario: Arc<Scenario>,
+    /// For work that was done in another edition of the protocol. A challenge is never handed in, so it has none.
+    scenario: Option<Arc<Scenario>>,
 }
 
 #[derive(Debug)]
@@ -53,7 +53,16 @@ impl Judge {
         }
         let begins = Moment { at_us: report.world.now_us(), given: report.run.commands.len() };
         let rules = Arc::new(Rules { task, names: report.names, begins });
-        Ok(Self { rules, start: report.run, scenario: Arc::new(scenario.clone()) })
+        Ok(Self { rules, start: report.run, scenario: Some(Arc::new(scenario.clone())) })
+    }
+
+    /// The judge of a challenge looks only at the run. It cannot tell the reader's actions from the lab's own steps.
+    pub(crate) fn of_challenge(task: Task, start: &Start) -> Self {
+        let allowed = ActionKind::ALL.map(|(_, kind)| kind).to_vec();
+        let task = Task { allowed, actions_max: None, ..task };
+        let begins = Moment { at_us: start.world.now_us(), given: start.run.commands.len() };
+        let rules = Arc::new(Rules { task, names: start.names.clone(), begins });
+        Self { rules, start: start.run.without_names(), scenario: None }
     }
 
     #[must_use]
@@ -144,7 +153,7 @@ impl Judge {
         if edition == self.start.setup.edition || !self.accepts_edition(edition) {
             return None;
         }
-        Self::new(&self.scenario.in_edition(edition)).ok()
+        Self::new(&self.scenario.as_ref()?.in_edition(edition)).ok()
     }
 
     /// Whether this run begins as the task does in the edition of the run.

@@ -16,6 +16,7 @@ mod levels;
 mod library;
 mod manager;
 mod mistakes;
+mod moves;
 mod node_names;
 mod orders;
 mod plain_words;

@@ -93,7 +93,8 @@ fn every_scenario_with_steps_is_recorded() {
     for ((path, _), entry) in SCENARIOS.iter().zip(Entry::all()) {
         let is_on_the_page = !path.starts_with("scenarios/baseline/");
         if is_on_the_page && entry.beats() > 0 {
-            assert!(rows().any(|row| row.path == *path), "{path} has no row in step_numbers.txt");
+            let row = format!("{path} {} - {}", Edition::LATEST, steps(&entry.lesson().script).join(" "));
+            assert!(rows().any(|row| row.path == *path), "add this row to step_numbers.txt: {row}");
         }
     }
 }

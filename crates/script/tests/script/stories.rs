@@ -92,6 +92,7 @@ fn captions_and_questions_have_their_line_and_time() {
     );
     let told: Vec<_> = report.told.iter().map(|told| (told.line, told.at.at_us, &told.what)).collect();
     let said = Telling::Said {
+        your_move: None,
         text: "Look".into(),
         showing: Vec::new(),
         phrases: Vec::new(),

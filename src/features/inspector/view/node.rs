@@ -8,9 +8,9 @@ use crate::features::inspector::cards::{NodeCard, Peer};
 use crate::msg::Msg;
 use crate::session::{Part, time_fact};
 use crate::ui::colour::css;
-use crate::ui::element::{component, div, el, fragment, p, span, text};
+use crate::ui::element::{button, component, div, el, fragment, p, span, text};
 use crate::ui::fact::fact;
-use crate::ui::press::{cluster_link, node_link};
+use crate::ui::press::{cluster_link, node_link, press};
 
 use super::key_form::key_form;
 use super::links::{self, Links};
@@ -47,6 +47,21 @@ pub fn node_card(card: &NodeCard, theme: Theme, on: &Callback<Msg>, names: &Node
         .child(whole(card))
         .child(recent(&card.recent, on))
         .into()
+}
+
+/// In a story, the card has no forms. It leads to the Sandbox, where time runs.
+pub fn node_of_story(card: &NodeCard, theme: Theme, on: &Callback<Msg>, names: &NodeNames) -> Html {
+    let swatch = card.hue.map(|hue| css(hue, step_of_term(card.at.term), Tone::Solid, theme));
+    let to_sandbox = button("button to-sandbox").id("to-sandbox").on_click(press(on, Msg::PlayInSandbox));
+    let card = div("card node")
+        .attr("data-inspecting", card.id.to_string())
+        .child(heading(&names.of(card.id), &card.role, swatch, on))
+        .child(to_sandbox.child(t!("Change it in the Sandbox")))
+        .child(p("dim").child(card.meaning))
+        .child(waiting(None, &card.waits, names))
+        .child(facts(card, on, names))
+        .child(card.data.as_ref().map(|copy| titled(t!("Its copy of the data")).child(data(copy))));
+    div("inspector").child(card).into()
 }
 
 fn facts(card: &NodeCard, on: &Callback<Msg>, names: &NodeNames) -> Html {

@@ -2,9 +2,11 @@
 
 use std::cmp::Reverse;
 
+use recraft_history::lesson::Cue;
 use recraft_protocol::machine::{Operation, Response};
 use recraft_protocol::types::NodeId;
 use recraft_sim::client::ClientView;
+use recraft_sim::command::Command;
 use recraft_telling::data::{Fault, Says, written};
 use recraft_words::t;
 
@@ -13,11 +15,38 @@ use crate::scene::Part;
 use crate::subject::{AnyClient, Client, OpenRequest, Speech};
 use crate::thing::{Presence, Thing, spoken};
 
-/// The user's clients, the latest request first.
-pub(super) fn followed<'a>(facts: &Facts<'a>) -> Vec<Client<'a>> {
+/// The user's clients, the latest request first. Those that wait for a press come before all others.
+pub(super) fn followed<'a>(facts: &Facts<'a>, cue: &'a Cue) -> Vec<Client<'a>> {
+    let requests = cue.your_move.iter().flat_map(|your_move| &your_move.requests);
+    let mut clients: Vec<Client<'a>> = Vec::new();
     let mut all = facts.says();
     all.sort_by_key(|says| Reverse(says.request.since_us));
-    all.iter().map(|says| client(facts, says)).collect()
+    let asking = requests.filter_map(|press| about_to_ask(facts, &press.command));
+    for client in asking.chain(all.iter().map(|says| client(facts, says))) {
+        if clients.iter().all(|other| other.id != client.id) {
+            clients.push(client);
+        }
+    }
+    clients
+}
+
+/// A client with the request that it has not sent yet.
+fn about_to_ask<'a>(facts: &Facts, command: &'a Command) -> Option<Client<'a>> {
+    let (id, chosen_node, operation) = match command {
+        Command::Request { client, operation } => (*client, None, operation),
+        Command::RequestAt { client, node, operation } => (*client, Some(*node), operation),
+        _ => return None,
+    };
+    let parts = question(facts, operation, chosen_node);
+    Some(Client {
+        id,
+        name: id.to_string(),
+        key: Some(operation.key()),
+        chosen_node,
+        partner: None,
+        is_waiting: true,
+        speech: Some(Speech { parts, waited_us: None, is_late: false, is_wrong: false, fault: None }),
+    })
 }
 
 pub(super) fn all<'a>(facts: &Facts<'a>) -> Vec<AnyClient<'a>> {

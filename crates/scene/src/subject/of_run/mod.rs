@@ -78,7 +78,7 @@ impl<'a> RunSource<'a> {
             is_titled: facts.is_titled(),
             knows_keys: true,
             shows_data: !facts.asked.is_empty(),
-            clients: clients::followed(facts),
+            clients: clients::followed(facts, cue),
             all_clients: clients::all(facts),
             is_under_load: facts.is_under_load(),
             messages: messages::all(facts),

@@ -1,0 +1,117 @@
+//! The lines of a challenge, from `allow` to `end`. Most of them are those of a task.
+
+use recraft_words::t;
+
+use super::statement::Statement;
+use super::task;
+use crate::lex::{self, Read, end, has, maybe, quoted, words};
+use crate::like_etcd::LikeEtcd;
+use crate::model::{ChallengeLines, Instruction, Present, Step};
+use crate::moves::ACTIONS_MAX;
+use crate::task::Task;
+
+#[derive(Clone, Debug)]
+pub enum Line {
+    OfTask(task::Line),
+    Meanwhile,
+    Learned(String),
+    End,
+}
+
+/// The part of a challenge to which a step belongs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Section {
+    Meanwhile,
+    Solution,
+}
+
+/// A challenge whose `end` has not been read yet.
+pub(super) struct OpenChallenge {
+    pub(super) lines: ChallengeLines,
+    section: Option<Section>,
+    /// Time runs back after a challenge, so the lines after it have these settings again.
+    pub(super) present: Present,
+    pub(super) like_etcd: LikeEtcd,
+}
+
+/// The line with which a challenge begins.
+pub(super) fn first_line(line: &mut lex::Line<'_>) -> Read<Statement> {
+    task::allow(line).map(|allow| Statement::Challenge(Line::OfTask(allow)))
+}
+
+/// Any line of a challenge that is no step.
+pub(super) fn line(line: &mut lex::Line<'_>) -> Read<Statement> {
+    let own = if let Some(of_task) = maybe(line, task::line) {
+        Line::OfTask(of_task)
+    } else if has(line, "meanwhile") {
+        Line::Meanwhile
+    } else if has(line, "learned") {
+        Line::Learned(quoted(line)?)
+    } else {
+        words(line, "end")?;
+        Line::End
+    };
+    // A step can begin with the same word, as the name of a node.
+    end(line).map(|()| Statement::Challenge(own))
+}
+
+impl OpenChallenge {
+    /// `line` and `text` are those of its caption.
+    pub(super) const fn new(line: usize, text: String, present: Present, like_etcd: LikeEtcd) -> Self {
+        let lines = ChallengeLines { task: Task::new(line, text), meanwhile: Vec::new(), learned: None };
+        Self { lines, section: None, present, like_etcd }
+    }
+
+    pub(super) const fn takes_steps(&self) -> bool {
+        self.section.is_some()
+    }
+
+    /// `number` is the number of the line.
+    pub(super) fn add_line(&mut self, line: Line, number: usize) -> Result<(), String> {
+        self.section = match line {
+            Line::Meanwhile => Some(Section::Meanwhile),
+            Line::OfTask(task::Line::Solution) => Some(Section::Solution),
+            _ => None,
+        };
+        match line {
+            Line::OfTask(line) => return line.change(&mut self.lines.task, number),
+            Line::Learned(_) if self.lines.learned.is_some() => {
+                return Err(t!("a challenge can have only one `learned`").into());
+            }
+            Line::Learned(text) => self.lines.learned = Some(text),
+            Line::Meanwhile | Line::End => {}
+        }
+        Ok(())
+    }
+
+    pub(super) fn add_step(&mut self, step: Step) -> Result<(), String> {
+        let is_allowed = match &step.instruction {
+            Instruction::Do { order, .. } => !order.takes_time(),
+            Instruction::At(_)
+            | Instruction::After(_)
+            | Instruction::AfterBetween(..)
+            | Instruction::Until { .. }
+            | Instruction::Name { .. } => true,
+            _ => false,
+        };
+        if !is_allowed {
+            return Err(t!(
+                "a challenge can only wait, give names, and give commands that take no time; put `end` before this line"
+            )
+            .into());
+        }
+        let steps = match self.section {
+            Some(Section::Solution) => &mut self.lines.task.solution,
+            _ => &mut self.lines.meanwhile,
+        };
+        steps.push(step);
+        // Said once, at the first line too many.
+        if steps.len() == ACTIONS_MAX + 1 {
+            return Err(t!(
+                "`meanwhile` and `solution` can each have at most {limit} steps",
+                limit = ACTIONS_MAX
+            ));
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,174 @@
+//! A challenge: a task inside a story, after which time runs back.
+//!
+//! An attempt is only the list of the reader's actions. Each time that it changes, it is played again from the caption, on a
+//! copy. The result is a list of ordinary commands, so the page needs no special way to play it.
+
+use std::cell::OnceCell;
+use std::rc::Rc;
+
+use recraft_history::Moment;
+use recraft_protocol::edition::Edition;
+use recraft_sim::command::TimedCommand;
+use recraft_sim::run::Run;
+use recraft_sim::world::World;
+use recraft_words::t;
+
+use super::Outlook;
+use crate::grammar::PATIENCE_US;
+use crate::model::{ChallengeLines, Instruction, Scenario, Step};
+use crate::parse;
+use crate::player::{Player, Start};
+use crate::task::{Goal, Judge, Task};
+
+/// An attempt can have so many actions, because each one plays all of them again.
+pub const ACTIONS_MAX: usize = 50;
+
+#[derive(Debug)]
+pub struct Challenge {
+    scenario: Rc<Scenario>,
+    /// Its texts have the numbers of the nodes in the place of names in braces.
+    lines: ChallengeLines,
+    start: Start,
+    judge: Judge,
+    solution: OnceCell<Result<Vec<TimedCommand>, String>>,
+}
+
+/// An attempt that has been played.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Played {
+    /// The commands from the caption to the end: the actions, and the lab's own steps.
+    pub commands: Vec<TimedCommand>,
+    pub outlook: Outlook,
+}
+
+impl Challenge {
+    /// Plays a scenario up to each of its challenges.
+    #[must_use]
+    pub fn all(scenario: Scenario) -> Vec<Self> {
+        let scenario = Rc::new(scenario);
+        let count = scenario.steps.iter().filter(|step| step.challenge().is_some()).count();
+        let mut player = Player::new(&scenario);
+        let mut all = Vec::new();
+        while all.len() < count
+            && let Some(step) = player.next_step()
+        {
+            player.step();
+            if let Some(lines) = step.challenge() {
+                let lines = with_names(lines.clone(), &player);
+                let start = player.start();
+                let judge = Judge::of_challenge(lines.task.clone(), &start);
+                all.push(Self { scenario: scenario.clone(), lines, start, judge, solution: OnceCell::new() });
+            }
+        }
+        all
+    }
+
+    /// The same for a text, in this edition of the protocol.
+    #[must_use]
+    pub fn all_of_text(text: &str, edition: Edition) -> Vec<Self> {
+        parse(text).map(|scenario| Self::all(scenario.in_edition(edition))).unwrap_or_default()
+    }
+
+    /// What the reader may do, the goals and the hints. A toy has no goals.
+    #[must_use]
+    pub const fn task(&self) -> &Task {
+        &self.lines.task
+    }
+
+    /// What a win shows.
+    #[must_use]
+    pub fn learned(&self) -> Option<&str> {
+        self.lines.learned.as_deref()
+    }
+
+    /// The moment of its caption.
+    #[must_use]
+    pub fn begins(&self) -> Moment {
+        self.judge.begins()
+    }
+
+    /// The state at its caption.
+    #[must_use]
+    pub const fn world(&self) -> &World {
+        &self.start.world
+    }
+
+    /// The run up to its caption.
+    #[must_use]
+    pub const fn run(&self) -> &Run {
+        &self.start.run
+    }
+
+    /// How many actions an attempt can have.
+    #[must_use]
+    pub fn actions_max(&self) -> usize {
+        self.task().actions_max.map_or(ACTIONS_MAX, |limit| ACTIONS_MAX.min(limit as usize))
+    }
+
+    /// Plays an attempt with these actions, which are in order of time.
+    #[must_use]
+    pub fn play(&self, actions: &[TimedCommand]) -> Played {
+        let mut commands = self.with_own_steps(actions);
+        let mut run = self.start.run.without_names();
+        run.commands.extend(commands.iter().cloned());
+        let mut history = self.judge.watch(run);
+        history.play_to(self.begins().at_us);
+        let outlook = Outlook::of(history, &self.judge);
+        commands.retain(|timed| timed.at_us <= outlook.end_us);
+        Played { commands, outlook }
+    }
+
+    /// The actions, and the commands that the lines `meanwhile` give between them.
+    fn with_own_steps(&self, actions: &[TimedCommand]) -> Vec<TimedCommand> {
+        let begins = self.begins();
+        let last_us = actions.last().map_or(begins.at_us, |last| last.at_us);
+        let until_us = match self.task().lasts_us_max {
+            Some(limit_us) => (begins.at_us + limit_us).min(last_us + PATIENCE_US),
+            None => last_us + PATIENCE_US,
+        };
+        let mut player = Player::from_start(&self.scenario, &self.start);
+        player.play_meanwhile(&self.lines.meanwhile, actions, until_us);
+        player.commands()[begins.given..].to_vec()
+    }
+
+    /// The actions of the author's solution. Empty if there is none.
+    ///
+    /// # Errors
+    /// Says which of its lines fails, and why.
+    pub fn solution(&self) -> Result<&[TimedCommand], &str> {
+        self.solution.get_or_init(|| self.solve()).as_deref().map_err(String::as_str)
+    }
+
+    /// The solution waits for what the lab's own steps cause, and these react to it. So each of its steps is taken in a new
+    /// attempt, which has the actions up to there.
+    fn solve(&self) -> Result<Vec<TimedCommand>, String> {
+        let mut actions = Vec::new();
+        let mut start = self.start.clone();
+        let mut now_us = self.begins().at_us;
+        for step @ Step { line, instruction } in &self.task().solution {
+            let mut player = Player::from_start(&self.scenario, &start);
+            player.catch_up(self.with_own_steps(&actions), now_us);
+            let given = player.commands().len();
+            player.take_alone(step).map_err(|why| t!("line {line}: {why}", line, why))?;
+            if matches!(instruction, Instruction::Do { .. }) {
+                actions.extend_from_slice(&player.commands()[given..]);
+            }
+            now_us = player.world().now_us();
+            start.names = player.names().clone();
+        }
+        Ok(actions)
+    }
+}
+
+fn with_names(mut lines: ChallengeLines, player: &Player<'_>) -> ChallengeLines {
+    let Task { goals, never, hints, .. } = &mut lines.task;
+    let mut texts: Vec<&mut String> = hints.iter_mut().chain(&mut lines.learned).collect();
+    for Goal { text, otherwise, .. } in goals.iter_mut().chain(never) {
+        texts.push(text);
+        texts.extend(otherwise);
+    }
+    for text in texts {
+        *text = player.with_names(text);
+    }
+    lines
+}

@@ -1,0 +1,104 @@
+//! Tells authors what is wrong with their moves. Only the run shows it, so this plays the scenario and each solution.
+
+use recraft_history::lesson::YourMove;
+use recraft_words::t;
+
+use super::{Challenge, Ending, presses};
+use crate::model::Scenario;
+use crate::player::Telling;
+use crate::task::ActionKind;
+use crate::{Warning, play_in_its_edition};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Review {
+    pub warnings: Vec<Warning>,
+    /// The challenges whose solution does not win.
+    pub failures: Vec<Warning>,
+}
+
+#[must_use]
+pub fn review(scenario: &Scenario) -> Review {
+    let mut review = Review::default();
+    if !scenario.has_moves() {
+        return review;
+    }
+    let report = play_in_its_edition(scenario);
+    for told in &report.told {
+        if matches!(&told.what, Telling::Said { your_move: Some(YourMove::Guided(presses)), .. } if presses.is_empty())
+        {
+            let what = t!(
+                "this move has no gesture, so readers see only a caption. Put a command such as `crash n1` directly after it, or write `say`"
+            );
+            review.warn(told.line, what.into());
+        }
+    }
+    for challenge in Challenge::all(scenario.in_edition(report.run.setup.edition)) {
+        review.look_at_actions(&challenge);
+        if !challenge.task().goals.is_empty() {
+            review.look_at_goals(&challenge);
+        }
+    }
+    review.warnings.sort_by_key(|warning| warning.line);
+    review
+}
+
+impl Review {
+    /// `repeat` makes several moves of one line.
+    fn warn(&mut self, line: usize, what: String) {
+        let warning = Warning { line, what };
+        if !self.warnings.contains(&warning) {
+            self.warnings.push(warning);
+        }
+    }
+
+    /// A kind of action needs a gesture of its own, or a command of the solution for its button.
+    fn look_at_actions(&mut self, challenge: &Challenge) {
+        let task = challenge.task();
+        let solution = challenge.solution().unwrap_or_default();
+        for &kind in task.allowed.iter().filter(|kind| !kind.has_gesture()) {
+            let mut own = solution.iter().filter(|timed| ActionKind::of(&timed.command) == kind);
+            if own.all(|timed| presses(&timed.command, challenge.world()).is_empty()) {
+                let what = t!(
+                    "readers have no gesture to {do_it}. Use such a command in the solution, so that it gets a button, or remove it from `allow`",
+                    do_it = kind.label()
+                );
+                self.warn(task.line, what);
+            }
+        }
+    }
+
+    fn look_at_goals(&mut self, challenge: &Challenge) {
+        let task = challenge.task();
+        if challenge.play(&[]).outlook.ending == Ending::Won {
+            self.warn(task.line, t!("this challenge is won without any action").into());
+        }
+        let Some(line) = task.solution_line else {
+            return self.warn(task.line, t!("this challenge has no solution, so it has no “Show me”").into());
+        };
+        if let Some(what) = why_solution_fails(challenge) {
+            self.failures.push(Warning { line, what });
+        }
+    }
+}
+
+fn why_solution_fails(challenge: &Challenge) -> Option<String> {
+    let task = challenge.task();
+    let actions = match challenge.solution() {
+        Ok(actions) => actions,
+        Err(why) => return Some(t!("the solution cannot be played: {why}", why)),
+    };
+    if let Some(kind) =
+        actions.iter().map(|timed| ActionKind::of(&timed.command)).find(|kind| !task.allows(*kind))
+    {
+        return Some(t!("the solution has to {do_it}, but `allow` does not have this", do_it = kind.label()));
+    }
+    if actions.len() > challenge.actions_max() {
+        return Some(t!("the solution has more actions than the challenge allows").into());
+    }
+    match challenge.play(actions).outlook.ending {
+        Ending::Won => None,
+        Ending::Never(text) => Some(t!("the solution does not win. It ends with “{text}”", text)),
+        Ending::TimeIsUp => Some(t!("the solution does not win before the time is up").into()),
+        Ending::Rests => Some(t!("the solution does not reach the goal").into()),
+    }
+}

@@ -1,0 +1,164 @@
+//! The parts of a move in the three [rows](crate::ui::rows). A lesson and a task put them into their cards.
+
+use recraft_history::lesson::{Spot, Verb};
+use recraft_words::{t, tn};
+use yew::prelude::*;
+
+use crate::msg::Msg;
+use crate::session::{Action, MoveCard, MoveKind, MoveStep, Outcome, TaskGoal, Tool};
+use crate::ui::element::{Element, button, div, el, fragment, p, span};
+use crate::ui::icon::Icon;
+use crate::ui::names::{Names, Words, styled};
+use crate::ui::press::{act, grey};
+
+use super::pressing;
+use super::words::{self, Instruction};
+
+/// With more actions than this, the card shows only their number.
+const PIPS_MAX: u32 = 12;
+
+/// Row 1 of a challenge, below or in the place of its caption: what a win teaches, the goal, or a hint.
+pub fn words(card: &MoveCard, caption: Html, names: Names<'_>) -> Element {
+    let Some(challenge) = &card.challenge else { return fragment().child(caption) };
+    let goal = goal(&challenge.goal, names);
+    match (&challenge.outcome, &challenge.hint) {
+        (Some(Outcome::Won { learned: Some(learned) }), _) => {
+            fragment().child(names.paragraph(&Words::linked(learned))).child(goal)
+        }
+        (None | Some(Outcome::NotWon(_)), Some(text)) if !card.shows_solution => {
+            fragment().child(caption).child(hint(names.paragraph(&Words::linked(text))))
+        }
+        _ => fragment().child(caption).child(goal),
+    }
+}
+
+pub fn goal(goal: &TaskGoal, names: Names<'_>) -> Element {
+    let text = Words::linked(&goal.text).text;
+    p("goal aside")
+        .id("goal")
+        .class_if("reached", goal.reached)
+        .child(span("box").child(goal.reached.then(|| Icon::Check.draw())))
+        .child(span("hidden-visually").child(t!("Goal: ")))
+        .child(el("span").child(styled(&text, names.session.names())))
+        .child(goal.reached.then(|| span("hidden-visually").child(t!(" (reached)"))))
+}
+
+pub fn hint(text: Element) -> Element {
+    div("hint aside").id("hint").child(el("strong").child(t!("Hint: "))).child(text)
+}
+
+/// Row 2 of a move in a lesson. Screen readers need its status region before the result is there.
+pub fn act_of_lesson(card: Option<&MoveCard>, names: Names<'_>) -> Element {
+    let outcome = card.and_then(|card| card.challenge.as_ref()?.outcome.as_ref());
+    let result = match (card, outcome) {
+        (Some(card), Some(Outcome::Won { .. })) => {
+            Some(good(if card.shows_solution { t!("This is the solution") } else { t!("Solved") }))
+        }
+        (_, Some(Outcome::NotWon(text))) => Some(not_yet(names.paragraph(&Words::linked(text)))),
+        _ => None,
+    };
+    let status = div("result").id("move-result").role("status").child(result);
+    let Some(card) = card else { return fragment().child(status) };
+    let row = fragment().child(status);
+    match outcome {
+        Some(Outcome::Won { .. }) => {
+            let again = act(names.on, Action::Move(MoveStep::WatchAgain));
+            row.child(button("link aside-link").id("move-again").on_click(again).child(t!("Watch it again")))
+        }
+        Some(Outcome::NotWon(_)) => row.child(tools_and_buttons(card, names)),
+        None if card.shows_solution => row.child(p("how quiet").child(t!("The lab shows a solution."))),
+        None => {
+            let pips = card.challenge.as_ref().and_then(|own| Some(pips(own.actions, own.actions_max?)));
+            row.child(how(card, names)).child(pips).child(tools_and_buttons(card, names))
+        }
+    }
+}
+
+pub fn good(text: &'static str) -> Element {
+    p("verdict-line good").child(span("sign").child(Icon::Check.draw())).child(el("strong").child(text))
+}
+
+pub fn not_yet(text: Element) -> Element {
+    div("verdict-line").child(text)
+}
+
+/// The instruction.
+pub fn how(card: &MoveCard, names: Names<'_>) -> Option<Element> {
+    let Instruction { verb, text } = words::instruction(card, names.session)?;
+    Some(
+        p("how")
+            .id("move-how")
+            .attr("aria-live", "polite")
+            .child(words::sign(verb))
+            .child(el("span").child(text)),
+    )
+}
+
+/// The tools, if there are several, and the commands that have no place on the stage.
+pub fn tools_and_buttons(card: &MoveCard, names: Names<'_>) -> Element {
+    let mut all = div("move-buttons");
+    if card.tools.len() > 1 {
+        let tool = |tool: &Tool| {
+            button("button tool")
+                .id(format!("tool-{tool:?}").to_lowercase())
+                .truth("aria-pressed", card.tool == Some(*tool))
+                .on_click(act(names.on, Action::Move(MoveStep::Choose(*tool))))
+                .child(words::name_of(*tool))
+        };
+        all = all.role("group").label(t!("What a press does")).children(card.tools.iter().map(tool));
+    }
+    for (place, press) in card.presses.iter().filter(|press| press.spot == Spot::Button).enumerate() {
+        let is_short = press.verb == Verb::Heal && card.tools.len() > 1;
+        let label = words::label(press, names.session);
+        all = all.child(
+            button("button yours")
+                .id(format!("move-button-{place}"))
+                .on_click(pressing(names.on, MoveStep::Give(press.command.clone())))
+                .child(if is_short { t!("Heal").to_owned() } else { label }),
+        );
+    }
+    all
+}
+
+/// How many actions are left.
+pub fn pips(used: usize, limit: u32) -> Element {
+    let left = (limit as usize).saturating_sub(used);
+    let count = span("").id("actions-left").child(tn!(
+        left,
+        "{count} of {limit} left",
+        "{count} of {limit} left",
+        limit
+    ));
+    if limit > PIPS_MAX {
+        return span("what-is-left").child(count);
+    }
+    let pips = (0..limit as usize).map(|place| el("i").class_if("used", place >= left));
+    span("what-is-left")
+        .title(t!("Actions"))
+        .child(span("pips").attr("aria-hidden", "true").children(pips))
+        .child(count.class("hidden-visually"))
+}
+
+/// A button of row 3 beside the main one.
+pub fn small(id: &'static str, word: &'static str) -> Element {
+    button("button quiet").id(id).child(word)
+}
+
+/// Hint and Run, for a move in a lesson. They keep their places while they cannot be used.
+pub fn ways_of_lesson(card: &MoveCard, on: &Callback<Msg>) -> Vec<Element> {
+    let is_won = card.challenge.as_ref().is_some_and(|own| matches!(own.outcome, Some(Outcome::Won { .. })));
+    let mut ways = Vec::new();
+    if card.challenge.as_ref().is_some_and(|own| own.has_hints) && !is_won {
+        ways.push(small("move-hint", t!("Hint")).on_click(act(on, Action::Move(MoveStep::Hint))));
+    }
+    if card.kind != MoveKind::Guided && !is_won {
+        ways.push(run(card, None, on));
+    }
+    ways
+}
+
+/// `why_not` says why time cannot run.
+pub fn run(card: &MoveCard, why_not: Option<&str>, on: &Callback<Msg>) -> Element {
+    let word = if card.runs { t!("Pause") } else { t!(in "time": "Run") };
+    grey(small("move-run", word), why_not).on_click(act(on, Action::Move(MoveStep::Run)))
+}

@@ -1,0 +1,125 @@
+//! What the page shows of the open move.
+
+use recraft_history::lesson::{MoveCue, Press, Spot, Verb};
+use recraft_script::moves::{Challenge, Ending};
+use recraft_words::t;
+
+use crate::session::{Session, TaskGoal};
+
+use super::{Open, Tool};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MoveKind {
+    Guided,
+    Challenge,
+    /// A challenge without a goal.
+    Toy,
+    Task,
+}
+
+/// How an attempt has ended. Its texts have the numbers of nodes, and can have links.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    Won { learned: Option<String> },
+    NotWon(String),
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct MoveCard {
+    pub kind: MoveKind,
+    pub presses: Vec<Press>,
+    /// All tools, and the one that a press uses.
+    pub tools: Vec<Tool>,
+    pub tool: Option<Tool>,
+    pub runs: bool,
+    /// Whether time has stopped because nothing changes any more.
+    pub rests: bool,
+    pub can_undo: bool,
+    /// Whether the main button shows the move or the solution, instead of leading on.
+    pub can_show: bool,
+    pub shows_solution: bool,
+    /// Each miss lets the targets pulse again.
+    pub misses: u32,
+    /// `None` unless it is a challenge with a goal. A task has a card of its own.
+    pub challenge: Option<ChallengeCard>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct ChallengeCard {
+    /// The next goal. After a win, it is the last one.
+    pub goal: TaskGoal,
+    pub hint: Option<String>,
+    pub has_hints: bool,
+    pub actions: usize,
+    pub actions_max: Option<u32>,
+    pub outcome: Option<Outcome>,
+}
+
+impl Session {
+    pub fn move_card(&self) -> Option<MoveCard> {
+        let open = self.open_move()?;
+        let (kind, can_show, challenge) = match &open {
+            Open::Guided(_) => (MoveKind::Guided, true, None),
+            Open::Challenge(toy) if toy.task().goals.is_empty() => (MoveKind::Toy, false, None),
+            Open::Challenge(own) => (MoveKind::Challenge, self.can_show(own), self.challenge_card(own)),
+            Open::Task => (MoveKind::Task, false, None),
+        };
+        Some(MoveCard {
+            kind,
+            presses: self.presses(),
+            tools: self.tools(),
+            tool: self.tool(),
+            runs: self.playback.is_moving(),
+            rests: self.ending() == Some(&Ending::Rests),
+            can_undo: self.is_in_attempt(),
+            can_show,
+            shows_solution: self.shows_solution(),
+            misses: self.moves.misses,
+            challenge,
+        })
+    }
+
+    fn challenge_card(&self, challenge: &Challenge) -> Option<ChallengeCard> {
+        let task = challenge.task();
+        let times_us = self.outlook().map_or(&[][..], |outlook| &outlook.reached_us);
+        let reached = times_us.iter().filter(|at_us| **at_us <= self.world().now_us()).count();
+        let goal = task.goals.get(reached).or(task.goals.last())?;
+        let outcome = self.ending().map(|ending| match ending {
+            Ending::Won => Outcome::Won { learned: challenge.learned().map(str::to_owned) },
+            Ending::Never(text) => Outcome::NotWon(text.clone()),
+            Ending::TimeIsUp | Ending::Rests => Outcome::NotWon(
+                goal.otherwise.clone().unwrap_or_else(|| t!("The goal is not reached.").into()),
+            ),
+        });
+        Some(ChallengeCard {
+            goal: TaskGoal { text: goal.text.clone(), reached: matches!(outcome, Some(Outcome::Won { .. })) },
+            hint: self.moves.attempt.hint.checked_sub(1).and_then(|place| task.hints.get(place)).cloned(),
+            has_hints: !task.hints.is_empty(),
+            actions: self.actions().len(),
+            actions_max: task.actions_max,
+            outcome,
+        })
+    }
+
+    /// What the open move asks of the picture.
+    pub fn move_cue(&self) -> Option<MoveCue> {
+        let open = self.open_move()?;
+        let presses = self.presses();
+        let requests =
+            presses.iter().filter(|press| matches!(press.spot, Spot::Client(_))).cloned().collect();
+        let waits = !presses.is_empty() && !self.playback.is_moving() && self.ending().is_none();
+        Some(match open {
+            Open::Guided(_) => MoveCue { guided: presses, requests, ..MoveCue::default() },
+            Open::Challenge(challenge) => {
+                let solution = challenge.solution().unwrap_or_default();
+                let mut all = solution
+                    .iter()
+                    .flat_map(|timed| recraft_script::moves::presses(&timed.command, challenge.world()));
+                let switches_rule = all.any(|press| press.verb == Verb::SwitchRule);
+                let time_waits = waits && !challenge.task().goals.is_empty();
+                MoveCue { guided: Vec::new(), requests, time_waits, switches_rule }
+            }
+            Open::Task => MoveCue { time_waits: waits, ..MoveCue::default() },
+        })
+    }
+}

@@ -1,0 +1,264 @@
+//! The reader's moves: one press on the stage is one action, without a form.
+//!
+//! A move is open at a caption that begins with `your move`, on the first screen, and in a task that needs no forms. The page
+//! asks for the [presses](Session::presses) that are possible, and makes a button of each.
+//!
+//! | File | Job |
+//! | --- | --- |
+//! | `guided` | the reader gives the next commands of the script |
+//! | `attempt` | the reader tries a challenge on a branch, which goes when the story goes on |
+//! | `task` | the same presses in a task, whose run is the reader's work |
+//! | `tools` | which presses the allowed actions give |
+//! | `clock` | time waits for the reader, runs, and rests |
+//! | `card` | what the page shows |
+
+mod attempt;
+mod card;
+mod clock;
+mod guided;
+mod task;
+mod tools;
+
+use std::rc::Rc;
+
+use recraft_history::BranchId;
+use recraft_history::lesson::{Press, Spot, Verb, YourMove};
+use recraft_protocol::types::NodeSet;
+use recraft_script::moves::Challenge;
+use recraft_script::task::ActionKind;
+use recraft_sim::code_of_record;
+use recraft_sim::command::{Command, TimedCommand};
+
+use super::{Action, LessonStep, Session, Travel};
+
+use clock::Clock;
+
+pub use card::{MoveCard, MoveKind, Outcome};
+pub use tools::Tool;
+
+/// What the reader does in a move.
+#[derive(Clone, Debug, PartialEq)]
+pub enum MoveStep {
+    /// A press on the stage. If nothing can be pressed there, it is a miss.
+    Press(Spot),
+    /// A command from a button below the picture, from a key or from a panel.
+    Give(Command),
+    /// A drawn line, with the nodes on its smaller side.
+    Cut(NodeSet),
+    /// A press beside all targets.
+    Miss,
+    Choose(Tool),
+    /// Let time run, or pause it.
+    Run,
+    /// Time does not start by itself after the latest press.
+    Wait,
+    Undo,
+    Hint,
+    /// Play the solution. If it is playing, go to its end.
+    ShowMe,
+    WatchAgain,
+}
+
+#[derive(Default)]
+pub(super) struct Moves {
+    /// The challenge of the first screen, which has no captions.
+    toy: Option<Rc<Challenge>>,
+    attempt: Attempt,
+    clock: Clock,
+    /// The tool that the reader has chosen. Without one, it is the first that the move allows.
+    tool: Option<Tool>,
+    /// How often the reader has pressed something else than a target.
+    misses: u32,
+}
+
+/// What the reader has done at one caption.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Attempt {
+    /// The place of the caption.
+    place: usize,
+    /// The branch that shows it. `None` until the reader has acted.
+    branch: Option<BranchId>,
+    /// In a guided move: the places of the presses that are done.
+    pressed: Vec<usize>,
+    /// In a challenge: the reader's commands, in order of time.
+    actions: Vec<TimedCommand>,
+    /// Whether the actions are those of the solution.
+    is_solution: bool,
+    /// Whether the reader has seen its end.
+    has_ended: bool,
+    /// The number of the shown hint, from 1.
+    hint: usize,
+}
+
+code_of_record!(Attempt { place, branch, pressed, actions, is_solution, has_ended, hint });
+
+/// The move that is open.
+enum Open {
+    Guided(Vec<Press>),
+    Challenge(Rc<Challenge>),
+    Task,
+}
+
+impl Session {
+    fn open_move(&self) -> Option<Open> {
+        if let Some(toy) = &self.moves.toy {
+            return Some(Open::Challenge(toy.clone()));
+        }
+        if self.has_chosen_node() {
+            return None;
+        }
+        if self.has_task() {
+            return if self.is_task_by_hand() { Some(Open::Task) } else { None };
+        }
+        let player = self.player.as_ref()?;
+        let beat = player.beat()?;
+        let stands_there = self.on_script() && !self.playback.is_moving() && self.history.moment() == beat.at;
+        if !stands_there && !self.is_in_attempt() {
+            return None;
+        }
+        match beat.your_move()? {
+            YourMove::Guided(presses) if presses.is_empty() => None,
+            YourMove::Guided(presses) => Some(Open::Guided(presses.clone())),
+            YourMove::Challenge => player.challenge().map(Open::Challenge),
+        }
+    }
+
+    /// Whether the stage shows the branch of an attempt. For the reader, it is a part of the story.
+    pub(super) fn is_in_attempt(&self) -> bool {
+        self.moves.attempt.branch == Some(self.history.branch().id())
+    }
+
+    /// Whether a challenge is open.
+    pub fn is_trying(&self) -> bool {
+        matches!(self.open_move(), Some(Open::Challenge(_)))
+    }
+
+    /// Whether a press on the stage is a move, or else a miss. That is also so just after a guided move: the second press of a
+    /// double press must not open the card of a node.
+    pub fn takes_presses(&self) -> bool {
+        match self.open_move() {
+            Some(Open::Task) => self.can_act_in_task(),
+            Some(_) => true,
+            None => self.plays_guided_move(),
+        }
+    }
+
+    /// What the reader can press now.
+    pub fn presses(&self) -> Vec<Press> {
+        match self.open_move() {
+            Some(Open::Guided(presses)) => self.guided_presses(presses),
+            Some(Open::Challenge(challenge)) => self.presses_in_challenge(&challenge),
+            Some(Open::Task) => self.presses_in_task(),
+            None => Vec::new(),
+        }
+    }
+
+    /// Whether a line on the stage cuts the network, without the scissors.
+    pub fn takes_lines(&self) -> bool {
+        match self.open_move() {
+            Some(Open::Guided(presses)) => presses.iter().any(|press| press.verb == Verb::CutOff),
+            Some(Open::Challenge(challenge)) => challenge.task().allows(ActionKind::Partition),
+            Some(Open::Task) => self.can_act_in_task() && self.tools().contains(&Tool::CutOff),
+            None => false,
+        }
+    }
+
+    /// What the reader means by an action. While a move is open, keys and panels make moves, too.
+    pub fn as_move(&self, action: Action) -> Action {
+        let step = match (self.open_move(), action) {
+            (Some(Open::Guided(presses)), action) => return self.as_guided_move(&presses, action),
+            (Some(Open::Challenge(challenge)), Action::Do(command))
+                if challenge.task().allows(ActionKind::of(&command)) =>
+            {
+                MoveStep::Give(command)
+            }
+            (Some(Open::Challenge(challenge)), Action::Lesson(LessonStep::Next))
+                if self.can_show(&challenge) =>
+            {
+                MoveStep::ShowMe
+            }
+            (Some(Open::Challenge(_)), Action::Lesson(LessonStep::Back) | Action::Travel(Travel::Undo))
+                if self.is_in_attempt() =>
+            {
+                MoveStep::Undo
+            }
+            (Some(Open::Challenge(_)), Action::TogglePlay) if !self.captions_pass() => MoveStep::Run,
+            (None, Action::Do(command)) if self.is_next_in_script(&command) => {
+                return Action::Lesson(LessonStep::Next);
+            }
+            (_, action) => return action,
+        };
+        Action::Move(step)
+    }
+
+    pub(super) fn step_move(&mut self, step: MoveStep) {
+        let Some(open) = self.open_move() else { return };
+        match (step, open) {
+            (MoveStep::Miss, _) => self.moves.misses += 1,
+            (MoveStep::Choose(tool), _) => self.moves.tool = Some(tool),
+            (MoveStep::Wait, _) => self.moves.clock.wait(),
+            (step, Open::Guided(presses)) => self.step_guided(step, &presses),
+            (step, Open::Challenge(challenge)) => self.step_challenge(step, &challenge),
+            (step, Open::Task) => self.step_in_task(step),
+        }
+    }
+
+    /// The possible press at a spot. If there is none, this counts a miss.
+    fn press_at(&mut self, spot: Spot) -> Option<Press> {
+        let press = self.presses().into_iter().find(|press| press.spot == spot);
+        if press.is_none() {
+            self.moves.misses += 1;
+        }
+        press
+    }
+
+    /// Opens a branch with these commands at the caption, in the place of the last attempt.
+    fn open_attempt_branch(&mut self, at: recraft_history::Moment, commands: &[TimedCommand]) {
+        self.playback.pause();
+        let before = self.history.branch().id();
+        // A toy has no script to which it returns.
+        let is_replaced = self.is_in_attempt() || self.moves.toy.is_some();
+        self.history.seek(at);
+        let done = self.history.branch_off(commands);
+        if done.is_err() {
+            return self.explain(done);
+        }
+        self.moves.attempt.branch = Some(self.history.branch().id());
+        if is_replaced {
+            self.history.remove(before);
+        }
+    }
+
+    /// Time runs back to the caption. The hint stays.
+    pub fn leave_attempt(&mut self) {
+        if !self.is_in_attempt() || self.moves.toy.is_some() {
+            return;
+        }
+        let Attempt { place, branch, hint, .. } = std::mem::take(&mut self.moves.attempt);
+        self.moves.attempt = Attempt { place, hint, ..Attempt::default() };
+        self.moves.clock = Clock::default();
+        self.come_back();
+        if let Some(branch) = branch {
+            self.history.remove(branch);
+        }
+    }
+
+    /// A command that is no move turns the attempt into an ordinary branch.
+    pub(super) fn give_up_attempt(&mut self) {
+        if self.is_in_attempt() {
+            let Attempt { place, hint, .. } = self.moves.attempt;
+            self.moves.attempt = Attempt { place, hint, ..Attempt::default() };
+        }
+    }
+
+    /// Call this when the cursor has moved.
+    pub(super) fn follow_moves(&mut self) {
+        if let Some(place) = self.player.as_ref().map(|player| player.reading.place)
+            && self.has_lesson()
+            && place != self.moves.attempt.place
+        {
+            self.moves = Moves { attempt: Attempt { place, ..Attempt::default() }, ..Moves::default() };
+        }
+        self.notice_end_of_attempt();
+    }
+}

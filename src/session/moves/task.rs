@@ -1,0 +1,96 @@
+//! Presses in a task. Each gives an ordinary command, so the judge and the hand-in see the same run as after a form.
+
+use recraft_history::lesson::{Press, Spot, Verb};
+use recraft_protocol::types::NodeSet;
+use recraft_script::moves::{Outlook, cut_around};
+use recraft_script::task::{ActionKind, Task};
+use recraft_sim::command::Command;
+
+use crate::session::{Session, Travel};
+
+use super::MoveStep;
+use super::tools::{Reach, side_of, with_node_switched};
+
+/// Whether presses are enough for a task. Changes of the members need a form: one action can add and remove several nodes.
+fn is_by_hand(task: &Task) -> bool {
+    let has_press = |kind: &ActionKind| match kind {
+        ActionKind::Members => false,
+        // Single links stay for the panels. A cut around nodes does the usual work.
+        ActionKind::Cut => task.allows(ActionKind::Partition),
+        kind => kind.has_gesture(),
+    };
+    !task.allowed.is_empty() && task.allowed.iter().all(has_press)
+}
+
+impl Session {
+    /// Whether the task on the stage needs no forms.
+    pub fn is_task_by_hand(&self) -> bool {
+        self.task.as_ref().is_some_and(|player| is_by_hand(player.judge.task()))
+    }
+
+    pub(super) fn can_act_in_task(&self) -> bool {
+        let Some(player) = &self.task else { return false };
+        !player.verdict.is_solved() && !self.shows_film() && self.history.moment() >= player.judge.begins()
+    }
+
+    /// The side that the reader has cut off with their latest action.
+    fn latest_cut(&self) -> Option<NodeSet> {
+        let is_own = self.history.moment().given > self.task_begins()?.given;
+        let last = &self.history.last_command()?.command;
+        if is_own && matches!(last, Command::Partition { .. }) { Some(side_of(last)) } else { None }
+    }
+
+    pub(super) fn presses_in_task(&self) -> Vec<Press> {
+        let Some(player) = self.task.as_ref().filter(|_| self.can_act_in_task()) else { return Vec::new() };
+        let task = player.judge.task();
+        let can_add = task.actions_left(&player.verdict) != Some(0) && player.verdict.faults.is_empty();
+        self.presses_of_tool(&Reach { world: self.world(), task, cut: self.latest_cut(), can_add })
+    }
+
+    pub(super) fn step_in_task(&mut self, step: MoveStep) {
+        match step {
+            MoveStep::Press(spot) => {
+                let Some(press) = self.press_at(spot) else { return };
+                if let (Verb::CutOff | Verb::Reconnect, Spot::Node(node)) = (press.verb, spot) {
+                    self.cut_in_task(with_node_switched(self.latest_cut(), node));
+                } else {
+                    self.give_in_task(press.command);
+                }
+            }
+            MoveStep::Cut(side) => self.cut_in_task(side),
+            MoveStep::Give(command) => self.give_in_task(command),
+            MoveStep::Run => self.run_task(),
+            _ => {}
+        }
+    }
+
+    fn give_in_task(&mut self, command: Command) {
+        self.playback.pause();
+        let given = self.history.moment().given;
+        self.give(command);
+        if self.history.moment().given > given && self.can_act_in_task() {
+            self.moves.clock.start_soon();
+        }
+    }
+
+    /// Further presses change a cut from its moment, so that it stays one action.
+    fn cut_in_task(&mut self, side: NodeSet) {
+        if self.latest_cut().is_some() {
+            self.travel(Travel::Undo);
+        }
+        if !side.is_empty() && side != self.world().everyone() {
+            self.give_in_task(cut_around(side, self.world()));
+        }
+    }
+
+    fn run_task(&mut self) {
+        if self.playback.is_moving() {
+            return self.playback.pause();
+        }
+        let Some(player) = self.task.as_ref().filter(|_| self.can_act_in_task()) else { return };
+        if player.verdict.faults.is_empty() {
+            self.expect(Outlook::of(self.history.clone(), &player.judge));
+            self.run_to_end();
+        }
+    }
+}
